@@ -1,4 +1,5 @@
 import type { Command, Entry } from '../../shared/engine/command.ts';
+import { isLessonRef } from '../../shared/teaching/cluster-progress.ts';
 import type { Cluster } from '../clusters/cluster.ts';
 import type { ResumedRecording } from '../clusters/opening.ts';
 import type { Jobs } from '../jobs/pool.ts';
@@ -25,7 +26,7 @@ import { ScreenConnections } from './views/screen-connections.ts';
 import { Screens } from './views/screens.ts';
 import type { ViewSources } from './views/snapshot.ts';
 
-/** Commands that students should notice at once. */
+/** Commands that students should notice at once. A lesson's own go out with the rest of its step. */
 const URGENT: ReadonlySet<Command['kind']> = new Set(['hold', 'pace', 'end', 'group', 'move']);
 
 /** One live class. It creates its components, passes events between them and closes them; sockets and routes call them directly. */
@@ -80,7 +81,8 @@ export class Classroom {
     const grader = new Grader(store, this.#jobs);
     const lessons = new LessonControl({
       ...{ progress, questions, history, acts, clusters, library, newJobs, store, clock, log },
-      onChange: (cluster) => this.#publishCluster(cluster),
+      onChange: (cluster) => this.#onPlayerChanged(cluster),
+      onResult: () => this.#screens.classChanged(),
     });
     const polls = new Polls({ questions, history, clusters, grader, lesson: () => lessons.driver });
     const legacyLessons = new LegacyLessonAdapter(lessons, roster);
@@ -91,6 +93,7 @@ export class Classroom {
     const screenConnections = this.#screenConnections;
     const screens = new Screens(() => this.#viewSources(), screenConnections, legacyLessons, clock);
     this.#screens = screens;
+    stored.onChange(() => screens.classChanged());
     this.#tallies = new Tallies(roster, clock);
     this.consoles = new Consoles(stored.keys, screenConnections, clock);
 
@@ -101,10 +104,10 @@ export class Classroom {
       {
         isAttended: () => screenConnections.size > 0 || clusters().some(({ connected }) => connected > 0),
         decisionLimitMs: () => stored.decisionLimit.ms,
-        applied: ({ cluster }, entries) => this.#onApplied(cluster, entries),
+        applied: (seated, entries) => this.#onApplied(seated, entries),
         healthChanged: () => screens.publishAll(),
         ended: () => this.#onClusterEnded(),
-        ticked: ({ cluster }, now) => this.#onTick(cluster, now),
+        ticked: (seated, now) => this.#onTick(seated, now),
       },
     );
     const screenSessions = new ScreenSessions({ act, screenConnections, consoles: this.consoles, screens });
@@ -156,15 +159,24 @@ export class Classroom {
     this.#lessons.driver?.add(cluster);
   }
 
-  #onApplied(cluster: Cluster, entries: readonly Entry[]): void {
-    this.#lessons.driver?.applied(cluster, entries);
-    if (entries.some(({ command }) => URGENT.has(command.kind))) this.#publishCluster(cluster);
+  #onApplied(seated: SeatedCluster, entries: readonly Entry[]): void {
+    this.#lessons.driver?.applied(seated.cluster, entries);
+    if (entries.some(({ command }) => command.kind !== 'horizon')) this.#screens.clusterChanged(seated);
+    const urgent = entries.filter(({ command }) => URGENT.has(command.kind));
+    if (urgent.some(({ ref }) => !isLessonRef(ref))) this.#screens.publishCluster(seated);
+    else if (urgent.length > 0) this.#screens.publishSoon(seated);
   }
 
-  #onTick(cluster: Cluster, now: number): void {
+  #onPlayerChanged({ id }: Cluster): void {
+    const seated = this.act.find(id);
+    if (seated !== null) this.#screens.publishSoon(seated);
+  }
+
+  #onTick(seated: SeatedCluster, now: number): void {
+    const { cluster } = seated;
     this.#lessons.driver?.tick(cluster);
-    if (cluster.decisions?.takeUpdate() === true) this.#publishCluster(cluster);
-    this.#screens.tick(now);
+    if (cluster.decisions?.takeUpdate() === true) this.#screens.publishSoon(seated);
+    this.#screens.tick(seated, now);
     this.#goals.tick(now);
   }
 
@@ -183,11 +195,6 @@ export class Classroom {
     this.#jobs.cancel();
     this.#attendance.stop();
     this.#lessons.stop();
-  }
-
-  #publishCluster({ id }: Cluster): void {
-    const seated = this.act.find(id);
-    if (seated !== null) this.#screens.publishCluster(seated);
   }
 
   /** The addresses at which students can join. The instructor's choice comes first if it is still one of them. */

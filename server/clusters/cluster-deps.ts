@@ -32,6 +32,8 @@ export interface ClusterHost {
   isAttended(): boolean;
   /** Real time that a student has for a manual decision; null for no limit. */
   decisionLimitMs(): number | null;
+  /** The number of students in all of the classroom's clusters. */
+  classSize(): number;
   summaryOf(person: PersonId, node: NodeId): ServerPayload<'class'>;
   /** Called after entries have been applied and passed to the subscribers. */
   applied(entries: readonly Entry[]): void;

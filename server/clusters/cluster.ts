@@ -227,7 +227,7 @@ export class Cluster {
     this.decisions?.tick(now, !simulation.class.held && health.kind === 'well');
     this.#pacer.tick();
     this.bots.tick();
-    this.#feeds.flush();
+    this.#feeds.flush(this.#host.classSize());
     if (count % 2 === 0) this.subscribers.tick(now);
     this.#host.ticked(now);
   }

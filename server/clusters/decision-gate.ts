@@ -90,10 +90,11 @@ export class DecisionGate {
     }
   }
 
-  /** Whether a decision has opened or closed since the previous call. */
+  /** Whether a decision has opened or closed, or time has paused for one, since the previous call. */
   takeUpdate(): boolean {
     const before = this.#reported;
-    this.#reported = this.#simulation.header.nodes.map((node) => this.openAt(node)?.id).join();
+    const open = this.#simulation.header.nodes.map((node) => this.openAt(node)?.id);
+    this.#reported = [this.isWaiting, ...open].join();
     return this.#reported !== before;
   }
 

@@ -4,6 +4,7 @@ import type { GoneReason } from '../clusters/seats/connection.ts';
 import type { Clock } from '../clock.ts';
 import type { SocketGauge } from './gauge.ts';
 import type { ClientConnection } from './visitor.ts';
+import { isBatching, sendBatch } from './write-batching.ts';
 
 /** Above this backlog a browser is sent less. Well above it, or for too long, it is disconnected. */
 const SOFT_PACKETS = 256;
@@ -55,6 +56,10 @@ export class SocketConnection implements ClientConnection {
     return this.#socket.conn.transport.name === 'polling';
   }
 
+  get acceptsDeltas(): boolean {
+    return this.#socket.handshake.query['classroom'] === 'deltas';
+  }
+
   send<E extends ServerEventName>(event: E, payload: ServerPayload<E>): void {
     // `gone` is always sent, because it makes the browser reconnect to the class's owner.
     if (!this.open || (event !== 'gone' && !this.#mayShow())) return;
@@ -69,6 +74,8 @@ export class SocketConnection implements ClientConnection {
     this.#flooded = reason === 'flooding';
     this.#gauge.closedByServer(reason);
     const { conn } = this.#socket;
+    // A server that is shutting down may discard the connection before this task ends.
+    sendBatch(conn);
     if (reason === 'draining') {
       // The browser reconnects by itself only if the transport closes, not if it is removed from the namespace.
       conn.close();
@@ -101,7 +108,8 @@ export class SocketConnection implements ClientConnection {
   }
 
   #waiting(): { packets: number; bytes: number; largest: number } {
-    const { writeBuffer } = this.#socket.conn as unknown as Queue;
+    const { conn } = this.#socket;
+    const writeBuffer = isBatching(conn) ? [] : (conn as unknown as Queue).writeBuffer;
     let bytes = 0;
     let largest = 0;
     for (const { data } of writeBuffer) {

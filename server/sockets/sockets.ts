@@ -12,6 +12,7 @@ import { HandshakeQueue, type WaitingLine } from './handshake-queue.ts';
 import type { Admitted, Gateway, Transport } from './gateway.ts';
 import type { SocketGauge } from './gauge.ts';
 import { jsonParser } from './json-parser.ts';
+import { batchWrites } from './write-batching.ts';
 
 export interface SocketDeps {
   readonly config: Config;
@@ -32,9 +33,7 @@ export type Listen = (options: Partial<ServerOptions>) => Server;
 export function listenOn(http: HttpServer): Listen {
   return (options) => {
     const io = new Server(http, options);
-    // Packets that leave together share one system call. A view is several events, and a lecture has a thousand views.
-    io.engine.on('flush', (line: Line) => line.request.socket.cork());
-    io.engine.on('drain', (line: Line) => line.request.socket.uncork());
+    io.engine.on('connection', batchWrites);
     extendTimeoutAfterHello(io);
     return io;
   };

@@ -13,6 +13,7 @@ export const LOCAL_ADDRESS = 'local';
 export class LocalClient implements ClientConnection {
   readonly congested = false;
   readonly polls = false;
+  readonly acceptsDeltas = false;
   open = true;
   flooded = false;
   readonly #deliver: (message: ServiceMessage) => void;

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { Question } from '../teaching/question.ts';
 import type { Headline } from '../analysis/situation.ts';
+import type { Delta } from '../base/delta.ts';
 import { RequestId } from '../engine/request-id.ts';
 import { ClusterSetup } from '../recording/cluster-setup.ts';
 import { Name } from '../sim/operation.ts';
@@ -8,7 +9,7 @@ import type { SideStatus } from '../systems/system.ts';
 import { ActResult, RecordingId, Writes } from './act-result.ts';
 import { DECIDING_EVENT, DECISION_CUES } from './deciding.ts';
 import { ENDING_EVENT } from './ending.ts';
-import { Count, type Contract } from './event.ts';
+import { Count, Deep, type Contract } from './event.ts';
 import { LESSON_EVENT } from './lesson.ts';
 import { QUESTION_EVENT } from './question.ts';
 import { Refusal, Reply } from './refusals.ts';
@@ -159,7 +160,12 @@ const CLASSROOM_EVENTS = {
         past: v.array(v.array(ActResult)),
         ended: v.boolean(),
       }),
-      text: "The full state of the classroom's acts and clusters, at most four times a second.",
+      text: "The full state of the classroom's acts and clusters, at most four times a second. A connection whose query has `classroom=deltas` gets it once, and `classroom-delta` from then on.",
+    },
+    'classroom-delta': {
+      roles: ['instructor', 'screen'],
+      schema: v.strictObject({ delta: Deep<Delta>() }),
+      text: 'What has changed in `classroom` since this connection last got either event. Sent only if the query has `classroom=deltas`. `patch` in `shared/base/delta.ts` applies it.',
     },
   },
 } as const satisfies Contract;

@@ -34,6 +34,8 @@ export const newRef = () => `test-ref-${++refs}`;
 export class Screen {
   readonly latest = {};
   bytes = 0;
+  /** How many of each event it has received. */
+  readonly counts: Record<string, number> = {};
   person = null;
   token = null;
   connection = null;
@@ -71,6 +73,7 @@ export class Screen {
     const connection = {
       ...{ open: true, congested: false, polls: false },
       send: (event, payload) => {
+        this.counts[event] = (this.counts[event] ?? 0) + 1;
         if (!connection.open || !VIEWS.includes(event)) return;
         const text = JSON.stringify(payload);
         this.bytes += text.length;

@@ -1,6 +1,7 @@
 import { io, type Socket } from 'socket.io-client';
 import { CONNECTION_REFUSALS, type ConnectionRefusal } from '../../../shared/wire/refusals.ts';
 import type { Hello, ServerPayload } from '../../../shared/wire/events.ts';
+import { expandDeltas } from './classroom-deltas.ts';
 import type { ConnectionStatus } from './status.ts';
 import { onPageResume } from './page-resume.ts';
 import type { ClassSocket } from './transport.ts';
@@ -34,8 +35,8 @@ export class ReconnectingSocket implements ClassSocket {
       autoConnect: false,
       // A socket that is closed and reopened must not reuse a cached manager.
       forceNew: true,
-      // Our pages follow a lesson by its slides, so the server need not send the `lesson` event.
-      query: { room, lessons: 'slides' },
+      // Our pages need neither the `lesson` event, since they follow the slides, nor the whole `classroom` each time.
+      query: { room, lessons: 'slides', classroom: 'deltas' },
       auth: (sendAuth) =>
         void Promise.resolve(hello()).then((greeting) =>
           greeting === null
@@ -57,7 +58,7 @@ export class ReconnectingSocket implements ClassSocket {
     this.#socket.on('disconnect', (reason) => this.#onDisconnect(reason));
     this.#socket.on('connect_error', (error) => this.#onConnectError(error));
     this.#socket.io.on('reconnect_attempt', () => setTimeout(() => this.#watchHandshake()));
-    this.#socket.onAny((event: string, payload: unknown) => onEvent(event, payload));
+    this.#socket.onAny(expandDeltas(onEvent, () => this.reconnect()));
     this.#stopWatching = onPageResume((absence) => this.#onPageResume(absence));
   }
 

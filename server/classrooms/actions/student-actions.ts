@@ -25,8 +25,8 @@ export class StudentActions {
     return { ok: true };
   }
 
-  operate({ seated, node }: Seat, ref: string, request: OperationRequest): ReturnType<Cluster['operate']> {
-    return this.#deps.lessons.operate(seated.cluster, node, ref, request);
+  operate(seat: Seat, ref: string, request: OperationRequest): ReturnType<Cluster['operate']> {
+    return this.#publishAfter(seat, this.#deps.lessons.operate(seat.seated.cluster, seat.node, ref, request));
   }
 
   async decide(seat: Seat, ref: string, decision: string, option: string): Promise<RequestResult<object>> {

@@ -60,20 +60,22 @@ export class StudentSessions {
 
   /** Reconnects a student whose token has been checked. */
   attach(person: PersonId, connection: Connection, resume: Resume): void {
-    const { act } = this.#deps;
+    const { act, screens } = this.#deps;
     const place = act.seatOf(person);
     // The seat was freed after the handshake. The browser finds out when it reconnects.
     if (place === null) return connection.disconnectWith('draining', 0);
     this.publish({ ...place, person, connection });
     place.seated.attach(person, place.node, connection, resume);
+    screens.clusterChanged(place.seated);
     act.wake();
   }
 
   /** `person`: null for a browser that has not joined. */
   detach(connection: Connection, person: PersonId | null): void {
-    const { act } = this.#deps;
-    const place = person === null ? null : act.seatOf(person);
-    (place?.seated ?? act.first).detach(connection, person);
+    const { act, screens } = this.#deps;
+    const seated = (person === null ? null : act.seatOf(person))?.seated ?? act.first;
+    seated.detach(connection, person);
+    screens.clusterChanged(seated);
   }
 
   /** Null if the student has no seat, or if a newer connection has replaced this one. */
@@ -84,7 +86,7 @@ export class StudentSessions {
       : null;
   }
 
-  /** Sends a student their view now, without waiting for the next periodic update. */
+  /** Sends a student their view now, without waiting for the rest of their cluster. */
   publish({ seated, person, node, connection }: Seat): void {
     this.#deps.screens.publishStudent(seated, person, node, connection);
   }

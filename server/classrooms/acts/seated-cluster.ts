@@ -54,6 +54,7 @@ export class SeatedCluster {
     const cluster = new Cluster(opened, deps, {
       isAttended: () => listener.isAttended(),
       decisionLimitMs: () => listener.decisionLimitMs(),
+      classSize: () => roster.size,
       summaryOf: (person, node) => this.classSummary(person, node),
       applied: (entries) => {
         if (entries.some(({ command }) => command.kind === 'seat' && command.by === 'bot'))

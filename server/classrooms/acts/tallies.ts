@@ -1,4 +1,4 @@
-import { countLost, summarize, type ClusterSummary } from '../../../shared/analysis/summary.ts';
+import { countLost, summarize } from '../../../shared/analysis/summary.ts';
 import type { ActClusterSummary } from '../../../shared/wire/classroom.ts';
 import type { Clock } from '../../clock.ts';
 import { CpuBudget } from '../../clusters/recording/cpu-budget.ts';
@@ -8,8 +8,8 @@ import type { Roster } from '../state/roster.ts';
 /** So old a summary may be before it is made anew, real milliseconds. */
 const FRESH_MS = 1000;
 
-/** Something that was found out about a cluster. `at`: real milliseconds. */
-type Found<T> = { readonly at: number; readonly what: T };
+/** Something that was found out about a cluster. `at`: real milliseconds. `basis`: what it was computed from. */
+type Found<T> = { readonly at: number; readonly basis: string; readonly what: T };
 
 /**
  * Summarises each cluster for a wall that shows many. Clusters are examined one at a time within a CPU budget, because
@@ -21,7 +21,7 @@ export class Tallies {
   readonly #clock: Clock;
   readonly #looking: CpuBudget;
   readonly #counting: CpuBudget;
-  readonly #known = new Map<SeatedCluster, Found<ClusterSummary>>();
+  readonly #known = new Map<SeatedCluster, Found<ActClusterSummary['summary']>>();
   readonly #lost = new Map<SeatedCluster, Found<number>>();
 
   constructor(roster: Roster, clock: Clock) {
@@ -31,13 +31,14 @@ export class Tallies {
     this.#counting = new CpuBudget(clock);
   }
 
-  /** Looks at the cluster that was not looked at for longest. To be called often. */
-  refresh(parts: readonly SeatedCluster[]): void {
-    if (parts.length < 2) return;
+  /** Looks at the cluster that was not looked at for longest. To be called often. True if a summary is new. */
+  refresh(parts: readonly SeatedCluster[]): boolean {
+    if (parts.length < 2) return false;
     this.#renew(this.#lost, this.#counting, parts, (part) => countLost(part.cluster.sequencer.simulation));
-    this.#renew(this.#known, this.#looking, parts, (part) =>
-      summarize(part.cluster.sequencer.simulation, this.#lost.get(part)?.what ?? 0),
-    );
+    return this.#renew(this.#known, this.#looking, parts, (part) => {
+      const summary = summarize(part.cluster.sequencer.simulation, this.#lost.get(part)?.what ?? 0);
+      return { ...summary, sides: summary.sides.map((side) => ({ ...side, groups: [...side.groups] })) };
+    });
   }
 
   /** Forgets the clusters of acts that are over. */
@@ -53,21 +54,24 @@ export class Tallies {
     cpuBudget: CpuBudget,
     parts: readonly SeatedCluster[],
     find: (part: SeatedCluster) => T,
-  ): void {
-    if (!cpuBudget.rested) return;
+  ): boolean {
+    if (!cpuBudget.rested) return false;
     const now = this.#clock.now();
     // The map is in the order of age: every cluster's tick comes here, so it must not be searched.
     const [oldest] = found.keys();
     const part = found.size < parts.length ? parts.find((one) => !found.has(one)) : oldest;
-    if (part === undefined || now - (found.get(part)?.at ?? -Infinity) < FRESH_MS) return;
-    const what = cpuBudget.do(() => find(part));
+    if (part === undefined || now - (found.get(part)?.at ?? -Infinity) < FRESH_MS) return false;
+    const { simulation } = part.cluster.sequencer;
+    const basis = `${simulation.seq} ${simulation.now} ${this.#lost.get(part)?.what ?? 0}`;
+    const before = found.get(part);
+    const what = before?.basis === basis ? before.what : cpuBudget.do(() => find(part));
     found.delete(part);
-    found.set(part, { at: now, what });
+    found.set(part, { at: now, basis, what });
+    return before?.basis !== basis;
   }
 
   summaryOf(part: SeatedCluster): ActClusterSummary {
     const { header, class: state } = part.cluster.sequencer.simulation;
-    const summary = this.#known.get(part)?.what ?? null;
     return {
       id: header.id,
       system: header.system,
@@ -76,10 +80,7 @@ export class Tallies {
       students: this.#roster.at(header.id).length,
       held: state.held,
       ended: state.ended,
-      summary:
-        summary === null
-          ? null
-          : { ...summary, sides: summary.sides.map((side) => ({ ...side, groups: [...side.groups] })) },
+      summary: this.#known.get(part)?.what ?? null,
     };
   }
 }

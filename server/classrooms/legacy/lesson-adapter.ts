@@ -66,5 +66,9 @@ export class LegacyLessonAdapter implements ViewAdapter {
 
 /** Each old event is sent just before the one that has replaced it. */
 function insertBefore(view: readonly Message[], successor: ServerEventName, legacy: Message): Message[] {
-  return view.flatMap((current) => (current.event === successor ? [legacy, current] : current));
+  return view.toSpliced(
+    view.findIndex(({ event }) => event === successor),
+    0,
+    legacy,
+  );
 }

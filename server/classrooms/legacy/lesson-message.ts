@@ -24,10 +24,7 @@ export function lessonMessage(driver: LessonDriver | null, roster: Roster): Mess
   return {
     event: 'lesson',
     key: JSON.stringify([act, index, done, waitsFor]),
-    send: (connection) =>
-      connection.send('lesson', {
-        lesson: { ...describeLesson(plan, points), point: index, done, waitsFor },
-      }),
+    payload: () => ({ lesson: { ...describeLesson(plan, points), point: index, done, waitsFor } }),
   };
 }
 

@@ -30,6 +30,7 @@ export class ClassroomFile {
   #waiting: Waiting[] = [];
   #writing = false;
   #closed = false;
+  #onChange: () => void = () => undefined;
   /** The file is rewritten when it would pass `limit`. Null at first and after a failed write: its end may be incomplete. */
   #size: { readonly bytes: number; readonly limit: number } | null = null;
 
@@ -61,6 +62,11 @@ export class ClassroomFile {
   /** The state as it was last written. */
   get state(): ClassroomState {
     return this.#state;
+  }
+
+  /** Sets the listener that is called whenever a new state has taken effect. */
+  onChange(listener: () => void): void {
+    this.#onChange = listener;
   }
 
   /**
@@ -113,12 +119,14 @@ export class ClassroomFile {
       this.#waiting = [];
       try {
         const next = batch.reduce((state, { change }) => change(state), this.#state);
-        if (next !== this.#state)
+        if (next !== this.#state) {
           await this.#save(
             next,
             batch.every(({ mode }) => mode === 'append'),
           );
-        this.#state = next;
+          this.#state = next;
+          this.#onChange();
+        }
         for (const { resolve } of batch) resolve();
       } catch (error) {
         for (const { reject } of batch) reject(error);

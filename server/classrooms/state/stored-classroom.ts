@@ -76,6 +76,11 @@ export class StoredClassroom {
     return this.#file.state.code;
   }
 
+  /** Sets the listener that is called whenever any section has changed. */
+  onChange(listener: () => void): void {
+    this.#file.onChange(listener);
+  }
+
   save(): Promise<void> {
     return this.#file.change((state) => ({ ...state }));
   }

@@ -22,6 +22,8 @@ export interface DebriefDeps {
   readonly log: Log;
   /** The furthest slide. */
   readonly reached: () => number;
+  /** A getter that returned null may now succeed. */
+  readonly onResult: () => void;
 }
 
 /** `retryAt`: real time from which a missing value may be asked for again. */
@@ -82,16 +84,21 @@ export class Debriefs {
   }
 
   #result<T>(jobs: Map<string, Job<T>>, key: string, work: () => Promise<T>): T | null {
-    const { clock, log } = this.#deps;
+    const { clock, log, onResult } = this.#deps;
     const known = jobs.get(key);
     if (known !== undefined && clock.now() < known.retryAt) return known.value;
     const job: Job<T> = { value: null, retryAt: Infinity };
     jobs.set(key, job);
     this.#queue = this.#queue.then(work).then(
-      (value) => void (job.value = value),
+      (value) => {
+        job.value = value;
+        onResult();
+      },
       (error: unknown) => {
-        if (error instanceof StoreError || error instanceof QueueFull) job.retryAt = clock.now() + RETRY_MS;
-        else if (!(error instanceof Cancelled))
+        if (error instanceof StoreError || error instanceof QueueFull) {
+          job.retryAt = clock.now() + RETRY_MS;
+          clock.after(RETRY_MS, onResult);
+        } else if (!(error instanceof Cancelled))
           log.error(describeError(error), 'a round could not be replayed');
       },
     );

@@ -52,6 +52,8 @@ export interface DriverDeps {
   readonly log: Log;
   /** The students of this cluster have something new to see. */
   readonly onChange: (cluster: Cluster) => void;
+  /** The rehearsal or a debrief is ready, so views must be published again. */
+  readonly onResult: () => void;
 }
 
 /**
@@ -92,9 +94,11 @@ export class LessonDriver {
       clock: deps.clock,
       log: deps.log,
       reached: () => this.#position.reached,
+      onResult: deps.onResult,
     });
     for (const cluster of clusters) this.add(cluster);
     this.#rehearsing = this.#rehearse();
+    void this.#rehearsing.then(deps.onResult);
   }
 
   get position(): LessonPosition {

@@ -155,9 +155,11 @@ export class ScriptPlayer {
     if (action.kind === 'wait' && this.#waiting?.step !== batch)
       this.#waiting = { step: batch, since: clock.now(), isSkipped: false };
     const hasChanged = this.#slide !== reached || describe(action) !== describe(this.#action);
+    const isLeavingPause = this.#slide !== reached && this.#action?.kind === 'done' && !this.#action.isFree;
     this.#action = action;
     this.#slide = reached;
-    this.#carryOut(action, progress);
+    // A new scene starts on the next tick, so that a lecture's phones get the slide before all its clusters write.
+    if (!isLeavingPause) this.#carryOut(action, progress);
     if (hasChanged) onChange();
   }
 

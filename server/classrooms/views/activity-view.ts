@@ -57,7 +57,7 @@ export function activityView(
       );
     }),
     hasPoll,
-    keys: keysOf(plan).map((key) => ({ key, label: storyName(plan.lesson, key) })),
+    keys: labelledKeysOf(plan),
     isPaused: player.isPaused,
     allowsFreePlay: slide?.isFree === true,
     result: task === 'result' ? resultOf(driver, student) : null,
@@ -94,6 +94,16 @@ function resultOf(driver: LessonDriver, { person, clusters, player }: Participan
     term: termAt(driver.plan, driver.position.reached),
     changed: asked.changed.includes(player.cluster.id),
   };
+}
+
+/** Computed once per lesson, because every phone's view has them. */
+const labelledKeys = new WeakMap<LessonPlan, Activity['keys']>();
+
+function labelledKeysOf(plan: LessonPlan): Activity['keys'] {
+  const keys =
+    labelledKeys.get(plan) ?? keysOf(plan).map((key) => ({ key, label: storyName(plan.lesson, key) }));
+  labelledKeys.set(plan, keys);
+  return keys;
 }
 
 function keysOf({ lesson, cards }: LessonPlan): string[] {

@@ -6,10 +6,12 @@ import type { ScreenConnections } from './screen-connections.ts';
 import { Publisher, type Message } from './publisher.ts';
 import { Snapshot, type ViewSources } from './snapshot.ts';
 
-/** Everybody's view is compared with what they have this often, in real milliseconds. */
-const EVERY_MS = 250;
-/** Students whose views are compared each time. The clusters of a larger class take turns. */
+/** Changes that are not urgent are collected for this long, in real milliseconds. */
+const ROUND_MS = 250;
+/** Students who get such changes in one round. The clusters of a larger class take turns. */
 const STUDENTS_PER_ROUND = 100;
+/** Consoles and walls also show what changes without an event, such as a phone that has stopped answering. */
+const REFRESH_MS = 1000;
 
 /** Adapts views for clients of earlier releases, just before they are sent. */
 export interface ViewAdapter {
@@ -22,16 +24,26 @@ export interface ViewAdapter {
   adaptConsoleView(view: readonly Message[], connection: Connection): readonly Message[];
 }
 
-/** Keeps every connected screen up to date. Nobody has to report a change; the other methods only make it arrive sooner. */
+/**
+ * Publishes views when their sources have changed. The `publish` methods do so at once. The others only note a change,
+ * so that changes in quick succession become one update.
+ */
 export class Screens {
   readonly #sources: () => ViewSources;
   readonly #screenConnections: ScreenConnections;
   readonly #adapter: ViewAdapter;
   readonly #clock: Clock;
   readonly #publisher = new Publisher();
-  #publishedAt = -Infinity;
-  /** Counts the clusters whose students have had their turn. */
-  #turn = 0;
+  /** Clusters whose students' views may be out of date, oldest first. */
+  readonly #stale = new Set<SeatedCluster>();
+  /** Clusters to publish at their next tick, and whether they have already waited for a write. */
+  readonly #urgent = new Map<SeatedCluster, { hasWaited: boolean }>();
+  /** Each cluster's virtual time at its last tick. */
+  readonly #times = new WeakMap<SeatedCluster, number>();
+  #isClassStale = false;
+  #areScreensStale = false;
+  #roundAt = -Infinity;
+  #screensPublishedAt = -Infinity;
 
   constructor(
     sources: () => ViewSources,
@@ -45,50 +57,103 @@ export class Screens {
     this.#clock = clock;
   }
 
-  /** `now`: real milliseconds. */
-  tick(now: number): void {
-    const sources = this.#sources();
-    const { seated } = sources.act;
-    if (this.#screenConnections.size > 0) sources.tallies.refresh(seated);
-    if (now - this.#publishedAt < EVERY_MS) return;
-    const snapshot = this.#publishScreens(sources);
-    for (
-      let clusters = 0, students = 0;
-      clusters < seated.length && students < STUDENTS_PER_ROUND;
-      clusters++
-    ) {
-      const next = seated[this.#turn++ % seated.length] ?? sources.act.first;
-      this.publishCluster(next, snapshot);
-      students += next.cluster.seats.connected;
+  /** Any view may have changed. */
+  classChanged(): void {
+    this.#isClassStale = this.#areScreensStale = true;
+  }
+
+  /** The views of a cluster's students may have changed, and those of consoles and walls. */
+  clusterChanged(seated: SeatedCluster): void {
+    this.#stale.add(seated);
+    this.#areScreensStale = true;
+  }
+
+  /** Like `clusterChanged`, for something that students are waiting for, such as a card. */
+  publishSoon(seated: SeatedCluster): void {
+    if (!this.#urgent.has(seated)) this.#urgent.set(seated, { hasWaited: false });
+    this.#areScreensStale = true;
+  }
+
+  /** Call it on each tick of each cluster. `now`: real milliseconds. */
+  tick(seated: SeatedCluster, now: number): void {
+    const { simulation, busy } = seated.cluster.sequencer;
+    if (this.#times.get(seated) !== simulation.now) {
+      this.#times.set(seated, simulation.now);
+      this.#areScreensStale = true;
     }
+    const urgent = this.#urgent.get(seated);
+    // The entry that is being written often belongs to the same change, as a new pace does to the end of a scene.
+    if (urgent?.hasWaited === false && busy) urgent.hasWaited = true;
+    else if (urgent !== undefined) this.#publishWithFrames(seated);
+    if (this.#screenConnections.size > 0) this.#refreshTallies();
+    if (now - this.#roundAt >= ROUND_MS) this.#publishRound(now);
   }
 
   publishAll(): void {
     const sources = this.#sources();
-    const snapshot = this.#publishScreens(sources);
+    const snapshot = new Snapshot(sources);
+    this.#roundAt = this.#clock.now();
+    this.#isClassStale = false;
+    this.#stale.clear();
+    this.#urgent.clear();
+    this.#publishScreens(sources, snapshot);
     for (const seated of sources.act.seated) this.publishCluster(seated, snapshot);
   }
 
   publishCluster(seated: SeatedCluster, snapshot = new Snapshot(this.#sources())): void {
+    this.#stale.delete(seated);
     seated.cluster.seats.notify(({ person, node, connection }) =>
       this.publishStudent(seated, person, node, connection, snapshot),
     );
   }
 
+  /** Returns whether the student's view has changed. */
   publishStudent(
     seated: SeatedCluster,
     person: PersonId,
     node: NodeId,
     connection: Connection,
     snapshot = new Snapshot(this.#sources()),
-  ): void {
+  ): boolean {
     const view = snapshot.studentView(seated, person, node);
-    this.#publisher.publish(connection, this.#adapter.adaptStudentView(view, seated, person, node));
+    return this.#publisher.publish(connection, this.#adapter.adaptStudentView(view, seated, person, node));
   }
 
-  #publishScreens(sources: ViewSources): Snapshot {
+  /** A phone that gets a new view also gets its node's latest inputs, so that the two agree. */
+  #publishWithFrames(seated: SeatedCluster): void {
+    const snapshot = new Snapshot(this.#sources());
+    const { seats } = seated.cluster;
+    this.#urgent.delete(seated);
+    this.#stale.delete(seated);
+    seats.notify(({ person, node, connection }) => {
+      if (this.publishStudent(seated, person, node, connection, snapshot)) seats.sendFrame(person);
+    });
+  }
+
+  #refreshTallies(): void {
+    const { tallies, act } = this.#sources();
+    if (tallies.refresh(act.seated)) this.#areScreensStale = true;
+  }
+
+  #publishRound(now: number): void {
+    const sources = this.#sources();
     const snapshot = new Snapshot(sources);
-    this.#publishedAt = this.#clock.now();
+    this.#roundAt = now;
+    if (this.#areScreensStale || now - this.#screensPublishedAt >= REFRESH_MS)
+      this.#publishScreens(sources, snapshot);
+    if (this.#isClassStale) for (const seated of sources.act.seated) this.#stale.add(seated);
+    this.#isClassStale = false;
+    let students = 0;
+    for (const seated of this.#stale) {
+      if (students >= STUDENTS_PER_ROUND) break;
+      this.publishCluster(seated, snapshot);
+      students += seated.cluster.seats.connected;
+    }
+  }
+
+  #publishScreens(sources: ViewSources, snapshot: Snapshot): void {
+    this.#areScreensStale = false;
+    this.#screensPublishedAt = this.#clock.now();
     sources.tallies.keep(sources.act.seated);
     this.#screenConnections.notify((connection, role, seated) => {
       this.#publisher.publish(
@@ -98,6 +163,5 @@ export class Screens {
           : this.#adapter.adaptConsoleView(snapshot.consoleView(seated), connection),
       );
     });
-    return snapshot;
   }
 }

@@ -38,6 +38,7 @@ export class Snapshot {
   readonly #slide = once(() => this.#computeSlide());
   readonly #ending = once(() => endingView(this.#sources.stored, this.#sources.isPodiumShown));
   readonly #classroom = once(() => this.#computeClassroom());
+  readonly #classroomKey = once(() => JSON.stringify(this.#classroom()));
 
   constructor(sources: ViewSources) {
     this.#sources = sources;
@@ -118,14 +119,11 @@ export class Snapshot {
   #watcherView(seated: SeatedCluster, isInstructor: boolean): Message[] {
     const { stored, act, owner } = this.#sources;
     const { shown } = stored.questions;
+    const own = { looksAt: seated.cluster.id, sharing: isInstructor ? this.#sharing() : [] };
     return [
       ...(owner === null ? [] : [message('owner', owner)]),
       ...(act.ended ? [message('ending', this.#ending())] : []),
-      message('classroom', {
-        ...this.#classroom(),
-        looksAt: seated.cluster.id,
-        sharing: isInstructor ? this.#sharing() : [],
-      }),
+      message('classroom', { ...this.#classroom(), ...own }, JSON.stringify(own) + this.#classroomKey()),
       message('question', {
         question: shown === null ? null : watcherQuestion(shown, stored.roster, act.clusters, isInstructor),
       }),
@@ -156,19 +154,28 @@ export class Snapshot {
 
   #sharing(): ServerPayload<'classroom'>['sharing'] {
     const { roster } = this.#sources.stored;
-    return roster.all.flatMap((person) => {
-      const place = roster.placeOf(person);
-      if (place === null || roster.at(place.cluster, place.node).length < 2) return [];
-      return [{ person, name: roster.nameOf(person) ?? '', ...place }];
-    });
+    const sharers =
+      sharersByRoster.get(roster.present) ??
+      roster.present.flatMap((person) => {
+        const place = roster.placeOf(person);
+        if (place === null || roster.at(place.cluster, place.node).length < 2) return [];
+        return [{ person, name: roster.nameOf(person) ?? '', ...place }];
+      });
+    sharersByRoster.set(roster.present, sharers);
+    return sharers;
   }
 }
+
+/** Keyed by identity: any change to a student creates a new list of those present. */
+const sharersByRoster = new WeakMap<readonly PersonId[], ServerPayload<'classroom'>['sharing']>();
+
+const NO_QUESTION = message('question', { question: null });
 
 /** Students share question views, so each is serialized once. */
 const questionMessages = new WeakMap<object, Message>();
 
 function questionMessage(question: ServerPayload<'question'>['question']): Message {
-  if (question === null) return message('question', { question });
+  if (question === null) return NO_QUESTION;
   const known = questionMessages.get(question) ?? message('question', { question });
   questionMessages.set(question, known);
   return known;

@@ -13,6 +13,8 @@ export interface Connection {
   readonly congested: boolean;
   /** It uses long polling because its network blocks WebSockets. */
   readonly polls: boolean;
+  /** It has asked for `classroom-delta` events. */
+  readonly acceptsDeltas: boolean;
   send<E extends ServerEventName>(event: E, payload: ServerPayload<E>): void;
   /** Sends the reason and closes the connection. */
   disconnectWith(reason: GoneReason, retryAfterMs?: number): void;

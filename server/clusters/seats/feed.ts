@@ -15,6 +15,8 @@ const RETAINED_INPUTS = 1000;
 const RETENTION_MS = 10_000;
 /** The interval between frames when time passes but the node has no inputs. */
 const IDLE_FRAME_MS = 1000;
+/** For this long after a request, its node's frames are not delayed, so that the outcome arrives promptly. */
+const PROMPT_MS = 1000;
 const REPORT_EVERY_MS = 5000;
 /** A digest report later than this indicates a bad connection or a slow phone. */
 const LATE_MS = 2500;
@@ -44,6 +46,8 @@ export class Feed {
   #expectedDigest: { readonly inputs: number; readonly digest: string; readonly at: number } | null = null;
   /** The browser has missed inputs and needs the full state. */
   #behind = false;
+  #hasNewRequest = false;
+  #promptUntil = -Infinity;
 
   constructor(source: FeedSource, inputs: number, firstReportAt: number) {
     this.#source = source;
@@ -54,6 +58,7 @@ export class Feed {
   take(input: SeatInput): void {
     flatten(input, this.#pending);
     this.#count++;
+    if (input.input.kind === 'operation') this.#hasNewRequest = true;
   }
 
   /** Attaches a browser and sends it the inputs that it missed or, failing that, the full state. */
@@ -103,12 +108,15 @@ export class Feed {
     this.#lastSentTime = this.#source.now;
   }
 
-  /** Sends the inputs since the last frame. */
-  flush(realNow: number): void {
+  /** Sends the inputs since the last frame, unless that was less than `gapMs` ago. */
+  flush(realNow: number, gapMs = 0): void {
     if (this.#connection === null) {
       if (this.#count > 0) this.#retainPending(realNow);
       return;
     }
+    if (this.#hasNewRequest) this.#promptUntil = realNow + PROMPT_MS;
+    this.#hasNewRequest = false;
+    if (!this.#behind && realNow - this.#sentAt < gapMs && realNow >= this.#promptUntil) return;
     if (this.#connection.congested) {
       this.#behind = true;
       this.#retainPending(realNow);

@@ -24,6 +24,8 @@ export function seatOf({ world }: Simulation, heard: HeardTable, node: NodeId): 
 
 /** Time spent sending per tick, after which incoming messages are handled. */
 const BUDGET_MS = 15;
+/** A frame costs about the same however many inputs it has, so a class of more than 200 gets fewer and larger ones. */
+const CLASS_FRAMES_PER_SECOND = 2000;
 
 export interface FeedsDeps {
   readonly simulation: Simulation;
@@ -104,14 +106,15 @@ export class Feeds {
 
   /**
    * Flushes half of the feeds, or as many as the budget allows; the next call continues with the rest. Under load,
-   * frames become fewer and larger.
+   * frames become fewer and larger. `classSize`: the students in all clusters of the class.
    */
-  flush(): void {
+  flush(classSize: number): void {
+    const gapMs = (1000 * classSize) / CLASS_FRAMES_PER_SECOND;
     const deadline = this.#clock.now() + BUDGET_MS;
     for (let left = Math.ceil(this.#feeds.size / 2); left > 0; left--) {
       const now = this.#clock.now();
       if (now > deadline) return;
-      this.#next()?.flush(now);
+      this.#next()?.flush(now, gapMs);
     }
   }
 

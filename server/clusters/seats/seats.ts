@@ -93,6 +93,11 @@ export class Seats {
     this.#feeds.get(person)?.detach();
   }
 
+  /** Sends a student their node's latest inputs now, if there are any. */
+  sendFrame(person: PersonId): void {
+    this.#feeds.get(person)?.flush(this.#clock.now());
+  }
+
   /** Checks a browser's digest, and resends the full state on a mismatch. */
   report(person: PersonId, inputs: number, digest: string): boolean {
     const agrees = this.#feeds.get(person)?.compare(inputs, digest);

@@ -1,0 +1,43 @@
+import type { IncomingMessage } from 'node:http';
+
+type EngineTransport = { readonly name: string; writable: boolean; emit(event: 'ready'): unknown };
+
+/** An engine.io connection. It queues packets while its transport is not writable, and sends them on `ready`. */
+export interface EngineSocket {
+  readonly request: IncomingMessage;
+  readonly transport: EngineTransport;
+  on(event: 'packetCreate' | 'flush' | 'drain', listener: () => void): unknown;
+}
+
+/** The connections that are collecting a batch, with the transport that is paused meanwhile. */
+const batches = new WeakMap<object, EngineTransport>();
+
+/**
+ * Sends all packets that one task creates for a WebSocket, such as a view and an acknowledgement, in one system call.
+ * By itself, engine.io sends the first packet alone. In a lecture, these calls are the server's largest cost.
+ */
+export function batchWrites(socket: EngineSocket): void {
+  socket.on('packetCreate', () => {
+    const { transport } = socket;
+    if (!transport.writable || transport.name !== 'websocket') return;
+    transport.writable = false;
+    batches.set(socket, transport);
+    process.nextTick(sendBatch, socket);
+  });
+  socket.on('flush', () => socket.request.socket.cork());
+  socket.on('drain', () => socket.request.socket.uncork());
+}
+
+/** Sends the packets that have been collected, without waiting for the end of the task. */
+export function sendBatch(socket: object): void {
+  const transport = batches.get(socket);
+  if (transport === undefined) return;
+  batches.delete(socket);
+  transport.writable = true;
+  transport.emit('ready');
+}
+
+/** Whether a connection's packets are queued only until the current task ends, and not because it is slow. */
+export function isBatching(socket: object): boolean {
+  return batches.has(socket);
+}

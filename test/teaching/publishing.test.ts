@@ -1,0 +1,94 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { Snapshot } from '../../server/classrooms/views/snapshot.ts';
+import { newRef, VirtualClass, type Screen } from './virtual-class.ts';
+
+vi.setConfig({ testTimeout: 60_000 });
+
+const LESSON = '01-who-may-write';
+
+/** Counts the views of one kind that are built from now on. */
+function countViews(kind: 'studentView' | 'wallView') {
+  const spy = vi.spyOn(Snapshot.prototype, kind);
+  onTestFinished(() => spy.mockRestore());
+  return spy.mock.calls;
+}
+
+/** The events that a screen gets while `work` runs. */
+async function eventsDuring(screen: Screen, work: () => Promise<unknown>): Promise<Record<string, number>> {
+  const before = { ...screen.counts };
+  await work();
+  const added = Object.entries(screen.counts).map(([event, count]) => [event, count - (before[event] ?? 0)]);
+  return Object.fromEntries(added.filter(([, count]) => count !== 0));
+}
+
+test('while nothing changes, no phone’s view is built, and the wall’s once a second', async () => {
+  const room = await VirtualClass.open(LESSON, 10);
+  await room.playTo('predict', 'question');
+  await room.pass(3000);
+  const [phones, walls] = [countViews('studentView'), countViews('wallView')];
+  expect(await eventsDuring(room.wall, () => room.pass(10_000))).toEqual({});
+  expect(phones.length).toBe(0);
+  expect(walls.length).toBe(10);
+});
+
+test('Next builds and sends each phone’s view once, before the acknowledgement', async () => {
+  const room = await VirtualClass.open(LESSON, 10);
+  await room.until(() => room.teacher.slide.content.scene !== null);
+  const before = room.students.map(({ counts }) => counts['activity']);
+  const views = countViews('studentView');
+  const cue = { kind: 'slide', move: 'next', act: 1, from: 0 };
+  await room.teacher.send('cue', { ref: newRef(), cue });
+  expect(room.students.map(({ counts }, i) => counts['activity'] - before[i])).toEqual(Array(10).fill(1));
+  expect(views.length).toBe(10);
+});
+
+test('a vote is one event for the voter, one update for the wall, and nothing for other phones', async () => {
+  const room = await VirtualClass.open(LESSON, 10);
+  await room.playTo('predict', 'question');
+  await room.pass(3000);
+  const [voter, other] = room.students;
+  const voted = room.vote(voter, 1).then(() => room.pass(300));
+  const events = await Promise.all(
+    [voter, other, room.wall].map((screen) => eventsDuring(screen, () => voted)),
+  );
+  expect(events).toEqual([{ question: 1 }, {}, { question: 1, slide: 1 }]);
+});
+
+test.each([LESSON, '31-box-office'])(
+  'in %s no change goes unpublished: a reload shows nothing new',
+  async (lesson) => {
+    const room = await VirtualClass.open(lesson, 7);
+    for (let slide = 0; slide < 6; slide++) {
+      await room.until(() => room.teacher.notes.next.does === 'slide');
+      // Debriefs arrive some time after their slide.
+      await room.until(() => room.wall.slide.content.report !== null);
+      await room.pass(500);
+      for (const phone of room.students) {
+        const shown = { ...phone.latest };
+        expect(room.reload(phone).latest).toEqual(shown);
+      }
+      await room.press('next');
+    }
+  },
+);
+
+test('a change to the class reaches phones that did not cause it', async () => {
+  const room = await VirtualClass.open(LESSON, 5);
+  await room.pass(3000);
+  await room.join();
+  await room.pass(500);
+  expect(room.students[0].latest['part']).toMatchObject({ clusters: 2 });
+});
+
+test('a phone in a class of 1,000 gets two frames a second, and ten after its own request', async () => {
+  const room = await VirtualClass.open({ form: { system: 'etcd', nodes: 3, seed: 1 } }, 2);
+  const [phone] = room.students;
+  const framesIn = async (ms: number) => (await eventsDuring(phone, () => room.pass(ms)))['frame'];
+  await room.pass(3000);
+  expect(await framesIn(2000)).toBe(20);
+  vi.spyOn(room.classroom.stored.roster, 'size', 'get').mockReturnValue(1000);
+  expect(await framesIn(2000)).toBe(4);
+  await phone.send('operate', { ref: newRef(), request: { kind: 'write', key: 'colour', value: 'red' } });
+  expect(await framesIn(1000)).toBe(10);
+  expect(await framesIn(2000)).toBeLessThanOrEqual(4);
+});

@@ -1,5 +1,6 @@
 import { acts } from './acts.ts';
 import { arrivals } from './arrivals.ts';
+import { boxOffice } from './box-office.ts';
 import { checker } from './checker.ts';
 import { checkpoints } from './checkpoints.ts';
 import { classes } from './classes.ts';
@@ -19,6 +20,7 @@ import { spacetime } from './spacetime.ts';
 /** Every benchmark, in the order in which they run. A new one is a file of this folder and a name here. */
 const BENCHES: readonly Bench[] = [
   lecture,
+  boxOffice,
   kernel,
   longRuns,
   recording,

@@ -1,5 +1,6 @@
-import { randomUUID } from 'node:crypto';
+import { randomInt, randomUUID } from 'node:crypto';
 import { io, type Socket } from 'socket.io-client';
+import { patch } from '../../../shared/base/delta.ts';
 import type { Activity } from '../../../shared/teaching/slide.ts';
 import { WIRE_VERSION } from '../../../shared/wire/event.ts';
 import type { ClientToServer, ServerPayload, ServerToClient } from '../../../shared/wire/events.ts';
@@ -16,13 +17,16 @@ export type Sighting = 'seat' | 'class' | 'step' | 'grade' | 'cut';
 export type Orders = typeof ORDERS;
 
 type Client = Socket<ServerToClient, ClientToServer>;
+type Classroom = ServerPayload<'classroom'>;
 type Phone = { readonly client: Client; question: ServerPayload<'question'>['question'] };
 
 const phones: Phone[] = [];
-const screens: { readonly client: Client; clusters: readonly string[] }[] = [];
+const screens: { readonly client: Client; classroom: Classroom | null }[] = [];
 /** When each client first saw something since the last `watch`. */
 const sightings = new Map<Sighting, Map<object, number>>();
 let onSighting = (): void => undefined;
+/** How long each decision took to be acknowledged. */
+const decisionRoundTrips: number[] = [];
 const counts = { inputs: 0, frames: 0 };
 
 const ORDERS = {
@@ -46,8 +50,10 @@ const ORDERS = {
   /** Each screen looks at a different cluster. */
   async spreadScreens(): Promise<void> {
     await Promise.all(
-      screens.map(({ client, clusters }, i) =>
-        client.emitWithAck('look', { cluster: clusters[i % clusters.length] ?? null }),
+      screens.map(({ client, classroom }, i) =>
+        client.emitWithAck('look', {
+          cluster: classroom?.clusters[i % classroom.clusters.length]?.id ?? null,
+        }),
       ),
     );
   },
@@ -103,6 +109,21 @@ const ORDERS = {
     timers.forEach(clearTimeout);
     return roundTrips;
   },
+
+  /** From now on, each student makes each decision after thinking for `minMs` to `maxMs`. */
+  startDeciding(minMs: number, maxMs: number): void {
+    for (const { client } of phones) {
+      let last: string | null = null;
+      client.on('turn', ({ turn: { open } }) => {
+        if (open === null || open.id === last) return;
+        last = open.id;
+        const option = open.options[randomInt(open.options.length)] ?? '';
+        setTimeout(() => void decide(client, open.id, option), randomInt(minMs, maxMs));
+      });
+    }
+  },
+
+  decisionRoundTrips: (): number[] => decisionRoundTrips,
 
   /** Node inputs and frames that reach the phones, per second. */
   async count(forMs: number): Promise<typeof counts> {
@@ -177,6 +198,13 @@ function followLesson(client: Client): void {
   });
 }
 
+async function decide(client: Client, decision: string, option: string): Promise<void> {
+  const sent = monotonicMs();
+  const answer = await client.emitWithAck('decide', { ref: randomUUID(), decision, option });
+  if (!answer.ok) throw new Error(`a decision was refused: ${answer.message}`);
+  decisionRoundTrips.push(monotonicMs() - sent);
+}
+
 /** A frame is a flat list of inputs, each with a length that its code decides. */
 function countInputs(flat: readonly unknown[]): number {
   const lengths = [0, 3, 4, 4, 2, 1, 1, 1, 1, 0, 0, 1];
@@ -187,10 +215,15 @@ function countInputs(flat: readonly unknown[]): number {
 
 async function openScreen(url: string, code: string): Promise<void> {
   const auth = { wire: WIRE_VERSION, role: 'screen' };
-  const client: Client = io(url, { transports: ['websocket'], forceNew: true, query: { room: code }, auth });
-  const screen: (typeof screens)[number] = { client, clusters: [] };
+  const query = { room: code, classroom: 'deltas' };
+  const client: Client = io(url, { transports: ['websocket'], forceNew: true, query, auth });
+  const screen: (typeof screens)[number] = { client, classroom: null };
   screens.push(screen);
-  client.on('classroom', ({ clusters }) => (screen.clusters = clusters.map(({ id }) => id)));
+  client.on('classroom', (classroom) => (screen.classroom = classroom));
+  client.on(
+    'classroom-delta',
+    ({ delta }) => (screen.classroom = patch(screen.classroom, delta) as Classroom),
+  );
   client.on('entries', ({ entries }) => {
     if (entries.some(({ command }) => command.kind === 'cut')) see('cut', client);
   });

@@ -59,6 +59,12 @@ export class Server {
     return Number(new RegExp(`${field}:\\s+(\\d+)`).exec(status)?.[1] ?? NaN);
   }
 
+  /** Characters sent to all browsers so far. */
+  async sentCharacters(): Promise<number> {
+    const metrics = await (await fetch(`${this.url}/metrics`)).text();
+    return Number(/^quorum_call_sent_characters_total (\d+)/m.exec(metrics)?.[1] ?? NaN);
+  }
+
   /** Resolves when it listens; after a `kill`, on the same port. */
   async start(): Promise<void> {
     const own = { PORT: String(this.#port), HOST: '127.0.0.1', DATA_DIR: this.folder, LOG_LEVEL: 'error' };
@@ -107,7 +113,7 @@ export class Server {
     const instructor: Instructor = io(this.url, {
       transports: ['websocket'],
       forceNew: true,
-      query: { room: code, lessons: 'slides' },
+      query: { room: code, lessons: 'slides', classroom: 'deltas' },
       auth: { wire: WIRE_VERSION, role: 'instructor', secret },
       ackTimeout: 30_000,
     });

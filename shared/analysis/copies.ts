@@ -61,7 +61,7 @@ function storedIn({ data, leases = {} }: ReplicaView, key: string): readonly Sto
   const queue = keysOf(data).filter((entry) => entry.startsWith(`${key}/`));
   // Without revisions, the entries are numbered in their names.
   const placeOf = (entry: string): number =>
-    lookUp(data, entry)?.revision ?? Number(/\d+$/.exec(entry)?.[0] ?? 0);
+    lookUp(data, entry)?.revision ?? Number(/\d{10}$/.exec(entry)?.[0] ?? 0);
   const [first] = queue.sort((a, b) => placeOf(a) - placeOf(b));
   return first === undefined ? [] : (lookUp(data, first)?.values ?? []).map(requester);
 }

@@ -37,10 +37,12 @@ export function upgradeView(view: ReplicaView, node: NodeId, run: Run): ReplicaV
     if (holder !== undefined) leases[lock] = { holder, token: Number(token), until: Number(until) };
   }
   const branches = facts(/^prepared for /).map(([, text]) => text);
-  const prepared = [...branches.join(', ').matchAll(/([^\s=]+)=(-?\d+)/g)].map(([, key = '', value]) => ({
-    key,
-    value: Number(value),
-  }));
+  const prepared = [...branches.join(', ').matchAll(/(?:^| )([^\s=]+)=(-?\d+)/g)].map(
+    ([, key = '', value]) => ({
+      key,
+      value: Number(value),
+    }),
+  );
   const guess = (['commit', 'abort'] as const).find(
     (option) => branches[0] === `decided for itself: ${option}`,
   );

@@ -80,7 +80,7 @@ function loggedOnly(subject: Subject, node: NodeId): LogEntry[] {
   const last = others.flatMap((key) => log.findLast((entry) => entry.key === key) ?? []);
   return logCells(
     subject,
-    last.filter(({ state, value }) => state === 'committed' && value !== null),
+    last.filter(({ state, value, index }) => state === 'committed' && value !== null && index === undefined),
   );
 }
 

@@ -6,7 +6,8 @@ import type { SceneNode } from '../../shared/scene/model.ts';
 import { nodeIn, run } from '../support/scenes.ts';
 
 const draw = (node: SceneNode) => render(NodeCard, { node }).container;
-const textsOf = (card: Element, selector: string) => [...card.querySelectorAll(selector)].map((part) => part.textContent.replace(/\s+/g, ' ').trim());
+const textsOf = (card: Element, selector: string) =>
+  [...card.querySelectorAll(selector)].map((part) => part.textContent.replace(/\s+/g, ' ').trim());
 
 test('an uncommitted write has a question mark, beside the value and in the log', () => {
   const etcd = run({
@@ -38,10 +39,13 @@ test('chat messages are bubbles with their senders, and stay text', () => {
 
 test('a node that only sends requests is a person', () => {
   const scene = run({ system: 'single-copy', steps: [] }).at(1000);
-  expect(['n1', 'n2'].map((node) => draw(nodeIn(scene, node)).querySelectorAll('.person').length)).toEqual([0, 1]);
+  expect(['n1', 'n2'].map((node) => draw(nodeIn(scene, node)).querySelectorAll('.person').length)).toEqual([
+    0, 1,
+  ]);
 });
 
 test('an error has an icon, so that it does not depend on its colour', () => {
-  const icons = (tone: 'plain' | 'bad') => render(NoteLine, { note: { text: 'total 400', tone } }).container.querySelectorAll('svg').length;
+  const icons = (tone: 'plain' | 'bad') =>
+    render(NoteLine, { note: { text: 'total 400', tone } }).container.querySelectorAll('svg').length;
   expect([icons('plain'), icons('bad')]).toEqual([0, 1]);
 });

@@ -83,9 +83,7 @@ export class Cluster {
       clock,
       summaryOf: (person, node) => host.summaryOf(person, node),
     });
-    this.presence = new Presence(simulation, clock, settings, opened.stopped, (command, ref) => {
-      this.sequencer.submit(command, { ref, durable: false }).catch(() => undefined);
-    });
+    this.presence = new Presence(this.sequencer, clock, settings, opened.stopped);
     const read = () => readText(store, this.id);
     this.#operationNames = new OperationNames(simulation, read);
     this.seats = new Seats(this.#feeds, this.presence, clock);

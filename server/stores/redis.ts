@@ -58,7 +58,7 @@ export async function connectRedis(
 
 type Client = ReturnType<typeof clientOf>;
 
-/** `mayRetry`: whether to reconnect after a failed or lost connection. */
+/** `mayRetry`: whether to reconnect after a failed or lost connection. It is told each failure. */
 function clientOf(
   { createClient, RESP_TYPES }: typeof Package,
   url: string,
@@ -152,7 +152,12 @@ class RedisConnection implements Redis {
         throw new RedisRefusal(error.message);
       }
       if (performance.now() - this.#lastReplyAt > RECONNECT_AFTER_MS) this.#reconnect();
-      throw new RedisNoReply(error instanceof Error ? error.message : String(error));
+      const reason = error instanceof Error ? error.message : String(error);
+      // Being offline alone would make revoked credentials look like an outage.
+      const isOffline = error instanceof this.#package.ClientOfflineError;
+      throw new RedisNoReply(
+        isOffline ? `${reason}; last connection error: ${this.#failure.message}` : reason,
+      );
     }
   }
 
@@ -165,7 +170,10 @@ class RedisConnection implements Redis {
     if (this.#isClosed) return;
     this.#lastReplyAt = this.#reconnectedAt = performance.now();
     const old = this.#client;
-    this.#client = clientOf(this.#package, this.#url, () => true);
+    this.#client = clientOf(this.#package, this.#url, (cause) => {
+      this.#failure = cause;
+      return true;
+    });
     this.#client.connect().catch(() => undefined);
     if (old.isOpen) old.destroy();
   }

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { connectRedis, type Redis } from '../../server/stores/redis.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import { openClass, until, type OpenedClass } from '../support/app.ts';
-import { BrowserLine, join, newRef, studentHello } from '../support/browser-line.ts';
+import { BrowserLine, connectInstructor, join, newRef, studentHello } from '../support/browser-line.ts';
 import { startAppOnRedis } from '../support/redis-app.ts';
 import { SAFE, startRedis, type RedisServer } from '../support/redis-server.ts';
 
@@ -190,4 +190,39 @@ test('a replica that is promoted without the last writes: the class is shorter, 
   expect(await kept()).toBe(5);
   await write(5);
   expect(await kept()).toBe(10);
+});
+
+test('a student who reconnects while Redis stalls is present afterwards', async () => {
+  const { server, app, room, ana, write, comeBack } = await start();
+  const teacher = await connectInstructor(app.url, room.code, room.secret);
+  const presence = () =>
+    app.app.registry.classrooms[0]?.act.first.cluster.sequencer.simulation.class.seats[ana.node]?.is;
+  ana.line.close();
+  await until('Ana is away', () => presence() === 'away');
+  await server.signal('SIGSTOP');
+  await teacher
+    .request('everywhere', { ref: newRef(), command: { kind: 'lock', locked: true } })
+    .catch(() => null);
+  const back = comeBack();
+  await new Promise((resolve) => setTimeout(resolve, 500));
+  await server.signal('SIGCONT');
+  await back;
+  await write(1);
+  await until('Ana is present', () => presence() === 'here');
+  expect(app.app.registry.classrooms[0]?.act.studentsConnected).toBe(1);
+});
+
+test('credentials that Redis no longer accepts are named as the reason', async () => {
+  const server = await startRedis();
+  const admin = await connectRedis(server.url);
+  onTestFinished(() => admin.close());
+  const addUser = () => admin.send(['ACL', 'SETUSER', 'class', 'on', '>s3cret', '~*', '+@all']);
+  await addUser();
+  const app = await startAppOnRedis(server.url.replace('//', '//class:s3cret@'));
+  const health = async () => (await fetch(`${app.url}/healthz`)).text();
+  await admin.send(['ACL', 'DELUSER', 'class']);
+  await until('the refusal is reported', async () => (await health()).includes('WRONGPASS'), 20_000);
+  expect(await health()).not.toContain('s3cret');
+  await addUser();
+  await until('the server has recovered', async () => (await health()).includes('"ok":true'), 20_000);
 });

@@ -23,6 +23,7 @@ import { FOLDER, type Trouble } from './server.ts';
  *    a lesson can be given to its end.
  * P9 A recording played from its start agrees with all its checkpoints.
  * P10 Nobody who does not belong to a class learns or changes anything of it.
+ * P11 Once a recording can be written, it has everybody who is connected as present, and other students as away.
  *
  * People and the world around them tell here what they see; the first promise that is not kept ends the run.
  */

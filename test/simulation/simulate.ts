@@ -5,6 +5,7 @@ import { Lives } from './lives.ts';
 import { chanceOf, Machine } from './machine.ts';
 import { Network } from './network.ts';
 import type { World } from './person.ts';
+import { PresenceCheck } from './presence.ts';
 import { Promises } from './promises.ts';
 import { School } from './school.ts';
 import { seedSecrets } from './secrets.ts';
@@ -64,7 +65,12 @@ export async function simulate(seed: number): Promise<Outcome> {
   }
   for (let trials = 1 + fate(3); trials > 0; trials--)
     machine.at(fate(TROUBLE_MS / 4), () => void school.tryOut());
-  machine.afterEach = () => checkClasses(lives, disk, promises);
+  const presence = new PresenceCheck(machine, promises);
+  machine.afterEach = () => {
+    checkClasses(lives, disk, promises);
+    for (const { act } of lives.server?.service.registry.classrooms ?? [])
+      for (const cluster of act.clusters) presence.check(cluster);
+  };
   let isOver = false;
   machine.at(TROUBLE_MS, () => {
     void calm().finally(() => (isOver = true));

@@ -33,6 +33,7 @@ const MUST_SEE = [
   'a seat resumed by tail',
   'a second tab',
   'a start with a wrong date',
+  'a student back while nothing could be recorded',
   'a torn tail',
   'a whole class compared',
   'a write that was cut short',

@@ -1,14 +1,17 @@
 import { summarize } from '../../../shared/analysis/summary.ts';
 import { impossible } from '../../../shared/base/assert.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
+import type { ActResult } from '../../../shared/wire/act-result.ts';
 import { sleep } from '../../clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { ResumedRecording } from '../../clusters/opening.ts';
+import { Reconciler } from '../../clusters/reconciler.ts';
 import type { GoneReason, PersonId } from '../../clusters/seats/connection.ts';
 import { Cancelled } from '../../jobs/errors.ts';
 import type { Jobs } from '../../jobs/pool.ts';
 import { describeError } from '../../log.ts';
 import { newSecret } from '../../secrets.ts';
+import { StoreError } from '../../stores/store.ts';
 import type { ActHistory } from '../state/act-history.ts';
 import type { Roster } from '../state/roster.ts';
 import { restoreResults, resultsOf, type PlayedCluster } from './act-results.ts';
@@ -27,6 +30,9 @@ export class CurrentAct {
   #clusters: readonly Cluster[] = [];
   #byId: ReadonlyMap<string, SeatedCluster> = new Map();
   readonly #leaving = new Set<Promise<void>>();
+  /** Results that the store has refused, by act. */
+  readonly #unstored = new Map<number, ActResult[]>();
+  readonly #reconciler: Reconciler;
 
   /** `opened`: in the order of the act. */
   constructor(
@@ -39,6 +45,7 @@ export class CurrentAct {
     this.#history = history;
     this.#deps = deps;
     this.#listener = listener;
+    this.#reconciler = new Reconciler(deps.clock, () => this.#storeResults());
     this.#play(opened.map((one) => this.#open(one)));
     // A cluster that cannot be opened does not stop the others: its people join again.
     for (const person of roster.present) {
@@ -140,6 +147,7 @@ export class CurrentAct {
 
   async close(): Promise<void> {
     this.#deps.jobs.cancel();
+    this.#reconciler.close();
     await Promise.all([...this.#leaving, ...this.#seated.map((part) => part.close())]);
   }
 
@@ -183,10 +191,20 @@ export class CurrentAct {
         played.push({ header: simulation.header, summary: summarize(simulation) });
         await sleep(this.#deps.clock, 0);
       }
-      await this.#history.conclude(act, resultsOf(played));
+      this.#unstored.set(act, resultsOf(played));
+      await this.#storeResults();
     } catch (error) {
       this.#warn(error);
+      if (error instanceof StoreError) this.#reconciler.request();
     }
+  }
+
+  async #storeResults(): Promise<true> {
+    for (const [act, results] of this.#unstored) {
+      await this.#history.conclude(act, results);
+      this.#unstored.delete(act);
+    }
+    return true;
   }
 
   /** The next opening of the classroom tries again. */

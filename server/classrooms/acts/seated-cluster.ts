@@ -70,7 +70,7 @@ export class SeatedCluster {
     });
     this.cluster = cluster;
     this.seating = new Seating(opened.simulation, roles);
-    this.grants = new SeatGrants(roster, cluster.sequencer);
+    this.grants = new SeatGrants(roster, cluster.sequencer, clock);
     this.clusterRoster = new ClusterRoster({
       cluster,
       roster,
@@ -110,7 +110,7 @@ export class SeatedCluster {
   }
 
   #healthChanged(health: Health): void {
-    if (health.kind === 'well') this.grants.freeUnclaimed();
+    if (health.kind === 'well') this.clusterRoster.reconcile();
     else
       this.#deps.log.error(
         { recording: this.cluster.id, health },

@@ -43,6 +43,13 @@ export class ClusterRoster {
       if (node !== null) this.#cluster.presence.departed(node, RETURN_MS);
       this.#unconfirmed.departed(person);
     }
+    this.reconcile();
+  }
+
+  /** Stores what could not be stored about seats and presence before. */
+  reconcile(): void {
+    this.#grants.reconcile();
+    this.#cluster.presence.reconcile();
   }
 
   /** The browser at this seat has stored its token. Throws StoreError when that cannot be written down yet. */
@@ -149,6 +156,7 @@ export class ClusterRoster {
 
   close(): void {
     this.#unconfirmed.close();
+    this.#grants.close();
   }
 
   /** Whoever the seat was given to has never come. */
@@ -161,10 +169,9 @@ export class ClusterRoster {
 
   #clear(person: PersonId, node: NodeId, reason: GoneReason | null, retryAfterMs?: number): void {
     const { seats, presence } = this.#cluster;
-    const wasHere = seats.has(person);
     const isLast = this.#roster.at(this.#cluster.id, node).length === 0;
     this.#unconfirmed.vacated(person);
     seats.clear(person, node, isLast, reason, retryAfterMs);
-    if (wasHere && !isLast && !seats.isAttended(node)) presence.departed(node);
+    if (presence.hasArrived(node) && !seats.isAttended(node)) presence.departed(node);
   }
 }

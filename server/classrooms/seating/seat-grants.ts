@@ -1,4 +1,6 @@
 import type { NodeId } from '../../../shared/sim/operation.ts';
+import type { Clock } from '../../clock.ts';
+import { Reconciler } from '../../clusters/reconciler.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Sequencer } from '../../clusters/recording/sequencer.ts';
@@ -12,10 +14,14 @@ import type { Roster } from '../state/roster.ts';
 export class SeatGrants {
   readonly #roster: Roster;
   readonly #sequencer: Sequencer;
+  readonly #reconciler: Reconciler;
+  /** People whom the list has here, although their seat was never recorded. */
+  readonly #unseated = new Set<PersonId>();
 
-  constructor(roster: Roster, sequencer: Sequencer) {
+  constructor(roster: Roster, sequencer: Sequencer, clock: Clock) {
     this.#roster = roster;
     this.#sequencer = sequencer;
+    this.#reconciler = new Reconciler(clock, () => this.#storeDifferences());
   }
 
   /** The node that is somebody's by both; null when they have none here. */
@@ -35,19 +41,20 @@ export class SeatGrants {
     const seat = { kind: 'seat', node, by: 'student' } as const;
     const answer = await this.#sequencer.submit(seat, { ref: null, durable: true });
     if (answer.ok) return { ok: true, ...given };
-    this.#roster.remove(given.person).catch(() => undefined);
+    this.#roster.remove(given.person).catch(() => this.#withdrawLater(given.person));
     return answer;
   }
 
   /** Gives a seat to a student who was absent. False if it cannot be recorded, or they have left. Throws StoreError. */
   async giveAgain(person: PersonId, node: NodeId, seenAt: number): Promise<boolean> {
+    this.#unseated.delete(person);
     await this.#roster.seatAgain(person, { cluster: this.#cluster, node }, seenAt);
     if (!this.#roster.has(person)) return false;
     const { ok } = await this.#sequencer.submit(
       { kind: 'seat', node, by: 'student' },
       { ref: null, durable: true },
     );
-    if (!ok) await this.#roster.markAbsent([person]);
+    if (!ok) await this.#roster.markAbsent([person]).catch(() => this.#withdrawLater(person));
     return ok;
   }
 
@@ -59,34 +66,58 @@ export class SeatGrants {
     return stood ? { ok: true } : refusal('refused', 'node: that student is no longer at this node');
   }
 
-  /** A bot takes the seat, unless somebody still sits there. What cannot be recorded now is done by `freeUnclaimed`. */
+  /** A bot takes the seat, unless somebody still sits there. What cannot be recorded now is recorded later. */
   async free(node: NodeId): Promise<void> {
-    if (this.#roster.at(this.#cluster, node).length > 0) return;
-    const seat = { kind: 'seat', node, by: 'bot' } as const;
-    await this.#sequencer.submit(seat, { ref: null, durable: true }).catch(() => undefined);
+    if (!(await this.#free(node).catch(() => false))) this.reconcile();
   }
 
-  /** Puts right what a server that died left half done, and gives those who have their seats. */
+  /** Gives those who have their seats. `reconcile` then puts right what a server that died left half done. */
   recover(): PersonId[] {
-    this.freeUnclaimed();
     return this.#roster.at(this.#cluster).filter((person) => {
-      if (this.nodeOf(person) !== null) return true;
-      // Nobody was told of this seat. A returning student stays in the class all the same.
-      const undone = this.#roster.isUnconfirmed(person)
-        ? this.#roster.remove(person)
-        : this.#roster.markAbsent([person]);
-      undone.catch(() => undefined);
-      return false;
+      if (this.nodeOf(person) === null) this.#unseated.add(person);
+      return !this.#unseated.has(person);
     });
   }
 
-  freeUnclaimed(): void {
-    const claimed = new Set(
-      this.#roster.at(this.#cluster).map((person) => this.#roster.placeOf(person)?.node),
-    );
-    for (const node of this.#sequencer.simulation.header.nodes) {
-      if (this.#isTaken(node) && !claimed.has(node)) void this.free(node);
+  /** Brings the list of people and the recording in line with each other, as soon as the store allows. */
+  reconcile(): void {
+    this.#reconciler.request();
+  }
+
+  close(): void {
+    this.#reconciler.close();
+  }
+
+  async #storeDifferences(): Promise<boolean> {
+    const taken = this.#sequencer.simulation.header.nodes.filter((node) => this.#isTaken(node));
+    const results = await Promise.all([
+      ...taken.map((node) => this.#free(node)),
+      ...[...this.#unseated].map((person) => this.#withdraw(person).then(() => true)),
+    ]);
+    return results.every(Boolean);
+  }
+
+  /** False if it must be tried again. */
+  async #free(node: NodeId): Promise<boolean> {
+    if (this.#roster.at(this.#cluster, node).length > 0) return true;
+    const seat = { kind: 'seat', node, by: 'bot' } as const;
+    const result = await this.#sequencer.submit(seat, { ref: null, durable: true });
+    return result.ok || result.code === 'ended';
+  }
+
+  #withdrawLater(person: PersonId): void {
+    this.#unseated.add(person);
+    this.reconcile();
+  }
+
+  /** Nobody was told of this seat. A returning student stays in the class all the same. Throws StoreError. */
+  async #withdraw(person: PersonId): Promise<void> {
+    if (this.#roster.placeOf(person)?.cluster === this.#cluster && this.nodeOf(person) === null) {
+      await (this.#roster.isUnconfirmed(person)
+        ? this.#roster.remove(person)
+        : this.#roster.markAbsent([person]));
     }
+    this.#unseated.delete(person);
   }
 
   get #cluster(): string {

@@ -11,12 +11,14 @@ import {
   withPlace,
 } from './support/location.ts';
 import { parseArguments, ProgramError, runProgram, usageOf, type Manual } from './support/program.ts';
+import { concludeTransfer } from './support/report.ts';
 
 const MANUAL: Manual = {
   name: 'backup',
   usage: ['BACKUP [--data FOLDER | --redis URL]'],
   text: `Copies all classes into the new folder BACKUP, including running and set-aside ones. The server can keep
-running. Prints a summary as JSON. The backup contains students' names, so keep it private.
+running. Every file is checked; a damaged class is copied as it is, and named. Prints a summary as JSON.
+The backup contains students' names, so keep it private.
 
   --data FOLDER      the server's data folder
   --redis URL        the server's Redis
@@ -24,7 +26,8 @@ running. Prints a summary as JSON. The backup contains students' names, so keep 
 
 Without --data or --redis it finds the store as the server does: REDIS_URL, or else DATA_DIR.
 
-Exit status: 0 success, 1 some classes were not copied, 2 no backup was made.`,
+Exit status: 0 success, 1 some classes are damaged or were not copied, or there are none,
+2 no backup was made.`,
 };
 
 await runProgram(MANUAL, (args, onProgress) => {
@@ -37,7 +40,9 @@ await runProgram(MANUAL, (args, onProgress) => {
     const result = await withPlace(from, { role: 'source', folderAccess: 'unlocked' }, (source) =>
       backUp(source, new BackupFolder(folder), PEOPLE, onProgress),
     );
-    if (result.failed.length > 0) process.exitCode = 1;
-    return { from: describeLocation(from), to: path.resolve(folder), ...result };
+    const place = describeLocation(from);
+    const empty = `${place} has no classes. If the server has some, check --data or --redis, and that the disk is mounted.`;
+    const isEmpty = result.classes + result.failed.length === 0;
+    return { from: place, to: path.resolve(folder), ...concludeTransfer(result, isEmpty ? empty : null) };
   });
 });

@@ -1,11 +1,18 @@
 import { moveAll } from '../stores/transfer/move.ts';
-import { parseLocation, PEOPLE, reportingStoreErrors, withPlace } from './support/location.ts';
+import {
+  describeLocation,
+  parseLocation,
+  PEOPLE,
+  reportingStoreErrors,
+  withPlace,
+} from './support/location.ts';
 import { parseArguments, ProgramError, runProgram, usageOf, type Manual } from './support/program.ts';
+import { concludeTransfer } from './support/report.ts';
 
 const MANUAL: Manual = {
   name: 'move',
   usage: ['FROM TO [--unchecked]'],
-  text: `Copies all classes from one store to another, byte for byte, and deletes nothing. FROM and TO are each a
+  text: `Checks all classes, copies them to another store byte for byte, and deletes nothing. FROM and TO are each a
 folder or a Redis URL, such as ./data and redis://HOST:6379. Prints a summary as JSON.
 
 Stop any server that uses one of the folders first. Classes in use in Redis, classes that TO already has and
@@ -15,7 +22,8 @@ are running, use backup and restore.
   --unchecked        accept a Redis that may lose data, as REDIS_UNCHECKED=yes does
   --help, --version
 
-Exit status: 0 success, 1 some classes were not copied, 2 unusable store or invalid option.`,
+Exit status: 0 success, 1 some classes are damaged or were not copied, or there are none,
+2 unusable store or invalid option.`,
 };
 
 await runProgram(MANUAL, (args, onProgress) => {
@@ -29,7 +37,11 @@ await runProgram(MANUAL, (args, onProgress) => {
     const moved = await withPlace(from, { ...use, role: 'source' }, (source) =>
       withPlace(to, { ...use, role: 'target' }, (target) => moveAll(source, target, PEOPLE, onProgress)),
     );
-    if (moved.failed.length > 0) process.exitCode = 1;
-    return moved;
+    const isEmpty =
+      moved.classes + moved.alreadyThere.length + moved.failed.length + moved.damaged.length === 0;
+    return concludeTransfer(
+      moved,
+      isEmpty ? `${describeLocation(from)} has no classes. Check that FROM comes before TO.` : null,
+    );
   });
 });

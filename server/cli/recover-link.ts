@@ -60,13 +60,15 @@ function readArguments(args: string[]) {
 
 async function changeStore(place: Place, wanted: string | undefined): Promise<object> {
   const classes = [];
+  const damaged = [];
   for (const { id, touched } of usageByClass(await place.store.list())) {
     const stored = await StoredClassroom.load(place.store, id);
     const code = parseRoomCode(stored?.code ?? '');
     const name = stored?.details.current.name ?? null;
     if (code !== null) classes.push({ id, code: formatRoomCode(code), name, touched: isoTime(touched) });
+    else if ((await place.store.readSide(id)) !== undefined) damaged.push(id);
   }
-  if (wanted === undefined) return { classes };
+  if (wanted === undefined) return { classes, damaged };
   const found = classes.find(
     ({ id, code }) => id === wanted || parseRoomCode(code) === parseRoomCode(wanted),
   );
@@ -77,7 +79,13 @@ async function changeStore(place: Place, wanted: string | undefined): Promise<ob
       const stored = await StoredClassroom.load(place.store, found.id);
       return stored && issueConsoleLink(stored);
     }));
-  if (!link) throw new ProgramError(1, `There is no class ${wanted}. Leave it out to list the classes.`);
+  if (!link) {
+    const advice =
+      damaged.length === 0
+        ? 'Leave it out to list the classes.'
+        : `The people files of these classes cannot be read, and need a backup: ${damaged.join(', ')}`;
+    throw new ProgramError(1, `There is no class ${wanted}. ${advice}`);
+  }
   return withOrigin(process.env['PUBLIC_URL']?.replace(/\/$/, '') ?? '', link);
 }
 

@@ -1,13 +1,20 @@
 import { Zip, ZipDeflate } from 'fflate';
+import { readIncrementally } from '../../shared/recording/read.ts';
 import type { ClassSummary } from '../../shared/wire/class-list.ts';
 import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import { gradebookOf } from '../classrooms/views/gradebook.ts';
 import { pastQuestions } from '../classrooms/views/past-questions.ts';
 import { sleep } from '../clock.ts';
+import { Background } from '../clusters/background.ts';
+import { recordingFault } from '../stores/recording-fault.ts';
 import type { ApiDeps } from './context.ts';
 
 /** Compressing this much takes a few milliseconds. Other classes are served in between. */
 const SLICE_BYTES = 128 * 1024;
+
+/** Exports without a `version` in class.json have this layout too. */
+const EXPORT_VERSION = 1;
+const ADVICE = 'Whoever runs the server may be able to restore the class from a backup.';
 
 type Content = Iterable<Uint8Array> | AsyncIterable<Uint8Array>;
 
@@ -41,20 +48,44 @@ export async function* classArchive(
     lesson,
     results,
   }));
-  yield* add('class.json', asJson({ ...summary, acts }));
   yield* add(
     'questions.json',
     asJson({ questions: pastQuestions(stored, { is: 'instructor', names: true }) }),
   );
   yield* add('gradebook.json', asJson(gradebookOf(stored)));
+  const faults = new Map<string, string>();
+  const missing = new Set(acts.flatMap((act) => act.recordings));
   for (const id of recordings) {
     const found = await registry.store.read(id, null);
-    if (found !== undefined) yield* add(`recordings/${id}.jsonl`, found.bytes);
+    if (found === undefined) continue;
+    missing.delete(id);
+    const text: string[] = [];
+    yield* add(`recordings/${id}.jsonl`, decodingInto(text, found.bytes));
+    const fault = recordingFault(await new Background(clock).run(readIncrementally(text.join(''), null)), id);
+    if (fault !== null) faults.set(id, fault);
   }
+  const damaged = summary.damaged || faults.size > 0;
+  for (const id of missing) faults.set(id, 'is missing: it has expired, was deleted or is lost');
+  const warnings = [...faults].map(([id, fault]) => `recordings/${id}.jsonl ${fault}.`);
+  yield* add('class.json', asJson({ version: EXPORT_VERSION, ...summary, damaged, warnings, acts }));
+  if (warnings.length > 0) yield* add('WARNINGS.txt', asText([...warnings, ADVICE].join('\n')));
   zip.end();
   yield* ready;
 }
 
 function asJson(value: unknown): Content {
-  return [new TextEncoder().encode(`${JSON.stringify(value, null, 2)}\n`)];
+  return asText(JSON.stringify(value, null, 2));
+}
+
+function asText(text: string): Content {
+  return [new TextEncoder().encode(`${text}\n`)];
+}
+
+/** Passes bytes on and collects their text, so that what is checked is what was sent. */
+async function* decodingInto(text: string[], bytes: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const decoder = new TextDecoder();
+  for await (const chunk of bytes) {
+    text.push(decoder.decode(chunk, { stream: true }));
+    yield chunk;
+  }
 }

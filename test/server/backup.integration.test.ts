@@ -8,7 +8,8 @@ import { parseLocation, PEOPLE, withPlace } from '../../server/cli/support/locat
 import { BackupFolder } from '../../server/stores/transfer/backup-folder.ts';
 import { backUp } from '../../server/stores/transfer/backup.ts';
 import { moveAll } from '../../server/stores/transfer/move.ts';
-import { classesInBackup, classesSetAside, restoreAll } from '../../server/stores/transfer/restore.ts';
+import { classesInBackup } from '../../server/stores/transfer/restore-backup.ts';
+import { classesSetAside, restoreAll } from '../../server/stores/transfer/restore.ts';
 import { openClass, startApp, temporaryFolder } from '../support/app.ts';
 import { connectInstructor, connectStudent, join, newRef } from '../support/browser-line.ts';
 import { linesOf } from '../support/recordings.ts';
@@ -52,14 +53,19 @@ async function backupOf(location, wrap = (place) => place) {
   const result = await withPlace(location, SOURCE, (place) =>
     backUp(wrap(place), new BackupFolder(folder), PEOPLE, ignore),
   );
-  expect(result.failed).toEqual([]);
+  expect(result).toMatchObject({ failed: [], damaged: [], warnings: [] });
   return folder;
 }
 
 function restore(folder, location, isDryRun = false) {
   const backup = new BackupFolder(folder);
-  return withPlace(location, TARGET, async (place) =>
-    restoreAll(classesInBackup(backup, await backup.classes(), place), place, isDryRun, ignore),
+  return withPlace(location, TARGET, async (to) =>
+    restoreAll(
+      await classesInBackup({ backup, to, reader: PEOPLE, replaces: false }, await backup.classes()),
+      to,
+      isDryRun,
+      ignore,
+    ),
   );
 }
 

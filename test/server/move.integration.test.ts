@@ -64,7 +64,9 @@ test('a folder moves to Redis and back, byte for byte', async () => {
   expect([...before.keys()].some((name) => name.endsWith('.bookmark'))).toBe(true);
   const redis = await startRedis();
   const there = await move(folder, redis.url);
-  expect(there.stderr).toBe('');
+  expect(there.status).toBe(1);
+  expect(there.stderr).toContain('damaged.jsonl is damaged at line');
+  expect(there.stderr).toContain('torn.jsonl ends in the middle of a line');
   const recordings = [...before.keys()].filter((name) => name.endsWith('.jsonl')).length;
   expect(JSON.parse(there.stdout)).toMatchObject({
     classes: recordings - 1,
@@ -72,11 +74,11 @@ test('a folder moves to Redis and back, byte for byte', async () => {
     failed: [],
     alreadyThere: [],
   });
-  expect(JSON.parse(there.stdout).damaged.sort()).toEqual(['damaged', 'empty', 'strange']);
+  expect(JSON.parse(there.stdout).damaged.sort()).toEqual([OLD, 'damaged', 'empty', 'strange']);
   expect(await contents(folder)).toEqual(before);
 
   const back = path.join(await temporaryFolder(), 'new');
-  expect((await move(redis.url, back)).status).toBe(0);
+  expect(JSON.parse((await move(redis.url, back)).stdout).failed).toEqual([]);
   expect(await contents(back)).toEqual(before);
   expect((await stat(path.join(back, `${OLD}.jsonl`))).mtimeMs).toBe(1_700_000_000_000);
 

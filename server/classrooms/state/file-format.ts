@@ -96,9 +96,19 @@ export function codeIn(text: string): string | null {
 
 /** Why a file cannot be parsed, as a sentence without its subject. */
 export function faultIn(text: string): string {
-  return v.safeParse(Newer, splitFile(text).base).success
+  return isNewer(text)
     ? 'was written by a newer version: run that version again'
     : 'is damaged: restore it from a backup';
+}
+
+export function isNewer(text: string): boolean {
+  return v.is(Newer, splitFile(text).base);
+}
+
+/** Whether the last change is incomplete, and therefore ignored. */
+export function isTorn(text: string): boolean {
+  const last = splitFile(text).changes.findLast((line) => line.trim() !== '');
+  return last !== undefined && parseJson(last) === null;
 }
 
 type Split = { readonly base: unknown; readonly changes: readonly string[] };

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { codeIn, parseClassroomFile } from '../../classrooms/state/file-format.ts';
+import { codeIn, isNewer, isTorn, parseClassroomFile } from '../../classrooms/state/file-format.ts';
 import { ConfigError, readConfig } from '../../config.ts';
 import { describeRedis, redisUrlFault } from '../../stores/redis-url.ts';
 import { StoreError } from '../../stores/store.ts';
-import { placeInFolder } from '../../stores/transfer/folder-place.ts';
+import { placeInFolder, type FolderAccess } from '../../stores/transfer/folder-place.ts';
 import type { PeopleReader, Place } from '../../stores/transfer/place.ts';
 import { placeInRedis } from '../../stores/transfer/redis-place.ts';
 import { ProgramError } from './program.ts';
@@ -14,8 +14,19 @@ export type Location = { readonly folder: string } | { readonly redis: string };
 
 export const PEOPLE: PeopleReader = {
   codeIn,
-  recordingsIn: (people, classroom) =>
-    parseClassroomFile(people, classroom)?.acts.flatMap(({ clusters }) => clusters) ?? [],
+  summarize(people, classroom) {
+    const state = parseClassroomFile(people, classroom);
+    if (state === null)
+      return {
+        fault: isNewer(people) ? 'was written by a newer version, which is needed to check it' : 'is damaged',
+      };
+    const confirmed = [...state.students.values()].filter(({ ref }) => ref === null);
+    return {
+      recordings: state.acts.flatMap(({ clusters }) => clusters),
+      joinedIn: confirmed.flatMap(({ places }) => places[0]?.cluster ?? []),
+      isTorn: isTorn(people),
+    };
+  },
 };
 
 /** The options with which a command is told the server's store. */
@@ -69,7 +80,7 @@ export function describeLocation(location: Location): string {
 type Use = {
   /** A source must exist, and is not checked for durability. */
   readonly role: 'source' | 'target';
-  readonly folderAccess: 'locked' | 'unlocked';
+  readonly folderAccess: FolderAccess;
   readonly isUnchecked?: boolean | undefined;
 };
 

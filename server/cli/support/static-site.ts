@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { isHiddenOrSystemFile } from '../../stores/foreign-files.ts';
 import { ProgramError, reasonOf } from './program.ts';
 
 /** Marks a folder as an export. It is written first, so an interrupted export can be repeated. */
@@ -30,6 +31,7 @@ export function exportSite(built: string, folder: string): Exported {
     .sort((a, b) => Number(isPage(a)) - Number(isPage(b)));
   let bytes = 0;
   try {
+    checkBuild(built, files);
     checkTarget(folder);
     mkdirSync(folder, { recursive: true });
     writeFileSync(path.join(folder, MARKER), MARKER_TEXT);
@@ -46,12 +48,28 @@ export function exportSite(built: string, folder: string): Exported {
   return { folder: path.resolve(folder), files: files.length, bytes };
 }
 
+/** An interrupted build or an incomplete copy of one would make a site that does not start. */
+function checkBuild(built: string, files: readonly string[]): void {
+  for (const page of files.filter(isPage)) {
+    const html = readFileSync(path.join(built, page), 'utf8');
+    const assets = [...html.matchAll(/ (?:src|href)="\/(assets\/[^"]+)"/g)].map(([, file = '']) => file);
+    const isPresent = (file: string) =>
+      (statSync(path.join(built, file), { throwIfNoEntry: false })?.size ?? 0) > 0;
+    const lost = html.includes('</html>') ? assets.find((file) => !isPresent(file)) : page;
+    if (lost !== undefined)
+      throw new ProgramError(
+        2,
+        `${lost} is missing or incomplete: run "npm run build", or install the package again`,
+      );
+  }
+}
+
 function checkTarget(folder: string): void {
   if (!existsSync(folder)) return;
   if (!statSync(folder).isDirectory())
     throw new ProgramError(2, `${folder}: is a file; name a new or empty folder`);
   // Hidden files, such as .git or .nojekyll, belong to the web host.
-  const present = readdirSync(folder).filter((name) => !name.startsWith('.'));
+  const present = readdirSync(folder).filter((name) => !isHiddenOrSystemFile(name));
   if (present.length > 0 && !present.includes(MARKER))
     throw new ProgramError(
       2,

@@ -3,6 +3,7 @@ import fs from 'node:fs/promises';
 import path from 'node:path';
 import * as v from 'valibot';
 import { classroomOf } from '../../../shared/classroom/recording-id.ts';
+import { isHiddenOrSystemFile } from '../foreign-files.ts';
 import { isId } from '../recording-name.ts';
 import { putFile } from '../replace-file.ts';
 import { reasonOf, StoreError } from '../store.ts';
@@ -21,6 +22,17 @@ const ClassEntry = v.pipe(
     /** The checksum of the classroom file; null if there is none. */
     people: v.nullable(Checksum),
     recordings: v.array(v.object({ id: Id, sha256: Checksum })),
+    /** What was wrong with the class when it was copied. */
+    damage: v.optional(
+      v.array(
+        v.object({
+          id: Id,
+          file: v.string(),
+          kind: v.picklist(['damaged', 'missing', 'doubt']),
+          fault: v.string(),
+        }),
+      ),
+    ),
   }),
   v.check(({ id, recordings }) => recordings.every((recording) => classroomOf(recording.id) === id)),
 );
@@ -31,6 +43,8 @@ const NewerManifest = v.object({ format: v.pipe(v.number(), v.minValue(FORMAT + 
 
 export const recordingFile = (id: string): string => `${id}.jsonl`;
 export const peopleFile = (classroom: string): string => `${classroom}.people.json`;
+export const looksLikeClassFile = (name: string): boolean =>
+  /\.(?:jsonl|people.*\.json)$/i.test(name) && !isHiddenOrSystemFile(name);
 
 /** A backup: a data folder's files without restart snapshots, and a manifest of checksums. Throws StoreError. */
 export class BackupFolder {
@@ -48,19 +62,40 @@ export class BackupFolder {
       .catch((error: unknown) => {
         throw new StoreError('unwritable', `cannot create the folder ${this.#folder}: ${reasonOf(error)}`);
       });
-    if (names.length > 0)
+    if (!names.every(isHiddenOrSystemFile))
       throw new StoreError('unwritable', `${this.#folder} is not empty. Use a new folder for each backup.`);
   }
 
-  /** Returns the checksum. */
+  /** Writes a file and reads it back. Returns the checksum. */
   async write(file: string, bytes: Buffer): Promise<string> {
     await putFile(fs, path.join(this.#folder, file), bytes);
-    return checksumOf(bytes);
+    const checksum = checksumOf(bytes);
+    await this.read(file, checksum).catch(() => {
+      throw new StoreError(
+        'unwritable',
+        `${file} was not stored in ${this.#folder} as it was written; check that disk`,
+      );
+    });
+    return checksum;
   }
 
   async finish(classes: readonly ClassEntry[], now: number): Promise<void> {
     const manifest = { format: FORMAT, created: new Date(now).toISOString(), classes };
     await this.write(MANIFEST, Buffer.from(`${JSON.stringify(manifest, null, 2)}\n`));
+  }
+
+  /** Files that look like a class's, but that the manifest does not list. */
+  async unlisted(classes: readonly ClassEntry[]): Promise<string[]> {
+    const listed = new Set(
+      classes.flatMap(({ id, people, recordings }) => [
+        ...(people === null ? [] : [peopleFile(id)]),
+        ...recordings.map((recording) => recordingFile(recording.id)),
+      ]),
+    );
+    const names = await fs.readdir(this.#folder).catch((error: unknown) => {
+      throw new StoreError('unreadable', `cannot read the folder ${this.#folder}: ${reasonOf(error)}`);
+    });
+    return names.filter((name) => looksLikeClassFile(name) && !listed.has(name));
   }
 
   async classes(): Promise<readonly ClassEntry[]> {
@@ -75,13 +110,16 @@ export class BackupFolder {
     if (manifest.success) return manifest.output.classes;
     const fault = v.is(NewerManifest, json)
       ? 'was written by a newer version; restore with that version'
-      : 'is damaged';
+      : 'is damaged; copy the backup again, or import its classes unverified with move';
     throw new StoreError('unreadable', `${path.join(this.#folder, MANIFEST)} ${fault}`);
   }
 
   async read(file: string, checksum: string): Promise<Buffer> {
     const bytes = await fs.readFile(path.join(this.#folder, file)).catch((error: unknown) => {
-      throw new StoreError('unreadable', `cannot read ${file} in the backup: ${reasonOf(error)}`);
+      const reason = reasonOf(error);
+      const fault =
+        reason === 'ENOENT' ? 'is missing from the backup' : `cannot be read in the backup (${reason})`;
+      throw new StoreError('unreadable', `${file} ${fault}`);
     });
     if (checksumOf(bytes) === checksum) return bytes;
     throw new StoreError('unreadable', `${file} has changed since the backup was made (checksum mismatch)`);

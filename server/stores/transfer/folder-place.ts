@@ -1,10 +1,14 @@
+import { existsSync } from 'node:fs';
 import fs from 'node:fs/promises';
 import path from 'node:path';
+import { classroomOf } from '../../../shared/classroom/recording-id.ts';
 import { realClock } from '../../clock.ts';
 import { openFileStore, type LockDeps } from '../file.ts';
+import { isId } from '../recording-name.ts';
 import { putFile } from '../replace-file.ts';
 import { SET_ASIDE_FOLDER } from '../set-aside.ts';
 import { reasonOf, StoreError, type Store } from '../store.ts';
+import { looksLikeClassFile, peopleFile, recordingFile } from './backup-folder.ts';
 import type { Place, Shelf } from './place.ts';
 
 /** For use while a server is running: only for reading, and for adding new files. */
@@ -18,17 +22,26 @@ const NO_LOCK: LockDeps = {
   clock: realClock,
 };
 
-/** `locked`: fails if a server uses the folder, and keeps servers out until the store is closed. Throws StoreError. */
-export async function placeInFolder(folder: string, access: 'locked' | 'unlocked'): Promise<Place> {
-  const store = await (access === 'locked' ? openFileStore(folder) : openFileStore(folder, fs, NO_LOCK));
+const WITHOUT_MKDIR = { ...fs, mkdir: () => Promise.resolve(undefined) };
+
+/**
+ * `locked` fails if a server uses the folder, and keeps servers out until the store is closed. `read-only` does not
+ * create a folder that is missing.
+ */
+export type FolderAccess = 'locked' | 'unlocked' | 'read-only';
+
+/** Throws StoreError. */
+export async function placeInFolder(folder: string, access: FolderAccess): Promise<Place> {
+  const disk = access === 'read-only' ? WITHOUT_MKDIR : fs;
+  const store = await (access === 'locked' ? openFileStore(folder) : openFileStore(folder, disk, NO_LOCK));
   // It has the layout of a store, but exists only while something is set aside.
   const asideFolder = path.join(folder, SET_ASIDE_FOLDER);
-  const aside = await openFileStore(asideFolder, { ...fs, mkdir: () => Promise.resolve(undefined) }, NO_LOCK);
+  const aside = await openFileStore(asideFolder, WITHOUT_MKDIR, NO_LOCK);
   // Stops its watch on the folder; reading needs nothing open.
   await aside.close();
   return {
     store,
-    active: shelfOf(store, folder, () => store.list()),
+    active: shelfOf(store, folder, async () => (existsSync(folder) ? store.list() : [])),
     setAside: shelfOf(aside, asideFolder, () => store.aside.list()),
     hold: (_, task) => task(),
     async put(id, bytes, _, touched) {
@@ -36,7 +49,25 @@ export async function placeInFolder(folder: string, access: 'locked' | 'unlocked
       await store.aside.renew(id, touched);
     },
     takeCode: () => Promise.resolve(true),
+    survey: () => survey(folder),
   };
+}
+
+async function survey(folder: string): ReturnType<Place['survey']> {
+  const classIds: string[] = [];
+  const unreadable: string[] = [];
+  const entries = await fs.readdir(folder, { withFileTypes: true }).catch((error: unknown) => {
+    throw new StoreError('unreadable', `cannot read the folder ${folder}: ${reasonOf(error)}`);
+  });
+  for (const entry of entries.filter(({ name }) => looksLikeClassFile(name))) {
+    const { name } = entry;
+    const [id = ''] = name.split('.');
+    const isBrokenLink = entry.isSymbolicLink() && !existsSync(path.join(folder, name));
+    if (!isId(id) || isBrokenLink || ![recordingFile(id), peopleFile(id)].includes(name))
+      unreadable.push(name);
+    else if (name === peopleFile(classroomOf(id))) classIds.push(id);
+  }
+  return { classIds, unreadable };
 }
 
 function shelfOf(store: Store, folder: string, list: Shelf['list']): Shelf {

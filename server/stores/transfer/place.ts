@@ -1,4 +1,5 @@
 import { classroomOf } from '../../../shared/classroom/recording-id.ts';
+import { LINE_BREAK } from '../chain.ts';
 import { reasonOf, StoreError, type Store, type StoredRecording } from '../store.ts';
 
 export type Listed = Pick<StoredRecording, 'id' | 'touched'>;
@@ -21,15 +22,27 @@ export interface Place {
   put(id: string, bytes: Buffer, valid: number, touched: number): Promise<void>;
   /** Registers a room code for a class; false if another class has it here. */
   takeCode(code: string, classroom: string): Promise<boolean>;
+  /**
+   * What a list of recordings leaves out. `classIds`: classes that may have a people file. `unreadable`: the names of
+   * files that look like a class's, but are not listed.
+   */
+  survey(): Promise<{ readonly classIds: readonly string[]; readonly unreadable: readonly string[] }>;
 }
+
+export type PeopleSummary = {
+  readonly recordings: readonly string[];
+  /** For each student whose seat is confirmed, the recording in which they joined. */
+  readonly joinedIn: readonly string[];
+  /** Whether its last change is incomplete, and therefore ignored. */
+  readonly isTorn: boolean;
+};
 
 /** Extracts what a transfer needs from a classroom file. Both methods tolerate a corrupt file. */
 export interface PeopleReader {
   codeIn(people: string): string | null;
-  recordingsIn(people: string, classroom: string): readonly string[];
+  /** `fault`: why a server cannot read the file, as a sentence without its subject. */
+  summarize(people: string, classroom: string): PeopleSummary | { readonly fault: string };
 }
-
-export type Failure = { readonly id: string; readonly reason: string };
 
 /** Groups recordings by class. Each class's first recording comes last. */
 export function byClass<T extends { readonly id: string }>(recordings: readonly T[]): Map<string, T[]> {
@@ -63,4 +76,19 @@ export async function readBytes(
 /** Removes the newline that a store appends to each write. */
 export function withoutBreak(text: string): string {
   return text.endsWith('\n') ? text.slice(0, -1) : text;
+}
+
+/** How one copy of a recording relates to another. An incomplete last line of `other` need not be in it. */
+export function compareCopies(one: Buffer, other: Buffer): 'same' | 'ahead' | 'behind' | 'different' {
+  if (one.equals(other)) return 'same';
+  const lines = other.subarray(0, other.lastIndexOf(LINE_BREAK) + 1);
+  if (one.subarray(0, lines.length).equals(lines)) return 'ahead';
+  return lines.subarray(0, one.length).equals(one) ? 'behind' : 'different';
+}
+
+/** Writes a class's people file, and reads it back. A server may already have appended to it or rewritten it. */
+export async function writePeople(to: Place, classroom: string, people: string): Promise<void> {
+  await to.store.writeSide(classroom, withoutBreak(people));
+  if ((await to.active.readSide(classroom)) === undefined)
+    throw new StoreError('unwritable', 'the people file is not there after it was written; check the store');
 }

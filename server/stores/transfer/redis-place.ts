@@ -5,6 +5,7 @@ import { realClock } from '../../clock.ts';
 import { withTemporaryLease, retryWrite, readWithRetry, storeErrorOf } from '../redis-retry.ts';
 import { RedisRecordingReader } from '../redis-reader.ts';
 import { RedisFencedWriter, type ClassroomLease, type FencedWriter } from '../fenced-writer.ts';
+import { isId } from '../recording-name.ts';
 import { CODES } from '../redis-keys.ts';
 import type { RedisDeps } from '../redis-log.ts';
 import { checkSettings } from '../redis-settings.ts';
@@ -73,6 +74,10 @@ export async function placeInRedis(url: string, role: RedisRole): Promise<Place>
       } catch (error) {
         throw storeErrorOf('unwritable', 'cannot register the room code', error);
       }
+    },
+    async survey() {
+      const ids = await readWithRetry(realClock, 'the room codes', () => redis.send(['HVALS', CODES]));
+      return { classIds: [ids].flat().map(String).filter(isId), unreadable: [] };
     },
   };
 }

@@ -1,32 +1,34 @@
-import { classroomOf } from '../../../shared/classroom/recording-id.ts';
 import { realClock } from '../../clock.ts';
-import { AT_ONCE, readStored } from '../read-stored.ts';
 import { reasonOf, StoreError } from '../store.ts';
-import { peopleFile, recordingFile, type BackupFolder, type ClassEntry } from './backup-folder.ts';
-import { listSetAside } from './backup.ts';
-import { byClass, readBytes, withoutBreak, type Failure, type PeopleReader, type Place } from './place.ts';
+import type { Finding } from './class-check.ts';
+import { byClass, type PeopleReader, type Place } from './place.ts';
+import { addFindings, emptyReport, type Report } from './report.ts';
+import { inspectClass, listSetAside } from './stored-class.ts';
 
 /** A class that can be restored. */
 export interface Restorable {
   readonly id: string;
   readonly code: string | null;
-  /** Plans to add what the target lacks; null if it lacks nothing. Read-only. Throws StoreError. */
-  plan(): Promise<Plan | null>;
+  /**
+   * Checks the copy to restore and what the target has, and plans to add what that lacks. `plan`: null if it lacks
+   * nothing. Read-only. Throws StoreError.
+   */
+  prepare(): Promise<{ readonly plan: Plan | null; readonly findings: readonly Finding[] }>;
 }
 
-type Plan = { readonly recordings: number; apply(): Promise<void> };
+export type Plan = { readonly recordings: number; apply(): Promise<void> };
 
-export type Restored = {
+export type Restored = Report & {
   readonly restored: { readonly id: string; readonly code: string | null; readonly recordings: number }[];
+  /** Classes whose stored copy is intact, and has all that the backup has. */
   readonly alreadyThere: string[];
-  readonly failed: Failure[];
   /** Classes whose room code belongs to another class by now: they can only be replayed. */
   readonly withoutCode: string[];
 };
 
 /**
- * Adds what is missing and replaces nothing that is in use, so servers may be running. Restored recordings count as
- * written today; otherwise retention would remove them again at once. `onProgress` gets the fraction done.
+ * Carries out each class's plan. Restored recordings count as written today; otherwise retention would remove them
+ * again at once. `onProgress` gets the fraction done.
  */
 export async function restoreAll(
   classes: readonly Restorable[],
@@ -34,20 +36,24 @@ export async function restoreAll(
   isDryRun: boolean,
   onProgress: (share: number) => void,
 ): Promise<Restored> {
-  const result: Restored = { restored: [], alreadyThere: [], failed: [], withoutCode: [] };
+  const result: Restored = { restored: [], alreadyThere: [], withoutCode: [], ...emptyReport() };
   for (const [done, one] of classes.entries()) {
     const { id, code } = one;
     onProgress(done / classes.length);
     try {
-      const plan = await one.plan();
+      const { plan, findings } = await one.prepare();
+      addFindings(
+        result,
+        findings,
+        `It was already so in this copy. Use an older backup, with --class ${id} --replace`,
+      );
+      // Also for a class that is there, which nobody can open if Redis has lost its code.
+      if (!isDryRun && code !== null && !(await to.takeCode(code, id))) result.withoutCode.push(id);
       if (plan === null) {
         result.alreadyThere.push(id);
         continue;
       }
-      if (!isDryRun) {
-        if (code !== null && !(await to.takeCode(code, id))) result.withoutCode.push(id);
-        await to.hold(id, () => plan.apply());
-      }
+      if (!isDryRun) await to.hold(id, () => plan.apply());
       result.restored.push({ id, code, recordings: plan.recordings });
     } catch (error) {
       // Moving files out of the set-aside folder throws raw file system errors.
@@ -58,29 +64,20 @@ export async function restoreAll(
   return result;
 }
 
-export function classesInBackup(
-  backup: BackupFolder,
-  entries: readonly ClassEntry[],
-  to: Place,
-): Restorable[] {
-  return entries.map((entry) => ({
-    id: entry.id,
-    code: entry.code,
-    plan: () => planFromBackup(backup, entry, to),
-  }));
-}
-
 /** The classes that retention has set aside in this place. */
 export async function classesSetAside(place: Place, reader: PeopleReader): Promise<Restorable[]> {
   const classes: Restorable[] = [];
   for (const [id, recordings] of byClass(await listSetAside(place))) {
-    const code = reader.codeIn((await place.setAside.readSide(id)) ?? '');
-    classes.push({ id, code, plan: () => planRestoreAside(place, id, recordings) });
+    const prepare = async () => ({
+      plan: await planRestoreAside(place, id, recordings),
+      findings: (await inspectClass(place, id, recordings, reader)).findings,
+    });
+    classes.push({ id, code: reader.codeIn((await place.setAside.readSide(id)) ?? ''), prepare });
   }
   return classes;
 }
 
-async function planRestoreAside(
+export async function planRestoreAside(
   place: Place,
   classroom: string,
   recordings: readonly { readonly id: string }[],
@@ -100,42 +97,14 @@ async function planRestoreAside(
     recordings: missing.length,
     async apply() {
       for (const { id } of missing) await place.store.aside.restore(id, realClock.wall());
+      const [lost] = await missingFrom(place, missing);
+      if (lost !== undefined)
+        throw new StoreError('unreadable', `${lost.id} expired meanwhile; use a backup`);
     },
   };
 }
 
-async function planFromBackup(backup: BackupFolder, entry: ClassEntry, to: Place): Promise<Plan | null> {
-  const missing = await missingFrom(to, entry.recordings);
-  const hasPeople = (await to.active.readSide(entry.id)) !== undefined;
-  if (missing.length === 0 && (hasPeople || entry.people === null)) return null;
-
-  // Every checksum is verified before anything is written.
-  const people = entry.people === null ? null : await backup.read(peopleFile(entry.id), entry.people);
-  const setAside = (await listSetAside(to)).filter(({ id }) => classroomOf(id) === entry.id);
-  let isBackupCurrent = setAside.every(({ id }) => entry.recordings.some((one) => one.id === id));
-  for (const { id, sha256 } of missing) {
-    const bytes = await backup.read(recordingFile(id), sha256);
-    if ((await readBytes(to.setAside, id))?.equals(bytes) === false) isBackupCurrent = false;
-  }
-  // A set-aside copy is at least as new as any backup, but its students' names have been deleted.
-  const restore = await planRestoreAside(to, entry.id, setAside);
-
-  return {
-    recordings: missing.length,
-    async apply() {
-      await restore?.apply();
-      for (const { id, sha256 } of await missingFrom(to, missing)) {
-        const bytes = await backup.read(recordingFile(id), sha256);
-        await to.put(id, bytes, (await readStored(bytes, AT_ONCE)).valid, realClock.wall());
-      }
-      // Last, because the room code in it is what lets a server open the class.
-      const isWanted = !hasPeople && (isBackupCurrent || (await to.active.readSide(entry.id)) === undefined);
-      if (people !== null && isWanted) await to.store.writeSide(entry.id, withoutBreak(people.toString()));
-    },
-  };
-}
-
-async function missingFrom<T extends { readonly id: string }>(
+export async function missingFrom<T extends { readonly id: string }>(
   place: Place,
   recordings: readonly T[],
 ): Promise<T[]> {

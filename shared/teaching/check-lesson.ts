@@ -7,6 +7,7 @@ import { checkSlides } from './check-slides.ts';
 import type { Fact, Which } from './fact.ts';
 import { find, runOf, type Runs } from './facts.ts';
 import { LessonError } from './lesson-error.ts';
+import { refuseNewerLesson } from './lesson-version.ts';
 import { Lesson } from './lesson.ts';
 import { checkLimits, LESSON_LIMITS, withinLimit } from './limits.ts';
 import type { Measure } from './measure.ts';
@@ -25,6 +26,7 @@ export function parseLesson(given: unknown, nodesMax = Infinity): Lesson {
 /** Checks the fields and the stated limits, in time proportional to the file's size. Throws LessonError. */
 export function validateLesson(given: unknown, nodesMax: number): Lesson {
   if (isDeeper(given, DEPTH_MAX)) throw new LessonError('', `maximum nesting depth: ${DEPTH_MAX}`);
+  refuseNewerLesson(given);
   const parsed = v.safeParse(Lesson, given, { abortEarly: true });
   if (!parsed.success) throw new LessonError(...describeIssue(parsed.issues[0]));
   const lesson = parsed.output;

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { Name } from '../sim/operation.ts';
 import { Script } from '../simulate/script.ts';
 import { Fact } from './fact.ts';
+import { LESSON_VERSION } from './lesson-version.ts';
 import { CHOICE_MAX, CHOICES_MAX, EXPLAINS_MAX, NO_SPAN, NUMBER, TEXT_MAX, Unit, words } from './question.ts';
 import { STAGING_FACTS, STAGING_WORDS } from './slide-spec.ts';
 
@@ -67,7 +68,7 @@ function wordsSchema() {
 
 /** A whole lesson, as a file of its own: one to change, and to give. */
 export const Lesson = v.pipe(
-  v.strictObject({ ...FACTS, words: wordsSchema() }),
+  v.strictObject({ version: v.optional(v.literal(LESSON_VERSION)), ...FACTS, words: wordsSchema() }),
   v.forward(
     v.check(
       ({ choices, number, goal }) =>

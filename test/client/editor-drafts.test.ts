@@ -2,7 +2,9 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import {
   deleteDraft,
   listDrafts,
+  isNewerDraft,
   loadDraft,
+  saveDraft,
   markDownloaded,
 } from '../../client/src/pages/editor/drafts/draft-store.ts';
 import { Draft } from '../../client/src/pages/editor/drafts/draft.svelte.ts';
@@ -30,7 +32,11 @@ describe('a new draft', () => {
   test('keeps every field of every built-in lesson', () => {
     for (const { file } of CATALOGUE) {
       const { lesson } = open(draftFromBuiltIn(file));
-      expect(JSON.parse(JSON.stringify(lesson))).toEqual({ ...file, id: `my-${file.id.slice(3)}` });
+      expect(JSON.parse(JSON.stringify(lesson))).toEqual({
+        version: 1,
+        ...file,
+        id: `my-${file.id.slice(3)}`,
+      });
     }
   });
 
@@ -49,6 +55,19 @@ describe('a new draft', () => {
       'limit',
     );
   });
+});
+
+test('a draft without a version opens, and one of a later version is left as it is', () => {
+  const lesson = builtIn(5);
+  const later = JSON.stringify({ version: 2, chapters: [] });
+  expect(() => draftFromFile(JSON.parse(later))).toThrow('lesson.version: is 2');
+  saveDraft('old', JSON.stringify(lesson));
+  expect([JSON.stringify(lesson), later, '{'].map(isNewerDraft)).toEqual([false, true, false]);
+  const draft = open('old');
+  saveDraft('old', later);
+  draft.refresh();
+  retitle(draft, 'Changed here');
+  expect([loadDraft('old'), draft.conflict, draft.lesson.id]).toEqual([later, 'forked', lesson.id]);
 });
 
 test('typing in one field is undone at once, other changes one by one', () => {

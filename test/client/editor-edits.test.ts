@@ -56,7 +56,7 @@ test('a draft past the size limit is refused, and a file is indented only while 
   expect(play({ ...lesson5(), claims: ['x'.repeat(LESSON_LIMITS.bytes)] }).problem?.text).toContain(
     'limit is 64 KiB',
   );
-  expect(lessonFileText({ a: [1] })).toContain('\n  "a"');
+  expect(lessonFileText({ a: [1] })).toContain('{\n  "version": 1,\n  "a"');
   expect(lessonFileText({ a: Array(20_000).fill(1) }).length).toBeLessThan(LESSON_LIMITS.bytes);
 });
 

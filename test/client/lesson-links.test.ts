@@ -1,4 +1,4 @@
-import { deflateSync } from 'fflate';
+import { deflateSync, inflateSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import {
   fileFragment,
@@ -23,6 +23,16 @@ describe('links to lessons', () => {
   test('give the lesson back unchanged', () => {
     expect(lessonInFragment(fileFragment(lesson))).toEqual(lesson);
     expect(lessonInFragment('#other')).toBeNull();
+  });
+
+  test('name their version; one without is the same lesson, and a later one says what to do', () => {
+    const data = Buffer.from(fileFragment(lesson).slice('#file='.length), 'base64url');
+    expect(JSON.parse(Buffer.from(inflateSync(data)).toString()).version).toBe(1);
+    const [old, current] = [fragmentOf(JSON.stringify(lesson)), fileFragment(lesson)];
+    expect(JSON.stringify(lessonInFragment(current))).toBe(JSON.stringify(lessonInFragment(old)));
+    expect(() => lessonInFragment(fragmentOf('{"version":2}'))).toThrow(
+      'newer release of Quorum Call. Reload',
+    );
   });
 
   test('that are cut short or hold no lesson are refused', () => {

@@ -1,4 +1,5 @@
 import { FileTextError } from '../../../../shared/base/file-text.ts';
+import { withVersion } from '../../../../shared/teaching/lesson-version.ts';
 import { LESSON_LIMITS } from '../../../../shared/teaching/limits.ts';
 import { readFile } from '../../ui/read-file.ts';
 import { lessonsWords } from './words.ts';
@@ -53,6 +54,7 @@ async function describeSyntaxError(name: string, text: string): Promise<string> 
 
 /** A lesson as the text of a file: indented, unless that would take it past the size limit. */
 export function lessonFileText(lesson: object): string {
-  const indented = `${JSON.stringify(lesson, null, 2)}\n`;
-  return new TextEncoder().encode(indented).length <= LESSON_LIMITS.bytes ? indented : JSON.stringify(lesson);
+  const file = withVersion(lesson);
+  const indented = `${JSON.stringify(file, null, 2)}\n`;
+  return new TextEncoder().encode(indented).length <= LESSON_LIMITS.bytes ? indented : JSON.stringify(file);
 }

@@ -1,5 +1,6 @@
 import { deflateSync, Inflate } from 'fflate';
 import { LESSON_BYTES_MAX } from '../../../../shared/teaching/lesson-bytes.ts';
+import { isNewerLesson, LESSON_VERSION, withVersion } from '../../../../shared/teaching/lesson-version.ts';
 import { serverPath } from '../../ui/server-path.ts';
 import { lessonsWords } from './words.ts';
 
@@ -51,7 +52,7 @@ function lessonLink(flags: readonly string[], lesson: LessonSource): string {
 
 /** `#file=DATA`: the lesson's JSON, deflated, in base64url. A fragment is never sent to the web host. */
 export function fileFragment(lesson: object): string {
-  const bytes = deflateSync(new TextEncoder().encode(JSON.stringify(lesson)), { level: 9 });
+  const bytes = deflateSync(new TextEncoder().encode(JSON.stringify(withVersion(lesson))), { level: 9 });
   const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
   return FILE_PREFIX + base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
@@ -73,7 +74,10 @@ export function lessonInFragment(fragment: string): object | null {
   }
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     throw new LessonLinkError(t.damaged);
-  return value;
+  if (isNewerLesson(value)) throw new LessonLinkError(t.newer);
+  // Progress is stored by a lesson's contents, which must not depend on whether the link names its version.
+  const { version, ...lesson } = value as Record<string, unknown>;
+  return version === LESSON_VERSION ? lesson : value;
 }
 
 function inflateText(bytes: Uint8Array): string {

@@ -89,6 +89,8 @@ export const lessonsWords = {
   },
   link: {
     damaged: 'This lesson link is incomplete or damaged. Copy the whole link, or ask for the lesson file.',
+    newer:
+      'This link was made by a newer release of Quorum Call. Reload the page. If that does not help, ask your teacher to update this site or to share a new link.',
     tooLarge: (max: number): string => `The lesson in this link is larger than the limit of ${max} KiB.`,
   },
 

@@ -5,7 +5,7 @@
   import { pathOf } from '../../ui/router.ts';
   import { serverPath } from '../../ui/server-path.ts';
   import DraftEditor from './DraftEditor.svelte';
-  import { loadDraft } from './drafts/draft-store.ts';
+  import { isNewerDraft, loadDraft } from './drafts/draft-store.ts';
   import EditorStart from './EditorStart.svelte';
   import { editorWords as t } from './words.ts';
 
@@ -14,6 +14,11 @@
 
   const json = $derived(id === null ? null : loadDraft(id));
 </script>
+
+{#snippet unusable(reason: string, text: string)}
+  <p role="alert">{reason}</p>
+  <Button onclick={() => saveText('lesson.json', 'application/json', text)}>{t.save}</Button>
+{/snippet}
 
 <Page title={t.title} wide>
   {#snippet links()}
@@ -24,14 +29,13 @@
   {/snippet}
   {#if id === null || json === null}
     <EditorStart {id} />
+  {:else if isNewerDraft(json)}
+    {@render unusable(t.newer, json)}
   {:else}
     <svelte:boundary>
       <DraftEditor {id} {json} />
       {#snippet failed()}
-        <p role="alert">{t.damaged}</p>
-        <Button onclick={() => saveText('lesson.json', 'application/json', loadDraft(id) ?? json)}
-          >{t.save}</Button
-        >
+        {@render unusable(t.damaged, loadDraft(id) ?? json)}
       {/snippet}
     </svelte:boundary>
   {/if}

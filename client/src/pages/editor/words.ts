@@ -29,6 +29,8 @@ export const editorWords = {
   link: 'the lesson in this link',
   missing:
     'This draft is not in this browser. Drafts stay in the browser where they were made; to move one, save it as a file.',
+  newer:
+    'This draft was saved by a newer release of Quorum Call. Reload the page. If that does not help, save it as a file and open it on an updated site.',
   damaged: 'This draft is damaged and cannot be shown. You can still save it as a file.',
   undo: 'Undo',
   save: 'Save as a file',

@@ -1,3 +1,5 @@
+import { isNewerLesson } from '../../../../../shared/teaching/lesson-version.ts';
+
 /** Why a draft is only in this tab's memory. */
 export type StorageFailure = 'blocked' | 'full';
 
@@ -31,6 +33,15 @@ export function storedJson(id: string): string | null {
 
 export function loadDraft(id: string): string | null {
   return unstored.get(id)?.json ?? storedJson(id);
+}
+
+/** Whether a later release wrote this draft. The forms must not change what they do not understand. */
+export function isNewerDraft(json: string): boolean {
+  try {
+    return isNewerLesson(JSON.parse(json));
+  } catch {
+    return false;
+  }
 }
 
 export function failureOf(id: string): StorageFailure | null {

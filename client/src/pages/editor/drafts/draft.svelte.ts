@@ -1,6 +1,7 @@
 import type { Lesson } from '../../../../../shared/teaching/lesson.ts';
 import {
   failureOf,
+  isNewerDraft,
   newDraftId,
   releaseDraft,
   saveDraft,
@@ -60,6 +61,8 @@ export class Draft {
     const stored = storedJson(this.id);
     // Changes that could not be stored must not be replaced; they become a draft of their own at the next save.
     if (stored === this.#stored || this.failure !== null) return;
+    // The same goes for this tab's version if a later release has changed the draft.
+    if (stored !== null && isNewerDraft(stored)) return;
     this.#stored = stored;
     this.conflict = stored === null ? 'deleted' : null;
     if (stored === null) return;

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { isDeeper } from '../../../../../shared/base/json.ts';
 import { describeIssue } from '../../../../../shared/simulate/explain.ts';
 import { LessonError } from '../../../../../shared/teaching/lesson-error.ts';
+import { refuseNewerLesson, withVersion } from '../../../../../shared/teaching/lesson-version.ts';
 import { Lesson } from '../../../../../shared/teaching/lesson.ts';
 import { checkLimits } from '../../../../../shared/teaching/limits.ts';
 import { createDraft } from './draft-store.ts';
@@ -15,7 +16,8 @@ const ID_MAX = 40;
  */
 export function draftFromFile(file: object): string {
   if (isDeeper(file, DEPTH_MAX)) throw new LessonError('', `maximum nesting depth: ${DEPTH_MAX}`);
-  const parsed = v.safeParse(Lesson, file);
+  refuseNewerLesson(file);
+  const parsed = v.safeParse(Lesson, withVersion(file));
   if (!parsed.typed) {
     const issue = parsed.issues.find(({ kind }) => kind === 'schema') ?? parsed.issues[0];
     throw new LessonError(...describeIssue(issue));

@@ -18,6 +18,7 @@ export class DiskTroubles {
   readonly #machine: Machine;
   readonly #chance: Chance;
   #fullUntil = 0;
+  #blockedUntil = 0;
   #slowUntil = 0;
   #awayUntil = 0;
   habits: DiskHabits;
@@ -59,6 +60,11 @@ export class DiskTroubles {
     return ms;
   }
 
+  /** It refuses every write for so many milliseconds, as a stalled Redis does. */
+  block(ms: number): void {
+    this.#blockedUntil = this.#machine.now + ms;
+  }
+
   get isFull(): boolean {
     return this.#machine.now < this.#fullUntil;
   }
@@ -74,6 +80,7 @@ export class DiskTroubles {
   /** Why a call fails; null for one that does not. */
   faultOf(kind: string): string | null {
     const { fills, refuses, syncFails } = this.habits;
+    if (kind === 'write' && this.#machine.now < this.#blockedUntil) return this.failed('ENOSPC');
     if (refuses > 0 && kind === 'open' && this.#chance(refuses) === 0) return this.failed('EMFILE');
     if (fills > 0 && kind === 'write' && this.#chance(fills) === 0) {
       this.#fullUntil = this.#machine.now + this.#chance(8000);

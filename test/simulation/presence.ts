@@ -2,8 +2,8 @@ import type { Cluster } from '../../server/clusters/cluster.ts';
 import type { Machine } from './machine.ts';
 import type { Promises } from './promises.ts';
 
-/** How long a writable recording may be wrong. A slow disk takes seconds, and being away has a grace period. */
-const WRONG_FOR_MS = { away: 10_000, here: 25_000 };
+/** How long a writable recording may be wrong. A retry takes a second, and being away has a grace period. */
+const WRONG_FOR_MS = { away: 1500, here: 15_000 };
 
 /** Checks P11 all the time, because a restart or a reconnection before the calm would hide a breach. */
 export class PresenceCheck {
@@ -19,7 +19,7 @@ export class PresenceCheck {
 
   check(cluster: Cluster): void {
     const { now } = this.#machine;
-    const { simulation, refused } = cluster.sequencer;
+    const { simulation, refused, busy } = cluster.sequencer;
     const wrong = new Map<string, number>();
     for (const [node, { by, is }] of Object.entries(simulation.class.seats)) {
       if (by !== 'student' || cluster.seats.isAttended(node) === (is === 'here')) continue;
@@ -30,7 +30,7 @@ export class PresenceCheck {
       const key = `${node} ${is}`;
       const since = this.#wrongSince.get(cluster)?.get(key) ?? now;
       wrong.set(key, since);
-      if (now - since > WRONG_FOR_MS[is])
+      if (!busy && now - since > WRONG_FOR_MS[is])
         this.#promises.break('P11', `${cluster.id}: ${node} is wrongly recorded as ${is}`);
     }
     this.#wrongSince.set(cluster, wrong);

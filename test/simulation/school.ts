@@ -126,6 +126,13 @@ export class School {
     for (const person of this.people) if (person.room === room) person.hangUp();
   }
 
+  /** Everybody loses their connection, and tries again after so many milliseconds. */
+  dropOut(ms: number): void {
+    const until = this.#world.machine.now + ms;
+    for (const room of this.#world.promises.rooms) room.breakUntil = Math.max(room.breakUntil, until);
+    for (const person of this.people) person.hangUp();
+  }
+
   async #probeInstructor(instructor: Instructor): Promise<void> {
     const { machine, promises } = this.#world;
     const { room } = instructor;

@@ -65,6 +65,11 @@ export async function simulate(seed: number): Promise<Outcome> {
   }
   for (let trials = 1 + fate(3); trials > 0; trials--)
     machine.at(fate(TROUBLE_MS / 4), () => void school.tryOut());
+  // People who are away return during an outage. It ends in the calm, when no restart repairs what it left behind.
+  if (disk.troubles.habits.fills > 0) {
+    machine.at(TROUBLE_MS - 4000, () => school.dropOut(4000));
+    machine.at(TROUBLE_MS - 500, () => disk.troubles.block(5000));
+  }
   const presence = new PresenceCheck(machine, promises);
   machine.afterEach = () => {
     checkClasses(lives, disk, promises);

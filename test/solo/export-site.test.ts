@@ -33,8 +33,17 @@ test('an update keeps the assets that open pages may still ask for', () => {
   expect(readdirSync(path.join(site, 'assets')).sort()).toEqual(['a.js', 'b.js']);
 });
 
+test('an incomplete build is not exported', () => {
+  const page = path.join(built, 'index.html');
+  writeFileSync(page, '<html lang="en"><script src="/assets/lost.js"></script></html>');
+  expect(() => exportSite(built, site)).toThrow('assets/lost.js is missing or incomplete');
+  writeFileSync(page, '<html lang="en"><scr');
+  expect(() => exportSite(built, site)).toThrow('index.html is missing or incomplete');
+});
+
 test('somebody else’s files are never overwritten', () => {
   mkdirSync(path.join(site, '.git'), { recursive: true });
+  mkdirSync(path.join(site, 'lost+found'));
   const own = path.join(site, 'index.html');
   writeFileSync(own, 'my course');
   expect(() => exportSite(built, site)).toThrow('is not empty and is not an earlier export');

@@ -6,6 +6,8 @@ test.each([
   { type: PacketType.CONNECT, nsp: '/', data: { sid: 'abc' } },
   { type: PacketType.CONNECT_ERROR, nsp: '/other', data: { message: 'Invalid namespace' } },
   { type: PacketType.DISCONNECT, nsp: '/' },
+  { type: PacketType.CONNECT, nsp: '/', data: null },
+  { type: PacketType.CONNECT, data: { sid: 'abc' } },
   { type: PacketType.EVENT, nsp: '/', data: ['frame', { inputs: [1, null, 'é"\n'], report: false }] },
   { type: PacketType.ACK, nsp: '/', id: 0, data: [{ ok: true }] },
 ])('a packet of type $type is encoded as by the default parser', (packet) => {

@@ -5,6 +5,11 @@ export function newSecret(bytes: 16 | 32): string {
   return base64url(platform.randomBytes(bytes));
 }
 
+/** Whether a text has the form that `newSecret` gives. */
+export function looksLikeSecret(text: string): boolean {
+  return /^(?:[\w-]{21}[AQgw]|[\w-]{42}[AEIMQUYcgkosw048])$/.test(text);
+}
+
 /** Secrets are stored hashed, so that reading the disk does not reveal them. */
 export function hashSecret(secret: string): string {
   const hash = platform.createSha256();

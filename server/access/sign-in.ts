@@ -4,7 +4,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { Clock } from '../clock.ts';
 import { KeyedBuckets, TokenBucket } from '../limits.ts';
-import { hashSecret, isSecret } from '../secrets.ts';
+import { hashSecret, isSecret, looksLikeSecret } from '../secrets.ts';
 
 /** Lectern computers are shared, so a sign-in lasts one teaching day. */
 const TOKEN_LIFETIME_MS = 12 * 3600 * 1000;
@@ -21,13 +21,15 @@ export type Verdict = 'accepted' | 'wrong' | 'too-fast';
 export class SignIn {
   readonly #clock: Clock;
   readonly #secret: { readonly hash: string; readonly key: Uint8Array } | null;
-  /** Counted apart, so that browsers that send outdated seat tokens cannot lock the form. */
+  readonly #looksLikeSecret: boolean;
+  /** Counted apart, so that a script with an outdated password cannot lock the form. */
   readonly #wrong: Readonly<Record<'form' | 'bearer', WrongPasswords>>;
 
   constructor(password: string | undefined, clock: Clock) {
     this.#clock = clock;
     this.#wrong = { form: new WrongPasswords(clock), bearer: new WrongPasswords(clock) };
     const normal = password?.normalize();
+    this.#looksLikeSecret = looksLikeSecret(normal ?? '');
     // A slow key derivation keeps a stolen token from revealing the password.
     this.#secret =
       normal === undefined
@@ -45,15 +47,20 @@ export class SignIn {
   /** A right password is refused too while the limit is reached, or the limit would not slow guessing. */
   checkPassword(password: string, address: string, source: 'form' | 'bearer'): Verdict {
     if (!this.#wrong[source].allows(address)) return 'too-fast';
-    if (this.#secret !== null && isSecret(password.normalize(), this.#secret.hash)) return 'accepted';
+    // No password begins or ends with a space, but one that is pasted often does.
+    if (this.#secret !== null && isSecret(password.trim().normalize(), this.#secret.hash)) return 'accepted';
     this.#wrong[source].count(address);
     return 'wrong';
   }
 
-  /** Checks a token or the password itself. Tokens cannot be guessed, so they are never rate-limited. */
-  checkBearer(bearer: string, address: string): Verdict {
-    if (!TOKEN.test(bearer)) return this.checkPassword(bearer, address, 'bearer');
-    return this.isValidToken(bearer) ? 'accepted' : 'wrong';
+  /**
+   * Checks a token or the password itself. Tokens cannot be guessed, so they are never rate-limited. Nor is a
+   * class's secret or seat token a guess at the password. If the password has their form too, `isClassProof` decides.
+   */
+  checkBearer(bearer: string, address: string, isClassProof: () => boolean): Verdict {
+    if (TOKEN.test(bearer)) return this.isValidToken(bearer) ? 'accepted' : 'wrong';
+    if (looksLikeSecret(bearer) && (!this.#looksLikeSecret || isClassProof())) return 'wrong';
+    return this.checkPassword(bearer, address, 'bearer');
   }
 
   isValidToken(token: string): boolean {

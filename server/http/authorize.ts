@@ -15,7 +15,10 @@ export async function authorize(
 ): Promise<void> {
   const { signIn, registry } = context;
   const requireSignIn = (message: string): void => {
-    const verdict = credential === null ? 'wrong' : signIn.checkBearer(credential, request.address);
+    const isClassProof = () =>
+      registry.classrooms.some(({ stored }) => roleIn(stored, request.bearer) !== null);
+    const verdict =
+      credential === null ? 'wrong' : signIn.checkBearer(credential, request.address, isClassProof);
     if (verdict === 'too-fast') throw tooManyPasswords();
     if (verdict === 'wrong') throw new ApiError(401, 'sign-in', message);
   };
@@ -31,9 +34,14 @@ export async function authorize(
       if (signIn.isRequired && roleIn(await classById(registry, request.param), request.bearer) === null)
         requireSignIn("This is only for the class's own students and for instructors who have signed in.");
       return;
-    case 'instructor':
-      if (roleIn(await classOf(context, route, request), request.bearer) === 'instructor') return;
-      throw await wrongProof(context, request, "This needs the secret from the class's private link.");
+    case 'instructor': {
+      const role = roleIn(await classOf(context, route, request), request.bearer);
+      if (role === 'instructor') return;
+      const message = "This needs the secret from the class's private link.";
+      // A valid token is no guess, even where it opens nothing.
+      const isValid = role === 'student' || signIn.isValidToken(credential ?? '');
+      throw isValid ? new ApiError(403, 'not-allowed', message) : await wrongProof(context, request, message);
+    }
     default:
       return unreachable(route.access);
   }

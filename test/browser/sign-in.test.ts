@@ -34,6 +34,28 @@ describe('a server with an instructor password', () => {
     await opened.close();
   });
 
+  test('signing out offers to forget the private links', async () => {
+    const opened = await open();
+    const { code, secret } = opened.room;
+    const page = await opened.page(`/console/${code}#${secret}`, DESKTOP);
+    await page.getByRole('button', { name: 'I have saved it' }).waitFor();
+    const hasLink = () => page.evaluate((text) => Object.values(localStorage).includes(text), secret);
+    for (const [choice, isKept] of [
+      ['Keep them', true],
+      ['Forget the private links', false],
+    ] as const) {
+      await page.goto(`${opened.origin}/recordings`);
+      await signIn(page);
+      await page.getByRole('button', { name: 'Sign out' }).click();
+      await page.getByRole('button', { name: choice }).click();
+      await page.waitForURL(`${opened.origin}/`);
+      await expectNow(hasLink()).toBe(isKept);
+    }
+    await page.goto(`${opened.origin}/console/${code}`);
+    await page.getByRole('button', { name: 'Recover the private link' }).waitFor();
+    await opened.close();
+  });
+
   test('a student replays their own class without a password, and a stranger cannot', async () => {
     const opened = await open();
     const { id, code } = opened.room;

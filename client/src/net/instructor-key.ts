@@ -2,12 +2,19 @@ import { pathOf } from '../ui/router.ts';
 import { readStorage, listStorage, writeStorage } from '../ui/storage.ts';
 
 const PREFIX = 'instructor:';
+const SAVED_PREFIX = 'instructor-kept:';
 /** Secrets that this page has used, by room code: a fallback for browsers without storage. */
 const usedSecrets = new Map<string, string>();
 
 /** Every instructor secret that this browser has. */
 export function knownSecrets(): string[] {
   return [...new Set([...usedSecrets.values(), ...listStorage(PREFIX).map(({ text }) => text)])];
+}
+
+/** Removes every instructor secret from this browser. */
+export function forgetSecrets(): void {
+  usedSecrets.clear();
+  for (const { name } of [...listStorage(PREFIX), ...listStorage(SAVED_PREFIX)]) writeStorage(name, null);
 }
 
 /** One classroom's instructor secret in this browser's storage. */
@@ -57,7 +64,7 @@ export class InstructorKey {
   }
 
   get #savedFlagKey(): string {
-    return `instructor-kept:${this.#code}`;
+    return SAVED_PREFIX + this.#code;
   }
 }
 

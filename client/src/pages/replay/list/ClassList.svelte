@@ -2,9 +2,8 @@
   import { onMount } from 'svelte';
   import { currentEngine } from '../../../../../shared/engine/engines.ts';
   import type { ClassSummary } from '../../../../../shared/wire/class-list.ts';
-  import { accessWords } from '../../../features/sign-in/words.ts';
   import { listClasses } from '../../../net/classes.ts';
-  import { setSignInToken, signInToken } from '../../../net/sign-in.ts';
+  import { signInToken } from '../../../net/sign-in.ts';
   import Button from '../../../ui/Button.svelte';
   import { router } from '../../../ui/router.svelte.ts';
   import { classPath, pathOf } from '../../../ui/router.ts';
@@ -13,6 +12,7 @@
   import ClassFacts from './ClassFacts.svelte';
   import { PagedList } from './paged-list.svelte.ts';
   import ShowMore from './ShowMore.svelte';
+  import SignOut from './SignOut.svelte';
   import { listWords as words } from './words.ts';
 
   /** Every class that this server has stored, and a place to drop a recording file. */
@@ -30,16 +30,11 @@
     handOver(file);
     router.go(pathOf({ name: 'replay', id: null }));
   }
-
-  function signOut(): void {
-    setSignInToken(null);
-    router.go(pathOf({ name: 'home' }));
-  }
 </script>
 
 <div class="row">
   <h1>{words.title}</h1>
-  {#if isSignedIn}<Button tone="quiet" onclick={signOut}>{accessWords.signOut}</Button>{/if}
+  {#if isSignedIn}<SignOut />{/if}
 </div>
 <DropFile {onfile} />
 {#if list.items.length > 0}

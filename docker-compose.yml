@@ -11,7 +11,6 @@ x-settings: &settings
   REDIS_UNCHECKED: ${REDIS_UNCHECKED:-}
   PEER_ADDRESS: ${PEER_ADDRESS:-}
   KILLABLE: ${KILLABLE:-}
-  # In .env, put it in single quotes, or it is cut at a $.
   INSTRUCTOR_PASSWORD: ${INSTRUCTOR_PASSWORD:-}
   LOG_LEVEL: ${LOG_LEVEL:-}
   PUBLIC_URL: ${PUBLIC_URL:-}

@@ -11,7 +11,7 @@ import type { ResumeError } from '../../shared/wire/resume-error.ts';
 import type { OpenedRecording, Pause, RecordingLog, Store } from '../stores/store.ts';
 import { noteHeard, type HeardTable } from './seats/feeds.ts';
 import { SnapshotError, type RestartSnapshot } from './recording/restart-snapshot.ts';
-import { noteStopped } from './seats/presence.ts';
+import { noteStopped } from './seats/stopped-nodes.ts';
 import { RequestIds } from './recording/request-ids.ts';
 
 /** An open recording and the state needed to continue it. */

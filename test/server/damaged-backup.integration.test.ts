@@ -25,7 +25,7 @@ const ignore = () => undefined;
 
 function command(name, ...args) {
   return new Promise((resolve) => {
-    const script = ['scripts/run.mjs', `server/cli/${name}.ts`, ...args];
+    const script = ['bin/quorum-call.mjs', name, ...args];
     execFile(process.execPath, script, { cwd: root }, (error, stdout, stderr) =>
       resolve({ status: error?.code ?? 0, stderr, result: stdout === '' ? null : JSON.parse(stdout) }),
     );

@@ -7,7 +7,7 @@ import type { Clock } from '../../clock.ts';
 import type { Store } from '../../stores/store.ts';
 import { packSnapshot, type RestartSnapshot } from './restart-snapshot.ts';
 import type { HeardTable } from '../seats/feeds.ts';
-import { noteStopped } from '../seats/presence.ts';
+import { noteStopped } from '../seats/stopped-nodes.ts';
 import type { Recorder } from './recorder.ts';
 import type { RequestIds } from './request-ids.ts';
 import { Slices } from './slices.ts';

@@ -4,9 +4,7 @@ import type { Clock } from '../../clock.ts';
 import { newSecret } from '../../secrets.ts';
 import { Reconciler } from '../reconciler.ts';
 import type { Sequencer } from '../recording/sequencer.ts';
-
-/** Prefixes the request ID of a pause or crash caused by a lost browser, so it can be undone even after a restart. */
-const LOSS_PREFIX = 'loss-';
+import { LOSS_PREFIX, noteStopped } from './stopped-nodes.ts';
 
 export type PresenceTimes = { readonly awayAfterMs: number; readonly lossAfterMs: number };
 
@@ -150,25 +148,5 @@ export class Presence {
   async #record(command: Command, ref: string | null): Promise<boolean> {
     const result = await this.#sequencer.submit(command, { ref, durable: false });
     return result.ok || result.code === 'refused';
-  }
-}
-
-/** Updates, from a recorded command, which nodes are stopped because their browser was lost. */
-export function noteStopped(
-  stopped: Map<NodeId, 'pause' | 'crash'>,
-  command: Command,
-  ref: string | null,
-): void {
-  switch (command.kind) {
-    case 'pause':
-    case 'crash':
-      if (ref?.startsWith(LOSS_PREFIX) === true) stopped.set(command.node, command.kind);
-      else stopped.delete(command.node);
-      return;
-    case 'resume':
-    case 'restart':
-      stopped.delete(command.node);
-      return;
-    default:
   }
 }

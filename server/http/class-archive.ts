@@ -1,11 +1,10 @@
 import { Zip, ZipDeflate } from 'fflate';
-import { readIncrementally } from '../../shared/recording/read.ts';
+import { readIncrementally, type Reading } from '../../shared/recording/read.ts';
 import type { ClassSummary } from '../../shared/wire/class-list.ts';
 import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import { gradebookOf } from '../classrooms/views/gradebook.ts';
 import { pastQuestions } from '../classrooms/views/past-questions.ts';
-import { sleep } from '../clock.ts';
-import { Background } from '../clusters/background.ts';
+import { sleep, type Clock } from '../clock.ts';
 import { recordingFault } from '../stores/recording-fault.ts';
 import type { ApiDeps } from './context.ts';
 
@@ -61,7 +60,7 @@ export async function* classArchive(
     missing.delete(id);
     const text: string[] = [];
     yield* add(`recordings/${id}.jsonl`, decodingInto(text, found.bytes));
-    const fault = recordingFault(await new Background(clock).run(readIncrementally(text.join(''), null)), id);
+    const fault = recordingFault(await readInSlices(text.join(''), clock), id);
     if (fault !== null) faults.set(id, fault);
   }
   const damaged = summary.damaged || faults.size > 0;
@@ -87,5 +86,14 @@ async function* decodingInto(text: string[], bytes: AsyncIterable<Uint8Array>): 
   for await (const chunk of bytes) {
     text.push(decoder.decode(chunk, { stream: true }));
     yield chunk;
+  }
+}
+
+async function readInSlices(text: string, clock: Clock): Promise<Reading> {
+  const reading = readIncrementally(text, null);
+  for (;;) {
+    const { done, value } = reading.next();
+    if (done === true) return value;
+    await sleep(clock, 0);
   }
 }

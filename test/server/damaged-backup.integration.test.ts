@@ -103,7 +103,7 @@ const DAMAGE = [
   ],
   ['a lost line', '.jsonl', lines((all) => all.toSpliced(1, 1)), 'is damaged at line 2'],
   ['a recording cut in its header', '.jsonl', edit((text) => text.slice(0, 100)), 'is damaged at line 1'],
-  ['a recording cut in a line', '.jsonl', edit((text) => text.slice(0, -400)), 'is cut off'],
+  ['a recording cut in a line', '.jsonl', edit((text) => text.slice(0, text.indexOf('"operate"'))), 'is cut off'],
   ['a recording cut at a line break', '.jsonl', lines((all) => all.slice(0, -3)), 'is cut off'],
   ['a recording cut before a join', '.jsonl', withoutSnapshot(lines((all) => all.slice(0, 1))), 'is cut off'],
   ["another class's recording", '.jsonl', fromOther, 'holds another recording'],

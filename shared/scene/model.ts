@@ -3,6 +3,7 @@ import type { OutcomeKind } from '../describe/outcome.ts';
 import type { Command } from '../engine/command.ts';
 import type { NodeId, OperationRequest } from '../sim/operation.ts';
 import type { NodeSet, Story } from './story/model.ts';
+import type { Timeline } from './timeline/model.ts';
 import type { View } from './view.ts';
 
 export type SceneOptions = {
@@ -24,6 +25,10 @@ export type SceneOptions = {
   readonly planned: readonly Command[];
   /** The script time of each planned command. Default: one after the other. */
   readonly plannedAt?: readonly number[];
+  /** The run's script, from which a timeline takes past faults and tells background load from the story. */
+  readonly steps?: readonly { readonly at: number; readonly command: Command; readonly kind: string }[];
+  /** Virtual time minus script time. Default: 0. */
+  readonly offset?: number;
   /** The picture of a question leaves out every verdict that could give the answer away. */
   readonly isQuestion?: boolean;
   /** Outside a lesson: the picture follows the latest few of the students' requests, and samples the other messages. */
@@ -44,6 +49,8 @@ export type Scene = {
   readonly sets?: readonly NodeSet[];
   /** The messages that led here. */
   readonly story?: Story;
+  /** For the `timeline` view, which is drawn instead of the cluster. */
+  readonly timeline?: Timeline;
 };
 
 /** A named group of nodes, or without a name all those that stand together. */

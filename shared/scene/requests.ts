@@ -55,7 +55,7 @@ function choose(all: readonly Sent[]): Sent[] {
 }
 
 /** Which requests give way first where there is no room for all: the lowest. */
-function importanceOf({ fate, anomaly, isRead }: SceneRequest): number {
+export function importanceOf({ fate, anomaly, isRead }: SceneRequest): number {
   const surprise = anomaly !== null || fate === 'planned' ? 4 : fate === 'ok' ? 0 : 2;
   return surprise + (isRead ? 0 : 1);
 }
@@ -66,7 +66,7 @@ function linesOf({ got, notes, meter, anomaly }: SceneRequest): number {
   return 2 + items + notes.length + (meter === null ? 0 : 2) + (anomaly === null ? 0 : 1);
 }
 
-function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
+export function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
   const { simulation, options } = subject;
   const candidates =
     overlay.hidesLoad === true
@@ -134,7 +134,7 @@ function followedRequests({ simulation, history, options }: Subject): OperationR
   return recent.filter((one, i) => !isBusy || slotOf(one) !== slotOf(recent[i - 1])).slice(-LIVE.requests);
 }
 
-function plannedRequests(subject: Subject): Sent[] {
+export function plannedRequests(subject: Subject): Sent[] {
   const before: NodeRequest[] = [...subject.history];
   let isAfterHeal = false;
   return subject.options.planned.flatMap((command, i): Sent[] => {

@@ -10,6 +10,7 @@ import { nodeSetsOf } from './story/sets.ts';
 import { storyOf } from './story/story.ts';
 import type { Trace } from './story/trace.ts';
 import { Subject } from './subject.ts';
+import { sceneTimeline } from './timeline/scene-timeline.ts';
 import type { View } from './view.ts';
 import { accounts } from './views/accounts.ts';
 import { availability } from './views/availability.ts';
@@ -45,6 +46,7 @@ const OVERLAYS: Readonly<Record<View['kind'], (subject: Subject) => Overlay>> = 
   seats,
   accounts,
   votes,
+  timeline: copies,
 };
 
 /**
@@ -54,7 +56,9 @@ const OVERLAYS: Readonly<Record<View['kind'], (subject: Subject) => Overlay>> = 
 export function sceneOf(simulation: Simulation, options: SceneOptions, trace: Trace | null = null): Scene {
   const subject = new Subject(simulation, options);
   const still = stillOf(subject);
-  const scene = trace === null ? still : withMessages(subject, still, trace);
+  const isTimeline = options.view?.kind === 'timeline';
+  const told = trace === null || isTimeline ? still : withMessages(subject, still, trace);
+  const scene = isTimeline ? { ...told, timeline: sceneTimeline(subject) } : told;
   if (subject.nodes.size <= UNBUNDLED_MAX) return scene;
   const { groups, story } = scene;
   const bundle = <T extends { readonly nodes: readonly SceneNode[] }>(part: T): T => ({

@@ -39,6 +39,8 @@ export const VIEW_KINDS = [
   'accounts',
   /** A Raft election by hand: each node's log and ballots, and each candidate's votes. */
   'votes',
+  /** Instead of the cluster: a lane per node, requests as bars and faults as bands. */
+  'timeline',
 ] as const;
 
 const Percent = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(100));
@@ -77,8 +79,14 @@ export const View = v.strictObject({
   ),
   /** For `availability`: the target share of successful requests. */
   target: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(1, 'must be a share from 0 to 1'))),
-  /** For `availability`: count requests from this script time on. Default: the whole run. */
+  /** For `availability` and `timeline`: start at this script time. Default: the whole run. */
   from: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
+  /** For `timeline`: each write's timestamp and each skewed clock, against true time. */
+  timestamps: v.optional(v.boolean()),
+  /** For `timeline`: how long every request took. Default: only those that took a second or more. */
+  durations: v.optional(v.boolean()),
+  /** For `timeline`: the single copy that would have to explain the requests. */
+  singleCopy: v.optional(v.boolean()),
   /** For `availability`: count the requests of these nodes only. Default: all. */
   clients: v.optional(v.pipe(v.array(Name), v.minLength(1))),
 });

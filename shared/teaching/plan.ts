@@ -282,6 +282,7 @@ class SlideBuilder {
         labels: this.#lesson.words.labels ?? {},
         requests: spec.kind === 'question' ? this.#allRequests() : requests(),
         planned: [],
+        steps: run === MAIN ? this.#steps : stepsOf(compileRun(this.#lesson, run)),
       },
     };
   }

@@ -166,5 +166,6 @@ function pictureTime(slide: PlannedSlide, run: string, end: number): number | nu
 function pictureOptions(plan: LessonPlan, slide: PlannedSlide, run: string): PlannedSlide['picture'] {
   if (slide.run === run) return slide.picture;
   const own = plan.slides.findLast((other) => other.run === run)?.picture.requests ?? [];
-  return { ...slide.picture, requests: [...own, ...slide.picture.requests] };
+  const steps = stepsOf(compileRun(plan.lesson, run));
+  return { ...slide.picture, steps, requests: [...own, ...slide.picture.requests] };
 }

@@ -63,7 +63,7 @@ describe('the judge', () => {
     await page.getByText('Linearizable').first().click();
     await expectAccessible(page);
     await line(page, /^\s*Linearizable/)
-      .getByRole('button', { name: /n1.*read colour → green/ })
+      .getByRole('button', { name: /n1.*Read colour.*green/ })
       .click();
     const diagram = page.getByRole('region', { name: 'Space-time diagram' });
     await expect

@@ -199,7 +199,7 @@ describe('the panel', () => {
     if (item === null || item === undefined) throw new Error('there is no verdict');
     within(item).getByText(/^violated/);
     within(item).getByText(/n2 read red at 12\.\d+ s, after n4's write of blue/);
-    await fireEvent.click(within(item).getByRole('button', { name: /n2.*read colour/ }));
+    await fireEvent.click(within(item).getByRole('button', { name: /n2.*Read colour.*red/ }));
     const read = analysis.analysed?.operations.find(({ node }) => node === 'n2');
     expect(sought).toEqual([read?.returned]);
     await rerender({ ...props, at: 9000 });

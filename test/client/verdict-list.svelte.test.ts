@@ -2,6 +2,7 @@ import { cleanup, render, screen, within } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
 import type { Verdict } from '../../shared/analysis/judge.ts';
 import VerdictList from '../../client/src/features/analysis/VerdictList.svelte';
+import { witnessesOf } from '../../client/src/features/analysis/witness.ts';
 
 afterEach(cleanup);
 
@@ -17,7 +18,12 @@ test('all models that are not decided share one line, which says why', () => {
     verdict('read-your-writes', 'ok'),
     verdict('monotonic-reads', 'unknown', 'no order was found'),
   ];
-  render(VerdictList, { verdicts, byId: new Map(), at: 1000, onseek: null });
+  render(VerdictList, {
+    verdicts,
+    drawWitness: witnessesOf({ operations: [], intervals: [] }),
+    at: 1000,
+    onseek: null,
+  });
   const rows = screen.getAllByRole('listitem');
   expect(rows).toHaveLength(3);
   const last = within(rows.at(-1) as HTMLElement);
@@ -27,7 +33,12 @@ test('all models that are not decided share one line, which says why', () => {
 });
 
 test('where everything is decided there is no such line', () => {
-  render(VerdictList, { verdicts: [verdict('causal', 'ok')], byId: new Map(), at: 0, onseek: null });
+  render(VerdictList, {
+    verdicts: [verdict('causal', 'ok')],
+    drawWitness: witnessesOf({ operations: [], intervals: [] }),
+    at: 0,
+    onseek: null,
+  });
   expect(screen.getAllByRole('listitem')).toHaveLength(1);
   expect(screen.queryByText(/Undecided/)).toBeNull();
 });

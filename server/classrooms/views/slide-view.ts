@@ -233,7 +233,12 @@ function sceneContent(
       rehearsed ??
       sceneOf(
         featured.cluster.sequencer.simulation,
-        { ...slide.picture, since, earlier: plan.isByHand ? [] : earlierScenes(driver) },
+        {
+          ...slide.picture,
+          since,
+          offset: since - slide.picture.since,
+          earlier: plan.isByHand ? [] : earlierScenes(driver),
+        },
         trace,
       ),
     isPlaying: driver.isPlaying,

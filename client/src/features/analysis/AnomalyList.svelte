@@ -1,17 +1,17 @@
 <script lang="ts">
-  import type { OperationRecord } from '../../../../shared/sim/operation.ts';
   import type { RunAnomaly } from '../../../../shared/analysis/judge.ts';
+  import Timeline from '../../diagrams/timeline/Timeline.svelte';
   import { clockTime } from '../../text/format.ts';
   import { judgeWords as words } from './words.ts';
-  import WitnessList from './WitnessList.svelte';
+  import type { DrawWitness } from './witness.ts';
 
   /** Anomalies by the names that people have for them, in the order of time. */
   type Props = {
     readonly anomalies: readonly RunAnomaly[];
-    readonly byId: ReadonlyMap<string, OperationRecord>;
+    readonly drawWitness: DrawWitness;
     readonly onseek: ((at: number) => void) | null;
   };
-  let { anomalies, byId, onseek }: Props = $props();
+  let { anomalies, drawWitness, onseek }: Props = $props();
 </script>
 
 {#if anomalies.length === 0}
@@ -26,7 +26,11 @@
             <strong>{words.anomaly[anomaly.kind]}</strong>
             <span>{anomaly.story}</span>
           </summary>
-          <WitnessList operations={anomaly.operations.flatMap((id) => byId.get(id) ?? [])} {onseek} />
+          {#if anomaly.operations.length > 0}<Timeline
+              timeline={drawWitness(anomaly.operations, false)}
+              isList
+              {onseek}
+            />{/if}
         </details>
       </li>
     {/each}

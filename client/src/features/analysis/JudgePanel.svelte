@@ -9,6 +9,7 @@
   import OutcomeBars from './OutcomeBars.svelte';
   import ScoreTable from './ScoreTable.svelte';
   import VerdictList from './VerdictList.svelte';
+  import { witnessesOf } from './witness.ts';
 
   /** Everything that the judge says of a run. */
   type Props = {
@@ -26,8 +27,8 @@
   };
   let { analysis, at, end, onseek, ontargets, first, children }: Props = $props();
 
-  const { judgement, operations } = $derived(analysis.analysed ?? { judgement: null, operations: [] });
-  const byId = $derived(new Map(operations.map((operation) => [operation.id, operation])));
+  const judgement = $derived(analysis.analysed?.judgement ?? null);
+  const drawWitness = $derived(witnessesOf(analysis.analysed ?? { operations: [], intervals: [] }));
   const card = $derived(judgement?.scorecard ?? null);
   const sides = $derived(
     // Sides that lasted a moment, and that nobody asked anything of, say nothing.
@@ -55,10 +56,10 @@
     {@render first?.()}
     {#if judgement !== null && card !== null}
       <h3>{words.verdicts}</h3>
-      <VerdictList verdicts={judgement.verdicts} {byId} {at} {onseek} />
+      <VerdictList verdicts={judgement.verdicts} {drawWitness} {at} {onseek} />
       {#if judgement.untested.length > 0}<p class="note">{words.untested(judgement.untested)}</p>{/if}
       <h3>{words.anomaliesTitle}</h3>
-      <AnomalyList anomalies={judgement.anomalies} {byId} {onseek} />
+      <AnomalyList anomalies={judgement.anomalies} {drawWitness} {onseek} />
       <h3>{words.scorecard}</h3>
       <OutcomeBars rows={sides} />
       <ScoreTable caption={words.bySide} parts={sides} />

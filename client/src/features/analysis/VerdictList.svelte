@@ -1,30 +1,26 @@
 <script lang="ts">
-  import type { OperationRecord } from '../../../../shared/sim/operation.ts';
   import type { Verdict } from '../../../../shared/analysis/judge.ts';
+  import Timeline from '../../diagrams/timeline/Timeline.svelte';
   import { clockTime } from '../../text/format.ts';
   import { judgeWords as words } from './words.ts';
   import VerdictMark from './VerdictMark.svelte';
-  import WitnessList from './WitnessList.svelte';
+  import type { DrawWitness } from './witness.ts';
 
   /** The verdict of each model on the run, the strictest first, with the operations that broke it, and when. */
   type Props = {
     readonly verdicts: readonly Verdict[];
-    readonly byId: ReadonlyMap<string, OperationRecord>;
+    readonly drawWitness: DrawWitness;
     /** The moment looked at: a model that breaks later holds so far. */
     readonly at: number;
     readonly onseek: ((at: number) => void) | null;
   };
-  let { verdicts, byId, at, onseek }: Props = $props();
+  let { verdicts, drawWitness, at, onseek }: Props = $props();
 
   const decided = $derived(verdicts.filter(({ verdict }) => verdict !== 'unknown'));
   const open = $derived(verdicts.filter(({ verdict }) => verdict === 'unknown'));
 
   function isComing({ at: brokenAt }: Verdict): boolean {
     return brokenAt !== null && at < brokenAt;
-  }
-
-  function witnessOf({ witness }: Verdict): OperationRecord[] {
-    return witness.flatMap((id) => byId.get(id) ?? []);
   }
 </script>
 
@@ -51,7 +47,11 @@
           {#if verdict.verdict === 'vacuous'}<p>{words.untestedFor(verdict.reason)}</p>{/if}
           {#if verdict.witness.length > 0}
             <h4>{words.witness}</h4>
-            <WitnessList operations={witnessOf(verdict)} {onseek} />
+            <Timeline
+              timeline={drawWitness(verdict.witness, verdict.consistency === 'linearizable')}
+              isList
+              {onseek}
+            />
           {/if}
           {#if verdict.at !== null && onseek !== null}
             {@const broken = verdict.at}

@@ -66,8 +66,6 @@ export const judgeWords = {
     'bounded-staleness': 'No read is staler than the target you set, or than 5 s if you set none.',
     eventual: 'Once writes stop, all replicas converge.',
   } satisfies Record<Consistency, string>,
-  span: (from: number, until: number | null): string =>
-    `${(from / 1000).toFixed(2)} – ${until === null ? '…' : `${(until / 1000).toFixed(2)} s`}`,
   witness: 'Counterexample',
   untested: (keys: readonly { readonly why: string }[]): string =>
     keys.length > 6

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Scene } from '../../../../shared/scene/scene.ts';
   import Stage from '../../diagrams/stage/Stage.svelte';
+  import Timeline from '../../diagrams/timeline/Timeline.svelte';
   import { slideWords as words } from './words.ts';
 
   /** A scene in a grid cell. It takes the cell's size and never adds to it. */
@@ -17,10 +18,9 @@
 
 <div class="cell">
   <div class="picture">
-    {#if scene === null}<p>{words.loadingPicture}</p>{:else}<Stage
-        {scene}
-        onmotion={(isMoving) => onmotion?.(isMoving)}
-      />{/if}
+    {#if scene === null}<p>{words.loadingPicture}</p>{:else if scene.timeline !== undefined}<Timeline
+        timeline={scene.timeline}
+      />{:else}<Stage {scene} onmotion={(isMoving) => onmotion?.(isMoving)} />{/if}
   </div>
 </div>
 

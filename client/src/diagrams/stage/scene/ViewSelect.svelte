@@ -11,7 +11,7 @@
   {words.explain}
   <select bind:value>
     <option value={null}>{words.noView}</option>
-    {#each ['auto', ...VIEW_KINDS] as const as kind (kind)}
+    {#each ['auto', ...VIEW_KINDS.filter((kind) => kind !== 'timeline')] as const as kind (kind)}
       <option value={kind}>{words.views[kind]}</option>
     {/each}
   </select>

@@ -18,5 +18,6 @@ export const pictureWords = {
     seats: 'Seats sold',
     accounts: 'Accounts and guesses',
     votes: 'Votes by hand',
+    timeline: 'Timeline',
   } satisfies Record<ViewChoice, string>,
 };

@@ -1,0 +1,64 @@
+<script lang="ts">
+  import type { Bar } from '../../../../shared/scene/timeline/model.ts';
+  import NoteLine from '../stage/parts/NoteLine.svelte';
+  import SceneIcon from '../stage/parts/SceneIcon.svelte';
+  import ValueChip from '../stage/parts/ValueChip.svelte';
+
+  /** What came of a request: the `core` fits inside its bar, and the `details` are the rest. */
+  const { bar, part }: { readonly bar: Bar; readonly part: 'core' | 'details' } = $props();
+
+  const ICONS = {
+    planned: 'planned',
+    open: 'waiting',
+    ok: 'ok',
+    fail: 'refused',
+    info: 'unanswered',
+  } as const;
+  /** Characters. A quick request must not look slow because of its text. */
+  const SHORT = 8;
+  /** Milliseconds. */
+  const SLOW = 1000;
+
+  const isSlow = $derived((bar.until ?? Infinity) - bar.from >= SLOW);
+  const isShort = $derived([bar.outcome, ...bar.got.map(({ text }) => text)].join('').length <= SHORT);
+  const isInside = $derived(isShort || (isSlow && bar.got.length === 0));
+</script>
+
+{#if part === 'core' && (bar.got.length === 0 || !isInside)}
+  <span class={['outcome', bar.mark]}><SceneIcon name={ICONS[bar.mark]} /></span>
+{/if}
+{#if isInside === (part === 'core')}
+  {#each bar.got as value, i (i)}<ValueChip {value} />{/each}
+  {#if bar.outcome !== ''}<span class={['outcome', bar.mark]}>{bar.outcome}</span>{/if}
+{/if}
+{#if part === 'details'}
+  {#each bar.notes as note, i (i)}<NoteLine {note} />{/each}
+  {#if bar.anomaly !== null}<span class="anomaly"><SceneIcon name="anomaly" />{bar.anomaly}</span>{/if}
+{/if}
+
+<style>
+  .outcome {
+    color: var(--ink-soft);
+    font-weight: 700;
+  }
+  .outcome :global(svg) {
+    margin: 0;
+  }
+  .ok {
+    color: var(--ok);
+  }
+  .fail {
+    color: var(--fail);
+  }
+  .info {
+    color: var(--info);
+  }
+  .anomaly {
+    padding: 0 0.3em;
+    border-radius: 0.3em;
+    background: var(--ink);
+    color: var(--on-ink);
+    font-weight: 700;
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,138 @@
+<script lang="ts">
+  import type { Timeline } from '../../../../shared/scene/timeline/model.ts';
+  import Lanes from './Lanes.svelte';
+  import Rows from './Rows.svelte';
+  import { describeTimeline } from './words.ts';
+
+  /** Fills its box, which must have a height, with text of the surrounding size if that fits. */
+  type Props = {
+    readonly timeline: Timeline;
+    /** Time runs down, and the box takes the height that it needs. */
+    readonly isList?: boolean;
+    /** Makes each request of a list a button that goes to its moment. */
+    readonly onseek?: ((at: number) => void) | null;
+  };
+  const { timeline, isList = false, onseek = null }: Props = $props();
+
+  /** In a narrower box, time runs down. In em. */
+  const WIDE = 30;
+  const SHRINK = { step: 0.95, min: 0.3 };
+
+  let element = $state<HTMLElement>();
+  let rows = $state<HTMLElement | null>(null);
+  let box = $state.raw({ width: 0, height: 0 });
+
+  $effect(() => {
+    const root = element;
+    if (root === undefined || isList || !('fonts' in document)) return;
+    const measure = (): void => {
+      const em = parseFloat(getComputedStyle(root).fontSize);
+      box = { width: root.clientWidth / em, height: root.clientHeight / em };
+    };
+    const observer = new ResizeObserver(measure);
+    observer.observe(root);
+    // The typeface may arrive after the first measurement.
+    document.fonts.addEventListener('loadingdone', measure);
+    return () => {
+      observer.disconnect();
+      document.fonts.removeEventListener('loadingdone', measure);
+    };
+  });
+
+  $effect(() => {
+    void timeline;
+    if (rows === null || element === undefined || box.height === 0) return;
+    for (let scale = 1; scale > SHRINK.min; scale *= SHRINK.step) {
+      rows.style.fontSize = `${scale}em`;
+      if (rows.offsetHeight <= element.clientHeight) return;
+    }
+  });
+</script>
+
+<div
+  class="timeline"
+  class:filled={!isList}
+  bind:this={element}
+  role={isList ? 'group' : 'img'}
+  aria-label={describeTimeline(timeline)}
+>
+  {#if box.width >= WIDE && box.height > 0}
+    <Lanes {timeline} {box} />
+  {:else}
+    <div class="narrow" bind:this={rows}><Rows {timeline} {onseek} /></div>
+  {/if}
+</div>
+
+<style>
+  .timeline {
+    --move: 450ms;
+    color: var(--ink);
+    line-height: 1.2;
+    text-align: left;
+  }
+  .filled {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    height: 100%;
+  }
+  .narrow {
+    align-self: center;
+  }
+  @media (prefers-reduced-motion: reduce) {
+    .timeline {
+      --move: 0s;
+    }
+  }
+  .timeline :global {
+    [data-tone] {
+      --tone: var(--ink-soft);
+    }
+    [data-tone='good'],
+    .ok {
+      --tone: var(--ok);
+    }
+    [data-tone='warning'],
+    .info {
+      --tone: var(--info);
+    }
+    [data-tone='bad'],
+    .fail {
+      --tone: var(--fail);
+    }
+    .partition,
+    .crash {
+      --edge: var(--fail);
+      --tint: var(--fail-tint);
+    }
+    .slow {
+      --edge: var(--info);
+      --tint: var(--info-tint);
+    }
+    .freeze {
+      --edge: var(--pending);
+      --tint: var(--pending-tint);
+    }
+    .lease {
+      --edge: var(--accent);
+      --tint: var(--accent-tint);
+    }
+    .bar {
+      border: 0.1em solid var(--tone, var(--line-strong));
+      border-radius: 0.35em;
+      background: var(--surface);
+    }
+    .bar.planned,
+    .bar.open,
+    .bar.info {
+      border-style: dashed;
+    }
+    .span {
+      background: var(--tint);
+    }
+    .span.crash,
+    .span.freeze {
+      background: repeating-linear-gradient(135deg, var(--tint) 0 0.4em, var(--surface) 0 0.55em);
+      box-shadow: inset 0 0 0 0.06em var(--edge);
+    }
+  }
+</style>

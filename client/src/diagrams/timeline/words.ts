@@ -1,0 +1,51 @@
+import type { Band, Bar, Timeline } from '../../../../shared/scene/timeline/model.ts';
+import { timeOfDay } from '../../../../shared/scene/words.ts';
+
+export const timelineWords = {
+  time: 'time →',
+  trueTime: 'true time →',
+  now: 'now',
+  copy: 'One copy',
+  next: (band: Band): string => (band.isPlanned ? `next: ${band.label}` : band.label),
+  ends: {
+    partition: 'healed',
+    slow: 'link restored',
+    crash: 'restarts',
+    freeze: 'wakes up',
+    lease: 'no longer holds the lease',
+  } satisfies Record<Band['kind'], string>,
+};
+
+export function timeLabel({ hasTimestamps }: Timeline, at: number): string {
+  return hasTimestamps ? timeOfDay(at) : `${Math.floor(at / 100) / 10} s`;
+}
+
+/** The text equivalent: what happens in order, with exact times so that overlaps can be told. */
+export function describeTimeline({ lanes, bars, bands, copy, summary }: Timeline): string {
+  const nameOf = (id: string): string => lanes.find((lane) => lane.id === id)?.label ?? id;
+  const span = ({ from, until }: Bar | Band): string =>
+    until === from
+      ? `At ${from / 1000} s`
+      : `From ${from / 1000} s${until === null ? '' : ` to ${until / 1000} s`}`;
+  const lineOf = (item: Bar | Band): string => {
+    if ('sides' in item) {
+      const sides = item.sides.filter(({ length }) => length > 0).map((side) => side.map(nameOf).join(', '));
+      return `${timelineWords.next(item)} (${sides.join(' versus ')})`;
+    }
+    const { lane, label, mark, got, outcome, notes, anomaly } = item;
+    const values = got.length === 0 ? '' : `got ${got.map(({ text }) => text).join(' and ')}`;
+    const sent = `${nameOf(lane)} ${mark === 'planned' ? 'will send' : 'sends'} “${label}”`;
+    return [sent, values, outcome, ...notes.map(({ text }) => text), anomaly].filter(Boolean).join(', ');
+  };
+  const held = copy?.flatMap(({ value }) => value?.text ?? []) ?? [];
+  const unexplained = bars.filter(({ id }) =>
+    copy?.some(({ bar, isExplained }) => bar === id && !isExplained),
+  );
+  return [
+    ...[...bands, ...bars].sort((a, b) => a.from - b.from).map((item) => `${span(item)}: ${lineOf(item)}`),
+    ...lanes.flatMap(({ label, note }) => (note === null ? [] : `${label}: ${note.text}`)),
+    ...(held.length === 0 ? [] : [`One copy would hold ${held.join(', then ')}`]),
+    ...unexplained.map(({ lane, label }) => `It cannot explain “${label}” by ${nameOf(lane)}`),
+    ...summary.map(({ text }) => text),
+  ].reduce((text, line) => `${text} ${line}.`, 'Timeline.');
+}

@@ -1,0 +1,23 @@
+import { cutsOf } from '../../../../shared/analysis/observation.ts';
+import type { Timeline } from '../../../../shared/scene/timeline/model.ts';
+import { timelineOf } from '../../../../shared/scene/timeline/timeline.ts';
+import type { AnalysisResult } from './analysed-run.ts';
+
+/** Draws the operations that the judge names as evidence. A single copy only explains a breach of linearizability. */
+export type DrawWitness = (ids: readonly string[], hasSingleCopy: boolean) => Timeline;
+
+export function witnessesOf({
+  operations,
+  intervals,
+}: Pick<AnalysisResult, 'operations' | 'intervals'>): DrawWitness {
+  const byId = new Map(operations.map((operation) => [operation.id, operation]));
+  const faults = cutsOf(intervals).map((cut) => ({
+    ...cut,
+    sides: cut.sides.map((side) => side.map(String)),
+  }));
+  return (ids, hasSingleCopy) =>
+    timelineOf(
+      ids.flatMap((id) => byId.get(id) ?? []),
+      { faults, ...(hasSingleCopy ? { history: operations } : {}) },
+    );
+}

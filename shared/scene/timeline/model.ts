@@ -1,0 +1,79 @@
+import type { OutcomeClass } from '../../describe/outcome.ts';
+import type { NodeId } from '../../sim/operation.ts';
+
+/** The parts of the scene's values and notes that a timeline uses. The scene contains a timeline, so they cannot be imported. */
+export type TimelineValue = {
+  readonly text: string;
+  readonly items: readonly string[] | null;
+  readonly isEmpty: boolean;
+};
+export type TimelineNote = {
+  readonly text: string;
+  readonly tone: 'plain' | 'good' | 'warning' | 'bad';
+  readonly icon?: 'clock';
+};
+
+/** Requests and faults over time, as plain data. All times are virtual milliseconds. */
+export type Timeline = {
+  readonly lanes: readonly Lane[];
+  readonly bars: readonly Bar[];
+  readonly bands: readonly Band[];
+  /** Everything later is planned. */
+  readonly now: number;
+  /** The single copy that would have to explain the requests, in the order in which it would serve them. */
+  readonly copy: readonly CopyStep[] | null;
+  /** The axis shows true time as a time of day, for comparison with timestamps. */
+  readonly hasTimestamps: boolean;
+  readonly summary: readonly TimelineNote[];
+};
+
+export type Lane = {
+  readonly id: NodeId;
+  readonly label: string;
+  readonly note: TimelineNote | null;
+  /** Background load. A tick may stand for several requests, and is OK if all of them are. */
+  readonly ticks: readonly { readonly at: number; readonly isOk: boolean }[];
+};
+
+/** A request, from when it was sent until its client heard the outcome. */
+export type Bar = {
+  readonly id: string;
+  readonly lane: NodeId;
+  readonly label: string;
+  readonly from: number;
+  /** Null while it waits. */
+  readonly until: number | null;
+  readonly mark: OutcomeClass | 'planned';
+  /** Empty where `got` says it all, and for a planned request. */
+  readonly outcome: string;
+  readonly got: readonly TimelineValue[];
+  readonly anomaly: string | null;
+  readonly notes: readonly TimelineNote[];
+};
+
+/** A fault or a lease. Partitions and slow links span their lanes; the others lie in one lane. */
+export type Band = {
+  readonly kind: 'partition' | 'slow' | 'crash' | 'freeze' | 'lease';
+  readonly label: string;
+  readonly from: number;
+  /** Null if it has not ended. */
+  readonly until: number | null;
+  /** The nodes that it affects. Links between different sides are affected, and links within a side are not. */
+  readonly sides: readonly (readonly NodeId[])[];
+  readonly isPlanned: boolean;
+};
+
+export type CopyStep = {
+  /** The request that takes effect here. Null for the value that the copy starts with, and for undrawn writes. */
+  readonly bar: string | null;
+  /** Null before the timeline begins. */
+  readonly at: number | null;
+  /** What the copy holds from here on. Null for a read. */
+  readonly value: TimelineValue | null;
+  /** False for a read that fits no order of the writes and the earlier reads. */
+  readonly isExplained: boolean;
+};
+
+export function isNetworkBand({ kind }: Band): boolean {
+  return kind === 'partition' || kind === 'slow';
+}

@@ -1,0 +1,177 @@
+import { dataOperations, type NodeId, type OperationRecord } from '../../sim/operation.ts';
+
+import type { SceneRequest } from '../model.ts';
+import type { Overlay } from '../overlay.ts';
+import { importanceOf, pastRequests, plannedRequests } from '../requests.ts';
+import { Subject } from '../subject.ts';
+import { availability } from '../views/availability.ts';
+import { clocks } from '../views/clocks.ts';
+import { lease } from '../views/lease.ts';
+import { sceneWords } from '../words.ts';
+import { faultBands, plannedTime } from './faults.ts';
+import { leaseBands } from './leases.ts';
+import { ticksOf } from './load.ts';
+import { isNetworkBand, type Band, type Bar, type Lane, type Timeline, type TimelineNote } from './model.ts';
+import { singleCopy } from './single-copy.ts';
+import { bandsOn, barOf, bySide, markUnexplained } from './timeline.ts';
+import { timelineWords as words } from './words.ts';
+
+const BARS_MAX = 8;
+const LANES_MAX = 8;
+/** Lanes in a picture in which nothing has happened yet. */
+const IDLE_LANES = 3;
+/** A clock that is less far off looks right. Milliseconds. */
+const SKEW_MIN = 1000;
+
+type Drawn = { readonly bar: Bar; readonly importance: number };
+
+/** The `timeline` view of a cluster: its run from the view's `from` until now, and what a question announces. */
+export function sceneTimeline(step: Subject): Timeline {
+  const { simulation, options, isQuestion } = step;
+  const { view, steps = [], offset = 0 } = options;
+  const from = (view?.from ?? 0) + offset;
+  const hasLoad = steps.some(({ kind }) => kind === 'load');
+  const subject = new Subject(simulation, { ...options, since: from });
+  const faults = faultBands(subject);
+  const bands = [...faults, ...leaseBands(subject, faults)]
+    .filter(({ until }) => until === null || until > from)
+    .map((band) => ({ ...band, from: Math.max(from, band.from) }));
+
+  const all = [...pastBars(subject, faults, hasLoad ? options.since : null), ...plannedBars(subject)].filter(
+    ({ bar }) => subject.nodes.has(bar.lane),
+  );
+  const isCurrent = ({ bar }: Drawn): number => Number((bar.until ?? Infinity) >= options.since);
+  const kept = [...all]
+    .sort((a, b) => isCurrent(a) - isCurrent(b) || a.importance - b.importance)
+    .slice(-BARS_MAX);
+  const chosen = all.filter((one) => kept.includes(one)).map(({ bar }) => bar);
+  const nodes = lanesOf(subject, chosen, bands, hasLoad);
+  const bars = chosen.filter(({ lane }) => nodes.includes(lane));
+
+  const drawn = subject.history.filter(({ id }) => bars.some((bar) => bar.id === id));
+  const hasCopy = view?.singleCopy === true && !isQuestion;
+  const copy = hasCopy ? singleCopy(drawn, dataOperations(simulation.world.operations)) : null;
+  const shares = hasLoad ? availability(subject) : null;
+  const load = hasLoad
+    ? dataOperations(simulation.world.operations).filter(({ invoked }) => invoked >= from)
+    : [];
+  const period = { from: load[0]?.invoked ?? from, until: load.at(-1)?.invoked ?? from };
+  const omitted = hasLoad ? 0 : all.length - bars.length;
+  return {
+    lanes: nodes.map((id): Lane => ({
+      id,
+      label: subject.label(id),
+      note: laneNote(subject, id, shares),
+      ticks: ticksOf(
+        load.filter(({ node }) => node === id),
+        period,
+        faults,
+      ),
+    })),
+    bars: markUnexplained(bars, copy),
+    bands: bandsOn(nodes, bands, (node) => subject.label(node)),
+    now: simulation.now,
+    copy,
+    hasTimestamps: view?.timestamps === true,
+    summary: [
+      ...(shares?.meter == null ? [] : [plainNote(shares.meter)]),
+      ...(shares?.summary?.slice(0, -1).map(plainNote) ?? []),
+      ...(omitted > 0 ? [{ text: words.omitted(omitted), tone: 'plain' } as const] : []),
+    ],
+  };
+}
+
+/** Under background load, only the story's requests from `storySince` on are bars. */
+function pastBars(subject: Subject, faults: readonly Band[], storySince: number | null): Drawn[] {
+  const { simulation, options, isQuestion } = subject;
+  const { view, steps = [], offset = 0 } = options;
+  const hasTimestamps = view?.timestamps === true;
+  const detail: Overlay = hasTimestamps
+    ? clocks(subject)
+    : simulation.plan.system.id === 'lease'
+      ? lease(subject)
+      : {};
+  const overlay: Overlay = {
+    hidesLoad: storySince !== null,
+    request: (operation) => {
+      const { notes = [], anomaly = null } = detail.request?.(operation) ?? {};
+      if (!hasTimestamps) return { notes, anomaly };
+      // A write from before the partition is overwritten as a matter of course.
+      const wasPartitioned = faults.some(
+        ({ kind, from }) => kind === 'partition' && from <= operation.invoked,
+      );
+      const stamps = notes.map((note) => ({ ...note, text: words.stamped(note.text) }));
+      return { notes: stamps, anomaly: wasPartitioned ? anomaly : null };
+    },
+  };
+  const isStory = ({ node, invoked }: OperationRecord): boolean =>
+    storySince === null ||
+    (invoked >= storySince &&
+      steps.some(
+        ({ at, kind, command }) =>
+          kind !== 'load' && command.kind === 'operate' && command.node === node && at + offset === invoked,
+      ));
+  const isInView = ({ kind, key, to }: OperationRecord): boolean =>
+    kind === 'lock' || kind === 'unlock' || (view?.keys?.some((one) => one === key || one === to) ?? true);
+  return pastRequests(subject, overlay).flatMap(({ request }): Drawn[] => {
+    const operation = subject.history.find(({ id }) => id === request.id);
+    if (operation === undefined || !isStory(operation) || !isInView(operation)) return [];
+    const { label, got } = request;
+    const notes = request.notes.map(plainNote);
+    const bar = barOf(operation, view?.durations === true);
+    // An anomaly in the past could answer the question.
+    const anomaly = isQuestion ? null : request.anomaly;
+    return [
+      drawn({ ...bar, label, got: got.length > 0 ? got : bar.got, notes, anomaly }, { ...request, anomaly }),
+    ];
+  });
+}
+
+function plannedBars(subject: Subject): Drawn[] {
+  const times = subject.options.planned.map((_, i) => plannedTime(subject, i));
+  const timed = new Subject(subject.simulation, { ...subject.options, plannedAt: times });
+  return plannedRequests(timed).map(({ node, at, request }) => {
+    const { id, label } = request;
+    const empty = { outcome: '', got: [], anomaly: null, notes: [] };
+    return drawn({ id, lane: node, label, from: at, until: at, mark: 'planned', ...empty }, request);
+  });
+}
+
+function drawn(bar: Bar, request: SceneRequest): Drawn {
+  return { bar, importance: importanceOf(request) };
+}
+
+/** The view's own nodes in its order, or else the nodes to which something happens. */
+function lanesOf(subject: Subject, bars: readonly Bar[], bands: readonly Band[], hasLoad: boolean): NodeId[] {
+  const { simulation, options } = subject;
+  const { nodes } = simulation.world;
+  const named = [...new Set(options.view?.nodes)].filter((node) => nodes.includes(node));
+  if (named.length > 0) return named.slice(0, LANES_MAX);
+  const active = new Set([
+    ...bars.map(({ lane }) => lane),
+    ...bands.flatMap((band) => (isNetworkBand(band) ? [] : band.sides.flat())),
+    ...(hasLoad ? simulation.header.nodes : []),
+    ...nodes.filter((node) => skewOf(subject, node) !== null),
+  ]);
+  const shown = active.size > 0 ? [...active].slice(0, LANES_MAX) : nodes.slice(0, IDLE_LANES);
+  return bySide(
+    nodes.filter((node) => shown.includes(node)),
+    bands,
+  );
+}
+
+function laneNote(subject: Subject, node: NodeId, shares: Overlay | null): TimelineNote | null {
+  const skew = skewOf(subject, node);
+  if (skew !== null) return { text: sceneWords.clocks.skew(skew), tone: 'warning', icon: 'clock' };
+  const meter = shares?.node?.(node).meter;
+  return meter == null ? null : plainNote(meter);
+}
+
+function plainNote({ text, tone }: Pick<TimelineNote, 'text' | 'tone'>): TimelineNote {
+  return { text, tone };
+}
+
+function skewOf(subject: Subject, node: NodeId): number | null {
+  const skew = subject.clock(node) - subject.simulation.now;
+  return subject.options.view?.timestamps === true && Math.abs(skew) >= SKEW_MIN ? skew : null;
+}

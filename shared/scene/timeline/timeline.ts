@@ -1,0 +1,112 @@
+import { outcomeOf, OUTCOME_MARKS } from '../../describe/outcome.ts';
+import { outcomeLabel } from '../../describe/outcome-words.ts';
+import { requestLabel, returnsValue } from '../../describe/request-words.ts';
+import { lookUp, type Table } from '../../base/table.ts';
+import type { NodeId, OperationRecord } from '../../sim/operation.ts';
+import { valuesRead } from '../anomalies.ts';
+import { shorten } from '../values.ts';
+import { sideName } from './faults.ts';
+import { isNetworkBand, type Band, type Bar, type CopyStep, type Timeline } from './model.ts';
+import { plainValue, singleCopy } from './single-copy.ts';
+import { timelineWords as words } from './words.ts';
+
+/** A request that took this long says so. Milliseconds. */
+const NOTABLE = 1000;
+
+type Fault = Pick<Band, 'from' | 'until' | 'sides'> & {
+  /** Default: `partition`. */
+  readonly kind?: 'partition' | 'crash' | 'freeze';
+};
+
+type Options = {
+  /** Those that overlap the operations are drawn. */
+  readonly faults?: readonly Fault[];
+  /** Names for nodes. */
+  readonly labels?: Readonly<Table<string>>;
+  /** Adds the single copy, for a register or counter. Every operation of the run, or at least all updates. */
+  readonly history?: readonly OperationRecord[];
+};
+
+/** The timeline of a few operations, such as the witness of a violation. About eight fit in a picture. */
+export function timelineOf(operations: readonly OperationRecord[], options: Options = {}): Timeline {
+  const { faults = [], labels = {}, history } = options;
+  const label = (node: NodeId): string => lookUp(labels, node) ?? node;
+  const sorted = [...operations].sort((a, b) => a.invoked - b.invoked);
+  const hasOneKey = sorted.every(({ key }) => key === sorted[0]?.key);
+  const bars = sorted.map((operation) => {
+    const text = shorten(requestLabel(operation));
+    const namesKey = hasOneKey || text.includes(operation.key);
+    return { ...barOf(operation, false), label: namesKey ? text : words.onKey(text, operation.key) };
+  });
+  const from = sorted[0]?.invoked ?? 0;
+  const now = Math.max(from, ...sorted.map(({ invoked, returned }) => returned ?? invoked));
+  const bands = faults
+    .filter((fault) => fault.from <= now && (fault.until ?? Infinity) > from)
+    .map(({ kind = 'partition', ...fault }): Band => {
+      const until = fault.until !== null && fault.until <= now ? fault.until : null;
+      return { kind, label: words[kind], from: fault.from, until, sides: fault.sides, isPlanned: false };
+    });
+  const nodes = [...new Set(sorted.map(({ node }) => node))];
+  const copy = history === undefined ? null : singleCopy(sorted, history);
+  return {
+    lanes: bySide(nodes, bands).map((id) => ({ id, label: label(id), note: null, ticks: [] })),
+    bars: markUnexplained(bars, copy),
+    bands: bandsOn(nodes, bands, label),
+    now,
+    copy,
+    hasTimestamps: false,
+    summary: [],
+  };
+}
+
+/** `isTimed`: say how long it took, even if that was not long. */
+export function barOf(operation: OperationRecord, isTimed: boolean): Omit<Bar, 'label'> {
+  const { id, node, kind, invoked, returned } = operation;
+  const outcome = outcomeOf(operation);
+  const hasValue = returnsValue(kind) && outcome.kind === 'ok';
+  const text = hasValue ? '' : outcomeLabel(outcome);
+  const took = returned === null ? null : returned - invoked;
+  return {
+    id,
+    lane: node,
+    from: invoked,
+    until: returned,
+    mark: OUTCOME_MARKS[outcome.kind],
+    outcome: took !== null && (isTimed || took >= NOTABLE) ? words.took(text, took) : text,
+    got: hasValue ? valuesRead(operation).map(plainValue) : [],
+    anomaly: null,
+    notes: [],
+  };
+}
+
+export function markUnexplained(bars: readonly Bar[], copy: readonly CopyStep[] | null): Bar[] {
+  return bars.map((bar) =>
+    copy?.some((step) => step.bar === bar.id && !step.isExplained) === true
+      ? { ...bar, anomaly: bar.anomaly ?? words.unexplained }
+      : bar,
+  );
+}
+
+/** Puts the nodes of each side of the first partition next to each other, so that one line can separate them. */
+export function bySide(nodes: readonly NodeId[], bands: readonly Band[]): NodeId[] {
+  const sides = bands.find(isNetworkBand)?.sides ?? [];
+  const placeOf = (node: NodeId): number => sides.findIndex((side) => side.includes(node));
+  if (nodes.some((node) => placeOf(node) === -1)) return [...nodes];
+  return [...nodes].sort((a, b) => placeOf(a) - placeOf(b));
+}
+
+/** The bands that affect some lanes. A label names the sides unless the lanes show them. */
+export function bandsOn(
+  lanes: readonly NodeId[],
+  bands: readonly Band[],
+  label: (node: NodeId) => string,
+): Band[] {
+  return bands.flatMap((band): Band[] => {
+    const sides = band.sides.map((side) => side.filter((node) => lanes.includes(node)));
+    if (sides.flat().length === 0) return [];
+    const isEvident = sides.flat().length === lanes.length && sides.every(({ length }) => length > 0);
+    const names = band.sides.map((side) => sideName(side, label));
+    const needsNames = isNetworkBand(band) && !isEvident && names.length === 2 && !band.label.includes(':');
+    return [{ ...band, sides, label: needsNames ? words.between(band.label, names) : band.label }];
+  });
+}

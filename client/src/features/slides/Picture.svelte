@@ -12,7 +12,7 @@
   const { scene, onmotion }: Props = $props();
 
   $effect(() => {
-    if (scene === null) onmotion?.(false);
+    if (scene === null || scene.timeline !== undefined) onmotion?.(false);
   });
 </script>
 

@@ -151,7 +151,7 @@
   .head > span,
   .body {
     width: max-content;
-    max-width: 10em;
+    max-width: 10.4em;
   }
   .head > span {
     display: inline-block;

@@ -1,6 +1,6 @@
 import type { Stored } from '../../sim/operation.ts';
 import type { Command, Entry } from '../../systems/common/store.ts';
-import { data, found, type MessageLabel, NO, read, write } from './label.ts';
+import { data, found, type MessageLabel, NO, OK, read, write } from './label.ts';
 import { byKind } from './labeller.ts';
 
 /** A command of the key-value store that Redis and several textbook systems share. */
@@ -15,9 +15,10 @@ export const labelCommand = byKind<Command>({
   incrby: ({ key, by }) => data('add', key, [by]),
 });
 
-/** Reads and writes get the same reply: the key's value after the command. */
+/** Reads and writes get the same reply: the key's value after the command. A transfer or a deletion has none. */
 export function labelResult(result: { readonly value: Stored; readonly applied: boolean }): MessageLabel {
-  return result.applied ? found([result.value]) : NO;
+  if (!result.applied) return NO;
+  return result.value === null ? OK : found([result.value]);
 }
 
 export function entryValues(entry: Entry | null): readonly Stored[] {

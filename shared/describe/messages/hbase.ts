@@ -69,7 +69,10 @@ export const hbase: Labeller = {
     'region-announced': STATUS,
     'region-moved': STATUS,
     report: HEARTBEAT,
-    replicate: ({ cells }) => transfer('copy', entriesOf(cells), cellValues),
+    replicate: ({ cells }) => {
+      const entries = entriesOf(cells);
+      return entries.length === 0 ? background('copy') : transfer('copy', entries, cellValues);
+    },
   }),
   request: byKind<HBaseRequest>({
     coordination: ({ frame }) => labelCoordination(zookeeper.request(frame)),

@@ -79,32 +79,26 @@ export function liveValues(
   return versions.filter(({ deleted }) => !deleted).map(({ value }) => value);
 }
 
-/** A batch with more keys than this shows no values: they would not fit on an arrow. */
-const MAX_BATCH_KEYS = 3;
-
-/** One label for several changes, oldest first. Of several changes to one key, it shows the last. */
+/**
+ * One label for several changes, oldest first: the last change, if all concern one key. The values of different keys
+ * are left out, because they would read as siblings.
+ */
 export function batch(labels: readonly MessageLabel[]): MessageLabel | null {
-  const latest = new Map<string, MessageLabel>();
-  for (const label of labels) if (label.key !== null) latest.set(label.key, label);
-  const changes = [...latest.values()];
-  if (changes.length <= 1) {
-    return changes[0] ?? labels.findLast(({ role }) => role !== 'background') ?? labels.at(-1) ?? null;
-  }
-  if (changes.length > MAX_BATCH_KEYS) return data('copy');
-  const isAllWrites = changes.every(({ word }) => word === 'write');
-  const values = changes.flatMap((change) => (change.word === 'write' ? change.values : []));
-  return data(isAllWrites ? 'write' : 'copy', null, values);
+  const last = labels.findLast(({ key }) => key !== null);
+  if (last === undefined)
+    return labels.findLast(({ role }) => role !== 'background') ?? labels.at(-1) ?? null;
+  return labels.every(({ key }) => key === null || key === last.key) ? last : data('writes');
 }
 
-/** A transfer of several keys' states. */
+/** A transfer of keys' states. Like a batch, it shows values only if it has a single key. */
 export function transfer<T>(
   word: string,
   entries: readonly (readonly [key: string, held: T])[],
   valuesIn: (held: T) => readonly Stored[],
 ): MessageLabel {
-  if (entries.length > MAX_BATCH_KEYS) return data(word);
-  const label = batch(entries.map(([key, held]) => write(key, valuesIn(held))));
-  return label === null ? data(word) : reworded(word, label);
+  const last = entries.at(-1);
+  if (last === undefined || entries.some(([key]) => key !== last[0])) return data(word);
+  return reworded(word, write(last[0], valuesIn(last[1])));
 }
 
 export function entriesOf<T>(table: Readonly<Table<T>>): (readonly [key: string, held: T])[] {

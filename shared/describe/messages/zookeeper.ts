@@ -106,17 +106,31 @@ const labelServer = byKind<ServerBody>({
   event: ({ path }) => data('changed', lockOf(path) ?? path),
 });
 
-function labelFrame<Body>(frame: Frame<Body>, label: (body: Body) => MessageLabel): MessageLabel {
+function labelFrame<Body>(
+  frame: Frame<Body>,
+  label: (body: Body) => MessageLabel,
+  upkeep = RENEW,
+): MessageLabel {
   if (frame.kind === 'data') return label(frame.body);
-  return frame.kind === 'closed' ? background('closed') : RENEW;
+  return frame.kind === 'closed' ? background('closed') : upkeep;
 }
 
+/** In engine 5, servers talk to each other in frames too. */
+type PeerFrame = { readonly kind: 'frame' } & (
+  | { readonly toward: 'leader'; readonly frame: Frame<LearnerBody> }
+  | { readonly toward: 'learner'; readonly frame: Frame<LeaderBody> }
+);
+
 export const zookeeper: Labeller = {
-  message: byKind<ZabMessage>({
+  message: byKind<ZabMessage | PeerFrame>({
     // A server that is not looking for a leader answers with the one it has.
     notification: ({ state }) => (state === 'looking' ? data('vote') : ack('leader')),
     'to-leader': ({ body }) => labelLearner(body),
     'to-learner': ({ body }) => labelLeader(body),
+    frame: (peer) =>
+      peer.toward === 'leader'
+        ? labelFrame(peer.frame, labelLearner, HEARTBEAT)
+        : labelFrame(peer.frame, labelLeader, HEARTBEAT),
   }),
   request: (frame: Frame<ClientBody>) => labelFrame(frame, labelClient),
   reply: (frame: Frame<ServerBody>) => labelFrame(frame, labelServer),

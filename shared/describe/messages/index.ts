@@ -14,6 +14,7 @@ import { lease } from './lease.ts';
 import { mongodb } from './mongodb.ts';
 import { outbox } from './outbox.ts';
 import { primaryReplica } from './primary-replica.ts';
+import { program } from './program.ts';
 import { quorum } from './quorum.ts';
 import { redisCluster } from './redis-cluster.ts';
 import { riak } from './riak.ts';
@@ -43,6 +44,7 @@ const LABELLERS: Readonly<Table<Labeller>> = {
   mongodb,
   outbox,
   'primary-replica': primaryReplica,
+  program,
   quorum,
   'redis-cluster': redisCluster,
   riak,

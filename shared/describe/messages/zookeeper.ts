@@ -115,18 +115,19 @@ function labelFrame<Body>(
   return frame.kind === 'closed' ? background('closed') : upkeep;
 }
 
-/** In engine 5, servers talk to each other in frames too. */
+/** In engine 5, servers talk to each other in frames too, and `touched` is a message of its own. */
 type PeerFrame = { readonly kind: 'frame' } & (
   | { readonly toward: 'leader'; readonly frame: Frame<LearnerBody> }
   | { readonly toward: 'learner'; readonly frame: Frame<LeaderBody> }
 );
 
 export const zookeeper: Labeller = {
-  message: byKind<ZabMessage | PeerFrame>({
+  message: byKind<ZabMessage | PeerFrame | { readonly kind: 'touched' }>({
     // A server that is not looking for a leader answers with the one it has.
     notification: ({ state }) => (state === 'looking' ? data('vote') : ack('leader')),
     'to-leader': ({ body }) => labelLearner(body),
     'to-learner': ({ body }) => labelLeader(body),
+    touched: RENEW,
     frame: (peer) =>
       peer.toward === 'leader'
         ? labelFrame(peer.frame, labelLearner, HEARTBEAT)

@@ -1,6 +1,6 @@
 import type { MessageLabel } from '../../describe/messages/index.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import type { SceneLink, SceneNode, SceneValue } from '../model.ts';
+import type { SceneLink, SceneNode, SceneValue } from '../parts.ts';
 
 /**
  * How a cluster got to a scene. Time is counted in beats: a step that ended before another began has a lower beat, and

@@ -21,7 +21,16 @@ process.env.SVELTE_ESLINT_PARSER_EXPERIMENTAL_TS_SYS_HOOK ??= '1';
 const { default: svelte } = await import('eslint-plugin-svelte');
 
 export default defineConfig(
-  { ignores: ['dist', 'data', 'coverage', 'client/public/engines', 'shared/engine/released'] },
+  {
+    ignores: [
+      'dist',
+      'data',
+      'coverage',
+      'client/public/engines',
+      'shared/engine/released',
+      'test/challenges/programs',
+    ],
+  },
   js.configs.recommended,
   {
     // Whatever the product matches may come from a file or a student, and must take linear time.

@@ -25,7 +25,12 @@ export default defineConfig({
     sourcemap: true,
     minify: false,
     rolldownOptions: {
-      input: { main: 'server/main.ts', 'job-worker': 'server/jobs/node-worker.ts', ...commandLinePrograms() },
+      input: {
+        main: 'server/main.ts',
+        'job-worker': 'server/jobs/node-worker.ts',
+        'sandbox-worker': 'server/sandbox/thread-worker.ts',
+        ...commandLinePrograms(),
+      },
       output: { entryFileNames: '[name].js', chunkFileNames: 'chunks/[name]-[hash].js' },
     },
   },

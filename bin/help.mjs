@@ -8,6 +8,7 @@ export const COMMANDS = {
   simulate: 'run a script with bots',
   replay: 'replay or verify a recording',
   check: 'check a history for linearizability or a weaker consistency model',
+  challenge: "test a student's program against a challenge",
 };
 
 export const USAGE = `Usage: quorum-call [serve] [--port N] [--host ADDRESS] [--data FOLDER] [--public-url URL]

@@ -1,6 +1,7 @@
 import { acts } from './acts.ts';
 import { arrivals } from './arrivals.ts';
 import { boxOffice } from './box-office.ts';
+import { challenges } from './challenges.ts';
 import { checker } from './checker.ts';
 import { checkpoints } from './checkpoints.ts';
 import { classes } from './classes.ts';
@@ -25,6 +26,7 @@ const BENCHES: readonly Bench[] = [
   longRuns,
   recording,
   checker,
+  challenges,
   classroom,
   classes,
   checkpoints,

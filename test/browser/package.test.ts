@@ -75,6 +75,12 @@ describe('the package, installed in an empty folder', () => {
     expect(run(['--prot', '1'])).toMatchObject({ status: 2, stdout: '' });
   });
 
+  test('its command tests a program against a challenge', () => {
+    const program = path.join(root, 'test/challenges/programs/single-readline.js');
+    const { status, stdout } = run(['challenge', 'both', program]);
+    expect([status, JSON.parse(stdout).verdict]).toEqual([1, 'inconsistent']);
+  });
+
   test('serves, and names the folder of the recordings', async () => {
     const server = spawn(process.execPath, [command, '--port', '0', '--host', '127.0.0.1'], {
       cwd: folder,

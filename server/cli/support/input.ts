@@ -18,6 +18,20 @@ export function readRecordingInput(file: string): FileText {
   return read(file, decodeFile);
 }
 
+/** A program's source, in UTF-8 or UTF-16. Other encodings of ASCII work too: only comments and messages suffer. */
+export function readSourceInput(file: string): string {
+  return read(file, (bytes) => {
+    const encoding = utf16Encoding(bytes);
+    return encoding === null ? decodeFile(bytes).text : new TextDecoder(encoding).decode(bytes);
+  });
+}
+
+/** Recognises UTF-16 by its byte order mark, or by the zero byte of a first character that is ASCII. */
+function utf16Encoding([first, second]: Uint8Array): 'utf-16le' | 'utf-16be' | null {
+  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
+  return (first === 0xfe && second === 0xff) || (first === 0 && second !== 0) ? 'utf-16be' : null;
+}
+
 function read<T>(file: string, decode: (bytes: Uint8Array) => T): T {
   try {
     return decode(file === '-' ? readFileSync(0) : readBytes(file));

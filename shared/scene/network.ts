@@ -11,7 +11,7 @@ import { duration, sceneWords } from './words.ts';
 const words = sceneWords.link;
 
 /** The links between blocks grow with the square of their number. */
-const BLOCKS_MAX = 24;
+const BLOCKS_MAX = 10;
 /** In a larger cluster, nodes are compared by their links to a sample of this size. */
 const PROBES_MAX = 16;
 
@@ -45,7 +45,7 @@ export class SceneNetwork {
         for (const node of nodes) taken.add(node);
         return true;
       });
-    if (blocks.length < 2 || blocks.length > BLOCKS_MAX / 2) return [{ name: null, nodes: world.nodes }];
+    if (blocks.length < 2 || blocks.length > BLOCKS_MAX) return [{ name: null, nodes: world.nodes }];
     const isLettered = blocks.every(({ name }) => name.length === 1);
     const place = ({ name, nodes }: (typeof blocks)[number]): number =>
       isLettered ? name.charCodeAt(0) : world.nodes.indexOf(nodes[0] ?? '');

@@ -58,10 +58,6 @@ export class Subject {
     return this.views.get(node) ?? this.simulation.world.view(node);
   }
 
-  fact(node: NodeId, label: string): string | undefined {
-    return this.view(node).facts.find(([name]) => name === label)?.[1];
-  }
-
   /** The copies of a key, by the nodes that keep one. */
   copies(key: string): ReadonlyMap<NodeId, Copy> {
     const copies = this.#copies.get(key) ?? copiesOf(key, this.simulation, this.views);

@@ -107,3 +107,8 @@ export function entriesOf<T>(table: Readonly<Table<T>>): (readonly [key: string,
     return held === undefined ? [] : [[key, held] as const];
   });
 }
+
+/** The word to draw beside a message's values; null where it adds nothing to them. */
+export function wordOf({ word, values }: MessageLabel): string | null {
+  return values.length > 0 && (word === 'write' || word === 'value') ? null : word;
+}

@@ -1,4 +1,5 @@
 import { equal } from '../../base/json.ts';
+import { wordOf } from '../../describe/messages/label.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { isAdministration, type NodeId } from '../../sim/operation.ts';
 import type { Scene, SceneNode } from '../model.ts';
@@ -11,8 +12,6 @@ import { rewind } from './rewind.ts';
 import { fateOf, selectMessages } from './select.ts';
 import type { Moment, Trace, TracedMessage } from './trace.ts';
 
-/** Words that add nothing to the values beside them. */
-const PLAIN_WORDS = ['write', 'value'];
 /** Earlier faults of a story take no beat of their own. */
 const FAULTS_MAX = 6;
 /** Live activity: messages this recent, in virtual milliseconds, and at most this many. */
@@ -74,7 +73,7 @@ function beginningOf({ simulation, options }: Subject, trace: Trace): number {
 function legsOf(subject: Subject, traced: TracedMessage, since: number): Leg[] {
   const { id, from, to, label, sent, stopped, resumed, delivered } = traced;
   const values = label.values.length === 0 ? [] : shownValues(subject, label.key ?? '', label.values);
-  const word = values.length > 0 && PLAIN_WORDS.includes(label.word) ? null : label.word;
+  const word = wordOf(label);
   const message: StoryMessage = {
     id,
     from,

@@ -34,7 +34,7 @@ export type TracedMessage = {
   /** The ID of the client request that led to it. */
   readonly request: string | null;
   /** Where it first failed to get through. */
-  stopped: (Moment & { fate: Exclude<MessageFate, 'delivered' | 'in-flight'> }) | null;
+  stopped: (Moment & { fate: Exclude<MessageFate, 'delivered' | 'sent' | 'in-flight'> }) | null;
   resumed: Moment | null;
   delivered: Moment | null;
   /** Its receiver before and after, if its arrival changed anything. */

@@ -27,6 +27,7 @@
 <style>
   .cell {
     position: relative;
+    height: 100%;
     min-height: 0;
   }
   .picture {

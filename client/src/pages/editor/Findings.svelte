@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Stage from '../../diagrams/stage/Stage.svelte';
+  import Picture from '../../features/slides/Picture.svelte';
   import Button from '../../ui/Button.svelte';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import { removeOutcome } from './edits.ts';
@@ -18,7 +18,7 @@
 </script>
 
 {#if played !== null}
-  {#if scene !== null}<div class="picture"><Stage {scene} /></div>{/if}
+  {#if scene !== null}<div class="picture"><Picture {scene} /></div>{/if}
   {#if lesson.goal !== undefined}
     <p><b>{answer === null ? t.goalMissed : t.goalReached}</b></p>
   {:else if lesson.number !== undefined}

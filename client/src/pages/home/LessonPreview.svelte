@@ -10,7 +10,7 @@
   import TeachButton from '../../features/lesson-picker/TeachButton.svelte';
   import { lessonsWords } from '../../features/lesson-picker/words.ts';
   import { isStaticSite } from '../../ui/site.ts';
-  import Stage from '../../diagrams/stage/Stage.svelte';
+  import Picture from '../../features/slides/Picture.svelte';
   import Button from '../../ui/Button.svelte';
   import Page from '../../ui/Page.svelte';
   import { pathOf } from '../../ui/router.ts';
@@ -92,7 +92,7 @@
         {/if}
         <h2>{t.question}</h2>
         <p class="question">{words.question}</p>
-        {#if setup !== null}<div class="picture"><Stage scene={setup} /></div>{/if}
+        {#if setup !== null}<div class="picture"><Picture scene={setup} /></div>{/if}
         {#if number !== undefined}
           <p>{t.number(number.min, number.max, words.unit ?? '')}</p>
         {:else if words.choices.length > 0}

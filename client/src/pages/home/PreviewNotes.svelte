@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { CatalogueEntry } from '../../features/lesson-picker/catalogue.ts';
   import type { PlayedSlide } from '../../features/lesson-picker/dry-run.ts';
-  import Stage from '../../diagrams/stage/Stage.svelte';
+  import Picture from '../../features/slides/Picture.svelte';
   import { previewWords as t } from './words.ts';
 
   /** The part of a preview that gives the answer away. */
@@ -22,7 +22,7 @@
 <div class="notes">
   {#if right !== null}<p class="right">{t.right}: {right}</p>{/if}
   {#if words.headline !== undefined}<p><b>{words.headline}</b></p>{/if}
-  {#if result !== null}<div class="picture"><Stage scene={result} /></div>{/if}
+  {#if result !== null}<div class="picture"><Picture scene={result} /></div>{/if}
   <h3>{t.why}</h3>
   <p>{words.explains}</p>
   {#if words.term !== undefined}<p><b>{words.term.name}.</b> {words.term.definition}</p>{/if}

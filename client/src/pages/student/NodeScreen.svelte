@@ -9,6 +9,7 @@
   import RoleCard from './RoleCard.svelte';
   import CardButton from './lesson/CardButton.svelte';
   import type { OwnNodeView } from './own-node-view.ts';
+  import OwnPicture from './picture/OwnPicture.svelte';
   import QuestionCard from './question/QuestionCard.svelte';
   import type { StudentState } from './student-state.svelte.ts';
 
@@ -45,6 +46,7 @@
     <div class="node" translate="no">
       <RoleCard {nodeView} {now} />
       <DataCard {seat} {nodeView} canMerge={student.canOperate} {isReadOnly} />
+      <OwnPicture {nodeView} />
       <Facts {nodeView} />
     </div>
   </div>

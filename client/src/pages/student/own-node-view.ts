@@ -5,6 +5,7 @@ import type { ReplicaView } from '../../../../shared/sim/protocol.ts';
 import type { System } from '../../../../shared/systems/system.ts';
 import type { Workload } from '../../../../shared/workloads/workload.ts';
 import type { Contacts, Peer } from './contacts.ts';
+import type { Exchange, OwnMessage } from './picture/exchange.ts';
 import { Reasons, type SeenOperation } from './reasons.ts';
 import type { MessageRow, MessageRows } from './message-rows.ts';
 
@@ -23,6 +24,8 @@ export type OwnNodeView = {
   /** The latest operations, newest first. */
   readonly operations: readonly SeenOperation[];
   readonly messages: readonly MessageRow[];
+  /** The latest burst of messages, for the picture. */
+  readonly exchange: readonly OwnMessage[];
 };
 
 const OPERATIONS_SHOWN = 40;
@@ -30,6 +33,7 @@ const OPERATIONS_SHOWN = 40;
 /** What somebody has seen go by who watches the node; nobody does at a moment of the past. */
 export type Watched = {
   readonly messages: MessageRows;
+  readonly exchange: Exchange;
   readonly contacts: Contacts;
   readonly reasons: Reasons;
 };
@@ -57,5 +61,6 @@ export function ownNodeViewOf(
   const node = { id, system, workload, up, paused, view, peers, messages: watched?.messages.rows ?? [] };
   const operations = mirror.operations.slice(-OPERATIONS_SHOWN).reverse();
   const reasons = watched?.reasons ?? new Reasons(mirror.now);
-  return { ...node, now: mirror.now, operations: reasons.annotate(operations, node) };
+  const exchange = watched?.exchange.messages ?? [];
+  return { ...node, exchange, now: mirror.now, operations: reasons.annotate(operations, node) };
 }

@@ -1,3 +1,4 @@
+import { keysOf } from '../../../../shared/base/table.ts';
 import type { Mirror } from '../../../../shared/engine/api.ts';
 import { ENGINE_NUMBER } from '../../../../shared/engine/number.ts';
 import type { NodeId, OperationRecord, OperationRequest } from '../../../../shared/sim/operation.ts';
@@ -10,6 +11,7 @@ import { Reasons } from './reasons.ts';
 import { ownNodeViewOf, type OwnNodeView, type Watched } from './own-node-view.ts';
 import { loadedRunner, loadRunner, type Runner } from './parts.ts';
 import { MessageRows } from './message-rows.ts';
+import { Exchange } from './picture/exchange.ts';
 import { VirtualClock } from './virtual-clock.svelte.ts';
 
 type StudentClassSummary = ServerPayload<'class'>;
@@ -163,10 +165,12 @@ export class Seat {
       const messages = before?.messages ?? new MessageRows(mirror.plan);
       const reasons = before?.reasons ?? new Reasons(mirror.now);
       const contacts = new Contacts();
-      const watched = { messages, reasons, contacts };
+      const exchange = before?.exchange ?? new Exchange(seat);
+      const watched = { messages, exchange, reasons, contacts };
       this.#running = { run: seat.run, runner, nodes: seat.nodes, mirror, watched };
       mirror.observe = (event) => {
         messages.take(event);
+        exchange.take(event);
         contacts.take(event);
       };
     } catch (error) {
@@ -248,7 +252,10 @@ export class Seat {
   #draw(): void {
     if (this.#running === null) return;
     const { mirror, nodes, watched } = this.#running;
-    this.#nodeView = ownNodeViewOf(mirror, nodes, watched);
+    const nodeView = ownNodeViewOf(mirror, nodes, watched);
+    this.#nodeView = nodeView;
+    const hasTakenPart = nodeView.operations.length > 0 || keysOf(nodeView.view.data).length > 0;
+    if (hasTakenPart) watched.exchange.load(() => this.#draw());
     this.pendingRequests.follow(mirror.operations);
   }
 }

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import type { Elements, Trail } from '../elements.ts';
+import { lengthOf } from '../motion/frame.ts';
 import { bordersOf, type Border } from './borders.ts';
 import {
   between,
@@ -217,7 +218,7 @@ class Arrangement {
         cuts.flatMap(({ segments }) => segments),
       ) ?? 0.5;
     this.#routes.set(trail.key, { path, stop });
-    const drawn = pathUpTo(path, trail.isStopped ? stop : 1);
+    const drawn = pathUpTo(path, lengthOf(trail, stop));
     const cost = (0.5 * distance(pointAt(path, 0), pointAt(path, 1))) / path.length;
     this.#lines.push(...drawn.map((point) => ({ ...point, cost })), { ...(drawn.at(-1) ?? to), cost: 6 });
   }
@@ -297,7 +298,7 @@ class Arrangement {
         const options = spots.map(({ side, share }) =>
           fitInto(
             this.#bounds,
-            moved(pointAt(route.path, share * (trail.isStopped ? route.stop : 1)), right, side * aside),
+            moved(pointAt(route.path, share * lengthOf(trail, route.stop)), right, side * aside),
             size,
           ),
         );

@@ -37,7 +37,6 @@ export function choreograph(
   budgetMs: number,
   previous: Schedule,
 ): Schedule {
-  const isInFlight = (step: StoryStep): boolean => step.kind === 'message' && step.fate === 'in-flight';
   const knownSpan = (step: StoryStep): Span | undefined => {
     const span = previous.spans.get(step.id);
     return span?.isInFlight === isInFlight(step) ? span : undefined;
@@ -72,6 +71,10 @@ export function choreograph(
     .filter(({ id }) => !previous.activity.some((known) => known.id === id))
     .map((message, i) => ({ ...message, start: now + (i * HOP_MS) / (3 * activity.length) }));
   return { spans, beats, end: beats.at(-1) ?? -Infinity, activity: [...underWay, ...fresh] };
+}
+
+export function isInFlight(step: StoryStep): boolean {
+  return step.kind === 'message' && (step.fate === 'in-flight' || step.fate === 'sent');
 }
 
 /** How much of a step is over at a time: null before it begins, then 0 to 1. Without a span it is over. */

@@ -3,7 +3,7 @@ import type { SceneNode, SceneRequest } from '../../../../../shared/scene/model.
 import type { Story, StoryStep } from '../../../../../shared/scene/story/model.ts';
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import type { Elements, Trail } from '../elements.ts';
-import { IN_FLIGHT_SHARE, progressOf, type Schedule } from './choreograph.ts';
+import { IN_FLIGHT_SHARE, isInFlight, progressOf, type Schedule } from './choreograph.ts';
 
 /* What is on the stage at a time. It depends on the scene, the schedule and that time alone. */
 
@@ -78,9 +78,14 @@ export function trailAt({ steps }: Trail, stop: number, schedule: Schedule, time
   };
 }
 
+/** The share of its route that a trail covers in the end. */
+export function lengthOf({ steps }: Trail, stop: number): number {
+  return steps.length === 0 ? 1 : Math.max(...steps.map((step) => goalOf(step, stop)));
+}
+
 function goalOf(step: StoryStep, stop: number): number {
   if (step.kind !== 'message' || step.fate === 'delivered') return 1;
   // Its mark must not cover the card.
   if (step.fate === 'node-down') return 0.88;
-  return step.fate === 'in-flight' ? Math.max(IN_FLIGHT_SHARE, step.isResumed ? stop : 0) : stop;
+  return isInFlight(step) ? Math.max(IN_FLIGHT_SHARE, step.isResumed ? stop : 0) : stop;
 }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Stage from '../../../diagrams/stage/Stage.svelte';
+  import Picture from '../../../features/slides/Picture.svelte';
   import Item from '../fields/Item.svelte';
   import { getSession } from '../session.svelte.ts';
   import { formWords as t, problemWords } from '../words.ts';
@@ -24,7 +24,7 @@
       <div class="fields">
         {#if ['scene', 'recap', 'question', 'result'].includes(session.lesson.slides?.[index]?.kind ?? '')}
           <div class="picture">
-            {#if played?.scene != null}<Stage scene={played.scene} />{/if}
+            {#if played?.scene != null}<Picture scene={played.scene} />{/if}
           </div>
         {/if}
         <SlideFields {index} />

@@ -4,6 +4,7 @@
   import Dock from '../Dock.svelte';
   import Notices from '../Notices.svelte';
   import type { OwnNodeView } from '../own-node-view.ts';
+  import OwnPicture from '../picture/OwnPicture.svelte';
   import QuestionCard from '../question/QuestionCard.svelte';
   import ResultCard from '../question/ResultCard.svelte';
   import { verdictOf } from '../question/result.ts';
@@ -51,6 +52,7 @@
         {nodeView}
         keys={activity.keys}
       />{/if}
+    <OwnPicture {nodeView} />
     {#if nodeView.up && !nodeView.paused && nodeView.peers.length > 0}<Hearing {nodeView} />{/if}
   </div>
 {/snippet}

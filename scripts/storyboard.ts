@@ -24,7 +24,7 @@ A LESSON is a number from 1 to ${LESSONS.length} or a lesson file. Default: all 
   --blank-captions  hide captions, outcomes and headlines
   --phone           390×664 instead of 1280×720
   --dark            the dark theme
-  --students 30     the size of the class`;
+  --students 10     the size of the class`;
 
 type Options = StoryboardOptions & { readonly jobs: readonly Job[] };
 
@@ -76,7 +76,7 @@ function readOptions(): Options | null {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
     options: {
-      students: { type: 'string', default: '30' },
+      students: { type: 'string', default: '10' },
       dark: { type: 'boolean', default: false },
       phone: { type: 'boolean', default: false },
       filmstrip: { type: 'boolean', default: false },

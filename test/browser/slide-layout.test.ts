@@ -7,6 +7,7 @@ import * as v from 'valibot';
 import { build, preview, type PreviewServer } from 'vite';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { loaders } from '../../scripts/support/loaders.ts';
+import type { Inspection } from '../../scripts/support/storyboard/report.ts';
 import { english } from '../../shared/lessons/english/index.ts';
 import { whoMayWrite } from '../../shared/lessons/01-who-may-write.ts';
 import type { Scene } from '../../shared/scene/scene.ts';
@@ -121,6 +122,18 @@ const USUAL: Record<string, Shown> = {
     slide: slideOf(sceneContent(), { hasPoll: true }),
     poll: pollOf({ is: 'graded', counts: [[2, 3]], right: [0, 1] }),
   },
+};
+
+/** Slides with one idea each, which must not shrink below the size for the last row. */
+const SINGLE: Record<string, Shown> = {
+  scene: { slide: slideOf(sceneContent({ scene, caption: text(90), outcome: text(90), run: 'Lease only' })) },
+  question: {
+    slide: slideOf({ kind: 'question', question: questionOf(), given: text(60), scene, goal: null }),
+  },
+  votes: { slide: slideOf(resultContent({ beat: 'votes' })) },
+  term: { slide: slideOf(resultContent({ beat: 'term' })) },
+  table: { slide: slideOf(compareContent(systems.slice(0, 3), ['The blue write', 'The green write'])) },
+  summary: { slide: slideOf({ ...summary, headline: '', explanation: '', takeaway: text(90), term: TERM }) },
 };
 
 const lesson = { id: 'long', title: text(120), minutes: 5 };
@@ -288,6 +301,32 @@ test.each([
   }
 });
 
+test.each([
+  [{ width: 390, height: 664 }, 13],
+  [{ width: 1280, height: 720 }, 24],
+])('at %o slides with one idea have no text under %i px', async (size, minimum) => {
+  await page.setViewportSize(size);
+  await page.addScriptTag({ path: 'scripts/support/storyboard/inspect-slide.js' });
+  for (const [name, shown] of Object.entries(SINGLE)) {
+    await show(shown);
+    await page.evaluate(() => document.querySelector('[data-stage]')?.remove());
+    const { texts, clipped, overlapping } = await page.evaluate<Inspection>('inspectSlide()');
+    expect.soft([...clipped, ...overlapping], name).toEqual([]);
+    expect.soft(Math.round(Math.min(...texts.map(({ size }) => size))), name).toBeGreaterThanOrEqual(minimum);
+  }
+});
+
+test('the storyboard’s inspection finds text that is cut off or covered', async () => {
+  await show(SINGLE['term']);
+  await page.evaluate(() => {
+    document.querySelector('h2').style.marginLeft = '-200px';
+    document.querySelector<HTMLElement>('.why').style.marginTop = '-170px';
+  });
+  const { clipped, overlapping } = await page.evaluate<Inspection>('inspectSlide()');
+  expect(clipped).toEqual(['"Quorum"']);
+  expect(overlapping).not.toEqual([]);
+});
+
 test('the picture stays in place when the outcome arrives', async () => {
   const boxes = [];
   for (const outcome of [null, 'Lost.', text(160)]) {
@@ -300,7 +339,13 @@ test('the picture stays in place when the outcome arrives', async () => {
 
 test.each(['light', 'dark'])('axe finds nothing serious in the %s theme', async (theme) => {
   await page.evaluate((name) => (document.documentElement.dataset['theme'] = name), theme);
-  for (const shown of [...Object.values(USUAL), LONGEST['scene'], LONGEST['question']]) {
+  for (const shown of [
+    ...Object.values(USUAL),
+    SINGLE['votes'],
+    SINGLE['term'],
+    LONGEST['scene'],
+    LONGEST['question'],
+  ]) {
     await show(shown as Shown);
     await expectAccessible(page);
   }

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '../support/app.ts';
+import { STAGED } from '../teaching/example.ts';
 
 const OLDER_FILE = 'test/fixtures/releases/0.2.0/lessons/13-press-pay-again.json';
 
@@ -30,6 +31,24 @@ test('a storyboard has the real wall at every slide, and a refused file does not
   for (const png of pictures) expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1280, 720]);
   expect(new Set(pictures.map((png) => png.toString('base64'))).size).toBe(files.length);
   expect(readFileSync(`${folder}.png`).readUInt32BE(16)).toBeGreaterThan(1280);
+});
+
+test('a storyboard of some slides films their motion on a phone, and reports a slide that is too long', async () => {
+  const out = await temporaryFolder();
+  const file = path.join(out, 'wordy.json');
+  const words = { ...STAGED.words, question: 'Is it so? '.repeat(30).trim() };
+  writeFileSync(file, JSON.stringify({ ...STAGED, words }));
+  const { status, stdout } = storyboard(file, '--slides', '1-2', '--filmstrip', '--phone', '--out', out);
+  expect(status).toBe(0);
+  expect(stdout).toMatch(/^01-scene red +\d+ +\d+$/m);
+  expect(stdout).toMatch(/^02-question .*over 60 words/m);
+  expect(stdout).toContain('Slides with problems: 1 of 2');
+  expect(readdirSync(path.join(out, 'wordy'))).toEqual([
+    '01-scene-film.png',
+    '01-scene.png',
+    '02-question.png',
+  ]);
+  expect(readFileSync(path.join(out, 'wordy/01-scene.png')).readUInt32BE(16)).toBe(390);
 });
 
 test('a lesson number that does not exist is refused before anything starts', () => {

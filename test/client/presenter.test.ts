@@ -167,6 +167,19 @@ describe('Next and Back', () => {
     expect(connection.asked).toHaveLength(6);
   });
 
+  test('R or a button plays a picture again, and Next does not wait for it', async () => {
+    await key('r');
+    await acknowledge(0);
+    await press('Play again');
+    await acknowledge(0);
+    await key('PageDown');
+    await acknowledge();
+    show(voting({}));
+    await key('r');
+    expect(sent()).toEqual(['play-again', 'play-again', 'next']);
+    expect(screen.queryByRole('button', { name: 'Play again' })).toBeNull();
+  });
+
   test('nothing is sent while a scene plays, before the first slide or after the last', async () => {
     show({}, { next: { does: 'wait' } });
     await key('PageDown');

@@ -93,6 +93,25 @@ test('a result has the answer as its headline, evidence with its run, both votes
   expect(show(resultContent({ changed: 2 }))).toContain('changed the outcome in 2 of 6 clusters');
 });
 
+test('each beat of a result shows only its own part', () => {
+  const votes = show(resultContent({ beat: 'votes' }));
+  expect(votes).toMatch(/Only the majority can write\..*Which write succeeds\?.*12 → 22/);
+  expect(votes).not.toMatch(/Write blue|Quorum The majority/);
+  const term = show(resultContent({ beat: 'term', explanation: 'Only one side has three.' }));
+  expect(headline()).toBe(TERM.name);
+  expect(term).toContain(`${TERM.definition} Only one side has three.`);
+  expect(items()).toEqual([]);
+});
+
+test('the deciding fact stays under the question, and a takeaway replaces the summary’s explanation', () => {
+  const given = 'The timeout is 5 s.';
+  expect(show({ kind: 'question', question: questionOf(), given, scene: null, goal: null })).toContain(given);
+  const point = { headline: 'So.', explanation: 'Because.', takeaway: 'Count first.', term: TERM };
+  const summary = show({ kind: 'summary', ...point, scene: null, prediction: [], apply: [] });
+  expect(headline()).toBe('Count first.');
+  expect(summary).not.toContain('Because.');
+});
+
 test('evidence names the wait of a slow request', () => {
   const slow = {
     run: null,

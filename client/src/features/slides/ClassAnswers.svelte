@@ -49,4 +49,9 @@
   .asked {
     color: var(--ink-soft);
   }
+  @container (orientation: portrait) and (max-width: 32rem) {
+    .answers > :global(ol) {
+      flex: none;
+    }
+  }
 </style>

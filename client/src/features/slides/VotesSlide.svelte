@@ -30,7 +30,7 @@
   }
   @container (orientation: portrait) and (max-width: 32rem) {
     .large {
-      font-size: 1.05em;
+      font-size: 1.2em;
     }
   }
 </style>

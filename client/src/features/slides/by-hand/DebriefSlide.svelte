@@ -33,7 +33,6 @@
             {#if total !== null}<small>{words.inClass(total[count])}</small>{/if}
           </p>
         {/each}
-        <p class="shown">{words.shown(content.cluster)}</p>
       </div>
     </Fitted>
     <div class={['damage', { none: damage === undefined }]}>
@@ -48,6 +47,7 @@
           {/if}
         </p>
       </Fitted>
+      <p class="shown">{words.shown(content.cluster)}</p>
     </div>
   {/if}
 </div>
@@ -74,9 +74,6 @@
     font-size: 1em;
     font-weight: 550;
   }
-  .shown {
-    margin-inline-start: auto;
-  }
   .count {
     font-weight: 650;
   }
@@ -89,6 +86,10 @@
     color: var(--fail);
   }
   .damage {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    gap: 0.6em;
     padding: 0.25em 0.8em;
     border-radius: 0.6em;
     background: var(--fail-tint);

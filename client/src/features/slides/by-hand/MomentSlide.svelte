@@ -12,6 +12,7 @@
   const { content }: { readonly content: ContentOf<'moment'> } = $props();
 
   const { moment, side } = $derived(content);
+  let isPictureStill = $state(false);
   const text = $derived(moment === null ? null : wordDecision(moment.move, moment.move.node));
   const outcome = $derived.by(() => {
     if (moment === null || text === null) return null;
@@ -23,7 +24,7 @@
 </script>
 
 <div class="moment">
-  <Caption caption={content.caption} {outcome} expectsOutcome />
+  <Caption caption={content.caption} outcome={isPictureStill || side === 'node' ? outcome : null} expectsOutcome />
   {#if moment === null || text === null}
     <p class="empty" role="status">{content.isLoading ? words.loading : words.noMoment}</p>
   {:else}
@@ -49,7 +50,7 @@
         </div>{/if}
       {#if side !== 'node'}<div class="side">
           <h3>{words.truth}<span>{words.shown(content.cluster)}</span></h3>
-          <Picture scene={moment.scene} />
+          <Picture scene={moment.scene} onmotion={(isMoving) => (isPictureStill = !isMoving)} />
         </div>{/if}
     </div>
   {/if}

@@ -32,7 +32,7 @@
       <div class="pictured">
         <Picture {scene} />
         {#if evidence.length > 0}
-          <Fitted maxHeight="calc(8 * var(--unit))">
+          <Fitted maxHeight="calc(10 * var(--unit))">
             <Card title={words.evidence}><Evidence lines={evidence} /></Card>
           </Fitted>
         {/if}

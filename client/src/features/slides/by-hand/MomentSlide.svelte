@@ -24,7 +24,11 @@
 </script>
 
 <div class="moment">
-  <Caption caption={content.caption} outcome={isPictureStill || side === 'node' ? outcome : null} expectsOutcome />
+  <Caption
+    caption={content.caption}
+    outcome={isPictureStill || side === 'node' ? outcome : null}
+    expectsOutcome
+  />
   {#if moment === null || text === null}
     <p class="empty" role="status">{content.isLoading ? words.loading : words.noMoment}</p>
   {:else}

@@ -1,3 +1,4 @@
+import type { View } from '../scene/view.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
@@ -36,12 +37,37 @@ function interrupted(start: number, coordinator: Node, payments: readonly Paymen
   ];
 }
 
+const openAccounts = (['n1', 'n2', 'n3', 'n4', 'n5'] as const).map((node) => ({
+  at: 100,
+  do: 'write' as const,
+  node,
+  key: ACCOUNTS[node],
+  value: 100,
+}));
+
+const without = (...hide: string[]): View => ({ kind: 'accounts', messages: { hide } });
+const decisionsOnly = without('prepare', 'yes', 'no', 'ok', 'decision?');
+
 function doubtRound(round: number, from: number, until: number): Slides {
   return [
     { kind: 'scene', id: `round-${round}`, until: from + DOWN_MS, hidden: true },
-    { kind: 'debrief', id: `debrief-${round}`, from, focus: [] },
-    { kind: 'moment', id: `moment-${round}`, decision: 'doubt', otherwise: 'wait' },
-    { kind: 'scene', id: `restart-${round}`, from, until, focus: [] },
+    {
+      kind: 'debrief',
+      id: `debrief-${round}`,
+      from,
+      damage: ['money made or lost', 'overdraft'],
+      view: decisionsOnly,
+      focus: [],
+    },
+    { kind: 'moment', id: `moment-${round}`, decision: 'doubt', otherwise: 'wait', side: 'node' },
+    {
+      kind: 'scene',
+      id: `restart-${round}`,
+      from,
+      until,
+      view: { ...decisionsOnly, messages: { ...decisionsOnly.messages, from: from + DOWN_MS } },
+      focus: [],
+    },
   ];
 }
 
@@ -49,6 +75,13 @@ const moneyIsRight: Fact = { not: { mishap: 'money made or lost' } };
 const isRight = (run: string): Fact => ({ not: { mishap: 'money made or lost', run } });
 const [commit, abort, wait] = [isRight('commit'), isRight('abort'), isRight('wait')];
 const onlyWaiting: Fact = { all: [{ not: commit }, { not: abort }, wait] };
+const threeBanks = { nodes: ['n1', 'n2', 'n3'] };
+const wrongGuess = {
+  run: 'abort',
+  from: SECOND,
+  until: SECOND + DOWN_MS,
+  view: { ...decisionsOnly, ...threeBanks },
+};
 
 export const commitByHand: LessonFacts = {
   id: '32-commit-by-hand',
@@ -61,13 +94,7 @@ export const commitByHand: LessonFacts = {
     nodes: 5,
     until: END,
     steps: [
-      ...(['n1', 'n2', 'n3', 'n4', 'n5'] as const).map((node) => ({
-        at: 100,
-        do: 'write' as const,
-        node,
-        key: ACCOUNTS[node],
-        value: 100,
-      })),
+      ...openAccounts,
       transfer(1000, 'n3', ['n2', 'n4', 10]),
       transfer(2100, 'n5', ['n1', 'n2', 30]),
       transfer(2100, 'n1', ['n3', 'n4', 120]),
@@ -89,16 +116,33 @@ export const commitByHand: LessonFacts = {
     commit: { knobs: { ...KNOBS, heuristic: 'commit' } },
     abort: { knobs: { ...KNOBS, heuristic: 'abort' } },
     wait: { knobs: KNOBS },
+    refusal: {
+      knobs: { cooperative: false },
+      until: 1900,
+      steps: [
+        ...openAccounts,
+        { at: 1000, do: 'transfer', node: 'n1', key: ACCOUNTS.n2, to: ACCOUNTS.n3, value: 300 },
+        { at: 1018, do: 'crash', node: 'n1' },
+      ],
+    },
   },
   view: { kind: 'accounts' },
   slides: [
-    { kind: 'scene', id: 'practice', from: 500, until: 2000, focus: ['n2', 'n3', 'n4'] },
+    {
+      kind: 'scene',
+      id: 'practice',
+      from: 500,
+      until: 2000,
+      view: { ...without('ok'), nodes: ['n2', 'n3', 'n4'] },
+      focus: [],
+    },
     { kind: 'scene', id: 'round-1', until: SECOND, hidden: true },
-    { kind: 'debrief', id: 'debrief-1', from: 2000, focus: [] },
-    { kind: 'moment', id: 'moment-1', otherwise: 'abort' },
+    { kind: 'debrief', id: 'debrief-1', from: 2000, view: { kind: 'accounts', requests: 1 }, focus: [] },
+    { kind: 'moment', id: 'moment-1', otherwise: 'abort', side: 'node' },
     { kind: 'question', preview: [SECOND + 1100] },
     ...doubtRound(2, SECOND, THIRD),
     ...doubtRound(3, THIRD, END),
+    { kind: 'recap', id: 'wrong-guess', ...wrongGuess, when: { not: moneyIsRight } },
     {
       kind: 'compare',
       id: 'compare',
@@ -107,11 +151,11 @@ export const commitByHand: LessonFacts = {
         { id: 'available', when: { ops: { kind: 'read' }, are: { class: 'ok' } } },
         { id: 'correct', when: moneyIsRight },
       ],
-      // The payees of one transfer that was aborted and one that was committed.
-      view: { kind: 'accounts', keys: [ACCOUNTS.n1, ACCOUNTS.n2] },
+      tableOnly: true,
       when: onlyWaiting,
     },
-    { kind: 'result' },
+    { kind: 'result', votesOnly: true },
+    { kind: 'term', id: 'in-doubt' },
   ],
   choices: [
     { all: [commit, { not: abort }] },
@@ -120,5 +164,17 @@ export const commitByHand: LessonFacts = {
     { all: [commit, abort, wait] },
   ],
   expected: 2,
-  apply: { expected: 0 },
+  apply: {
+    expected: 0,
+    about: { run: 'refusal', at: 1000 },
+    preview: [1000, 1018],
+    view: { kind: 'locks', keys: [ACCOUNTS.n2, ACCOUNTS.n3], ...threeBanks },
+    recap: {
+      id: 'free-to-abort',
+      run: 'refusal',
+      from: 1000,
+      view: { kind: 'locks', keys: [ACCOUNTS.n2, ACCOUNTS.n3], ...threeBanks },
+    },
+  },
+  summary: wrongGuess,
 };

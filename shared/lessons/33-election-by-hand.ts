@@ -1,4 +1,5 @@
 import { DEFAULT_NETWORK } from '../engine/header.ts';
+import type { View } from '../scene/view.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
@@ -40,6 +41,10 @@ const confirmed = (count: number): Fact => ({ ops: { kind: 'write', class: 'ok' 
 const splitBrain: Fact = { all: [confirmed(2), { held: 'colour', distinct: 2, run: 'double' }] };
 const oneLeader: Fact = { not: { mishap: 'two leaders' } };
 const agree: Fact = { held: 'colour', distinct: 1 };
+const without = (...hide: string[]): View => ({ kind: 'votes', messages: { hide } });
+const requestsAndVotes = without('leader', 'ok', 'heartbeat', 'commit', 'write');
+const votesOnly = without('leader', 'ok', 'heartbeat', 'commit', 'write', 'no', 'vote?');
+const logs: View = { kind: 'log', keys: ['colour'], messages: { hide: ['heartbeat', 'commit'] } };
 
 export const electionByHand: LessonFacts = {
   id: '33-election-by-hand',
@@ -70,59 +75,85 @@ export const electionByHand: LessonFacts = {
       steps: [...demonstration, { at: 0, do: 'decide', node: 'n3', decision: 'vote/1/n5', option: 'grant' }],
     },
     single: { until: 4000, steps: demonstration },
+    restart: {
+      until: 1500,
+      steps: [
+        { at: 100, do: 'timeout', node: 'n1' },
+        { at: 900, do: 'crash', node: 'n3' },
+        { at: 1200, do: 'restart', node: 'n3' },
+      ],
+    },
   },
   view: { kind: 'votes' },
   slides: [
-    { kind: 'scene', id: 'practice', until: FIRST, focus: [] },
+    { kind: 'scene', id: 'practice', until: FIRST, view: requestsAndVotes, focus: [] },
     { kind: 'scene', id: 'round-1', until: SECOND, hidden: true },
-    { kind: 'debrief', id: 'debrief-1', from: FIRST, damage: ['two leaders'], focus: [] },
-    { kind: 'moment', id: 'moment-1', decision: 'vote', otherwise: 'deny' },
-    { kind: 'question', about: { run: 'double', at: WRITES_AT }, focus: ['n3'] },
+    { kind: 'debrief', id: 'debrief-1', from: FIRST, damage: ['two leaders'], view: votesOnly, focus: [] },
+    { kind: 'moment', id: 'moment-1', decision: 'vote', otherwise: 'deny', side: 'node' },
+    {
+      kind: 'question',
+      about: { run: 'double', at: WRITES_AT },
+      view: { kind: 'copies', keys: ['colour'] },
+      focus: ['n3'],
+    },
     { kind: 'scene', id: 'round-2', until: THIRD, hidden: true },
-    { kind: 'debrief', id: 'debrief-2', from: SECOND, focus: [] },
+    { kind: 'debrief', id: 'debrief-2', from: SECOND, view: { kind: 'log', keys: ['colour'] }, focus: [] },
     { kind: 'scene', id: 'round-3', until: END, hidden: true },
     {
       kind: 'debrief',
       id: 'debrief-3',
       from: THIRD,
       damage: ['two leaders'],
-      view: { kind: 'votes', keys: ['fruit'] },
+      view: { kind: 'votes', keys: ['fruit'], requests: 0 },
       focus: [],
     },
-    { kind: 'moment', id: 'moment-3', decision: 'claim', otherwise: 'decline' },
+    { kind: 'moment', id: 'moment-3', decision: 'claim', otherwise: 'decline', side: 'node' },
     {
       kind: 'scene',
       id: 'double-vote',
       run: 'double',
       until: WRITES_AT,
+      view: votesOnly,
       focus: ['n3'],
       when: { mishap: 'two leaders' },
+    },
+    {
+      kind: 'scene',
+      id: 'first-write',
+      run: 'double',
+      until: WRITES_AT + 300,
+      view: logs,
+      when: { ops: { value: 'red' }, are: { class: 'ok' } },
     },
     {
       kind: 'scene',
       id: 'double-write',
       run: 'double',
       until: 4000,
+      view: logs,
       when: { all: [{ ops: { kind: 'write' }, are: { class: 'ok' } }, { not: agree }] },
     },
     {
       kind: 'scene',
       id: 'single-vote',
       run: 'single',
-      until: 4000,
+      until: WRITES_AT,
+      view: { ...without('leader', 'ok', 'heartbeat', 'commit', 'vote?'), nodes: ['n1', 'n3', 'n5'] },
       focus: ['n3'],
-      when: { all: [oneLeader, agree] },
+      when: oneLeader,
     },
     {
       kind: 'compare',
       id: 'compare',
       runs: ['double', 'single'],
+      tableOnly: true,
       checks: [
         { id: 'leaders', when: oneLeader },
         { id: 'copies', when: agree },
       ],
     },
-    { kind: 'result' },
+    { kind: 'result', votesOnly: true },
+    { kind: 'term', id: 'safety' },
   ],
   choices: [
     confirmed(0),
@@ -131,5 +162,13 @@ export const electionByHand: LessonFacts = {
     splitBrain,
   ],
   expected: 3,
-  apply: { expected: 1 },
+  apply: {
+    expected: 1,
+    about: { run: 'restart', at: 1200 },
+    preview: [1200],
+    view: { kind: 'copies' },
+    focus: ['n3'],
+    recap: { id: 'remembered', run: 'restart', from: 900, view: without('all'), focus: ['n3'] },
+  },
+  summary: { run: 'single', until: WRITES_AT, view: without('all') },
 };

@@ -31,7 +31,10 @@ type Sent = { readonly node: NodeId; readonly at: number; readonly request: Scen
 /** The requests of the step and those that a question announces, by the node that sends them. */
 export function requestsOf(subject: Subject, overlay: Overlay): Map<NodeId, SceneRequest[]> {
   const all = [...pastRequests(subject, overlay), ...plannedRequests(subject)];
-  const chosen = choose(all.filter(({ node }) => subject.nodes.has(node)));
+  const chosen = choose(
+    all.filter(({ node }) => subject.nodes.has(node)),
+    Math.min(REQUESTS_MAX, subject.options.view?.requests ?? REQUESTS_MAX),
+  );
   const byNode = new Map<NodeId, SceneRequest[]>();
   // Requests sent at the same instant share their place in the order.
   const times = [...new Set(chosen.map(({ at }) => at))];
@@ -43,13 +46,13 @@ export function requestsOf(subject: Subject, overlay: Overlay): Map<NodeId, Scen
 }
 
 /** The most important requests that fit, the latest first among equals, in their original order. */
-function choose(all: readonly Sent[]): Sent[] {
+function choose(all: readonly Sent[], max: number): Sent[] {
   const kept: Sent[] = [];
   for (const sent of [...all].reverse().sort((a, b) => importanceOf(b.request) - importanceOf(a.request))) {
     const stack = [...kept.filter(({ node }) => node === sent.node), sent];
     const hasRoom =
       stack.length === 1 || stack.reduce((sum, { request }) => sum + linesOf(request), 0) <= LINES_MAX;
-    if (hasRoom && kept.length < REQUESTS_MAX) kept.push(sent);
+    if (hasRoom && kept.length < max) kept.push(sent);
   }
   return all.filter((sent) => kept.includes(sent));
 }

@@ -53,6 +53,8 @@ export const View = v.strictObject({
   keys: v.optional(v.pipe(v.array(Name), v.minLength(1), v.maxLength(3))),
   /** The nodes to draw, for a picture that has little room. Default: all. */
   nodes: v.optional(v.pipe(v.array(Name), v.minLength(1))),
+  /** The most requests to draw. Those that failed or were surprising come first. */
+  requests: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
   /** Moves nodes within their groups, on a landscape screen: per cent of the group's width and height. */
   places: v.optional(v.record(Name, v.strictTuple([Percent, Percent]))),
   /** Changes which messages are drawn. */

@@ -5,6 +5,7 @@ import type { Simulation } from '../engine/api.ts';
 import { createSimulation } from '../engine/engines.ts';
 import type { Header } from '../engine/header.ts';
 import { sceneOf, type Scene, type SceneOptions } from '../scene/scene.ts';
+import { Trace } from '../scene/story/trace.ts';
 import { DECISION_WINDOW, type Move } from '../sim/decision.ts';
 import { dataOperations, type OperationRecord } from '../sim/operation.ts';
 import type { OwnRound, RoundScore, SeenDamage, SeenMove, TracedDamage } from './decision-view.ts';
@@ -40,7 +41,10 @@ export function debriefOf(plan: LessonPlan, index: number, played: Played): Debr
   const slide = plan.slides[index];
   if (slide?.spec.kind !== 'debrief') throw new RangeError(`slide ${index} is not a debrief`);
   const { spec, until, picture } = slide;
-  const simulation = playTo(played, until);
+  const simulation = createSimulation(played.header);
+  // A whole round has too many messages, unless the lesson chooses among them.
+  const trace = picture.view?.messages === undefined ? null : Trace.attach(simulation);
+  playTo(played, until, simulation);
   const requests = dataOperations(simulation.world.operations).filter(
     ({ invoked }) => invoked >= picture.since,
   );
@@ -53,9 +57,12 @@ export function debriefOf(plan: LessonPlan, index: number, played: Played): Debr
     picture.since,
   );
   const counted = found.filter(({ kind }) => spec.damage?.includes(kind) ?? true);
-  const damage = counted.sort((a, b) => (a.move?.at ?? until) - (b.move?.at ?? until));
+  const rankOf = ({ kind }: Finding): number => spec.damage?.indexOf(kind) ?? 0;
+  const damage = counted.sort(
+    (a, b) => rankOf(a) - rankOf(b) || (a.move?.at ?? until) - (b.move?.at ?? until),
+  );
   return {
-    scene: sceneOf(simulation, picture),
+    scene: sceneOf(simulation, picture, trace),
     score: { ok: count('ok'), fail: count('fail'), damage: damage.length },
     requests: requests.length,
     damage: damage.map((one) => ({ ...seenDamage(one), move: one.move && seen(one.move) })),
@@ -66,12 +73,17 @@ export function debriefOf(plan: LessonPlan, index: number, played: Played): Debr
 
 /** The picture of a run just before the commands at a time. */
 export function pictureAt(played: Played, at: number, options: SceneOptions): Scene {
-  return sceneOf(playTo(played, at), options);
+  const simulation = createSimulation(played.header);
+  const trace = Trace.attach(simulation);
+  return sceneOf(playTo(played, at, simulation), options, trace);
 }
 
 /** Plays a run up to just before the commands at a time. */
-export function playTo({ header, entries }: Played, until: number): Simulation {
-  const simulation = createSimulation(header);
+export function playTo(
+  { header, entries }: Played,
+  until: number,
+  simulation = createSimulation(header),
+): Simulation {
   for (const entry of entries) if (entry.at < until) simulation.apply(entry);
   simulation.advance(until);
   return simulation;

@@ -4,15 +4,14 @@ const RESTART = 'The coordinator restarts and announces its decisions. Does the 
 
 export const commitByHand: LessonWords = {
   title: 'Two-phase commit by hand',
-  question:
-    'You voted yes to a transfer. Then the coordinator goes silent. Which rule always keeps the total amount of money right?',
+  question: 'You voted yes, and the coordinator goes silent. Which rule always keeps the total right?',
   choices: [
     'Commit after a timeout',
     'Abort after a timeout',
     'Wait, however long it takes',
     'Any, if all nodes use the same rule',
   ],
-  headline: 'Only waiting is safe, and it blocks everyone who needs the account.',
+  headline: 'Only waiting is safe, and it blocks the account.',
   term: {
     name: 'In-doubt transaction',
     definition:
@@ -72,7 +71,7 @@ export const commitByHand: LessonWords = {
     },
     'moment-2': {
       caption: 'Rewind to one decision in doubt: wait, or guess?',
-      say: 'Cover the right half. For a node in doubt, commit and abort look the same.',
+      say: 'The previous slide showed what it could not know. For a node in doubt, commit and abort look the same.',
     },
     'restart-2': {
       caption: RESTART,
@@ -92,6 +91,11 @@ export const commitByHand: LessonWords = {
       say: 'A rule gives the node no more information. It only chooses between blocked customers and wrong balances.',
     },
     'restart-3': { caption: RESTART, say: 'Compare the total with the 500 that we began with.' },
+    'wrong-guess': {
+      caption: 'Bots guess abort. The commit reached n2, but not n3.',
+      outcome: 'Boris pays, and Cleo gets nothing.',
+      say: 'Guessing commit fails in the same way when the decision was abort.',
+    },
     compare: {
       caption: 'Bots try each rule. One transfer was aborted, another committed.',
       outcome: 'Guessing corrupts the books. Waiting blocks customers.',
@@ -104,6 +108,15 @@ export const commitByHand: LessonWords = {
     result: {
       say: 'The practical fix is to shorten the wait: replicate the coordinator with a consensus protocol, so that its decision survives a crash. The next lesson elects such a group’s leader.',
     },
+    'in-doubt': {
+      caption: 'From inside the node, a missing commit and a missing abort look the same.',
+      say: 'No rule can give the node information that it does not have.',
+    },
+    'free-to-abort': {
+      caption: 'After a no, only abort is possible, so n2 locks nothing. n3 voted yes, and must wait.',
+      say: 'Only a participant that voted yes is in doubt.',
+    },
+    summary: { takeaway: 'In doubt, waiting blocks, and a guess can be wrong.' },
   },
   apply: {
     question: 'You voted no, and then the coordinator goes silent. What may you safely do?',

@@ -2,16 +2,9 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const electionByHand: LessonWords = {
   title: 'A Raft election by hand',
-  question:
-    'Suppose n3 votes twice, so that one term has two leaders. Each leader receives a different write. What happens?',
-  choices: [
-    'Neither write is confirmed',
-    'Only the first write is confirmed',
-    'Both confirmed; the later one wins',
-    'Both confirmed; the copies disagree',
-  ],
-  headline:
-    'Two leaders confirm both writes, and the copies disagree. So Raft allows only one vote per term.',
+  question: 'Two leaders in one term each get a write. What happens?',
+  choices: ['Neither succeeds', 'Only the first', 'Both; the later wins', 'Both; copies disagree'],
+  headline: 'Both writes are confirmed, and the copies disagree.',
   term: {
     name: 'Election safety',
     definition:
@@ -42,7 +35,7 @@ export const electionByHand: LessonWords = {
     },
     'debrief-1': {
       label: 'Round 1: on instinct',
-      caption: 'n1 and n5 were both candidates, and both asked everyone.',
+      caption: 'n1 and n5 were both candidates.',
       say: 'Count the votes. Five nodes with one vote each cannot give two candidates three votes.',
       faq: [
         {
@@ -56,7 +49,10 @@ export const electionByHand: LessonWords = {
       caption: 'Rewind to one decision. Would you have decided differently?',
       say: 'Denying a vote feels unhelpful, but a voter cannot know how many votes each candidate already has.',
     },
-    question: { say: 'A write is confirmed once a majority has acknowledged it. You can try this out next.' },
+    question: {
+      given: 'Followers identify log entries by position and term.',
+      say: 'A write is confirmed once a majority has acknowledged it. You can try this out next.',
+    },
     'round-2': {
       caption: 'Round 2: break it. Can your cluster elect two leaders in one term?',
       say: 'This time, break the rules on purpose. After the election a client writes at each candidate.',
@@ -64,7 +60,7 @@ export const electionByHand: LessonWords = {
     'debrief-2': {
       label: 'Round 2: break it',
       caption: 'n2 and n4 were both candidates. Then each received a write.',
-      say: 'Look for nodes that voted twice. One can be enough for a second majority.',
+      say: 'Ask who voted twice. One such node can be enough for a second majority.',
     },
     'round-3': {
       caption: 'Round 3: some nodes don’t answer. Elect a leader, but only one.',
@@ -84,14 +80,19 @@ export const electionByHand: LessonWords = {
       outcome: 'Both reach three of five.',
       say: 'Everybody else follows the rules. The two majorities overlap in n3.',
     },
+    'first-write': {
+      caption: 'n1 sends red as entry 2 of its term.',
+      outcome: 'A majority stores it, so it is confirmed.',
+      say: 'The numbered cells are the log. n5 also leads, and ignores n1.',
+    },
     'double-write': {
-      caption: 'Each leader receives a write.',
-      outcome: 'Both are confirmed, and the copies disagree: split brain.',
+      caption: 'n5 sends blue, also as entry 2. The followers “have” that entry.',
+      outcome: 'Blue is confirmed too, and the copies disagree: split brain.',
       say: 'The followers already had an entry with that position and term, so they acknowledged blue without storing it. Nothing will ever repair this.',
     },
     'single-vote': {
       caption: 'The fix: n3 denies the second candidate.',
-      outcome: 'One leader orders both writes. All copies agree.',
+      outcome: 'Only n1 reaches three of five.',
       say: 'n5 hears from the winner, follows it and forwards its write.',
     },
     compare: {
@@ -105,6 +106,15 @@ export const electionByHand: LessonWords = {
     result: {
       say: 'Raft has one more voting rule, which your phones hinted at: deny a candidate whose log is behind yours. It keeps confirmed writes from being lost.',
     },
+    safety: {
+      caption: 'Any two majorities share a node, so only a double vote can elect two leaders.',
+      say: 'Everything else in Raft relies on a term having one leader.',
+    },
+    remembered: {
+      caption: 'n3 restarts, and its disk says that it voted for n1. So it cannot vote again in this term.',
+      say: 'That is why a node saves its vote before it answers.',
+    },
+    summary: { takeaway: 'One vote per term means at most one leader per term.' },
   },
   apply: {
     question: 'A node votes, crashes, and restarts within the same term. What must it have saved to disk?',

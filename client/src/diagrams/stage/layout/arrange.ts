@@ -29,6 +29,8 @@ import { routeBetween } from './routes.ts';
 const SCALES = [1, 0.92, 0.84, 0.76, 0.68, 0.6, 0.5, 0.4];
 /** Overlaps smaller than this, in square em, touch only padding. */
 const OVERLAP_MIN = 0.25;
+/** The diameter of the mark where a message has stopped. */
+const STOP_MARK = 1.3;
 const NO_SIZE: Size = { width: 0, height: 0 };
 
 /** Where everything on the stage is, in em of its text, which is `scale` times the size of the surrounding text. */
@@ -107,6 +109,11 @@ class Arrangement {
       );
     for (const [region, ground] of grounds.entries()) this.#placeTitle(`title ${region}`, ground);
     for (const { key, nodes } of elements.sets) this.#placeSetLabel(key, nodes);
+    for (const { key, isStopped } of elements.trails) {
+      const route = isStopped ? this.#routes.get(key) : undefined;
+      if (route !== undefined)
+        this.#solids.push({ ...pointAt(route.path, route.stop), width: STOP_MARK, height: STOP_MARK });
+    }
     this.#placeMessageLabels();
   }
 

@@ -2,7 +2,7 @@
   import { groupStyle } from '../../../ui/groups.ts';
   import type { Elements } from '../elements.ts';
   import type { Layout } from '../layout/arrange.ts';
-  import { zigzag } from '../layout/borders.ts';
+  import { zigzag, type Border } from '../layout/borders.ts';
   import { grown, outlineOf, svgPoints } from '../layout/geometry.ts';
 
   /** What lies under the nodes: regions, read and write sets, and partitions. `network` is an index into the elements'. */
@@ -16,6 +16,14 @@
 
   /** They differ, so that both outlines are visible where they share a node. */
   const SET_MARGINS = { write: 0.4, read: 0.8 };
+  /** A partition that has healed within the story still explains the messages that stopped there. */
+  const healed = $derived.by(() => {
+    const cutsIn = (index: number): Border[] =>
+      (layout.borders[index] ?? []).filter(({ link }) => link.cut !== 'none');
+    if (cutsIn(network).length > 0 || !elements.trails.some(({ isStopped }) => isStopped)) return [];
+    const last = layout.borders.findLastIndex((_, index) => index < network && cutsIn(index).length > 0);
+    return cutsIn(last).flatMap(({ segments }) => segments);
+  });
 </script>
 
 <svg
@@ -53,6 +61,7 @@
       {/if}
     {/each}
   {/each}
+  {#each healed as segment, i (i)}<polyline class="cut healed" points={svgPoints(zigzag(segment))} />{/each}
 </svg>
 
 <style>
@@ -84,6 +93,9 @@
   .cut {
     stroke: var(--fail);
     stroke-width: 0.2;
+  }
+  .healed {
+    opacity: 0.25;
   }
   .planned {
     stroke-dasharray: 0.15 0.4;

@@ -125,7 +125,8 @@ export const boxOffice: LessonFacts = {
     ...playAndDebrief(3),
     heal(3),
     { kind: 'plot', id: 'trade-off', runs: ['consistency', 'availability'] },
-    { kind: 'result' },
+    { kind: 'result', votesOnly: true },
+    { kind: 'term', id: 'theorem' },
   ],
   choices: [
     { all: [majority, { not: unlessObjected }] },

@@ -56,7 +56,8 @@ function doubtRound(round: number, from: number, until: number): Slides {
       id: `debrief-${round}`,
       from,
       damage: ['money made or lost', 'overdraft'],
-      view: decisionsOnly,
+      // The three transfers of round 3 have too many messages to follow.
+      view: round === 2 ? decisionsOnly : without('all'),
       focus: [],
     },
     { kind: 'moment', id: `moment-${round}`, decision: 'doubt', otherwise: 'wait', side: 'node' },

@@ -76,15 +76,19 @@ function withMessages(subject: Subject, scene: Scene, trace: Trace): Scene {
   const { options } = subject;
   trace.settle();
   const sets = options.view?.sets === true ? { sets: nodeSetsOf(subject, trace) } : {};
-  if (subject.isQuestion) return { ...scene, ...sets };
+  if (subject.isQuestion || overlayOf(subject).hidesMessages === true) return { ...scene, ...sets };
   // Marking changes in the middle of a story would announce its end.
   const draw = (past: Simulation): Scene => stillOf(new Subject(past, { ...options, earlier: [] }));
   return { ...scene, ...sets, story: storyOf(subject, scene, trace, draw) };
 }
 
+function overlayOf(subject: Subject): Overlay {
+  return OVERLAYS[subject.options.view?.kind ?? defaultView(subject.simulation)](subject);
+}
+
 function stillOf(subject: Subject): Scene {
-  const { simulation, options } = subject;
-  const overlay = OVERLAYS[options.view?.kind ?? defaultView(simulation)](subject);
+  const { options } = subject;
+  const overlay = overlayOf(subject);
   const network = new SceneNetwork(subject);
   const inView = (overlay.blocks ?? network.namedBlocks())
     .map(({ name, nodes }) => ({ name, nodes: nodes.filter((node) => subject.nodes.has(node)) }))

@@ -121,6 +121,10 @@ export const allThree: LessonWords = {
         },
       ],
     },
+    theorem: {
+      caption: 'A node cannot know what it cannot hear.',
+      say: 'That argument, and not the table, is the proof.',
+    },
   },
   apply: {
     question:

@@ -136,6 +136,10 @@ export const boxOffice: LessonWords = {
     result: {
       say: 'You have just played the proof of the CAP theorem. A node sees the same silence whether or not the other side has sold the seat, so any rule is wrong in one of the two cases.',
     },
+    theorem: {
+      caption: 'A node hears the same silence, whether or not the other side has sold the seat.',
+      say: 'No rule can tell those two cases apart.',
+    },
   },
   apply: {
     question:

@@ -9,6 +9,7 @@ import { sceneWords } from '../words.ts';
 
 const words = sceneWords.seats;
 const SEATS_MAX = 4;
+const FOLLOWED_ORDERS_MAX = 2;
 const ORDERS_PER_NODE = 4;
 
 /**
@@ -41,6 +42,7 @@ export function seats(subject: Subject): Overlay {
   };
   return {
     hidesLoad: true,
+    hidesMessages: options.isLive !== true && orders.length > FOLLOWED_ORDERS_MAX,
     node: (node) => ({
       holdings: drawn.map((seat) => holdingAt(subject, node, seat)),
       notes: isResolving

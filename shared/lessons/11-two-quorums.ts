@@ -1,3 +1,4 @@
+import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
 import type { Fact } from '../teaching/fact.ts';
@@ -5,6 +6,13 @@ import type { Fact } from '../teaching/fact.ts';
 const succeeds = (value: string): Fact => ({ ops: { kind: 'write', value }, are: { class: 'ok' } });
 const [blue, green] = [succeeds('blue'), succeeds('green')];
 const sideAFails: Fact = { ops: { phase: 'during', at: 'A', class: 'ok' }, count: 0 };
+const copies: View = { kind: 'copies', keys: ['colour'] };
+const quorum: View = { kind: 'quorum', keys: ['colour'] };
+const without = (view: View, ...hide: string[]): View => ({ ...view, messages: { hide } });
+/** A write first reads the versions that it replaces, which is not the point here. */
+const writes = (view: View, ...hide: string[]): View => without(view, 'read', 'value', 'nothing', ...hide);
+const bothSets: View = { ...without(copies, 'handoff'), sets: true };
+const homes = ['n2', 'n4', 'n6'];
 
 export const twoQuorums: LessonFacts = {
   id: '11-two-quorums',
@@ -15,54 +23,89 @@ export const twoQuorums: LessonFacts = {
     system: 'dynamo',
     nodes: 6,
     groups: { A: ['n1', 'n2', 'n3'], B: ['n4', 'n5', 'n6'] },
-    until: 20000,
+    until: 22000,
     steps: [
-      { at: 3000, do: 'write', node: 'n3', key: 'colour', value: 'red' },
+      { at: 3000, do: 'write', node: 'n6', key: 'colour', value: 'red' },
+      { at: 5000, do: 'read', node: 'n3', key: 'colour' },
       { at: 7000, do: 'cut', between: ['A', 'B'] },
       { at: 10000, do: 'write', node: 'n2', key: 'colour', value: 'blue' },
       { at: 14000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
-      { at: 17000, do: 'read', node: 'n1', key: 'colour' },
       { at: 17000, do: 'read', node: 'n5', key: 'colour' },
-      { at: 17000, do: 'read', node: 'n6', key: 'colour' },
+      { at: 20000, do: 'read', node: 'n1', key: 'colour' },
     ],
   },
-  runs: { strict: { knobs: { sloppy: false } } },
-  view: { kind: 'quorum', keys: ['colour'] },
+  runs: {
+    outage: {
+      until: 25000,
+      steps: [
+        { at: 1000, do: 'crash', node: 'n6' },
+        { at: 3000, do: 'write', node: 'n4', key: 'colour', value: 'red' },
+        { at: 8000, do: 'restart', node: 'n6' },
+      ],
+    },
+    strict: { knobs: { sloppy: false } },
+    away: {
+      until: 15300,
+      steps: [
+        { at: 3000, do: 'write', node: 'n6', key: 'colour', value: 'red' },
+        ...homes.map((node) => ({ at: 5000, do: 'crash' as const, node })),
+        { at: 8000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
+        ...homes.map((node) => ({ at: 15000, do: 'restart' as const, node })),
+        { at: 15200, do: 'read', node: 'n4', key: 'colour' },
+      ],
+    },
+  },
+  view: {
+    ...quorum,
+    places: { n1: [68, 16], n2: [40, 52], n3: [68, 86], n4: [60, 52], n5: [32, 16], n6: [32, 86] },
+  },
   slides: [
-    { kind: 'scene', id: 'red', until: 5000 },
-    { kind: 'scene', id: 'stand-ins', until: 7000, view: { kind: 'copies', keys: ['colour'] } },
-    { kind: 'question', preview: [7000, 10000, 14000] },
-    { kind: 'scene', id: 'partition', until: 10000 },
-    { kind: 'scene', id: 'blue', until: 14000, when: blue },
-    { kind: 'scene', id: 'green', until: 17000, when: green },
+    { kind: 'scene', id: 'red', until: 5000, view: writes(quorum), when: succeeds('red') },
     {
       kind: 'scene',
-      id: 'reads',
+      id: 'read',
+      until: 7000,
+      view: copies,
+      when: { ops: { kind: 'read' }, are: { got: 'red' } },
+    },
+    {
+      kind: 'scene',
+      id: 'stand-in',
+      run: 'outage',
+      from: 3000,
+      until: 8000,
+      view: writes(copies, 'ok', 'handoff'),
+      when: succeeds('red'),
+    },
+    { kind: 'scene', id: 'handoff', run: 'outage', until: 25000, view: copies },
+    { kind: 'question', preview: [7000, 10000, 14000], view: copies },
+    { kind: 'scene', id: 'blue', until: 14000, view: writes(quorum, 'ok'), when: blue },
+    { kind: 'scene', id: 'green', until: 17000, view: writes(quorum, 'ok', 'handoff'), when: green },
+    {
+      kind: 'scene',
+      id: 'current',
       until: 20000,
-      when: {
-        all: [
-          { ops: { kind: 'read', at: 'A' }, are: { got: 'blue', stale: true } },
-          { ops: { kind: 'read', at: 'B' }, are: { got: 'green' } },
-        ],
-      },
+      view: without(copies, 'handoff'),
+      when: { ops: { kind: 'read', at: 'B' }, are: { got: 'green' } },
     },
-    { kind: 'result' },
     {
       kind: 'scene',
-      id: 'strict',
-      run: 'strict',
-      from: 7000,
-      until: 17000,
-      when: { all: [sideAFails, green] },
+      id: 'stale',
+      until: 22000,
+      view: bothSets,
+      when: { ops: { kind: 'read', at: 'A' }, last: { got: 'blue', stale: true } },
     },
+    { kind: 'result', votesOnly: true },
+    { kind: 'term', id: 'sloppy' },
+    { kind: 'scene', id: 'strict', run: 'strict', from: 10000, until: 14000, when: sideAFails },
     {
       kind: 'compare',
       id: 'quorums',
       runs: ['main', 'strict'],
-      view: { kind: 'copies', keys: ['colour'], nodes: ['n1', 'n2', 'n4'] },
+      tableOnly: true,
       checks: [
         { id: 'available', when: { all: [blue, green] } },
-        { id: 'current', when: { ops: { kind: 'read', class: 'ok' }, are: { got: 'green' } } },
+        { id: 'current', when: { not: { mishap: 'stale read' } } },
       ],
       when: { all: [blue, { mishap: 'stale read' }, { not: { mishap: 'stale read', run: 'strict' } }] },
     },
@@ -80,5 +123,18 @@ export const twoQuorums: LessonFacts = {
       { ops: { phase: 'during', at: 'A', class: 'ok' }, count: 0, run: 'strict' },
     ],
   },
-  apply: { expected: 1 },
+  apply: {
+    expected: 1,
+    about: { run: 'away', at: 15100 },
+    preview: [15200],
+    view: copies,
+    recap: {
+      id: 'too-early',
+      run: 'away',
+      from: 15200,
+      view: copies,
+      when: { ops: { kind: 'read' }, are: { got: 'red', stale: true } },
+    },
+  },
+  summary: { from: 20000, view: { ...bothSets, messages: { hide: ['all'] } } },
 };

@@ -1,9 +1,15 @@
+import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
 import type { Fact } from '../teaching/fact.ts';
 
 const likesConfirmed = (count: number): Fact => ({ ops: { kind: 'like', class: 'ok' }, count });
 const counterReads = (got: number): Fact => ({ ops: { kind: 'read' }, last: { got } });
+const counter: View = { kind: 'copies', keys: ['likes'] };
+/** Three of the five nodes, without the messages that have these words. */
+const three = (...hide: string[]): View => ({ ...counter, nodes: ['n1', 'n2', 'n3'], messages: { hide } });
+const two = (...hide: string[]): View => ({ ...three(...hide), nodes: ['n1', 'n2'] });
+const tills: View = { kind: 'timeline', keys: ['stock'], nodes: ['t1', 't2'] };
 
 export const pressLikeTogether: LessonFacts = {
   id: '12-press-like-together',
@@ -26,27 +32,80 @@ export const pressLikeTogether: LessonFacts = {
       { at: 8000, do: 'read', node: 'n3', key: 'likes' },
     ],
   },
-  runs: { increments: { system: 'outbox', knobs: {} } },
-  view: { kind: 'copies', keys: ['likes'] },
+  runs: {
+    increments: { system: 'outbox', knobs: {} },
+    tills: {
+      system: 'single-copy',
+      knobs: {},
+      workload: 'key-value',
+      nodes: ['db', 't1', 't2'],
+      until: 7000,
+      steps: [
+        { at: 1000, do: 'write', node: 'db', key: 'stock', value: 10 },
+        { at: 2000, do: 'read', node: 't1', key: 'stock' },
+        { at: 3000, do: 'read', node: 't2', key: 'stock' },
+        { at: 4000, do: 'write', node: 't1', key: 'stock', value: 7 },
+        { at: 5000, do: 'write', node: 't2', key: 'stock', value: 8 },
+      ],
+    },
+  },
+  view: counter,
   slides: [
-    { kind: 'scene', id: 'cluster', until: 2000 },
-    { kind: 'scene', id: 'first', until: 5000, when: { held: 'likes', is: 1 } },
+    { kind: 'scene', id: 'first-read', until: 2060, view: { ...counter, messages: { hide: ['write'] } } },
+    {
+      kind: 'scene',
+      id: 'first-write',
+      until: 5000,
+      view: { ...counter, messages: { hide: ['read', 'value', 'nothing', 'ok'] } },
+      when: { held: 'likes', is: 1 },
+    },
     { kind: 'question', preview: [5000] },
-    { kind: 'scene', id: 'read', until: 5080, when: { all: [{ held: 'likes', is: 1 }, likesConfirmed(1)] } },
+    { kind: 'scene', id: 'together', until: 5001, view: { ...counter, messages: { hide: ['all'] } } },
+    {
+      kind: 'scene',
+      id: 'read',
+      until: 5080,
+      view: two(),
+      when: { all: [{ held: 'likes', is: 1 }, likesConfirmed(1)] },
+    },
     {
       kind: 'scene',
       id: 'write',
       until: 8000,
-      focus: ['n1', 'n2', 'n3', 'n4', 'n5'],
+      view: two('read', 'value', 'ok'),
       when: { ops: { kind: 'like', got: 2 }, count: 5 },
     },
-    { kind: 'scene', id: 'count', until: 10000, when: { all: [likesConfirmed(6), counterReads(2)] } },
-    { kind: 'result' },
-    { kind: 'scene', id: 'increments', run: 'increments', from: 5000, until: 10000, when: counterReads(6) },
+    {
+      kind: 'scene',
+      id: 'count',
+      until: 10000,
+      view: { ...counter, messages: { hide: ['write', 'ok'] } },
+      when: { all: [likesConfirmed(6), counterReads(2)] },
+    },
+    { kind: 'result', votesOnly: true },
+    {
+      kind: 'recap',
+      id: 'overlap',
+      from: 5000,
+      until: 5300,
+      view: { kind: 'timeline', keys: ['likes'], from: 5000 },
+      when: { ops: { kind: 'like', got: 2 }, count: 5 },
+    },
+    { kind: 'term', id: 'lost-update' },
+    {
+      kind: 'scene',
+      id: 'increments',
+      run: 'increments',
+      from: 5000,
+      until: 8000,
+      view: three('ok'),
+      when: { held: 'likes', is: 6 },
+    },
     {
       kind: 'compare',
       id: 'counters',
       runs: ['main', 'increments'],
+      tableOnly: true,
       checks: [
         { id: 'confirmed', when: likesConfirmed(6) },
         { id: 'counted', when: counterReads(6) },
@@ -57,5 +116,18 @@ export const pressLikeTogether: LessonFacts = {
   number: { min: 1, max: 6, of: { got: { kind: 'read' } } },
   expected: 2,
   also: { all: [likesConfirmed(6), { mishap: 'lost update' }, { held: 'likes', is: 6, run: 'increments' }] },
-  apply: { expected: 0 },
+  apply: {
+    expected: 0,
+    about: { run: 'tills', at: 4000 },
+    preview: [],
+    view: { ...tills, from: 2000 },
+    recap: {
+      id: 'overwritten',
+      run: 'tills',
+      from: 2000,
+      view: { ...tills, from: 2000 },
+      when: { held: 'stock', is: 8 },
+    },
+  },
+  summary: { run: 'increments', from: 5000, until: 8000, view: three('ok') },
 };

@@ -1,3 +1,4 @@
+import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
 import type { Fact } from '../teaching/fact.ts';
@@ -12,13 +13,19 @@ const checkTotal: Steps = [
   { at: 19000, do: 'read', node: 'n3', key: 'paid' },
 ];
 
-const bankAndCustomer = ['n1', 'n2'];
+const account: View = { kind: 'replies', keys: ['paid'] };
+const bankAndCustomer: View = { ...account, nodes: ['n1', 'n2'] };
+const payments: View = { ...bankAndCustomer, keys: ['payments'] };
+const heating: View = { kind: 'replies', keys: ['degrees'] };
 
 const timeouts = (count: number): Fact => ({ ops: { at: 'n2', class: 'info' }, count });
 const total = (got: number, run = 'main'): Fact => ({ ops: { kind: 'read', at: 'n1' }, last: { got }, run });
 const always = (got: number): Fact => ({
   all: [total(got), total(got, 'one-arrives'), total(got, 'none-arrive')],
 });
+const atLeastOnce: Fact = {
+  all: ['main', 'one-arrives', 'none-arrive'].map((run) => ({ any: [total(40, run), total(60, run)] })),
+};
 const undecidable: Fact = { all: [total(20, 'none-arrive'), total(40, 'one-arrives'), total(60)] };
 
 export const pressPayAgain: LessonFacts = {
@@ -60,66 +67,86 @@ export const pressPayAgain: LessonFacts = {
         { at: 12000, do: 'add', node: 'n2', key: 'payments', value: '#2: 20' },
       ],
     },
+    thermostat: {
+      nodes: ['heater', 'phone'],
+      until: 16000,
+      steps: [
+        { at: 1000, do: 'write', node: 'heater', key: 'degrees', value: 19 },
+        { at: 2000, do: 'cut', from: 'heater', to: 'phone' },
+        { at: 3000, do: 'write', node: 'phone', key: 'degrees', value: 21 },
+        { at: 9000, do: 'write', node: 'phone', key: 'degrees', value: 21 },
+      ],
+    },
   },
-  view: { kind: 'replies', keys: ['paid'] },
+  view: { ...account, places: { n1: [76, 40], n2: [26, 40], n3: [76, 90] } },
   slides: [
-    { kind: 'scene', id: 'first', until: 3000, when: { held: 'paid', is: 20 } },
-    { kind: 'scene', id: 'network', until: 4000 },
-    { kind: 'question', preview: [5000, 12000] },
-    { kind: 'scene', id: 'pay', until: 12000, when: { all: [timeouts(1), { held: 'paid', is: 40 }] } },
-    { kind: 'scene', id: 'retry', until: 19000, when: { all: [timeouts(2), { held: 'paid', is: 60 }] } },
-    { kind: 'scene', id: 'total', until: 20000, when: { ops: { kind: 'read' }, are: { got: 60 } } },
+    { kind: 'scene', id: 'first', until: 4000, view: bankAndCustomer, when: { held: 'paid', is: 20 } },
+    { kind: 'question', preview: [5000, 12000], view: bankAndCustomer },
+    {
+      kind: 'scene',
+      id: 'pay',
+      until: 12000,
+      view: bankAndCustomer,
+      when: { all: [timeouts(1), { held: 'paid', is: 40 }] },
+    },
+    {
+      kind: 'scene',
+      id: 'retry',
+      until: 19000,
+      view: bankAndCustomer,
+      when: { all: [timeouts(2), { held: 'paid', is: 60 }] },
+    },
+    {
+      kind: 'scene',
+      id: 'total',
+      until: 20000,
+      view: { kind: 'copies', keys: ['paid'] },
+      when: { ops: { kind: 'read' }, are: { got: 60 } },
+    },
     {
       kind: 'scene',
       id: 'lost-requests',
       run: 'none-arrive',
       from: 4000,
       until: 19000,
-      view: { kind: 'replies', keys: ['paid'], nodes: bankAndCustomer },
+      view: bankAndCustomer,
       when: { all: [timeouts(2), { held: 'paid', is: 20 }] },
     },
     {
-      kind: 'compare',
-      id: 'cases',
-      runs: ['none-arrive', 'one-arrives', 'main'],
-      view: { kind: 'copies', keys: ['paid'], nodes: bankAndCustomer },
-      checks: [{ id: 'replies', when: { not: timeouts(2) } }],
-      when: undecidable,
+      kind: 'scene',
+      id: 'one-of-each',
+      run: 'one-arrives',
+      from: 4000,
+      until: 19000,
+      view: { ...bankAndCustomer, kind: 'copies' },
+      when: { all: [timeouts(2), { held: 'paid', is: 40 }] },
     },
-    { kind: 'result' },
+    { kind: 'result', votesOnly: true },
     {
       kind: 'scene',
       id: 'ids',
       run: 'ids',
       from: 4000,
       until: 20000,
-      view: { kind: 'replies', keys: ['payments'], nodes: bankAndCustomer },
+      view: payments,
       when: { all: [timeouts(2), { held: 'payments', is: ['#1: 20', '#2: 20'] }] },
     },
+    { kind: 'term', id: 'idempotent' },
     {
-      kind: 'scene',
+      kind: 'recap',
       id: 'quorum',
       run: 'quorum',
       from: 6000,
-      until: 12000,
-      view: { kind: 'quorum', keys: ['colour'] },
+      view: { kind: 'timeline', keys: ['colour'], nodes: ['r1', 'r2'], from: 6000 },
       when: {
         all: [
           { ops: { value: 'blue' }, are: { class: 'info' } },
-          { held: 'colour', distinct: 2 },
+          { ops: { kind: 'read' }, are: { got: 'blue' } },
         ],
       },
     },
-    {
-      kind: 'scene',
-      id: 'spread',
-      run: 'quorum',
-      until: 40000,
-      view: { kind: 'copies', keys: ['colour'] },
-      when: { ops: { kind: 'read' }, are: { got: 'blue' } },
-    },
   ],
-  choices: [always(20), undecidable, always(40), always(60)],
+  choices: [always(20), undecidable, always(40), atLeastOnce],
   expected: 1,
   also: {
     all: [
@@ -128,5 +155,23 @@ export const pressPayAgain: LessonFacts = {
       { ops: { class: 'info' }, count: 2, run: 'one-arrives' },
     ],
   },
-  apply: { expected: 2 },
+  apply: {
+    expected: 2,
+    about: { run: 'thermostat', at: 3000 },
+    preview: [],
+    view: heating,
+    recap: {
+      id: 'set-twice',
+      run: 'thermostat',
+      from: 3000,
+      view: heating,
+      when: {
+        all: [
+          { ops: { class: 'info' }, count: 2 },
+          { held: 'degrees', is: 21 },
+        ],
+      },
+    },
+  },
+  summary: { run: 'ids', from: 12000, view: payments },
 };

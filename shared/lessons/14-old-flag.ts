@@ -1,3 +1,4 @@
+import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
 import type { Fact } from '../teaching/fact.ts';
@@ -5,6 +6,14 @@ import type { Fact } from '../teaching/fact.ts';
 const cutOffRead = { phase: 'during', at: 'n1', kind: 'read' } as const;
 const staleRead: Fact = { ops: cutOffRead, are: { got: 'on', stale: true } };
 const syncedReadFails: Fact = { ops: { phase: 'during', at: 'n2', kind: 'read' }, are: { class: 'fail' } };
+const flag: View = { kind: 'copies', keys: ['feature'] };
+/** A client's first request also opens its session, which would make a local read look like a quorum round. */
+const quiet = (view: View, ...hide: string[]): View => ({
+  ...view,
+  messages: { hide: ['session', 'commit', ...hide] },
+});
+const quorum = quiet({ kind: 'quorum', keys: ['feature'] });
+const inOrder: View = { kind: 'timeline', keys: ['feature'], nodes: ['n4', 'n1'], from: 11000 };
 
 export const oldFlag: LessonFacts = {
   id: '14-old-flag',
@@ -28,17 +37,40 @@ export const oldFlag: LessonFacts = {
       { at: 15000, do: 'read', node: 'n2', key: 'feature', options: { sync: true } },
     ],
   },
-  view: { kind: 'copies', keys: ['feature'] },
+  runs: {
+    photo: {
+      workload: 'key-value',
+      nodes: 3,
+      groups: {},
+      until: 12500,
+      steps: [
+        { at: 6000, do: 'write', node: 'n1', key: 'photo', value: 'old' },
+        { at: 7000, do: 'read', node: 'n2', key: 'photo' },
+        { at: 9000, do: 'link', from: 'n3', to: 'n1', delay: 4000 },
+        { at: 10000, do: 'write', node: 'n2', key: 'photo', value: 'new' },
+        { at: 11000, do: 'read', node: 'n2', key: 'photo' },
+        { at: 12000, do: 'read', node: 'n1', key: 'photo' },
+      ],
+    },
+  },
+  view: { ...quiet(flag), places: { n3: [25, 18], n4: [80, 18], n5: [52, 80] } },
   slides: [
-    { kind: 'scene', id: 'on', until: 8000, view: { kind: 'quorum', keys: ['feature'] } },
+    {
+      kind: 'scene',
+      id: 'on',
+      from: 6000,
+      until: 8000,
+      view: quiet(quorum, 'ok'),
+      when: { ops: { value: 'on' }, are: { class: 'ok' } },
+    },
     { kind: 'scene', id: 'local', until: 10000, when: { ops: { kind: 'read' }, are: { got: 'on' } } },
-    { kind: 'scene', id: 'timeout', until: 11000 },
+    { kind: 'scene', id: 'heartbeats', until: 11000, view: { ...flag, messages: { show: ['heartbeat'] } } },
     { kind: 'question', preview: [11000, 12000, 14000] },
     {
       kind: 'scene',
       id: 'off',
       until: 13000,
-      view: { kind: 'quorum', keys: ['feature'] },
+      view: quorum,
       when: { ops: { value: 'off' }, are: { class: 'ok' } },
     },
     {
@@ -48,8 +80,10 @@ export const oldFlag: LessonFacts = {
       when: { ops: { at: 'n5', kind: 'read' }, are: { got: 'off' } },
     },
     { kind: 'scene', id: 'stale', until: 15000, when: staleRead },
-    { kind: 'scene', id: 'sync', until: 26000, when: syncedReadFails },
-    { kind: 'result', at: 15000 },
+    { kind: 'scene', id: 'sync', until: 26000, view: quiet(flag, 'vote', 'leader'), when: syncedReadFails },
+    { kind: 'result', votesOnly: true },
+    { kind: 'recap', id: 'order', from: 11000, until: 15000, view: inOrder, when: staleRead },
+    { kind: 'term', id: 'stale-read' },
   ],
   choices: [
     { ops: cutOffRead, are: { got: 'on' } },
@@ -58,5 +92,21 @@ export const oldFlag: LessonFacts = {
   ],
   expected: 0,
   also: { all: [staleRead, syncedReadFails, { verdict: 'linearizable', is: 'violated' }] },
-  apply: { expected: 1 },
+  apply: {
+    expected: 1,
+    about: { run: 'photo', at: 12000 },
+    preview: [12000],
+    view: { kind: 'timeline', keys: ['photo'], nodes: ['n2', 'n1'], from: 10000 },
+    recap: {
+      id: 'lagging',
+      run: 'photo',
+      from: 10000,
+      view: quiet(
+        { kind: 'copies', keys: ['photo'], places: { n1: [28, 75], n2: [72, 75], n3: [50, 15] } },
+        'ok',
+      ),
+      when: { ops: { at: 'n1', kind: 'read' }, are: { got: 'old', stale: true } },
+    },
+  },
+  summary: { from: 14000, until: 15000 },
 };

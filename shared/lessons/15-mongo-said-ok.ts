@@ -1,19 +1,24 @@
+import type { View } from '../scene/view.ts';
 import type { Step } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
 const stepsWith = (w: 1 | 'majority'): Step[] => [
   { at: 16000, do: 'write', node: 'n3', key: 'colour', value: 'red', options: { w: 'majority' } },
+  { at: 17000, do: 'read', node: 'n2', key: 'colour' },
   { at: 19000, do: 'cut', between: ['A', 'B'] },
   { at: 21000, do: 'write', node: 'n1', key: 'colour', value: 'blue', options: { w } },
   { at: 42000, do: 'read', node: 'n4', key: 'colour' },
-  { at: 44000, do: 'write', node: 'n5', key: 'dish', value: 'rice', options: { w: 'majority' } },
   { at: 46000, do: 'heal' },
-  { at: 80000, do: 'read', node: 'n2', key: 'colour' },
+  { at: 50000, do: 'read', node: 'n5', key: 'colour' },
 ];
 const blueConfirmed: Fact = { ops: { value: 'blue' }, are: { class: 'ok', took: { max: 1000 } } };
 const finalRead = (got: string): Fact => ({ ops: { phase: 'after', kind: 'read' }, last: { got } });
 const nothingLost: Fact = { ops: { lost: true }, count: 0 };
+const log: View = { kind: 'log', keys: ['colour'] };
+const copies: View = { kind: 'copies', keys: ['colour'] };
+const without = (view: View, ...hide: string[]): View => ({ ...view, messages: { hide } });
+const inOrder: View = { kind: 'timeline', keys: ['colour'], nodes: ['n1', 'n5'], from: 19000 };
 
 export const mongoSaidOk: LessonFacts = {
   id: '15-mongo-said-ok',
@@ -22,34 +27,68 @@ export const mongoSaidOk: LessonFacts = {
   script: {
     seed: 1,
     system: 'mongodb',
-    knobs: { priority: 2 },
+    knobs: { priority: 2, chaining: false },
     nodes: 5,
     groups: { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] },
-    until: 82000,
+    until: 52000,
     steps: stepsWith(1),
   },
-  runs: { majority: { steps: stepsWith('majority') } },
-  view: { kind: 'log', keys: ['colour'] },
+  runs: {
+    majority: { steps: stepsWith('majority'), until: 82000 },
+    seven: {
+      nodes: 7,
+      groups: { A: ['n1', 'n2', 'n3'], B: ['n4', 'n5', 'n6', 'n7'] },
+      until: 42000,
+      steps: [
+        { at: 16000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
+        { at: 19000, do: 'cut', between: ['A', 'B'] },
+        { at: 20000, do: 'write', node: 'n1', key: 'colour', value: 'blue', options: { w: 3 } },
+        { at: 40000, do: 'read', node: 'n4', key: 'colour' },
+      ],
+    },
+  },
+  view: log,
   slides: [
-    { kind: 'scene', id: 'write', until: 18000, when: { held: 'colour', is: 'red' } },
-    { kind: 'scene', id: 'rules', until: 19000, focus: ['n1'] },
-    { kind: 'question', preview: [19000, 21000] },
-    { kind: 'scene', id: 'partition', until: 21000 },
-    { kind: 'scene', id: 'blue', until: 23000, when: blueConfirmed },
+    {
+      kind: 'scene',
+      id: 'write',
+      from: 16000,
+      until: 17000,
+      view: without(log, 'ok'),
+      when: { held: 'colour', is: 'red' },
+    },
+    { kind: 'scene', id: 'primary', until: 19000, when: { ops: { kind: 'read' }, are: { got: 'red' } } },
+    { kind: 'question', preview: [19000, 21000], view: copies },
+    { kind: 'scene', id: 'blue', until: 23000, view: without(log, 'ok'), when: blueConfirmed },
+    { kind: 'scene', id: 'election', until: 42000, view: without(log, 'heartbeat', 'ok') },
     {
       kind: 'scene',
       id: 'failover',
       until: 46000,
       when: { ops: { phase: 'during', at: 'B', kind: 'read' }, last: { got: 'red' } },
     },
-    { kind: 'scene', id: 'heal', until: 50000, focus: ['n1', 'n2'], when: { held: 'colour', is: 'red' } },
-    { kind: 'scene', id: 'read', until: 82000, when: finalRead('red') },
-    { kind: 'result', at: 50000 },
+    {
+      kind: 'scene',
+      id: 'heal',
+      until: 50000,
+      focus: ['n1', 'n2'],
+      view: without(log, 'heartbeat', 'ok', 'vote?', 'no'),
+      when: { held: 'colour', is: 'red' },
+    },
+    {
+      kind: 'scene',
+      id: 'read',
+      until: 52000,
+      view: inOrder,
+      when: { all: [blueConfirmed, finalRead('red')] },
+    },
+    { kind: 'result', votesOnly: true },
+    { kind: 'term', id: 'rollback' },
     {
       kind: 'scene',
       id: 'waits',
       run: 'majority',
-      from: 19000,
+      from: 21000,
       until: 25000,
       view: { kind: 'quorum', keys: ['colour'] },
       when: { ops: { value: 'blue', class: 'ok' }, count: 0 },
@@ -57,9 +96,8 @@ export const mongoSaidOk: LessonFacts = {
     {
       kind: 'compare',
       id: 'compare',
-      at: 46000,
       runs: ['main', 'majority'],
-      view: { kind: 'copies', keys: ['colour'] },
+      tableOnly: true,
       checks: [
         { id: 'quick', when: blueConfirmed },
         { id: 'durable', when: nothingLost },
@@ -75,5 +113,18 @@ export const mongoSaidOk: LessonFacts = {
   ],
   expected: 3,
   also: { ops: { value: 'blue' }, are: { took: { min: 20000 } }, run: 'majority' },
-  apply: { expected: 0 },
+  apply: {
+    expected: 0,
+    about: { run: 'seven', at: 19000 },
+    preview: [],
+    view: copies,
+    recap: {
+      id: 'three-of-seven',
+      run: 'seven',
+      from: 20000,
+      view: without(copies, 'ok', 'heartbeat', 'vote?', 'vote'),
+      when: { all: [blueConfirmed, { ops: { kind: 'read' }, are: { got: 'red' } }] },
+    },
+  },
+  summary: { from: 46000, until: 50000, view: without(log, 'heartbeat', 'ok', 'vote?', 'no') },
 };

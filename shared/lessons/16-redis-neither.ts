@@ -1,9 +1,13 @@
+import type { View } from '../scene/view.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
 const accepted = (value: string): Fact => ({ ops: { value }, are: { class: 'ok' } });
 const refused = (value: string): Fact => ({ ops: { value, class: 'ok' }, count: 0 });
 const blueIsLost: Fact = { ops: { value: 'blue', class: 'ok', lost: true }, count: 1 };
+const copies: View = { kind: 'copies', keys: ['colour'] };
+const without = (...hide: string[]): View => ({ ...copies, messages: { hide } });
+const inOrder: View = { kind: 'timeline', keys: ['colour'], nodes: ['n2', 'n4', 'n5', 'n6'], from: 8000 };
 
 export const redisNeither: LessonFacts = {
   id: '16-redis-neither',
@@ -16,7 +20,8 @@ export const redisNeither: LessonFacts = {
     groups: { A: ['n2', 'n4'], B: ['n1', 'n3', 'n5', 'n6'] },
     until: 78000,
     steps: [
-      { at: 5000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
+      { at: 5000, do: 'write', node: 'n2', key: 'colour', value: 'red' },
+      { at: 7000, do: 'read', node: 'n1', key: 'colour' },
       { at: 8000, do: 'cut', between: ['A', 'B'] },
       { at: 13000, do: 'write', node: 'n2', key: 'colour', value: 'blue' },
       { at: 38000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
@@ -26,29 +31,49 @@ export const redisNeither: LessonFacts = {
       { at: 76000, do: 'read', node: 'n6', key: 'colour' },
     ],
   },
-  runs: { cp: { system: 'etcd' }, ap: { system: 'vector-clock' } },
-  view: { kind: 'copies', keys: ['colour'] },
+  runs: {
+    cp: { system: 'etcd' },
+    ap: { system: 'vector-clock' },
+    impatient: {
+      knobs: { nodeTimeout: 3000 },
+      until: 31000,
+      steps: [
+        { at: 5000, do: 'write', node: 'n2', key: 'colour', value: 'red' },
+        { at: 8000, do: 'cut', between: ['A', 'B'] },
+        { at: 9000, do: 'write', node: 'n2', key: 'colour', value: 'blue' },
+        { at: 20000, do: 'heal' },
+        { at: 30000, do: 'read', node: 'n5', key: 'colour' },
+      ],
+    },
+  },
+  view: {
+    ...copies,
+    places: { n2: [55, 20], n4: [55, 82], n5: [38, 20], n1: [22, 82], n3: [65, 82], n6: [85, 20] },
+  },
   slides: [
-    { kind: 'scene', id: 'write', until: 7000, focus: ['n2', 'n5'], when: { held: 'colour', is: 'red' } },
-    { kind: 'scene', id: 'rules', until: 8000, focus: ['n2', 'n5'] },
+    { kind: 'scene', id: 'write', from: 5000, until: 7000, when: { held: 'colour', is: 'red' } },
+    { kind: 'scene', id: 'masters', until: 8000, when: { ops: { kind: 'read' }, are: { got: 'red' } } },
     { kind: 'question', preview: [8000, 13000, 38000] },
-    { kind: 'scene', id: 'partition', until: 13000, focus: ['n2', 'n5'] },
     { kind: 'scene', id: 'early', until: 15000, when: accepted('blue') },
-    { kind: 'scene', id: 'late', until: 46000, when: refused('green') },
+    { kind: 'scene', id: 'election', until: 38000, view: without('down', 'gossip', 'new owner') },
+    { kind: 'scene', id: 'late', until: 46000, when: { ops: { value: 'green' }, are: { class: 'fail' } } },
+    { kind: 'scene', id: 'failover', until: 53000, when: { ops: { kind: 'read' }, last: { got: 'red' } } },
     {
       kind: 'scene',
-      id: 'failover',
-      until: 53000,
-      focus: ['n3', 'n5'],
-      when: { ops: { kind: 'read' }, last: { got: 'red' } },
+      id: 'heal',
+      until: 76000,
+      focus: ['n2'],
+      view: without('down', 'gossip', 'new owner'),
+      when: { held: 'colour', is: 'red' },
     },
-    { kind: 'scene', id: 'heal', until: 78000, focus: ['n2'], when: { held: 'colour', is: 'red' } },
-    { kind: 'result', view: { kind: 'copies', keys: ['colour'], nodes: ['n2', 'n4', 'n5'] } },
+    { kind: 'scene', id: 'read', until: 78000, view: inOrder, when: { all: [blueIsLost, refused('green')] } },
+    { kind: 'result', votesOnly: true },
+    { kind: 'term', id: 'asynchronous' },
     {
       kind: 'compare',
       id: 'compare',
       runs: ['cp', 'ap', 'main'],
-      view: { kind: 'copies', keys: ['colour'], nodes: ['n2', 'n4'] },
+      tableOnly: true,
       checks: [
         { id: 'available', when: { all: [accepted('blue'), accepted('green')] } },
         { id: 'durable', when: { not: blueIsLost } },
@@ -63,5 +88,18 @@ export const redisNeither: LessonFacts = {
     { all: [accepted('blue'), { not: blueIsLost }, refused('green')] },
   ],
   expected: 2,
-  apply: { expected: 1 },
+  apply: {
+    expected: 1,
+    about: { run: 'impatient', at: 8000 },
+    preview: [8000, 9000],
+    view: { ...copies, nodes: ['n2', 'n5'] },
+    recap: {
+      id: 'still-lost',
+      run: 'impatient',
+      from: 8000,
+      view: { ...inOrder, nodes: ['n2', 'n5'] },
+      when: blueIsLost,
+    },
+  },
+  summary: { from: 13000, view: { ...inOrder, nodes: ['n2', 'n4', 'n5'] } },
 };

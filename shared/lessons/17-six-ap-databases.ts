@@ -1,27 +1,44 @@
+import type { View } from '../scene/view.ts';
 import type { Step } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
 /** `wait`: how long the nodes get to notice the partition, and then the heal. */
 const stepsWith = (wait: number): Step[] => [
-  { at: 5000, do: 'write', node: 'n4', key: 'colour', value: 'red' },
+  { at: 5000, do: 'write', node: 'n3', key: 'colour', value: 'red' },
   { at: 9000, do: 'cut', between: ['A', 'B'] },
   { at: 9000 + wait, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
   { at: 12000 + wait, do: 'write', node: 'n5', key: 'colour', value: 'green' },
+  { at: 15000 + wait, do: 'read', node: 'n4', key: 'colour' },
   { at: 15000 + wait, do: 'read', node: 'n2', key: 'colour' },
   { at: 21000 + wait, do: 'heal' },
-  { at: 21000 + 2 * wait, do: 'read', node: 'n3', key: 'colour' },
-  { at: 21000 + 2 * wait, do: 'read', node: 'n6', key: 'colour' },
+  { at: 21000 + 2 * wait, do: 'read', node: 'n2', key: 'colour' },
 ];
 /** Riak needs a minute to give up on a node. */
 const patient = { steps: stepsWith(75000), until: 174000, knobs: {} };
-const during = (got: string): Fact => ({ ops: { phase: 'during', kind: 'read' }, last: { got } });
+const during = (got: string): Fact => ({ ops: { phase: 'during', at: 'A', kind: 'read' }, last: { got } });
 const finalGreen: Fact = { ops: { phase: 'after', kind: 'read' }, are: { got: 'green' } };
 const bothAccepted: Fact = {
   ops: { phase: 'during', kind: 'write' },
   are: { class: 'ok', took: { max: 5000 } },
 };
 const bothKept: Fact = { not: { held: 'colour', distinct: 1 } };
+/** Riak also keeps red, which neither writer had read. */
+const readsBoth: Fact = {
+  any: [2, 3].map((values) => ({ ops: { phase: 'after', kind: 'read' }, are: { values } })),
+};
+const copies: View = { kind: 'copies', keys: ['colour'] };
+const clocksFrom = (from: number): View => ({
+  kind: 'clocks',
+  keys: ['colour'],
+  messages: { hide: ['ok', 'commit', 'heartbeat'], from },
+});
+const items: View = {
+  kind: 'copies',
+  keys: ['colour', 'size'],
+  places: { n1: [25, 50], n2: [75, 50] },
+  messages: { hide: ['ok'] },
+};
 
 export const sixApDatabases: LessonFacts = {
   id: '17-six-ap-databases',
@@ -34,47 +51,84 @@ export const sixApDatabases: LessonFacts = {
     nodes: 6,
     groups: { A: ['n1', 'n2', 'n3'], B: ['n4', 'n5', 'n6'] },
     until: 53000,
-    steps: stepsWith(15000),
+    steps: [{ at: 3000, do: 'write', node: 'n6', key: 'colour', value: 'yellow' }, ...stepsWith(15000)],
   },
   runs: {
     cassandra: { ...patient, system: 'cassandra' },
-    riak: { ...patient, system: 'riak' },
+    riak: { ...patient, system: 'riak', knobs: { allowMult: false } },
     siblings: { ...patient, system: 'riak', knobs: { allowMult: true } },
     couchdb: { ...patient, system: 'couchdb' },
     dynamo: { ...patient, system: 'dynamo' },
+    items: {
+      system: 'last-write-wins',
+      knobs: {},
+      nodes: 2,
+      groups: { A: ['n1'], B: ['n2'] },
+      until: 20000,
+      steps: [
+        { at: 1000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
+        { at: 1500, do: 'write', node: 'n1', key: 'size', value: 'small' },
+        { at: 3000, do: 'cut', between: ['A', 'B'] },
+        { at: 4000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
+        { at: 5000, do: 'write', node: 'n1', key: 'size', value: 'large' },
+        { at: 6000, do: 'write', node: 'n2', key: 'colour', value: 'green' },
+        { at: 8000, do: 'heal' },
+      ],
+    },
   },
-  view: { kind: 'clocks', keys: ['colour'] },
+  view: clocksFrom(0),
   slides: [
-    { kind: 'scene', id: 'regions', until: 8000, when: { held: 'colour', is: 'red' } },
-    { kind: 'scene', id: 'rule', until: 9000 },
-    { kind: 'question', preview: [9000, 24000, 27000, 30000], view: { kind: 'copies', keys: ['colour'] } },
-    { kind: 'scene', id: 'partition', until: 24000 },
-    { kind: 'scene', id: 'writes', until: 30000, when: bothAccepted },
+    { kind: 'scene', id: 'regions', from: 3000, until: 5000, when: { held: 'colour', is: 'yellow' } },
+    { kind: 'scene', id: 'rule', until: 9000, when: { held: 'colour', is: 'red' } },
+    { kind: 'question', preview: [9000, 24000, 27000], view: copies },
+    { kind: 'scene', id: 'blue', until: 24100, when: bothAccepted },
+    { kind: 'scene', id: 'green', until: 27100, view: clocksFrom(27000), when: bothAccepted },
     {
       kind: 'scene',
       id: 'read',
-      until: 36000,
+      until: 31000,
+      view: { ...copies, messages: { hide: ['write'] } },
       when: { all: [during('blue'), { verdict: 'linearizable', is: 'violated' }] },
     },
-    { kind: 'scene', id: 'heal', until: 53000, when: { all: [finalGreen, { held: 'colour', is: 'green' }] } },
-    { kind: 'result' },
     {
       kind: 'scene',
+      id: 'heal',
+      until: 36700,
+      view: clocksFrom(35400),
+      when: { held: 'colour', is: 'green' },
+    },
+    {
+      kind: 'scene',
+      id: 'again',
+      until: 53000,
+      view: { ...copies, messages: { hide: ['all'] } },
+      when: finalGreen,
+    },
+    { kind: 'result', votesOnly: true },
+    {
+      kind: 'recap',
       id: 'siblings',
       run: 'dynamo',
       from: 171000,
-      until: 174000,
-      view: { kind: 'copies', keys: ['colour'] },
-      focus: ['n3', 'n6'],
-      when: bothKept,
+      view: copies,
+      when: { all: [bothKept, readsBoth] },
     },
+    {
+      kind: 'recap',
+      id: 'hidden',
+      run: 'couchdb',
+      from: 171000,
+      view: copies,
+      when: { all: [bothKept, { not: readsBoth }] },
+    },
+    { kind: 'term', id: 'resolution' },
     {
       kind: 'compare',
       id: 'compare',
-      runs: ['main', 'cassandra', 'riak', 'siblings', 'couchdb', 'dynamo'],
+      runs: ['main', 'cassandra', 'riak', 'couchdb', 'siblings', 'dynamo'],
       checks: [
-        { id: 'accepted', when: bothAccepted },
         { id: 'kept', when: bothKept },
+        { id: 'shown', when: readsBoth },
       ],
       when: {
         all: [
@@ -89,7 +143,7 @@ export const sixApDatabases: LessonFacts = {
     { all: [during('green'), finalGreen] },
     { all: [during('blue'), finalGreen] },
     { all: [during('blue'), { held: 'colour', is: 'blue' }] },
-    { all: [{ ops: { phase: 'during', kind: 'read', class: 'ok' }, count: 0 }, finalGreen] },
+    { all: [{ ops: { phase: 'during', at: 'A', kind: 'read', class: 'ok' }, count: 0 }, finalGreen] },
   ],
   expected: 1,
   also: {
@@ -98,5 +152,27 @@ export const sixApDatabases: LessonFacts = {
       { held: 'colour', distinct: 2, run: 'couchdb' },
     ],
   },
-  apply: { expected: 2 },
+  apply: {
+    expected: 2,
+    about: { run: 'items', at: 8000 },
+    preview: [],
+    view: items,
+    recap: {
+      id: 'per-item',
+      run: 'items',
+      from: 8000,
+      until: 9500,
+      view: items,
+      when: {
+        all: [
+          { held: 'colour', is: 'green' },
+          { held: 'size', is: 'large' },
+        ],
+      },
+    },
+  },
+  summary: {
+    from: 24000,
+    view: { kind: 'timeline', keys: ['colour'], nodes: ['n1', 'n2', 'n5'], from: 20000 },
+  },
 };

@@ -6,8 +6,21 @@ const update = (key: string, took: { min?: number; max?: number }): Fact => ({
   ops: { phase: 'during', kind: 'write', key },
   are: { class: 'ok', took },
 });
-const timed: View = { kind: 'latency', keys: ['apple', 'juice'] };
+const timed: View = { kind: 'latency', keys: ['apple', 'juice'], messages: { hide: ['ok', 'copy'] } };
 const detecting: View = { ...timed, silence: { from: 15000, limit: 40000 } };
+const juice = (...hide: string[]): View => ({
+  kind: 'copies',
+  keys: ['juice'],
+  messages: { hide: ['ok', 'copy', ...hide] },
+});
+const inOrder: View = {
+  kind: 'timeline',
+  keys: ['apple', 'juice'],
+  nodes: ['n1', 'n3', 'n4'],
+  from: 15000,
+  durations: true,
+};
+const page: View = { ...inOrder, nodes: ['n2', 'n3', 'n4'] };
 const AT_ONCE = { max: 5000 };
 const neverWritten = (key: string): Fact => ({
   ops: { phase: 'during', kind: 'write', key, class: 'ok' },
@@ -24,12 +37,12 @@ export const oneServerDies: LessonFacts = {
     nodes: 5,
     until: 90000,
     steps: [
-      { at: 10000, do: 'write', node: 'n2', key: 'apple', value: 1 },
-      { at: 10000, do: 'write', node: 'n4', key: 'juice', value: 1 },
+      { at: 10000, do: 'write', node: 'n5', key: 'apple', value: 10 },
+      { at: 12000, do: 'write', node: 'n4', key: 'juice', value: 10 },
       { at: 15000, do: 'crash', node: 'n4' },
-      { at: 18000, do: 'write', node: 'n1', key: 'apple', value: 2 },
-      { at: 18000, do: 'write', node: 'n3', key: 'juice', value: 2 },
-      { at: 88000, do: 'read', node: 'n5', key: 'juice' },
+      { at: 17000, do: 'write', node: 'n1', key: 'apple', value: 20 },
+      { at: 18000, do: 'write', node: 'n3', key: 'juice', value: 20 },
+      { at: 88000, do: 'read', node: 'n2', key: 'juice' },
     ],
   },
   runs: {
@@ -38,67 +51,98 @@ export const oneServerDies: LessonFacts = {
       until: 30000,
       steps: [
         { at: 4000, do: 'lead', node: 'n4' },
-        { at: 10000, do: 'write', node: 'n2', key: 'apple', value: 1 },
-        { at: 10000, do: 'write', node: 'n4', key: 'juice', value: 1 },
+        { at: 10000, do: 'write', node: 'n5', key: 'apple', value: 10 },
+        { at: 12000, do: 'write', node: 'n4', key: 'juice', value: 10 },
         { at: 15000, do: 'crash', node: 'n4' },
-        { at: 18000, do: 'write', node: 'n1', key: 'apple', value: 2 },
-        { at: 18000, do: 'write', node: 'n3', key: 'juice', value: 2 },
+        { at: 17000, do: 'write', node: 'n1', key: 'apple', value: 20 },
+        { at: 18000, do: 'write', node: 'n3', key: 'juice', value: 20 },
+      ],
+    },
+    page: {
+      until: 62000,
+      steps: [
+        { at: 10000, do: 'write', node: 'n5', key: 'apple', value: 10 },
+        { at: 12000, do: 'write', node: 'n4', key: 'juice', value: 10 },
+        { at: 15000, do: 'crash', node: 'n4' },
+        { at: 18000, do: 'read', node: 'n2', key: 'apple' },
+        { at: 18000, do: 'read', node: 'n3', key: 'juice' },
       ],
     },
   },
-  view: { kind: 'copies', keys: ['apple', 'juice'] },
+  view: {
+    kind: 'copies',
+    keys: ['apple', 'juice'],
+    places: { n1: [50, 16], n2: [76, 38], n3: [66, 84], n4: [32, 84], n5: [24, 38] },
+  },
   slides: [
     {
       kind: 'scene',
       id: 'rows',
-      until: 14000,
-      focus: ['n1', 'n4'],
-      when: { ops: { kind: 'write' }, are: { class: 'ok' } },
+      from: 10000,
+      until: 12000,
+      focus: ['n1'],
+      view: { kind: 'copies', keys: ['apple'], nodes: ['n1', 'n5'] },
+      when: { held: 'apple', is: 10 },
     },
-    { kind: 'scene', id: 'rules', until: 15000, focus: ['n4'] },
-    { kind: 'question', preview: [15000, 18000] },
-    { kind: 'scene', id: 'crash', until: 18000, view: detecting },
     {
       kind: 'scene',
-      id: 'writes',
-      until: 24000,
-      view: detecting,
-      when: { all: [update('apple', AT_ONCE), neverWritten('juice')] },
+      id: 'log',
+      until: 15000,
+      focus: ['n4'],
+      view: juice(),
+      when: { held: 'juice', is: 10 },
     },
+    {
+      kind: 'question',
+      preview: [15000, 17000, 18000],
+      view: { kind: 'copies', keys: ['apple', 'juice'], nodes: ['n1', 'n3', 'n4'] },
+    },
+    {
+      kind: 'scene',
+      id: 'apple',
+      until: 18000,
+      view: detecting,
+      when: update('apple', AT_ONCE),
+    },
+    { kind: 'scene', id: 'juice', until: 40000, view: detecting, when: neverWritten('juice') },
     {
       kind: 'scene',
       id: 'failover',
-      until: 88000,
-      view: detecting,
+      until: 55500,
+      view: juice('expire', 'changed', 'fence', 'log?', 'write'),
       focus: ['n5'],
-      when: update('juice', { min: 20000 }),
     },
-    { kind: 'scene', id: 'read', until: 90000, when: { ops: { kind: 'read' }, last: { got: 2 } } },
-    { kind: 'result', view: { ...timed, nodes: ['n1', 'n3', 'n4', 'n5'] } },
     {
       kind: 'scene',
+      id: 'retry',
+      until: 88000,
+      view: { ...timed, keys: ['juice'], nodes: ['n3', 'n4', 'n5'] },
+      when: update('juice', { min: 20000 }),
+    },
+    {
+      kind: 'scene',
+      id: 'read',
+      until: 90000,
+      view: juice(),
+      when: { ops: { kind: 'read' }, last: { got: 20 } },
+    },
+    { kind: 'result', votesOnly: true },
+    {
+      kind: 'recap',
+      id: 'waits',
+      from: 15000,
+      until: 60000,
+      view: inOrder,
+      when: { all: [update('apple', AT_ONCE), update('juice', { min: 20000 })] },
+    },
+    { kind: 'term', id: 'term' },
+    {
+      kind: 'recap',
       id: 'etcd',
       run: 'etcd',
       from: 15000,
-      until: 24000,
-      view: timed,
-      when: { all: [update('apple', AT_ONCE), update('juice', AT_ONCE)] },
-    },
-    {
-      kind: 'compare',
-      id: 'compare',
-      runs: ['main', 'etcd'],
-      view: { kind: 'latency', keys: ['juice'], nodes: ['n3', 'n4', 'n5'] },
-      checks: [
-        { id: 'apple', when: update('apple', AT_ONCE) },
-        { id: 'juice', when: update('juice', AT_ONCE) },
-      ],
-      when: {
-        all: [
-          update('juice', { min: 20000 }),
-          { ops: { phase: 'during' }, are: { took: { max: 2000 } }, run: 'etcd' },
-        ],
-      },
+      view: inOrder,
+      when: { ops: { phase: 'during' }, are: { class: 'ok', took: { max: 2000 } } },
     },
   ],
   choices: [
@@ -108,5 +152,22 @@ export const oneServerDies: LessonFacts = {
     { all: [update('apple', AT_ONCE), neverWritten('juice')] },
   ],
   expected: 0,
-  apply: { expected: 1 },
+  apply: {
+    expected: 1,
+    about: { run: 'page', at: 18000 },
+    preview: [18000],
+    recap: {
+      id: 'slowest',
+      run: 'page',
+      from: 15000,
+      view: page,
+      when: {
+        all: [
+          { ops: { kind: 'read', key: 'apple' }, are: { got: 10, took: AT_ONCE } },
+          { ops: { kind: 'read', key: 'juice' }, are: { got: 10, took: { min: 30000 } } },
+        ],
+      },
+    },
+  },
+  summary: { from: 18000, until: 40000, view: detecting },
 };

@@ -1,3 +1,5 @@
+import type { View } from '../scene/view.ts';
+import type { Step } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
@@ -7,6 +9,16 @@ const payments = (count: number): Fact => ({
 });
 const moneyCreated: Fact = { mishap: 'money made or lost' };
 const paid = (at: string): Fact => ({ ops: { at, kind: 'transfer' }, are: { class: 'ok' } });
+const accounts: View = { kind: 'copies', keys: ['alice', 'bob', 'carol'] };
+/** One node of each side, from this time on. */
+const branches = (from: number): View => ({
+  ...accounts,
+  nodes: ['n1', 'n2'],
+  messages: { hide: ['ok'], from },
+});
+const balance: View = { kind: 'copies', keys: ['alice'], messages: { hide: ['ok'] } };
+const payBob: Step = { at: 9000, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 100 };
+const payCarol: Step = { at: 12300, do: 'transfer', node: 'n2', key: 'alice', to: 'carol', value: 100 };
 
 export const spendItTwice: LessonFacts = {
   id: '19-spend-it-twice',
@@ -16,41 +28,90 @@ export const spendItTwice: LessonFacts = {
     seed: 1,
     system: 'last-write-wins',
     workload: 'bank',
-    nodes: 5,
-    groups: { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] },
+    nodes: 3,
+    groups: { A: ['n1'], B: ['n2', 'n3'] },
     until: 38000,
     steps: [
       { at: 5000, do: 'cut', between: ['A', 'B'] },
-      { at: 9000, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 100 },
-      { at: 12000, do: 'transfer', node: 'n4', key: 'alice', to: 'carol', value: 100 },
+      payBob,
+      payCarol,
       { at: 21000, do: 'heal' },
-      { at: 36000, do: 'read', node: 'n2', key: 'bob' },
+      { at: 36000, do: 'read', node: 'n1', key: 'bob' },
+      { at: 36000, do: 'read', node: 'n2', key: 'carol' },
       { at: 36000, do: 'read', node: 'n3', key: 'alice' },
-      { at: 36000, do: 'read', node: 'n5', key: 'carol' },
     ],
   },
-  runs: { etcd: { system: 'etcd' } },
-  view: { kind: 'copies', keys: ['alice', 'bob', 'carol'] },
+  runs: {
+    connected: { until: 14000, steps: [payBob, payCarol] },
+    etcd: { system: 'etcd' },
+    payments: {
+      system: 'outbox',
+      workload: 'key-value',
+      nodes: 2,
+      groups: { A: ['n1'], B: ['n2'] },
+      until: 20000,
+      steps: [
+        { at: 1000, do: 'increment', node: 'n1', key: 'alice', value: 100 },
+        { at: 3000, do: 'cut', between: ['A', 'B'] },
+        { at: 4000, do: 'increment', node: 'n1', key: 'alice', value: -100 },
+        { at: 5000, do: 'increment', node: 'n2', key: 'alice', value: -100 },
+        { at: 7000, do: 'heal' },
+      ],
+    },
+  },
+  view: { ...accounts, places: { n1: [48, 30], n2: [52, 30], n3: [52, 80] } },
   slides: [
-    { kind: 'scene', id: 'accounts', until: 4000 },
-    { kind: 'scene', id: 'rules', until: 5000 },
-    { kind: 'question', preview: [5000, 9000, 12000] },
-    { kind: 'scene', id: 'partition', until: 9000 },
-    { kind: 'scene', id: 'first', until: 12000, when: paid('A') },
-    { kind: 'scene', id: 'second', until: 21000, when: paid('B') },
-    { kind: 'scene', id: 'heal', until: 38000, when: { all: [moneyCreated, { held: 'alice', is: 0 }] } },
-    { kind: 'result' },
+    { kind: 'scene', id: 'accounts', until: 5000 },
+    {
+      kind: 'scene',
+      id: 'payment',
+      run: 'connected',
+      from: 9000,
+      until: 12000,
+      view: branches(9000),
+      when: { all: [paid('A'), { held: 'alice', is: 0 }] },
+    },
+    {
+      kind: 'scene',
+      id: 'declined',
+      run: 'connected',
+      until: 14000,
+      view: branches(12000),
+      when: { ops: { at: 'B', kind: 'transfer' }, are: { class: 'fail' } },
+    },
+    { kind: 'question', preview: [5000, 9000, 12300], view: branches(5000) },
+    { kind: 'scene', id: 'first', until: 9500, view: branches(9000), when: paid('A') },
+    { kind: 'scene', id: 'second', until: 12800, view: branches(12300), when: paid('B') },
+    {
+      kind: 'scene',
+      id: 'heal',
+      until: 36000,
+      view: branches(20000),
+      when: {
+        all: [
+          { held: 'alice', is: 0 },
+          { held: 'bob', is: 200 },
+          { held: 'carol', is: 200 },
+        ],
+      },
+    },
+    { kind: 'scene', id: 'audit', until: 38000, when: moneyCreated },
+    { kind: 'result', votesOnly: true },
+    { kind: 'term', id: 'double-spending' },
     {
       kind: 'scene',
       id: 'majority',
       run: 'etcd',
+      from: 9000,
       until: 21000,
+      view: { kind: 'timeline', nodes: ['n1', 'n2'], from: 5000 },
       when: { all: [paid('B'), { ops: { at: 'A', kind: 'transfer', class: 'ok' }, count: 0 }] },
     },
     {
       kind: 'compare',
       id: 'compare',
       runs: ['main', 'etcd'],
+      tableOnly: true,
       checks: [
         { id: 'available', when: payments(2) },
         { id: 'correct', when: { not: moneyCreated } },
@@ -66,5 +127,12 @@ export const spendItTwice: LessonFacts = {
   ],
   expected: 3,
   also: { all: [{ mishap: 'double spend' }, { held: 'bob', is: 200 }, { held: 'carol', is: 200 }] },
-  apply: { expected: 0 },
+  apply: {
+    expected: 0,
+    about: { run: 'payments', at: 4000 },
+    preview: [],
+    view: balance,
+    recap: { id: 'overdraft', run: 'payments', from: 4000, view: balance, when: { held: 'alice', is: -100 } },
+  },
+  summary: { from: 9000, until: 12800, view: { ...branches(9000), messages: { hide: ['all'] } } },
 };

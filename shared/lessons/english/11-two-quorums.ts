@@ -1,19 +1,17 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
-const read = { button: 'Read', prompt: 'Two nodes must answer. What do they say?' };
-
 export const twoQuorums: LessonWords = {
   title: 'Quorums with stand-ins',
   question:
-    'A partition leaves one home node in A and two in B. A writes blue, then B writes green. Which writes succeed?',
+    'A partition separates A from B. Home 1 writes blue, then Home 2 writes green. Which writes succeed?',
   choices: ['Both', 'Neither', 'Only green', 'Only blue'],
-  headline: 'Both succeed: side A fills its quorum with a stand-in.',
+  headline: 'Both succeed: A fills its quorum with stand-ins.',
   term: {
     name: 'Sloppy quorum',
     definition: 'A quorum that counts stand-ins for unreachable nodes. Two such quorums need not overlap.',
   },
   labels: { n2: 'Home 1', n4: 'Home 2', n6: 'Home 3' },
-  runs: { main: 'Sloppy quorum', strict: 'Strict quorum' },
+  runs: { main: 'Sloppy quorum', outage: 'One home node is down', strict: 'Strict quorum' },
   decides: 'The two writes during the partition, which both succeeded. With a strict quorum, only green did.',
   explains:
     'Each side found two nodes to confirm its write, because other nodes stood in for the unreachable home nodes. The two quorums had no node in common, so A’s read missed green. W + R > N guarantees overlap only among the same N nodes.',
@@ -26,22 +24,33 @@ export const twoQuorums: LessonWords = {
       say: 'Amazon built Dynamo to keep taking writes whatever fails. It uses quorums too, with one twist.',
     },
     red: {
-      caption:
-        'This value lives on three home nodes out of six. A write needs two confirmations, and a read two answers.',
+      caption: 'The colour lives on three home nodes out of six.',
+      outcome: 'A write succeeds once two nodes confirm it.',
       say: 'Large clusters do not store everything everywhere. The numbers are those of lesson 9: N is three, and W and R are two.',
-      cards: { n3: { button: 'Write red', prompt: 'Store a value, and watch which nodes keep it.' } },
+      cards: { n6: { button: 'Write red', prompt: 'Store a value, and watch which nodes keep it.' } },
     },
-    'stand-ins': {
-      caption: 'If a home node is unreachable, another node stands in for it and hands the data back later.',
-      say: 'It is like a neighbour taking in your parcel. Handing it back is called hinted handoff.',
+    read: {
+      caption: 'n3 has no copy, so it asks the home nodes.',
+      outcome: 'A read succeeds once two nodes answer.',
+      say: 'Two plus two is more than three, so this read must meet the write.',
+      cards: { n3: { button: 'Read', prompt: 'Two nodes must answer. What do they say?' } },
     },
-    question: { say: 'The six nodes are split three and three. Work out who could confirm each write.' },
-    partition: {
-      caption: 'A network partition splits the cluster. B has two of the home nodes; A has only one.',
-      say: 'Neither side has a majority of the six nodes, but this database does not ask for one.',
+    'stand-in': {
+      caption: 'What if a home node is down during the write?',
+      outcome: 'A stand-in keeps its copy, with a hint: who it is for.',
+      say: 'It is like a neighbour taking in your parcel. The stand-in’s confirmation counts like any other.',
+      cards: { n4: { button: 'Write red' } },
+    },
+    handoff: {
+      caption: 'Home 3 returns, and the stand-in hands the copy over. This is hinted handoff.',
+      say: 'The stand-in then deletes its own copy. Now back to our cluster, where nothing has failed yet.',
+    },
+    question: {
+      given: 'A write needs two nodes. Stand-ins count.',
+      say: 'The six nodes are split three and three. Work out who could confirm each write.',
     },
     blue: {
-      caption: 'Side A writes blue, with only one home node in reach.',
+      caption: 'In a partition, Home 1 writes blue. No other home is in reach.',
       outcome: 'Stand-ins make up the quorum, so the write succeeds.',
       say: 'Look at the nodes that held nothing a moment ago.',
       cards: {
@@ -56,16 +65,22 @@ export const twoQuorums: LessonWords = {
       ],
     },
     green: {
-      caption: 'Side B writes green.',
-      outcome: 'It succeeds too. The two quorums have no node in common.',
+      caption: 'Home 2 writes green.',
+      outcome: 'It succeeds too. The two quorums share no node.',
       say: 'With strict majorities this could not happen.',
       cards: { n4: { button: 'Write green', prompt: 'Change the colour on side B.' } },
     },
-    reads: {
-      caption: 'Both sides read from two nodes.',
-      outcome: 'A misses the newer green: a stale read, despite the quorum.',
+    current: {
+      caption: 'n5 reads in B.',
+      outcome: 'It asks nodes that have green.',
+      say: 'On this side, the read still meets the latest write.',
+      cards: { n5: { button: 'Read', prompt: 'Two nodes must answer. What do they say?' } },
+    },
+    stale: {
+      caption: 'n1 reads in A, also from two nodes.',
+      outcome: 'The read set misses the write set: a stale read.',
       say: 'Two plus two is more than three, but more than three nodes now hold this value.',
-      cards: { n1: read, n5: read, n6: read },
+      cards: { n1: { button: 'Read', prompt: 'Two nodes must answer. What do they say?' } },
     },
     result: {
       say: 'A sloppy quorum promises that two nodes have your write. It does not promise that the next reader will ask one of them.',
@@ -76,10 +91,15 @@ export const twoQuorums: LessonWords = {
         },
       ],
     },
+    sloppy: {
+      caption: 'W + R > N guarantees overlap only among the same N nodes.',
+      say: 'Each side counted to two, but among different nodes.',
+    },
     strict: {
-      caption: 'The same writes with a strict quorum: only home nodes count.',
-      outcome: 'A has just one, so its write fails.',
+      caption: 'With a strict quorum, only home nodes count.',
+      outcome: 'A has just one, so blue is not confirmed.',
       say: 'Only one side can have two of the three home nodes. The overlap is back, and side A pays for it.',
+      cards: { n2: { button: 'Write blue' } },
     },
     quorums: {
       caption: 'The same N, W and R.',
@@ -87,15 +107,22 @@ export const twoQuorums: LessonWords = {
       say: 'When a database advertises quorums, ask which nodes are allowed to count.',
       checks: {
         available: { label: 'Writes', yes: 'Succeed on both sides', no: 'Succeed only in B' },
-        current: { label: 'Successful reads', yes: 'See the latest write', no: 'Can be stale' },
+        current: { label: 'Stale reads in this run', yes: 'None', no: 'One' },
       },
     },
+    'too-early': {
+      caption: 'The home nodes answer, but blue is still with the stand-ins.',
+      outcome: 'The read succeeds with red: a stale read.',
+      say: 'The network is healthy again. The read stays stale until the handoff.',
+      cards: { n4: { button: 'Read' } },
+    },
+    summary: { takeaway: 'Stand-ins keep writes going, but reads can miss them.' },
   },
   apply: {
     question:
-      'Only two stand-ins hold a confirmed write. The home nodes return, and a read asks two of them before any handoff. What does it get?',
-    choices: ['The new value', 'The old value', 'An error'],
+      'Only stand-ins confirmed blue. Before any handoff, a read asks the home nodes. What does it get?',
+    choices: ['Blue', 'Red', 'An error'],
     explains:
-      'Two home nodes answer, so the read succeeds. Neither has the write yet, so the value is stale until the stand-ins hand it over.',
+      'Two home nodes answer, so the read succeeds. Neither has blue yet, so the value is stale until the stand-ins hand it over.',
   },
 };

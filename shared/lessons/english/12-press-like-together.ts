@@ -1,11 +1,8 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
-const like = { button: 'Like', prompt: 'Everyone likes the post at the same instant.' };
-
 export const pressLikeTogether: LessonWords = {
   title: 'Counting likes',
-  question:
-    'The counter shows 1. All five nodes start a like at the same instant, and all five are confirmed. What does the counter show afterwards?',
+  question: 'All five nodes start a like at the same instant. All are confirmed. What does the counter show?',
   unit: 'likes',
   headline: 'The counter shows 2: all five read 1 and wrote 2.',
   term: {
@@ -13,6 +10,7 @@ export const pressLikeTogether: LessonWords = {
     definition:
       'Two clients read the same value, change it and write it back, so one change overwrites the other.',
   },
+  labels: { db: 'Database', t1: 'Till 1', t2: 'Till 2' },
   runs: { main: 'Read, add one, write back', increments: 'Send “add one”' },
   decides: 'The final read of the counter. It returned 2, although six likes had been confirmed.',
   explains:
@@ -25,28 +23,38 @@ export const pressLikeTogether: LessonWords = {
     lobby: {
       say: 'We will count the likes on a post. The network is healthy, the clocks are right, and nothing crashes.',
     },
-    cluster: {
-      caption:
-        'Five nodes store a like counter. Every read and every write uses a majority, and there is no partition.',
-      say: 'So a read always sees every write that has finished.',
-    },
-    first: {
-      caption: 'A like has two steps: read the counter, write back one more.',
-      outcome: 'n1 reads 0 and writes 1.',
-      say: 'This is how most of us would program it first. Each step takes a moment, because it crosses the network.',
+    'first-read': {
+      caption: 'A like has two steps. First, n1 reads the counter: no likes yet.',
+      say: 'Every read and every write uses a majority, so a read sees every write that has finished. Nobody has liked the post yet.',
       cards: { n1: { button: 'Like', prompt: 'Be the first to like the post.' } },
     },
+    'first-write': {
+      caption: 'Second, n1 adds one and writes the new total.',
+      outcome: 'The counter is 1.',
+      say: 'This is how most of us would program it first. Each step takes a moment, because it crosses the network.',
+    },
     question: {
+      given: 'A like reads the counter, then writes one more.',
       say: 'All five start together and work at about the same speed. Follow the two steps for each of them, and answer with a number.',
     },
+    together: {
+      caption: 'All five like the post at the same instant.',
+      say: 'Time waits until all five have tapped. The next two slides follow two of them; the others do the same.',
+      cards: {
+        n1: { button: 'Like', prompt: 'Everyone likes the post at the same instant.' },
+        n2: { button: 'Like', prompt: 'Everyone likes the post at the same instant.' },
+        n3: { button: 'Like', prompt: 'Everyone likes the post at the same instant.' },
+        n4: { button: 'Like', prompt: 'Everyone likes the post at the same instant.' },
+        n5: { button: 'Like', prompt: 'Everyone likes the post at the same instant.' },
+      },
+    },
     read: {
-      caption: 'All five like the post at once. Step one: read.',
-      outcome: 'Nobody has written yet, so everyone reads 1.',
-      say: 'Time waits until all five have tapped. Each of these reads is correct: the counter really is 1.',
-      cards: { n1: like, n2: like, n3: like, n4: like, n5: like },
+      caption: 'Step one: they read. We follow n1 and n2.',
+      outcome: 'Nobody has written yet, so every answer is 1.',
+      say: 'Each of these reads is correct: the counter really is 1.',
     },
     write: {
-      caption: 'Step two: add one and write it back.',
+      caption: 'Step two: each adds one and writes the total.',
       outcome: 'All five write 2, and all five are confirmed.',
       say: 'The database sees five requests to store the number 2. It does not know that they were meant to add up.',
       faq: [
@@ -59,7 +67,7 @@ export const pressLikeTogether: LessonWords = {
     },
     count: {
       caption: 'n3 checks the counter.',
-      outcome: 'Six likes were confirmed, but it shows 2. Four updates are lost.',
+      outcome: 'Six likes were confirmed, but it shows 2.',
       say: 'Ask everyone whose like was confirmed to raise a hand, and compare that with the counter.',
       cards: { n3: { button: 'Count likes', prompt: 'How many likes does the post have?' } },
     },
@@ -73,10 +81,20 @@ export const pressLikeTogether: LessonWords = {
         },
       ],
     },
+    overlap: {
+      caption: 'The five likes overlap in time.',
+      outcome: 'Each read before any other wrote, so each wrote 2.',
+      say: 'Had they run one after another, each would have read the previous total.',
+    },
+    'lost-update': {
+      caption: 'A quorum protects each step, but not the gap between them.',
+      say: 'Four of the six likes were lost, with no fault anywhere.',
+    },
     increments: {
-      caption: 'The fix: send “add one” instead of a new total.',
-      outcome: 'Every node applies each increment once and reaches 6.',
+      caption: 'The fix: send “add 1” instead of a new total.',
+      outcome: 'Every node applies all five increments and reaches 6.',
       say: 'Additions give the same sum in any order. Each one carries an ID, so a message that is sent twice still counts once.',
+      cards: { n1: { button: 'Like' }, n2: { button: 'Like' }, n3: { button: 'Like' } },
     },
     counters: {
       caption: 'The same six likes.',
@@ -87,10 +105,16 @@ export const pressLikeTogether: LessonWords = {
         counted: { label: 'Likes counted', yes: 'All six', no: 'Only two' },
       },
     },
+    overwritten: {
+      caption: 'Both tills work from 10. One writes 7, then the other 8.',
+      outcome: 'The stock is 8: the sale of 3 is lost.',
+      say: 'The true stock is 5. One server is enough for a lost update.',
+    },
+    apply: { given: 'Both tills have read a stock of 10.' },
+    summary: { takeaway: 'Send the change, not a total that you worked out from a read.' },
   },
   apply: {
-    question:
-      'Stock is 10. Two tills both read it. One sells 3 and writes its result; then the other sells 2 and writes. What is stored?',
+    question: 'Till 1 sells 3 and writes its result. Then Till 2 sells 2 and writes. What is stored?',
     choices: ['A stock of 8', 'A stock of 7', 'A stock of 5', 'A stock of 10'],
     explains:
       'The second till works from the 10 it read and writes 8 over the first till’s 7. The sale of 3 is a lost update: the true stock is 5.',

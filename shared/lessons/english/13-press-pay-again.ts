@@ -3,15 +3,22 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 export const pressPayAgain: LessonWords = {
   title: 'Timeouts and retries',
   question:
-    'Having paid 20, the customer sends another 20. It times out, and so does one retry. What can the customer conclude about the total?',
-  choices: ['It must still be 20', 'It is 20, 40 or 60', 'It must be 40 now', 'It must be 60 now'],
-  headline: 'It could be 20, 40 or 60: a timeout does not say what happened.',
+    'The customer sends another 20. It times out, and so does one retry. What can they conclude about the total?',
+  choices: ['It is 20', 'It is 20, 40 or 60', 'It is 40', 'It is 40 or 60'],
+  headline: '20, 40 or 60: a timeout does not say what happened.',
   term: {
     name: 'Idempotent request',
-    definition:
-      'A request that has the same effect however often it arrives, and so is safe to retry after a timeout.',
+    definition: 'A request that has the same effect whether it arrives once or several times in a row.',
   },
-  labels: { n1: 'Bank', n2: 'Customer', n3: 'Shop' },
+  labels: {
+    n1: 'Bank',
+    n2: 'Customer',
+    n3: 'Shop',
+    r1: 'Replica 1',
+    r2: 'Replica 2',
+    heater: 'Thermostat',
+    phone: 'Phone',
+  },
   runs: {
     main: 'Our run',
     'none-arrive': 'If neither arrives',
@@ -32,22 +39,18 @@ export const pressPayAgain: LessonWords = {
       say: 'You press Pay, the spinner turns, and nothing comes back. We will find out whether it is safe to press again.',
     },
     first: {
-      caption: 'The bank adds up every payment request it receives.',
-      outcome: 'The customer pays 20 and gets a confirmation.',
-      say: 'A payment takes two messages: a request to the bank, and a reply back.',
+      caption: 'A payment is two messages: a request and a reply.',
+      outcome: 'The bank adds 20, and the customer gets a confirmation.',
+      say: 'The bank adds up every request that it receives. Think of paying on your phone as the train enters a tunnel: either message can be lost.',
       cards: { n2: { button: 'Pay 20', prompt: 'Pay for your first order.' } },
     },
-    network: {
-      caption:
-        'The network can lose messages in either direction. After five seconds without a reply, the customer sees a timeout.',
-      say: 'Think of paying on your phone as the train enters a tunnel.',
-    },
     question: {
+      given: 'The network can lose messages in either direction.',
       say: 'Put yourself in the customer’s place. You have seen one confirmation and two timeouts, and nothing else.',
     },
     pay: {
-      caption: 'During a one-way partition, the customer pays 20 more.',
-      outcome: 'The bank counts it, but its reply is lost: a timeout.',
+      caption: 'A one-way partition begins. The customer pays 20 more.',
+      outcome: 'The bank counts it, but its reply never arrives: a timeout.',
       say: 'We can see both ends on the wall. The customer sees only the timeout.',
       cards: { n2: { button: 'Pay 20', prompt: 'Pay for your second order.' } },
       faq: [
@@ -60,7 +63,7 @@ export const pressPayAgain: LessonWords = {
     },
     retry: {
       caption: 'The customer retries.',
-      outcome: 'The bank takes it for a new payment. That reply is lost too.',
+      outcome: 'The bank takes it for a new payment.',
       say: 'Nothing in the request says that it is a repeat.',
       cards: { n2: { button: 'Retry: pay 20', prompt: 'No confirmation came. Try the same payment again.' } },
     },
@@ -74,15 +77,16 @@ export const pressPayAgain: LessonWords = {
       },
     },
     'lost-requests': {
-      caption: 'Now suppose the requests are lost instead.',
-      outcome: 'The total stays at 20, with the same two timeouts.',
+      caption: 'What if the requests are lost instead?',
+      outcome: 'The same two timeouts, but the total is 20.',
       say: 'Here the bank never heard of the second order. The customer’s screen looks exactly as before.',
+      cards: { n2: { button: 'Pay 20' } },
     },
-    cases: {
-      caption: 'Three different faults look the same to the customer.',
-      outcome: 'Yet the totals are 20, 40 and 60.',
-      say: 'Giving up risks not paying, and retrying risks paying twice.',
-      checks: { replies: { label: 'What the customer sees', yes: 'A reply', no: 'Two timeouts' } },
+    'one-of-each': {
+      caption: 'What if first a reply is lost, and then a request?',
+      outcome: 'The same two timeouts, but the total is 40.',
+      say: 'Three different faults look the same to the customer. Giving up risks not paying, and retrying risks paying twice.',
+      cards: { n2: { button: 'Pay 20' } },
     },
     result: {
       say: 'A request has three outcomes: success, failure and unknown. A timeout is the third.',
@@ -94,27 +98,41 @@ export const pressPayAgain: LessonWords = {
         },
       ],
     },
-    quorum: {
-      caption: 'Replicated databases have the same problem.',
-      outcome: 'Writing blue misses its quorum and times out, but one copy has it.',
-      say: 'This is Cassandra with three copies. Two must confirm a write, and a partition lets only one do so.',
-    },
-    spread: {
-      caption: 'The partition heals, and r2 reads.',
-      outcome: 'It gets blue: the write that timed out has taken effect.',
-      say: 'Nothing undoes a write that missed its quorum. Here too, a timeout means unknown.',
-    },
     ids: {
-      caption: 'The fix: a payment ID makes the request idempotent.',
-      outcome: 'Payment #2 arrives twice, but is recorded only once.',
+      caption: 'The fix: each payment carries an ID, which the bank remembers.',
+      outcome: 'Payment #2 arrives twice, but is recorded once.',
       say: 'The ID is called an idempotency key. The replies are still lost, but the customer can now retry safely until one gets through.',
       cards: { n2: { button: 'Pay 20, ID #2' } },
     },
+    idempotent: {
+      caption: 'With an ID, the customer can retry until a reply arrives.',
+      say: 'The bank has to remember each ID for as long as a retry can arrive.',
+      faq: [
+        {
+          question: 'Is an idempotent request always safe to retry?',
+          answer:
+            'No. If somebody else writes between the two attempts, a repeated “set” overwrites their change. A request ID avoids that, because the server recognises the retry and ignores it.',
+        },
+      ],
+    },
+    quorum: {
+      caption: 'Databases too: a write misses its quorum and times out.',
+      outcome: 'After the heal, a read returns it anyway.',
+      say: 'This is Cassandra with three copies, of which two must confirm. One copy had blue, and nothing undoes it. Here too, a timeout means unknown.',
+    },
+    'set-twice': {
+      caption: '“Set to 21°” arrives twice.',
+      outcome: 'The result is 21°, as if it had arrived once.',
+      say: 'Raising twice would give 23°. If somebody else changed the setting between the attempts, even this retry would undo their change.',
+      cards: { phone: { button: 'Set to 21°' } },
+    },
+    summary: { takeaway: 'A timeout means “unknown”. Give requests an ID before you retry.' },
   },
   apply: {
-    question: 'A request to a thermostat times out. Which request is safe to send again?',
-    choices: ['Raise the temperature by 2°', 'Toggle the heating', 'Set the temperature to 21°'],
+    question:
+      'A request to a thermostat times out. Nobody else uses it. Which request is safe to send again?',
+    choices: ['Raise by 2°', 'Toggle the heating', 'Set to 21°'],
     explains:
-      'Setting 21° twice has the same effect as setting it once, so it is idempotent. Raising or toggling twice does not.',
+      'Setting 21° twice has the same effect as setting it once, so it is idempotent. Raising or toggling twice does not. If somebody else changed the setting in between, even this retry would undo their change.',
   },
 };

@@ -1,13 +1,11 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
-const check = { button: 'Check flag', prompt: 'Is the feature on or off?' };
-
 export const oldFlag: LessonWords = {
   title: 'Reading from a follower',
   question:
-    'A partition cuts A off from the leader. B switches the feature off. Two seconds later, n1 checks the flag. What does it get?',
+    'A is cut off, and n4 switches the feature off. Three seconds into the partition, what does n1 read?',
   choices: ['“On”', 'An error', '“Off”'],
-  headline: 'n1 still answers “on”, from its own outdated copy.',
+  headline: 'n1 still answers “on”, from its own copy.',
   term: {
     name: 'Stale read',
     definition: 'A read that returns an old value after a newer write has been confirmed.',
@@ -25,27 +23,31 @@ export const oldFlag: LessonWords = {
       say: 'ZooKeeper stores settings that many programs share, and is usually called a consistent system. Ours holds a flag that switches a feature on or off.',
     },
     on: {
-      caption:
-        'ZooKeeper stores a feature flag, and n3 switches it on. Every write needs the leader and a majority.',
+      caption: 'n3 switches a feature on, through the leader.',
+      outcome: 'The write succeeds once a majority has it.',
       say: 'Writes work as in lesson 1. The nodes that are not the leader are called followers.',
       cards: { n3: { button: 'Switch on', prompt: 'Release the new feature.' } },
     },
     local: {
-      caption: 'Reads are faster: each node answers from its own copy.',
+      caption: 'A read needs no other node: a follower uses its own copy.',
       outcome: 'n1 and n2 both say “on”.',
       say: 'Settings are read far more often than they change, so ZooKeeper makes reading cheap.',
-      cards: { n1: check, n2: check },
+      cards: {
+        n1: { button: 'Check flag', prompt: 'Is the feature on or off?' },
+        n2: { button: 'Check flag', prompt: 'Is the feature on or off?' },
+      },
     },
-    timeout: {
-      caption: 'A follower stops serving clients once it has heard nothing from the leader for ten seconds.',
+    heartbeats: {
+      caption: 'The leader sends heartbeats. A follower that hears none for ten seconds stops serving.',
       say: 'It waits that long so that a brief hiccup does not take it out of service.',
     },
     question: {
+      given: 'A follower stops after 10 seconds of silence.',
       say: 'The feature has a bug and must be switched off. The leader is on side B, and the partition is only three seconds old when n1 is asked.',
     },
     off: {
-      caption: 'A network partition cuts A off. n4 switches the feature off.',
-      outcome: 'Three of five nodes confirm the write.',
+      caption: 'A partition cuts A off. n4 switches the feature off.',
+      outcome: 'Three of five nodes confirm. A hears nothing.',
       say: 'The operator sees a confirmation and believes that the feature is off everywhere.',
       cards: { n4: { button: 'Switch off', prompt: 'The feature has a bug. Turn it off.' } },
     },
@@ -53,13 +55,13 @@ export const oldFlag: LessonWords = {
       caption: 'n5 checks the flag.',
       outcome: 'Its copy has the change, so it says “off”.',
       say: 'On the leader’s side, all is as expected.',
-      cards: { n5: check },
+      cards: { n5: { button: 'Check flag', prompt: 'Is the feature on or off?' } },
     },
     stale: {
       caption: 'n1 checks the flag, unaware of the partition.',
-      outcome: 'Its copy still says “on”: a stale read.',
+      outcome: 'It asks nobody, and its copy still says “on”.',
       say: 'Ask the student at n1 whether anything in the reply looks suspicious.',
-      cards: { n1: check },
+      cards: { n1: { button: 'Check flag', prompt: 'Is the feature on or off?' } },
       faq: [
         {
           question: 'Can this happen without a partition?',
@@ -69,8 +71,8 @@ export const oldFlag: LessonWords = {
       ],
     },
     sync: {
-      caption: 'n2 calls sync, to catch up with the leader before reading.',
-      outcome: 'It gets an error instead of a stale answer.',
+      caption: 'n2 calls sync: it asks the leader before it reads.',
+      outcome: 'No reply comes, so it gives an error instead of “on”.',
       say: 'Here the client chooses no answer over an old one. Meanwhile side A notices the silence and stops serving reads altogether.',
       cards: { n2: { button: 'Sync, then check', prompt: 'Catch up with the leader before you answer.' } },
       faq: [
@@ -84,12 +86,27 @@ export const oldFlag: LessonWords = {
     result: {
       say: 'A majority for writes does not make reads current. Always ask how a system serves its reads.',
     },
+    order: {
+      caption: '“Off” was confirmed before n1’s read began.',
+      outcome: 'Yet the read returned “on”.',
+      say: 'The two requests do not overlap. With a single copy of the flag, this could not happen.',
+    },
+    'stale-read': {
+      caption: 'Writes needed a majority, but the read asked only one copy.',
+      say: 'That is the price of ZooKeeper’s fast reads.',
+    },
+    lagging: {
+      caption: 'The write is still on its way to n1.',
+      outcome: 'n2 returns the new photo, and then n1 the old one.',
+      say: 'A slow link is enough. The write was safe all along, and n1 will have it in a moment.',
+    },
+    summary: { takeaway: 'A majority for writes does not make a follower’s reads current.' },
   },
   apply: {
     question:
-      'You change your profile photo, and the leader confirms it. Reloading shows the old photo, then later the new one. What is the likeliest cause?',
-    choices: ['The write was lost', 'A lagging follower served the read', 'The write had no majority'],
+      'You change your photo, and see the new one. Can a friend who then reads at n1 get the old one?',
+    choices: ['No, never', 'Yes, even without a partition', 'Only in a partition'],
     explains:
-      'The write was confirmed and did appear, so it was safe all along. The first reload was a stale read from a copy that had not caught up.',
+      'A majority confirmed the write without n1, whose link from the leader is slow. Until the write arrives, n1 answers with its old copy. No partition is needed.',
   },
 };

@@ -2,14 +2,8 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const mongoSaidOk: LessonWords = {
   title: 'Write concern in MongoDB',
-  question:
-    'Two seconds into a partition, n1 writes blue, asking for one acknowledgement. B elects a new primary. After the heal, what became of blue?',
-  choices: [
-    'Confirmed, and kept',
-    'Refused at once',
-    'Confirmed, and kept beside red',
-    'Confirmed, and then undone',
-  ],
+  question: 'Just after a partition, n1 writes blue, asking for one copy (w: 1). What becomes of blue?',
+  choices: ['Confirmed, kept', 'Refused at once', 'Kept beside red', 'Confirmed, undone'],
   headline: 'Blue was confirmed, and then rolled back.',
   term: {
     name: 'Rollback',
@@ -28,39 +22,36 @@ export const mongoSaidOk: LessonWords = {
       say: 'MongoDB lets each write choose how many nodes must have it before it is confirmed. That choice is called the write concern.',
     },
     write: {
-      caption: 'MongoDB’s primary, n1, logs each write, and the others copy its log.',
-      outcome: 'All five have red.',
+      caption: 'Writes go to the leader, which MongoDB calls the primary.',
+      outcome: 'It logs red, and the others copy its log.',
       say: 'Every write goes to the primary, whichever node the client is next to.',
       cards: { n3: { button: 'Write red', prompt: 'Your write goes to the primary.' } },
     },
-    rules: {
-      caption:
-        'A primary takes 10 seconds to notice a partition. After a failover, everyone adopts the new primary’s log.',
-      say: 'Nodes send each other heartbeats. They act only after ten seconds of silence, so that a hiccup does not cause an election.',
+    primary: {
+      caption: 'Reads go to the primary too.',
+      outcome: 'Its log decides what the colour is.',
+      say: 'Nodes also exchange heartbeats. After ten seconds of silence, a cut-off primary steps down and a majority elects a new one. Everyone then adopts the new primary’s log.',
+      cards: { n2: { button: 'Read', prompt: 'Your read goes to the primary.' } },
     },
     question: {
+      given: 'After 10 seconds, B elects a primary.',
       say: 'With one acknowledgement, the primary’s own is enough. Which nodes will have blue when B holds its election?',
     },
-    partition: {
-      caption: 'A network partition leaves the primary on the smaller side. It has not noticed yet.',
-      say: 'For the next few seconds, n1 has every reason to believe that it is still in charge.',
-    },
     blue: {
-      caption: 'n1 writes blue. Its write concern, w: 1, asks for one copy.',
-      outcome: 'It is confirmed at once, although no majority has it.',
+      caption: 'n1 has not noticed the partition, and writes blue with w: 1.',
+      outcome: 'Its own copy is enough: confirmed at once.',
       say: 'The application tells its customer that the change is saved.',
-      cards: {
-        n1: { button: 'Write blue', prompt: 'You are the primary, and one acknowledgement is enough.' },
-      },
+      cards: { n1: { button: 'Write blue, w: 1', prompt: 'You are the primary, and one copy is enough.' } },
+    },
+    election: {
+      caption: 'After ten seconds of silence, n1 steps down. B elects a primary whose log has no blue.',
+      say: 'Three of five votes are a majority. None of the voters has ever heard of blue.',
     },
     failover: {
-      caption: 'B elects a new primary and carries on.',
-      outcome: 'Its log has no blue: B still reads red.',
-      say: 'n1 has stepped down by now. The two logs have gone separate ways.',
-      cards: {
-        n4: { button: 'Read the colour', prompt: 'Your side has a new primary.' },
-        n5: { button: 'Write another key', prompt: 'Business continues on your side.' },
-      },
+      caption: 'A client reads from the new primary.',
+      outcome: 'It gets red, although blue was confirmed.',
+      say: 'The two logs have gone separate ways.',
+      cards: { n4: { button: 'Read', prompt: 'Your side has a new primary.' } },
     },
     heal: {
       caption: 'The partition heals, and A adopts the new primary’s log.',
@@ -75,18 +66,23 @@ export const mongoSaidOk: LessonWords = {
       ],
     },
     read: {
-      caption: 'Later, n1 is elected primary again, and n2 reads.',
-      outcome: 'It gets red. Blue is gone for good.',
-      say: 'n1 has the highest priority, so it takes over once it has caught up. That does not bring blue back.',
-      cards: { n2: { button: 'Read the colour', prompt: 'You had blue a moment ago.' } },
+      caption: 'n5 reads after the heal.',
+      outcome: 'It gets red. The confirmed blue is gone.',
+      say: 'Follow the time from left to right: a confirmation, the heal, and then the old value.',
+      cards: { n5: { button: 'Read', prompt: 'Everyone is connected again.' } },
     },
     result: {
       say: '“Confirmed” meant only what the write had asked for: one node had it. Ask how many nodes would have been enough.',
     },
+    rollback: {
+      caption: 'With w: 1, “confirmed” meant only that one node had it.',
+      say: 'MongoDB saves what it rolls back to a file, but does not tell the application.',
+    },
     waits: {
-      caption: 'The fix, and the default since MongoDB 5.0: w: majority.',
-      outcome: 'Only two nodes have blue, so it is not confirmed.',
+      caption: 'The fix, and today’s default: w: majority.',
+      outcome: 'Only two nodes have blue, so the client is not told OK.',
       say: 'The client waits. Here its driver retries after the heal, and only then does it get a confirmation.',
+      cards: { n1: { button: 'Write blue' } },
       faq: [
         {
           question: 'Why is a majority enough?',
@@ -97,17 +93,23 @@ export const mongoSaidOk: LessonWords = {
     },
     compare: {
       caption: 'The same partition, two write concerns.',
-      outcome: 'With w: majority, nobody is told OK for a write that may be undone.',
+      outcome: 'A majority is slower, but what it confirms is kept.',
       say: 'The database is the same in both runs. Whether it behaves as a CP system depends on what each request asks for.',
       checks: {
         quick: { label: 'Answer', yes: 'At once', no: 'Only after a retry' },
         durable: { label: 'Confirmed write', yes: 'Kept', no: 'Lost' },
       },
     },
+    'three-of-seven': {
+      caption: 'With w: 3, three nodes confirm blue.',
+      outcome: 'The other four elect a primary without it. You need w: 4.',
+      say: 'Four nodes with the write leave only three without it, and three cannot elect anyone.',
+      cards: { n1: { button: 'Write, w: 3' } },
+    },
+    summary: { takeaway: 'A failover can undo any write that a majority does not have.' },
   },
   apply: {
-    question:
-      'In a seven-node replica set, what is the smallest write concern that makes a confirmed write survive any failover?',
+    question: 'With seven nodes, what is the smallest write concern that survives any failover?',
     choices: ['w: 4', 'w: 2', 'w: 3', 'w: 7'],
     explains:
       'Four of seven is a majority, so every election includes a node that has the write. With three, the other four could elect a primary without it.',

@@ -2,14 +2,8 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const redisNeither: LessonWords = {
   title: 'Failover in Redis Cluster',
-  question:
-    'A partition leaves the master in the minority for 45 seconds. It is sent blue after 5 seconds, and green after 30. What happens?',
-  choices: [
-    'Both are refused',
-    'Both are accepted',
-    'Blue is lost, green is refused',
-    'Blue is kept, green is refused',
-  ],
+  question: 'n2 is cut off. It gets blue after 5 seconds, green after 30. What happens?',
+  choices: ['Both refused', 'Both accepted', 'Blue lost, green refused', 'Blue kept, green refused'],
   headline: 'Redis accepts blue and loses it, then refuses green.',
   term: {
     name: 'Asynchronous replication',
@@ -19,7 +13,7 @@ export const redisNeither: LessonWords = {
   decides:
     'The two writes on the minority side. Blue succeeded but no node had it at the end, and green was refused.',
   explains:
-    'The master confirmed blue before its replica had it. The majority then promoted that replica, and the old master discarded its own data when it rejoined. By the time green arrived, the master had noticed the partition and refused. So Redis Cluster is neither consistent nor available in the CAP sense.',
+    'The master confirmed blue before its replica had it. A majority of the masters then promoted that replica, and the old master discarded its own data when it rejoined. By the time green arrived, the master had noticed the partition and refused. So Redis Cluster is neither consistent nor available in the CAP sense.',
   hint: 'Ask whether this makes Redis a bad product. It is very fast, and in a cache a lost value costs only another trip to the database.',
   interview: 'Is Redis Cluster CP or AP?',
   answer:
@@ -27,44 +21,46 @@ export const redisNeither: LessonWords = {
   slides: {
     lobby: { say: 'Databases are often sorted into CP and AP. Let us see where Redis Cluster belongs.' },
     write: {
-      caption: 'The colour’s master, n2, confirms writes at once.',
-      outcome: 'Its replica, n5, gets a copy afterwards.',
+      caption: 'The colour’s master, n2, confirms a write at once.',
+      outcome: 'Its replica gets a copy afterwards.',
       say: 'There are three masters, each with a share of the keys and one replica. We follow just one key.',
-      cards: { n1: { button: 'Write red', prompt: 'Your write is sent to the master for this key.' } },
+      cards: { n2: { button: 'Write red', prompt: 'You are the master for this key.' } },
     },
-    rules: {
-      caption:
-        'After 15 seconds without a majority, a master stops. Its replica takes over, and that replica’s data counts.',
-      say: 'This is the node timeout. Both sides of a partition wait about that long before they act.',
+    masters: {
+      caption: 'Three masters share the keys. Each has one replica.',
+      outcome: 'Every request for the colour goes to n2.',
+      say: 'The masters also watch each other. One that cannot reach a majority of the masters for 15 seconds stops, and that majority promotes its replica. Replicas have no vote.',
+      cards: { n1: { button: 'Read', prompt: 'Your read goes to the master for this key.' } },
     },
     question: {
+      given: 'A cut-off master stops after 15 seconds.',
       say: 'For each write, ask whether the master has noticed the partition yet, and whether the replica can hear it.',
     },
-    partition: {
-      caption: 'A network partition separates the master from its replica and from the majority.',
-      say: 'Nobody has noticed anything yet.',
-    },
     early: {
-      caption: 'After 5 seconds, n2 is sent blue.',
-      outcome: 'It confirms at once. The replica never gets the copy.',
+      caption: 'Five seconds into a partition, n2 is sent blue.',
+      outcome: 'It confirms at once. The copy does not reach its replica.',
       say: 'Ask the student at n2 to read out the answer. Is that value safe?',
       cards: { n2: { button: 'Write blue', prompt: 'You are the master for this key.' } },
     },
+    election: {
+      caption: 'After 15 seconds, n2 stops. Two of the three masters vote to promote its replica, n5.',
+      say: 'This is the failover. Only masters vote, so count masters, not nodes. n2 reaches no other master, and stops.',
+    },
     late: {
-      caption: 'After 30 seconds, n4 tries to write green.',
-      outcome: 'The master has stopped by now, so green is refused.',
+      caption: 'After 30 seconds, a client in A tries to write green.',
+      outcome: 'n2 has stopped serving, so green is refused.',
       say: 'The literal error is CLUSTERDOWN. Stopping limits the damage to the first 15 seconds.',
       cards: { n4: { button: 'Write green', prompt: 'You can still reach the master.' } },
     },
     failover: {
-      caption: 'Meanwhile, the majority has promoted the replica.',
-      outcome: 'The new master, n5, still has red.',
-      say: 'This is the failover. The new master has no way of knowing that it has missed a write.',
+      caption: 'In B, a read finds the new master.',
+      outcome: 'n5 never received blue, and answers red.',
+      say: 'The new master has no way of knowing that it has missed a write.',
       cards: { n3: { button: 'Read', prompt: 'Your side has a new master for this key.' } },
     },
     heal: {
-      caption: 'The partition heals. n2 becomes a replica and copies n5.',
-      outcome: 'The confirmed write of blue is lost.',
+      caption: 'The partition heals. The old master copies the new one.',
+      outcome: 'Red overwrites the confirmed blue.',
       say: 'There is no merge and no error. The old master simply replaces its data.',
       faq: [
         {
@@ -73,6 +69,11 @@ export const redisNeither: LessonWords = {
             'It tells the client how many replicas have the write, so the client would know that blue is unsafe. It does not undo the write or make Redis strongly consistent.',
         },
       ],
+    },
+    read: {
+      caption: 'Two last reads, and the whole story in order.',
+      outcome: 'Before the timeout a write is lost; after it, refused.',
+      say: 'Point to the two writes: one came before the 15 seconds were over, and one after.',
       cards: {
         n5: { button: 'Read', prompt: 'Everyone is connected again.' },
         n6: { button: 'Read', prompt: 'Everyone is connected again.' },
@@ -81,8 +82,12 @@ export const redisNeither: LessonWords = {
     result: {
       say: 'A CP system would not have lost blue, and an AP system would not have refused green. Let us check that.',
     },
+    asynchronous: {
+      caption: 'Blue was confirmed while only one node had it.',
+      say: 'Not waiting for the replica is what makes Redis fast.',
+    },
     compare: {
-      caption: 'The minority side of the same partition, in three systems.',
+      caption: 'The same two writes in three systems.',
       outcome: 'Redis Cluster is neither consistent (CP) nor available (AP).',
       say: 'The CAP theorem says that you cannot have both. It does not promise that you get either one.',
       faq: [
@@ -97,11 +102,18 @@ export const redisNeither: LessonWords = {
         durable: { label: 'Confirmed writes', yes: 'Safe', no: 'Lost' },
       },
     },
+    'still-lost': {
+      caption: 'The master has not noticed yet, so it confirms blue.',
+      outcome: 'Blue is still lost. The window is only shorter.',
+      say: 'Only waiting for the replica before confirming would tell the client the truth. A very short timeout also causes needless failovers.',
+    },
+    summary: { takeaway: 'Redis Cluster can both lose confirmed writes and refuse new ones.' },
   },
   apply: {
-    question: 'Which of these is safest to keep in Redis Cluster?',
-    choices: ['Which invoices have been paid', 'Copies of product pages', 'Who holds the only seat left'],
+    question:
+      'We shorten the timeout to 3 seconds. Blue arrives 1 second into the partition. What happens to it?',
+    choices: ['It is refused', 'It is confirmed, then lost', 'It is confirmed and kept'],
     explains:
-      'A lost page can be rebuilt from the database. A lost payment or booking cannot, and a failover can lose confirmed writes.',
+      'The master still confirms without its replica until the timeout is over. A shorter timeout narrows the window in which writes are lost, but cannot close it.',
   },
 };

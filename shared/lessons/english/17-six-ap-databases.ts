@@ -2,9 +2,8 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const sixApDatabases: LessonWords = {
   title: 'Conflicts in AP databases',
-  question:
-    'During a partition, region A writes blue, then region B writes green. What does A read before the heal, and after it?',
-  choices: ['Green, then green', 'Blue, then green', 'Blue, then blue', 'An error, then green'],
+  question: 'A writes blue, then B green. What does A read before and after the heal?',
+  choices: ['Green, green', 'Blue, green', 'Blue, blue', 'Error, green'],
   headline: 'A reads its own blue, until green replaces it.',
   term: {
     name: 'Conflict resolution',
@@ -13,9 +12,9 @@ export const sixApDatabases: LessonWords = {
   labels: { A: 'Region A', B: 'Region B' },
   runs: {
     main: 'DynamoDB global table',
-    cassandra: 'Cassandra',
-    riak: 'Riak',
-    siblings: 'Riak with siblings',
+    cassandra: 'Cassandra, LOCAL_ONE',
+    riak: 'Riak, siblings off',
+    siblings: 'Riak, siblings on',
     couchdb: 'CouchDB',
     dynamo: 'Dynamo (2007)',
   },
@@ -33,34 +32,41 @@ export const sixApDatabases: LessonWords = {
       say: 'Several well-known databases keep accepting writes on both sides of a partition. We will compare what they do with them.',
     },
     regions: {
-      caption: 'A DynamoDB global table: each region answers by itself, and replicates later.',
-      outcome: 'Both regions have red.',
+      caption: 'In a DynamoDB global table, each region confirms by itself.',
+      outcome: 'The other region gets its copy afterwards.',
       say: 'This is the default mode. No request waits for the other region.',
-      cards: { n4: { button: 'Write red', prompt: 'Give the item a first value.' } },
+      cards: { n6: { button: 'Write yellow', prompt: 'Give the item a first value.' } },
     },
     rule: {
-      caption:
-        'When two regions have changed the same item, the later timestamp wins. This rule is called last write wins.',
+      caption: 'Region A writes red. Every write carries a timestamp.',
+      outcome: 'The later timestamp wins, in both regions.',
       say: 'You know this rule as last write wins. All clocks are correct today.',
+      cards: { n3: { button: 'Write red', prompt: 'Change the item from the other region.' } },
     },
-    question: { say: 'There are two reads to predict. For each, ask what region A can know at that moment.' },
-    partition: {
-      caption: 'A network partition separates the two regions.',
+    question: {
+      given: 'Regions answer alone. The later timestamp wins.',
+      say: 'There are two reads to predict. For each, ask what region A can know at that moment.',
+    },
+    blue: {
+      caption: 'A partition separates the regions. A writes blue.',
+      outcome: 'It is confirmed, but its copy cannot reach B.',
       say: 'Each region is complete in itself, so customers notice nothing.',
+      cards: { n1: { button: 'Write blue', prompt: 'You are a customer in region A.' } },
     },
-    writes: {
-      caption: 'A writes blue. Three seconds later, B writes green.',
-      outcome: 'Both writes are confirmed.',
+    green: {
+      caption: 'Three seconds later, B writes green.',
+      outcome: 'It is confirmed too, with a later timestamp.',
       say: 'The table is fully available. It now has two different ideas of the colour.',
-      cards: {
-        n1: { button: 'Write blue', prompt: 'You are a customer in region A.' },
-        n5: { button: 'Write green', prompt: 'You are a customer in region B.' },
-      },
+      cards: { n5: { button: 'Write green', prompt: 'You are a customer in region B.' } },
     },
     read: {
-      caption: 'A reads.',
-      outcome: 'It gets blue, although green is newer: a stale read.',
+      caption: 'Both regions read.',
+      outcome: 'A gets blue, although green is newer: a stale read.',
       say: 'This is the price of answering. With a single copy of the data, nobody could read blue after green had been confirmed.',
+      cards: {
+        n2: { button: 'Read', prompt: 'What is the colour in region A?' },
+        n4: { button: 'Read', prompt: 'What is the colour in region B?' },
+      },
       faq: [
         {
           question: 'Would a strongly consistent read help?',
@@ -68,29 +74,41 @@ export const sixApDatabases: LessonWords = {
             'Not in this mode, where it is consistent only within one region. DynamoDB also has strongly consistent global tables: they use three regions, and one that is cut off stops.',
         },
       ],
-      cards: { n2: { button: 'Read', prompt: 'What is the colour in region A?' } },
     },
     heal: {
-      caption: 'The partition heals.',
-      outcome: 'Green’s later timestamp wins. Nobody is told that blue was dropped.',
+      caption: 'The partition heals, and the regions exchange their writes.',
+      outcome: 'Green’s later timestamp wins.',
       say: 'Neither writer knew of the other. The timestamp has made the decision for them.',
-      cards: {
-        n3: { button: 'Read', prompt: 'The regions are connected again.' },
-        n6: { button: 'Read', prompt: 'The regions are connected again.' },
-      },
+    },
+    again: {
+      caption: 'A reads again.',
+      outcome: 'It gets green. Nobody is told that blue was dropped.',
+      say: 'The customer who wrote blue still has a confirmation.',
+      cards: { n2: { button: 'Read again', prompt: 'The regions are connected again.' } },
     },
     result: {
       say: 'Dropping a write is one possible rule. Ask what else a database could do with blue and green.',
     },
     siblings: {
       caption: 'The same writes in Dynamo, Amazon’s earlier design.',
-      outcome: 'It keeps both values, and the reader must choose.',
+      outcome: 'It keeps both as siblings, and the reader must choose.',
       say: 'Dynamo uses vector clocks to see that neither write knew of the other. Despite the name, DynamoDB does not.',
+      cards: { n2: { button: 'Read' } },
+    },
+    hidden: {
+      caption: 'The same writes in CouchDB, a document database.',
+      outcome: 'It keeps both, but a plain read returns only one.',
+      say: 'Every server picks the same winner. The other value stays stored, and a reader sees it only by asking for conflicts.',
+      cards: { n2: { button: 'Read' } },
+    },
+    resolution: {
+      caption: 'Three rules: drop one, return both, or keep both and return one.',
+      say: 'All three databases were equally available. They differ in what happens afterwards.',
     },
     compare: {
-      caption: 'Six AP configurations accept both writes.',
-      outcome: 'Only some of them keep both.',
-      say: 'The label AP tells you that writes are accepted. You have to look up the conflict resolution separately.',
+      caption: 'All six accept both writes.',
+      outcome: 'What remains depends on product and settings.',
+      say: 'Cassandra and Riak descend from Dynamo. Riak’s setting is allow_mult, whose default depends on the bucket type. The label AP says nothing about conflict resolution.',
       faq: [
         {
           question: 'Why doesn’t every database keep both?',
@@ -99,15 +117,23 @@ export const sixApDatabases: LessonWords = {
         },
       ],
       checks: {
-        accepted: { label: 'During the partition', yes: 'Accepts both', no: 'Refuses one' },
-        kept: { label: 'Afterwards', yes: 'Keeps both', no: 'Drops blue' },
+        kept: { label: 'Stores', yes: 'Both values', no: 'Only green' },
+        shown: { label: 'A read returns', yes: 'Both values', no: 'One value' },
       },
     },
+    apply: { given: 'The last write wins.' },
+    'per-item': {
+      caption: 'Each item is resolved on its own.',
+      outcome: 'Green and large: a pair that neither region wrote.',
+      say: 'Only writes to the same item conflict. Data with a unique key for each write is therefore safe, and values that belong together are not.',
+    },
+    summary: { takeaway: '“AP” says that both writes are accepted, not that both are kept.' },
   },
   apply: {
-    question: 'Which data is safe in a last-write-wins table that two regions write to?',
-    choices: ['An account balance', 'A shared shopping list', 'Log entries, each with a unique key'],
+    question:
+      'A changed two items, colour and size. Later, B changed only the colour. What remains after the heal?',
+    choices: ['Green, small', 'Blue, large', 'Green, large'],
     explains:
-      'Last write wins drops data only when two writes hit the same key. Entries with unique keys never conflict.',
+      'Conflicts are resolved item by item. Green is the later colour, and nothing conflicts with large. The result is a combination that neither region ever held.',
   },
 };

@@ -2,14 +2,8 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const oneServerDies: LessonWords = {
   title: 'A server crash in HBase',
-  question:
-    'n4, which serves juice, crashes. Three seconds later, clients update apple and juice, and keep retrying. When do the writes succeed?',
-  choices: [
-    'Apple at once, juice much later',
-    'Both at once',
-    'Both much later',
-    'Apple at once, juice never',
-  ],
+  question: 'n4 crashes. Clients update apple and juice, and keep retrying. When do they succeed?',
+  choices: ['Apple now, juice later', 'Both at once', 'Both much later', 'Apple now, juice never'],
   headline: 'Only the crashed server’s rows have to wait.',
   term: {
     name: 'Failover',
@@ -31,36 +25,36 @@ export const oneServerDies: LessonWords = {
     },
     rows: {
       caption: 'In HBase, exactly one server serves each row.',
-      outcome: 'Apple and juice are on different servers.',
-      say: 'Splitting the data like this is called sharding. Each server also writes a log to a shared file system.',
-      cards: {
-        n2: { button: 'Set apple to 1', prompt: 'Put one apple in stock.' },
-        n4: { button: 'Set juice to 1', prompt: 'Put one bottle of juice in stock.' },
-      },
+      outcome: 'Apple lives on n1, so the write goes there.',
+      say: 'Splitting the data like this is called sharding.',
+      cards: { n5: { button: 'Set apple', prompt: 'Put ten apples in stock.' } },
     },
-    rules: {
-      caption:
-        'A server counts as dead after 40 seconds of silence. Another then rebuilds its rows from the shared log.',
-      say: 'ZooKeeper keeps track of which servers are alive. Until a server’s session expires, nobody else may touch its rows.',
+    log: {
+      caption: 'Juice lives on n4.',
+      outcome: 'Each write also goes into a log, copied to other machines.',
+      say: 'The log is in a shared file system. The other machines store it, but do not serve the row. If n4 is silent for 40 seconds, another server rebuilds its rows from this log.',
+      cards: { n4: { button: 'Set juice', prompt: 'Put ten bottles of juice in stock.' } },
     },
-    question: { say: 'For each row, ask which server the write needs, and when that server will be there.' },
-    crash: {
-      caption: 'n4 crashes. The others notice only silence, so nobody takes over juice yet.',
-      say: 'They cannot tell a crash from a slow network, so they wait.',
+    question: {
+      given: 'Takeover needs 40 seconds of silence.',
+      say: 'For each row, ask which server the write needs, and when that server will be there.',
     },
-    writes: {
-      caption: 'Clients update both rows.',
-      outcome: 'Apple succeeds at once. Juice has no server, and waits.',
+    apple: {
+      caption: 'n4 crashes. A client updates apple.',
+      outcome: 'Its server is running, so it succeeds at once.',
+      say: 'The others cannot tell a crash from a slow network, so nobody takes over from n4 yet.',
+      cards: { n1: { button: 'Set apple', prompt: 'A delivery has arrived: 20 apples are in stock.' } },
+    },
+    juice: {
+      caption: 'Another client updates juice.',
+      outcome: 'Its server is gone, so it waits and retries.',
       say: 'Is the database up or down right now? It depends on which customer you ask.',
-      cards: {
-        n1: { button: 'Set apple to 2', prompt: 'A delivery has arrived.' },
-        n3: { button: 'Set juice to 2', prompt: 'A delivery has arrived.' },
-      },
+      cards: { n3: { button: 'Set juice', prompt: 'A delivery has arrived: 20 bottles are in stock.' } },
     },
     failover: {
-      caption: 'Failover: after 40 seconds, another server rebuilds juice from the log.',
-      outcome: 'n3’s waiting write finally reaches it.',
-      say: 'Almost all of the wait was spent making sure that n4 is really gone.',
+      caption:
+        'After 40 seconds, the master, which assigns the rows, reads juice from the log and hands it to n5.',
+      say: 'ZooKeeper keeps track of which servers are alive. Until n4’s session expires, nobody else may touch its rows.',
       faq: [
         {
           question: 'Why not take over straight away?',
@@ -69,19 +63,34 @@ export const oneServerDies: LessonWords = {
         },
       ],
     },
+    retry: {
+      caption: 'n3 retries, and finds the new server.',
+      outcome: 'The write finally succeeds.',
+      say: 'The client saw no error, only a long wait.',
+    },
     read: {
-      caption: 'n5 reads juice.',
+      caption: 'n2 reads juice.',
       outcome: 'It gets the latest value. The crash cost time, but no data.',
       say: 'HBase has chosen consistency: it made one client wait rather than risk a wrong answer.',
-      cards: { n5: { button: 'Read juice', prompt: 'Did the data survive the crash?' } },
+      cards: { n2: { button: 'Read juice', prompt: 'Did the data survive the crash?' } },
     },
     result: {
       say: 'One fifth of the servers failed, and only their rows were unavailable. Ask how the wait could be made shorter.',
     },
+    waits: {
+      caption: 'One crash, two very different waits.',
+      outcome: 'Only the client of the crashed server noticed.',
+      say: 'Almost all of the wait was spent making sure that n4 is really gone.',
+    },
+    term: {
+      caption: 'The log saved the data. The timeout decided the wait.',
+      say: 'Instead of saying that a database is down, say which part, and for how long.',
+    },
     etcd: {
-      caption: 'In etcd, every node has every row, and the timeout is one second.',
-      outcome: 'A new leader is ready in time.',
-      say: 'Here the crashed node was the leader, so everyone was affected, but only for a second or two.',
+      caption: 'In etcd, every node has every row, and the timeout is 1 second.',
+      outcome: 'Its crashed leader is replaced in time.',
+      say: 'Both are CP systems. The label says nothing about how long an outage lasts.',
+      cards: { n1: { button: 'Set apple' }, n3: { button: 'Set juice' } },
       faq: [
         {
           question: 'Why doesn’t HBase use a one-second timeout too?',
@@ -90,21 +99,18 @@ export const oneServerDies: LessonWords = {
         },
       ],
     },
-    compare: {
-      caption: 'The same crash in two consistent systems.',
-      outcome: 'The length of the failover decides what users notice.',
-      say: 'Both are CP systems. The label says nothing about how long an outage lasts.',
-      checks: {
-        apple: { label: 'Apple', yes: 'At once', no: 'Much later' },
-        juice: { label: 'Juice', yes: 'At once', no: 'Much later' },
-      },
+    slowest: {
+      caption: 'Apple arrives at once, but the page needs both rows.',
+      outcome: 'It waits for the whole failover.',
+      say: 'With 100 servers and one of them down, about 40% of the pages that need 50 random rows stall.',
+      cards: { n2: { button: 'Read apple' }, n3: { button: 'Read juice' } },
     },
+    summary: { takeaway: 'A crash stalls only that server’s rows, until the failover is done.' },
   },
   apply: {
-    question:
-      'Rows are spread evenly over 100 HBase servers, and one crashes. A page needs 50 random rows. How likely is it to stall?',
-    choices: ['About 1%', 'About 40%', 'Certain'],
+    question: 'A page needs both apple and juice. n4 has just crashed. How long does the page take?',
+    choices: ['Under a second', 'About 40 seconds', 'About 20 seconds'],
     explains:
-      'Each row is fine with probability 0.99, and all 50 with 0.99 to the power of 50, about 0.6. Requests that touch many shards feel every failure.',
+      'A page is as slow as its slowest row, so requests that touch many servers feel every failure. With 100 servers and one of them down, about 40% of the pages that need 50 random rows stall.',
   },
 };

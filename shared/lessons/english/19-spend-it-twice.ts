@@ -2,22 +2,16 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const spendItTwice: LessonWords = {
   title: 'A bank in a partition',
-  question:
-    'During a partition, Alice pays her 100 to Bob in A, and to Carol in B. After the heal, what do the three accounts total?',
-  choices: [
-    '300: one payment is refused',
-    '300: Alice owes 100',
-    '300: both payments are refused',
-    '400: both payments count',
-  ],
-  headline: 'Both payments succeed, and the bank creates 100 from nothing.',
+  question: 'In a partition, Alice pays 100 to Bob and 100 to Carol. After the heal, what is the total?',
+  choices: ['300: one succeeds', '300: Alice owes 100', '300: both fail', '400: both count'],
+  headline: 'Both payments succeed, and the total grows to 400.',
   term: {
     name: 'Double spending',
     definition:
       'The same money is paid out twice, because two nodes each check the balance without the other.',
   },
   labels: { alice: 'Alice', bob: 'Bob', carol: 'Carol' },
-  runs: { main: 'Each node decides alone', etcd: 'A majority must agree' },
+  runs: { main: 'Each node decides alone', connected: 'No partition', etcd: 'A majority must agree' },
   decides:
     'The two payments, which both succeeded, and the three balances after the partition healed, which add up to 400.',
   explains:
@@ -29,24 +23,28 @@ export const spendItTwice: LessonWords = {
   slides: {
     lobby: { say: 'Each of you runs a branch of a bank that never wants to turn a customer away.' },
     accounts: {
-      caption: 'Alice, Bob and Carol have 100 each: 300 in all. Every node keeps a copy of each account.',
+      caption: 'Three accounts hold 300 in all. Every node keeps a copy, and answers from it.',
       say: 'Payments only move money around, so the total should always be 300.',
     },
-    rules: {
-      caption:
-        'A node checks its own copy, then writes the new balances. In a conflict, the later balance wins.',
-      say: 'This is last write wins, applied to each account separately. Note that nodes store balances, not payments.',
+    payment: {
+      caption: 'On a normal day, Alice pays Bob 100.',
+      outcome: 'n1 checks its copy, then sends out the two new balances.',
+      say: 'Nodes store balances, not payments. If two balances for one account conflict, the later one wins.',
+      cards: { n1: { button: 'Pay Bob 100' } },
+    },
+    declined: {
+      caption: 'Then she tries to pay Carol at n2.',
+      outcome: 'Its copy says 0, so the payment is declined.',
+      say: 'This is the rule that the bank relies on. Now start again from 100 each, with a partition.',
+      cards: { n2: { button: 'Pay Carol 100' } },
     },
     question: {
+      given: 'For each account, the later balance wins.',
       say: 'Write down the three balances as each side will see them. Then merge them, one account at a time.',
     },
-    partition: {
-      caption: 'A network partition splits the bank. Both sides stay open.',
-      say: 'Each side has a copy of Alice’s account that says 100.',
-    },
     first: {
-      caption: 'In A, Alice pays Bob 100.',
-      outcome: 'Her balance covers it, so the payment succeeds.',
+      caption: 'Now with a partition. In A, Alice pays Bob 100.',
+      outcome: 'It succeeds, but the new balances do not reach B.',
       say: 'Group A now has Alice at 0 and Bob at 200. Group B knows nothing about it.',
       cards: { n1: { button: 'Pay Bob 100', prompt: 'Alice is at your counter.' } },
     },
@@ -54,11 +52,11 @@ export const spendItTwice: LessonWords = {
       caption: 'In B, Alice pays Carol 100.',
       outcome: 'B’s copy still said 100, so this succeeds too.',
       say: 'Each side is correct by its own books: on both, the accounts add up to 300.',
-      cards: { n4: { button: 'Pay Carol 100', prompt: 'Alice is at your counter.' } },
+      cards: { n2: { button: 'Pay Carol 100', prompt: 'Alice is at your counter.' } },
     },
     heal: {
-      caption: 'The partition heals, and the balances merge.',
-      outcome: 'Alice has 0, Bob 200 and Carol 200: 400 in all.',
+      caption: 'The partition heals, and the sides exchange their balances.',
+      outcome: 'Both wrote 0 for Alice. Bob and Carol each keep 200.',
       say: 'All copies agree, and they are all wrong. Converging is not the same as being correct.',
       faq: [
         {
@@ -67,19 +65,29 @@ export const spendItTwice: LessonWords = {
             'Both sides wrote the value 0, and one of the two was kept. Storing the payments themselves would give minus 100: the total would be right, but Alice would be overdrawn.',
         },
       ],
+    },
+    audit: {
+      caption: 'The auditors read the three accounts.',
+      outcome: 'They total 400: the bank has created money.',
+      say: 'Every node followed the rules. Ask where the extra 100 came from.',
       cards: {
-        n2: { button: 'Check Bob', prompt: 'Time for the audit.' },
+        n1: { button: 'Check Bob', prompt: 'Time for the audit.' },
+        n2: { button: 'Check Carol', prompt: 'Time for the audit.' },
         n3: { button: 'Check Alice', prompt: 'Time for the audit.' },
-        n5: { button: 'Check Carol', prompt: 'Time for the audit.' },
       },
     },
     result: {
       say: 'No merge rule can take back goods that have been handed over. Ask what would have stopped the second payment.',
     },
+    'double-spending': {
+      caption: 'Each side’s books were right. Together they are wrong.',
+      say: 'A node cannot check “never spend more than you have” alone.',
+    },
     majority: {
       caption: 'The fix: a payment needs a majority.',
-      outcome: 'Only B can pay, so the money is spent once.',
-      say: 'The customer in A is turned away, although Alice had the money at that moment.',
+      outcome: 'A’s attempt times out, so the money is spent once.',
+      say: 'The customer in A waits and gets an error, although Alice had the money when she asked.',
+      cards: { n1: { button: 'Pay Bob 100' }, n2: { button: 'Pay Carol 100' } },
       faq: [
         {
           question: 'Is there a middle way?',
@@ -90,17 +98,24 @@ export const spendItTwice: LessonWords = {
     },
     compare: {
       caption: 'The same partition, two banks.',
-      outcome: 'Either a customer is refused, or the books can go wrong.',
+      outcome: 'Either a customer goes unserved, or the books can go wrong.',
       say: 'Which is worse is a business decision. It depends on the amounts.',
       checks: {
-        available: { label: 'Customers', yes: 'Both served', no: 'One turned away' },
+        available: { label: 'Customers', yes: 'Both served', no: 'One times out' },
         correct: { label: 'Total', yes: 'Still 300', no: 'Now 400' },
       },
     },
+    overdraft: {
+      caption: 'Each side allows a withdrawal of 100, and both count.',
+      outcome: 'Alice is overdrawn. Only deposits are always safe.',
+      say: 'No money is created now, but the rule is still broken. A deposit can never take a balance below zero.',
+      cards: { n1: { button: 'Withdraw 100' }, n2: { button: 'Withdraw 100' } },
+    },
+    summary: { takeaway: 'A rule such as “no overdraft” needs coordination between nodes.' },
   },
   apply: {
     question:
-      'The bank stores payments instead of balances. Which can both sides of a partition accept without risking an overdraft?',
+      'The bank now stores payments, not balances. What can both sides accept without risking an overdraft?',
     choices: ['Deposits', 'Withdrawals', 'Both', 'Neither'],
     explains:
       'A deposit can never take a balance below zero, whatever the other side does. A withdrawal depends on knowing about all the others.',

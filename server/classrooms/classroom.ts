@@ -94,7 +94,7 @@ export class Classroom {
     const screens = new Screens(() => this.#viewSources(), screenConnections, legacyLessons, clock);
     this.#screens = screens;
     stored.onChange(() => screens.classChanged());
-    this.#tallies = new Tallies(roster, clock);
+    this.#tallies = new Tallies(roster, clock, { store, jobs: this.#jobs });
     this.consoles = new Consoles(stored.keys, screenConnections, clock);
 
     const act = new CurrentAct(

@@ -1,11 +1,12 @@
 import type { Delta } from '../../shared/base/delta.ts';
-import { readRecording } from '../../shared/recording/read.ts';
+import { readIncrementally } from '../../shared/recording/read.ts';
 import { Replay, ReplayError } from '../../shared/recording/replay.ts';
 import type { Simulation } from '../../shared/engine/api.ts';
 import type { NodeId } from '../../shared/sim/operation.ts';
 import { packSimulation } from '../../shared/wire/whole.ts';
 import { sleep, type Clock } from '../clock.ts';
 import { refusal, type RequestResult } from './recording/request-result.ts';
+import { Slices } from './recording/slices.ts';
 import type { Connection } from './seats/connection.ts';
 import { noteHeard, seatOf, type HeardTable } from './seats/feeds.ts';
 import type { Seats } from './seats/seats.ts';
@@ -101,7 +102,8 @@ export class PastMomentPresenter {
 
   /** Replays the recording up to `at`, in slices. */
   async #replayTo(at: number): Promise<Past | null> {
-    const { recording } = readRecording((await this.#read()) ?? '');
+    const reading = readIncrementally((await this.#read()) ?? '', null);
+    const { recording } = await new Slices(reading, this.#clock).finish(0);
     if (recording === null) return null;
     const replay = new Replay(recording);
     const heard: HeardTable = new Map();

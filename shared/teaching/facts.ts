@@ -150,6 +150,8 @@ function findOperations(fact: Extract<SimpleFact, { ops: Which }>, run: Evidence
 function join(findings: readonly Finding[], decisive: boolean): Finding {
   const deciding = findings.find(({ is }) => is === decisive);
   if (deciding !== undefined) return deciding;
+  // This also bounds memory: one huge array could end the process instead of only its thread.
+  spend(4 * findings.reduce((sum, { by }) => sum + by.length, 0));
   const isOpen = findings.some(({ is }) => is === null);
   return { is: isOpen ? null : !decisive, by: findings.flatMap(({ by }) => by) };
 }

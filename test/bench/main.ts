@@ -9,6 +9,7 @@ import { classroom } from './classroom.ts';
 import { decisions } from './decisions.ts';
 import { kernel } from './kernel.ts';
 import { lecture } from './lecture.ts';
+import { lessonFiles } from './lesson-files.ts';
 import { longRuns } from './long-runs.ts';
 import { onRedis } from './on-redis.ts';
 import { picture } from './picture.ts';
@@ -33,6 +34,7 @@ const BENCHES: readonly Bench[] = [
   acts,
   decisions,
   arrivals,
+  lessonFiles,
   restart,
   restartMany,
   onRedis,

@@ -3,6 +3,8 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } fro
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { request } from '../support/api.ts';
+import { EXAMPLE } from '../teaching/example.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 
@@ -81,7 +83,7 @@ describe('the package, installed in an empty folder', () => {
     expect([status, JSON.parse(stdout).verdict]).toEqual([1, 'inconsistent']);
   });
 
-  test('serves, and names the folder of the recordings', async () => {
+  test('serves, checks a lesson file on a worker thread, and names the folder of the recordings', async () => {
     const server = spawn(process.execPath, [command, '--port', '0', '--host', '127.0.0.1'], {
       cwd: folder,
       env,
@@ -101,6 +103,10 @@ describe('the package, installed in an empty folder', () => {
     const page = await (await fetch(`http://127.0.0.1:${port}/`)).text();
     const asset = /src="(\/assets\/[^"]+)"/.exec(page)?.[1] ?? '';
     expect((await fetch(`http://127.0.0.1:${port}${asset}`)).status).toBe(200);
+    const opened = await request(`http://127.0.0.1:${port}`, 'POST /api/classrooms', null, {
+      lesson: EXAMPLE,
+    });
+    expect(opened.status).toBe(201);
     server.kill('SIGTERM');
     expect(await ended).toBe(0);
   });

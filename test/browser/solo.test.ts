@@ -1,9 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { BrowserContextOptions, FrameLocator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { fileFragment } from '../../client/src/features/lesson-picker/links.ts';
 import { PHONE } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectNow } from '../support/browser-now.ts';
+import { HEAVY } from '../support/heavy-lessons.ts';
 import { hostExportedSite, type StaticHost } from '../support/static-host.ts';
 
 const LESSON = '05-both-said-yes';
@@ -162,4 +164,17 @@ test('free play on the product’s server shows a split brain and its replay, an
   expect(await Promise.all(['/console/ABC', '/solo.html', '/pane.html', '/pane.html/'].map(framers))).toEqual(
     ['none', 'none', 'self', 'none'],
   );
+});
+
+test('a file that needs too much work is refused in one tab, by a nested worker, and in the editor', async () => {
+  const page = await newPage(LAPTOP);
+  const workers: string[] = [];
+  page.on('worker', (worker) => workers.push(worker.url()));
+  const problem = 'needs more computation than the limit allows';
+  await page.goto(`${site.url}solo.html${fileFragment(HEAVY.costly)}`);
+  await page.getByText(`lesson.choices[0]: ${problem}`).waitFor();
+  expect(workers).toEqual([workers[0], workers[0]]);
+
+  await page.goto(`http://127.0.0.1:${stage.server.port}/editor${fileFragment(HEAVY.costly)}`);
+  await page.getByRole('status').filter({ hasText: problem }).waitFor();
 });

@@ -15,6 +15,7 @@ import { StoreError } from '../../stores/store.ts';
 import type { ActHistory } from '../state/act-history.ts';
 import type { Roster } from '../state/roster.ts';
 import { restoreResults, resultsOf, type PlayedCluster } from './act-results.ts';
+import { countLostWrites } from './lost-writes.ts';
 import { SeatedCluster, type ClusterListener, type SeatedClusterDeps } from './seated-cluster.ts';
 
 type Sections = { readonly roster: Roster; readonly history: ActHistory };
@@ -187,8 +188,10 @@ export class CurrentAct {
   async #conclude(parts: readonly SeatedCluster[], act: number): Promise<void> {
     try {
       const played: PlayedCluster[] = [];
-      for (const { simulation } of parts.map(({ cluster }) => cluster.sequencer)) {
-        played.push({ header: simulation.header, summary: summarize(simulation) });
+      for (const { cluster } of parts) {
+        const { simulation } = cluster.sequencer;
+        const lost = await countLostWrites(cluster, this.#deps);
+        played.push({ header: simulation.header, summary: summarize(simulation, lost) });
         await sleep(this.#deps.clock, 0);
       }
       this.#unstored.set(act, resultsOf(played));

@@ -2,11 +2,14 @@ import { countLost, summarize } from '../../../shared/analysis/summary.ts';
 import type { ActClusterSummary } from '../../../shared/wire/classroom.ts';
 import type { Clock } from '../../clock.ts';
 import { CpuBudget } from '../../clusters/recording/cpu-budget.ts';
+import { countLostWrites, hasShortHistory, type LostWritesDeps } from './lost-writes.ts';
 import type { SeatedCluster } from './seated-cluster.ts';
 import type { Roster } from '../state/roster.ts';
 
 /** So old a summary may be before it is made anew, real milliseconds. */
 const FRESH_MS = 1000;
+/** The pause after a job, as a multiple of its duration. */
+const REST_FACTOR = 5;
 
 /** Something that was found out about a cluster. `at`: real milliseconds. `basis`: what it was computed from. */
 type Found<T> = { readonly at: number; readonly basis: string; readonly what: T };
@@ -19,12 +22,16 @@ type Found<T> = { readonly at: number; readonly basis: string; readonly what: T 
 export class Tallies {
   readonly #roster: Roster;
   readonly #clock: Clock;
+  readonly #deps: LostWritesDeps;
   readonly #looking: CpuBudget;
   readonly #counting: CpuBudget;
   readonly #known = new Map<SeatedCluster, Found<ActClusterSummary['summary']>>();
   readonly #lost = new Map<SeatedCluster, Found<number>>();
+  /** Infinite while a job is counting. */
+  #countAgainAt = -Infinity;
 
-  constructor(roster: Roster, clock: Clock) {
+  constructor(roster: Roster, clock: Clock, deps: LostWritesDeps) {
+    this.#deps = deps;
     this.#roster = roster;
     this.#clock = clock;
     this.#looking = new CpuBudget(clock);
@@ -34,7 +41,8 @@ export class Tallies {
   /** Looks at the cluster that was not looked at for longest. To be called often. True if a summary is new. */
   refresh(parts: readonly SeatedCluster[]): boolean {
     if (parts.length < 2) return false;
-    this.#renew(this.#lost, this.#counting, parts, (part) => countLost(part.cluster.sequencer.simulation));
+    if (this.#clock.now() >= this.#countAgainAt)
+      this.#renew(this.#lost, this.#counting, parts, (part) => this.#countLost(part));
     return this.#renew(this.#known, this.#looking, parts, (part) => {
       const summary = summarize(part.cluster.sequencer.simulation, this.#lost.get(part)?.what ?? 0);
       return { ...summary, sides: summary.sides.map((side) => ({ ...side, groups: [...side.groups] })) };
@@ -47,6 +55,25 @@ export class Tallies {
     for (const found of [this.#known, this.#lost]) {
       for (const part of found.keys()) if (!current.has(part)) found.delete(part);
     }
+  }
+
+  /** For a long history this returns the previous count, and a job brings the new one. */
+  #countLost(part: SeatedCluster): number {
+    if (hasShortHistory(part.cluster)) return countLost(part.cluster.sequencer.simulation);
+    void this.#countInJob(part);
+    return this.#lost.get(part)?.what ?? 0;
+  }
+
+  async #countInJob(part: SeatedCluster): Promise<void> {
+    const startedAt = this.#clock.now();
+    this.#countAgainAt = Infinity;
+    const lost = await countLostWrites(part.cluster, this.#deps).catch(() => null);
+    const found = this.#lost.get(part);
+    // Without a basis, a count that has failed is tried again.
+    if (found !== undefined)
+      this.#lost.set(part, lost === null ? { ...found, basis: '' } : { ...found, what: lost });
+    const now = this.#clock.now();
+    this.#countAgainAt = now + REST_FACTOR * (now - startedAt);
   }
 
   #renew<T>(

@@ -4,12 +4,12 @@ import { roundsOf, type Debrief } from '../../../shared/teaching/debrief.ts';
 import type { OwnRound } from '../../../shared/teaching/decision-view.ts';
 import type { LessonPlan } from '../../../shared/teaching/plan.ts';
 import type { Clock } from '../../clock.ts';
+import { engineOf, recordedRunOf } from '../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { Cancelled, QueueFull } from '../../jobs/errors.ts';
 import type { Jobs } from '../../jobs/pool.ts';
 import { describeError, type Log } from '../../log.ts';
 import { StoreError, type Store } from '../../stores/store.ts';
-import { engineOf, recordedRunOf } from './cluster-recording.ts';
 
 /** After a replay has failed, in real milliseconds. */
 const RETRY_MS = 2000;

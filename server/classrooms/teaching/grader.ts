@@ -2,12 +2,12 @@ import type { Table } from '../../../shared/base/table.ts';
 import type { ClusterGrade, ClusterMoment } from '../../../shared/teaching/asked-question.ts';
 import { hasActiveFault } from '../../../shared/teaching/grading.ts';
 import type { Question } from '../../../shared/teaching/question.ts';
+import { engineOf, recordedRunOf } from '../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { JobAborted } from '../../jobs/errors.ts';
 import type { Jobs } from '../../jobs/pool.ts';
 import type { GradedPeriod, OtherRuns } from '../../jobs/tasks/grade.ts';
 import type { Store } from '../../stores/store.ts';
-import { engineOf, recordedRunOf } from './cluster-recording.ts';
 
 /** Clusters in one job. They share the replays of the lesson's other runs. */
 const BATCH = 25;

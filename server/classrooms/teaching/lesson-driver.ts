@@ -22,6 +22,7 @@ import type { RehearsalSummary } from '../../../shared/teaching/rehearsal-summar
 import { faultPeriod } from '../../../shared/teaching/rehearsal.ts';
 import { MAIN } from '../../../shared/teaching/scripts.ts';
 import type { Clock } from '../../clock.ts';
+import { engineOf, entriesOf } from '../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { Cancelled } from '../../jobs/errors.ts';
 import type { Jobs } from '../../jobs/pool.ts';
@@ -31,7 +32,6 @@ import { newSecret } from '../../secrets.ts';
 import type { Store } from '../../stores/store.ts';
 import type { LessonProgress } from '../state/lesson-progress.ts';
 import type { QuestionLog } from '../state/question-log.ts';
-import { engineOf, entriesOf } from './cluster-recording.ts';
 import { Debriefs } from './debriefs.ts';
 import { Grader, momentsOf, sinceAsked, type GradedCluster } from './grader.ts';
 import type { LessonLibrary } from './lesson-library.ts';

@@ -1,6 +1,7 @@
-import { summarize, type ClusterSummary } from '../../../shared/analysis/summary.ts';
+import { countLost, summarize, type ClusterSummary } from '../../../shared/analysis/summary.ts';
 import { readRecording } from '../../../shared/recording/read.ts';
 import { Replay, ReplayError } from '../../../shared/recording/replay.ts';
+import { recordingOf, type RecordedRun } from './recorded-run.ts';
 
 /**
  * How a recording ends; null if it cannot be read. One that cannot be replayed to its end counts as far as it goes.
@@ -22,4 +23,9 @@ export function summarizeRecording({
     if (!(error instanceof ReplayError)) throw error;
   }
   return summarize(replay.simulation);
+}
+
+/** Throws StoreError. */
+export function countLostAt(run: RecordedRun): number {
+  return countLost(new Replay(recordingOf(run)).seek(run.now, Infinity));
 }

@@ -1,9 +1,17 @@
-import { summarizeRecording } from './act-summary.ts';
+import { countLostAt, summarizeRecording } from './act-summary.ts';
 import { debrief, picture } from './debrief.ts';
 import { gradeClusters } from './grade.ts';
 import { checkFile, rehearseLesson } from './rehearse.ts';
 
 /** Everything that a thread can be asked to do. Inputs and outputs are plain data, and are copied between threads. */
-export const TASKS = { checkFile, rehearseLesson, gradeClusters, debrief, picture, summarizeRecording };
+export const TASKS = {
+  checkFile,
+  rehearseLesson,
+  gradeClusters,
+  debrief,
+  picture,
+  summarizeRecording,
+  countLostAt,
+};
 
 export type Tasks = typeof TASKS;

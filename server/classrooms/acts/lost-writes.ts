@@ -1,0 +1,21 @@
+import { countLost } from '../../../shared/analysis/summary.ts';
+import { engineOf, recordedRunOf } from '../../clusters/cluster-recording.ts';
+import type { Cluster } from '../../clusters/cluster.ts';
+import type { Jobs } from '../../jobs/pool.ts';
+import type { Store } from '../../stores/store.ts';
+
+/** Counting a history of this many operations takes about 15 ms. A job for each of a lecture's clusters would cost more. */
+const SHORT_HISTORY_MAX = 500;
+
+export type LostWritesDeps = { readonly store: Store; readonly jobs: Jobs };
+
+/** Whether a cluster's lost writes may be counted on the event loop. */
+export function hasShortHistory({ sequencer }: Cluster): boolean {
+  return sequencer.simulation.world.operations.length <= SHORT_HISTORY_MAX;
+}
+
+/** Counts a cluster's lost writes, in the job pool if its history is long. Throws what `Jobs.run` throws. */
+export async function countLostWrites(cluster: Cluster, { store, jobs }: LostWritesDeps): Promise<number> {
+  if (hasShortHistory(cluster)) return countLost(cluster.sequencer.simulation);
+  return jobs.run('countLostAt', await recordedRunOf(store, cluster), [engineOf(cluster)]);
+}

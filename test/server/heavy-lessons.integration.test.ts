@@ -1,0 +1,114 @@
+import { readFileSync } from 'node:fs';
+import { expect, onTestFinished, test } from 'vitest';
+import { realClock } from '../../server/clock.ts';
+import { nodeThreads } from '../../server/jobs/node-thread.ts';
+import { JobPool } from '../../server/jobs/pool.ts';
+import type { StartThread } from '../../server/jobs/thread.ts';
+import { request } from '../support/api.ts';
+import { openClass, startApp, until } from '../support/app.ts';
+import { connectInstructor, join, newRef } from '../support/browser-line.ts';
+import { HEAVY, sequentialFeed } from '../support/heavy-lessons.ts';
+import { EXAMPLE } from '../teaching/example.ts';
+
+/* These tests use real worker threads, started from source. */
+
+const PATIENTLY_MS = 120_000;
+
+/** A server whose threads can be watched. */
+async function startServer(heapMb?: number) {
+  const threads: { place: string; isStopped: boolean }[] = [];
+  const startThread: StartThread = (onEvent) => {
+    const seen = { place: '', isStopped: false };
+    threads.push(seen);
+    const thread = nodeThreads(heapMb)((event) => {
+      if (event.kind === 'place') seen.place = event.place;
+      onEvent(event);
+    });
+    const stop = () => {
+      seen.isStopped = true;
+      thread.stop();
+    };
+    return { ...thread, stop };
+  };
+  const { url } = await startApp({ startThread });
+  const open = (lesson: object) => request(url, 'POST /api/classrooms', null, { lesson });
+  const reaches = (place: string) =>
+    until(`a thread reaches ${place}`, () => threads.at(-1)?.place === place, PATIENTLY_MS);
+  return { url, threads, open, reaches };
+}
+
+test('a class writes and is graded while a file is judged, which stops when its sender leaves', async () => {
+  const { url, threads, reaches } = await startServer();
+  const room = await openClass(url, { system: 'single-copy', nodes: 1 });
+  const teacher = await connectInstructor(url, room.code, room.secret);
+  const { line } = await join(url, room.code);
+  const sender = new AbortController();
+  const upload = fetch(`${url}/api/classrooms`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ lesson: HEAVY.sequential }),
+    signal: sender.signal,
+  }).catch(() => 'aborted');
+  await reaches('choices[0]');
+
+  const write = { ref: newRef(), request: { kind: 'write', key: 'colour', value: 'red' } } as const;
+  expect(await line.request('operate', write)).toMatchObject({ ok: true });
+  sender.abort();
+  expect(await upload).toBe('aborted');
+  await until('the thread is stopped', () => threads[0].isStopped);
+
+  const question = { text: 'How many?', number: { min: 0, max: 9, of: { ops: { kind: 'write' } } } };
+  await teacher.request('cue', { ref: newRef(), cue: { kind: 'ask', question } } as never);
+  await line.request('operate', { ...write, ref: newRef() });
+  const grade = { ref: newRef(), cue: { kind: 'grade' } };
+  expect(await teacher.socket.timeout(PATIENTLY_MS).emitWithAck('cue', grade)).toEqual({ ok: true });
+  expect(
+    (await teacher.next('question', ({ question }) => question?.is === 'graded')).question.span.found,
+  ).toBe(1);
+});
+
+test('the check of a class’s next lesson ends with the class', async () => {
+  const { url, threads, reaches } = await startServer();
+  const room = await openClass(url);
+  const teacher = await connectInstructor(url, room.code, room.secret);
+  const next = { lesson: HEAVY.manyEvents, ref: newRef() };
+  const started = request(url, `POST /api/classrooms/${room.code}/lesson`, room.secret, next);
+  await reaches('script');
+  await teacher.request('everywhere', { ref: newRef(), command: { kind: 'end' } });
+  expect((await started).body.error.message).toMatch('The check was stopped');
+  expect(threads[0].isStopped).toBe(true);
+});
+
+test('a file that fills a thread’s heap is refused with its place, and the next file is checked', async () => {
+  const { open } = await startServer(48);
+  const runs = Object.fromEntries([1, 2, 3].map((seed) => [`run${seed}`, { seed }]));
+  const script = { ...HEAVY.manyRequests.script, system: 'vector-clock', workload: 'chat' };
+  const fact = { none: { mishap: 'stale read' } };
+  const { status, body } = await open({
+    ...HEAVY.manyRequests,
+    script,
+    runs,
+    choices: [fact, { not: fact }],
+  });
+  expect([status, body.error.message]).toEqual([
+    400,
+    expect.stringMatching(/^lesson\.[\w.[\]]+: needs more memory than the limit allows/),
+  ]);
+  expect((await open(EXAMPLE)).status).toBe(201);
+});
+
+test('sequential consistency is decided for 250 requests, and refused with its place for 4,500', async () => {
+  const { open } = await startServer();
+  expect((await open(sequentialFeed(200))).status).toBe(201);
+  // On a very slow machine the time limit comes before the work budget.
+  expect((await open(HEAVY.sequential)).body.error.message).toMatch(/^lesson\.choices\[0\]: .* the limit/);
+});
+
+test('a thread loads the released engine of a recording', async () => {
+  const pool = new JobPool(nodeThreads(), realClock);
+  onTestFinished(() => pool.close());
+  const text = readFileSync(new URL('../fixtures/golden/etcd-6.jsonl', import.meta.url), 'utf8');
+  const jobs = pool.jobsFor({ kind: 'class', id: 'old' });
+  const summary = await jobs.run('summarizeRecording', { text, ifEnded: false }, [6]);
+  expect(summary.writes.ok).toBeGreaterThan(0);
+});

@@ -77,12 +77,14 @@ export function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
           (operation) => storyLabelOf(subject, operation.node, operation, []) !== undefined,
         )
       : simulation.world.operations;
-  const operations = (options.isLive === true ? followedRequests(subject) : candidates)
-    .slice(-CANDIDATES_MAX)
-    .filter(({ kind }) => kind !== 'lead')
-    .filter(
-      ({ invoked, returned }) => invoked >= options.since || returned === null || returned > options.since,
-    );
+  const isCurrent = ({ invoked, returned }: OperationRecord): boolean =>
+    invoked >= options.since || returned === null || returned > options.since;
+  const operations =
+    options.isLive === true
+      ? followedRequests(subject)
+      : candidates
+          .slice(-CANDIDATES_MAX)
+          .filter((operation) => operation.kind !== 'lead' && isCurrent(operation));
   const hasUpdates = operations.some(({ kind, class: outcome }) => kind !== 'read' && outcome === 'ok');
   const lost = hasUpdates ? lostLately(simulation) : new Set<string>();
   const drawnBefore = (options.earlier ?? []).flatMap(({ groups }) =>
@@ -126,15 +128,20 @@ export function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
 function followedRequests({ simulation, history, options }: Subject): OperationRecord[] {
   const { seats } = simulation.class;
   const students = new Set(keysOf(seats).filter((node) => lookUp(seats, node)?.by === 'student'));
+  const isFollowed = (node: NodeId): boolean => students.size === 0 || students.has(node);
   const recent = history.filter(
-    ({ node, returned }) =>
-      (students.size === 0 || students.has(node)) && (returned ?? Infinity) > options.since,
+    ({ node, returned }) => isFollowed(node) && (returned ?? Infinity) > options.since,
   );
   // In a busy class, taking the very latest would replace each request before it can be read.
   const slotOf = (operation?: OperationRecord): number =>
     Math.floor((operation?.invoked ?? -Infinity) / LIVE.slotMs);
   const isBusy = recent.length > LIVE.calmMax;
-  return recent.filter((one, i) => !isBusy || slotOf(one) !== slotOf(recent[i - 1])).slice(-LIVE.requests);
+  const latest = recent.filter((one, i) => !isBusy || slotOf(one) !== slotOf(recent[i - 1]));
+  // A write may be lost long after it was confirmed, and that is what the class is waiting for.
+  const lost = lostLately(simulation);
+  const lastLost = history.findLast(({ id, node }) => lost.has(id) && isFollowed(node));
+  const followed = [...latest.slice(lastLost === undefined ? -LIVE.requests : 1 - LIVE.requests), lastLost];
+  return history.filter((operation) => followed.includes(operation));
 }
 
 export function plannedRequests(subject: Subject): Sent[] {

@@ -78,7 +78,8 @@ function withMessages(subject: Subject, scene: Scene, trace: Trace): Scene {
   const sets = options.view?.sets === true ? { sets: nodeSetsOf(subject, trace) } : {};
   if (subject.isQuestion || overlayOf(subject).hidesMessages === true) return { ...scene, ...sets };
   // Marking changes in the middle of a story would announce its end.
-  const draw = (past: Simulation): Scene => stillOf(new Subject(past, { ...options, earlier: [] }));
+  const draw = (past: Simulation): Scene =>
+    stillOf(new Subject(past, { ...options, earlier: [] }), () => new Map());
   return { ...scene, ...sets, story: storyOf(subject, scene, trace, draw) };
 }
 
@@ -86,7 +87,7 @@ function overlayOf(subject: Subject): Overlay {
   return OVERLAYS[subject.options.view?.kind ?? defaultView(subject.simulation)](subject);
 }
 
-function stillOf(subject: Subject): Scene {
+function stillOf(subject: Subject, requestsIn = requestsOf): Scene {
   const { options } = subject;
   const overlay = overlayOf(subject);
   const network = new SceneNetwork(subject);
@@ -94,7 +95,7 @@ function stillOf(subject: Subject): Scene {
     .map(({ name, nodes }) => ({ name, nodes: nodes.filter((node) => subject.nodes.has(node)) }))
     .filter(({ nodes }) => nodes.length > 0);
   const { blocks, rest } = network.split(inView);
-  const requests = requestsOf(subject, overlay);
+  const requests = requestsIn(subject, overlay);
   const unplaced: Note[] = rest.length === 0 ? [] : [{ text: words.unplaced(rest.length), tone: 'plain' }];
   const labelOf = (name: string | null): string | null =>
     name === null ? null : (subject.storyName(name) ?? words.group(name));

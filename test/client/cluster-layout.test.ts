@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { groupsOf, type GroupView } from '../../client/src/diagrams/stage/cluster/groups.ts';
+import { groupsOf, type GroupView } from '../../client/src/diagrams/status/groups.ts';
 import {
   depthIn,
   hasRoomUnder,

@@ -1,9 +1,9 @@
 import { fireEvent, render, screen, within } from '@testing-library/svelte';
 import { beforeAll, describe, expect, test, vi } from 'vitest';
 import Cluster from '../../client/src/diagrams/stage/cluster/Cluster.svelte';
-import { whyOf } from '../../client/src/diagrams/stage/cluster/late.ts';
+import { whyOf } from '../../client/src/diagrams/status/late.ts';
 import { InFlight } from '../../client/src/diagrams/stage/cluster/in-flight.ts';
-import { networkViewOf, type NetworkView } from '../../client/src/diagrams/stage/cluster/network-view.ts';
+import { networkViewOf, type NetworkView } from '../../client/src/diagrams/status/network-view.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import { assess } from '../../shared/analysis/situation.ts';
 import type { Command } from '../../shared/engine/command.ts';

@@ -3,7 +3,7 @@ import { afterEach, expect, test } from 'vitest';
 import SituationStrip from '../../client/src/pages/console/shell/SituationStrip.svelte';
 import SideGroupCard from '../../client/src/pages/wall/SideGroupCard.svelte';
 import { nodeValuesOf, type NodeValues } from '../../client/src/diagrams/stage/cluster/node-values.ts';
-import { clusterWords } from '../../client/src/diagrams/stage/cluster/words.ts';
+import { clusterWords } from '../../client/src/diagrams/status/words.ts';
 import { signOf } from '../../client/src/diagrams/stage/cluster/roles.ts';
 import { assess, type Situation } from '../../shared/analysis/situation.ts';
 import { Simulation } from '../../shared/engine/simulation.ts';

@@ -10,7 +10,7 @@ import { binAt } from '../../client/src/diagrams/spacetime/message-bins.ts';
 import { arrowsIn, sceneOf } from '../../client/src/diagrams/spacetime/scene.ts';
 import { ARROWS_MAX, tilesOf } from '../../client/src/diagrams/spacetime/tiles.ts';
 import { moved, showing, ticksOf, turned, zoomed } from '../../client/src/diagrams/spacetime/view.ts';
-import { groupsOf } from '../../client/src/diagrams/stage/cluster/groups.ts';
+import { groupsOf } from '../../client/src/diagrams/status/groups.ts';
 import { Simulation } from '../../shared/engine/simulation.ts';
 import { endOf, type Recording } from '../../shared/recording/recording.ts';
 import type { OperationRecord } from '../../shared/sim/operation.ts';

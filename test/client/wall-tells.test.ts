@@ -1,7 +1,7 @@
 import { cleanup, render, screen, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { GLYPHS } from '../../client/src/diagrams/stage/cluster/glyphs.ts';
-import { groupsOf } from '../../client/src/diagrams/stage/cluster/groups.ts';
+import { groupsOf } from '../../client/src/diagrams/status/groups.ts';
 import { nodeValuesOf, versionsAt } from '../../client/src/diagrams/stage/cluster/node-values.ts';
 import { signOf } from '../../client/src/diagrams/stage/cluster/roles.ts';
 import { requestLinesOf, type RequestContext } from '../../client/src/pages/wall/request-lines.ts';

@@ -2,13 +2,13 @@ import { assess, type Situation } from '../../../shared/analysis/situation.ts';
 import type { Entry } from '../../../shared/engine/command.ts';
 import type { Simulation, World } from '../../../shared/engine/api.ts';
 import { missingEngine } from '../../../shared/engine/engines.ts';
+import { Trace } from '../../../shared/scene/story/trace.ts';
 import type { NodeInput } from '../../../shared/sim/node.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { TimelineEvent } from '../../../shared/sim/timeline.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { BotLoad, Person } from '../../../shared/wire/watch.ts';
-import { networkViewOf, type NetworkView } from '../diagrams/stage/cluster/network-view.ts';
-import { InFlight } from '../diagrams/stage/cluster/in-flight.ts';
+import { networkViewOf, type NetworkView } from '../diagrams/status/network-view.ts';
 import type { Connection } from '../net/connection.ts';
 import { loadEngine } from '../net/load-engine.ts';
 import { everyFrame, UPDATE_EVERY_MS, WORK_MS } from '../ui/frames.ts';
@@ -76,8 +76,8 @@ export class LiveCluster {
   /** The past moment that everybody is being shown; null for the present. */
   pastView: PastView | null = $state.raw(null);
 
-  /** Messages in flight, for the picture. Not reactive: the canvas reads it every frame. */
-  readonly inFlight = new InFlight();
+  /** The run's recent messages, for the picture. Null while catching up. */
+  trace: Trace | null = $state.raw(null);
 
   readonly #host: LiveClusterHost;
   #live: LiveSimulation | null = null;
@@ -160,10 +160,8 @@ export class LiveCluster {
     this.failure = null;
     this.pastView = null;
     // A different cluster or act must not show the previous one's state.
-    if (this.simulation?.header.id !== payload.header.id) {
-      this.situation = null;
-      this.inFlight.clear();
-    }
+    if (this.simulation?.header.id !== payload.header.id) this.situation = null;
+    this.trace = null;
     this.simulation = this.#live.simulation;
     this.#shown = this.simulation.now;
     this.networkView = null;
@@ -241,7 +239,6 @@ export class LiveCluster {
       : Math.max(nextShownTime(playback, elapsed), live.commandDue(playback));
     const isDone = live.advance(Math.floor(target), () => clock() > deadline);
     this.#shown = isDone ? target : live.simulation.now;
-    if (!this.catchingUp) this.inFlight.advance(this.#shown, playback.pace);
   }
 
   #setCatchingUp(live: LiveSimulation, catchingUp: boolean): void {
@@ -251,13 +248,12 @@ export class LiveCluster {
     // Skip events while catching up: there may be an hour's worth of messages.
     world.observe = catchingUp ? null : this.#observe;
     world.onInput = catchingUp ? null : (node, { input }) => this.#host.listener?.takeInput(node, input);
-    if (catchingUp) return;
-    this.inFlight.reset(world, this.#playback(live).pace);
-    this.#host.listener?.start(world);
+    this.trace = catchingUp ? null : new Trace(live.simulation);
+    if (!catchingUp) this.#host.listener?.start(world);
   }
 
   readonly #observe = (event: TimelineEvent): void => {
-    this.inFlight.observe(event);
+    this.trace?.observe(event);
     this.#host.listener?.observe(event);
   };
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { groupsOf } from '../../../client/src/diagrams/stage/cluster/groups.ts';
+  import { groupsOf } from '../../../client/src/diagrams/status/groups.ts';
   import { Bars } from '../../../client/src/diagrams/spacetime/bars.ts';
   import { CHUNK_MS, type Chunk } from '../../../client/src/diagrams/spacetime/chunk.ts';
   import { Collector } from '../../../client/src/diagrams/spacetime/collector.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import Cluster from '../../../client/src/diagrams/stage/cluster/Cluster.svelte';
-  import { networkViewOf, type Run } from '../../../client/src/diagrams/stage/cluster/network-view.ts';
+  import { networkViewOf, type Run } from '../../../client/src/diagrams/status/network-view.ts';
   import { InFlight } from '../../../client/src/diagrams/stage/cluster/in-flight.ts';
   import { World } from '../../../shared/sim/world.ts';
   import { gossip, silent, UNDER_WAY } from './gossip.ts';

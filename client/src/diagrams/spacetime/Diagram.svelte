@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { GroupView } from '../stage/cluster/groups.ts';
+  import type { GroupView } from '../status/groups.ts';
   import { spacetimeWords as words } from './words.ts';
   import { everyFrame, WORK_MS } from '../../ui/frames.ts';
   import Canvas from './Canvas.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts';
-  import { clusterWords } from '../stage/cluster/words.ts';
+  import { clusterWords } from '../status/words.ts';
   import { spacetimeWords as words } from './words.ts';
   import { HOLLOW, SIGN_PATHS, SIGN_TOKENS, type SignStyle } from './sign-styles.ts';
 

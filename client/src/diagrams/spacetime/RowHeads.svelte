@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { clusterWords } from '../stage/cluster/words.ts';
+  import { clusterWords } from '../status/words.ts';
   import { spacetimeWords as words } from './words.ts';
   import GroupShape from '../../ui/GroupShape.svelte';
   import Icon from '../../ui/Icon.svelte';

@@ -2,7 +2,7 @@ import type { ClusterCommand } from '../../../../shared/sim/command.ts';
 import type { Body } from '../../../../shared/sim/node.ts';
 import type { Mark } from '../../../../shared/sim/protocol.ts';
 import type { LossCause } from '../../../../shared/sim/timeline.ts';
-import type { MessageStyle } from '../stage/cluster/message-style.ts';
+import type { MessageStyle } from './message-style.ts';
 
 /** The length of a timeline chunk, in virtual milliseconds. */
 export const CHUNK_MS = 1000;

@@ -3,7 +3,7 @@ import type { NodeInput } from '../../../../shared/sim/node.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import type { Flight, TimelineEvent } from '../../../../shared/sim/timeline.ts';
 import type { World } from '../../../../shared/engine/api.ts';
-import { styleOf } from '../stage/cluster/message-style.ts';
+import { styleOf } from './message-style.ts';
 import { PLACES_PER_MS, type Chunk, type Message, type Sign } from './chunk.ts';
 import { Lineage } from './lineage.ts';
 import { ActiveFaults } from './active-faults.ts';

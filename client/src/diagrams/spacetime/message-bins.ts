@@ -1,4 +1,4 @@
-import { MESSAGE_STYLES, type MessageStyle } from '../stage/cluster/message-style.ts';
+import { MESSAGE_STYLES, type MessageStyle } from './message-style.ts';
 import type { Message } from './chunk.ts';
 import type { Rows } from './rows.ts';
 

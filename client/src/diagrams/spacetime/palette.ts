@@ -1,4 +1,4 @@
-import type { MessageStyle } from '../stage/cluster/message-style.ts';
+import type { MessageStyle } from './message-style.ts';
 import type { Emphasis, DiagramItem } from './emphasis.ts';
 import { SIGN_TOKENS, type SignStyle } from './sign-styles.ts';
 

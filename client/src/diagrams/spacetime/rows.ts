@@ -1,4 +1,4 @@
-import type { GroupView } from '../stage/cluster/groups.ts';
+import type { GroupView } from '../status/groups.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import type { GroupStyle } from '../../ui/groups.ts';
 

@@ -1,7 +1,7 @@
 import type { LossCause } from '../../../../shared/sim/timeline.ts';
 import type { MarkName } from '../../../../shared/sim/protocol.ts';
 import type { MessageBin } from './message-bins.ts';
-import { clusterWords } from '../stage/cluster/words.ts';
+import { clusterWords } from '../status/words.ts';
 import { counted, exactTime, LOCALE } from '../../text/format.ts';
 
 const MESSAGES = { one: 'message', other: 'messages' };

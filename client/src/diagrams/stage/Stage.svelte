@@ -31,9 +31,9 @@
     readonly isLive?: boolean;
     readonly onmotion?: (isMoving: boolean) => void;
     /** Drawn on top, in em of the stage, such as controls. */
-    readonly children?: Snippet<[Layout]>;
+    readonly overlay?: Snippet<[Layout]>;
   };
-  const { scene, isLive = false, onmotion, children }: Props = $props();
+  const { scene, isLive = false, onmotion, overlay }: Props = $props();
 
   let field = $state<HTMLElement>();
   const playhead = new Playhead(
@@ -120,7 +120,7 @@
         </div>
       {/if}
     </div>
-    {@render children?.(layout)}
+    {@render overlay?.(layout)}
   </div>
   {#if scene.versions !== null}
     <div aria-hidden="true" style:visibility={showsVerdicts ? null : 'hidden'}>

@@ -3,7 +3,7 @@ import { ENGINE_NUMBER } from '../../../../shared/engine/number.ts';
 import { playedBy } from '../../../../shared/engine/released.ts';
 import type { Recording } from '../../../../shared/recording/recording.ts';
 import type { OperationRecord } from '../../../../shared/sim/operation.ts';
-import { groupsOf } from '../../diagrams/stage/cluster/groups.ts';
+import { groupsOf } from '../../diagrams/status/groups.ts';
 import type { KeyMoment } from '../../moments/key-moments.ts';
 import { Chronicle } from '../../diagrams/spacetime/chronicle.ts';
 import { drawStill } from './still.ts';

@@ -1,5 +1,5 @@
 import { operationText } from '../../text/operations.ts';
-import type { GroupView } from '../../diagrams/stage/cluster/groups.ts';
+import type { GroupView } from '../../diagrams/status/groups.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import { readPalette, type Palette } from '../../diagrams/spacetime/palette.ts';
 import { paint } from '../../diagrams/spacetime/paint.ts';

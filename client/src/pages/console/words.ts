@@ -4,7 +4,7 @@ import type { LossPolicy } from '../../../../shared/engine/command.ts';
 import type { BotLoad } from '../../../../shared/wire/watch.ts';
 import type { Headline } from '../../../../shared/analysis/situation.ts';
 import type { Announcement } from './state/announcer.ts';
-import { clusterWords } from '../../diagrams/stage/cluster/words.ts';
+import { clusterWords } from '../../diagrams/status/words.ts';
 import { counted } from '../../text/format.ts';
 import { common } from '../../text/common.ts';
 import { faultText, sideName } from '../../text/faults.ts';

@@ -1,6 +1,8 @@
 import type { Command } from '../../../../shared/engine/command.ts';
 import type { Simulation } from '../../../../shared/engine/api.ts';
 import { createSimulation } from '../../../../shared/engine/engines.ts';
+import { sceneOf, type Scene } from '../../../../shared/scene/scene.ts';
+import { Trace } from '../../../../shared/scene/story/trace.ts';
 import { compileScript } from '../../../../shared/simulate/compile.ts';
 
 export type DemoSide = 'A' | 'B';
@@ -13,12 +15,12 @@ export type DemoView = {
   readonly isCut: boolean;
   readonly sides: readonly {
     readonly name: DemoSide;
-    readonly nodes: readonly { readonly id: string; readonly value: string }[];
+    /** What its first node holds. */
+    readonly value: string;
     /** The colour that this side would write next. */
     readonly next: string;
   }[];
-  /** Messages that carry a write across the link. `progress` runs from 0 at A to 1 at B. */
-  readonly messages: readonly { readonly id: string; readonly progress: number; readonly value: string }[];
+  readonly scene: Scene;
   /** A confirmed write that the last repair discarded. */
   readonly overwritten: string | null;
 };
@@ -27,9 +29,8 @@ const GROUPS = { A: ['n1', 'n2'], B: ['n3', 'n4'] } as const;
 const COLOURS = { A: ['blue', 'purple'], B: ['green', 'gold'] } as const;
 const KEY = 'colour';
 const [A, B] = [{ group: 'A' }, { group: 'B' }];
-/** Slow enough to watch a message cross. Milliseconds, as are the next two. */
-const LINK_DELAY = 700;
-const WRITE_AFTER_CUT = { A: 500, B: 1400 };
+/** Each write is seen to its end before the next begins. Milliseconds, as is the next. */
+const WRITE_AFTER_CUT = { A: 500, B: 2200 };
 /** Long enough for every retry to get through. */
 const SETTLES_WITHIN = 4000;
 
@@ -37,7 +38,10 @@ const SETTLES_WITHIN = 4000;
 export class DemoCluster {
   readonly #simulation: Simulation;
   #planned: { readonly at: number; readonly side: DemoSide }[] = [];
+  readonly #trace: Trace;
   #busyUntil = 0;
+  /** When the visitor last acted. The picture shows what has happened since. */
+  #actedAt = SETTLES_WITHIN;
   /** What the sides held when the link was last repaired; forgotten at the next action. */
   #conflict: readonly string[] = [];
 
@@ -47,7 +51,7 @@ export class DemoCluster {
     this.#simulation = createSimulation(compileScript(script).header);
     this.#apply({ kind: 'operate', node: 'n1', operation: { kind: 'write', key: KEY, value: 'red' } });
     this.#simulation.advance(SETTLES_WITHIN);
-    this.#apply({ kind: 'link', from: A, to: B, oneWay: false, delay: LINK_DELAY, jitter: 0 });
+    this.#trace = Trace.attach(this.#simulation);
   }
 
   /** Whether time has to pass for the picture to catch up with the last action. */
@@ -58,6 +62,7 @@ export class DemoCluster {
   /** After a cut, a client on each side writes, so that one press is enough to see a split brain. */
   toggleLink(): void {
     const { now } = this.#simulation;
+    this.#actedAt = now;
     if (this.#isCut()) {
       this.#apply({ kind: 'heal', between: null });
       this.#planned = [];
@@ -69,6 +74,11 @@ export class DemoCluster {
   }
 
   write(side: DemoSide): void {
+    this.#actedAt = this.#simulation.now;
+    this.#write(side);
+  }
+
+  #write(side: DemoSide): void {
     const operation = { kind: 'write', key: KEY, value: this.#nextColour(side) } as const;
     this.#apply({ kind: 'operate', node: writerOf(side), operation });
   }
@@ -77,39 +87,37 @@ export class DemoCluster {
     this.#simulation.advance(this.#simulation.now + milliseconds);
     const due = this.#planned.filter(({ at }) => at <= this.#simulation.now);
     this.#planned = this.#planned.filter((write) => !due.includes(write));
-    for (const { side } of due) this.write(side);
+    for (const { side } of due) this.#write(side);
   }
 
   get view(): DemoView {
     const sides = (['A', 'B'] as const).map((name) => ({
       name,
-      nodes: GROUPS[name].map((id) => ({ id, value: this.#valueAt(id) })),
+      value: this.#valueAt(GROUPS[name][0]),
       next: this.#nextColour(name),
     }));
-    const values = new Set(sides.flatMap(({ nodes }) => nodes.map(({ value }) => value)));
+    const values = new Set(this.#simulation.world.nodes.map((node) => this.#valueAt(node)));
     const overwritten = this.#conflict.find((value) => !values.has(value)) ?? null;
     const phase = this.#phase(values.size === 1, overwritten !== null);
-    const messages = phase === 'spreading' || phase === 'healing' ? this.#messages() : [];
-    return { phase, isCut: this.#isCut(), sides, messages, overwritten };
+    const scene = sceneOf(
+      this.#simulation,
+      {
+        view: { kind: 'copies', keys: [KEY], messages: { hide: ['ok'] } },
+        focus: [],
+        since: this.#actedAt,
+        labels: {},
+        requests: [],
+        planned: [],
+      },
+      this.#trace,
+    );
+    return { phase, isCut: this.#isCut(), sides, scene, overwritten };
   }
 
   #phase(isAgreed: boolean, isOverwritten: boolean): DemoPhase {
     if (this.#isCut()) return isAgreed || this.#planned.length > 0 ? 'cut' : 'split';
     if (isAgreed) return isOverwritten ? 'overwritten' : 'agreed';
     return this.#conflict.length > 1 ? 'healing' : 'spreading';
-  }
-
-  #messages(): DemoView['messages'] {
-    const { now, world } = this.#simulation;
-    const isInA = (node: string): boolean => GROUPS.A.some((id) => id === node);
-    return world
-      .flights()
-      .filter(({ from, to, waits }) => waits !== true && isInA(from) !== isInA(to))
-      .map(({ from, to, number, sentAt, at }) => {
-        const share = Math.min(1, Math.max(0, (now - sentAt) / (at - sentAt)));
-        const progress = isInA(from) ? share : 1 - share;
-        return { id: `${from} ${to} ${number}`, progress, value: this.#valueAt(from) };
-      });
   }
 
   #apply(command: Command): void {

@@ -2,7 +2,7 @@
   import { keysOf } from '../../../../shared/base/table.ts';
   import { valueText } from '../../../../shared/describe/values.ts';
   import type { Knowledge } from './knowledge.ts';
-  import { clusterWords } from '../../diagrams/stage/cluster/words.ts';
+  import { clusterWords } from '../../diagrams/status/words.ts';
   import { wordDecision } from '../../text/decisions.ts';
   import DecisionFacts from '../../features/decisions/DecisionFacts.svelte';
   import { replayWords as words } from './words.ts';

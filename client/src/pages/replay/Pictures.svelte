@@ -1,8 +1,9 @@
 <script lang="ts">
   import type { SceneOptions } from '../../../../shared/scene/scene.ts';
-  import Cluster from '../../diagrams/stage/cluster/Cluster.svelte';
-  import LiveScene from '../../diagrams/stage/scene/LiveScene.svelte';
-  import type { ViewChoice } from '../../diagrams/stage/scene/view-choice.ts';
+  import LiveStage from '../../diagrams/stage/live/LiveStage.svelte';
+  import NodeControls from '../../diagrams/stage/live/NodeControls.svelte';
+  import type { ViewChoice } from '../../diagrams/stage/live/views.ts';
+  import Stage from '../../diagrams/stage/Stage.svelte';
   import { replayWords as words } from './words.ts';
   import Diagram from './ReplayDiagram.svelte';
   import type { ReplayRun } from './replay-run.svelte.ts';
@@ -11,7 +12,6 @@
   type Props = {
     readonly run: ReplayRun;
     readonly stage: 'cluster' | 'diagram';
-    /** The mechanism to draw instead of the messages. */
     readonly view: ViewChoice | null;
     /** How the lesson drew this moment. */
     readonly staging: Partial<SceneOptions> | null;
@@ -19,6 +19,12 @@
     readonly beside: boolean;
   };
   let { run, stage, view, staging, beside }: Props = $props();
+
+  /** A seek may replace it. */
+  const simulation = $derived.by(() => {
+    void run.trace;
+    return run.simulation;
+  });
 </script>
 
 <div class={['pictures', { two: stage === 'cluster' && run.knowledge !== null && beside }]}>
@@ -26,27 +32,25 @@
     <p>{words.loading}</p>
   {:else if stage === 'diagram' && run.history !== null}
     <Diagram {run} history={run.history} />
-  {:else if view !== null && (run.knowledge === null || beside)}
-    <div class="picture">
-      <LiveScene simulation={run.simulation} revision={run.situation} {view} {staging} />
-    </div>
   {:else if run.networkView !== null && (run.knowledge === null || beside)}
+    {@const networkView = run.networkView}
     <div class="picture">
-      <Cluster
-        networkView={run.networkView}
-        inFlight={run.inFlight}
-        sides={run.situation?.sides ?? []}
-        selected={run.seenBy}
-        interactive
-        isCut={(from, to) => run.simulation.world.isCut(from, to)}
-        onselect={(node) => (run.seenBy = node)}
-      />
+      <LiveStage {simulation} trace={run.trace} revision={run.situation} {view} {staging}>
+        {#snippet children(layout)}
+          <NodeControls
+            {layout}
+            {networkView}
+            selected={run.seenBy}
+            onselect={(node) => (run.seenBy = node)}
+          />
+        {/snippet}
+      </LiveStage>
     </div>
   {/if}
   {#if stage === 'cluster' && run.knowledge !== null}
     <div class="picture seen">
       <p>{words.knows(run.knowledge.node)}</p>
-      <Cluster networkView={run.knowledge.networkView} selected={run.knowledge.node} />
+      <Stage scene={run.knowledge.scene} />
     </div>
   {/if}
 </div>

@@ -2,15 +2,14 @@
   import { onMount, type Snippet } from 'svelte';
   import { planOf } from '../../../../shared/engine/engines.ts';
   import type { RecordedLesson } from '../../../../shared/wire/recorded-lesson.ts';
-  import Legend from '../../diagrams/stage/cluster/Legend.svelte';
-  import { whyOf } from '../../diagrams/stage/cluster/late.ts';
-  import { clusterWords } from '../../diagrams/stage/cluster/words.ts';
+  import { whyOf } from '../../diagrams/status/late.ts';
+  import { clusterWords } from '../../diagrams/status/words.ts';
   import { replayWords as words } from './words.ts';
   import { spacetimeWords } from '../../diagrams/spacetime/words.ts';
   import { startTimeOf } from './start-time.ts';
   import type { ReplayRun } from './replay-run.svelte.ts';
-  import type { ViewChoice } from '../../diagrams/stage/scene/view-choice.ts';
-  import ViewSelect from '../../diagrams/stage/scene/ViewSelect.svelte';
+  import type { ViewChoice } from '../../diagrams/stage/live/views.ts';
+  import ViewSelect from '../../diagrams/stage/live/ViewSelect.svelte';
   import Segmented from '../../ui/Segmented.svelte';
   import { steerReplay } from './player-keys.ts';
   import CaptionBar from './CaptionBar.svelte';
@@ -42,7 +41,6 @@
   });
   onMount(() => {
     const [first] = scenes;
-    if (first !== undefined) view = 'auto';
     run.seek(first === undefined ? startTimeOf(run.recording) : lastMomentOf(first, run.end));
     reveal(new URLSearchParams(location.search).get('node'));
     return run.start();
@@ -79,7 +77,7 @@
         ]}
         bind:value={stage}
       />
-      {#if stage === 'cluster'}<ViewSelect bind:value={view} />{/if}
+      {#if stage === 'cluster'}<ViewSelect simulation={run.simulation} bind:value={view} />{/if}
       {#if scenes.length > 0}
         <CaptionBar {run} {scenes} index={sceneIndex} />
       {:else if run.situation !== null}
@@ -91,7 +89,6 @@
     </div>
     <Pictures {run} {stage} {view} {staging} {beside} />
     <div class="below">
-      {#if stage === 'cluster' && view === null}<Legend small />{/if}
       <Scrubber
         at={run.at}
         end={run.end}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { groupsOf } from '../../diagrams/stage/cluster/groups.ts';
+  import { groupsOf } from '../../diagrams/status/groups.ts';
   import type { OperationRecord } from '../../../../shared/sim/operation.ts';
   import type { ReplayRun } from './replay-run.svelte.ts';
   import { Chronicle } from '../../diagrams/spacetime/chronicle.ts';

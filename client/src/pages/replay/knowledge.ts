@@ -1,9 +1,12 @@
 import type { Simulation } from '../../../../shared/engine/api.ts';
+import { nodesOf } from '../../../../shared/scene/contents.ts';
+import type { Scene, SceneNode } from '../../../../shared/scene/model.ts';
+import { sceneOf } from '../../../../shared/scene/scene.ts';
 import type { OpenDecision } from '../../../../shared/sim/decision.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import type { ReplicaView } from '../../../../shared/sim/protocol.ts';
 import type { Hearing } from './hearing.ts';
-import type { NodeView, NetworkView } from '../../diagrams/stage/cluster/network-view.ts';
+import { replayWords } from './words.ts';
 
 /** How long ago a node heard from a peer last; null: not for `silentFor`, and before that nobody looked. */
 type Heard = { readonly node: NodeId; readonly ago: number | null; readonly silentFor: number };
@@ -17,19 +20,15 @@ export type Knowledge = {
   /** Those heard from lately first. */
   readonly heard: readonly Heard[];
   /** The cluster as this node could draw it. */
-  readonly networkView: NetworkView;
+  readonly scene: Scene;
 };
 
 /** Information younger than this counts as fresh, in virtual milliseconds. */
 const FRESH_MS = 1500;
 
-/** A node's knowledge of the cluster that `truth` shows, by the messages it heard. */
-export function knowledgeOf(
-  { world, header }: Pick<Simulation, 'world' | 'header'>,
-  truth: NetworkView,
-  node: NodeId,
-  hearing: Hearing,
-): Knowledge {
+/** A node's knowledge of its cluster, by the messages it heard. */
+export function knowledgeOf(simulation: Simulation, node: NodeId, hearing: Hearing): Knowledge {
+  const { world, header } = simulation;
   const view = world.view(node);
   const heard = header.nodes
     .filter((other) => other !== node)
@@ -38,9 +37,16 @@ export function knowledgeOf(
       const silentFor = world.now - hearing.since;
       return { node: other, ago: at === null ? null : world.now - at, silentFor };
     });
-  const own = truth.nodes.find(({ id }) => id === node);
-  const nodes = truth.nodes.map((drawn) =>
-    drawn === own ? { ...drawn, isolated: false } : guess(drawn, view, heard),
+  const truth = sceneOf(simulation, {
+    view: { kind: 'copies' },
+    focus: [node],
+    since: world.now,
+    labels: {},
+    requests: [],
+    planned: [],
+  });
+  const nodes = nodesOf(truth).map((card) =>
+    card.ids[0] === node ? { ...card, requests: [] } : guess(card, view, heard),
   );
   return {
     node,
@@ -49,22 +55,18 @@ export function knowledgeOf(
     decision: world.decision?.(node) ?? null,
     heard: [...heard].sort((a, b) => (a.ago ?? Infinity) - (b.ago ?? Infinity)),
     // Links are what a node cannot see: it only notices silence.
-    networkView: { ...truth, nodes, bundles: [] },
+    scene: { ...truth, groups: [{ name: null, label: null, nodes, meter: null }], links: [], summary: [] },
   };
 }
 
 /** Another node as this one imagines it: there, perhaps leading, and heard from or not. */
-function guess(node: NodeView, view: ReplicaView, heard: readonly Heard[]): NodeView {
-  const ago = heard.find((other) => other.node === node.id)?.ago ?? null;
-  const leads = view.leader === node.id;
+function guess({ ids, label }: SceneNode, view: ReplicaView, heard: readonly Heard[]): SceneNode {
+  const ago = heard.find(({ node }) => node === ids[0])?.ago ?? Infinity;
+  const isLeader = view.leader === ids[0];
   return {
-    ...node,
-    state: 'up',
-    role: leads ? 'leader' : '',
-    term: null,
-    siblings: 0,
-    isolated: false,
-    seat: 'here',
-    known: ago === null ? 'never' : ago < FRESH_MS ? 'recent' : 'old',
+    ...{ ids, label, status: ago < FRESH_MS ? 'up' : 'spare', isLeader, isClient: false, isFocused: false },
+    role: isLeader ? replayWords.leader : null,
+    notes: [{ text: ago < FRESH_MS ? replayWords.heardLately : replayWords.silent, tone: 'plain' }],
+    ...{ holdings: [], log: [], meter: null, requests: [] },
   };
 }

@@ -2,12 +2,12 @@ import { assess, type Situation } from '../../../../shared/analysis/situation.ts
 import type { Simulation } from '../../../../shared/engine/api.ts';
 import type { Recording } from '../../../../shared/recording/recording.ts';
 import { Replay, ReplayError, type Disagreement } from '../../../../shared/recording/replay.ts';
+import { Trace } from '../../../../shared/scene/story/trace.ts';
 import type { NodeId, OperationRecord } from '../../../../shared/sim/operation.ts';
 import type { TimelineEvent } from '../../../../shared/sim/timeline.ts';
 import { Hearing, startOfRunUp } from './hearing.ts';
 import { knowledgeOf, type Knowledge } from './knowledge.ts';
-import { networkViewOf, type NetworkView } from '../../diagrams/stage/cluster/network-view.ts';
-import { InFlight } from '../../diagrams/stage/cluster/in-flight.ts';
+import { networkViewOf, type NetworkView } from '../../diagrams/status/network-view.ts';
 import { everyFrame, UPDATE_EVERY_MS, WORK_MS } from '../../ui/frames.ts';
 import {
   absencesOf,
@@ -27,16 +27,22 @@ export const FRAME_MS = 100;
 /** The longest a step to the next event looks ahead. */
 const EVENT_WITHIN_MS = 60_000;
 const SLICE = 20;
+/** A seek traces this much of the run before its target, divided by the number of nodes. Virtual milliseconds. */
+const TRACED_MS = 75_000;
+/** The scrubber has come to rest. Real milliseconds. */
+const REST_MS = 300;
 
 /** A recording being watched: where it stands, what is seen there, and by whom. */
 export class ReplayRun {
   readonly recording: Recording;
   readonly end: number;
   readonly absences: readonly Absence[];
-  readonly inFlight = new InFlight();
+  /** The messages before the moment shown. */
+  trace: Trace | null = $state.raw(null);
   /** The moment shown, virtual milliseconds. */
   at = $state(0);
   playing = $state(false);
+  pace = $state(1);
   networkView: NetworkView | null = $state.raw(null);
   situation: Situation | null = $state.raw(null);
   operations: readonly OperationRecord[] = $state.raw([]);
@@ -49,13 +55,14 @@ export class ReplayRun {
   /** How much of the run has been checked against its digests, 0 to 1. */
   surveyed = $state(0);
 
-  #pace = $state(1);
   #seenBy: NodeId | null = $state(null);
   readonly #replay: Replay;
   readonly #survey: Survey;
   readonly #hearing = new Hearing();
   #exact = 0;
   #wanted: number | null = null;
+  /** When the scrubber last moved, if the messages before its position have not been traced yet. */
+  #scrubbedAt: number | null = null;
   #lastTick: number | null = null;
   #lastUpdate = -Infinity;
   #operationsKnown = '';
@@ -85,15 +92,6 @@ export class ReplayRun {
     }
   }
 
-  get pace(): number {
-    return this.#pace;
-  }
-
-  set pace(pace: number) {
-    this.#pace = pace;
-    this.inFlight.advance(this.#exact, pace);
-  }
-
   get seenBy(): NodeId | null {
     return this.#seenBy;
   }
@@ -119,19 +117,21 @@ export class ReplayRun {
     this.at = this.#clamp(at);
   }
 
-  seek(at: number): void {
-    this.#wanted = null;
+  seek(at: number, tracedMs = TRACED_MS / this.recording.header.nodes.length): void {
+    this.#wanted = this.#scrubbedAt = null;
     const target = this.#clamp(at);
-    const start = this.#seenBy === null ? target : startOfRunUp(this.recording.checkpoints, target);
+    const heardFrom = this.#seenBy === null ? target : startOfRunUp(this.recording.checkpoints, target);
+    const start = Math.min(heardFrom, this.#clamp(target - tracedMs));
     this.simulation.world.observe = null;
+    this.trace = null;
     const cameThere = this.#attempt(() => {
       this.#replay.seek(start);
       this.#hearing.startAt(start);
+      this.trace = new Trace(this.simulation);
       this.simulation.world.observe = this.#observe;
       this.#replay.play(target);
     });
     this.simulation.world.observe = this.#observe;
-    this.inFlight.reset(this.simulation.world, this.#pace);
     this.#exact = cameThere ? target : this.simulation.now;
     this.#publish();
   }
@@ -165,7 +165,10 @@ export class ReplayRun {
     const elapsed = Math.min(250, realNow - (this.#lastTick ?? realNow));
     this.#lastTick = realNow;
     const deadline = clock() + WORK_MS;
-    if (this.#wanted !== null) this.seek(this.#wanted);
+    if (this.#wanted !== null) {
+      this.seek(this.#wanted, 0);
+      this.#scrubbedAt = realNow;
+    } else if (!this.playing && realNow - (this.#scrubbedAt ?? realNow) > REST_MS) this.seek(this.at);
     if (this.playing) this.#playOn(elapsed, () => clock() > deadline);
     this.#prepare(() => clock() > deadline);
     if (this.surveyed < 1 && clock() < deadline) this.#lookFurther(() => clock() > deadline);
@@ -176,7 +179,7 @@ export class ReplayRun {
   }
 
   #playOn(elapsed: number, isOutOfTime: () => boolean): void {
-    const target = Math.min(this.end, this.#exact + elapsed * this.#pace);
+    const target = Math.min(this.end, this.#exact + elapsed * this.pace);
     let goesOn = true;
     while (goesOn && this.simulation.now < Math.floor(target) && !isOutOfTime()) {
       goesOn = this.#attempt(() =>
@@ -184,7 +187,6 @@ export class ReplayRun {
       );
     }
     this.#exact = this.simulation.now < Math.floor(target) ? this.simulation.now : target;
-    this.inFlight.advance(this.#exact, this.#pace);
     if (goesOn && this.#exact < this.end) return;
     this.playing = false;
     this.#publish();
@@ -208,7 +210,6 @@ export class ReplayRun {
   #playTo(target: number): boolean {
     const cameThere = this.#attempt(() => this.#replay.play(target));
     this.#exact = cameThere ? target : this.simulation.now;
-    this.inFlight.advance(this.#exact, this.#pace);
     return cameThere;
   }
 
@@ -234,7 +235,7 @@ export class ReplayRun {
   }
 
   readonly #observe = (event: TimelineEvent): void => {
-    this.inFlight.observe(event);
+    this.trace?.observe(event);
     this.#hearing.observe(event);
   };
 
@@ -250,8 +251,7 @@ export class ReplayRun {
       this.#operationsKnown = known;
       this.operations = operations.map((operation) => ({ ...operation }));
     }
-    this.knowledge =
-      this.#seenBy === null ? null : knowledgeOf(simulation, this.networkView, this.#seenBy, this.#hearing);
+    this.knowledge = this.#seenBy === null ? null : knowledgeOf(simulation, this.#seenBy, this.#hearing);
   }
 
   #clamp(at: number): number {

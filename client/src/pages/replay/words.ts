@@ -57,6 +57,9 @@ export const replayWords = {
 
   seenBy: 'As seen by',
   truth: 'the whole cluster',
+  leader: 'leader',
+  heardLately: 'heard from',
+  silent: 'silent',
   knows: (node: string): string => `What ${node} knows`,
   beside: 'Show the whole cluster alongside',
   down: 'This node is down, so it has no state to show.',

@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
-  import Legend from '../../diagrams/stage/cluster/Legend.svelte';
   import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
   import { clusterOutcomeOf, type OutcomeGroup } from './cluster-outcomes.ts';
   import { clusterNames } from './names.ts';
@@ -14,11 +13,10 @@
     readonly students: number;
     readonly code: string;
     readonly address: string;
-    readonly textMin: number;
     readonly liveClusterOf: (cluster: string) => LiveCluster | null;
     readonly onopen: (cluster: string) => void;
   };
-  let { clusters, students, code, address, textMin, liveClusterOf, onopen }: Props = $props();
+  let { clusters, students, code, address, liveClusterOf, onopen }: Props = $props();
 
   const names = $derived(clusterNames(clusters));
   const outcomeGroups = $derived(
@@ -37,13 +35,11 @@
         {cluster}
         name={names[index] ?? ''}
         live={liveClusterOf(cluster.id)}
-        {textMin}
         onopen={() => onopen(cluster.id)}
       />
     {/each}
   </main>
   <footer>
-    <Legend />
     <p>{words.students(students)}</p>
   </footer>
 </div>

@@ -1,13 +1,10 @@
 <script lang="ts">
   import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts';
   import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
-  import Cluster from '../../diagrams/stage/cluster/Cluster.svelte';
-  import { nodeValuesOf } from '../../diagrams/stage/cluster/node-values.ts';
   import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
-  import { sideGroupsOf } from './side-groups.ts';
   import Live from './Live.svelte';
-  import PaneSides from './PaneSides.svelte';
+  import LivePicture from './LivePicture.svelte';
   import { pauseOf } from './pause.ts';
   import { writeAvailabilityOf } from './write-availability.ts';
   import { withStranded } from './stranded.ts';
@@ -19,26 +16,18 @@
     readonly name: string;
     /** Null until there is a picture of this cluster. */
     readonly live: LiveCluster | null;
-    readonly textMin: number;
     readonly onopen: () => void;
   };
-  let { cluster, name, live, textMin, onopen }: Props = $props();
+  let { cluster, name, live, onopen }: Props = $props();
 
   const ENDS = ['ok', 'fail', 'info', 'lost'] as const;
   const networkView = $derived(live?.pastView?.networkView ?? live?.networkView ?? null);
   /** The simulation is mutated in place, so this is recomputed whenever the situation is. */
-  const seen = $derived.by(() => {
+  const availability = $derived.by(() => {
     const situation = live?.pastView?.situation ?? live?.situation ?? null;
     const simulation = live?.pastView?.simulation ?? live?.simulation ?? null;
     if (situation === null || simulation === null || networkView === null) return null;
-    const situationView = withStranded(situation, simulation);
-    const { groups } = networkView;
-    return {
-      sides: situationView.sides,
-      availability: writeAvailabilityOf(situationView, groups),
-      sideGroups: sideGroupsOf(groups, situationView.sides).sideGroups,
-      nodeValues: nodeValuesOf(simulation),
-    };
+    return writeAvailabilityOf(withStranded(situation, simulation), networkView.groups);
   });
   const pause = $derived(live === null ? null : pauseOf(live));
   const writes = $derived(cluster.summary?.writes ?? { ok: 0, fail: 0, info: 0, lost: 0 });
@@ -47,27 +36,15 @@
 <section aria-label={name}>
   <h2>
     <button type="button" aria-label={words.openCluster(name)} onclick={onopen}>{name}</button>
-    {#if seen !== null}
+    {#if availability !== null}
       <p>
-        {#each seen.availability.parts as { text, tone }, index (index)}<span class={tone}
-            ><Live {text} /></span
+        {#each availability.parts as { text, tone }, index (index)}<span class={tone}><Live {text} /></span
           >{/each}
       </p>
     {/if}
   </h2>
-  {#if seen !== null}<PaneSides sideGroups={seen.sideGroups} nodeValues={seen.nodeValues} />{:else}<div
-    ></div>{/if}
   <div class="picture">
-    {#if networkView !== null && live !== null}
-      <Cluster
-        {networkView}
-        inFlight={live.pastView === null ? live.inFlight : null}
-        names={live.names}
-        sides={seen?.sides ?? []}
-        nodeValues={seen?.nodeValues ?? null}
-        {textMin}
-      />
-    {/if}
+    {#if live !== null}<LivePicture {live} />{/if}
     {#if pause !== null}<p class="pause"><Live text={pause} /></p>{/if}
   </div>
   <ul aria-label={words.writes}>
@@ -83,7 +60,7 @@
 <style>
   section {
     display: grid;
-    grid-template-rows: auto auto minmax(0, 1fr) auto;
+    grid-template-rows: auto minmax(0, 1fr) auto;
     gap: 1vh;
     min-width: 0;
     min-height: 0;
@@ -125,6 +102,7 @@
   .picture {
     position: relative;
     min-height: 0;
+    font-size: var(--wall-small);
   }
   ul {
     display: grid;

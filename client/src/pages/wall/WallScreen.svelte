@@ -32,7 +32,6 @@
 
   const room = $derived(parseRoomCode(code));
   let wall = $state.raw<WallState | null>(null);
-  let height = $state(720);
 
   $effect(() => {
     if (room === null) return;
@@ -103,7 +102,6 @@
     if (status?.kind === 'refused') return refusalText(status);
     return status?.kind === 'gone' ? goneWords[status.reason] : null;
   });
-  const textMin = $derived(Math.max(20, Math.min(36, height * 0.026)));
   /** Which of several clusters is shown alone. */
   const place = $derived.by(() => {
     const { clusters = [] } = summary ?? {};
@@ -115,11 +113,7 @@
 </script>
 
 <svelte:head><title>{words.title(shown)}</title></svelte:head>
-<svelte:window
-  bind:innerHeight={height}
-  onkeydown={(event) => wall?.onKey(event)}
-  onpointermove={() => wall?.onPointer()}
-/>
+<svelte:window onkeydown={(event) => wall?.onKey(event)} onpointermove={() => wall?.onPointer()} />
 
 <!-- Live text would be left behind by a browser that translates the page; the parts that follow say so themselves. -->
 <div class={['screen', { still: wall?.cursorHidden, one: wall?.view === 'one' }]} translate="no">
@@ -183,7 +177,6 @@
         students={joined}
         code={shown}
         address={newAddress.isNew ? `${words.newAddress}: ${address}` : address}
-        {textMin}
         liveClusterOf={(cluster) => wall?.liveClusterOf(cluster) ?? null}
         onopen={open}
       />
@@ -195,7 +188,6 @@
         {url}
         {address}
         isNew={newAddress.isNew}
-        {textMin}
         {place}
       />
       {#if wall.isLarge}

@@ -1,7 +1,7 @@
 import type { Headline } from '../../../../shared/analysis/situation.ts';
 import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts';
 import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
-import { clusterWords } from '../../diagrams/stage/cluster/words.ts';
+import { clusterWords } from '../../diagrams/status/words.ts';
 import type { ClusterOutcome, Tone } from './headline-style.ts';
 import { wallWords as words } from './words.ts';
 

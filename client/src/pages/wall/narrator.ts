@@ -1,5 +1,5 @@
-import type { GroupView } from '../../diagrams/stage/cluster/groups.ts';
-import { inOrder, sideName } from './side-groups.ts';
+import type { GroupView } from '../../diagrams/status/groups.ts';
+import { inOrder, sideName } from './side-names.ts';
 import { formatList } from '../../text/lists.ts';
 import { writeAvailabilityOf } from './write-availability.ts';
 import type { SituationView } from './stranded.ts';

@@ -1,9 +1,9 @@
 import type { Headline } from '../../../../shared/analysis/situation.ts';
-import type { GroupView } from '../../diagrams/stage/cluster/groups.ts';
-import { headlineTones } from '../../diagrams/stage/cluster/tones.ts';
-import { clusterWords } from '../../diagrams/stage/cluster/words.ts';
-import { whyOf } from '../../diagrams/stage/cluster/late.ts';
-import { inOrder, sideName } from './side-groups.ts';
+import type { GroupView } from '../../diagrams/status/groups.ts';
+import { headlineTones } from '../../diagrams/status/tones.ts';
+import { clusterWords } from '../../diagrams/status/words.ts';
+import { whyOf } from '../../diagrams/status/late.ts';
+import { inOrder, sideName } from './side-names.ts';
 import type { Tone } from './headline-style.ts';
 import type { SideView, SituationView } from './stranded.ts';
 import { formatList } from '../../text/lists.ts';

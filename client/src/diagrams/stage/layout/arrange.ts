@@ -38,6 +38,8 @@ export type Layout = Positions & {
   readonly scale: number;
   /** Where the regions end and the summary begins. */
   readonly floor: number;
+  /** The group of each region; null for nodes without one. */
+  readonly regionNames: readonly (string | null)[];
   /** The coloured area of each region. */
   readonly grounds: readonly Box[];
   /** By the keys of `Elements`. A message's label is left out if there is no room and a sibling has the same. */
@@ -86,6 +88,7 @@ class Arrangement {
       ...positions,
       scale,
       floor: this.#bounds.height,
+      regionNames: elements.regions.map(({ name }) => name),
       grounds,
       borders,
       boxes: this.#boxes,

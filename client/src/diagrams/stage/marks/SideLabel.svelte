@@ -5,7 +5,7 @@
   import NoteLine from '../parts/NoteLine.svelte';
   import ValueChip from '../parts/ValueChip.svelte';
   import { stageWords as words } from '../words.ts';
-  import { swatchesOf, swatchStyle, valuesOf } from './crowd-values.ts';
+  import { swatchesOf, swatchStyle } from './crowd-values.ts';
 
   /** What one side of a partition can do, and the values that `nodes` hold. */
   type Props = {
@@ -17,27 +17,40 @@
 
   const VALUES_MAX = 3;
   const swatches = $derived(swatchesOf(nodes.length === 0 ? [] : cards.values()));
-  const held = $derived.by(() => {
-    const all = nodes.flatMap((node) => cards.get(node) ?? []).flatMap(valuesOf);
-    const countOf = ({ text }: SceneValue): number => all.filter((value) => value.text === text).length;
+  const keys = $derived.by(() => {
+    const holdings = nodes.flatMap((node) => cards.get(node)?.holdings ?? []);
+    return [...new Set(holdings.map(({ key }) => key))].flatMap((key) => {
+      const copies = holdings.filter((holding) => holding.key === key);
+      const values = counted(copies.flatMap((copy) => copy.values.filter(({ isEmpty }) => !isEmpty)));
+      return values.length === 0
+        ? []
+        : [{ key, label: copies.find(({ label }) => label !== null)?.label, values }];
+    });
+  });
+
+  /** The most common first. */
+  function counted(all: readonly SceneValue[]): { value: SceneValue; count: number }[] {
     return all
       .filter((value, i) => all.findIndex(({ text }) => text === value.text) === i)
-      .map((value) => ({ value, count: countOf(value) }))
+      .map((value) => ({ value, count: all.filter(({ text }) => text === value.text).length }))
       .sort((a, b) => b.count - a.count);
-  });
+  }
 </script>
 
 <div class="side" data-side>
-  {#if held.length > 0}
+  {#each keys as { key, label, values } (key)}
     <div class="values">
-      {#each held.slice(0, VALUES_MAX) as { value, count } (value.text)}
-        <span class="value"
-          ><i style={swatchStyle([value], swatches)}></i>{words.times(count)}<ValueChip {value} /></span
-        >
+      {label}
+      {#each values.slice(0, VALUES_MAX) as { value, count } (value.text)}
+        <span class="value">
+          {#if keys.length === 1}<i style={swatchStyle([value], swatches)}></i>{/if}
+          {#if keys.length === 1 || values.length > 1}{words.times(count)}{/if}
+          <span class:large={keys.length === 1 && value.items === null}><ValueChip {value} /></span>
+        </span>
       {/each}
-      {#if held.length > VALUES_MAX}{words.moreValues(held.length - VALUES_MAX)}{/if}
+      {#if values.length > VALUES_MAX}{words.moreValues(values.length - VALUES_MAX)}{/if}
     </div>
-  {/if}
+  {/each}
   {#if meter !== null && nodes.length === 0}<MeterView {meter} isInline />{:else if meter !== null}<NoteLine
       note={meter}
     />{/if}
@@ -65,6 +78,9 @@
   .value {
     gap: 0.25em;
     font-weight: 600;
+  }
+  .large {
+    font-size: 1.5em;
   }
   i {
     width: 1em;

@@ -2,8 +2,8 @@
   import MonitorUp from '@lucide/svelte/icons/monitor-up';
   import { currentEngine } from '../../../../../shared/engine/engines.ts';
   import type { ActClusterSummary } from '../../../../../shared/wire/classroom.ts';
-  import { headlineTones } from '../../../diagrams/stage/cluster/tones.ts';
-  import { clusterWords } from '../../../diagrams/stage/cluster/words.ts';
+  import { headlineTones } from '../../../diagrams/status/tones.ts';
+  import { clusterWords } from '../../../diagrams/status/words.ts';
   import { setupWords } from '../../../features/cluster-setup/words.ts';
   import { actWords } from './words.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { clusterWords } from '../../../diagrams/stage/cluster/words.ts';
+  import { clusterWords } from '../../../diagrams/status/words.ts';
   import { rosterWords } from '../people/words.ts';
   import { nodeWords } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';

@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import type { Simulation } from '../../../../../shared/engine/api.ts';
-  import type { NetworkView } from '../../../diagrams/stage/cluster/network-view.ts';
+  import type { NetworkView } from '../../../diagrams/status/network-view.ts';
   import { spacetimeWords as words } from '../../../diagrams/spacetime/words.ts';
   import { exactTime } from '../../../text/format.ts';
   import { everyFrame } from '../../../ui/frames.ts';

@@ -1,7 +1,9 @@
 <script lang="ts">
   import type { NodeId } from '../../../../../shared/sim/operation.ts';
-  import Cluster from '../../../diagrams/stage/cluster/Cluster.svelte';
-  import type { BundleView } from '../../../diagrams/stage/cluster/bundles.ts';
+  import LinkControls from '../../../diagrams/stage/live/LinkControls.svelte';
+  import LiveStage from '../../../diagrams/stage/live/LiveStage.svelte';
+  import NodeControls from '../../../diagrams/stage/live/NodeControls.svelte';
+  import type { BundleView } from '../../../diagrams/status/bundles.ts';
   import { consoleWords } from '../words.ts';
   import Refused from './Refused.svelte';
   import Button from '../../../ui/Button.svelte';
@@ -13,7 +15,7 @@
   const control = 'picture';
   const isOver = $derived(clusterConsole.class?.ended ?? false);
 
-  const networkView = $derived(clusterConsole.networkView);
+  const { networkView, live, names } = $derived(clusterConsole);
 
   function link(from: string, to: string, oneWay: boolean, state: BundleView['state']): void {
     const links = { from: clusterConsole.sideOf(from), to: clusterConsole.sideOf(to), oneWay };
@@ -22,28 +24,31 @@
   }
 
   function move(node: NodeId, group: string): void {
-    if (group !== '') void clusterConsole.commands.send(control, { kind: 'move', node, group });
+    void clusterConsole.commands.send(control, { kind: 'move', node, group });
   }
 </script>
 
 <section class="frame" aria-label={consoleWords.picture}>
-  {#if networkView === null}
+  {#if networkView === null || live.simulation === null}
     <p>{consoleWords.notReady}</p>
   {:else}
     <!-- A rendering error must not take down the console of a running class. -->
     <svelte:boundary onerror={(error: unknown) => console.error(error)}>
-      <Cluster
-        {networkView}
-        inFlight={clusterConsole.live.inFlight}
-        names={clusterConsole.names}
-        sides={clusterConsole.live.situation?.sides ?? []}
-        selected={clusterConsole.selected}
-        interactive={!isOver}
-        isCut={(from: NodeId, to: NodeId) => clusterConsole.live.simulation?.world.isCut(from, to) ?? false}
-        onselect={(node: NodeId | null) => clusterConsole.select(node)}
-        onmove={move}
-        onlink={link}
-      />
+      <LiveStage simulation={live.simulation} trace={live.trace} revision={live.situation} {names}>
+        {#snippet children(layout)}
+          {#if !isOver}
+            <LinkControls {layout} {networkView} onlink={link} />
+            <NodeControls
+              {layout}
+              {networkView}
+              {names}
+              selected={clusterConsole.selected}
+              onselect={(node: NodeId | null) => clusterConsole.select(node)}
+              onmove={move}
+            />
+          {/if}
+        {/snippet}
+      </LiveStage>
       {#snippet failed(_error: unknown, reset: () => void)}
         <p class="failed">
           {consoleWords.pictureFailed}

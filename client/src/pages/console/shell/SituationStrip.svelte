@@ -8,10 +8,10 @@
   import RefreshCw from '@lucide/svelte/icons/refresh-cw';
   import Split from '@lucide/svelte/icons/split';
   import type { Headline, SideReport, Situation } from '../../../../../shared/analysis/situation.ts';
-  import KeyServices from '../../../diagrams/stage/cluster/KeyServices.svelte';
-  import { headlineTones as tones } from '../../../diagrams/stage/cluster/tones.ts';
-  import { whyOf } from '../../../diagrams/stage/cluster/late.ts';
-  import { clusterWords } from '../../../diagrams/stage/cluster/words.ts';
+  import KeyServices from '../../../diagrams/status/KeyServices.svelte';
+  import { headlineTones as tones } from '../../../diagrams/status/tones.ts';
+  import { whyOf } from '../../../diagrams/status/late.ts';
+  import { clusterWords } from '../../../diagrams/status/words.ts';
   import { sentence } from '../../../text/format.ts';
   import { sideName } from '../../../text/faults.ts';
   import { situationWords } from '../words.ts';

@@ -23,8 +23,6 @@ export function describeState(node: NodeView): string[] {
   if (node.siblings > 0) parts.push(words.conflict(node.siblings));
   if (node.seat === 'bot') parts.push(words.bot);
   if (node.seat === 'away') parts.push(words.away);
-  if (node.known === 'never') parts.push(words.neverHeard);
-  if (node.known === 'old') parts.push(words.oldNews);
   return parts;
 }
 

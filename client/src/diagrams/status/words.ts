@@ -1,18 +1,12 @@
-import { common } from '../../../text/common.ts';
-import { counted } from '../../../text/format.ts';
-import type { Headline } from '../../../../../shared/analysis/situation.ts';
-import type { KeyService } from '../../../../../shared/systems/system.ts';
-
-const NODES = { one: 'node', other: 'nodes' };
+import { common } from '../../text/common.ts';
+import { counted } from '../../text/format.ts';
+import type { Headline } from '../../../../shared/analysis/situation.ts';
+import type { KeyService } from '../../../../shared/systems/system.ts';
 
 /** Words of the cluster picture. */
 export const clusterWords = {
   title: 'The cluster',
-  /** Spoken instead of the picture. */
-  asText: 'The cluster as text',
   group: (name: string): string => (name === '' ? common.noGroup : common.group(name)),
-  groupWithCount: (name: string, count: number): string =>
-    `${clusterWords.group(name)}, ${counted(count, NODES)}`,
   role: (role: string): string => ROLES[role] ?? role,
   crashed: 'crashed',
   paused: 'paused',
@@ -22,14 +16,7 @@ export const clusterWords = {
   conflict: (values: number): string => `holds ${values} conflicting values`,
   term: (term: number): string => `term ${term}`,
   bot: 'bot',
-  neverHeard: 'never heard from',
-  oldNews: 'not heard from recently',
   moveHint: 'Use the arrow keys to select a node, and Shift with an arrow key to move it to another group.',
-
-  /** Keys that nobody has written. */
-  nothing: 'nothing yet',
-  empty: 'empty',
-  free: 'free',
 
   cut: 'CUT',
   links: (a: string, b: string): string => `Links between ${a} and ${b}`,
@@ -41,7 +28,6 @@ export const clusterWords = {
     partly: 'partly cut',
   },
   oneWay: (from: string, to: string): string => `one way only, from ${from} to ${to}`,
-  oneWayShort: 'one way',
   openLinks: (open: number, links: number): string =>
     `${open} of ${counted(links, { one: 'link', other: 'links' })}`,
   /** Messages that a cut keeps back. */

@@ -1,6 +1,6 @@
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import type { World } from '../../../../../shared/engine/api.ts';
-import type { Header } from '../../../../../shared/engine/header.ts';
+import type { NodeId } from '../../../../shared/sim/operation.ts';
+import type { World } from '../../../../shared/engine/api.ts';
+import type { Header } from '../../../../shared/engine/header.ts';
 import type { GroupView } from './groups.ts';
 
 /** All links between two groups, drawn as one. */

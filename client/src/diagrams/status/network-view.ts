@@ -1,6 +1,6 @@
-import { keysOf, type Table } from '../../../../../shared/base/table.ts';
-import type { Simulation, World } from '../../../../../shared/engine/api.ts';
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import { keysOf, type Table } from '../../../../shared/base/table.ts';
+import type { Simulation, World } from '../../../../shared/engine/api.ts';
+import type { NodeId } from '../../../../shared/sim/operation.ts';
 import { bundlesOf, faultsKey, isIsolated, withWaiting, type BundleView } from './bundles.ts';
 import { groupsOf, type GroupView } from './groups.ts';
 
@@ -19,8 +19,6 @@ export type NodeView = {
   readonly isolated: boolean;
   /** The node's student, or a bot. `away`: the student's real browser is lost, which is no part of the exercise. */
   readonly seat: 'bot' | 'here' | 'away';
-  /** How sure the node's state is: `sure` in the true picture; in a node's own view, how long ago it was heard. */
-  readonly known: 'sure' | 'recent' | 'old' | 'never';
 };
 
 /**
@@ -74,7 +72,6 @@ function drawNode({ world, class: lesson }: Run, id: NodeId, group: number, isol
     siblings: mostSiblings(world, id),
     isolated,
     seat: seat === undefined || seat.by === 'bot' ? 'bot' : seat.is,
-    known: 'sure',
   };
 }
 

@@ -1,5 +1,5 @@
-import type { Situation } from '../../../../../shared/analysis/situation.ts';
-import { sentence } from '../../../text/format.ts';
+import type { Situation } from '../../../../shared/analysis/situation.ts';
+import { sentence } from '../../text/format.ts';
 import { clusterWords as words } from './words.ts';
 
 /** A shorter wait is over before anybody has read of it. Virtual milliseconds. */

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import type { Layout } from './layout.ts';
+import type { Point } from '../layout/geometry.ts';
 
 type Direction = 'left' | 'right' | 'up' | 'down';
 
@@ -27,16 +27,20 @@ export function directionOfKey(key: string): Direction | null {
 }
 
 /** The node that an arrow key goes to: the nearest in that direction, counting sideways distance double. */
-export function neighbour(layout: Layout, from: NodeId, direction: Direction): NodeId | null {
-  const start = layout.spots.get(from);
+export function neighbour(
+  points: ReadonlyMap<NodeId, Point>,
+  from: NodeId,
+  direction: Direction,
+): NodeId | null {
+  const start = points.get(from);
   if (start === undefined) return null;
   const [x, y] = VECTORS[direction];
   let best: { node: NodeId; distance: number } | null = null;
-  for (const [node, spot] of layout.spots) {
+  for (const [node, spot] of points) {
     const along = (spot.x - start.x) * x + (spot.y - start.y) * y;
     const across = Math.abs((spot.x - start.x) * y) + Math.abs((spot.y - start.y) * x);
     // Beyond 60 degrees to the side, a node is not in that direction at all.
-    if (node === from || along <= 0.5 || across > along * 1.75) continue;
+    if (node === from || along <= 0.05 || across > along * 1.75) continue;
     const distance = along + 2 * across;
     if (best === null || distance < best.distance) best = { node, distance };
   }

@@ -1,10 +1,8 @@
-import type { ViewChoice } from './view-choice.ts';
+import type { ViewChoice } from './views.ts';
 
-export const pictureWords = {
-  explain: 'Show',
-  noView: 'Messages',
+export const liveStageWords = {
+  show: 'Show',
   views: {
-    auto: 'How this system works',
     copies: 'Copies',
     quorum: 'Quorums',
     clocks: 'Timestamps',
@@ -16,8 +14,5 @@ export const pictureWords = {
     availability: 'Availability',
     latency: 'Latency',
     seats: 'Seats sold',
-    accounts: 'Accounts and guesses',
-    votes: 'Votes by hand',
-    timeline: 'Timeline',
   } satisfies Record<ViewChoice, string>,
 };

@@ -1,17 +1,17 @@
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import type { Spot } from './ring.ts';
+import type { Point } from '../layout/geometry.ts';
 
 /** A pointer that moved less than this has clicked. */
 const THRESHOLD = 6;
 
-/** A node being dragged: where it is now, and over which group. */
-type Dragged = { readonly node: NodeId; readonly spot: Spot; readonly over: number | null };
+/** A node being dragged: where it is now, and over which region; -1 for none. */
+type Dragged = { readonly node: NodeId; readonly spot: Point; readonly over: number };
 
 /** The picture on which a drag happens, as far as the drag needs it. */
 interface DragHost {
   /** A place in the window as a place on the picture. */
-  spotOf(event: PointerEvent): Spot;
-  groupAt(spot: Spot): number | null;
+  spotOf(event: PointerEvent): Point;
+  groupAt(spot: Point): number;
   drop(node: NodeId, group: number): void;
 }
 
@@ -44,7 +44,7 @@ export class Drag {
     const dragged = this.now;
     this.cancel();
     if (dragged === null) return false;
-    if (dragged.over !== null) this.#host.drop(dragged.node, dragged.over);
+    this.#host.drop(dragged.node, dragged.over);
     return true;
   }
 

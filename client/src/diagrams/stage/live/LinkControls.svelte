@@ -1,0 +1,89 @@
+<script lang="ts">
+  import Cable from '@lucide/svelte/icons/cable';
+  import Scissors from '@lucide/svelte/icons/scissors';
+  import type { BundleView } from '../../status/bundles.ts';
+  import { describeBundle } from '../../status/describe.ts';
+  import type { NetworkView } from '../../status/network-view.ts';
+  import { clusterWords as words } from '../../status/words.ts';
+  import type { Layout } from '../layout/arrange.ts';
+  import { distance, heading, moved, reach, type Point } from '../layout/geometry.ts';
+
+  /** A button between each two groups of a stage, which cuts or heals their links. */
+  type Props = {
+    readonly layout: Layout;
+    readonly networkView: NetworkView;
+    /** With Shift it is one way, away from the side on which it was pressed. `state`: before the press. */
+    readonly onlink: (from: string, to: string, oneWay: boolean, state: BundleView['state']) => void;
+  };
+  const { layout, networkView, onlink }: Props = $props();
+
+  const SIZE = 2.2;
+  const links = $derived.by(() => {
+    const taken: Point[] = [];
+    return networkView.bundles.flatMap((bundle) => {
+      const [a = '', b = ''] = [bundle.a, bundle.b].map((group) => networkView.groups[group]?.name);
+      const [from, to] = [a, b].map(
+        (name) => layout.tiles[layout.regionNames.indexOf(name === '' ? null : name)],
+      );
+      if (from === undefined || to === undefined) return [];
+      const { ahead } = heading(from, to);
+      let point = moved(from, ahead, reach(from, from, ahead));
+      // The diagonals of four groups meet in one point.
+      while (taken.some((other) => distance(other, point) < SIZE)) point = moved(point, ahead, -SIZE / 2);
+      taken.push(point);
+      return [{ bundle, a, b, point, ahead }];
+    });
+  });
+
+  function press(
+    event: MouseEvent & { currentTarget: HTMLElement },
+    { bundle, a, b, ahead }: (typeof links)[number],
+  ): void {
+    const { left, top, width, height } = event.currentTarget.getBoundingClientRect();
+    const along = (event.clientX - left - width / 2) * ahead.x + (event.clientY - top - height / 2) * ahead.y;
+    if (event.shiftKey && along > 1) onlink(b, a, true, bundle.state);
+    else onlink(a, b, event.shiftKey, bundle.state);
+  }
+
+  function onkeydown(event: KeyboardEvent, { bundle, a, b }: (typeof links)[number]): void {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    onlink(a, b, event.shiftKey, bundle.state);
+    // The page has shortcuts on some of these keys.
+    event.preventDefault();
+    event.stopPropagation();
+  }
+</script>
+
+{#each links as link (`${link.a} ${link.b}`)}
+  {@const isUp = link.bundle.state === 'up'}
+  {@const label = `${describeBundle(link.bundle, networkView)}. ${isUp ? words.pressToCut : words.pressToHeal}`}
+  <button
+    type="button"
+    aria-label={label}
+    title={label}
+    style="translate: calc({link.point.x}em - 50%) calc({link.point
+      .y}em - 50%); width: {SIZE}em; height: {SIZE}em"
+    onclick={(event) => press(event, link)}
+    onkeydown={(event) => onkeydown(event, link)}
+  >
+    {#if isUp}<Scissors size="1.2em" />{:else}<Cable size="1.2em" />{/if}
+  </button>
+{/each}
+
+<style>
+  button {
+    position: absolute;
+    top: 0;
+    left: 0;
+    z-index: 4;
+    display: grid;
+    place-items: center;
+    padding: 0;
+    border: 0.1em solid var(--line-strong);
+    border-radius: 50%;
+    background: var(--surface);
+    color: var(--ink);
+    font: inherit;
+    cursor: pointer;
+  }
+</style>

@@ -4,6 +4,7 @@ import type { NodeId } from '../sim/operation.ts';
 import type { ReplicaView } from '../sim/protocol.ts';
 import { MAIN } from '../systems/stores/parts.ts';
 import { holdingsOf, logCells, reportOf } from './holdings.ts';
+import { deposedNotes } from './live.ts';
 import type { LogEntry, Note, SceneNode, SceneRequest } from './model.ts';
 import type { Overlay } from './overlay.ts';
 import type { Subject } from './subject.ts';
@@ -34,7 +35,11 @@ export function sceneNode(
     log: loggedOnly(subject, node),
     meter: null,
     ...detail,
-    notes: [...notes, ...subject.options.planned.flatMap((command) => plannedNote(subject, command, node))],
+    notes: [
+      ...deposedNotes(subject, node),
+      ...notes,
+      ...subject.options.planned.flatMap((command) => plannedNote(subject, command, node)),
+    ],
     requests,
   };
 }

@@ -1,12 +1,12 @@
 import { lostLately } from '../analysis/lost-writes.ts';
 import { equal } from '../base/json.ts';
-import { keysOf, lookUp } from '../base/table.ts';
 import type { FailureCause } from '../describe/failure.ts';
 import { outcomeOf, type RequestOutcome } from '../describe/outcome.ts';
 import { outcomeLabel } from '../describe/outcome-words.ts';
 import { requestLabel } from '../describe/request-words.ts';
 import type { NodeId, OperationRecord, OperationRequest } from '../sim/operation.ts';
 import { readAnomaly, valuesRead } from './anomalies.ts';
+import { followedRequests, isReplaced } from './live.ts';
 import type { SceneOutcome, SceneRequest } from './model.ts';
 import type { Overlay } from './overlay.ts';
 import type { Subject } from './subject.ts';
@@ -22,8 +22,6 @@ const REQUESTS_MAX = 6;
 const LINES_MAX = 8;
 /** A request that took this long says so, in any view. Milliseconds. */
 export const SLOW = 5000;
-/** Live play follows this many requests. With more than `calmMax` recent ones, it takes the first of each time slot. */
-const LIVE = { requests: 3, calmMax: 8, slotMs: 2000 };
 const NO_REPLY: readonly FailureCause[] = ['timeout', 'disconnected'];
 
 type Sent = { readonly node: NodeId; readonly at: number; readonly request: SceneRequest };
@@ -39,7 +37,7 @@ export function requestsOf(subject: Subject, overlay: Overlay): Map<NodeId, Scen
   // Requests sent at the same instant share their place in the order.
   const times = [...new Set(chosen.map(({ at }) => at))];
   for (const { node, at, request } of chosen) {
-    const order = times.length > 1 ? times.indexOf(at) + 1 : null;
+    const order = times.length > 1 && subject.options.isLive !== true ? times.indexOf(at) + 1 : null;
     byNode.set(node, [...(byNode.get(node) ?? []), { ...request, order }]);
   }
   return byNode;
@@ -79,14 +77,15 @@ export function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
       : simulation.world.operations;
   const isCurrent = ({ invoked, returned }: OperationRecord): boolean =>
     invoked >= options.since || returned === null || returned > options.since;
-  const operations =
-    options.isLive === true
-      ? followedRequests(subject)
-      : candidates
-          .slice(-CANDIDATES_MAX)
-          .filter((operation) => operation.kind !== 'lead' && isCurrent(operation));
-  const hasUpdates = operations.some(({ kind, class: outcome }) => kind !== 'read' && outcome === 'ok');
+  const isLive = options.isLive === true;
+  const current = candidates
+    .slice(-CANDIDATES_MAX)
+    .filter((operation) => operation.kind !== 'lead' && isCurrent(operation));
+  const hasUpdates = (isLive ? subject.history : current).some(
+    ({ kind, class: outcome }) => kind !== 'read' && outcome === 'ok',
+  );
   const lost = hasUpdates ? lostLately(simulation) : new Set<string>();
+  const operations = isLive ? followedRequests(subject, lost) : current;
   const drawnBefore = (options.earlier ?? []).flatMap(({ groups }) =>
     groups.flatMap(({ nodes }) => nodes.flatMap(({ requests }) => requests)),
   );
@@ -105,6 +104,8 @@ export function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
     // Background load repeats the story's reads all the time. Only those with an anomaly are worth drawing.
     if (overlay.hidesLoad === true && kind === 'read' && story?.isRepeat === true && anomaly === null)
       return [];
+    const text = outcomeText(operation, outcome, detail.meter?.kind === 'bar');
+    const isPlain = anomaly === null && detail.anomaly == null;
     const request: SceneRequest = {
       id,
       sender: subject.label(node),
@@ -114,7 +115,7 @@ export function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
       timing: { sentAt: operation.invoked, ms: (operation.returned ?? simulation.now) - operation.invoked },
       fate: payloadFate(outcome),
       outcomeKind: outcome.kind,
-      outcome: outcomeText(operation, outcome, detail.meter?.kind === 'bar'),
+      outcome: isPlain && isReplaced(subject, operation) ? words.replaced(text) : text,
       got: hasRead ? shownValues(subject, operation.key, valuesRead(operation)) : [],
       anomaly: anomaly ?? detail.anomaly ?? null,
       notes: detail.notes ?? [],
@@ -122,26 +123,6 @@ export function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
     };
     return [{ node, at: operation.invoked, request }];
   });
-}
-
-/** In live play: the latest few requests of students, or of bots if the cluster has no students. */
-function followedRequests({ simulation, history, options }: Subject): OperationRecord[] {
-  const { seats } = simulation.class;
-  const students = new Set(keysOf(seats).filter((node) => lookUp(seats, node)?.by === 'student'));
-  const isFollowed = (node: NodeId): boolean => students.size === 0 || students.has(node);
-  const recent = history.filter(
-    ({ node, returned }) => isFollowed(node) && (returned ?? Infinity) > options.since,
-  );
-  // In a busy class, taking the very latest would replace each request before it can be read.
-  const slotOf = (operation?: OperationRecord): number =>
-    Math.floor((operation?.invoked ?? -Infinity) / LIVE.slotMs);
-  const isBusy = recent.length > LIVE.calmMax;
-  const latest = recent.filter((one, i) => !isBusy || slotOf(one) !== slotOf(recent[i - 1]));
-  // A write may be lost long after it was confirmed, and that is what the class is waiting for.
-  const lost = lostLately(simulation);
-  const lastLost = history.findLast(({ id, node }) => lost.has(id) && isFollowed(node));
-  const followed = [...latest.slice(lastLost === undefined ? -LIVE.requests : 1 - LIVE.requests), lastLost];
-  return history.filter((operation) => followed.includes(operation));
 }
 
 export function plannedRequests(subject: Subject): Sent[] {

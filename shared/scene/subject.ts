@@ -10,12 +10,15 @@ import {
   type OperationRecord,
 } from '../sim/operation.ts';
 import type { ReplicaView } from '../sim/protocol.ts';
-import type { Workload } from '../workloads/workload.ts';
+import { keysOfWorkload, type Workload } from '../workloads/workload.ts';
 import type { SceneOptions } from './model.ts';
 
 /** Only the latest operations are examined, so that a picture of a long run stays cheap. */
 const HISTORY_MAX = 500;
 const KEYS_MAX = 3;
+const LIVE_KEYS_MAX = 6;
+/** Workloads whose keys belong together: a balance says something only beside the others. */
+const WHOLE: readonly OperationKind[] = ['transfer', 'reserve', 'checkout'];
 
 /** The cluster that a picture is drawn of, with the look-ups that its parts share. */
 export class Subject {
@@ -38,7 +41,12 @@ export class Subject {
     this.options = options;
     this.history = dataOperations(simulation.world.operations.slice(-HISTORY_MAX));
     this.isHistoryComplete = simulation.world.operations.length <= HISTORY_MAX;
-    this.keys = options.view?.keys ?? namedKeys(this.history, options) ?? firstKey(simulation.plan.workload);
+    const { workload } = simulation.plan;
+    this.keys =
+      options.view?.keys ??
+      (options.isLive === true
+        ? liveKeys(this.history, workload)
+        : (namedKeys(this.history, options) ?? firstKey(workload)));
     // A lesson's runs can have different nodes. A choice that names none of this run's does not apply to it.
     const chosen = simulation.world.nodes.filter((node) => options.view?.nodes?.includes(node) === true);
     this.nodes = new Set(chosen.length > 0 ? chosen : simulation.world.nodes);
@@ -97,6 +105,21 @@ function isLocking(kind: OperationKind): boolean {
 
 function firstKey({ offers }: Workload): readonly string[] {
   return offers.find(({ kind }) => !isLocking(kind))?.keys.slice(0, 1) ?? [];
+}
+
+/** The keys in use, in an order that requests do not change. Beyond the limit, those that were named last. */
+function liveKeys(history: readonly OperationRecord[], workload: Workload): string[] {
+  const offered = keysOfWorkload(workload);
+  const isWhole = WHOLE.some((kind) => kind === workload.offers[0]?.kind);
+  const named = history.filter(({ kind }) => kind !== 'read').map(({ key }) => key);
+  const used = [...new Set([...named.reverse(), ...(isWhole ? offered : offered.slice(0, 1))])].slice(
+    0,
+    LIVE_KEYS_MAX,
+  );
+  return [
+    ...offered.filter((key) => used.includes(key)),
+    ...used.filter((key) => !offered.includes(key)).sort(),
+  ];
 }
 
 /** The keys that were named last, in the order in which they first came up; null before the first request. */

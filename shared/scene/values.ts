@@ -16,6 +16,8 @@ export function shownValues(subject: Subject, key: string, stored: readonly Stor
   const values = stored.length === 0 ? [null] : stored;
   const shown = values.slice(0, SIBLINGS_MAX).map((held): SceneValue => {
     const value = shownValue(held ?? openingValue(workload, key), thing === 'cart');
+    const isLock = workload.offers.some(({ kind, keys }) => kind === 'lock' && keys.includes(key));
+    if (isLock && value.isEmpty) return { ...value, text: words.seats.free };
     if (thing === undefined) return value;
     if (value.isEmpty) return { ...value, thing, ...(thing === 'seat' ? { text: words.seats.free } : {}) };
     if (value.items === null) return thing === 'cart' || thing === 'chat' ? value : { ...value, thing };

@@ -3,30 +3,30 @@ import { onMeasuredPage } from './support/page.ts';
 
 /** What a run of the picture showed. */
 type Figures = {
-  /** Messages drawn on average. */
-  readonly messages: number;
+  /** Arrows drawn on average. */
+  readonly arrows: number;
   readonly fps: number;
   /** The longest frame, milliseconds. */
   readonly slowest: number;
 };
 
-const SIZES = [40, 300];
+const SIZES = [30, 300];
 
-/** The cluster picture as a class of 300 sees it, with the run replayed on the same page. */
+/** The wall's stage for a partitioned etcd cluster that takes writes, simulated on the same page. */
 export const picture: Bench = {
   name: 'picture',
-  text: 'The cluster animation in Chromium without a GPU',
+  text: 'The live stage in Chromium without a GPU',
   async run() {
     const figures = await onMeasuredPage<Figures>(async (measure) => {
-      const measured: Figures[] = [];
+      const measured = [];
       for (const nodes of SIZES) measured.push(await measure(`nodes=${nodes}`));
       return measured;
     });
-    return figures.map(({ messages, fps, slowest }, index): Row => ({
+    return figures.map(({ arrows, fps, slowest, cpuShare }, index): Row => ({
       figure: `${SIZES[index]} nodes`,
       value: Math.round(fps * 10) / 10,
       unit: 'frames/s',
-      note: `${Math.round(messages)} messages drawn, longest frame ${Math.round(slowest)} ms`,
+      note: `${Math.round(arrows)} arrows drawn, ${((cpuShare * 1000) / fps).toFixed(1)} ms of main-thread CPU per frame, longest frame ${Math.round(slowest)} ms`,
     }));
   },
 };

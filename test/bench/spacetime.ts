@@ -22,7 +22,7 @@ export const spacetime: Bench = {
   text: 'The space-time diagram in Chromium without a GPU',
   async run() {
     const figures = await onMeasuredPage<Figures>(async (measure) => {
-      const measured: Figures[] = [];
+      const measured = [];
       for (const span of WINDOWS) measured.push(await measure(`diagram=${span}`));
       return measured;
     });

@@ -1,20 +1,13 @@
-import { fireEvent, render, screen, within } from '@testing-library/svelte';
-import { beforeAll, describe, expect, test, vi } from 'vitest';
-import Cluster from '../../client/src/diagrams/stage/cluster/Cluster.svelte';
+import { fireEvent, render, screen } from '@testing-library/svelte';
+import { describe, expect, test, vi } from 'vitest';
+import LiveStage from '../../client/src/diagrams/stage/live/LiveStage.svelte';
 import { whyOf } from '../../client/src/diagrams/status/late.ts';
-import { InFlight } from '../../client/src/diagrams/stage/cluster/in-flight.ts';
-import { networkViewOf, type NetworkView } from '../../client/src/diagrams/status/network-view.ts';
+import { networkViewOf } from '../../client/src/diagrams/status/network-view.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import { assess } from '../../shared/analysis/situation.ts';
 import type { Command } from '../../shared/engine/command.ts';
 import { Simulation } from '../../shared/engine/simulation.ts';
-
-beforeAll(() => {
-  // The test's page has no layout; the picture takes its size from one.
-  for (const side of ['clientWidth', 'clientHeight'] as const) {
-    Object.defineProperty(HTMLElement.prototype, side, { configurable: true, value: 800 });
-  }
-});
+import LiveConsole from './LiveConsole.svelte';
 
 function simulationAfter(...commands: Command[]): Simulation {
   const simulation = new Simulation({
@@ -107,26 +100,26 @@ describe('the picture as data', () => {
 });
 
 describe('the picture on the page', () => {
-  function show(networkView: NetworkView, props: object = {}): void {
-    render(Cluster, { networkView, interactive: true, ...props });
+  function show(simulation: Simulation, props: object = {}): void {
+    render(LiveConsole, { simulation, ...props });
   }
 
   test('every node has a name that says all that its signs say', () => {
     const simulation = simulationAfter(CUT);
     const leader = simulation.world.leader ?? '';
-    show(networkViewOf(simulation));
+    show(simulation);
     const group = ['n4', 'n5'].includes(leader) ? 'B' : 'A';
     const name = new RegExp(`^${leader}, Group ${group}, leader, term \\d+, bot$`);
     expect(screen.getByRole('button', { name })).toBeTruthy();
   });
 
   test('one node is in the tab order, arrows go to the others', async () => {
-    show(networkViewOf(simulationAfter()));
+    show(simulationAfter());
     const nodes = screen.getAllByRole('button', { name: /^n\d/ });
     expect(nodes.filter((node) => node.getAttribute('tabindex') === '0')).toHaveLength(1);
     const first = nodes.find((node) => node.getAttribute('tabindex') === '0');
     first?.focus();
-    await fireEvent.keyDown(first!, { key: 'ArrowDown' });
+    await fireEvent.keyDown(first!, { key: 'ArrowRight' });
     expect(document.activeElement).not.toBe(first);
     expect(document.activeElement?.getAttribute('tabindex')).toBe('0');
   });
@@ -134,7 +127,7 @@ describe('the picture on the page', () => {
   test('Enter chooses a node; Shift and an arrow move it to the next group', async () => {
     const onselect = vi.fn();
     const onmove = vi.fn();
-    show(networkViewOf(simulationAfter()), { onselect, onmove });
+    show(simulationAfter(), { onselect, onmove });
     const node = screen.getByRole('button', { name: /^n1,/ });
     await fireEvent.keyDown(node, { key: 'Enter' });
     expect(onselect).toHaveBeenCalledWith('n1');
@@ -144,7 +137,7 @@ describe('the picture on the page', () => {
 
   test('a bundle is a button that says its state; Shift means one way', async () => {
     const onlink = vi.fn();
-    show(networkViewOf(simulationAfter()), { onlink });
+    show(simulationAfter(), { onlink });
     const bundle = screen.getByRole('button', { name: /Links between Group A and Group B: up/ });
     await fireEvent.keyDown(bundle, { key: 'Enter' });
     expect(onlink).toHaveBeenLastCalledWith('A', 'B', false, 'up');
@@ -152,31 +145,37 @@ describe('the picture on the page', () => {
     expect(onlink).toHaveBeenLastCalledWith('A', 'B', true, 'up');
   });
 
+  function wall(simulation: Simulation, names = {}): string {
+    render(LiveStage, { simulation, trace: null, revision: 0, names });
+    return screen.getByRole('img', { name: /Group A/ }).getAttribute('aria-label') ?? '';
+  }
+
   test('the same is there as text, with what each side can do', () => {
-    const simulation = simulationAfter(CUT);
-    show(networkViewOf(simulation), { sides: assess(simulation).sides, names: { n5: 'Ana' } });
-    const twin = within(screen.getByRole('region', { name: 'The cluster as text' }));
-    expect(twin.getByText('Links between Group A and Group B: cut')).toBeTruthy();
-    expect(twin.getByText('Group A, 3 nodes')).toBeTruthy();
-    expect(twin.getByText(/^n5, Ana/)).toBeTruthy();
+    const text = wall(simulationAfter(CUT), { n5: 'Ana' });
+    for (const part of ['Between Group A and Group B: partition', 'Group A, 3 of 5: majority', 'Ana: '])
+      expect(text).toContain(part);
   });
 
-  test('messages pass under the names of nodes and groups, and over the links', () => {
-    const { container } = render(Cluster, {
-      networkView: networkViewOf(simulationAfter()),
-      inFlight: new InFlight(),
-    });
-    const order = [...container.querySelectorAll('.tube, canvas, .label, .node')].map((part) =>
-      part.tagName === 'CANVAS' ? 'messages' : (part.classList[0] ?? ''),
+  test('a slow and lossy link is labelled', () => {
+    const links = { from: { group: 'A' }, to: { group: 'B' }, oneWay: false };
+    wall(simulationAfter({ kind: 'link', ...links, delay: 210, jitter: 5, loss: 300_000 }));
+    expect(screen.getByText('210 ms, 30% lost')).toBeTruthy();
+  });
+
+  test('a student who is really offline is marked', () => {
+    wall(
+      simulationAfter(
+        { kind: 'seat', node: 'n3', by: 'student' },
+        { kind: 'presence', node: 'n3', is: 'away' },
+      ),
     );
-    expect(order.indexOf('messages')).toBeGreaterThan(order.lastIndexOf('tube'));
-    for (const named of ['label', 'node'])
-      expect(order.indexOf(named)).toBeGreaterThan(order.indexOf('messages'));
+    expect(screen.getAllByRole('img', { name: /offline/ })).toEqual([
+      screen.getByLabelText('n3: student offline'),
+    ]);
   });
 
   test('on a wall nothing can be focused', () => {
-    render(Cluster, { networkView: networkViewOf(simulationAfter()) });
-    expect(screen.getByRole('img', { name: 'The cluster' })).toBeTruthy();
+    wall(simulationAfter());
     expect(screen.queryAllByRole('button')).toEqual([]);
   });
 });

@@ -148,7 +148,8 @@ test('what a node knows is its own replica and whom it heard from, never a cut',
   run.seek(20_000);
   expect(run.networkView?.bundles[0]?.state).toBe('cut');
   const knowledge = run.knowledge;
-  expect(knowledge?.networkView.bundles).toEqual([]);
+  expect(knowledge?.scene.links).toEqual([]);
+  expect(knowledge?.scene.groups).toHaveLength(1);
   const heard = new Map(knowledge?.heard.map(({ node, ago }) => [node, ago]));
   expect(heard.get('n5')).toBeLessThan(5000);
   expect(heard.get('n1')).toBeNull();

@@ -16,11 +16,8 @@ import OperationList from '../../client/src/pages/console/operations/OperationLi
 import OperationTable from '../../client/src/pages/replay/OperationTable.svelte';
 import RequestOutcome from '../../client/src/pages/student/lesson/RequestOutcome.svelte';
 import Operation from '../../client/src/pages/student/Operation.svelte';
-import { requestLinesOf } from '../../client/src/pages/wall/request-lines.ts';
-import RequestLines from '../../client/src/pages/wall/RequestLines.svelte';
 import { questionWords } from '../../client/src/text/questions.ts';
 import type { OutcomeKind } from '../../shared/describe/outcome.ts';
-import { valuesOf, valuesText } from '../../shared/describe/values.ts';
 import type { Simulation } from '../../shared/engine/api.ts';
 import { addEngine, missingEngine } from '../../shared/engine/engines.ts';
 import { adopt, RELEASED, type Released } from '../../shared/engine/released.ts';
@@ -28,7 +25,7 @@ import { endOf } from '../../shared/recording/recording.ts';
 import { Replay } from '../../shared/recording/replay.ts';
 import { requestsOf } from '../../shared/scene/requests.ts';
 import { Subject } from '../../shared/scene/subject.ts';
-import { isAdministration, type OperationRecord } from '../../shared/sim/operation.ts';
+import type { OperationRecord } from '../../shared/sim/operation.ts';
 import { DecidingRequest, describeOperation } from '../../shared/teaching/deciding-request.ts';
 import { evidenceLine } from '../../shared/teaching/slide-text.ts';
 import { planOf } from '../../shared/teaching/plan.ts';
@@ -96,18 +93,9 @@ const SCREENS: Record<string, (sample: Sample) => Shown | null> = {
   'phone in a lesson': ({ record }) =>
     show(RequestOutcome, { request: { label: '', isMine: true, record: seen(record) } }, '.sentence', 'svg'),
   wall: ({ record, simulation }) => {
-    if (isAdministration(record.kind)) return null;
-    const none = new Set<string>();
-    const nodeValues = { at: new Map() } as never;
-    const context = { operations: [record], now: simulation.now, lost: none, people: none, nodeValues };
-    const shown = show(
-      RequestLines,
-      { lines: requestLinesOf(context, [record.node], 1), names: {} },
-      '.end',
-      'svg',
-    );
-    // The wall shows the value of a read in place of a word.
-    return shown.text === valuesText(valuesOf(record.result)) ? { ...shown, text: 'got' } : shown;
+    const alone = withField(simulation, 'world', withField(simulation.world, 'operations', [record]));
+    const [request] = requestsOf(new Subject(alone, { ...PLAIN, isLive: true }), {}).get(record.node) ?? [];
+    return request === undefined ? null : showOnStage(request);
   },
   'picture on a slide': ({ record, simulation }) => {
     const alone = withField(simulation, 'world', withField(simulation.world, 'operations', [record]));

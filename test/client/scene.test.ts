@@ -66,7 +66,7 @@ test('the replay shows the chosen view at the moment it stands at', async () => 
   const replay = new ReplayRun(recording);
   const { container } = render(Player, { run: replay });
   const picture = () => container.querySelector('[data-stage] [role=img]')?.getAttribute('aria-label');
-  expect(picture()).toBeUndefined();
+  expect(picture()).toContain('n1');
   const menu = screen.getByLabelText<HTMLSelectElement>('Show');
   const option = screen.getByRole('option', { name: 'Availability' });
   // The test DOM does not match `:checked` on options, which is how Svelte reads the choice.

@@ -1,14 +1,9 @@
-import { cleanup, render, screen, within } from '@testing-library/svelte';
+import { cleanup, render, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { GLYPHS } from '../../client/src/diagrams/stage/cluster/glyphs.ts';
+import LiveStage from '../../client/src/diagrams/stage/live/LiveStage.svelte';
+import { versionsOf } from '../../client/src/diagrams/stage/marks/crowd-values.ts';
 import { groupsOf } from '../../client/src/diagrams/status/groups.ts';
-import { nodeValuesOf, versionsAt } from '../../client/src/diagrams/stage/cluster/node-values.ts';
-import { signOf } from '../../client/src/diagrams/stage/cluster/roles.ts';
-import { requestLinesOf, type RequestContext } from '../../client/src/pages/wall/request-lines.ts';
-import SideGroupCard from '../../client/src/pages/wall/SideGroupCard.svelte';
-import { sideGroupsOf } from '../../client/src/pages/wall/side-groups.ts';
 import Headline from '../../client/src/pages/wall/Headline.svelte';
-import { lostLately } from '../../shared/analysis/lost-writes.ts';
 import { Narrator } from '../../client/src/pages/wall/narrator.ts';
 import { NewAddress } from '../../client/src/pages/wall/new-address.svelte.ts';
 import {
@@ -19,6 +14,9 @@ import { withStranded } from '../../client/src/pages/wall/stranded.ts';
 import { assess } from '../../shared/analysis/situation.ts';
 import type { NodeId, OperationRequest } from '../../shared/sim/operation.ts';
 import { summarize } from '../../shared/analysis/summary.ts';
+import { nodesOf } from '../../shared/scene/contents.ts';
+import { sceneOf } from '../../shared/scene/scene.ts';
+import { PLAIN } from '../support/scenes.ts';
 import { Played, SIDES } from './wall-support.ts';
 
 afterEach(() => {
@@ -42,45 +40,42 @@ function said(played: Played): string {
     .join(' ');
 }
 
+function sceneIn({ simulation }: Played) {
+  return sceneOf(simulation, { ...PLAIN, since: simulation.now - 15_000, isLive: true });
+}
+
+const cardsOf = (played: Played, nodes: readonly NodeId[]) =>
+  nodesOf(sceneIn(played)).filter(({ ids }) => nodes.includes(ids[0] ?? ''));
+
 /** What most of some nodes hold, key by key. */
-function held({ simulation }: Played, nodes: readonly NodeId[]): Record<string, string> {
-  const nodeValues = nodeValuesOf(simulation);
+function held(played: Played, nodes: readonly NodeId[]): Record<string, string | undefined> {
   return Object.fromEntries(
-    nodeValues.keys.map((key) => {
-      const [most] = versionsAt(nodeValues, key, nodes);
-      return [key, most === undefined ? '-' : most.values.map(({ text }) => text).join(' | ')];
-    }),
+    versionsOf(cardsOf(played, nodes)).map(({ holding, versions: [most] }) => [
+      holding.key,
+      most?.values.map(({ text }) => text).join(' | '),
+    ]),
   );
 }
 
-function asked(played: Played, nodes: readonly NodeId[], people: readonly NodeId[] = []): string[] {
-  const { simulation } = played;
-  const context: RequestContext = {
-    operations: simulation.world.operations,
-    now: simulation.now,
-    lost: lostLately(simulation),
-    people: new Set(people),
-    nodeValues: nodeValuesOf(simulation),
-  };
-  return requestLinesOf(context, nodes, 3).map(
-    ({ node, label, outcome, seconds }) =>
-      `${node} ${label}: ${outcome}${seconds === null ? '' : ` ${seconds} s`}`,
-  );
+function asked(played: Played, nodes: readonly NodeId[]): string[] {
+  return cardsOf(played, nodes)
+    .flatMap(({ requests }) => requests)
+    .map(({ sender, label, outcome, got, anomaly }) =>
+      [`${sender} ${label}:`, anomaly ?? outcome, ...got.map(({ text }) => text)].join(' '),
+    );
+}
+
+function showStage({ simulation }: Played, names = {}): HTMLElement {
+  return render(LiveStage, { simulation, trace: null, revision: 0, names }).container;
 }
 
 describe('what each side holds', () => {
   test.each<[string, string, OperationRequest, Record<string, string>, Record<string, string>]>([
-    ['etcd', 'key-value', write('green'), { colour: 'nothing yet' }, { colour: 'green' }],
+    ['etcd', 'key-value', write('green'), { colour: 'empty' }, { colour: 'green' }],
     ['etcd', 'cart', { kind: 'add', key: 'cart', value: 'figs' }, { cart: 'empty' }, { cart: 'figs' }],
     ['etcd', 'stock', { kind: 'checkout', key: 'tickets', value: 2 }, { tickets: '10' }, { tickets: '8' }],
     ['etcd', 'feed', { kind: 'like', key: 'likes' }, { likes: '0' }, { likes: '1' }],
-    [
-      'etcd',
-      'chat',
-      { kind: 'send', key: 'room', value: 'hello' },
-      { room: 'nothing yet' },
-      { room: 'hello' },
-    ],
+    ['etcd', 'chat', { kind: 'send', key: 'room', value: 'hello' }, { room: 'empty' }, { room: 'hello' }],
     ['etcd', 'lock', { kind: 'lock', key: 'printer', value: 'Ada' }, { printer: 'free' }, { printer: 'n4' }],
     [
       'zookeeper',
@@ -109,16 +104,27 @@ describe('what each side holds', () => {
     expect(held(played, SIDES.B)).toMatchObject(after);
   });
 
-  test('two values that meet stand side by side, and the same value has one colour everywhere', () => {
+  test('two values that meet stand side by side', () => {
     const played = new Played('vector-clock').cut().request('n1', write('red')).request('n4', write('blue'));
     expect([held(played, SIDES.A), held(played, SIDES.B)]).toEqual([{ colour: 'red' }, { colour: 'blue' }]);
     played.heal();
     expect(held(played, SIDES.A)['colour']?.split(' | ').sort()).toEqual(['blue', 'red']);
-    const { at } = nodeValuesOf(played.simulation);
-    const colours = [...at.values()].map(
-      (keys) => keys.get('colour')?.find(({ text }) => text === 'red')?.colour,
+  });
+
+  test('with more keys than a card holds, each side lists them all', () => {
+    const played = new Played('etcd', 'seats')
+      .cut()
+      .request('n4', { kind: 'reserve', key: '3B', value: 'Ada' }, 3000);
+    const seats = [...showStage(played).querySelectorAll('[data-side]')].map((side) =>
+      [...side.querySelectorAll('[data-key]')].map(({ textContent }) =>
+        textContent.trim().replace(/\s+/g, ' '),
+      ),
     );
-    expect(new Set(colours).size).toBe(1);
+    const free = ['1A', '1B', '2A', '2B', '3A'].map((seat) => `${seat} free`);
+    expect(seats).toEqual([
+      [...free, '3B Ada'],
+      [...free, '3B free'],
+    ]);
   });
 
   test('what Dynamo’s stand-ins keep for others is what their side holds, and is not lost', () => {
@@ -164,9 +170,9 @@ describe('who can write', () => {
 
   test('a single node that is cut off has a part of its own, and its group keeps its place', () => {
     const played = new Played('etcd').give({ kind: 'isolate', node: 'n1' }, 8000);
-    const { sideGroups } = sideGroupsOf(groupsIn(played), assess(played.simulation).sides);
-    expect(sideGroups.map(({ name }) => name).sort()).toEqual(['Group B', 'n1', 'n2']);
-    expect(sideGroups.at(-1)?.name).toBe('Group B');
+    const { groups, regions } = sceneIn(played);
+    expect(groups.map(({ nodes }) => nodes.flatMap(({ ids }) => ids))).toEqual([['n1'], ['n2'], SIDES.B]);
+    expect(regions).toEqual(sceneIn(new Played('etcd')).regions);
   });
 
   test('nodes that hear the leader by way of others only are not among those who can write', () => {
@@ -180,13 +186,6 @@ describe('who can write', () => {
     expect(parts.at(-1)?.text).toBe(`${far} cannot.`);
     expect(why).toMatch(`${far}: cannot reach the leader, ${leader}`);
   });
-
-  test('who stands for election wears no tick', () => {
-    const sign = signOf('candidate');
-    expect(sign).not.toBeNull();
-    // A tick is one line with one corner.
-    expect(GLYPHS[sign ?? 'ballot'].d).not.toMatch(/^M[-\d. ]+L[-\d. ]+L[-\d. ]+$/);
-  });
 });
 
 describe('what became of what was asked', () => {
@@ -196,9 +195,11 @@ describe('what became of what was asked', () => {
       .request('n4', write('green'))
       .request('n3', { kind: 'read', key: 'colour' });
     played.request('n1', write('blue'), 4200);
-    expect(asked(played, SIDES.A)).toEqual(['n1 Write blue: waiting 4 s']);
-    expect(asked(played, SIDES.B, ['n4'])).toEqual(['n4 Write green: OK', 'n3 Read colour: green']);
-    played.simulation.advance(played.simulation.now + 8000);
+    expect(showStage(played).querySelector('.timer')?.textContent).toBe('waiting 4\u00a0s');
+    expect(asked(played, SIDES.B)).toEqual(['n3 Read colour: got green', 'n4 Write green: OK']);
+    played.give({ kind: 'seat', node: 'n4', by: 'student' });
+    expect(asked(played, SIDES.B)).toEqual(['n4 Write green: OK']);
+    played.simulation.advance(played.simulation.now + 12_000);
     expect(asked(played, SIDES.A)).toEqual(['n1 Write blue: unknown: timeout']);
   });
 
@@ -222,9 +223,9 @@ describe('what became of what was asked', () => {
       .request('n4', add('eggs'));
     expect(asked(carts, SIDES.A)).toEqual(['n1 Add figs: OK']);
     carts.heal();
-    expect(asked(carts, SIDES.A)).toEqual(['n1 Add figs: lost']);
-    const values = new Played('last-write-wins').request('n1', write('red')).request('n4', write('blue'));
-    expect(asked(values, SIDES.A)).toEqual(['n1 Write red: replaced']);
+    expect(asked(carts, SIDES.A)).toEqual(['n1 Add figs: write lost']);
+    const values = new Played('etcd').request('n1', write('red')).request('n4', write('blue'));
+    expect(asked(values, SIDES.A)).toEqual(['n1 Write red: OK, now replaced']);
   });
 });
 
@@ -279,22 +280,12 @@ test('a changed address is marked for a while, the first one is not', () => {
   expect(address.isNew).toBe(false);
 });
 
-test('a part of the cluster says its people’s names, and an old leader that it only thinks it leads', () => {
-  const played = new Played('etcd').cut().request('n1', write('blue'), 3000);
-  const { sideGroups } = sideGroupsOf(groupsIn(played), assess(played.simulation).sides);
-  const [sideGroup] = sideGroups;
-  if (sideGroup === undefined) throw new Error('there is no part');
-  const requests = [
-    { node: 'n1', label: 'Write blue', mark: 'open', outcome: 'waiting', seconds: 3 },
-  ] as const;
-  render(SideGroupCard, {
-    sideGroup,
-    nodeValues: nodeValuesOf(played.simulation),
-    requests,
-    names: { n1: 'Ana' },
-    leaders: ['n2'],
-  });
-  const card = within(screen.getByRole('region', { name: 'Group A' }));
-  for (const text of ['cannot write', 'Ana', 'waiting', '3 s', 'n2 thinks it’s the leader'])
-    expect(card.getByText(text)).toBeTruthy();
+test('the picture has its people’s names, and says of an old leader that it only thinks it leads', () => {
+  const played = new Played('etcd');
+  expect(showStage(played).textContent).not.toContain('thinks it leads');
+  const leader = played.simulation.world.leader ?? '';
+  played.give({ kind: 'isolate', node: leader }).request(leader, write('blue'), 300);
+  const stage = showStage(played, { [leader]: 'Ana' });
+  expect(stage.querySelector(`[data-node=${leader}]`)?.textContent).toMatch(/Ana.*thinks it leads/s);
+  expect(stage.querySelector('.client')?.textContent).toMatch(/Write blue.*waiting/s);
 });

@@ -17,6 +17,9 @@ const FAULTS_MAX = 6;
 /** Live activity: messages this recent, in virtual milliseconds, and at most this many. */
 const ACTIVITY = { ms: 300, max: 8 };
 
+/** Live play is never further behind than this. Virtual milliseconds. */
+const LIVE_PAST_MS = 2500;
+
 /** The story that ends in `scene`. `draw` pictures the same view of an earlier state. */
 export function storyOf(
   subject: Subject,
@@ -48,13 +51,17 @@ export function storyOf(
     order: Infinity,
     at: simulation.now,
   });
+  // Live play needs no pictures of the beats that it has left behind.
+  const passed =
+    options.isLive === true ? moments.findLastIndex(({ at }) => at < simulation.now - LIVE_PAST_MS) : 0;
+  const first = Math.max(0, Math.min(passed, moments.length - 2));
   const pictureAt = (moment: Moment): Scene => {
     const past = rewind(simulation, trace, moment);
     return past === null ? scene : draw(past);
   };
   return {
     steps,
-    keyframes: keyframesOf(moments.slice(0, -1).map(pictureAt), scene),
+    keyframes: trace.isSampled ? keyframesOf(moments.slice(first, -1).map(pictureAt), scene, first) : [],
     times: moments.map(({ at }) => at),
     activity: options.isLive === true ? activityOf(subject, trace, messages) : [],
   };
@@ -99,18 +106,20 @@ function legsOf(subject: Subject, traced: TracedMessage, since: number): Leg[] {
   ];
 }
 
-function keyframesOf(pictures: readonly Scene[], last: Scene): Keyframe[] {
+/** `first`: the beat of the first picture, which also stands for those before it. */
+function keyframesOf(pictures: readonly Scene[], last: Scene, first: number): Keyframe[] {
   const cardsOf = (scene: Scene): Map<NodeId, SceneNode> =>
     new Map(nodesOf(scene).map((node) => [node.ids[0] ?? '', { ...node, requests: [] }]));
   const keyframes: Keyframe[] = [];
   let before = { cards: cardsOf(last), network: networkOf(last) };
-  for (const [beat, picture] of pictures.entries()) {
+  for (const [i, picture] of pictures.entries()) {
     const now = { cards: cardsOf(picture), network: networkOf(picture) };
     const nodes = [...now.cards]
       .filter(([id, card]) => !equal(card, before.cards.get(id)))
       .map(([, card]) => card);
     const network = equal(now.network, before.network) ? null : now.network;
-    if (nodes.length > 0 || network !== null) keyframes.push({ beat, nodes, network });
+    if (nodes.length > 0 || network !== null)
+      keyframes.push({ beat: i === 0 ? 0 : first + i, nodes, network });
     before = now;
   }
   return keyframes;
@@ -128,5 +137,10 @@ function activityOf(
   const stride = Math.ceil(recent.length / ACTIVITY.max);
   return [...new Set(recent)]
     .filter((_, i) => i % stride === 0)
-    .map((message) => ({ id: message.id, from: message.from, to: message.to, fate: fateOf(message) }));
+    .map((message) => {
+      const { id, from, to } = message;
+      // Its dot sets off once, before the message has met the partition.
+      const isDoomed = fateOf(message) === 'in-flight' && simulation.world.isCut(from, to);
+      return { id, from, to, fate: isDoomed ? 'blocked' : fateOf(message) };
+    });
 }

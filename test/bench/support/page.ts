@@ -18,10 +18,13 @@ const FLAGS = [
 const WARM_MS = 3000;
 const MEASURE_MS = 5000;
 
+/** `cpuShare`: the CPU time of the page's main thread per second. Other load on the machine hardly changes it. */
+type Load = { readonly cpuShare: number };
+
 /** Shows a page of test/client/measured in Chromium without a graphics card; `measure` takes its figures. */
 export async function onMeasuredPage<T>(
-  run: (measure: (query: string) => Promise<T>) => Promise<T[]>,
-): Promise<T[]> {
+  run: (measure: (query: string) => Promise<T & Load>) => Promise<(T & Load)[]>,
+): Promise<(T & Load)[]> {
   const root = path.join(import.meta.dirname, '../../client/measured');
   const outDir = await mkdtemp(path.join(tmpdir(), 'quorum-call-measured-'));
   const plugins = [svelte({ configFile: path.join(import.meta.dirname, '../../../svelte.config.js') })];
@@ -44,9 +47,20 @@ export async function onMeasuredPage<T>(
   }
 }
 
-async function measureOn<T>(page: Page, url: string): Promise<T> {
+async function measureOn<T>(page: Page, url: string): Promise<T & Load> {
   await page.goto(url);
   await page.waitForTimeout(WARM_MS);
+  const session = await page.context().newCDPSession(page);
+  await session.send('Performance.enable');
+  const clocks = async (): Promise<number[]> => {
+    const { metrics } = await session.send('Performance.getMetrics');
+    return ['ThreadTime', 'Timestamp'].map(
+      (clock) => metrics.find(({ name }) => name === clock)?.value ?? NaN,
+    );
+  };
+  const [cpuBefore = 0, before = 0] = await clocks();
   // As text: this file is compiled without the names of a browser.
-  return page.evaluate<T>(`measure(${MEASURE_MS})`);
+  const figures = await page.evaluate<T>(`measure(${MEASURE_MS})`);
+  const [cpuAfter = 0, after = 0] = await clocks();
+  return { ...figures, cpuShare: (cpuAfter - cpuBefore) / (after - before) };
 }

@@ -1,85 +1,79 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import Cluster from '../../../client/src/diagrams/stage/cluster/Cluster.svelte';
-  import { networkViewOf, type Run } from '../../../client/src/diagrams/status/network-view.ts';
-  import { InFlight } from '../../../client/src/diagrams/stage/cluster/in-flight.ts';
-  import { World } from '../../../shared/sim/world.ts';
-  import { gossip, silent, UNDER_WAY } from './gossip.ts';
+  import LiveStage from '../../../client/src/diagrams/stage/live/LiveStage.svelte';
+  import { everyFrame, UPDATE_EVERY_MS } from '../../../client/src/ui/frames.ts';
+  import type { Command } from '../../../shared/engine/command.ts';
+  import { createSimulation } from '../../../shared/engine/engines.ts';
+  import { Trace } from '../../../shared/scene/story/trace.ts';
+  import { compileScript } from '../../../shared/simulate/compile.ts';
 
   /**
-   * The picture as a class of 300 would see it: the run is replayed, the picture drawn anew ten times a
-   * second, and 300 messages move. `window.measure(ms)` counts frames.
+   * The wall's stage for a partitioned etcd cluster, which is simulated on the same page and gets two writes a second.
+   * `window.measure(ms)` counts frames.
    */
-  const NODES = 300;
-  const query = new URLSearchParams(location.search);
-  const count = Number(query.get('nodes') ?? NODES);
+  const WRITE_EVERY_MS = 500;
+  const ELECTED_BY_MS = 5000;
+  const COLOURS = ['red', 'green', 'blue', 'gold'];
+  const count = Number(new URLSearchParams(location.search).get('nodes'));
   const nodes = Array.from({ length: count }, (_, i) => `n${i + 1}`);
-  const groups = { A: nodes.filter((_, i) => i % 3 === 0), B: nodes.filter((_, i) => i % 3 === 1) };
-  const rest = nodes.filter((_, i) => i % 3 === 2);
-  const network = { delay: UNDER_WAY - 50, jitter: 100 };
-  const world = new World({
-    protocol: gossip,
-    driver: silent,
-    knobs: {},
-    nodes,
-    groups: { ...groups, C: rest },
-    network,
-    seed: 1,
-  });
-  const run = {
-    world,
-    header: { id: 'measured', nodes, network },
-    class: { seats: {} },
-  } as unknown as Run;
+  const groups = { A: nodes.slice(0, count * 0.4), B: nodes.slice(count * 0.4) };
+  const script = { seed: 1, system: 'etcd', nodes: count, groups, steps: [], until: 0 };
+  const simulation = createSimulation(compileScript(script).header);
+  const apply = (command: Command): void => {
+    simulation.apply({ seq: simulation.seq + 1, at: simulation.now, command, ref: null });
+  };
+  apply({ kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false });
+  simulation.advance(ELECTED_BY_MS);
+  const trace = Trace.attach(simulation);
+  let revision = $state(0);
 
-  const inFlight = new InFlight();
-  inFlight.reset(world, 1);
-  world.observe = inFlight.observe;
-  world.apply({ kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false });
-  let networkView = $state.raw(networkViewOf(run));
-
-  type Measure = { fps: number; messages: number; slowest: number };
+  type Measure = { fps: number; arrows: number; slowest: number };
   type Measuring = { measure?: (ms: number) => Promise<Measure> };
 
   onMount(() => {
-    let last = performance.now();
-    let shown = 0;
-    let frames = 0;
-    const follow = (now: number): void => {
-      requestAnimationFrame(follow);
+    const start = performance.now();
+    let writes = 0;
+    (window as unknown as Measuring).measure = countFrames;
+    return everyFrame((now) => {
       // The first frame may have begun before the component was mounted.
-      shown += Math.max(0, Math.min(100, now - last));
-      last = now;
-      world.advance(Math.floor(shown));
-      inFlight.advance(shown, 1);
-      if (frames++ % 6 === 0) networkView = networkViewOf(run, networkView);
-    };
-    requestAnimationFrame(follow);
-    (window as unknown as Measuring).measure = (ms) => countFrames(ms, inFlight);
+      const elapsed = Math.max(0, Math.floor(now - start));
+      simulation.advance(ELECTED_BY_MS + elapsed);
+      for (; writes * WRITE_EVERY_MS < elapsed; writes++) {
+        const value = COLOURS[writes % COLOURS.length] ?? '';
+        apply({
+          kind: 'operate',
+          node: `n${((writes * 7) % count) + 1}`,
+          operation: { kind: 'write', key: 'colour', value },
+        });
+      }
+      revision = Math.floor(elapsed / UPDATE_EVERY_MS);
+    });
   });
 
-  function countFrames(ms: number, moving: InFlight): Promise<Measure> {
+  function countFrames(ms: number): Promise<Measure> {
     return new Promise((resolve) => {
       const start = performance.now();
-      let [last, counted, slowest, messages] = [start, 0, 0, 0];
-      requestAnimationFrame(function frame(now) {
-        counted++;
+      let [last, frames, slowest, arrows] = [start, 0, 0, 0];
+      const stop = everyFrame((now) => {
+        frames++;
         slowest = Math.max(slowest, now - last);
         last = now;
-        messages += moving.ghosts.length;
-        if (now - start < ms) requestAnimationFrame(frame);
-        else resolve({ fps: (counted * 1000) / (now - start), messages: messages / counted, slowest });
+        arrows += document.querySelectorAll('[data-trail]').length;
+        if (now - start < ms) return;
+        stop();
+        resolve({ fps: (frames * 1000) / (now - start), arrows: arrows / frames, slowest });
       });
     });
   }
 </script>
 
-<div><Cluster {networkView} {inFlight} textMin={20} /></div>
+<div><LiveStage {simulation} {trace} {revision} /></div>
 
 <style>
   div {
     width: 100vw;
-    height: 100vh;
+    height: 70vh;
+    font-size: 24px;
     background: var(--ground);
   }
 </style>

@@ -5,16 +5,19 @@
   import { groupStyle } from '../../ui/groups.ts';
   import { describeScene } from './describe.ts';
   import { elementsOf, looksOf } from './elements.ts';
-  import { arrange, type Layout } from './layout/arrange.ts';
+  import type { Layout } from './layout/arrange.ts';
+  import { arrangeCrowd, type CrowdLayout } from './layout/crowd.ts';
   import { Measurements } from './layout/measurements.svelte.ts';
   import { detailOf } from './layout/positions.ts';
+  import { arrangeSteadily } from './layout/steady.ts';
   import Backdrop from './marks/Backdrop.svelte';
   import Client from './marks/Client.svelte';
+  import { swatchesOf, type Swatches } from './marks/crowd-values.ts';
   import Crowd from './marks/Crowd.svelte';
   import Messages from './marks/Messages.svelte';
   import Placed from './marks/Placed.svelte';
   import SideLabel from './marks/SideLabel.svelte';
-  import { beatAt, requestAt, stateAt } from './motion/frame.ts';
+  import { beatAt, LiveBeats, requestAt, stateAt } from './motion/frame.ts';
   import { Playhead } from './motion/playhead.svelte.ts';
   import MeterView from './parts/MeterView.svelte';
   import NodeCard from './parts/NodeCard.svelte';
@@ -45,11 +48,31 @@
     () => scene,
   );
 
-  const hasCards = $derived(detailOf(nodesOf(scene).length) === 'card');
+  /** A card has no room for more keys. */
+  const CARD_KEYS_MAX = 3;
+  /** Live play continues from what is on screen, so that nothing jumps. */
+  let shownLayout: CrowdLayout | null = null;
+  let shownSwatches: Swatches = new Map();
+  const liveBeats = new LiveBeats();
+
+  const hasCards = $derived.by(() => {
+    const nodes = nodesOf(scene);
+    const hasManyKeys = isLive && nodes.some(({ holdings }) => holdings.length > CARD_KEYS_MAX);
+    return detailOf(nodes.length) === 'card' && !hasManyKeys;
+  });
   const elements = $derived(elementsOf(scene, hasCards));
-  const layout = $derived(arrange(elements, measured.sizes, measured.box));
-  const beat = $derived(beatAt(playhead.schedule, playhead.time));
+  const layout = $derived.by(() => {
+    const { sizes, box, isReady } = measured;
+    const previous = isLive && isReady ? shownLayout : null;
+    if (!hasCards) return (shownLayout = arrangeCrowd(elements, sizes, box, previous));
+    return (shownLayout = arrangeSteadily(elements, sizes, box, previous));
+  });
+  const beat = $derived.by(() => {
+    const reached = beatAt(playhead.schedule, playhead.time);
+    return isLive ? liveBeats.next(scene.story, reached) : reached;
+  });
   const { cards, network } = $derived(stateAt(elements, scene.story, beat));
+  const swatches = $derived((shownSwatches = swatchesOf(hasCards ? [] : [...cards.values()], shownSwatches)));
   /** Verdicts wait for the end of the story. */
   const showsVerdicts = $derived(isLive || !playhead.isMoving);
 
@@ -86,7 +109,7 @@
           </Placed>
         {/each}
       {:else}
-        <Crowd {cards} {layout} />
+        <Crowd {cards} {layout} {swatches} />
       {/if}
       <Messages {elements} {layout} {playhead} />
       {#each elements.clients as { key, requests, hasPerson } (key)}
@@ -100,9 +123,14 @@
           />
         </Placed>
       {/each}
-      {#each elements.sides as { key, nodes, meter } (key)}
+      {#each elements.sides as { key, nodes, meter, isPart } (key)}
         <Placed {key} {layout} isShown={showsVerdicts || !hasCards}>
-          <SideLabel {meter} nodes={hasCards ? [] : nodes} {cards} />
+          <SideLabel
+            {meter}
+            {isPart}
+            {swatches}
+            nodes={hasCards ? [] : nodes.flatMap((id) => cards.get(id) ?? [])}
+          />
         </Placed>
       {/each}
       {#each elements.linkLabels as { key, link } (key)}

@@ -33,6 +33,8 @@ export type Elements = {
     readonly key: string;
     readonly nodes: readonly NodeId[];
     readonly meter: Meter | null;
+    /** It shares its region with another side. */
+    readonly isPart: boolean;
   }[];
   readonly linkLabels: readonly { readonly key: string; readonly link: SceneLink }[];
   readonly summary: readonly Note[];
@@ -72,6 +74,7 @@ export function elementsOf(scene: Scene, hasCards: boolean): Elements {
   const nodes = nodesOf(scene);
   const steps = scene.story?.steps ?? [];
   const network = networkOf(scene);
+  const regions = regionsOf(scene);
   const clients = nodes
     .filter(({ requests }) => requests.length > 0)
     .map(({ ids: [node = ''], requests, isClient }) => ({
@@ -89,13 +92,20 @@ export function elementsOf(scene: Scene, hasCards: boolean): Elements {
     ...clients.filter(({ hasPerson }) => hasPerson).flatMap((client) => clientTrails(client, steps)),
   ];
   return {
-    regions: regionsOf(scene),
+    regions,
     nodes,
     networks: [...(scene.story?.keyframes ?? []).flatMap((keyframe) => keyframe.network ?? []), network],
     clients,
     trails: trails.map((trail) => ({ ...trail, lane: laneOf(trail, trails) })),
     sides: scene.groups
-      .map(({ meter }, i) => ({ key: `side ${i}`, nodes: network.sides[i] ?? [], meter }))
+      .map(({ name, meter }, i) => ({
+        key: `side ${i}`,
+        nodes: network.sides[i] ?? [],
+        meter,
+        isPart: !regions.some(
+          (region) => region.name === name && region.nodes.length === network.sides[i]?.length,
+        ),
+      }))
       .filter(({ meter }) => meter !== null || !hasCards)
       .sort((a, b) => b.nodes.length - a.nodes.length)
       .slice(0, SIDES_MAX),

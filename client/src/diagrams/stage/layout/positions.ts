@@ -1,6 +1,6 @@
 import type { SceneRegion } from '../../../../../shared/scene/model.ts';
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import { clamp, distance, type Box, type Point, type Size } from './geometry.ts';
+import { cheapest, clamp, distance, type Box, type Point, type Size } from './geometry.ts';
 
 const CARDS_MAX = 7;
 const DISCS_MAX = 40;
@@ -28,9 +28,9 @@ export function detailOf(nodes: number): Detail {
 }
 
 /** Where everything stands. It depends on the regions and the size alone, so nothing else can move a node. */
-export function positionsOf(regions: readonly SceneRegion[], size: Size): Positions {
+export function positionsOf(regions: readonly SceneRegion[], size: Size, allowsCards = true): Positions {
   const count = regions.reduce((sum, { nodes }) => sum + nodes.length, 0);
-  const detail = detailOf(count);
+  const detail = detailOf(allowsCards ? count : Math.max(count, CARDS_MAX + 1));
   const bounds = { x: size.width / 2, y: size.height / 2, ...size };
   const isPortrait = size.height > size.width * 0.9;
   const tiles = isPortrait ? tilesOf(regions, transposed(bounds)).map(transposed) : tilesOf(regions, bounds);
@@ -41,7 +41,7 @@ export function positionsOf(regions: readonly SceneRegion[], size: Size): Positi
     const points =
       detail === 'card'
         ? cardPoints(members.length, tile, bounds)
-        : crowdPoints(members.length, tile, detail);
+        : crowdPoints(members.length, tile, bounds, detail);
     const [first, second] = points;
     if (first !== undefined && second !== undefined) spacing = Math.min(spacing, distance(first, second));
     for (const [i, { id, place }] of members.entries()) {
@@ -50,7 +50,7 @@ export function positionsOf(regions: readonly SceneRegion[], size: Size): Positi
       nodes.set(id, { ...(point ?? tile), region });
     }
   }
-  const diameter = detail === 'dot' ? Math.min(1.4, spacing * 0.78) : Math.min(DISC, spacing * 0.94);
+  const diameter = detail === 'dot' ? Math.min(1.4, spacing * 0.78) : Math.min(DISC, spacing * 0.88);
   return { detail, bounds, tiles, nodes, diameter, spacing };
 }
 
@@ -62,7 +62,7 @@ function inBox({ x, y, width, height }: Box, across: number, down: number): Poin
   return { x: x + (across - 0.5) * width, y: y + (down - 0.5) * height };
 }
 
-function split(box: Box, weights: readonly number[]): Box[] {
+export function split(box: Box, weights: readonly number[]): Box[] {
   const total = weights.reduce((sum, weight) => sum + weight, 0);
   let left = box.x - box.width / 2;
   return weights.map((weight) => {
@@ -145,37 +145,53 @@ function cardPoints(count: number, tile: Box, bounds: Box): Point[] {
   );
 }
 
-/** Discs stand on a ring while it has room for them; dots fill a block. The strip below is for the side's values. */
-function crowdPoints(count: number, tile: Box, detail: Detail): Point[] {
+/** The heights of the strips above and below a crowd: for its title and values, and for its clients. */
+export function marginsOf({ width, height }: Size): { top: number; bottom: number; isTitleAbove: boolean } {
+  const isTitleAbove = width < 20 && height > 13;
+  return {
+    top: clamp(height * 0.18, 2, 3.6) + (isTitleAbove ? 1.2 : 0),
+    bottom: height > 13 ? 2.8 : 1.5,
+    isTitleAbove,
+  };
+}
+
+/** Discs stand on a ring while it has room for them; otherwise they fill a block, as dots do. */
+function crowdPoints(count: number, tile: Box, bounds: Box, detail: Detail): Point[] {
+  const { top, bottom } = marginsOf(tile);
+  const [above = 0, below = 0] = [-1, 1].map((side) =>
+    side * (tile.y - bounds.y) + tile.height / 2 < bounds.height / 2 - 0.1 ? REGION_GAP / 2 : 0,
+  );
   const area = {
     x: tile.x,
-    y: tile.y - 0.7,
-    width: Math.max(1, tile.width - REGION_GAP - DISC - 1),
-    height: Math.max(1, tile.height - DISC - 4.6),
+    y: tile.y + (top + above - bottom - below) / 2,
+    width: Math.max(1, tile.width - REGION_GAP - 1.4),
+    height: Math.max(1, tile.height - top - above - bottom - below - 0.9),
   };
   if (count === 1) return [area];
-  const rim = Array.from({ length: 121 }, (_, i) => {
-    const angle = (i * Math.PI) / 60;
-    const width = Math.min(area.width, Math.max(area.height * 0.7, count * 2.8));
-    return { x: area.x + (width / 2) * Math.sin(angle), y: area.y - (area.height / 2) * Math.cos(angle) };
+  // A crown stands above a disc, and a name below it.
+  const height = area.height - DISC - 1.6;
+  const width = Math.min(area.width - DISC - 0.6, Math.max(height, count * 2.4));
+  const rim = Array.from({ length: 241 }, (_, i) => {
+    const angle = (i * Math.PI) / 120;
+    return { x: area.x + (width / 2) * Math.sin(angle), y: area.y - (height / 2) * Math.cos(angle) };
   });
   let length = 0;
   const lengths = rim.map((point, i) => (length += distance(point, rim[i - 1] ?? point)));
-  if (detail === 'disc' && length / count > DISC * 0.9 && area.height > 2 * DISC)
+  if (detail === 'disc' && length / count > DISC * 1.05 && Math.min(width, height) > 2 * DISC)
     return Array.from(
       { length: count },
       (_, i) => rim[lengths.findIndex((at) => at >= (length * i) / count)] ?? area,
     );
-  const height = area.height * (detail === 'dot' ? 0.8 : 1);
-  const columns = Math.min(count, Math.ceil(Math.sqrt((count * (area.width + 1)) / (height + 1))));
-  const lines = Math.ceil(count / columns);
-  const step = Math.min(
-    2 * DISC,
-    area.width / Math.max(1, columns - 1),
-    lines > 1 ? height / (lines - 1) : Infinity,
+  const stepFor = (columns: number): number =>
+    Math.min(2 * DISC, area.width / columns, area.height / Math.ceil(count / columns));
+  const columns = cheapest(
+    Array.from({ length: count }, (_, i) => count - i),
+    (option) => -stepFor(option),
   );
+  const [lines, step] = [Math.ceil(count / columns), stepFor(columns)];
+  const perLine = Math.ceil(count / lines);
   return Array.from({ length: count }, (_, i) => ({
-    x: area.x + ((i % columns) - (columns - 1) / 2) * step,
-    y: area.y + (area.height - height) / 2 + (Math.floor(i / columns) - (lines - 1) / 2) * step,
+    x: area.x + ((i % perLine) - (perLine - 1) / 2) * step,
+    y: area.y + (Math.floor(i / perLine) - (lines - 1) / 2) * step,
   }));
 }

@@ -93,7 +93,18 @@
     overflow-wrap: break-word;
   }
   .wide {
-    max-width: 14em;
+    max-width: none;
+    padding-block: 0.05em;
+  }
+  .wide .request {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 0.4em;
+    align-items: center;
+    justify-content: center;
+  }
+  .wide .person {
+    font-size: 1.2em;
   }
   .label,
   .answer {

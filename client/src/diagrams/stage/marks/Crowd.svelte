@@ -3,40 +3,49 @@
   import type { NodeId } from '../../../../../shared/sim/operation.ts';
   import type { Layout } from '../layout/arrange.ts';
   import SceneIcon from '../parts/SceneIcon.svelte';
-  import { swatchesOf, swatchStyle, valuesOf } from './crowd-values.ts';
+  import { swatchStyle, textsOf, type Swatches } from './crowd-values.ts';
 
   /** Too many nodes for cards: each is a disc or a dot in the colour of its value. */
-  const { cards, layout }: { readonly cards: ReadonlyMap<NodeId, SceneNode>; readonly layout: Layout } =
-    $props();
+  type Props = {
+    readonly cards: ReadonlyMap<NodeId, SceneNode>;
+    readonly layout: Layout;
+    readonly swatches: Swatches;
+  };
+  const { cards, layout, swatches }: Props = $props();
 
   /** The diameter that has room for a node's number, and the spacing that has room for names. */
-  const NUMBERED_MIN = 1.5;
-  const NAMED_MIN = 4.6;
+  const NUMBERED_MIN = 1.2;
+  const NAMED_MIN = 3.1;
   /** From n10 on, a disc has room for the number only. */
   const SHORT_IDS_MAX = 9;
-  const swatches = $derived(swatchesOf(cards.values()));
+  const isNumbered = $derived(layout.diameter >= NUMBERED_MIN);
+  const isNamed = $derived(layout.spacing >= NAMED_MIN);
+  const nodes = $derived(
+    [...layout.nodes].flatMap(([id, { x, y }]) => {
+      const node = cards.get(id);
+      if (node === undefined) return [];
+      const swatch = swatchStyle(textsOf(node), swatches);
+      return [{ id, node, isFilled: swatch !== '', style: `translate: ${x}em ${y}em; ${swatch}` }];
+    }),
+  );
 </script>
 
-<div class="crowd" style:--diameter="{layout.diameter}em">
-  {#each cards as [id, node] (id)}
-    {@const point = layout.nodes.get(id)}
-    {@const values = valuesOf(node)}
+<div class="crowd" style:--diameter="{layout.diameter}em" style:--spacing={Math.min(6, layout.spacing)}>
+  {#each nodes as { id, node, isFilled, style } (id)}
     <div
-      class={[
-        'node',
-        node.status,
-        { leader: node.isLeader, focused: node.isFocused, filled: values.length > 0 },
-      ]}
+      class="node {node.status}"
+      class:marked={node.isLeader || node.isFocused || node.requests.length > 0}
+      class:filled={isFilled}
       data-node={id}
-      style="translate: {point?.x ?? 0}em {point?.y ?? 0}em; {swatchStyle(values, swatches)}"
+      {style}
     >
       {#if node.status === 'crashed'}<SceneIcon name="refused" />
       {:else if node.status === 'frozen'}<SceneIcon name="frozen" />
-      {:else if layout.diameter >= NUMBERED_MIN}{cards.size > SHORT_IDS_MAX
-          ? id.replace(/^n(?=\d+$)/, '')
-          : id}{/if}
+      {:else if isNumbered}<span class="number"
+          >{cards.size > SHORT_IDS_MAX ? id.replace(/^n(?=\d+$)/, '') : id}</span
+        >{/if}
       {#if node.isLeader}<span class="crown"><SceneIcon name="leader" /></span>{/if}
-      {#if node.label !== id && layout.spacing >= NAMED_MIN}<bdi>{node.label}</bdi>{/if}
+      {#if node.label !== id && isNamed}<bdi>{node.label}</bdi>{/if}
     </div>
   {/each}
 </div>
@@ -61,6 +70,9 @@
     white-space: nowrap;
     transition: translate var(--glide, 0s);
   }
+  .number {
+    font-size: min(1em, 0.55 * var(--diameter));
+  }
   .filled {
     color: #fff;
     text-shadow: 0 0 0.15em #000;
@@ -69,10 +81,10 @@
     max-width: calc(0.7 * var(--diameter));
     margin: 0;
   }
-  .leader,
-  .focused {
+  .marked {
     z-index: 1;
-    outline: 0.15em solid var(--ink);
+    outline: 0.13em solid var(--ink);
+    outline-offset: 0.06em;
   }
   .crashed,
   .frozen,
@@ -98,7 +110,8 @@
   }
   bdi {
     top: 100%;
-    max-width: 4.4em;
+    max-width: 4.2em;
+    font-size: min(1em, var(--spacing) * 0.22em);
     overflow: hidden;
     font-weight: 500;
     text-overflow: ellipsis;

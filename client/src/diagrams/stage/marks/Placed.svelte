@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Layout } from '../layout/arrange.ts';
+  import type { CrowdLayout } from '../layout/crowd.ts';
 
   /** Something that is measured, and then put where the layout has found room for it. */
   type Props = {
     readonly key: string;
-    readonly layout: Layout;
+    readonly layout: CrowdLayout;
     /** The node whose card it is. */
     readonly node?: string;
     readonly isShown?: boolean;
@@ -13,7 +13,10 @@
   };
   const { key, layout, node, isShown = true, children }: Props = $props();
 
+  /** A label may be this much wider than its room before it wraps: scaling it down a little is easier to read. */
+  const STRETCH = 1.25;
   const box = $derived(layout.boxes.get(key));
+  const room = $derived(layout.rooms?.get(key));
 </script>
 
 <div
@@ -22,6 +25,8 @@
   data-box={box === undefined ? undefined : ''}
   data-node={node}
   style:translate="calc({box?.x ?? 0}em - 50%) calc({box?.y ?? 0}em - 50%)"
+  style:max-width={room && `${room.width * STRETCH}em`}
+  style:scale={room?.zoom}
   style:visibility={isShown && box !== undefined ? null : 'hidden'}
 >
   {@render children()}

@@ -1,89 +1,109 @@
 <script lang="ts">
-  import type { Meter, SceneNode, SceneValue } from '../../../../../shared/scene/model.ts';
-  import type { NodeId } from '../../../../../shared/sim/operation.ts';
+  import type { Meter, SceneNode } from '../../../../../shared/scene/model.ts';
   import MeterView from '../parts/MeterView.svelte';
   import NoteLine from '../parts/NoteLine.svelte';
   import ValueChip from '../parts/ValueChip.svelte';
   import { stageWords as words } from '../words.ts';
-  import { swatchesOf, swatchStyle } from './crowd-values.ts';
+  import { colouredHolding, swatchStyle, textsOf, versionsOf, type Swatches } from './crowd-values.ts';
 
-  /** What one side of a partition can do, and the values that `nodes` hold. */
+  /** What one side of a partition can do, and what its `nodes` hold if they are too small to show it. */
   type Props = {
     readonly meter: Meter | null;
-    readonly nodes: readonly NodeId[];
-    readonly cards: ReadonlyMap<NodeId, SceneNode>;
+    readonly nodes: readonly SceneNode[];
+    /** It shares its region with another side. */
+    readonly isPart: boolean;
+    readonly swatches: Swatches;
   };
-  const { meter, nodes, cards }: Props = $props();
+  const { meter, nodes, isPart, swatches }: Props = $props();
 
-  const VALUES_MAX = 3;
-  const swatches = $derived(swatchesOf(nodes.length === 0 ? [] : cards.values()));
-  const keys = $derived.by(() => {
-    const holdings = nodes.flatMap((node) => cards.get(node)?.holdings ?? []);
-    return [...new Set(holdings.map(({ key }) => key))].flatMap((key) => {
-      const copies = holdings.filter((holding) => holding.key === key);
-      const values = counted(copies.flatMap((copy) => copy.values.filter(({ isEmpty }) => !isEmpty)));
-      return values.length === 0
-        ? []
-        : [{ key, label: copies.find(({ label }) => label !== null)?.label, values }];
-    });
+  const VERSIONS_MAX = 2;
+  const NOTES_MAX = 2;
+  const keys = $derived(versionsOf(nodes));
+  const notes = $derived.by(() => {
+    const all = nodes.flatMap(({ label, notes: own }) => own.map((note) => ({ label, note })));
+    const byText = new Map(all.map((entry) => [entry.note.text, entry]));
+    return [...byText.values()]
+      .map(({ label, note }) => ({
+        label,
+        note,
+        count: all.filter((other) => other.note.text === note.text).length,
+      }))
+      .filter(
+        ({ note, count }) =>
+          note.tone === 'bad' || (note.icon === undefined && !note.badge && count <= NOTES_MAX),
+      )
+      .slice(0, NOTES_MAX)
+      .map(({ label, note, count }) => ({
+        tone: note.tone,
+        text: `${count > 1 ? words.nodes(count) : label}: ${note.text}`,
+      }));
   });
-
-  /** The most common first. */
-  function counted(all: readonly SceneValue[]): { value: SceneValue; count: number }[] {
-    return all
-      .filter((value, i) => all.findIndex(({ text }) => text === value.text) === i)
-      .map((value) => ({ value, count: all.filter(({ text }) => text === value.text).length }))
-      .sort((a, b) => b.count - a.count);
-  }
 </script>
 
-<div class="side" data-side>
-  {#each keys as { key, label, values } (key)}
-    <div class="values">
+<div class="side" class:crowd={nodes.length > 0} data-side>
+  {#if isPart && nodes.length > 0}<b
+      ><bdi>{nodes.length > 1 ? words.nodes(nodes.length) : nodes[0]?.label}</bdi>:</b
+    >{/if}
+  {#each keys as { holding: { key, label }, versions } (key)}
+    <span class="key" data-key={key}>
       {label}
-      {#each values.slice(0, VALUES_MAX) as { value, count } (value.text)}
-        <span class="value">
-          {#if keys.length === 1}<i style={swatchStyle([value], swatches)}></i>{/if}
-          {#if keys.length === 1 || values.length > 1}{words.times(count)}{/if}
-          <span class:large={keys.length === 1 && value.items === null}><ValueChip {value} /></span>
+      {#each versions.slice(0, VERSIONS_MAX) as { values, node, count }, i (i)}
+        <span class="version">
+          {#if colouredHolding(node)?.key === key && textsOf(node).length > 0}<i
+              style={swatchStyle(textsOf(node), swatches)}
+            ></i>{/if}
+          {#if versions.length > 1}{words.times(count)}{/if}
+          {#each values as value, j (j)}
+            <span class:large={keys.length === 1 && value.items === null}>
+              <ValueChip
+                value={{
+                  text: value.text,
+                  isEmpty: value.isEmpty,
+                  items: null,
+                  ...(value.state && { state: value.state }),
+                }}
+              />
+            </span>
+          {/each}
         </span>
       {/each}
-      {#if values.length > VALUES_MAX}{words.moreValues(values.length - VALUES_MAX)}{/if}
-    </div>
+      {#if versions.length > VERSIONS_MAX}{words.moreValues(versions.length - VERSIONS_MAX)}{/if}
+    </span>
   {/each}
-  {#if meter !== null && nodes.length === 0}<MeterView {meter} isInline />{:else if meter !== null}<NoteLine
-      note={meter}
-    />{/if}
+  {#if meter !== null && nodes.length === 0}
+    <MeterView {meter} isInline />
+  {:else if meter !== null || notes.length > 0}
+    <div>
+      {#if meter !== null}<NoteLine note={meter} />{/if}
+      {#each notes as note, i (i)}<NoteLine {note} />{/each}
+    </div>
+  {/if}
 </div>
 
 <style>
+  .side,
+  .key,
+  .version {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.1em 0.3em;
+    align-items: center;
+    justify-content: center;
+  }
   .side {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0.1em 0.7em;
-    align-items: center;
-    justify-content: center;
+    column-gap: 0.8em;
     max-width: 21em;
-  }
-  .values,
-  .value {
-    display: flex;
-    gap: 0.1em 0.7em;
-    align-items: center;
-    justify-content: center;
-  }
-  .values {
-    flex-wrap: wrap;
-  }
-  .value {
-    gap: 0.25em;
     font-weight: 600;
   }
+  .crowd,
+  .crowd :global(.chip) {
+    max-width: none;
+  }
   .large {
-    font-size: 1.5em;
+    font-size: 1.6em;
   }
   i {
-    width: 1em;
-    height: 1em;
+    width: 1.2em;
+    height: 1.2em;
   }
 </style>

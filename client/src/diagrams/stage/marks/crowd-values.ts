@@ -1,24 +1,73 @@
-import type { SceneNode, SceneValue } from '../../../../../shared/scene/model.ts';
-import { coloursOf } from '../parts/value-colours.ts';
+import type { Holding, SceneNode, SceneValue } from '../../../../../shared/scene/model.ts';
+import { namedColour, PALETTE } from '../parts/value-colours.ts';
 
 /** How a disc or dot shows a value. `shape` tells apart what colour alone would not. */
-export type Swatch = { readonly colour: string; readonly shape: number };
+type Swatch = { readonly colour: string; readonly shape: number };
+export type Swatches = ReadonlyMap<string, Swatch>;
 
-/** What a small node shows: its copy of the first key. Several values are siblings. */
-export function valuesOf({ holdings }: SceneNode): readonly SceneValue[] {
-  return holdings[0]?.values.filter(({ isEmpty }) => !isEmpty) ?? [];
+const CORNERS = ['50%', '18%', '50% 50% 8%', '8% 50%'];
+
+/** The key that colours a node, if there is only one or it holds a colour. Otherwise all keys count together. */
+export function colouredHolding({ holdings }: SceneNode): Holding | undefined {
+  const [first] = holdings;
+  return holdings.length === 1 || first?.values.some(({ text }) => namedColour(text) !== undefined)
+    ? first
+    : undefined;
 }
 
-export function swatchesOf(nodes: Iterable<SceneNode>): ReadonlyMap<string, Swatch> {
-  const colours = coloursOf([...nodes].flatMap(valuesOf).map(({ text }) => text));
-  return new Map([...colours].map(([text, colour], shape) => [text, { colour, shape }]));
+/** What a small node's colours stand for. Several texts are siblings. */
+export function textsOf(node: SceneNode): string[] {
+  const filled = (values: readonly SceneValue[]): string[] =>
+    values.flatMap(({ text, isEmpty }) => (isEmpty ? [] : text));
+  const coloured = colouredHolding(node);
+  if (coloured !== undefined) return filled(coloured.values).sort();
+  const all = node.holdings.flatMap(({ key, values }) => filled(values).map((text) => `${key}=${text}`));
+  return all.length === 0 ? [] : [all.sort().join()];
+}
+
+/** A value keeps its swatch from `previous` for as long as any node holds it. */
+export function swatchesOf(nodes: readonly SceneNode[], previous: Swatches): Swatches {
+  const texts = new Set(nodes.flatMap(textsOf));
+  const swatches = new Map([...previous].filter(([text]) => texts.has(text)));
+  for (const text of [...texts].sort().filter((one) => !swatches.has(one))) {
+    const taken = [...swatches.values()];
+    const free = PALETTE.find((one) => taken.every(({ colour }) => colour !== one));
+    const shape = CORNERS.findIndex((_, i) => taken.every((other) => other.shape !== i));
+    swatches.set(text, {
+      colour: namedColour(text) ?? free ?? PALETTE[taken.length % PALETTE.length] ?? '',
+      shape: shape < 0 ? taken.length % CORNERS.length : shape,
+    });
+  }
+  return swatches;
 }
 
 /** The CSS of a disc with these values: siblings share it like slices of a pie. */
-export function swatchStyle(values: readonly SceneValue[], swatches: ReadonlyMap<string, Swatch>): string {
-  const own = values.flatMap(({ text }) => swatches.get(text) ?? []);
-  if (own.length === 0) return '';
+export function swatchStyle(texts: readonly string[], swatches: Swatches): string {
+  const own = texts.flatMap((text) => swatches.get(text) ?? []);
+  const [first] = own;
+  if (first === undefined) return '';
+  if (own.length === 1) return `background: ${first.colour}; border-radius: ${CORNERS[first.shape]}`;
   const slices = own.map(({ colour }, i) => `${colour} 0 ${(i + 1) / own.length}turn`);
-  const corners = ['50%', '18%', '50% 50% 0', '0 50%'];
-  return `background: conic-gradient(${slices.join(', ')}); border-radius: ${corners[(own[0]?.shape ?? 0) % corners.length]}`;
+  return `background: conic-gradient(${slices.join(', ')}); border-radius: 50%`;
+}
+
+/** One state of a key, with a node that has it. Several values are siblings. */
+export type Version = { readonly values: readonly SceneValue[]; readonly node: SceneNode; count: number };
+
+/** What running nodes hold, key by key, the most common version first. */
+export function versionsOf(nodes: readonly SceneNode[]): { holding: Holding; versions: Version[] }[] {
+  const keys = new Map<string, { holding: Holding; versions: Map<string, Version> }>();
+  for (const node of nodes.filter(({ status }) => status === 'up'))
+    for (const holding of node.holdings.filter(({ values }) => values.length > 0)) {
+      const entry = keys.get(holding.key) ?? { holding, versions: new Map<string, Version>() };
+      const text = JSON.stringify(holding.values.map((value) => value.text).sort());
+      const version = entry.versions.get(text) ?? { values: holding.values, node, count: 0 };
+      version.count++;
+      entry.versions.set(text, version);
+      keys.set(holding.key, entry);
+    }
+  return [...keys.values()].map(({ holding, versions }) => ({
+    holding,
+    versions: [...versions.values()].sort((a, b) => b.count - a.count),
+  }));
 }

@@ -17,6 +17,20 @@ export function beatAt({ beats, end }: Schedule, time: number): number {
       );
 }
 
+/** In live play, a story can gain steps that lie in the past. The cards must not go back there with them. */
+export class LiveBeats {
+  /** The latest virtual time that the cards have shown. */
+  #shownAt = -Infinity;
+
+  /** The beat whose cards to show once `beat` has been reached. */
+  next(story: Story | undefined, beat: number): number {
+    const times = story?.times ?? [];
+    const shown = times.findIndex((time, i) => i >= beat && time >= this.#shownAt);
+    this.#shownAt = times.at(shown) ?? -Infinity;
+    return shown < 0 ? Infinity : shown;
+  }
+}
+
 /** Each node's card, and which of the elements' networks applies. */
 export function stateAt(
   elements: Elements,

@@ -7,6 +7,8 @@ import { choreograph, HOP_MS, STILL, type Schedule } from './choreograph.ts';
 const BUDGET_MS = { slide: 5600, live: 2000 };
 /** The eye needs a moment for a new picture before anything moves in it. */
 const LEAD_IN_MS = 400;
+/** A live story whose end moves back, or on by more than this, is at another place in its run. Virtual milliseconds. */
+const SEEK_MIN_MS = 3000;
 
 /** The presentation time of a stage, and the schedule of its story. Create it while a component initialises. */
 export class Playhead {
@@ -16,6 +18,7 @@ export class Playhead {
   readonly startedAt = this.time;
 
   constructor(story: () => Story | undefined, isLive: () => boolean) {
+    let toldUntil = 0;
     $effect.pre(() => {
       const told = story();
       if (told === undefined || prefersStillness()) {
@@ -23,7 +26,10 @@ export class Playhead {
         return;
       }
       const now = performance.now();
-      const previous = untrack(() => this.schedule);
+      const passed = (told.times.at(-1) ?? 0) - toldUntil;
+      toldUntil += passed;
+      const isSeek = isLive() && (passed < 0 || passed > SEEK_MIN_MS);
+      const previous = isSeek ? STILL : untrack(() => this.schedule);
       this.time = now;
       if (!isLive())
         this.schedule = choreograph(

@@ -23,7 +23,16 @@ export function namedColour(text: string): string | undefined {
 }
 
 /** For every other value. None is the colour of a group. */
-const OTHERS = ['#0e9384', '#c11574', '#6938ef', '#ca8504', '#3538cd', '#4e5ba6', '#e62e05', '#099250'];
+export const PALETTE = [
+  '#0e9384',
+  '#c11574',
+  '#6938ef',
+  '#ca8504',
+  '#3538cd',
+  '#4e5ba6',
+  '#e62e05',
+  '#099250',
+];
 
 /**
  * A colour for each of several values that are held at the same time, by their texts: the same value has the same colour
@@ -34,8 +43,8 @@ export function coloursOf(texts: readonly string[]): ReadonlyMap<string, string>
   const taken = new Set<string>();
   for (const text of [...new Set(texts)].sort()) {
     const named = namedColour(text);
-    const first = hash(text) % OTHERS.length;
-    const order = OTHERS.map((_, i) => OTHERS[(first + i) % OTHERS.length] ?? '');
+    const first = hash(text) % PALETTE.length;
+    const order = PALETTE.map((_, i) => PALETTE[(first + i) % PALETTE.length] ?? '');
     const colour = named ?? order.find((one) => !taken.has(one)) ?? order[0] ?? '';
     taken.add(colour);
     colours.set(text, colour);

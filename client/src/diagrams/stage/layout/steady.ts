@@ -1,0 +1,58 @@
+import { equal } from '../../../../../shared/base/json.ts';
+import type { Elements } from '../elements.ts';
+import { arrange, type Layout } from './arrange.ts';
+import { fitInto, grown, overlap, type Box, type Size } from './geometry.ts';
+import { routeBetween } from './routes.ts';
+
+/** In square em. */
+const OVERLAP_MAX = 0.25;
+
+/**
+ * The layout of cards in live play, where the best one changes with every message. Text does not grow back while there
+ * are clients, and each label stays where `previous` has it for as long as it covers nothing.
+ */
+export function arrangeSteadily(
+  elements: Elements,
+  sizes: ReadonlyMap<string, Size>,
+  size: Size,
+  previous: Layout | null,
+): Layout {
+  if (previous?.detail !== 'card') return arrange(elements, sizes, size);
+  const held = elements.clients.length > 0 ? previous.scale : 1;
+  const best = arrange(elements, sizes, { width: size.width / held, height: size.height / held });
+  const layout = { ...best, scale: best.scale * held };
+  if (!equal([...layout.nodes], [...previous.nodes])) return layout;
+
+  const boxes = new Map([...best.boxes].filter(([key]) => best.nodes.has(key)));
+  const putIfClear = (key: string, box: Box): boolean => {
+    const isClear = [...boxes.values()].every((other) => overlap(box, other) < OVERLAP_MAX);
+    if (isClear) boxes.set(key, box);
+    return isClear;
+  };
+  const area = { ...best.bounds, y: best.floor / 2, height: best.floor };
+  const labels = new Set(elements.trails.flatMap((trail) => trail.labels.map(({ key }) => key)));
+  const essential = new Set([...elements.clients, ...elements.sides].map(({ key }) => key));
+  const place = (keys: readonly string[]): string[] => {
+    for (const key of keys) {
+      const [before, needed] = [previous.boxes.get(key), sizes.get(key)];
+      if (before !== undefined && needed !== undefined) putIfClear(key, fitInto(area, before, needed));
+    }
+    return keys.filter((key) => {
+      const box = best.boxes.get(key);
+      // What has not been measured yet has no place worth keeping.
+      return !boxes.has(key) && box !== undefined && sizes.has(key) && !putIfClear(key, box);
+    });
+  };
+  if (place([...essential]).length > 0) return layout;
+  const others = [...sizes.keys()].filter((key) => !boxes.has(key) && !essential.has(key));
+  place(others.filter((key) => !labels.has(key)));
+  place(others.filter((key) => labels.has(key)));
+
+  const routes = new Map(best.routes);
+  for (const { key, from, to, lane, request } of elements.trails) {
+    const [start, end] = [boxes.get(from), boxes.get(to)];
+    if (request === null || start === undefined || end === undefined) continue;
+    routes.set(key, { path: routeBetween(start, end, lane * 0.4, [], grown(area, 1)), stop: 0.5 });
+  }
+  return { ...layout, boxes, routes };
+}

@@ -5,9 +5,10 @@ import { GUIDES } from '../../client/src/features/lesson-picker/guides.ts';
 import { searchLessons } from '../../client/src/features/lesson-picker/search.ts';
 import { numberOf } from '../../client/src/features/lesson-picker/sections.ts';
 import { sketchOf } from '../../client/src/features/lesson-picker/sketch.ts';
+import { held } from '../support/scenes.ts';
 
 const valuesOf = ({ view }: DemoCluster) =>
-  view.sides.flatMap(({ nodes }) => nodes.map(({ value }) => value));
+  ['n1', 'n2', 'n3', 'n4'].flatMap((node) => held(view.scene, node));
 
 function settle(cluster: DemoCluster): void {
   while (cluster.isBusy) cluster.advance(40);

@@ -2,9 +2,8 @@ import { draw } from '../../../shared/base/random.ts';
 import type { Driver } from '../../../shared/sim/driver.ts';
 import type { Input, Output, Protocol, Shape } from '../../../shared/sim/protocol.ts';
 
-/** How often each node speaks, and how long a message is under way: with a cut that loses two in nine early, about as many are in flight as there are nodes. */
+/** How often each node speaks, in milliseconds. */
 const SPEAKS_EVERY = 750;
-export const UNDER_WAY = 1000;
 
 type State = { readonly self: string; readonly nodes: readonly string[]; heard: number };
 

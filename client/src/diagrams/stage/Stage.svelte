@@ -45,7 +45,8 @@
   );
   const measured = new Measurements(
     () => field,
-    () => scene,
+    // A crowd's labels change with the beat, and wrap at the width of their region.
+    (): unknown => (hasCards ? scene : [scene, beat, measured.box]),
   );
 
   /** A card has no room for more keys. */

@@ -11,7 +11,7 @@ export function describeNode(node: NodeView, networkView: NetworkView, name: str
 }
 
 /** A node's role and state, without its name: `leader`, `term 4`. */
-export function describeState(node: NodeView): string[] {
+function describeState(node: NodeView): string[] {
   const parts: string[] = [];
   if (node.state === 'crashed') parts.push(words.crashed);
   else {

@@ -33,8 +33,7 @@ export type NetworkView = {
   readonly key: string;
 };
 
-/** The run that a picture is drawn from: a simulation, or something that looks like one. */
-export type Run = Pick<Simulation, 'header' | 'world' | 'class'>;
+type Run = Pick<Simulation, 'header' | 'world' | 'class'>;
 
 /** The true picture of a simulation. `before`: the picture of the same run drawn last, to share what is equal. */
 export function networkViewOf(simulation: Run, before: NetworkView | null = null): NetworkView {

@@ -3,7 +3,7 @@ import { counted } from '../../text/format.ts';
 import type { Headline } from '../../../../shared/analysis/situation.ts';
 import type { KeyService } from '../../../../shared/systems/system.ts';
 
-/** Words of the cluster picture. */
+/** Words for the state of a cluster, its nodes and its links. */
 export const clusterWords = {
   title: 'The cluster',
   group: (name: string): string => (name === '' ? common.noGroup : common.group(name)),
@@ -18,7 +18,6 @@ export const clusterWords = {
   bot: 'bot',
   moveHint: 'Use the arrow keys to select a node, and Shift with an arrow key to move it to another group.',
 
-  cut: 'CUT',
   links: (a: string, b: string): string => `Links between ${a} and ${b}`,
   linkStates: {
     up: 'up',
@@ -61,7 +60,6 @@ export const clusterWords = {
   } satisfies Record<KeyService, string>,
   moreKeys: (count: number): string => `and ${count} more`,
 
-  legend: 'Messages',
   styles: {
     beat: 'heartbeat',
     vote: 'vote',
@@ -70,7 +68,6 @@ export const clusterWords = {
     client: 'client',
     reset: 'reset',
   },
-  lost: 'lost',
 } as const;
 
 const ROLES: Readonly<Record<string, string | undefined>> = {

@@ -47,7 +47,11 @@
     situation === null || groups === null ? null : writeAvailabilityOf(situation, groups),
   );
   const sides = $derived(inOrder(situation?.sides ?? [], groups ?? []));
-  const partlyServed = $derived(sides.filter(({ state }) => state === 'partly').slice(0, PARTLY_SERVED_MAX));
+  const partlyServed = $derived(
+    sides
+      .filter(({ keys }) => Object.values(keys).some((service) => service !== 'read-write'))
+      .slice(0, PARTLY_SERVED_MAX),
+  );
 </script>
 
 <div class="wall">

@@ -28,9 +28,6 @@ export const wallWords = {
   newOwnerText:
     'The old server’s lease expired. A new fencing token blocks its writes, and the log restored the class.',
   qr: (url: string): string => `QR code of ${url}`,
-  latestRequests: 'Latest requests',
-  replaced: 'replaced',
-  wholeSeconds: (count: number): string => `${count} s`,
   more: (count: number): string => `and ${count} more`,
 
   everybody: 'Everybody',
@@ -54,19 +51,11 @@ export const wallWords = {
       other: 'Conflicts: choose which values to keep.',
     }),
 
-  signs: { can: '✓', partly: '◐', 'not yet': '…', cannot: '✕' },
-  short: { can: 'can write', partly: 'some data', 'not yet': 'not yet', cannot: 'cannot write' },
-  noCopy: 'no copy here',
-  atOnce: (count: number): string => `${count} conflicting values`,
-  copies: (count: number, of: number): string => `${count} of ${of}`,
-
   healed: 'All running nodes can reach each other again.',
   cutInto: (sides: string): string => `Network partition: ${sides} cannot reach each other.`,
 
-  believes: (node: string): string => `${node} thinks it’s the leader`,
   newAddress: 'New address',
   nodes: (count: number): string => counted(count, { one: 'node', other: 'nodes' }),
-  moreSides: (count: number): string => counted(count, { one: 'more side', other: 'more sides' }),
 
   students: (count: number): string => counted(count, { one: 'student', other: 'students' }),
   someClusters: (shown: number, of: number): string => `${shown} of ${of} clusters`,

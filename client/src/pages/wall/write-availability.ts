@@ -10,7 +10,7 @@ import { formatList } from '../../text/lists.ts';
 import { wallWords as words } from './words.ts';
 
 /** What a side can do about writes. */
-export type Ability = 'can' | 'partly' | 'not yet' | 'cannot';
+type Ability = 'can' | 'partly' | 'not yet' | 'cannot';
 
 /** Who can write: the first thing that the back row wants to know. Each part is coloured by its meaning. */
 export type WriteAvailability = {
@@ -24,7 +24,7 @@ export type WriteAvailability = {
 };
 
 /** The colour of each ability. */
-export const TONES: Readonly<Record<Ability, Tone>> = {
+const TONES: Readonly<Record<Ability, Tone>> = {
   can: 'ok',
   partly: 'info',
   'not yet': 'info',
@@ -34,7 +34,7 @@ const ORDER: readonly Ability[] = ['can', 'partly', 'not yet', 'cannot'];
 /** So many names have room in a line that is read from afar. */
 const NAMES_MAX = 3;
 
-export function abilityOf({ state, isStranded }: Pick<SideView, 'state' | 'isStranded'>): Ability {
+function abilityOf({ state, isStranded }: Pick<SideView, 'state' | 'isStranded'>): Ability {
   if (isStranded) return 'cannot';
   switch (state) {
     case 'quorum':

@@ -52,7 +52,7 @@ export function swatchStyle(texts: readonly string[], swatches: Swatches): strin
 }
 
 /** One state of a key, with a node that has it. Several values are siblings. */
-export type Version = { readonly values: readonly SceneValue[]; readonly node: SceneNode; count: number };
+type Version = { readonly values: readonly SceneValue[]; readonly node: SceneNode; count: number };
 
 /** What running nodes hold, key by key, the most common version first. */
 export function versionsOf(nodes: readonly SceneNode[]): { holding: Holding; versions: Version[] }[] {

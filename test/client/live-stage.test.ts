@@ -58,7 +58,7 @@ describe('in a crowd', () => {
   ])('of %i nodes in %i groups, no label covers a node', (nodes, parts) => {
     const layout = layOut(play(nodes, parts, 2, 500, 1000)[0], null);
     const boxes = [...layout.boxes];
-    expect(boxes.filter(([key]) => /^(side|client)/.test(key))).toHaveLength(parts + (parts === 3 ? 1 : 2));
+    expect(boxes.filter(([key]) => /^(side|client)/.test(key))).toHaveLength(parts + 2);
     const covering = boxes.flatMap(([a, one], i) =>
       boxes.slice(0, i).flatMap(([b, other]) => (overlap(one, other) > 0.05 ? `${a} and ${b}` : [])),
     );
@@ -96,6 +96,28 @@ test.each([5, 12])('with %i nodes, a client stays where it is while others come 
   }
   expect(moves.length).toBeGreaterThan(10);
   expect(Math.max(...moves)).toBeLessThan(0.01);
+});
+
+test('no arrow crosses a partition that came later, or stops at one that has healed', () => {
+  const cluster = run({
+    system: 'last-write-wins',
+    steps: [
+      { at: 1000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
+      { at: 2000, do: 'cut', between: ['A', 'B'] },
+      { at: 3000, do: 'write', node: 'n2', key: 'colour', value: 'blue' },
+      { at: 9000, do: 'heal' },
+    ],
+  });
+  const fatesAcross = (time: number) =>
+    new Set(
+      cluster
+        .at(time, { isLive: true })
+        .story?.steps.flatMap((step) => (step.kind === 'message' && step.to === 'n5' ? step.fate : [])),
+    );
+  expect(fatesAcross(1500)).toEqual(new Set(['delivered']));
+  expect(fatesAcross(2500)).toEqual(new Set());
+  expect(fatesAcross(8900)).toContain('blocked');
+  expect(fatesAcross(9001)).not.toContain('blocked');
 });
 
 test('a card never goes back to an older value', () => {

@@ -149,7 +149,6 @@ test('what a node knows is its own replica and whom it heard from, never a cut',
   expect(run.networkView?.bundles[0]?.state).toBe('cut');
   const knowledge = run.knowledge;
   expect(knowledge?.scene.links).toEqual([]);
-  expect(knowledge?.scene.groups).toHaveLength(1);
   const heard = new Map(knowledge?.heard.map(({ node, ago }) => [node, ago]));
   expect(heard.get('n5')).toBeLessThan(5000);
   expect(heard.get('n1')).toBeNull();

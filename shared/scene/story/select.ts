@@ -32,6 +32,7 @@ export function selectMessages(
       const { from, to, label, request } = message;
       if (!subject.nodes.has(from) || !subject.nodes.has(to) || hide.includes(label.word)) return false;
       if (request !== null && ignored.has(request)) return false;
+      if (subject.options.isLive === true && isOutdated(subject, message)) return false;
       if (isEarlier(message) && !isStillRelevant(subject, message, since)) return false;
       if (show.includes(label.word) && message.answers === null) return true;
       if (label.role === 'background') return changesPicture(subject, message);
@@ -74,6 +75,16 @@ export function selectMessages(
 export function fateOf({ delivered, stopped, resumed }: TracedMessage): MessageFate {
   if (delivered !== null) return 'delivered';
   return stopped === null || resumed !== null ? 'in-flight' : stopped.fate;
+}
+
+/** Its arrow would cross a partition that came later, or stop at one that has healed. */
+function isOutdated({ simulation: { world } }: Subject, message: TracedMessage): boolean {
+  const fate = fateOf(message);
+  if (fate !== 'delivered' && fate !== 'blocked') return false;
+  const cuts = (['replicas', 'clients'] as const).map((traffic) =>
+    world.isCut(message.from, message.to, traffic),
+  );
+  return fate === 'delivered' ? !cuts.includes(false) : !cuts.includes(true);
 }
 
 /** Requests of the story's time that the picture leaves out, such as background load. */

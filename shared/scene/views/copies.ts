@@ -20,8 +20,8 @@ export function copies(subject: Subject): Overlay {
     subject.isHistoryComplete &&
     keys.length > 1 &&
     transfers.every(({ key, to = key }) => keys.includes(key) && keys.includes(to));
-  const tellers =
-    hasAllAccounts && keys.length * subject.nodes.size > BALANCES_MAX ? tellersOf(subject) : null;
+  const isCrowded = subject.options.isLive !== true && keys.length * subject.nodes.size > BALANCES_MAX;
+  const tellers = hasAllAccounts && isCrowded ? tellersOf(subject) : null;
   return {
     node: (node) => {
       const notes = hasAllAccounts ? moneyAt(subject, node) : [];

@@ -38,6 +38,8 @@ export function quorum(subject: Subject): Overlay {
   const { world } = subject.simulation;
   if (world.wholeSince === null)
     return { ...base, summary, group: (nodes) => sideMeter(subject, rule, nodes) };
+  // In live play the headline says so, and a line that comes and goes would move the nodes.
+  if (subject.options.isLive === true) return { ...base, summary };
   return { ...base, summary, meter: sideMeter(subject, rule, world.nodes) };
 }
 

@@ -125,6 +125,12 @@ export function elementsOf(scene: Scene, hasCards: boolean): Elements {
   };
 }
 
+/** Among many nodes, these arrows are seen to move and leave no trail. */
+export function isAcknowledgement({ labels, isStopped, request, from }: Trail): boolean {
+  if (request !== null) return !from.startsWith('client ');
+  return !isStopped && labels.every(({ message }) => message.role === 'ack' && message.values.length === 0);
+}
+
 /** Every card that a node shows during the story. */
 export function looksOf(scene: Scene, node: NodeId): SceneNode[] {
   const earlier = (scene.story?.keyframes ?? []).flatMap(({ nodes }) => nodes);

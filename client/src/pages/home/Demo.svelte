@@ -56,8 +56,8 @@
     height: 100%;
   }
   .cluster {
-    aspect-ratio: 2;
-    font-size: var(--text-s);
+    aspect-ratio: 1.3;
+    font-size: min(var(--text-s), 3.1vw);
   }
   .writes {
     display: flex;
@@ -85,6 +85,9 @@
     background: var(--info-tint);
   }
   @media (min-width: 30rem) {
+    .cluster {
+      aspect-ratio: 2;
+    }
     p {
       min-height: 5.7em;
     }

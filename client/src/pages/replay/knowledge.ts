@@ -48,6 +48,10 @@ export function knowledgeOf(simulation: Simulation, node: NodeId, hearing: Heari
   const nodes = nodesOf(truth).map((card) =>
     card.ids[0] === node ? { ...card, requests: [] } : guess(card, view, heard),
   );
+  const groups = (truth.regions ?? []).map((region) => ({
+    ...{ name: null, label: null, meter: null },
+    nodes: nodes.filter(({ ids }) => region.nodes.some(({ id }) => id === ids[0])),
+  }));
   return {
     node,
     up: world.node(node).up,
@@ -55,7 +59,7 @@ export function knowledgeOf(simulation: Simulation, node: NodeId, hearing: Heari
     decision: world.decision?.(node) ?? null,
     heard: [...heard].sort((a, b) => (a.ago ?? Infinity) - (b.ago ?? Infinity)),
     // Links are what a node cannot see: it only notices silence.
-    scene: { ...truth, groups: [{ name: null, label: null, nodes, meter: null }], links: [], summary: [] },
+    scene: { ...truth, groups, links: [], summary: [] },
   };
 }
 

@@ -1,5 +1,6 @@
+import type { SceneLink } from '../../../../../shared/scene/model.ts';
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import type { Elements } from '../elements.ts';
+import { isAcknowledgement, type Elements } from '../elements.ts';
 import type { Layout } from './arrange.ts';
 import { bordersOf, type Border } from './borders.ts';
 import {
@@ -14,16 +15,18 @@ import {
   pointAt,
   type Box,
   type Path,
+  type Point,
   type Size,
 } from './geometry.ts';
 import { marginsOf, positionsOf, REGION_GAP, split, type Positions } from './positions.ts';
 import { routeBetween } from './routes.ts';
 
 /** The width that a client needs, if it has two lines and if it has one. */
-const CLIENT_WIDTH = { tall: 11, flat: 18 };
+const CLIENT_WIDTH = { tall: 9, flat: 14 };
 const PADDING = 0.3;
 const NO_SIZE: Size = { width: 0, height: 0 };
 
+type Client = Elements['clients'][number];
 type Room = Box & { readonly zoom: number };
 
 export type CrowdLayout = Layout & {
@@ -99,36 +102,26 @@ export function arrangeCrowd(
 
     const needed = strips.clients.height > 2 ? CLIENT_WIDTH.tall : CLIENT_WIDTH.flat;
     const free = split(strips.clients, Array<number>(Math.max(1, Math.floor(ground.width / needed))).fill(1));
-    const clients = elements.clients
+    const [latest, ...others] = elements.clients
       .filter(({ node }) => isHere(node))
-      .sort((a, b) => urgencyOf(b) - urgencyOf(a))
+      .sort((a, b) => sentAt(b) - sentAt(a));
+    const clients = [latest ?? [], others.filter(hasAnomaly), others.filter((client) => !hasAnomaly(client))]
+      .flat()
       .slice(0, free.length)
       .sort((a, b) => Number(previous?.rooms?.has(b.key)) - Number(previous?.rooms?.has(a.key)));
     for (const { key, node } of clients) {
       const wanted = previous?.rooms?.get(key) ?? nodes.get(node) ?? ground;
       const slot = cheapest(free, (option) => distance(option, wanted));
       free.splice(free.indexOf(slot), 1);
-      put(key, slot);
+      put(key, { ...slot, width: slot.width - PADDING });
     }
   }
 
-  for (const { key, link } of elements.linkLabels) {
-    const segments = borders
-      .at(-1)
-      ?.find((border) => border.link.from === link.from && border.link.to === link.to)?.segments;
-    const spots = [0.5, 0.85, 0.2, 1, 0].flatMap((share) =>
-      (segments ?? []).map((ends) => between(...ends, share)),
-    );
-    // The middle of a partition is where messages stop.
-    if (!link.isSlow) spots.sort((a, b) => distance(b, bounds) - distance(a, bounds));
-    putIfClear(
-      key,
-      spots.map((spot) => fitInto(bounds, spot, sizeOf(key))),
-    );
-  }
+  for (const { key, link } of elements.linkLabels)
+    putIfClear(key, linkLabelSpots(link, borders.at(-1) ?? [], bounds, sizeOf(key)));
   const routes = routesOf(elements, boxes, borders.flat(), bounds);
   const named = new Set<string>();
-  for (const { key, labels, isStopped } of elements.trails) {
+  for (const { key, labels, isStopped } of elements.trails.filter((trail) => !isAcknowledgement(trail))) {
     const route = routes.get(key);
     for (const label of labels) {
       if (route === undefined || named.has(label.family)) continue;
@@ -160,9 +153,18 @@ export function arrangeCrowd(
   };
 }
 
-/** An anomaly first, and then the latest. */
-function urgencyOf({ requests: [request] }: Elements['clients'][number]): number {
-  return request?.anomaly == null ? (request?.timing?.sentAt ?? 0) : Number.MAX_SAFE_INTEGER;
+const sentAt = ({ requests }: Client): number => requests[0]?.timing?.sentAt ?? 0;
+const hasAnomaly = ({ requests }: Client): boolean => requests.some(({ anomaly }) => anomaly !== null);
+
+/** Places for a link's label, the best first. Messages stop in the middle of a partition, so its label goes to an end. */
+export function linkLabelSpots(link: SceneLink, borders: readonly Border[], bounds: Box, size: Size): Box[] {
+  const border = borders.find((other) => other.link.from === link.from && other.link.to === link.to);
+  const spots = [0.5, 0.85, 0.15, 1, 0].flatMap((share) =>
+    (border?.segments ?? []).map((ends) => between(...ends, share)),
+  );
+  const costOf = (spot: Point): number => (spot.y - spot.x) / 100 - distance(spot, bounds);
+  if (!link.isSlow) spots.sort((a, b) => costOf(a) - costOf(b));
+  return spots.map((spot) => fitInto(bounds, spot, size));
 }
 
 /** A tile without its half of the gaps to its neighbours. */

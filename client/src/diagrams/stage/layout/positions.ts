@@ -50,7 +50,9 @@ export function positionsOf(regions: readonly SceneRegion[], size: Size, allowsC
       nodes.set(id, { ...(point ?? tile), region });
     }
   }
-  const diameter = detail === 'dot' ? Math.min(1.4, spacing * 0.78) : Math.min(DISC, spacing * 0.88);
+  // Where there is room for it, a disc leaves a line for its name.
+  const disc = Math.min(DISC, spacing * 0.85, Math.max(1.7, spacing - 1.4));
+  const diameter = detail === 'dot' ? Math.min(1.2, spacing * 0.68) : disc;
   return { detail, bounds, tiles, nodes, diameter, spacing };
 }
 
@@ -169,10 +171,10 @@ function crowdPoints(count: number, tile: Box, bounds: Box, detail: Detail): Poi
   };
   if (count === 1) return [area];
   // A crown stands above a disc, and a name below it.
-  const height = area.height - DISC - 1.6;
+  const height = area.height - DISC - 1;
   const width = Math.min(area.width - DISC - 0.6, Math.max(height, count * 2.4));
-  const rim = Array.from({ length: 241 }, (_, i) => {
-    const angle = (i * Math.PI) / 120;
+  const rim = Array.from({ length: 481 }, (_, i) => {
+    const angle = (i * Math.PI) / 240;
     return { x: area.x + (width / 2) * Math.sin(angle), y: area.y - (height / 2) * Math.cos(angle) };
   });
   let length = 0;

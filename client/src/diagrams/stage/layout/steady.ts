@@ -1,11 +1,14 @@
 import { equal } from '../../../../../shared/base/json.ts';
 import type { Elements } from '../elements.ts';
 import { arrange, type Layout } from './arrange.ts';
+import { linkLabelSpots } from './crowd.ts';
 import { fitInto, grown, overlap, type Box, type Size } from './geometry.ts';
 import { routeBetween } from './routes.ts';
 
 /** In square em. */
 const OVERLAP_MAX = 0.25;
+/** The least length of the arrows between a client and its node. */
+const ARROW_MIN = 0.9;
 
 /**
  * The layout of cards in live play, where the best one changes with every message. Text does not grow back while there
@@ -35,7 +38,10 @@ export function arrangeSteadily(
   const place = (keys: readonly string[]): string[] => {
     for (const key of keys) {
       const [before, needed] = [previous.boxes.get(key), sizes.get(key)];
-      if (before !== undefined && needed !== undefined) putIfClear(key, fitInto(area, before, needed));
+      if (before === undefined || needed === undefined) continue;
+      const box = fitInto(area, before, needed);
+      const card = boxes.get(elements.clients.find((client) => client.key === key)?.node ?? '');
+      if (card === undefined || overlap(grown(box, ARROW_MIN), card) === 0) putIfClear(key, box);
     }
     return keys.filter((key) => {
       const box = best.boxes.get(key);
@@ -44,6 +50,11 @@ export function arrangeSteadily(
     });
   };
   if (place([...essential]).length > 0) return layout;
+  for (const { key, link } of elements.linkLabels) {
+    const needed = sizes.get(key);
+    if (needed !== undefined)
+      linkLabelSpots(link, best.borders.at(-1) ?? [], area, needed).some((spot) => putIfClear(key, spot));
+  }
   const others = [...sizes.keys()].filter((key) => !boxes.has(key) && !essential.has(key));
   place(others.filter((key) => !labels.has(key)));
   place(others.filter((key) => labels.has(key)));

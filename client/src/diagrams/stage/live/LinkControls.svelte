@@ -26,8 +26,10 @@
         (name) => layout.tiles[layout.regionNames.indexOf(name === '' ? null : name)],
       );
       if (from === undefined || to === undefined) return [];
-      const { ahead } = heading(from, to);
+      const { ahead, right } = heading(from, to);
       let point = moved(from, ahead, reach(from, from, ahead));
+      // Between two groups it keeps out of the way of the messages.
+      if (layout.tiles.length === 2) point = moved(point, right, reach(from, from, right) - SIZE * 0.75);
       // The diagonals of four groups meet in one point.
       while (taken.some((other) => distance(other, point) < SIZE)) point = moved(point, ahead, -SIZE / 2);
       taken.push(point);

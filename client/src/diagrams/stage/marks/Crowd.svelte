@@ -30,7 +30,11 @@
   );
 </script>
 
-<div class="crowd" style:--diameter="{layout.diameter}em" style:--spacing={Math.min(6, layout.spacing)}>
+<div
+  class="crowd {layout.detail}"
+  style:--diameter="{layout.diameter}em"
+  style:--spacing={Math.min(6, layout.spacing)}
+>
   {#each nodes as { id, node, isFilled, style } (id)}
     <div
       class="node {node.status}"
@@ -57,6 +61,10 @@
     top: 0;
     left: 0;
   }
+  /* Arrows pass under discs and their names, but dots are too close together for that. */
+  .disc {
+    z-index: 1;
+  }
   .node {
     display: grid;
     place-content: center;
@@ -75,7 +83,7 @@
   }
   .filled {
     color: #fff;
-    text-shadow: 0 0 0.15em #000;
+    text-shadow: 0 0 0.1em #000;
   }
   .node :global(svg) {
     max-width: calc(0.7 * var(--diameter));
@@ -109,11 +117,15 @@
     fill: currentColor;
   }
   bdi {
-    top: 100%;
+    top: calc(100% + 0.15em);
     max-width: 4.2em;
     font-size: min(1em, var(--spacing) * 0.22em);
     overflow: hidden;
+    border-radius: 0.3em;
+    background: var(--surface);
     font-weight: 500;
+    line-height: 1.1;
+    padding-inline: 0.2em;
     text-overflow: ellipsis;
   }
 </style>

@@ -1,13 +1,15 @@
 <script lang="ts">
-  import type { Elements, Trail } from '../elements.ts';
+  import { isAcknowledgement, type Elements, type Trail } from '../elements.ts';
   import type { Layout } from '../layout/arrange.ts';
   import {
     between,
     crossing,
+    distance,
     heading,
     moved,
     pathUpTo,
     pointAt,
+    reach,
     svgPoints,
     type Point,
   } from '../layout/geometry.ts';
@@ -36,23 +38,41 @@
     'node-down': 'refused',
   };
 
+  /** Nearer marks would pile up. */
+  const MARK_GAP = 1.1;
+
+  const isCrowd = $derived(layout.detail !== 'card');
   const trails = $derived(
     elements.trails.flatMap((trail) => {
       const route = layout.routes.get(trail.key);
       if (route === undefined) return [];
       const frame = trailAt(trail, route.stop, playhead.schedule, playhead.time);
+      if (isCrowd && frame.moving.length === 0 && isAcknowledgement(trail)) return [];
       const isResumed = frame.moving.some(({ step }) => step.kind === 'message' && step.isResumed);
       const stop = frame.ended?.kind === 'message' && !isResumed ? STOP_ICONS[frame.ended.fate] : undefined;
       return [{ trail, path: route.path, ...frame, stop, colour: colourOf(trail) }];
     }),
   );
+  const marks = $derived.by(() => {
+    const kept: { key: string; stop: 'waiting' | 'refused'; point: Point }[] = [];
+    for (const { trail, path, drawn, stop } of trails) {
+      if (stop === undefined) continue;
+      const point = pointAt(path, drawn);
+      if (!isCrowd || kept.every((other) => distance(other.point, point) > MARK_GAP))
+        kept.push({ key: trail.key, stop, point });
+    }
+    return kept;
+  });
   const sparks = $derived.by(() => {
     const cuts = (layout.borders.at(-1) ?? [])
       .filter(({ link }) => link.cut !== 'none')
       .flatMap(({ segments }) => segments);
     return playhead.schedule.activity.flatMap(({ id, from, to, fate, start: sentAt }) => {
-      const [start, end] = [layout.nodes.get(from), layout.nodes.get(to)];
-      if (start === undefined || end === undefined) return [];
+      const [sender, receiver] = [layout.boxes.get(from), layout.boxes.get(to)];
+      if (sender === undefined || receiver === undefined) return [];
+      const { ahead } = heading(sender, receiver);
+      const start = moved(sender, ahead, reach(sender, sender, ahead));
+      const end = moved(receiver, ahead, -reach(receiver, receiver, ahead));
       const isStopped = fate === 'queued' || fate === 'blocked';
       return [
         {
@@ -92,35 +112,36 @@
     {@const progress = (playhead.time - sentAt) / HOP_MS}
     {#if progress > 0 && progress < 1}
       {@const { x, y } = between(start, end, isStopped ? Math.min(1, 1.5 * progress) : progress)}
-      <circle class:stopped={isStopped && progress > 2 / 3} cx={x} cy={y} r="0.2" />
+      {@const hasStopped = isStopped && progress > 2 / 3}
+      <circle class:stopped={hasStopped} cx={x} cy={y} r={hasStopped ? 0.36 : 0.18} />
     {/if}
   {/each}
-  {#each trails as { trail, path, drawn, stop, colour } (trail.key)}
+  {#each trails as { trail, path, drawn, stop, colour, moving } (trail.key)}
     {#if drawn > 0}
       {@const points = pathUpTo(path, drawn)}
-      <g style:color={colour} data-trail={trail.key}>
+      {@const isTether = isCrowd && trail.request !== null && moving.length === 0}
+      <g class:tether={isTether} style:color={colour} data-trail={trail.key}>
+        {#if layout.detail === 'dot' && !isTether}<polyline class="casing" points={svgPoints(points)} />{/if}
         <polyline class:planned={trail.request?.fate === 'planned'} points={svgPoints(points)} />
-        {#if stop === undefined}<polygon points={svgPoints(arrowhead(points))} />{/if}
+        {#if stop === undefined && !isTether}<polygon points={svgPoints(arrowhead(points))} />{/if}
       </g>
     {/if}
   {/each}
 </svg>
-{#each trails as { trail, path, drawn, stop, moving } (trail.key)}
+{#each trails as { trail, path, moving } (trail.key)}
   {#each trail.labels as { key, message, order } (key)}
     <Placed {key} {layout} isShown={progressOf(playhead.schedule, message.id, playhead.time) === 1}>
       <MessageLabel {message} {order} />
     </Placed>
   {/each}
-  {#if stop !== undefined}
-    <div class={['mark', stop]} data-stop={stop} style:translate={at(pointAt(path, drawn))}>
-      <SceneIcon name={stop} />
-    </div>
-  {/if}
   {#each moving as { step, share } (step.id)}
-    {#if step.kind === 'message' && (layout.detail === 'card' || trail.labels.some( ({ key }) => layout.boxes.has(key) ))}
+    {#if step.kind === 'message' && ((!isCrowd && step.values.every(({ items }) => items === null)) || trail.labels.some( ({ key }) => layout.boxes.has(key) ))}
       <div class="token" style:translate={at(pointAt(path, share))}><MessageLabel message={step} /></div>
     {/if}
   {/each}
+{/each}
+{#each marks as { key, stop, point } (key)}
+  <div class={['mark', stop]} data-stop={stop} style:translate={at(point)}><SceneIcon name={stop} /></div>
 {/each}
 
 <style>
@@ -144,6 +165,13 @@
   }
   polygon {
     fill: currentColor;
+  }
+  .tether {
+    stroke-dasharray: 0 0.3;
+  }
+  .casing {
+    stroke: var(--surface);
+    stroke-width: 0.36;
   }
   .planned {
     stroke-dasharray: 0.2 0.35;

@@ -19,6 +19,7 @@
   const VERSIONS_MAX = 2;
   const NOTES_MAX = 2;
   const keys = $derived(versionsOf(nodes));
+  const holders = $derived(nodes.filter(({ holdings }) => holdings.some(({ values }) => values.length > 0)));
   const notes = $derived.by(() => {
     const all = nodes.flatMap(({ label, notes: own }) => own.map((note) => ({ label, note })));
     const byText = new Map(all.map((entry) => [entry.note.text, entry]));
@@ -41,8 +42,8 @@
 </script>
 
 <div class="side" class:crowd={nodes.length > 0} data-side>
-  {#if isPart && nodes.length > 0}<b
-      ><bdi>{nodes.length > 1 ? words.nodes(nodes.length) : nodes[0]?.label}</bdi>:</b
+  {#if isPart && holders.length > 0}<b
+      ><bdi>{holders.length > 1 ? words.nodes(holders.length) : holders[0]?.label}</bdi>:</b
     >{/if}
   {#each keys as { holding: { key, label }, versions } (key)}
     <span class="key" data-key={key}>

@@ -45,6 +45,9 @@
   thead {
     color: var(--ink-soft);
   }
+  thead th {
+    padding-inline: 0.15em;
+  }
   .title {
     padding-right: 0.4em;
     text-align: right;

@@ -143,6 +143,24 @@ describe('motion', () => {
     expect(choreograph(story!, 100, budget, STILL).end).toBeCloseTo(100 + budget);
   });
 
+  test('a step that turns up late does not take the cards back, and a message in flight does not jump', () => {
+    const { story } = minorityWrite().at(8000, { since: 6000 });
+    const late = story!.steps.find(({ from, to }) => from === 'n1' && to === 'n4')!;
+    const first = choreograph(
+      { ...story!, steps: story!.steps.filter((step) => step !== late) },
+      0,
+      5600,
+      STILL,
+    );
+    expect(beatAt(choreograph(story!, first.end, 5600, first), first.end)).toBe(Infinity);
+
+    const flying = { ...story!, steps: [{ ...late, fate: 'in-flight', start: 0, end: 1 }], times: [0, 0] };
+    const arrived = { ...flying, steps: [{ ...late, start: 0, end: 1 }] };
+    const before = choreograph(flying, 0, 5600, STILL);
+    const shareAt = ({ steps }, schedule) => trailAt({ steps }, 0.5, schedule, 350).moving[0].share;
+    expect(shareAt(arrived, choreograph(arrived, 350, 5600, before))).toBeCloseTo(shareAt(flying, before));
+  });
+
   test('a story that grows is continued, and its timer runs to the timeout', () => {
     const cluster = minorityWrite();
     const first = choreograph(cluster.at(8700, { since: 8200 }).story!, 0, 5600, STILL);

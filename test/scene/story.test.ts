@@ -115,6 +115,14 @@ describe('the beats of a story', () => {
     expect([3, 4].map((beat) => heldAt(scene, 'n1', beat))).toEqual(['empty', 'red']);
   });
 
+  test('a link is slow only from its fault on', () => {
+    const scene = cassandra([{ at: 6000, do: 'link', from: 'A', to: 'B', delay: 300 }]).at(7000, {
+      since: 4000,
+    });
+    const [first] = scene.story!.keyframes;
+    expect([first.network!.links[0].isSlow, scene.links[0].isSlow]).toEqual([false, true]);
+  });
+
   test('a timeout is a wait of its real length', () => {
     const { story } = minorityWrite().at(16_000, { since: 8200 });
     const waits = story!.steps.filter(({ kind }) => kind === 'wait');

@@ -1,8 +1,8 @@
 import type { Simulation, World } from '../../engine/api.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
-import { cutKey, RECENT_MAX, type Moment, type Trace } from './trace.ts';
+import { linkKey, RECENT_MAX, type Moment, type Trace } from './trace.ts';
 
-/** A simulation as it was at a traced moment, for drawing only. Null if the trace does not remember it. */
+/** A simulation as it was at a traced moment, for drawing only. Null if the trace keeps no past states. */
 export function rewind(simulation: Simulation, trace: Trace, { order, at }: Moment): Simulation | null {
   const { world } = simulation;
   const network = trace.networkAt(order);
@@ -25,7 +25,8 @@ export function rewind(simulation: Simulation, trace: Trace, { order, at }: Mome
     moves: (world.moves ?? []).filter((move) => move.at <= at),
     node: (node) => samples.get(node)?.facts ?? world.node(node),
     view: (node) => samples.get(node)?.view ?? world.view(node),
-    isCut: (from, to, traffic = 'replicas') => network.cuts.has(cutKey(from, to, traffic)),
+    quality: (from, to) => network.qualities.get(linkKey(from, to, 'replicas')) ?? world.quality(from, to),
+    isCut: (from, to, traffic = 'replicas') => network.cuts.has(linkKey(from, to, traffic)),
   };
   return overriding(simulation, { now: at, world: overriding(world, past) });
 }

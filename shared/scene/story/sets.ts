@@ -23,7 +23,7 @@ export function nodeSetsOf(subject: Subject, trace: Trace): NodeSet[] {
 function participants(subject: Subject, trace: Trace, operation: OperationRecord): NodeSet['nodes'] {
   const { id, key, kind, node, options, invoked } = operation;
   const rule = quorumRule(subject, key);
-  if (rule === null || invoked < trace.startedAt) return [];
+  if (rule === null || invoked < trace.remembersFrom) return [];
   const end =
     trace.events.find((event) => event.kind === 'outcome' && event.request === id)?.order ?? Infinity;
   const heard = new Set(

@@ -2,6 +2,7 @@ import { equal } from '../../base/json.ts';
 import { labelMessage, type MessageLabel } from '../../describe/messages/index.ts';
 import type { NodeFacts, Simulation, World } from '../../engine/api.ts';
 import type { ClusterCommand, Traffic } from '../../sim/command.ts';
+import type { Quality } from '../../sim/faults.ts';
 import type { NodeId, Operation } from '../../sim/operation.ts';
 import type { ReplicaView } from '../../sim/protocol.ts';
 import type { Flight, LossCause, TimelineEvent } from '../../sim/timeline.ts';
@@ -21,7 +22,10 @@ export type Moment = { readonly order: number; readonly at: number };
 export type NodeSample = Moment & { readonly view: ReplicaView; readonly facts: NodeFacts };
 
 export type NetworkSample = Moment &
-  Pick<World, 'faults' | 'wholeSince'> & { readonly cuts: ReadonlySet<string> };
+  Pick<World, 'faults' | 'wholeSince'> & {
+    readonly cuts: ReadonlySet<string>;
+    readonly qualities: ReadonlyMap<string, Quality>;
+  };
 
 export type TracedMessage = {
   readonly id: string;
@@ -35,6 +39,7 @@ export type TracedMessage = {
   readonly request: string | null;
   /** Where it first failed to get through. */
   stopped: (Moment & { fate: Exclude<MessageFate, 'delivered' | 'sent' | 'in-flight'> }) | null;
+  metPartition: boolean;
   resumed: Moment | null;
   delivered: Moment | null;
   /** Its receiver before and after, if its arrival changed anything. */
@@ -135,6 +140,11 @@ export class Trace {
     if (message.label.role === 'background') append(this.messages, message);
   }
 
+  /** The virtual time from which it still has every message that is not background traffic. */
+  get remembersFrom(): number {
+    return this.messages.length < LIST_MAX / 2 ? this.startedAt : (this.messages[0]?.sent.at ?? 0) + 1;
+  }
+
   /** The last event before a virtual time. */
   orderBefore(at: number): number {
     return (this.#instants.find((instant) => instant.at >= at)?.order ?? this.#order + 1) - 1;
@@ -185,7 +195,7 @@ export class Trace {
       ...{ id, from, to, label, sent },
       answers: input.message?.from === to && input.message.label.role !== 'ack' ? input.message.id : null,
       request: label.role === 'background' ? null : (input.request ?? retried ?? null),
-      ...{ stopped: null, resumed: null, delivered: null, effect: null },
+      ...{ stopped: null, metPartition: false, resumed: null, delivered: null, effect: null },
     };
     append(label.role === 'background' ? this.background : this.messages, message);
     this.#underWay.set(id, message);
@@ -209,9 +219,10 @@ export class Trace {
     if (message === undefined) return;
     if (cause !== null) this.#underWay.delete(id);
     const { world } = this.#simulation;
-    const isCut = cause === 'cut' || world.isCut(flight.from, flight.to) || message.stopped !== null;
-    const loss = cause === 'down' ? 'node-down' : isCut ? 'blocked' : 'lost';
-    message.stopped = { ...(message.stopped ?? moment), fate: cause === null ? 'queued' : loss };
+    if (cause === 'cut' || world.isCut(flight.from, flight.to)) message.metPartition = true;
+    const loss = cause === 'down' ? 'node-down' : message.metPartition ? 'blocked' : 'lost';
+    const at = cause === 'down' ? moment : (message.stopped ?? moment);
+    message.stopped = { order: at.order, at: at.at, fate: cause === null ? 'queued' : loss };
     message.resumed = null;
   }
 
@@ -263,13 +274,20 @@ export class Trace {
     for (const traffic of world.faults.length === 0 ? [] : (['replicas', 'clients'] as const))
       for (const from of world.nodes)
         for (const to of world.nodes)
-          if (from !== to && world.isCut(from, to, traffic)) cuts.add(cutKey(from, to, traffic));
-    const sample = { ...moment, cuts, faults: [...world.faults], wholeSince: world.wholeSince };
+          if (from !== to && world.isCut(from, to, traffic)) cuts.add(linkKey(from, to, traffic));
+    const qualities = new Map(
+      world.nodes.flatMap((from) =>
+        world.nodes.flatMap((to) =>
+          from === to ? [] : [[linkKey(from, to, 'replicas'), world.quality(from, to)] as const],
+        ),
+      ),
+    );
+    const sample = { ...moment, cuts, qualities, faults: [...world.faults], wholeSince: world.wholeSince };
     append(this.#networkSamples, sample, LIST_MAX / 100);
   }
 }
 
-export function cutKey(from: NodeId, to: NodeId, traffic: Traffic): string {
+export function linkKey(from: NodeId, to: NodeId, traffic: Traffic): string {
   return `${from}>${to}>${traffic}`;
 }
 
@@ -281,7 +299,7 @@ function append<T>(list: T[], item: T, max = LIST_MAX): void {
   if (list.push(item) >= max) list.splice(0, max / 2);
 }
 
-/** Undefined if that moment has been forgotten. */
+/** For a moment that has been forgotten: the oldest that is remembered. */
 function sampleAt<T extends Moment>(samples: readonly T[], order: number): T | undefined {
-  return samples.findLast((sample) => sample.order <= order);
+  return samples.findLast((sample) => sample.order <= order) ?? samples[0];
 }

@@ -41,7 +41,14 @@ export function choreograph(
     const span = previous.spans.get(step.id);
     return span?.isInFlight === isInFlight(step) ? span : undefined;
   };
-  const added = steps.filter((step) => knownSpan(step) === undefined);
+  // A step that turns up behind what has been shown is not played: the cards would go back in time.
+  const shownBeat = Math.max(
+    -1,
+    ...steps.map((step) => ((previous.spans.get(step.id)?.start ?? now) < now ? step.start : -1)),
+  );
+  const isMissed = (step: StoryStep): boolean =>
+    step.start === step.end || (step.end <= shownBeat && !previous.spans.has(step.id));
+  const added = steps.filter((step) => knownSpan(step) === undefined && !isMissed(step));
   const firstBeat = Math.min(...added.map(({ start }) => start));
   const busyUntil = Math.max(
     now,
@@ -55,11 +62,13 @@ export function choreograph(
   for (const beat of times.keys()) {
     const ending = steps.filter(({ end }) => end === beat);
     const endOf = (step: StoryStep): number =>
-      knownSpan(step)?.end ?? (step.start === beat ? -Infinity : departure(beat - 1) + hop);
+      knownSpan(step)?.end ?? (isMissed(step) ? -Infinity : departure(beat - 1) + hop);
     beats.push(Math.max(beats[beat - 1] ?? -Infinity, ...ending.map(endOf)));
     for (const step of ending) {
-      const origin = previous.spans.get(step.id)?.isInFlight === true ? IN_FLIGHT_SHARE : 0;
-      const start = step.start === beat ? -Infinity : departure(step.start);
+      // A message that was in flight goes on from where it has got to.
+      const flown = previous.spans.has(step.id) ? progressOf(previous, step.id, now) : null;
+      const origin = IN_FLIGHT_SHARE * eased(flown ?? 0);
+      const start = isMissed(step) ? -Infinity : flown === null ? departure(step.start) : now;
       spans.set(
         step.id,
         knownSpan(step) ?? { start, end: endOf(step), origin, isInFlight: isInFlight(step) },
@@ -71,6 +80,10 @@ export function choreograph(
     .filter(({ id }) => !previous.activity.some((known) => known.id === id))
     .map((message, i) => ({ ...message, start: now + (i * HOP_MS) / (3 * activity.length) }));
   return { spans, beats, end: beats.at(-1) ?? -Infinity, activity: [...underWay, ...fresh] };
+}
+
+export function eased(progress: number): number {
+  return progress * progress * (3 - 2 * progress);
 }
 
 export function isInFlight(step: StoryStep): boolean {

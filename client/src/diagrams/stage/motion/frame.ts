@@ -3,7 +3,7 @@ import type { SceneNode, SceneRequest } from '../../../../../shared/scene/model.
 import type { Story, StoryStep } from '../../../../../shared/scene/story/model.ts';
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import type { Elements, Trail } from '../elements.ts';
-import { IN_FLIGHT_SHARE, isInFlight, progressOf, type Schedule } from './choreograph.ts';
+import { eased, IN_FLIGHT_SHARE, isInFlight, progressOf, type Schedule } from './choreograph.ts';
 
 /* What is on the stage at a time. It depends on the scene, the schedule and that time alone. */
 
@@ -81,8 +81,9 @@ export function trailAt({ steps }: Trail, stop: number, schedule: Schedule, time
     if (progress === null) return [];
     const isResumed = step.kind === 'message' && step.isResumed;
     const origin = isResumed ? stop : (schedule.spans.get(step.id)?.origin ?? 0);
-    const eased = progress * progress * (3 - 2 * progress);
-    return [{ step, isOver: progress === 1, share: origin + (goalOf(step, stop) - origin) * eased }];
+    return [
+      { step, isOver: progress === 1, share: origin + (goalOf(step, stop) - origin) * eased(progress) },
+    ];
   });
   const drawn = Math.max(0, ...begun.map(({ share }) => share));
   return {

@@ -13,7 +13,6 @@
   const looks = $derived(
     JSON.stringify([
       nodeView.view.leader,
-      nodeView.view.data,
       nodeView.peers.filter(({ silent }) => silent).map((peer) => peer.id),
     ]),
   );

@@ -20,6 +20,10 @@ export type OwnMessage = {
   readonly at: number;
 };
 
+export function isAnswer({ role, word }: MessageLabel): boolean {
+  return role === 'ack' || role === 'refusal' || word === 'value';
+}
+
 /** The latest burst of messages that a node sent and heard, without background traffic. */
 export class Exchange {
   messages: readonly OwnMessage[] = [];
@@ -57,7 +61,9 @@ export class Exchange {
     const label = this.#labelOf(event.body);
     if (label.role === 'background') return;
     const [isSent, peer] = event.kind === 'sent' ? [true, event.to] : [false, event.from];
-    const earlier = event.at - (this.messages.at(-1)?.at ?? -Infinity) > QUIET_MS ? [] : this.messages;
+    const isQuiet = event.at - (this.messages.at(-1)?.at ?? -Infinity) > QUIET_MS;
+    // An answer belongs to its question, however late it comes.
+    const earlier = isQuiet && (isSent || !isAnswer(label)) ? [] : this.messages;
     const withPeer = earlier.filter((message) => message.peer === peer);
     // An acknowledgement of background traffic is background too.
     if (label.role === 'ack' && withPeer.at(-1)?.isSent !== !isSent) return;

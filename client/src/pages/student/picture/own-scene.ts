@@ -1,11 +1,11 @@
-import { lookUp } from '../../../../../shared/base/table.ts';
+import { equal } from '../../../../../shared/base/json.ts';
 import { wordOf } from '../../../../../shared/describe/messages/label.ts';
 import { valueText } from '../../../../../shared/describe/values.ts';
 import type { Scene, SceneNode, SceneValue } from '../../../../../shared/scene/model.ts';
 import type { StoryStep } from '../../../../../shared/scene/story/model.ts';
 import type { NodeId, Stored } from '../../../../../shared/sim/operation.ts';
 import type { OwnNodeView } from '../own-node-view.ts';
-import type { OwnMessage } from './exchange.ts';
+import { isAnswer, type OwnMessage } from './exchange.ts';
 import { pictureWords as words } from './words.ts';
 
 /** Where the peers stand around the node, by their number. A phone has no room for more. */
@@ -46,11 +46,8 @@ export function ownSceneOf({
     if (message.isSent !== messages[i - 1]?.isSent) beat++;
     return { ...stepOf(message, id, messages.slice(i + 1)), start: beat, end: beat + 1 };
   });
-  const key = messages.findLast(({ label }) => label.key !== null)?.label.key ?? '';
-  const values = (lookUp(view.data, key)?.values ?? []).map(valueOf);
-  const holdings = [{ key, label: null, values, isChanged: false, was: null }];
   const nodes = [
-    { ...cardOf(id, view.leader === id), label: words.you(id), isFocused: true, holdings },
+    { ...cardOf(id, view.leader === id), label: words.you(id), isFocused: true },
     ...shown.map((peer): SceneNode => ({
       ...cardOf(peer.id, false),
       notes: peer.silent ? [{ text: words.silent, tone: 'warning' }] : [],
@@ -78,7 +75,12 @@ function stepOf(
   own: NodeId,
   later: readonly OwnMessage[],
 ): StoryStep {
-  const isAnswered = later.some((other) => other.peer === peer && !other.isSent);
+  const isAnswered = later.some(
+    (other) =>
+      other.peer === peer &&
+      !other.isSent &&
+      (isAnswer(other.label) || equal(other.label.values, label.values)),
+  );
   return {
     ...{ kind: 'message', id, start: 0, end: 0, role: label.role, isResumed: false },
     from: isSent ? own : peer,

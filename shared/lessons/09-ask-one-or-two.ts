@@ -125,7 +125,7 @@ export const askOneOrTwo: LessonFacts = {
       id: 'any-two',
       run: 'five',
       from: 11000,
-      view: { ...overlapping, messages: { hide: ['read', 'ok'] } },
+      view: { ...overlapping, messages: { hide: ['ok'] } },
       when: { ops: { kind: 'read' }, are: { got: 'green' } },
     },
   },

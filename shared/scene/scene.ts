@@ -77,9 +77,7 @@ function withMessages(subject: Subject, scene: Scene, trace: Trace): Scene {
   trace.settle();
   const sets = options.view?.sets === true ? { sets: nodeSetsOf(subject, trace) } : {};
   if (subject.isQuestion || overlayOf(subject).hidesMessages === true) return { ...scene, ...sets };
-  // Marking changes in the middle of a story would announce its end.
-  const draw = (past: Simulation): Scene =>
-    stillOf(new Subject(past, { ...options, earlier: [] }), () => new Map());
+  const draw = (past: Simulation): Scene => stillOf(new Subject(past, options), () => new Map());
   return { ...scene, ...sets, story: storyOf(subject, scene, trace, draw) };
 }
 

@@ -8,7 +8,7 @@ export const sceneWords = {
   unplaced: (count: number): string => `${plural(count, 'more node')} in other partitions`,
   nodes: (count: number): string => plural(count, 'node'),
   status: { crashed: 'crashed', frozen: 'frozen', spare: 'spare' },
-  noLeader: 'no leader',
+  noLeader: 'has no leader',
   deposed: 'thinks it leads',
   stopped: (role: string): string => `stopped ${role}`,
   replicaOf: (node: string): string => `replica of ${node}`,
@@ -80,9 +80,10 @@ export const sceneWords = {
         ...(read === null ? [] : [`a read needs R = ${read}`]),
       ].join(' · '),
     side: (have: number, of: number, isMajority: boolean): string =>
-      `${have} of ${of}: ${isMajority ? 'majority' : 'no majority'}`,
+      `reaches ${have} of ${of}: ${isMajority ? 'majority' : 'no majority'}`,
     leaderOutOfReach: 'cannot reach the leader',
     request: (have: number, need: number): string => `has\u00a0${have}, needs\u00a0${need}`,
+    waitedFor: (need: number, of: number): string => `waited for ${need}\u00a0of\u00a0${of}`,
     withStandIns: (home: number, standIns: number): string =>
       `${home}\u00a0home + ${plural(standIns, 'stand\u2011in').replace(' ', '\u00a0')}`,
   },

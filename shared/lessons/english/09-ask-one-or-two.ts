@@ -29,7 +29,8 @@ export const askOneOrTwo: LessonWords = {
       cards: { n2: { button: 'Write red', prompt: 'Store the first value. Two copies must confirm it.' } },
     },
     reads: {
-      caption: 'A read chooses how many copies must answer (R), counting its own. The newest value wins.',
+      caption:
+        'A read chooses how many copies must answer (R), counting its own. A digest is a checksum of a copy.',
       say: 'Cassandra calls this the consistency level. ONE waits for a single copy, and QUORUM waits for two of the three. The second copy sends a digest, a checksum of its value, and the value itself only if they differ.',
       cards: { n1: { button: 'Read 2 copies', prompt: 'Ask your own copy and one other.' } },
     },
@@ -80,7 +81,7 @@ export const askOneOrTwo: LessonWords = {
     },
     overlap: {
       caption: 'What if n1 missed green, but is reachable? It reads two copies.',
-      outcome: 'The sets share a copy, so it gets green.',
+      outcome: 'The sets share a copy, and the newer value wins.',
       say: 'Whichever second copy n1 asks, that copy has green, and the newer value wins. Repair is switched off here, so that you can still see n1’s old copy.',
       cards: { n1: { button: 'Read 2 copies' } },
     },

@@ -111,7 +111,7 @@ function requestMeter(
     have,
     need,
     of,
-    text: words.request(have, need),
+    text: tone === 'good' ? words.waitedFor(need, of) : words.request(have, need),
     tone,
   });
   // A request is answered as soon as it has the acknowledgements that it needs.

@@ -93,7 +93,7 @@
       <Backdrop {elements} {layout} {network} showsSets={showsVerdicts} />
       {#each elements.regions as { name, label }, i (i)}
         {#if name !== null}
-          <Placed key="title {i}" {layout}
+          <Placed key="#title {i}" {layout}
             ><b class="title" data-group={groupStyle(name).hue}><bdi>{label}</bdi></b></Placed
           >
         {/if}
@@ -143,7 +143,7 @@
         <Placed {key} {layout} isShown={showsVerdicts}><b class={['set', kind]}>{label}</b></Placed>
       {/each}
       {#if scene.meter !== null || elements.summary.length > 0}
-        <div class="summary" data-measure="summary" style:visibility={showsVerdicts ? null : 'hidden'}>
+        <div class="summary" data-measure="#summary" style:visibility={showsVerdicts ? null : 'hidden'}>
           {#if scene.meter !== null}<MeterView meter={scene.meter} isInline />{/if}
           {#each elements.summary as note, i (i)}<NoteLine {note} />{/each}
         </div>

@@ -78,7 +78,7 @@ export function elementsOf(scene: Scene, hasCards: boolean): Elements {
   const clients = nodes
     .filter(({ requests }) => requests.length > 0)
     .map(({ ids: [node = ''], requests, isClient }) => ({
-      key: `client ${node}`,
+      key: `#client ${node}`,
       node,
       requests: hasCards ? requests : requests.slice(-1).map(brief),
       hasPerson: !(isClient && hasCards),
@@ -99,7 +99,7 @@ export function elementsOf(scene: Scene, hasCards: boolean): Elements {
     trails: trails.map((trail) => ({ ...trail, lane: laneOf(trail, trails) })),
     sides: scene.groups
       .map(({ name, meter }, i) => ({
-        key: `side ${i}`,
+        key: `#side ${i}`,
         nodes: network.sides[i] ?? [],
         meter,
         isPart: !regions.some(
@@ -116,18 +116,18 @@ export function elementsOf(scene: Scene, hasCards: boolean): Elements {
           (link.isSlow || scene.links.findIndex(({ label }) => label === link.label) === i),
       )
       .slice(0, SIDES_MAX)
-      .map((link) => ({ key: `link ${link.from} ${link.to}`, link })),
+      .map((link) => ({ key: `#link ${link.from} ${link.to}`, link })),
     // A rule in words is for pictures that do not show it at work.
     summary: scene.summary.filter(
       ({ isDetail }) => isDetail !== true || (hasCards && !steps.some(({ kind }) => kind === 'message')),
     ),
-    sets: (scene.sets ?? []).map((set) => ({ ...set, key: `set ${set.kind}` })),
+    sets: (scene.sets ?? []).map((set) => ({ ...set, key: `#set ${set.kind}` })),
   };
 }
 
 /** Among many nodes, these arrows are seen to move and leave no trail. */
 export function isAcknowledgement({ labels, isStopped, request, from }: Trail): boolean {
-  if (request !== null) return !from.startsWith('client ');
+  if (request !== null) return !from.startsWith('#client ');
   return !isStopped && labels.every(({ message }) => message.role === 'ack' && message.values.length === 0);
 }
 
@@ -143,7 +143,7 @@ function regionsOf({ regions, groups }: Scene): readonly SceneRegion[] {
     groups.map(({ name, label, nodes }) => ({
       name,
       label,
-      nodes: nodes.map(({ ids: [id = ''] }) => ({ id })),
+      nodes: nodes.flatMap(({ ids }) => ids.map((id) => ({ id }))),
     }))
   );
 }
@@ -179,7 +179,7 @@ function messageTrails(messages: readonly MessageStep[], hasCards: boolean): Tra
     steps.slice(0, 1).map((first) => ({
       ...{ key, from: first.from, to: first.to, lane: 0, isStopped: isStopped(first), steps, request: null },
       labels: labelled.map((message) => ({
-        key: `label ${message.id}`,
+        key: `#label ${message.id}`,
         message,
         family: familyOf(message),
         order: isNumbered ? starts.indexOf(message.start) + 1 : null,

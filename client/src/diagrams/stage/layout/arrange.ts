@@ -80,7 +80,7 @@ class Arrangement {
     this.#sizes = sizes;
     const positions = positionsOf(elements.regions, size);
     this.#positions = positions;
-    const footer = sizes.get('summary')?.height ?? 0;
+    const footer = sizes.get('#summary')?.height ?? 0;
     this.#bounds = { ...positions.bounds, y: (size.height - footer) / 2, height: size.height - footer };
     const borders = elements.networks.map((network) => bordersOf(network, positions));
     const grounds = positions.tiles.map((tile) => this.#groundOf(tile));
@@ -110,7 +110,7 @@ class Arrangement {
         key,
         borders.at(-1)?.find((border) => border.link === link),
       );
-    for (const [region, ground] of grounds.entries()) this.#placeTitle(`title ${region}`, ground);
+    for (const [region, ground] of grounds.entries()) this.#placeTitle(`#title ${region}`, ground);
     for (const { key, nodes } of elements.sets) this.#placeSetLabel(key, nodes);
     for (const { key, isStopped } of elements.trails) {
       const route = isStopped ? this.#routes.get(key) : undefined;

@@ -49,7 +49,7 @@ export function arrangeCrowd(
   previous: CrowdLayout | null = null,
 ): CrowdLayout {
   const held = previous?.size === size ? previous.floor : size.height;
-  const floor = Math.min(held, size.height - (sizes.get('summary')?.height ?? 0));
+  const floor = Math.min(held, size.height - (sizes.get('#summary')?.height ?? 0));
   const networks = elements.networks.map(({ sides, links }) => [
     sides.map((side) => [...side].sort()),
     links,
@@ -80,7 +80,7 @@ export function arrangeCrowd(
 
   for (const [region, ground] of grounds.entries()) {
     const isHere = (node: NodeId | undefined): boolean => nodes.get(node ?? '')?.region === region;
-    const title = `title ${region}`;
+    const title = `#title ${region}`;
     const strips = stripsOf(
       ground,
       positions.tiles[region] ?? ground,

@@ -13,7 +13,7 @@
     svgPoints,
     type Point,
   } from '../layout/geometry.ts';
-  import { HOP_MS, progressOf } from '../motion/choreograph.ts';
+  import { HOP_MS, isInFlight, progressOf } from '../motion/choreograph.ts';
   import { trailAt } from '../motion/frame.ts';
   import type { Playhead } from '../motion/playhead.svelte.ts';
   import SceneIcon from '../parts/SceneIcon.svelte';
@@ -122,6 +122,7 @@
       {@const isTether = isCrowd && trail.request !== null && moving.length === 0}
       <g class:tether={isTether} style:color={colour} data-trail={trail.key}>
         {#if layout.detail === 'dot' && !isTether}<polyline class="casing" points={svgPoints(points)} />{/if}
+        {#if trail.steps.some(isInFlight)}<polyline class="ahead" points={svgPoints(path)} />{/if}
         <polyline class:planned={trail.request?.fate === 'planned'} points={svgPoints(points)} />
         {#if stop === undefined && !isTether}<polygon points={svgPoints(arrowhead(points))} />{/if}
       </g>
@@ -172,6 +173,10 @@
   .casing {
     stroke: var(--surface);
     stroke-width: 0.36;
+  }
+  .ahead {
+    opacity: 0.5;
+    stroke-dasharray: 0 0.4;
   }
   .planned {
     stroke-dasharray: 0.2 0.35;

@@ -13,6 +13,10 @@ const quiet = (view: View, ...hide: string[]): View => ({
   messages: { hide: ['session', 'commit', ...hide] },
 });
 const quorum = quiet({ kind: 'quorum', keys: ['feature'] });
+const photo = quiet(
+  { kind: 'copies', keys: ['photo'], places: { n1: [28, 75], n2: [72, 75], n3: [50, 15] } },
+  'ok',
+);
 const inOrder: View = { kind: 'timeline', keys: ['feature'], nodes: ['n4', 'n1'], from: 11000 };
 
 export const oldFlag: LessonFacts = {
@@ -94,17 +98,14 @@ export const oldFlag: LessonFacts = {
   also: { all: [staleRead, syncedReadFails, { verdict: 'linearizable', is: 'violated' }] },
   apply: {
     expected: 1,
-    about: { run: 'photo', at: 12000 },
-    preview: [12000],
-    view: { kind: 'timeline', keys: ['photo'], nodes: ['n2', 'n1'], from: 10000 },
+    about: { run: 'photo', at: 9000 },
+    preview: [10000, 12000],
+    view: photo,
     recap: {
       id: 'lagging',
       run: 'photo',
       from: 10000,
-      view: quiet(
-        { kind: 'copies', keys: ['photo'], places: { n1: [28, 75], n2: [72, 75], n3: [50, 15] } },
-        'ok',
-      ),
+      view: photo,
       when: { ops: { at: 'n1', kind: 'read' }, are: { got: 'old', stale: true } },
     },
   },

@@ -53,7 +53,11 @@ export const redisNeither: LessonFacts = {
   slides: [
     { kind: 'scene', id: 'write', from: 5000, until: 7000, when: { held: 'colour', is: 'red' } },
     { kind: 'scene', id: 'masters', until: 8000, when: { ops: { kind: 'read' }, are: { got: 'red' } } },
-    { kind: 'question', preview: [8000, 13000, 38000] },
+    {
+      kind: 'question',
+      preview: [8000, 13000, 38000],
+      view: { ...copies, nodes: ['n1', 'n2', 'n3', 'n4', 'n5'] },
+    },
     { kind: 'scene', id: 'early', until: 15000, when: accepted('blue') },
     { kind: 'scene', id: 'election', until: 38000, view: without('down', 'gossip', 'new owner') },
     { kind: 'scene', id: 'late', until: 46000, when: { ops: { value: 'green' }, are: { class: 'fail' } } },
@@ -92,7 +96,7 @@ export const redisNeither: LessonFacts = {
     expected: 1,
     about: { run: 'impatient', at: 8000 },
     preview: [8000, 9000],
-    view: { ...copies, nodes: ['n2', 'n5'] },
+
     recap: {
       id: 'still-lost',
       run: 'impatient',

@@ -87,7 +87,7 @@ export const sixApDatabases: LessonFacts = {
       kind: 'scene',
       id: 'read',
       until: 31000,
-      view: { ...copies, messages: { hide: ['write'] } },
+      view: { ...copies, messages: { hide: ['write', 'heartbeat'] } },
       when: { all: [during('blue'), { verdict: 'linearizable', is: 'violated' }] },
     },
     {

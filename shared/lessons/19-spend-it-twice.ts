@@ -59,7 +59,7 @@ export const spendItTwice: LessonFacts = {
       ],
     },
   },
-  view: { ...accounts, places: { n1: [48, 30], n2: [52, 30], n3: [52, 80] } },
+  view: { ...accounts, places: { n1: [24, 32], n2: [78, 32], n3: [28, 74] } },
   slides: [
     { kind: 'scene', id: 'accounts', until: 5000 },
     {
@@ -86,7 +86,7 @@ export const spendItTwice: LessonFacts = {
       kind: 'scene',
       id: 'heal',
       until: 36000,
-      view: branches(20000),
+      view: branches(21500),
       when: {
         all: [
           { held: 'alice', is: 0 },

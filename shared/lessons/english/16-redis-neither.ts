@@ -2,7 +2,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const redisNeither: LessonWords = {
   title: 'Failover in Redis Cluster',
-  question: 'n2 is cut off. It gets blue after 5 seconds, green after 30. What happens?',
+  question: 'Cut off, n2 gets blue after 5 seconds, green after 30. What happens?',
   choices: ['Both refused', 'Both accepted', 'Blue lost, green refused', 'Blue kept, green refused'],
   headline: 'Redis accepts blue and loses it, then refuses green.',
   term: {
@@ -33,7 +33,7 @@ export const redisNeither: LessonWords = {
       cards: { n1: { button: 'Read', prompt: 'Your read goes to the master for this key.' } },
     },
     question: {
-      given: 'A cut-off master stops after 15 seconds.',
+      given: 'Cut-off masters stop after 15 seconds.',
       say: 'For each write, ask whether the master has noticed the partition yet, and whether the replica can hear it.',
     },
     early: {

@@ -44,7 +44,7 @@ export const sixApDatabases: LessonWords = {
       cards: { n3: { button: 'Write red', prompt: 'Change the item from the other region.' } },
     },
     question: {
-      given: 'Regions answer alone. The later timestamp wins.',
+      given: 'Regions answer alone. Later timestamps win.',
       say: 'There are two reads to predict. For each, ask what region A can know at that moment.',
     },
     blue: {

@@ -2,7 +2,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const spendItTwice: LessonWords = {
   title: 'A bank in a partition',
-  question: 'In a partition, Alice pays 100 to Bob and 100 to Carol. After the heal, what is the total?',
+  question: 'In a partition, Alice pays Bob 100 and Carol 100. After the heal, what is the total?',
   choices: ['300: one succeeds', '300: Alice owes 100', '300: both fail', '400: both count'],
   headline: 'Both payments succeed, and the total grows to 400.',
   term: {

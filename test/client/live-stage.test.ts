@@ -58,7 +58,7 @@ describe('in a crowd', () => {
   ])('of %i nodes in %i groups, no label covers a node', (nodes, parts) => {
     const layout = layOut(play(nodes, parts, 2, 500, 1000)[0], null);
     const boxes = [...layout.boxes];
-    expect(boxes.filter(([key]) => /^(side|client)/.test(key))).toHaveLength(parts + 2);
+    expect(boxes.filter(([key]) => /^#(side|client)/.test(key))).toHaveLength(parts + 2);
     const covering = boxes.flatMap(([a, one], i) =>
       boxes.slice(0, i).flatMap(([b, other]) => (overlap(one, other) > 0.05 ? `${a} and ${b}` : [])),
     );
@@ -90,7 +90,7 @@ test.each([5, 12])('with %i nodes, a client stays where it is while others come 
   for (const scene of play(nodes, 2, 8, 1000, 500)) {
     const layout = layOut(scene, previous);
     for (const [key, box] of previous?.boxes ?? [])
-      if (key.startsWith('client') && layout.boxes.has(key))
+      if (key.startsWith('#client') && layout.boxes.has(key))
         moves.push(distance(box, layout.boxes.get(key)!));
     previous = layout;
   }

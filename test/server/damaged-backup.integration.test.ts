@@ -4,10 +4,12 @@ import { cp, mkdir, mkdtemp, readdir, readFile, rename, rm, writeFile } from 'no
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
-import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { PEOPLE, withPlace } from '../../server/cli/support/location.ts';
+import { realClock } from '../../server/clock.ts';
 import { CODES, keysOf } from '../../server/stores/redis-keys.ts';
 import { connectRedis } from '../../server/stores/redis.ts';
+import { StoreError } from '../../server/stores/store.ts';
 import { BackupFolder } from '../../server/stores/transfer/backup-folder.ts';
 import { backUp } from '../../server/stores/transfer/backup.ts';
 import { moveAll } from '../../server/stores/transfer/move.ts';
@@ -103,7 +105,12 @@ const DAMAGE = [
   ],
   ['a lost line', '.jsonl', lines((all) => all.toSpliced(1, 1)), 'is damaged at line 2'],
   ['a recording cut in its header', '.jsonl', edit((text) => text.slice(0, 100)), 'is damaged at line 1'],
-  ['a recording cut in a line', '.jsonl', edit((text) => text.slice(0, text.indexOf('"operate"'))), 'is cut off'],
+  [
+    'a recording cut in a line',
+    '.jsonl',
+    edit((text) => text.slice(0, text.indexOf('"operate"'))),
+    'is cut off',
+  ],
   ['a recording cut at a line break', '.jsonl', lines((all) => all.slice(0, -3)), 'is cut off'],
   ['a recording cut before a join', '.jsonl', withoutSnapshot(lines((all) => all.slice(0, 1))), 'is cut off'],
   ["another class's recording", '.jsonl', fromOther, 'holds another recording'],
@@ -189,6 +196,82 @@ test.each([
   expect(await restore(backup, { folder: data }, { isDryRun: true })).toMatchObject({
     alreadyThere: [other],
     failed: [{ id, reason: expect.stringContaining(id + suffix) }],
+  });
+});
+
+test('a class that a newer version wrote is not replaced, and nobody is advised to', async () => {
+  const { id, data, backup } = await copies();
+  const file = path.join(data, `${id}.people.json`);
+  await edit((text) => text.replace(/"version":\d+/, '"version":99'))(file);
+  const newer = await readFile(file);
+  const refused = [{ id, reason: expect.stringMatching(/could not be checked.*newer version/) }];
+  for (const replaces of [false, true])
+    expect((await restore(backup, { folder: data }, { replaces })).failed).toEqual(refused);
+  expect((await move({ folder: backup }, { folder: data })).failed).toEqual(refused);
+  expect(await readFile(file)).toEqual(newer);
+  const { folder, result } = await backupOf({ folder: data });
+  const told = { damaged: [id], warnings: [expect.stringMatching(/with that version\.$/)] };
+  expect(result).toMatchObject(told);
+  expect(await restore(folder, { folder: await temporaryFolder() })).toMatchObject(told);
+});
+
+/** A place whose people file of one class is read by `read`. */
+const withPeople = (place, id, read) => ({
+  ...place,
+  active: {
+    list: () => place.active.list(),
+    read: (...args) => place.active.read(...args),
+    sizeOf: (one) => place.active.sizeOf(one),
+    readSide: async (one) => (one === id ? read : (text) => text)(await place.active.readSide(one)),
+  },
+});
+
+test('a class that keeps changing is not replaced', async () => {
+  const { id, data, backup: folder } = await copies();
+  const backup = new BackupFolder(folder);
+  const noDelay = vi.spyOn(realClock, 'after').mockImplementation((_, task) => {
+    const immediate = setImmediate(task);
+    return () => clearImmediate(immediate);
+  });
+  onTestFinished(() => noDelay.mockRestore());
+  let reads = 0;
+  const result = await withPlace({ folder: data }, TARGET, async (place) => {
+    const to = withPeople(place, id, (text) => text + '\n'.repeat(reads++ % 2));
+    const classes = await classesInBackup(
+      { backup, to, reader: PEOPLE, replaces: true },
+      await backup.classes(),
+    );
+    return restoreAll(classes, place, false, ignore);
+  });
+  expect(result).toMatchObject({
+    restored: [],
+    failed: [{ id, reason: expect.stringMatching(/could not be checked.*changed too often/) }],
+  });
+});
+
+test('a dry run names a class that the backup could not read', async () => {
+  const { id, other, data } = await copies();
+  const folder = await temporaryFolder();
+  const fail = () => Promise.reject(new StoreError('unreadable', 'EIO'));
+  await withPlace({ folder: data }, SOURCE, (place) =>
+    backUp(withPeople(place, id, fail), new BackupFolder(folder), PEOPLE, ignore),
+  );
+  expect(await restore(folder, { folder: data }, { isDryRun: true })).toMatchObject({
+    alreadyThere: [other],
+    failed: [{ id, reason: expect.stringContaining('could not be copied when the backup was made (EIO)') }],
+  });
+});
+
+test('a restore repeats the warning about a torn recording, and can still repair from it', async () => {
+  const { id, data } = await copies();
+  const file = path.join(data, `${id}.jsonl`);
+  await edit((text) => `${text}{"line":"en`)(file);
+  const { folder } = await backupOf({ folder: data });
+  await writeFile(file, '');
+  expect(await restore(folder, { folder: data }, { replaces: true })).toMatchObject({
+    ...CLEAN,
+    restored: [{ id }],
+    warnings: [expect.stringContaining('ends in the middle of a line')],
   });
 });
 

@@ -19,6 +19,7 @@ export const PEOPLE: PeopleReader = {
     if (state === null)
       return {
         fault: isNewer(people) ? 'was written by a newer version, which is needed to check it' : 'is damaged',
+        isNewer: isNewer(people),
       };
     const confirmed = [...state.students.values()].filter(({ ref }) => ref === null);
     return {

@@ -36,9 +36,16 @@ const ClassEntry = v.pipe(
   }),
   v.check(({ id, recordings }) => recordings.every((recording) => classroomOf(recording.id) === id)),
 );
-export type ClassEntry = v.InferOutput<typeof ClassEntry>;
+/** `notCopied`: why the backup lacks this class. Such an entry has no files. */
+export type ClassEntry = v.InferOutput<typeof ClassEntry> & { readonly notCopied?: string };
 
-const Manifest = v.object({ format: v.literal(FORMAT), created: v.string(), classes: v.array(ClassEntry) });
+const Manifest = v.object({
+  format: v.literal(FORMAT),
+  created: v.string(),
+  classes: v.array(ClassEntry),
+  /** Classes that could not be read. They are kept out of `classes`, where an older version would take them for copied. */
+  failed: v.optional(v.array(v.object({ id: v.string(), reason: v.string() })), []),
+});
 const NewerManifest = v.object({ format: v.pipe(v.number(), v.minValue(FORMAT + 1)) });
 
 export const recordingFile = (id: string): string => `${id}.jsonl`;
@@ -79,8 +86,17 @@ export class BackupFolder {
     return checksum;
   }
 
-  async finish(classes: readonly ClassEntry[], now: number): Promise<void> {
-    const manifest = { format: FORMAT, created: new Date(now).toISOString(), classes };
+  async finish(
+    classes: readonly ClassEntry[],
+    failed: v.InferOutput<typeof Manifest>['failed'],
+    now: number,
+  ): Promise<void> {
+    const manifest = {
+      format: FORMAT,
+      created: new Date(now).toISOString(),
+      classes,
+      ...(failed.length > 0 ? { failed } : {}),
+    };
     await this.write(MANIFEST, Buffer.from(`${JSON.stringify(manifest, null, 2)}\n`));
   }
 
@@ -107,7 +123,17 @@ export class BackupFolder {
     });
     const json = parseJson(text);
     const manifest = v.safeParse(Manifest, json);
-    if (manifest.success) return manifest.output.classes;
+    if (manifest.success) {
+      const { classes, failed } = manifest.output;
+      const absent = failed.map(({ id, reason }) => ({
+        id,
+        code: null,
+        people: null,
+        recordings: [],
+        notCopied: reason,
+      }));
+      return [...classes, ...absent];
+    }
     const fault = v.is(NewerManifest, json)
       ? 'was written by a newer version; restore with that version'
       : 'is damaged; copy the backup again, or import its classes unverified with move';

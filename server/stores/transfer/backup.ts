@@ -37,7 +37,8 @@ export async function backUp(
       // Deleted since the listing.
       if (recordings.length === 0 && people === undefined) continue;
       const checksum = people === undefined ? null : await backup.write(peopleFile(id), Buffer.from(people));
-      const damage = findings.filter(isDamage);
+      // The version that restores the class may be able to check a newer file.
+      const damage = findings.filter((finding) => isDamage(finding) && finding.isNewer !== true);
       const code = reader.codeIn(people ?? '');
       entries.push({ id, code, people: checksum, recordings, ...(damage.length > 0 ? { damage } : {}) });
       const advice = `Keep your older backups, and repair the class from one: restore BACKUP --class ${id} --replace`;
@@ -49,6 +50,6 @@ export async function backUp(
       result.failed.push({ id, reason: error.message });
     }
   }
-  await backup.finish(entries, realClock.wall());
+  await backup.finish(entries, result.failed, realClock.wall());
   return result;
 }

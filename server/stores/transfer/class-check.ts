@@ -15,6 +15,8 @@ export type Finding = {
   readonly kind: 'damaged' | 'missing' | 'doubt';
   /** A sentence without its subject. */
   readonly fault: string;
+  /** A newer version wrote the file, so it may well be intact. */
+  readonly isNewer?: boolean;
 };
 
 export const isDamage = ({ kind }: Finding): boolean => kind !== 'doubt';
@@ -38,7 +40,7 @@ export class ClassCheck {
     const summary = reader.summarize(people, id);
     const owner = 'fault' in summary ? id : classroomOf(summary.recordings[0] ?? id);
     this.#people = 'fault' in summary || owner !== id ? null : summary;
-    if ('fault' in summary) this.#addForPeople('damaged', summary.fault);
+    if ('fault' in summary) this.#addForPeople('damaged', summary.fault, summary.isNewer);
     else if (owner !== id) this.#addForPeople('damaged', `belongs to another class, ${owner}`);
     else if (summary.isTorn) this.#addForPeople('doubt', TORN);
   }
@@ -53,7 +55,7 @@ export class ClassCheck {
       recordingFault(reading, this.#people === undefined ? null : id) ??
       (valid < syncedBytes ? `is cut off: it had ${syncedBytes} bytes, and ${valid} are left` : null) ??
       (this.#lacksSeats(id, recording) ? 'is cut off: it lacks students who have joined' : null);
-    if (fault !== null) this.#addForRecording(id, 'damaged', fault);
+    if (fault !== null) this.#addForRecording(id, 'damaged', fault, damage?.code === 'newer');
     else if (damage !== null) this.#addForRecording(id, 'doubt', TORN);
     if (recording !== null && wasUsed(recording) && this.#use !== 'unfinished')
       this.#use = recording.entries.at(-1)?.command.kind === 'end' ? 'ended' : 'unfinished';
@@ -87,12 +89,18 @@ export class ClassCheck {
     return (seats?.length ?? 0) < joined.length;
   }
 
-  #addForPeople(kind: Finding['kind'], fault: string): void {
-    this.#findings.push({ id: this.#id, file: peopleFile(this.#id), kind, fault });
+  #addForPeople(kind: Finding['kind'], fault: string, isNewer = false): void {
+    this.#findings.push({
+      id: this.#id,
+      file: peopleFile(this.#id),
+      kind,
+      fault,
+      ...(isNewer ? { isNewer } : {}),
+    });
   }
 
-  #addForRecording(id: string, kind: Finding['kind'], fault: string): void {
-    this.#findings.push({ id, file: recordingFile(id), kind, fault });
+  #addForRecording(id: string, kind: Finding['kind'], fault: string, isNewer = false): void {
+    this.#findings.push({ id, file: recordingFile(id), kind, fault, ...(isNewer ? { isNewer } : {}) });
   }
 }
 

@@ -11,7 +11,7 @@ import {
   type PeopleReader,
   type Place,
 } from './place.ts';
-import { addFindings, emptyReport, type Report } from './report.ts';
+import { addFindings, emptyReport, USE_NEWER_VERSION, type Report } from './report.ts';
 import { inspectClass, listClasses } from './stored-class.ts';
 
 export type Moved = Report & {
@@ -101,6 +101,9 @@ async function faultOfTarget(
     relations.set(id, original === undefined ? 'same' : compareCopies(bytes, original));
   });
   const damage = findings.filter((found) => isDamage(found) && !isKnown(found.file));
+  const newer = damage.find(({ isNewer }) => isNewer === true);
+  if (newer !== undefined)
+    return `the target's copy could not be checked: ${describeFinding(newer)}. ${USE_NEWER_VERSION}`;
   if (damage.length > 0)
     return `the target's copy is damaged: ${damage.map(describeFinding).join('; ')}. Delete that copy first, or use backup and restore --replace`;
   const states = recordings.map(({ id }) => relations.get(id) ?? 'behind');

@@ -41,7 +41,10 @@ export type PeopleSummary = {
 export interface PeopleReader {
   codeIn(people: string): string | null;
   /** `fault`: why a server cannot read the file, as a sentence without its subject. */
-  summarize(people: string, classroom: string): PeopleSummary | { readonly fault: string };
+  summarize(
+    people: string,
+    classroom: string,
+  ): PeopleSummary | { readonly fault: string; readonly isNewer: boolean };
 }
 
 /** Groups recordings by class. Each class's first recording comes last. */

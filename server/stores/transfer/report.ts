@@ -1,5 +1,7 @@
 import { describeFinding, isDamage, type Finding } from './class-check.ts';
 
+export const USE_NEWER_VERSION = 'Run this command with that version.';
+
 export type Failure = { readonly id: string; readonly reason: string };
 
 /** What backup, restore and move have to say besides their counts. */
@@ -19,7 +21,8 @@ export function emptyReport(): Report {
 /** `advice`: what to do about damage. */
 export function addFindings(report: Report, findings: readonly Finding[], advice: string): void {
   for (const finding of findings) {
-    report.warnings.push(`${describeFinding(finding)}.${isDamage(finding) ? ` ${advice}` : ''}`);
+    const remedy = finding.isNewer === true ? USE_NEWER_VERSION : advice;
+    report.warnings.push(`${describeFinding(finding)}.${isDamage(finding) ? ` ${remedy}` : ''}`);
     if (isDamage(finding) && !report.damaged.includes(finding.id)) report.damaged.push(finding.id);
   }
 }

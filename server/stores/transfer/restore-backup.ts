@@ -5,8 +5,9 @@ import { StoreError, StoreUnavailable } from '../store.ts';
 import { peopleFile, recordingFile, type BackupFolder, type ClassEntry } from './backup-folder.ts';
 import { ClassCheck, describeFinding, isDamage, type Finding } from './class-check.ts';
 import { compareCopies, readBytes, writePeople, type PeopleReader, type Place } from './place.ts';
+import { USE_NEWER_VERSION } from './report.ts';
 import { missingFrom, planRestoreAside, type Plan, type Restorable } from './restore.ts';
-import { inspectClass, listSetAside } from './stored-class.ts';
+import { ClassBusy, inspectClass, listSetAside } from './stored-class.ts';
 
 export interface RestoreDeps {
   readonly backup: BackupFolder;
@@ -45,15 +46,20 @@ async function prepare(
   entry: ClassEntry,
   stored: Stored,
 ): ReturnType<Restorable['prepare']> {
+  if (entry.notCopied !== undefined)
+    throw new StoreError(
+      'unreadable',
+      `this class could not be copied when the backup was made (${entry.notCopied}). Use another backup`,
+    );
   const copy = await verifyCopy(deps, entry);
   const { findings } = copy;
   const faults = (await faultsOfStored(deps, copy, stored)).join('; ');
   if (faults === '') return { plan: await planAdding(deps, copy, stored), findings };
-  const isIntact = findings.length === 0;
+  const isIntact = !findings.some(isDamage);
   if (deps.replaces && isIntact) return { plan: planReplacing(deps, copy, stored), findings };
   const advice = isIntact
     ? `To replace the stored class with this backup's, make a new backup first, and then add --class ${entry.id} --replace`
-    : `This backup's copy is damaged too (${findings.map(describeFinding).join('; ')}); use an older backup`;
+    : `This backup's copy is damaged too (${findings.filter(isDamage).map(describeFinding).join('; ')}); use an older backup`;
   throw new StoreError(
     'unwritable',
     `the stored copy is damaged or differs from the backup: ${faults}. ${advice}`,
@@ -80,18 +86,22 @@ async function verifyCopy({ backup, reader }: RestoreDeps, entry: ClassEntry): P
   if (faults.length > 0)
     throw new StoreError('unreadable', `${faults.join('; ')}. Copy the backup again, or use another one`);
   // Only the backup itself could compare a recording with its restart snapshot.
-  return { entry, people, findings: entry.damage ?? check.finish().filter(isDamage) };
+  const known = entry.damage ?? [];
+  const others = check.finish().filter(({ file }) => !known.some((one) => one.file === file));
+  return { entry, people, findings: [...known, ...others] };
 }
 
-/** What is wrong with the target's copy, apart from missing files that the backup has. */
+/** What is wrong with the target's copy, apart from missing files that the backup has. Throws StoreError if it cannot be checked. */
 async function faultsOfStored(deps: RestoreDeps, copy: Copy, stored: Stored): Promise<string[]> {
   const { backup, to, reader } = deps;
   const { entry } = copy;
   const faults = new Map<string, string>();
+  const damage = copy.findings.filter(isDamage);
+  let newer: Finding | undefined;
   let unchanged = 0;
   const compare = async (id: string, bytes: Buffer): Promise<void> => {
     const saved = entry.recordings.find((one) => one.id === id);
-    if (saved === undefined || copy.findings.some(({ file }) => file === recordingFile(id))) return;
+    if (saved === undefined || damage.some(({ file }) => file === recordingFile(id))) return;
     const relation = compareCopies(bytes, await backup.read(recordingFile(id), saved.sha256));
     if (relation === 'same') unchanged++;
     if (relation === 'behind') faults.set(recordingFile(id), "is shorter than the backup's");
@@ -100,6 +110,7 @@ async function faultsOfStored(deps: RestoreDeps, copy: Copy, stored: Stored): Pr
   try {
     const listed = [...stored.active, ...stored.setAside].map((id) => ({ id }));
     const { people, findings } = await inspectClass(to, entry.id, listed, reader, compare);
+    newer = findings.find(({ isNewer }) => isNewer === true);
     const hasContinued = unchanged < entry.recordings.length;
     const fault = people === undefined ? null : comparePeople(people, copy, reader, hasContinued);
     if (fault !== null) faults.set(peopleFile(entry.id), fault);
@@ -108,11 +119,21 @@ async function faultsOfStored(deps: RestoreDeps, copy: Copy, stored: Stored): Pr
     for (const { file, kind, fault: found } of findings)
       if (kind === 'damaged' || (kind === 'missing' && !files.includes(file))) faults.set(file, found);
   } catch (error) {
+    if (error instanceof ClassBusy) throw notChecked(error.message);
     // Such as compressed bytes in Redis that cannot be unpacked.
     if (!(error instanceof StoreError) || error instanceof StoreUnavailable) throw error;
     return [error.message];
   }
+  if (newer !== undefined) throw notChecked(`${describeFinding(newer)}. ${USE_NEWER_VERSION}`);
   return [...faults].map(([file, fault]) => `${file} ${fault}`);
+}
+
+/** Such a class may hold newer data than the backup, so it is never replaced. */
+function notChecked(reason: string): StoreError {
+  return new StoreError(
+    'unreadable',
+    `the stored copy could not be checked, and was left unchanged: ${reason}`,
+  );
 }
 
 /** A people file is rewritten as its class continues, so a shorter one is not always cut off. */

@@ -19,6 +19,9 @@ type Snapshot = {
 
 export type Inspected = { readonly people: string | undefined; readonly findings: readonly Finding[] };
 
+/** A class could not be read at one moment, because it kept changing. Nothing is known to be wrong with it. */
+export class ClassBusy extends StoreError {}
+
 const SNAPSHOT_ATTEMPTS = 300;
 const RETRY_AFTER_MS = 50;
 
@@ -104,7 +107,7 @@ async function takeSnapshot(
     if ((await readPeople(place, classroom)) === people) return { people, recordings };
     await sleep(realClock, RETRY_AFTER_MS);
   }
-  throw new StoreError(
+  throw new ClassBusy(
     'unreadable',
     'the class changed too often for a consistent snapshot; run the command again',
   );

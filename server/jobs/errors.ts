@@ -1,4 +1,5 @@
 import type { Resource } from '../../shared/teaching/limit-error.ts';
+import { StoreError } from '../stores/store.ts';
 
 /** The result is no longer needed: the class was closed or the request was aborted. */
 export class Cancelled extends Error {
@@ -25,6 +26,11 @@ export class JobAborted extends Error {
     this.resource = resource;
     this.place = place;
   }
+}
+
+/** Whether the same job may succeed later, once the store or the queue has recovered. */
+export function isTransient(error: unknown): boolean {
+  return error instanceof StoreError || error instanceof QueueFull;
 }
 
 /** Whether the pool did not finish a job, as opposed to the job itself failing. */

@@ -17,7 +17,8 @@ import { LoadQueue } from './load-queue.ts';
 import type { ClassroomDeps } from '../classrooms/classroom-deps.ts';
 import { restoreResults } from '../classrooms/acts/act-results.ts';
 import { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
-import { isJobError } from '../jobs/errors.ts';
+import { isJobError, JobAborted } from '../jobs/errors.ts';
+import type { Jobs } from '../jobs/pool.ts';
 import { Reopener } from './reopener.ts';
 import { KeyedMutex } from './keyed-mutex.ts';
 
@@ -39,7 +40,9 @@ export class Registry {
   readonly #settings: RegistrySettings;
   readonly #owners: Owners;
   readonly #open = new Map<RoomCode, Classroom>();
-  readonly #loading = new Map<string, Promise<Classroom | null>>();
+  readonly #loading = new Map<string, { readonly result: Promise<Classroom | null>; readonly jobs: Jobs }>();
+  /** Ended classes whose results exceeded a job's limits. They are not tried again until the server restarts. */
+  readonly #tooLarge = new Set<string>();
   readonly #codes: Codes;
   readonly #loadQueue: LoadQueue;
   readonly #reopener: Reopener;
@@ -150,6 +153,7 @@ export class Registry {
     take = (one: string, withPeople: boolean) => this.store.remove(one, withPeople),
   ): Promise<void> {
     const id = classroomOf(recording);
+    this.#dropResultsJob(id);
     await this.#asOwner(id, async () => {
       const classroom = this.classroomOf(id);
       if (classroom !== undefined && classroom.act.find(recording) !== null) {
@@ -168,6 +172,7 @@ export class Registry {
 
   /** Deletes a whole class and disconnects everyone in it. Throws RetryableError and StoreError. */
   async removeClass(id: string): Promise<void> {
+    this.#dropResultsJob(id);
     await this.#asOwner(id, async () => {
       const classroom = this.classroomOf(id);
       if (classroom !== undefined) {
@@ -187,6 +192,12 @@ export class Registry {
       this.#codes.remove(id);
     });
     this.#deps.log.info({ classroom: id }, 'deleted a class');
+  }
+
+  /** A look-up holds the class's mutex while it computes missing results, and a deletion must not wait for that. */
+  #dropResultsJob(id: string): void {
+    this.#loading.get(id)?.jobs.cancel();
+    this.#tooLarge.delete(id);
   }
 
   /** Changes a class's file, whether or not the class is in memory. Null if there is no such file. Throws RetryableError. */
@@ -228,6 +239,7 @@ export class Registry {
   /** Flushes everything and tells everyone to reconnect later. No class is opened afterwards. */
   async close(): Promise<void> {
     this.#isDraining = true;
+    for (const { jobs } of this.#loading.values()) jobs.cancel();
     do {
       await Promise.all(this.classrooms.map((classroom) => this.#handOver(classroom)));
       // A class may still have been loading.
@@ -263,20 +275,21 @@ export class Registry {
 
   #load({ id, lastUsed }: { id: string; lastUsed: number }): Promise<Classroom | null> {
     const under = this.#loading.get(id);
-    if (under !== undefined) return under;
+    if (under !== undefined) return under.result;
+    const jobs = this.#deps.pool.jobsFor({ kind: 'class', id });
     const open = (pause: Pause) => {
       const goOn = async () => {
         this.#refuseWhenDraining();
         await pause();
       };
-      return this.#asOwner(id, () => this.#openNow(id, goOn));
+      return this.#asOwner(id, () => this.#openNow(id, goOn, jobs));
     };
     const loading = this.#loadQueue.do(lastUsed, open).finally(() => this.#loading.delete(id));
-    this.#loading.set(id, loading);
+    this.#loading.set(id, { result: loading, jobs });
     return loading;
   }
 
-  async #openNow(id: string, pause: Pause): Promise<Classroom | null> {
+  async #openNow(id: string, pause: Pause, jobs: Jobs): Promise<Classroom | null> {
     const known = this.classroomOf(id);
     if (known !== undefined) return known;
     if (await this.damaged.isLasting(id)) return null;
@@ -289,10 +302,16 @@ export class Registry {
       await this.#reopener.openAll(stored.history.current.clusters, opened, pause, () => this.#makeRoom());
       if (opened.length === 0) {
         // The class has ended, but a crash may have come before its results were stored.
-        const jobs = this.#deps.pool.jobsFor({ kind: 'class', id });
+        if (this.#tooLarge.has(id)) return null;
         await restoreResults(stored.history, true, this.store, jobs).catch((error: unknown) => {
-          // The next look-up tries again.
           if (!isJobError(error)) throw error;
+          // Otherwise the next look-up tries again.
+          if (!(error instanceof JobAborted)) return;
+          this.#tooLarge.add(id);
+          this.#deps.log.warn(
+            { classroom: id, ...describeError(error) },
+            'failed to compute the results of an act',
+          );
         });
         return null;
       }

@@ -127,7 +127,9 @@ export type SlideContent =
       readonly caption: string;
       readonly cluster: ShownCluster;
       readonly labels: ScoreLabels;
-      /** Null while the server replays the round. */
+      /** The server could not replay the round, and has given up. */
+      readonly hasFailed?: true;
+      /** Null while the server replays the round, and if that has failed. */
       readonly report: {
         readonly scene: Scene;
         readonly score: RoundScore;
@@ -142,6 +144,8 @@ export type SlideContent =
       readonly caption: string;
       readonly cluster: ShownCluster;
       readonly isLoading: boolean;
+      /** The server could not replay the round, and has given up. */
+      readonly hasFailed?: true;
       /** Only if the slide shows one of the two. */
       readonly side?: 'node' | 'cluster';
       /** Null if the round had no decision. */

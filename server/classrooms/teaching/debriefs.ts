@@ -6,10 +6,10 @@ import type { LessonPlan } from '../../../shared/teaching/plan.ts';
 import type { Clock } from '../../clock.ts';
 import { engineOf, recordedRunOf } from '../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
-import { Cancelled, QueueFull } from '../../jobs/errors.ts';
+import { Cancelled, isTransient } from '../../jobs/errors.ts';
 import type { Jobs } from '../../jobs/pool.ts';
 import { describeError, type Log } from '../../log.ts';
-import { StoreError, type Store } from '../../stores/store.ts';
+import type { Store } from '../../stores/store.ts';
 
 /** After a replay has failed, in real milliseconds. */
 const RETRY_MS = 2000;
@@ -22,12 +22,12 @@ export interface DebriefDeps {
   readonly log: Log;
   /** The furthest slide. */
   readonly reached: () => number;
-  /** A getter that returned null may now succeed. */
+  /** A getter that returned null may now succeed, or has failed for good. */
   readonly onResult: () => void;
 }
 
 /** `retryAt`: real time from which a missing value may be asked for again. */
-type Job<T> = { value: T | null; retryAt: number };
+type Job<T> = { value: T | null; retryAt: number; hasFailed: boolean };
 
 /**
  * Replays what clusters did by hand, one at a time in the job pool, and keeps the results. Each getter returns null
@@ -54,6 +54,11 @@ export class Debriefs {
         engineOf(cluster),
       ]),
     );
+  }
+
+  /** Whether `of` will stay null, because the replay reached a limit or crashed. */
+  hasFailed(cluster: Cluster, index: number): boolean {
+    return this.#debriefs.get(`${cluster.id} ${index}`)?.hasFailed === true;
   }
 
   /** The same round as the bots of a comparison run play it. */
@@ -87,7 +92,7 @@ export class Debriefs {
     const { clock, log, onResult } = this.#deps;
     const known = jobs.get(key);
     if (known !== undefined && clock.now() < known.retryAt) return known.value;
-    const job: Job<T> = { value: null, retryAt: Infinity };
+    const job: Job<T> = { value: null, retryAt: Infinity, hasFailed: false };
     jobs.set(key, job);
     this.#queue = this.#queue.then(work).then(
       (value) => {
@@ -95,11 +100,14 @@ export class Debriefs {
         onResult();
       },
       (error: unknown) => {
-        if (error instanceof StoreError || error instanceof QueueFull) {
+        if (isTransient(error)) {
           job.retryAt = clock.now() + RETRY_MS;
           clock.after(RETRY_MS, onResult);
-        } else if (!(error instanceof Cancelled))
+        } else if (!(error instanceof Cancelled)) {
           log.error(describeError(error), 'a round could not be replayed');
+          job.hasFailed = true;
+          onResult();
+        }
       },
     );
     return null;

@@ -38,21 +38,22 @@ export class Grader {
   }
 
   /**
-   * The grades by cluster ID. Once a cluster exceeds a limit on work, time or memory, it and the later ones are missing.
-   * Throws StoreError, QueueFull and Cancelled.
+   * The grades by cluster ID. A cluster that exceeds the work budget is missing, and so is a batch that exceeds the limit
+   * on time or memory. `needsAll`: give up at the first that is missing. Throws StoreError, QueueFull and Cancelled.
    */
   async grade(
     question: Question,
     graded: readonly GradedCluster[],
     others: OtherRuns | null = null,
+    { needsAll = false } = {},
   ): Promise<Table<ClusterGrade>> {
     const grades: Table<ClusterGrade> = {};
     for (const batch of batchesOf(graded)) {
-      const found = await this.#gradeBatch(question, batch, others);
+      const found = await this.#gradeBatch(question, batch, others, needsAll);
       for (const [i, { cluster }] of batch.entries()) {
-        const grade = found[i];
-        if (grade === undefined) return grades;
-        grades[cluster.id] = grade;
+        const grade = found[i] ?? null;
+        if (grade !== null) grades[cluster.id] = grade;
+        else if (needsAll) return grades;
       }
     }
     return grades;
@@ -62,13 +63,14 @@ export class Grader {
     question: Question,
     batch: readonly GradedCluster[],
     others: OtherRuns | null,
-  ): Promise<readonly ClusterGrade[]> {
+    needsAll: boolean,
+  ): Promise<readonly (ClusterGrade | null)[]> {
     const clusters = await Promise.all(
       batch.map(async ({ cluster, period }) => ({ run: await recordedRunOf(this.#store, cluster), period })),
     );
     const engines = batch.map(({ cluster }) => engineOf(cluster)).concat(others?.engine ?? []);
     try {
-      return await this.#jobs.run('gradeClusters', { question, others, clusters }, engines);
+      return await this.#jobs.run('gradeClusters', { question, others, clusters, needsAll }, engines);
     } catch (error) {
       if (error instanceof JobAborted) return [];
       throw error;

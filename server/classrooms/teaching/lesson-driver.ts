@@ -24,8 +24,9 @@ import { MAIN } from '../../../shared/teaching/scripts.ts';
 import type { Clock } from '../../clock.ts';
 import { engineOf, entriesOf } from '../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
-import { Cancelled } from '../../jobs/errors.ts';
+import { Cancelled, isTransient, JobAborted } from '../../jobs/errors.ts';
 import type { Jobs } from '../../jobs/pool.ts';
+import { Retries } from '../../jobs/retries.ts';
 import type { OtherRuns } from '../../jobs/tasks/grade.ts';
 import { describeError, type Log } from '../../log.ts';
 import { newSecret } from '../../secrets.ts';
@@ -38,6 +39,8 @@ import type { LessonLibrary } from './lesson-library.ts';
 import { ScriptPlayer } from './script-player.ts';
 
 const UNDECIDED: ClusterGrade = { right: null, by: null };
+/** For a rehearsal whose thread crashed or did not start, which may or may not happen again. */
+const CRASH_ATTEMPTS_MAX = 3;
 
 export interface DriverDeps {
   /** The number of the act that the lesson is. */
@@ -69,7 +72,9 @@ export class LessonDriver {
   readonly #engine: number;
   readonly #grader: Grader;
   readonly #players = new Map<string, ScriptPlayer>();
-  readonly #rehearsing: Promise<RehearsalSummary | null>;
+  readonly #retries: Retries;
+  /** The latest attempt, so that the teacher's moves do not wait for a retry. */
+  #rehearsing: Promise<RehearsalSummary | null>;
   #rehearsal: RehearsalSummary | null = null;
   #position: LessonPosition;
   #repeats = 0;
@@ -85,6 +90,7 @@ export class LessonDriver {
     this.act = deps.act;
     this.plan = planOf(position.lesson);
     this.#jobs = deps.newJobs();
+    this.#retries = new Retries(deps.clock);
     this.#engine = clusters[0] === undefined ? 0 : engineOf(clusters[0]);
     this.#grader = new Grader(deps.store, this.#jobs);
     this.debriefs = new Debriefs({
@@ -97,8 +103,7 @@ export class LessonDriver {
       onResult: deps.onResult,
     });
     for (const cluster of clusters) this.add(cluster);
-    this.#rehearsing = this.#rehearse();
-    void this.#rehearsing.then(deps.onResult);
+    this.#rehearsing = this.#startRehearsal(1);
   }
 
   get position(): LessonPosition {
@@ -273,6 +278,7 @@ export class LessonDriver {
 
   stop(): void {
     this.#jobs.cancel();
+    this.#retries.stop();
     for (const player of this.players) player.stop();
     this.#stopTracing();
   }
@@ -328,17 +334,21 @@ export class LessonDriver {
     const when = slide?.spec.kind === 'scene' && slide.run === MAIN ? slide.spec.when : undefined;
     if (when !== undefined && player.isDone && player.progress?.isExact === false) {
       this.#outcomes.set(player, { slide: reached, holds: false });
-      this.#findingOutcomes = this.#findingOutcomes.then(() => this.#findOutcome(player, reached, when));
+      this.#queueOutcome(player, reached, when, 1);
     }
     // Starts the replay while other clusters are still playing.
     if (player.isDone) this.debriefs.of(player.cluster, reached + 1);
     this.#deps.onChange(player.cluster);
   }
 
+  #queueOutcome(player: ScriptPlayer, slide: number, when: Fact, attempt: number): void {
+    this.#findingOutcomes = this.#findingOutcomes.then(() => this.#findOutcome(player, slide, when, attempt));
+  }
+
   /** Until this has finished, and if it fails, the slide claims no outcome for the cluster. */
-  async #findOutcome(player: ScriptPlayer, slide: number, when: Fact): Promise<void> {
+  async #findOutcome(player: ScriptPlayer, slide: number, when: Fact, attempt: number): Promise<void> {
     const { cluster } = player;
-    const isCurrent = (): boolean => slide === this.#position.reached;
+    const isCurrent = (): boolean => slide === this.#position.reached && this.playerOf(cluster.id) === player;
     if (!isCurrent()) return;
     try {
       const graded = { cluster, period: { faults: this.#faultsIn(player) } };
@@ -347,8 +357,10 @@ export class LessonDriver {
       this.#outcomes.set(player, { slide, holds: true });
       this.#deps.onChange(cluster);
     } catch (error) {
-      if (!(error instanceof Cancelled))
-        this.#deps.log.warn(describeError(error), "a scene's outcome could not be checked");
+      if (error instanceof Cancelled) return;
+      if (attempt === 1) this.#deps.log.warn(describeError(error), "a scene's outcome could not be checked");
+      if (isTransient(error))
+        this.#retries.schedule(attempt, () => this.#queueOutcome(player, slide, when, attempt + 1));
     }
   }
 
@@ -359,13 +371,27 @@ export class LessonDriver {
     return { from: from + offset, until: until + offset };
   }
 
-  async #rehearse(): Promise<RehearsalSummary | null> {
+  #startRehearsal(attempt: number): Promise<RehearsalSummary | null> {
+    const rehearsing = this.#rehearse(attempt);
+    void rehearsing.then(this.#deps.onResult);
+    return rehearsing;
+  }
+
+  async #rehearse(attempt: number): Promise<RehearsalSummary | null> {
     const { library, log } = this.#deps;
     try {
       this.#rehearsal = await library.rehearsalOf(this.plan.lesson, this.#engine, this.#jobs);
     } catch (error) {
+      if (error instanceof Cancelled) return null;
       // Without a rehearsal each cluster is graded by its own run.
-      if (!(error instanceof Cancelled)) log.error(describeError(error), 'a lesson could not be rehearsed');
+      const retries = isTransient(error) || (!(error instanceof JobAborted) && attempt < CRASH_ATTEMPTS_MAX);
+      if (!retries) log.error(describeError(error), 'a lesson could not be rehearsed');
+      else {
+        if (attempt === 1) log.warn(describeError(error), 'a lesson could not be rehearsed; retrying');
+        this.#retries.schedule(attempt, () => {
+          this.#rehearsing = this.#startRehearsal(attempt + 1);
+        });
+      }
     }
     return this.#rehearsal;
   }

@@ -88,7 +88,7 @@ export class Polls {
     if (!isGradable(asked.question)) return refusal('refused', 'question: it has no correct answer to grade');
     const others = (await lesson?.otherRuns()) ?? null;
     const graded = clusters().map((cluster) => sinceAsked(cluster, asked.askedAt));
-    const grades = await grader.grade(asked.question, graded, others);
+    const grades = await grader.grade(asked.question, graded, others, { needsAll: true });
     if (graded.some(({ cluster }) => grades[cluster.id] === undefined)) return TOO_HARD;
     return questions.apply({ kind: 'grade', index, grades, changed: [] });
   }

@@ -33,7 +33,9 @@ export function debriefContent(
   driver: LessonDriver,
   chosen: string | null,
 ): SlideContent {
-  const { cluster, debrief, all } = feature(driver, driver.position.shown, chosen);
+  const { shown } = driver.position;
+  const { cluster, debrief, all, hasFailed } = feature(driver, shown, chosen);
+  const isPartial = driver.players.some((player) => driver.debriefs.hasFailed(player.cluster, shown));
   const sum = (count: keyof RoundScore): number => all.reduce((total, { score }) => total + score[count], 0);
   return {
     kind: 'debrief',
@@ -41,7 +43,8 @@ export function debriefContent(
     cluster,
     labels: labelsOf(driver),
     report: debrief && { scene: debrief.scene, score: debrief.score, damage: debrief.damage },
-    total: all.length > 1 ? { ok: sum('ok'), fail: sum('fail'), damage: sum('damage') } : null,
+    ...(hasFailed ? { hasFailed } : {}),
+    total: all.length > 1 && !isPartial ? { ok: sum('ok'), fail: sum('fail'), damage: sum('damage') } : null,
   };
 }
 
@@ -51,9 +54,16 @@ export function momentContent(
   chosen: string | null,
 ): SlideContent {
   const round = roundsOf(driver.plan, driver.position.shown).at(-1);
-  const { cluster, debrief } = feature(driver, round?.index ?? -1, chosen);
+  const { cluster, debrief, hasFailed } = feature(driver, round?.index ?? -1, chosen);
   const caption = words.caption ?? '';
-  return { kind: 'moment', caption, cluster, isLoading: debrief === null, moment: debrief?.moment ?? null };
+  return {
+    kind: 'moment',
+    caption,
+    cluster,
+    isLoading: debrief === null && !hasFailed,
+    ...(hasFailed ? { hasFailed } : {}),
+    moment: debrief?.moment ?? null,
+  };
 }
 
 export function plotContent(
@@ -96,7 +106,7 @@ function labelsOf({ plan }: LessonDriver): ScoreLabels {
   return plan.lesson.words.score ?? defaultWords.score;
 }
 
-/** In the order of the clusters. Null for one that is being replayed, or began late and is still catching up. */
+/** In the order of the clusters. Null for one that is being replayed, could not be, or began late and is still catching up. */
 function debriefsOf({ players, debriefs }: LessonDriver, index: number): (Debrief | null)[] {
   return players.map(({ cluster }) => debriefs.of(cluster, index));
 }
@@ -112,18 +122,21 @@ function feature(
   driver: LessonDriver,
   index: number,
   chosen: string | null,
-): { cluster: ShownCluster; debrief: Debrief | null; all: readonly Debrief[] } {
+): { cluster: ShownCluster; debrief: Debrief | null; all: readonly Debrief[]; hasFailed: boolean } {
   const { players, plan } = driver;
   const debriefs = debriefsOf(driver, index);
   const all = playedByStudents(debriefs.flatMap((debrief) => debrief ?? []));
   const until = plan.slides[index]?.until ?? 0;
+  const failed = players.map(({ cluster }) => driver.debriefs.hasFailed(cluster, index));
   // Which cluster is shown must not change while the results come in.
   const isLoading = players.some(
-    ({ cluster }, i) => debriefs[i] === null && cluster.sequencer.simulation.now >= until,
+    ({ cluster }, i) =>
+      debriefs[i] === null && failed[i] !== true && cluster.sequencer.simulation.now >= until,
   );
   const telling = all.find(({ damage }) => damage.some(({ move }) => move !== null)) ?? all[0];
   const own = players.findIndex(({ cluster }) => cluster.id === chosen);
   const shown = own !== -1 ? own : Math.max(0, debriefs.indexOf(telling ?? null));
   const cluster = { shown: shown + 1, clusters: players.length };
-  return isLoading ? { cluster, debrief: null, all: [] } : { cluster, debrief: debriefs[shown] ?? null, all };
+  if (isLoading) return { cluster, debrief: null, all: [], hasFailed: false };
+  return { cluster, debrief: debriefs[shown] ?? null, all, hasFailed: failed[shown] === true };
 }

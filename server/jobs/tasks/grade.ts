@@ -34,17 +34,21 @@ type Grading = {
   readonly question: Question;
   readonly others: OtherRuns | null;
   readonly clusters: readonly { readonly run: RecordedRun; readonly period: GradedPeriod }[];
+  /** Whether to stop at the first cluster that exceeds the work budget. */
+  readonly needsAll: boolean;
 };
 
-/** What came true in each cluster, up to the first for which finding out exceeds the work budget. Throws StoreError. */
-export function gradeClusters({ question, others, clusters }: Grading): ClusterGrade[] {
+/** What came true in each cluster; null where finding out exceeds the work budget. Throws StoreError. */
+export function gradeClusters({ question, others, clusters, needsAll }: Grading): (ClusterGrade | null)[] {
   const runsWith = playOnDemand(others);
-  const grades: ClusterGrade[] = [];
-  try {
-    for (const { run, period } of clusters)
-      grades.push(withBudget(LESSON_LIMITS.work, () => gradeCluster(question, run, period, runsWith)));
-  } catch (error) {
-    if (!(error instanceof BudgetExceeded)) throw error;
+  const grades: (ClusterGrade | null)[] = clusters.map(() => null);
+  for (const [i, { run, period }] of clusters.entries()) {
+    try {
+      grades[i] = withBudget(LESSON_LIMITS.work, () => gradeCluster(question, run, period, runsWith));
+    } catch (error) {
+      if (!(error instanceof BudgetExceeded)) throw error;
+      if (needsAll) break;
+    }
   }
   return grades;
 }

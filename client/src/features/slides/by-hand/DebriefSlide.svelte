@@ -21,7 +21,7 @@
 <div class="debrief">
   <Headline text={content.caption} height={2.4} />
   {#if report === null}
-    <p class="loading" role="status">{words.loading}</p>
+    <p class="loading" role="status">{content.hasFailed === true ? words.replayFailed : words.loading}</p>
   {:else}
     <Picture scene={report.scene} />
     <Fitted maxHeight="calc(3.2 * var(--headline-room, 1) * var(--unit))">

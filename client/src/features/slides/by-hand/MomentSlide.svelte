@@ -12,6 +12,7 @@
   const { content }: { readonly content: ContentOf<'moment'> } = $props();
 
   const { moment, side } = $derived(content);
+  const emptyText = $derived(content.hasFailed === true ? words.replayFailed : words.noMoment);
   let isPictureStill = $state(false);
   const text = $derived(moment === null ? null : wordDecision(moment.move, moment.move.node));
   const outcome = $derived.by(() => {
@@ -30,7 +31,7 @@
     expectsOutcome
   />
   {#if moment === null || text === null}
-    <p class="empty" role="status">{content.isLoading ? words.loading : words.noMoment}</p>
+    <p class="empty" role="status">{content.isLoading ? words.loading : emptyText}</p>
   {:else}
     <div class={['sides', { both: side === undefined }]}>
       {#if side !== 'cluster'}<div class="side node">

@@ -13,6 +13,7 @@ export const roundWords = {
   finishedClusters: (finished: number, of: number): string => `${finished} of ${of} clusters have finished`,
 
   loading: 'Replaying the round…',
+  replayFailed: 'Couldn’t replay this round. You can continue with the lesson.',
   shown: ({ shown, clusters }: ShownCluster): string =>
     clusters > 1 ? `Cluster ${shown} of ${clusters}` : '',
   inClass: (count: number): string => `(class: ${count})`,

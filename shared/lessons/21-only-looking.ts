@@ -1,3 +1,4 @@
+import type { View } from '../scene/view.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
@@ -9,6 +10,9 @@ const noAnswer = (at: string): Fact => ({
   ops: { phase: 'during', at, kind: 'read', class: 'ok' },
   count: 0,
 });
+const copies: View = { kind: 'copies', keys: ['alice'] };
+const payments: View = { ...copies, messages: { hide: ['prepare', 'yes', 'read', 'value', 'ok'] } };
+const password: View = { kind: 'copies', keys: ['password'], nodes: ['n1', 'n3'] };
 
 export const onlyLooking: LessonFacts = {
   id: '21-only-looking',
@@ -23,6 +27,8 @@ export const onlyLooking: LessonFacts = {
     until: 30000,
     steps: [
       { at: 2000, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 10 },
+      { at: 4000, do: 'read', node: 'n3', key: 'alice' },
+      { at: 4000, do: 'read', node: 'n4', key: 'alice', options: { from: 'primary' } },
       { at: 5000, do: 'cut', between: ['A', 'B'] },
       { at: 7000, do: 'transfer', node: 'n2', key: 'alice', to: 'bob', value: 80 },
       { at: 10000, do: 'read', node: 'n3', key: 'alice' },
@@ -31,22 +37,47 @@ export const onlyLooking: LessonFacts = {
       { at: 28000, do: 'read', node: 'n3', key: 'alice' },
     ],
   },
-  view: { kind: 'copies', keys: ['alice'] },
+  runs: {
+    lagging: {
+      workload: 'key-value',
+      until: 9000,
+      steps: [
+        { at: 2000, do: 'write', node: 'n1', key: 'password', value: 'old' },
+        { at: 4000, do: 'link', from: 'A', to: 'B', delay: 2000 },
+        { at: 6000, do: 'write', node: 'n1', key: 'password', value: 'new' },
+        { at: 7000, do: 'read', node: 'n3', key: 'password' },
+      ],
+    },
+  },
+  view: copies,
   slides: [
-    { kind: 'scene', id: 'payment', until: 4000, when: { held: 'alice', is: 90 } },
-    { kind: 'scene', id: 'readers', until: 5000, focus: ['n3', 'n4'] },
+    { kind: 'scene', id: 'payment', until: 4000, view: payments, when: { held: 'alice', is: 90 } },
+    { kind: 'scene', id: 'readers', until: 5000, when: { ops: { kind: 'read' }, are: { got: 90 } } },
     { kind: 'question', preview: [5000, 7000, 10000, 12000] },
-    { kind: 'scene', id: 'partition', until: 7000 },
-    { kind: 'scene', id: 'spend', until: 10000, when: { ops: { value: 80 }, are: { class: 'ok' } } },
+    {
+      kind: 'scene',
+      id: 'spend',
+      until: 10000,
+      view: payments,
+      when: { ops: { value: 80 }, are: { class: 'ok' } },
+    },
     { kind: 'scene', id: 'replica', until: 12000, when: balance('n3', 90) },
-    { kind: 'scene', id: 'primary', until: 19000, focus: ['n3', 'n4'], when: noAnswer('n4') },
+    { kind: 'scene', id: 'primary', until: 19000, when: noAnswer('n4') },
     {
       kind: 'scene',
       id: 'heal',
       until: 30000,
+      view: payments,
       when: { ops: { phase: 'after', kind: 'read' }, last: { got: 10 } },
     },
-    { kind: 'result', at: 19000 },
+    { kind: 'result', votesOnly: true, at: 19000 },
+    {
+      kind: 'recap',
+      id: 'behind',
+      view: { kind: 'timeline', from: 5000, nodes: ['n2', 'n3', 'n4'] },
+      when: balance('n3', 90),
+    },
+    { kind: 'term', id: 'lag' },
   ],
   choices: [
     { all: [balance('n3', 10), balance('n4', 10)] },
@@ -56,5 +87,19 @@ export const onlyLooking: LessonFacts = {
   ],
   expected: 2,
   also: { verdict: 'linearizable', is: 'violated' },
-  apply: { expected: 2 },
+  apply: {
+    expected: 2,
+    about: { run: 'lagging', at: 6000 },
+    preview: [],
+    view: password,
+    recap: {
+      id: 'old-password',
+      run: 'lagging',
+      from: 6000,
+      until: 7500,
+      view: { ...password, messages: { hide: ['prepare'] } },
+      when: { ops: { kind: 'read' }, are: { got: 'old', stale: true } },
+    },
+  },
+  summary: { from: 10000, until: 19000 },
 };

@@ -1,9 +1,22 @@
-import type { LessonFacts } from '../teaching/lesson.ts';
-
+import type { View } from '../scene/view.ts';
+import type { Step } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
+import type { LessonFacts } from '../teaching/lesson.ts';
 
 const pageReads = (got: string): Fact => ({ ops: { key: 'page', kind: 'read' }, are: { got } });
 const lateWriteRejected: Fact = { ops: { value: 'A’s edit' }, are: { class: 'fail', error: 'stale' } };
+const lease: View = { kind: 'lease', keys: ['page'] };
+const editors: View = { kind: 'timeline', keys: ['page'], nodes: ['n3', 'n4'] };
+const takeover: Step[] = [
+  { at: 1000, do: 'lock', node: 'n3', key: 'printer' },
+  { at: 3000, do: 'write', node: 'n3', key: 'page', value: 'A’s draft' },
+  { at: 5000, do: 'pause', node: 'n3' },
+  { at: 16000, do: 'lock', node: 'n4', key: 'printer' },
+];
+const lateWrite: Step[] = [
+  { at: 20000, do: 'resume', node: 'n3' },
+  { at: 22000, do: 'write', node: 'n3', key: 'page', value: 'A’s edit' },
+];
 
 export const whoHasTheLock: LessonFacts = {
   id: '22-who-has-the-lock',
@@ -17,19 +30,18 @@ export const whoHasTheLock: LessonFacts = {
     nodes: 4,
     until: 28000,
     steps: [
-      { at: 1000, do: 'lock', node: 'n3', key: 'printer' },
-      { at: 3000, do: 'write', node: 'n3', key: 'page', value: 'A’s draft' },
-      { at: 5000, do: 'pause', node: 'n3' },
-      { at: 16000, do: 'lock', node: 'n4', key: 'printer' },
+      ...takeover,
       { at: 18000, do: 'write', node: 'n4', key: 'page', value: 'B’s edit' },
-      { at: 20000, do: 'resume', node: 'n3' },
-      { at: 22000, do: 'write', node: 'n3', key: 'page', value: 'A’s edit' },
-      { at: 26000, do: 'read', node: 'n1', key: 'page' },
-      { at: 26000, do: 'read', node: 'n2', key: 'page' },
+      ...lateWrite,
+      // The students at the two servers look too, but only the editors are pictured.
+      ...['n1', 'n2', 'n4'].map((node): Step => ({ at: 26000, do: 'read', node, key: 'page' })),
     ],
   },
-  runs: { fenced: { knobs: { checkTokens: true } } },
-  view: { kind: 'lease', keys: ['page'] },
+  runs: {
+    fenced: { knobs: { checkTokens: true } },
+    early: { knobs: { checkTokens: true }, until: 23000, steps: [...takeover, ...lateWrite] },
+  },
+  view: lease,
   slides: [
     {
       kind: 'scene',
@@ -37,8 +49,13 @@ export const whoHasTheLock: LessonFacts = {
       until: 3000,
       when: { ops: { kind: 'lock', at: 'n3' }, are: { class: 'ok' } },
     },
-    { kind: 'scene', id: 'draft', until: 5000 },
-    { kind: 'question', preview: [5000, 18000, 22000] },
+    {
+      kind: 'scene',
+      id: 'draft',
+      until: 5000,
+      view: { ...lease, messages: { show: ['renew'], hide: ['value'] } },
+    },
+    { kind: 'question', preview: [5000, 16000, 18000, 20000, 22000], view: { ...editors, from: 4000 } },
     { kind: 'scene', id: 'freeze', until: 16000 },
     {
       kind: 'scene',
@@ -55,22 +72,24 @@ export const whoHasTheLock: LessonFacts = {
       when: { ops: { kind: ['lock', 'unlock'], class: 'ok' }, count: 2 },
     },
     { kind: 'scene', id: 'late-write', until: 26000, when: { held: 'page', is: 'A’s edit' } },
-    { kind: 'scene', id: 'check', until: 28000, when: pageReads('A’s edit') },
-    { kind: 'result' },
+    { kind: 'scene', id: 'check', until: 28000, view: editors, when: pageReads('A’s edit') },
+    { kind: 'result', votesOnly: true },
     {
       kind: 'scene',
       id: 'tokens',
       run: 'fenced',
-      from: 18000,
+      from: 16000,
       until: 20000,
       focus: ['n2', 'n4'],
       when: { held: 'page', is: 'B’s edit' },
     },
-    { kind: 'scene', id: 'fenced', run: 'fenced', until: 26000, when: lateWriteRejected },
+    { kind: 'scene', id: 'fenced', run: 'fenced', from: 22000, until: 23000, when: lateWriteRejected },
+    { kind: 'term', id: 'fencing' },
     {
       kind: 'compare',
       id: 'compare',
       runs: ['main', 'fenced'],
+      tableOnly: true,
       checks: [
         { id: 'rejected', when: lateWriteRejected },
         { id: 'kept', when: pageReads('B’s edit') },
@@ -86,5 +105,11 @@ export const whoHasTheLock: LessonFacts = {
       { ops: { value: 'A’s edit', class: 'fail', error: 'stale' }, count: 1, run: 'fenced' },
     ],
   },
-  apply: { expected: 1 },
+  apply: {
+    expected: 1,
+    about: { run: 'early', at: 22000 },
+    preview: [22000],
+    recap: { id: 'unseen', run: 'early', from: 22000, when: { held: 'page', is: 'A’s edit' } },
+  },
+  summary: { run: 'fenced', until: 26000, view: editors },
 };

@@ -2,9 +2,14 @@ import type { View } from '../scene/view.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
-const carts: View = { kind: 'quorum', keys: ['cart/basket'] };
-const stock: View = { kind: 'quorum', keys: ['stock/lamp'] };
-const both: View = { kind: 'copies', keys: ['cart/basket', 'stock/lamp'] };
+const carts: View = {
+  kind: 'copies',
+  keys: ['cart/basket'],
+  messages: { hide: ['read', 'value', 'ok', 'vote?', 'vote', 'leader', 'heartbeat'] },
+};
+const lamps: View = { kind: 'copies', keys: ['stock/lamp'] };
+const stock: View = { ...lamps, kind: 'quorum', messages: { hide: ['latest?', 'leader?', 'commit'] } };
+const tickets: View = { kind: 'copies', keys: ['stock/ticket', 'reviews', 'cart/wishes'] };
 
 const cartsWork: Fact = { ops: { phase: 'during', kind: 'add' }, are: { class: 'ok' } };
 const sales = (count: number, at: string[] = ['A', 'B']): Fact => ({
@@ -26,65 +31,85 @@ export const oneShopTwoStores: LessonFacts = {
     workload: 'shop',
     nodes: 5,
     groups: { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] },
-    until: 50000,
+    until: 52000,
     steps: [
       { at: 4000, do: 'checkout', node: 'n3', key: 'stock/lamp', value: 9 },
+      { at: 7000, do: 'add', node: 'n3', key: 'cart/basket', value: 'mug' },
       { at: 8000, do: 'cut', between: ['A', 'B'] },
       { at: 15000, do: 'add', node: 'n1', key: 'cart/basket', value: 'rug' },
       { at: 15000, do: 'add', node: 'n4', key: 'cart/basket', value: 'chair' },
       { at: 20000, do: 'checkout', node: 'n2', key: 'stock/lamp', value: 1 },
-      { at: 21000, do: 'checkout', node: 'n5', key: 'stock/lamp', value: 1 },
-      { at: 33000, do: 'heal' },
-      { at: 48000, do: 'read', node: 'n3', key: 'cart/basket' },
+      { at: 32000, do: 'checkout', node: 'n5', key: 'stock/lamp', value: 1 },
+      { at: 35000, do: 'heal' },
+      { at: 50000, do: 'read', node: 'n3', key: 'cart/basket' },
     ],
   },
-  runs: { strict: { system: 'etcd', stores: {} }, loose: { stores: {} } },
-  view: both,
+  runs: {
+    strict: { system: 'etcd', stores: {} },
+    loose: { stores: {} },
+    tickets: {
+      system: 'vector-clock',
+      stores: {},
+      nodes: 2,
+      groups: { A: ['n1'], B: ['n2'] },
+      until: 6000,
+      steps: [
+        { at: 1000, do: 'checkout', node: 'n1', key: 'stock/ticket', value: 9 },
+        { at: 1500, do: 'post', node: 'n1', key: 'reviews', value: 'Great!' },
+        { at: 2000, do: 'add', node: 'n2', key: 'cart/wishes', value: 'opera' },
+        { at: 3000, do: 'cut', between: ['A', 'B'] },
+        { at: 4000, do: 'checkout', node: 'n1', key: 'stock/ticket', value: 1 },
+        { at: 4000, do: 'checkout', node: 'n2', key: 'stock/ticket', value: 1 },
+      ],
+    },
+  },
+  view: lamps,
   slides: [
-    { kind: 'scene', id: 'stock', until: 7000, view: stock, when: { held: 'stock/lamp', is: 1 } },
+    { kind: 'scene', id: 'stock', until: 7000, from: 4000, view: stock, when: { held: 'stock/lamp', is: 1 } },
     { kind: 'scene', id: 'carts', until: 8000, view: carts },
-    { kind: 'question', preview: [8000, 15000, 20000, 21000] },
-    { kind: 'scene', id: 'partition', until: 15000 },
+    { kind: 'question', preview: [8000, 15000, 20000, 32000] },
     { kind: 'scene', id: 'add', until: 20000, view: carts, when: cartsWork },
-    { kind: 'scene', id: 'buy', until: 33000, view: stock, when: onlyBSells },
+    { kind: 'scene', id: 'buy-in-a', until: 32000, view: stock, when: sales(0) },
+    { kind: 'scene', id: 'buy-in-b', until: 35000, view: stock, when: onlyBSells },
     {
       kind: 'scene',
       id: 'heal',
-      until: 50000,
-      when: { all: [{ not: oversold }, { ops: { kind: 'read' }, last: { values: 2 } }] },
+      until: 52000,
+      view: carts,
+      when: { ops: { kind: 'read' }, last: { values: 2 } },
     },
-    { kind: 'result', at: 33000 },
+    { kind: 'result', votesOnly: true, at: 35000 },
     {
-      kind: 'scene',
+      kind: 'recap',
       id: 'strict',
       run: 'strict',
-      from: 8000,
-      until: 33000,
-      focus: ['n1', 'n2'],
+      from: 15000,
+      until: 20000,
+      view: { ...stock, keys: ['cart/basket'] },
       when: nothingInA,
     },
     {
-      kind: 'scene',
+      kind: 'recap',
       id: 'loose',
       run: 'loose',
       from: 20000,
-      until: 33000,
-      view: { kind: 'copies', keys: ['stock/lamp'], nodes: ['n2', 'n5'] },
-      focus: ['n2', 'n5'],
+      until: 35000,
+      view: { ...carts, keys: ['stock/lamp'] },
       when: sales(2),
     },
     {
       kind: 'compare',
       id: 'compare',
-      at: 33000,
       runs: ['strict', 'loose', 'main'],
-      view: { ...both, nodes: ['n1', 'n2'] },
+      tableOnly: true,
       checks: [
         { id: 'carts', when: cartsWork },
+        { id: 'sale', when: sales(1, ['A']) },
         { id: 'stock', when: { not: oversold } },
       ],
-      when: { all: [cartsWork, { not: oversold }, { mishap: 'oversold stock', run: 'loose' }] },
+      when: { all: [cartsWork, onlyBSells, { not: oversold }, { mishap: 'oversold stock', run: 'loose' }] },
     },
+    { kind: 'term', id: 'per-operation' },
   ],
   choices: [
     { all: [cartsWork, sales(2)] },
@@ -93,5 +118,22 @@ export const oneShopTwoStores: LessonFacts = {
     { all: [cartsWork, onlyBSells] },
   ],
   expected: 3,
-  apply: { expected: 0 },
+  apply: {
+    expected: 0,
+    about: { run: 'tickets', at: 3000 },
+    preview: [3000],
+    view: tickets,
+    recap: {
+      id: 'sold-twice',
+      run: 'tickets',
+      from: 3000,
+      view: { ...tickets, keys: ['stock/ticket'] },
+      when: oversold,
+    },
+  },
+  summary: {
+    from: 15000,
+    until: 35000,
+    view: { kind: 'timeline', from: 8000, nodes: ['n1', 'n2', 'n4', 'n5'] },
+  },
 };

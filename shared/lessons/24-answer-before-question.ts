@@ -1,3 +1,4 @@
+import type { View } from '../scene/view.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
@@ -10,6 +11,7 @@ const duringPartition = (has: string[], lacks: string[] = []): Fact => ({
   ops: { phase: 'during', at: 'n3', kind: 'read' },
   are: { has, lacks },
 });
+const chat: View = { kind: 'copies', keys: ['room'], messages: { hide: ['ok'] } };
 
 export const answerBeforeQuestion: LessonFacts = {
   id: '24-answer-before-question',
@@ -20,11 +22,10 @@ export const answerBeforeQuestion: LessonFacts = {
     system: 'outbox',
     workload: 'chat',
     nodes: 3,
-    groups: { A: ['n1'], B: ['n2'], C: ['n3'] },
     until: 26000,
     steps: [
       { at: 1000, do: 'send', node: 'n3', key: 'room', value: 'Anyone?' },
-      { at: 3000, do: 'cut', between: ['A', 'C'] },
+      { at: 3000, do: 'cut', between: ['n1', 'n3'] },
       { at: 5000, do: 'send', node: 'n1', key: 'room', value: QUESTION },
       { at: 7000, do: 'read', node: 'n2', key: 'room' },
       { at: 9000, do: 'send', node: 'n2', key: 'room', value: REPLY },
@@ -34,17 +35,32 @@ export const answerBeforeQuestion: LessonFacts = {
       { at: 24000, do: 'read', node: 'n3', key: 'room' },
     ],
   },
-  runs: { causal: { system: 'vector-clock' } },
-  view: { kind: 'copies', keys: ['room'] },
+  runs: {
+    causal: { system: 'vector-clock' },
+    unrelated: {
+      until: 3000,
+      steps: [
+        { at: 1000, do: 'send', node: 'n1', key: 'room', value: 'Lunch?' },
+        { at: 1000, do: 'send', node: 'n3', key: 'room', value: 'It’s snowing' },
+      ],
+    },
+  },
+  view: { ...chat, places: { n1: [29, 76], n2: [50, 20], n3: [71, 76] } },
   slides: [
     { kind: 'scene', id: 'hello', until: 3000, when: { held: 'room', is: ['Anyone?'] } },
     { kind: 'question', preview: [3000, 5000, 9000] },
-    { kind: 'scene', id: 'partition', until: 5000 },
     { kind: 'scene', id: 'ask', until: 9000, when: lastReadAt('n2', [QUESTION]) },
     { kind: 'scene', id: 'reply', until: 11000 },
     { kind: 'scene', id: 'read', until: 13000, when: lastReadAt('n3', [REPLY], [QUESTION]) },
     { kind: 'scene', id: 'heal', until: 26000, when: lastReadAt('n3', [QUESTION, REPLY]) },
-    { kind: 'result', at: 13000 },
+    { kind: 'result', votesOnly: true, at: 13000 },
+    {
+      kind: 'recap',
+      id: 'order',
+      until: 13000,
+      view: { kind: 'timeline', from: 3000, nodes: ['n1', 'n2', 'n3'] },
+      when: lastReadAt('n3', [REPLY], [QUESTION]),
+    },
     {
       kind: 'scene',
       id: 'history',
@@ -53,11 +69,12 @@ export const answerBeforeQuestion: LessonFacts = {
       until: 13000,
       when: lastReadAt('n3', [QUESTION, REPLY]),
     },
+    { kind: 'term', id: 'causal' },
     {
       kind: 'compare',
       id: 'compare',
-      at: 13000,
       runs: ['main', 'causal'],
+      tableOnly: true,
       checks: [
         { id: 'order', when: duringPartition([QUESTION, REPLY]) },
         { id: 'available', when: { ops: { phase: 'during' }, are: { class: 'ok' } } },
@@ -77,5 +94,11 @@ export const answerBeforeQuestion: LessonFacts = {
   ],
   expected: 1,
   also: { verdict: 'causal', is: 'violated' },
-  apply: { expected: 2 },
+  apply: {
+    expected: 2,
+    about: { run: 'unrelated', at: 1000 },
+    preview: [1000],
+    recap: { id: 'either-order', run: 'unrelated', from: 1000, when: { held: 'room', distinct: 2 } },
+  },
+  summary: { run: 'causal', from: 9000, until: 11000 },
 };

@@ -1,3 +1,4 @@
+import type { View } from '../scene/view.ts';
 import type { Step } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
@@ -7,11 +8,17 @@ const fails = (at: string | string[]): Fact => ({ ops: { phase: 'during', at, cl
 const stepsLedBy = (node: string): Step[] => [
   { at: 3000, do: 'lead', node },
   { at: 5000, do: 'write', node: 'n3', key: 'colour', value: 'red' },
-  { at: 7000, do: 'cut', between: ['A', 'C'] },
+  { at: 7000, do: 'cut', between: ['n1', 'n3'] },
   { at: 11000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
   { at: 13000, do: 'write', node: 'n2', key: 'colour', value: 'orange' },
   { at: 15000, do: 'write', node: 'n3', key: 'colour', value: 'green' },
 ];
+const copies: View = { kind: 'copies', keys: ['colour'], messages: { hide: ['commit'] } };
+const heartbeats: View = { ...copies, messages: { show: ['heartbeat'] } };
+const star: View = {
+  ...copies,
+  places: { n1: [50, 50], n2: [26, 18], n3: [74, 18], n4: [26, 82], n5: [74, 82] },
+};
 
 export const bHearsBoth: LessonFacts = {
   id: '25-b-hears-both',
@@ -21,40 +28,79 @@ export const bHearsBoth: LessonFacts = {
     seed: 1,
     system: 'etcd',
     nodes: 3,
-    groups: { A: ['n1'], B: ['n2'], C: ['n3'] },
     until: 26000,
     steps: stepsLedBy('n1'),
   },
-  runs: { hub: { steps: stepsLedBy('n2') } },
-  view: { kind: 'copies', keys: ['colour'] },
+  runs: {
+    hub: { steps: stepsLedBy('n2') },
+    star: {
+      nodes: 5,
+      until: 10000,
+      steps: [
+        { at: 3000, do: 'lead', node: 'n1' },
+        { at: 5000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
+        { at: 7000, do: 'shape', shape: 'star' },
+        { at: 9000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
+      ],
+    },
+  },
+  view: { ...copies, places: { n1: [29, 76], n2: [50, 20], n3: [71, 76] } },
   slides: [
-    { kind: 'scene', id: 'leader', until: 5000, focus: ['n1'] },
+    { kind: 'scene', id: 'leader', from: 4800, until: 5000, focus: ['n1'], view: heartbeats },
     { kind: 'scene', id: 'write', until: 7000, when: { held: 'colour', is: 'red' } },
     { kind: 'question', preview: [7000, 11000, 13000, 15000] },
-    { kind: 'scene', id: 'partition', until: 11000 },
-    { kind: 'scene', id: 'at-leader', until: 13000, when: succeeds('A') },
-    { kind: 'scene', id: 'at-bridge', until: 15000, when: succeeds('B') },
-    { kind: 'scene', id: 'cut-off', until: 26000, when: fails('C') },
-    { kind: 'result' },
-    { kind: 'scene', id: 'hub', run: 'hub', from: 7000, until: 11000, focus: ['n2'] },
-    { kind: 'scene', id: 'hub-writes', run: 'hub', until: 26000, when: succeeds(['A', 'B', 'C']) },
+    { kind: 'scene', id: 'partition', until: 11000, view: heartbeats },
+    { kind: 'scene', id: 'at-leader', until: 13000, when: succeeds('n1') },
+    { kind: 'scene', id: 'at-bridge', until: 15000, when: succeeds('n2') },
+    {
+      kind: 'scene',
+      id: 'cut-off',
+      until: 26000,
+      view: { ...copies, messages: { show: ['heartbeat', 'pre-vote'] } },
+      when: fails('n3'),
+    },
+    { kind: 'result', votesOnly: true },
+    { kind: 'term', id: 'partial' },
+    { kind: 'scene', id: 'hub', run: 'hub', from: 7000, until: 11000, focus: ['n2'], view: heartbeats },
+    {
+      kind: 'scene',
+      id: 'hub-writes',
+      run: 'hub',
+      from: 15000,
+      until: 26000,
+      when: succeeds(['n1', 'n2', 'n3']),
+    },
     {
       kind: 'compare',
       id: 'compare',
       runs: ['main', 'hub'],
+      tableOnly: true,
       checks: [
-        { id: 'majority', when: succeeds(['A', 'B']) },
-        { id: 'far-side', when: succeeds('C') },
+        { id: 'majority', when: succeeds(['n1', 'n2']) },
+        { id: 'far-side', when: succeeds('n3') },
       ],
-      when: { all: [fails('C'), { ops: { phase: 'during' }, are: { class: 'ok' }, run: 'hub' }] },
+      when: { all: [fails('n3'), { ops: { phase: 'during' }, are: { class: 'ok' }, run: 'hub' }] },
     },
   ],
   choices: [
-    { all: [succeeds(['A', 'B']), fails('C')] },
-    succeeds(['A', 'B', 'C']),
-    { all: [succeeds('B'), fails(['A', 'C'])] },
-    fails(['A', 'B', 'C']),
+    { all: [succeeds(['n1', 'n2']), fails('n3')] },
+    succeeds(['n1', 'n2', 'n3']),
+    { all: [succeeds('n2'), fails(['n1', 'n3'])] },
+    fails(['n1', 'n2', 'n3']),
   ],
   expected: 0,
-  apply: { expected: 1 },
+  apply: {
+    expected: 1,
+    about: { run: 'star', at: 7000 },
+    preview: [7000],
+    view: star,
+    recap: {
+      id: 'through-leader',
+      run: 'star',
+      from: 9000,
+      view: star,
+      when: { held: 'colour', is: 'green' },
+    },
+  },
+  summary: { from: 13000 },
 };

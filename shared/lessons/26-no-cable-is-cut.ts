@@ -3,17 +3,24 @@ import type { Step } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
-const timed: View = { kind: 'latency', keys: ['colour'], timeout: 7000 };
+const timed: View = {
+  kind: 'latency',
+  keys: ['colour'],
+  timeout: 7000,
+  messages: { hide: ['commit', 'ok', 'heartbeat'] },
+};
+const copies: View = { kind: 'copies', keys: ['colour'] };
 const confirmed = (run = 'main'): Fact => ({ ops: { value: 'blue' }, are: { class: 'ok' }, run });
 const unconfirmed = (run = 'main'): Fact => ({ ops: { value: 'blue', class: 'ok' }, count: 0, run });
 const stepsWith = (...fault: Step[]): Step[] => [
   { at: 3000, do: 'lead', node: 'n4' },
   { at: 5000, do: 'write', node: 'n2', key: 'colour', value: 'red' },
   ...fault,
-  { at: 12000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
-  { at: 23000, do: 'read', node: 'n3', key: 'colour' },
-  { at: 23000, do: 'read', node: 'n4', key: 'colour' },
-  { at: 23000, do: 'read', node: 'n5', key: 'colour' },
+  // Before n1 misses its leader, so that it still forwards the write.
+  { at: 7200, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
+  { at: 16000, do: 'read', node: 'n3', key: 'colour' },
+  { at: 16000, do: 'read', node: 'n4', key: 'colour' },
+  { at: 16000, do: 'read', node: 'n5', key: 'colour' },
 ];
 const delayedBy = (delay: number): Step[] =>
   stepsWith(
@@ -30,44 +37,63 @@ export const noCableIsCut: LessonFacts = {
     system: 'etcd',
     nodes: 5,
     groups: { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] },
-    until: 25000,
+    until: 18000,
     steps: stepsWith({ at: 7000, do: 'cause', cause: 'firewall-rule', from: 'B', to: 'A' }),
   },
-  runs: { busy: { steps: delayedBy(300) }, congested: { steps: delayedBy(6000) } },
+  runs: {
+    busy: { steps: delayedBy(300) },
+    congested: { steps: delayedBy(6000) },
+    frozen: {
+      nodes: 3,
+      groups: {},
+      until: 12000,
+      steps: [
+        { at: 3000, do: 'lead', node: 'n1' },
+        { at: 4000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
+        { at: 5000, do: 'pause', node: 'n1' },
+      ],
+    },
+  },
   view: timed,
   slides: [
-    { kind: 'scene', id: 'cluster', until: 5000, focus: ['n4'] },
-    { kind: 'scene', id: 'write', until: 7000, when: { held: 'colour', is: 'red' } },
-    { kind: 'question', preview: [12000] },
-    { kind: 'scene', id: 'firewall', until: 12000 },
-    { kind: 'scene', id: 'blocked', until: 23000, when: unconfirmed() },
+    { kind: 'scene', id: 'write', from: 5000, until: 7000, when: { held: 'colour', is: 'red' } },
+    { kind: 'question', preview: [7200], view: copies },
+    { kind: 'scene', id: 'firewall', until: 7200, view: { ...copies, messages: { show: ['heartbeat'] } } },
+    { kind: 'scene', id: 'blocked', until: 16000, when: unconfirmed() },
     {
       kind: 'scene',
       id: 'majority',
-      until: 25000,
-      view: { kind: 'quorum', keys: ['colour'] },
-      when: { ops: { kind: 'read' }, are: { class: 'ok' } },
+      until: 18000,
+      view: { ...copies, messages: { hide: ['leader?', 'ok'] } },
+      when: { ops: { kind: 'read' }, are: { got: 'blue' } },
     },
-    { kind: 'scene', id: 'busy', run: 'busy', from: 7000, until: 23000, focus: ['n1'], when: confirmed() },
+    { kind: 'scene', id: 'busy', run: 'busy', from: 7200, until: 16000, when: confirmed() },
     {
       kind: 'scene',
       id: 'congested',
       run: 'congested',
-      from: 7000,
-      until: 23000,
-      focus: ['n1'],
+      from: 7200,
+      until: 16000,
       when: { all: [unconfirmed(), { held: 'colour', distinct: 2 }] },
+    },
+    { kind: 'result', votesOnly: true },
+    {
+      kind: 'recap',
+      id: 'too-late',
+      run: 'congested',
+      from: 5000,
+      view: { kind: 'timeline', nodes: ['n2', 'n1', 'n4'], from: 5000, durations: true },
+      when: { all: [unconfirmed(), { ops: { kind: 'read' }, are: { got: 'blue' } }] },
     },
     {
       kind: 'compare',
       id: 'compare',
       runs: ['main', 'busy', 'congested'],
-      at: 23000,
-      view: { ...timed, nodes: ['n1', 'n4'] },
+      tableOnly: true,
       checks: [{ id: 'confirmed', when: confirmed() }],
       when: { all: [unconfirmed(), unconfirmed('congested')] },
     },
-    { kind: 'result' },
+    { kind: 'term', id: 'partition' },
   ],
   choices: [
     { all: [confirmed(), confirmed('busy'), confirmed('congested')] },
@@ -77,5 +103,17 @@ export const noCableIsCut: LessonFacts = {
   ],
   expected: 2,
   also: { ops: { kind: 'read' }, are: { got: 'blue' }, run: 'congested' },
-  apply: { expected: 0 },
+  apply: {
+    expected: 0,
+    about: { run: 'frozen', at: 5000 },
+    preview: [5000],
+    view: copies,
+    recap: {
+      id: 'silence',
+      run: 'frozen',
+      from: 5000,
+      view: { ...copies, messages: { hide: ['leader', 'heartbeat'] } },
+    },
+  },
+  summary: { run: 'congested', from: 7200, until: 16000 },
 };

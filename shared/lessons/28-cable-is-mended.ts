@@ -1,3 +1,4 @@
+import type { View } from '../scene/view.ts';
 import type { Step } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
@@ -12,6 +13,10 @@ const steps: Step[] = [
   { at: 30000, do: 'heal' },
   ...everybodyReads(90000),
 ];
+const copies: View = { kind: 'copies', keys: ['colour'] };
+const gossip: View = { ...copies, messages: { show: ['gossip'] } };
+const twoKeys: View = { kind: 'copies', keys: ['colour', 'shape'] };
+const allBlue: Fact = { held: 'colour', is: 'blue' };
 
 export const cableIsMended: LessonFacts = {
   id: '28-cable-is-mended',
@@ -36,13 +41,23 @@ export const cableIsMended: LessonFacts = {
       ],
     },
     hints: { knobs: { consistency: 'ONE' } },
+    outlasted: {
+      knobs: { consistency: 'ONE', maxHintWindow: 30000 },
+      until: 105000,
+      steps: [
+        ...steps.slice(0, 3),
+        { at: 3000, do: 'write', node: 'n3', key: 'shape', value: 'circle' },
+        { at: 70000, do: 'write', node: 'n2', key: 'shape', value: 'square' },
+        { at: 72000, do: 'heal' },
+        { at: 100000, do: 'sync', node: 'n1', key: 'shape' },
+      ],
+    },
   },
-  view: { kind: 'copies', keys: ['colour'] },
+  view: copies,
   slides: [
-    { kind: 'scene', id: 'replicas', until: 4000, when: { held: 'colour', is: 'red' } },
-    { kind: 'scene', id: 'settings', until: 5000 },
+    { kind: 'scene', id: 'replicas', until: 5000, when: { held: 'colour', is: 'red' } },
     { kind: 'question', preview: [5000, 27000] },
-    { kind: 'scene', id: 'partition', until: 27000 },
+    { kind: 'scene', id: 'partition', until: 27000, view: gossip },
     {
       kind: 'scene',
       id: 'write',
@@ -54,36 +69,30 @@ export const cableIsMended: LessonFacts = {
         ],
       },
     },
-    { kind: 'scene', id: 'heal', until: 90000, focus: ['n1'], when: { held: 'colour', distinct: 2 } },
+    {
+      kind: 'scene',
+      id: 'heal',
+      until: 90000,
+      focus: ['n1'],
+      view: gossip,
+      when: { held: 'colour', distinct: 2 },
+    },
     {
       kind: 'scene',
       id: 'read',
       until: 92000,
       when: { all: [lastReadAtN1('red'), { ops: {}, are: { class: 'ok' } }] },
     },
-    { kind: 'result' },
-    {
-      kind: 'scene',
-      id: 'repair',
-      run: 'repair',
-      from: 5000,
-      until: 90000,
-      focus: ['n1'],
-      when: { held: 'colour', is: 'blue' },
-    },
-    {
-      kind: 'scene',
-      id: 'hints',
-      run: 'hints',
-      from: 5000,
-      until: 90000,
-      focus: ['n1'],
-      when: { held: 'colour', is: 'blue' },
-    },
+    { kind: 'result', votesOnly: true },
+    { kind: 'scene', id: 'hint', run: 'hints', from: 27000, until: 30000 },
+    { kind: 'scene', id: 'handoff', run: 'hints', until: 90000, focus: ['n1'], when: allBlue },
+    { kind: 'scene', id: 'repair', run: 'repair', from: 85000, until: 90000, when: allBlue },
+    { kind: 'term', id: 'anti-entropy' },
     {
       kind: 'compare',
       id: 'compare',
-      runs: ['main', 'repair', 'hints'],
+      runs: ['main', 'hints', 'repair'],
+      tableOnly: true,
       checks: [
         { id: 'fresh', when: lastReadAtN1('blue') },
         { id: 'errors', when: { ops: {}, are: { class: 'ok' } } },
@@ -100,5 +109,18 @@ export const cableIsMended: LessonFacts = {
   number: { min: 0, max: 3, of: { ops: { kind: 'read', got: 'blue' } } },
   expected: 2,
   also: { mishap: 'stale read' },
-  apply: { expected: 1 },
+  apply: {
+    expected: 1,
+    about: { run: 'outlasted', at: 72000 },
+    preview: [],
+    view: twoKeys,
+    recap: {
+      id: 'both-fixes',
+      run: 'outlasted',
+      from: 72000,
+      view: { ...twoKeys, messages: { hide: ['compare', 'ok', 'copy?'] } },
+      when: { all: [allBlue, { held: 'shape', is: 'square' }] },
+    },
+  },
+  summary: { run: 'repair', from: 85000, until: 90000 },
 };

@@ -8,13 +8,15 @@ const SURVIVORS = NODES.filter((node) => node !== 'n4');
 /** The background load never uses this key, so the picture can tell the students' requests from it. */
 const key = 'banner';
 const view: View = { kind: 'availability', target: 0.9 };
+const minute: View = { kind: 'timeline', target: 0.9, from: 5000, nodes: NODES };
 const meetsTarget: Fact = { share: {}, min: 0.9 };
 const lead: Step = { at: 3000, do: 'lead', node: 'n4' };
+const cut: Step = { at: 35000, do: 'cut', between: ['A', 'B'] };
 const partition: Step[] = [
   ...NODES.map((node): Step => ({ at: 5000, do: 'read', node, key })),
-  { at: 35000, do: 'cut', between: ['A', 'B'] },
-  { at: 40000, do: 'write', node: 'n1', key, value: 'blue' },
-  { at: 41000, do: 'write', node: 'n5', key, value: 'green' },
+  cut,
+  { at: 35200, do: 'write', node: 'n1', key, value: 'blue' },
+  { at: 36000, do: 'write', node: 'n5', key, value: 'green' },
 ];
 
 export const breakThePromise: LessonFacts = {
@@ -36,48 +38,61 @@ export const breakThePromise: LessonFacts = {
       system: 'last-write-wins',
       steps: [...partition, { at: 45000, do: 'read', node: 'n1', key }],
     },
+    longer: {
+      load: { from: 5000, until: 185000, every: 1000 },
+      until: 186000,
+      steps: [lead, cut, { at: 65000, do: 'heal' }],
+    },
   },
   view,
   slides: [
-    { kind: 'scene', id: 'promise', until: 5200, when: { share: {}, min: 1 } },
-    { kind: 'scene', id: 'healthy', until: 35000, when: { ops: { class: 'fail' }, count: 0 } },
-    { kind: 'question', preview: [35000] },
-    { kind: 'scene', id: 'partition', until: 40000 },
+    {
+      kind: 'scene',
+      id: 'promise',
+      from: 5000,
+      until: 5200,
+      view: { ...view, messages: { hide: ['leader?', 'ok'] } },
+      when: { share: {}, min: 1 },
+    },
+    { kind: 'scene', id: 'healthy', until: 35000, view: minute, when: { ops: { class: 'fail' }, count: 0 } },
+    { kind: 'question', preview: [35000], view: { ...view, messages: { hide: ['all'] } } },
     {
       kind: 'scene',
       id: 'writes',
-      until: 75000,
-      view: { kind: 'availability', from: 35000 },
+      until: 45000,
+      view: { ...view, messages: { hide: ['ok', 'commit', 'leader?', 'latest?'] } },
       when: {
         all: [
           { ops: { phase: 'during', at: 'A', class: 'ok' }, count: 0 },
-          { share: { phase: 'during', at: 'B' }, min: 1 },
+          { ops: { key, value: 'green' }, are: { class: 'ok' } },
         ],
       },
     },
-    { kind: 'scene', id: 'total', until: 76000, when: { share: {}, max: 0.8999 } },
-    { kind: 'result' },
+    { kind: 'scene', id: 'total', until: 76000, view: minute, when: { share: {}, max: 0.8999 } },
+    { kind: 'result', votesOnly: true },
+    { kind: 'term', id: 'slo' },
     {
       kind: 'scene',
       id: 'crash',
       run: 'crash',
       until: 76000,
-      view: { ...view, clients: SURVIVORS },
+      view: { ...minute, clients: SURVIVORS },
       when: { share: { at: SURVIVORS }, min: 0.9 },
     },
     {
       kind: 'scene',
       id: 'available',
       run: 'available',
-      from: 40000,
+      from: 36000,
       until: 76000,
+      view: minute,
       when: { all: [{ share: {}, min: 1 }, { mishap: 'stale read' }] },
     },
     {
       kind: 'compare',
       id: 'compare',
       runs: ['main', 'available'],
-      view: { ...view, nodes: ['n1', 'n5'] },
+      tableOnly: true,
       checks: [
         { id: 'target', when: meetsTarget },
         { id: 'fresh', when: { not: { mishap: 'stale read' } } },
@@ -88,5 +103,12 @@ export const breakThePromise: LessonFacts = {
   number: { min: 41, max: 100, within: 5, of: { share: {} } },
   expected: 80,
   also: { share: { at: 'B' }, min: 1 },
-  apply: { expected: 2 },
+  apply: {
+    expected: 2,
+    about: { run: 'longer', at: 35000 },
+    preview: [35000, 65000],
+    view: minute,
+    recap: { id: 'longer-period', run: 'longer', view: minute, when: meetsTarget },
+  },
+  summary: { from: 45000, view: minute },
 };

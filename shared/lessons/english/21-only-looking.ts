@@ -2,8 +2,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const onlyLooking: LessonWords = {
   title: 'Reading from a replica',
-  question:
-    'During a partition, Alice spends 80 of her 90 in A. In B, app and checkout ask for her balance. What does each get?',
+  question: 'Alice spends 80 in A. What balance do app and checkout get?',
   choices: ['App 10, checkout 10', 'App 90, checkout 10', 'App 90, checkout an error', 'Both get an error'],
   headline: 'The app shows a stale 90. The checkout gets an error.',
   term: {
@@ -22,29 +21,33 @@ export const onlyLooking: LessonWords = {
   slides: {
     lobby: { say: 'Most requests only read. It is tempting to send them all to the nearest copy.' },
     payment: {
-      caption: 'The primary confirms a payment once one replica has it.',
+      caption: 'The primary takes a payment, and copies it to the replicas.',
       outcome: 'Alice has 90, on every copy.',
-      say: 'The other replicas follow a moment later. The primary stays the same throughout this lesson.',
+      say: 'The primary confirms a payment once one replica has it, and the others follow a moment later. The primary stays the same throughout this lesson.',
       cards: { n1: { button: 'Pay 10', prompt: 'You are the primary. Alice buys lunch.' } },
     },
     readers: {
-      caption: 'The banking app reads its own replica. The shop’s checkout always asks the primary.',
+      caption: 'The app reads its own copy. The checkout asks the primary.',
+      outcome: 'Both get 90.',
       say: 'The app only displays the balance. The checkout decides whether to hand over goods.',
+      cards: {
+        n3: { button: 'Show balance', prompt: 'Alice opens her banking app.' },
+        n4: { button: 'Check funds', prompt: 'Can Alice pay for a coffee?' },
+      },
     },
-    question: { say: 'For each of the two readers, ask which node answers, and what that node knows.' },
-    partition: {
-      caption: 'A network partition separates the app and the checkout from the primary.',
-      say: 'The replicas in B stop receiving updates. From where they stand, it could just be a quiet day.',
+    question: {
+      given: 'Only the checkout asks the primary.',
+      say: 'For each of the two readers, ask which node answers, and what that node knows.',
     },
     spend: {
-      caption: 'In A, Alice spends 80.',
-      outcome: 'The primary and one replica have it: she has 10 left.',
-      say: 'This payment is confirmed and safe. Group B has not heard of it.',
+      caption: 'A network partition begins. In A, Alice spends 80.',
+      outcome: 'She has 10 left, but the update does not reach B.',
+      say: 'This payment is confirmed and safe on two nodes. To the replicas in B, it could just be a quiet day.',
       cards: { n2: { button: 'Pay 80', prompt: 'Alice buys a jacket.' } },
     },
     replica: {
-      caption: 'The app reads its replica.',
-      outcome: 'It shows 90: a stale read that looks like any other.',
+      caption: 'The app reads its own copy.',
+      outcome: 'It shows 90: a stale read, with no error.',
       say: 'Ask the student at the app whether anything on their phone says that the value is old.',
       faq: [
         {
@@ -53,13 +56,13 @@ export const onlyLooking: LessonWords = {
             'It can tell how long it has not heard from the primary. Good apps show “last updated” with the value, or stop answering beyond a limit.',
         },
       ],
-      cards: { n3: { button: 'Show the balance', prompt: 'Alice opens her banking app.' } },
+      cards: { n3: { button: 'Show balance', prompt: 'Alice opens her banking app.' } },
     },
     primary: {
       caption: 'The checkout asks the primary.',
-      outcome: 'It gets an error, rather than selling to someone who cannot pay.',
+      outcome: 'No answer comes, so it sells nothing.',
       say: 'Had the checkout trusted its own replica, it would have believed in 80 that no longer exist.',
-      cards: { n4: { button: 'Check her funds', prompt: 'Alice wants to buy shoes for 60.' } },
+      cards: { n4: { button: 'Check funds', prompt: 'Alice wants to buy shoes for 60.' } },
     },
     heal: {
       caption: 'The partition heals.',
@@ -77,14 +80,26 @@ export const onlyLooking: LessonWords = {
         },
       ],
     },
+    behind: {
+      caption: 'The app’s replica was behind from the payment to the heal.',
+      outcome: 'Reading it was quick but stale. Asking the primary failed.',
+      say: 'Point at the end of the payment, and then at the end of the partition. Any local read in B between those two is stale.',
+    },
+    lag: {
+      caption: 'Read a replica only where a stale answer does no harm.',
+      say: 'Lag exists without a partition too. It is then usually milliseconds, but nothing guarantees that.',
+    },
+    'old-password': {
+      caption: 'The password changes, and the update is still on its way.',
+      outcome: 'The replica would still accept the old one.',
+      say: 'Nothing is broken here: the link is only slow. The same lag would do no harm to a statement or a view count.',
+      cards: { n1: { button: 'Change password' }, n3: { button: 'Check password' } },
+    },
+    summary: { takeaway: 'A replica may be stale. The primary may be unreachable.' },
   },
   apply: {
-    question: 'Which of these reads must go to the primary?',
-    choices: [
-      'Showing last month’s statement',
-      'Counting a video’s views',
-      'Checking that a password is still valid',
-    ],
+    question: 'This replica is 2 s behind. Which read must go to the primary?',
+    choices: ['Last month’s statement', 'A video’s view count', 'A password check'],
     explains:
       'Access depends on the answer: a lagging replica would still accept a password that has just been changed. The other two are only looked at.',
   },

@@ -2,10 +2,9 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const whoHasTheLock: LessonWords = {
   title: 'Locks and leases',
-  question:
-    'A freezes for 15 seconds. B requests the lock and saves an edit. A resumes and saves its edit. What is on the page?',
+  question: 'A freezes for 15 s, then saves. What ends up on the page?',
   choices: ['B’s edit', 'A’s edit', 'A’s first draft'],
-  headline: 'A overwrites B’s edit, using a lease that has expired.',
+  headline: 'A overwrites B’s edit with an expired lease.',
   term: {
     name: 'Fencing token',
     definition:
@@ -27,17 +26,18 @@ export const whoHasTheLock: LessonWords = {
     },
     lock: {
       caption: 'Editor A takes the lock on a shared page.',
-      outcome: 'The lock is a lease: it expires in 10 seconds unless renewed.',
+      outcome: 'The lock is a lease: it expires after 10 seconds.',
       say: 'A running editor renews its lease every few seconds. The time limit is there so that a crashed editor cannot keep the lock for ever.',
       cards: { n3: { button: 'Take the lock', prompt: 'You need the lock before you edit the page.' } },
     },
     draft: {
       caption:
-        'A saves a draft. Editors save only when they believe they hold the lock; storage does not check.',
+        'A saves a draft to storage, and keeps renewing its lease. Storage never asks who holds the lock.',
       say: 'The lock service and the storage are separate machines. This is how most locks are used: every program takes the lock first, and the storage trusts them.',
       cards: { n3: { button: 'Save draft', prompt: 'You hold the lock. Save your first draft.' } },
     },
     question: {
+      given: 'Leases last 10 s. Storage does not check them.',
       say: 'A frozen program does nothing at all, and later continues exactly where it stopped. Think about what each of the four machines knows.',
     },
     freeze: {
@@ -82,26 +82,31 @@ export const whoHasTheLock: LessonWords = {
       cards: { n3: { button: 'Save A’s edit', prompt: 'As far as you know, you still hold the lock.' } },
     },
     check: {
-      caption: 'The lock service and storage check the page.',
-      outcome: 'B holds the lock, yet the page shows A’s edit.',
-      say: 'Ask the students at the lock service and the storage whether they did anything wrong. Neither reported an error.',
+      caption: 'B reloads the page.',
+      outcome: 'B holds the lock, yet its edit is gone.',
+      say: 'Follow A’s lease until it ends, and then find A’s write. Ask the students at the lock service and the storage whether they did anything wrong. Neither reported an error.',
       cards: {
-        n1: { button: 'Read page', prompt: 'You gave the lock to B. Did it protect B’s work?' },
-        n2: { button: 'Read page', prompt: 'Whose edit are you storing?' },
+        n1: { button: 'Look at the page', prompt: 'You gave the lock to B. Did it protect B’s work?' },
+        n2: { button: 'Look at the page', prompt: 'Whose edit are you storing?' },
+        n4: { button: 'Reload', prompt: 'Is your edit still there?' },
       },
     },
     result: {
       say: 'Everyone followed the rules, and B’s work is still gone. Ask which machine could have stopped A’s write, and what it would need to know.',
     },
     tokens: {
-      caption: 'The fix: every write carries its lease’s number, a fencing token.',
+      caption: 'The fix: each write carries its lease’s number, a token.',
       outcome: 'B saves with token 2, and storage remembers it.',
       say: 'This is the same story with one change. Storage now rejects any token lower than the highest it has seen.',
     },
     fenced: {
       caption: 'A resumes and saves with token 1.',
-      outcome: 'Storage has already seen token 2, so it rejects the write.',
+      outcome: 'Storage has seen token 2, so it rejects the write.',
       say: 'A is just as mistaken as before, but can no longer do harm. The check needs no clock, only a comparison of two numbers.',
+    },
+    fencing: {
+      caption: 'A former holder may not know that its lease has expired, so storage has to check.',
+      say: 'The lock service hands out the numbers, but it is the storage that enforces them.',
     },
     compare: {
       caption: 'The same freeze, twice.',
@@ -112,12 +117,17 @@ export const whoHasTheLock: LessonWords = {
         kept: { label: 'B’s edit', yes: 'Kept', no: 'Overwritten' },
       },
     },
+    unseen: {
+      caption: 'Storage has not seen token 2 yet.',
+      outcome: 'It accepts the write. None of B’s work is lost.',
+      say: 'Storage compares a token only with those that it has seen. From B’s first write on, A is shut out.',
+    },
+    summary: { takeaway: 'A lease can expire unnoticed, so storage must check tokens.' },
   },
   apply: {
-    question:
-      'Storage checks fencing tokens. Four writes arrive, with tokens 7, 9, 8 and 9. Which does it reject?',
-    choices: ['None of them', 'Only the 8', 'The 7 and the 8', 'The 8 and the second 9'],
+    question: 'B has token 2, but has not saved. What happens to A’s write?',
+    choices: ['It is rejected', 'It is accepted', 'It cancels B’s lease'],
     explains:
-      'Storage rejects a token lower than the highest it has seen so far. The 7 arrived before any 9, and the holder of 9 may write as often as it likes.',
+      'Storage rejects only a token lower than the highest it has seen, and it has not seen 2 yet. None of B’s work is lost: A is shut out from B’s first write on.',
   },
 };

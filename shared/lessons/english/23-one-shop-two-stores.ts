@@ -2,20 +2,19 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const oneShopTwoStores: LessonWords = {
   title: 'Designing a shop',
-  question:
-    'Carts need any two nodes, sales need three. During a partition, both sides fill a cart and order the last lamp. What succeeds?',
-  choices: [
-    'Everything, on both sides',
-    'Only the requests in B',
-    'Both carts, but neither purchase',
-    'Both carts, and B’s purchase',
-  ],
-  headline: 'Carts work everywhere, and the last lamp is sold once.',
+  question: 'Both sides fill a cart and order the last lamp. What succeeds?',
+  choices: ['Everything', 'Only B’s requests', 'Only the carts', 'Carts, and B’s order'],
+  headline: 'Both carts work, and only B sells the lamp.',
   term: {
     name: 'Per-operation consistency',
-    definition: 'Choose AP or CP separately for each kind of data, by what a mistake would cost.',
+    definition: 'Choose availability (AP) or consistency (CP) separately for each kind of data.',
   },
-  labels: { 'cart/basket': 'cart', 'stock/lamp': 'lamps' },
+  labels: {
+    'cart/basket': 'cart',
+    'stock/lamp': 'lamps',
+    'stock/ticket': 'tickets',
+    'cart/wishes': 'wish list',
+  },
   runs: { main: 'AP carts, CP stock', strict: 'Everything CP', loose: 'Everything AP' },
   decides:
     'The four requests during the partition. Both additions succeeded, and only the purchase in group B did.',
@@ -30,52 +29,53 @@ export const oneShopTwoStores: LessonWords = {
       say: 'Real applications keep more than one kind of data. This shop uses two databases on the same five machines.',
     },
     stock: {
-      caption: 'Stock is in a consistent (CP) store: a sale needs three of five nodes.',
+      caption: 'Stock is in a consistent (CP) store: a sale needs 3 of 5.',
       outcome: 'One lamp is left.',
-      say: 'This store is etcd. It would rather refuse a sale than sell something twice.',
+      say: 'This store is etcd. It would rather lose a sale than sell something twice.',
       cards: { n3: { button: 'Buy 9 lamps', prompt: 'You are furnishing a hotel.' } },
     },
     carts: {
       caption:
-        'Carts are in an available (AP) store: a change needs two nodes, and any node can stand in for an unreachable one.',
+        'Carts are in an available (AP) store on the same machines. Any two nodes can accept a change.',
       say: 'This store is Dynamo. If a cart’s usual nodes are unreachable, others stand in for them.',
+      cards: { n3: { button: 'Add a mug', prompt: 'Start a shopping cart.' } },
     },
     question: {
+      given: 'Carts need any 2 nodes. Sales need 3.',
       say: 'There are four requests. For each one, ask which store it goes to, and how many nodes that store needs.',
     },
-    partition: {
-      caption: 'A network partition splits the shop. Only B has the majority that the stock’s leader needs.',
-      say: 'Both databases suffer exactly the same partition.',
-    },
     add: {
-      caption: 'Customers on both sides add to the cart.',
-      outcome: 'Both succeed: a cart needs only two nodes.',
-      say: 'The two sides now have different carts. That can be sorted out later.',
+      caption: 'During a partition, both sides add to the cart.',
+      outcome: 'Both succeed: each side has two nodes.',
+      say: 'Both databases suffer the same partition. The two sides now have different carts, which can be merged later.',
       cards: {
         n1: { button: 'Add a rug', prompt: 'You are shopping on the small side.' },
         n4: { button: 'Add a chair', prompt: 'You are shopping on the large side.' },
       },
     },
-    buy: {
-      caption: 'Both sides try to buy the last lamp.',
-      outcome: 'Only B has a majority, so only B sells it.',
-      say: 'The customer in A came first and still gets an error. They keep their cart, and can try again later.',
+    'buy-in-a': {
+      caption: 'A customer in A orders the last lamp.',
+      outcome: 'Two nodes are no majority, so the order times out.',
+      say: 'The order times out while it is still checking the stock, so we know that nothing was sold. The customer keeps their cart, and can try again later.',
       faq: [
         {
           question: 'Isn’t it unfair that the first customer loses?',
           answer:
-            'Yes, but A cannot know whether B has sold the lamp already. Refusing is the only way to be sure of not selling it twice.',
+            'Yes, but A cannot know whether B has sold the lamp already. Not selling is the only way to be sure of not selling it twice.',
         },
       ],
-      cards: {
-        n2: { button: 'Buy the lamp', prompt: 'There is only one left.' },
-        n5: { button: 'Buy the lamp', prompt: 'There is only one left.' },
-      },
+      cards: { n2: { button: 'Buy the lamp', prompt: 'There is only one left.' } },
+    },
+    'buy-in-b': {
+      caption: 'A customer in B orders the same lamp.',
+      outcome: 'Three nodes are a majority, so B sells it.',
+      say: 'Only one side can have a majority, so the lamp can be sold only once.',
+      cards: { n5: { button: 'Buy the lamp', prompt: 'There is only one left.' } },
     },
     heal: {
-      caption: 'The partition heals.',
-      outcome: 'Both carts survive, ready to be merged. Nothing was oversold.',
-      say: 'The whole cost of this partition was one refused purchase.',
+      caption: 'The partition heals, and a customer opens the cart.',
+      outcome: 'Both versions survive, ready to be merged.',
+      say: 'The whole cost of this partition was one order that timed out.',
       cards: { n3: { button: 'Open the cart', prompt: 'Did both items survive?' } },
     },
     result: {
@@ -83,8 +83,8 @@ export const oneShopTwoStores: LessonWords = {
     },
     strict: {
       caption: 'What if everything is in the CP store?',
-      outcome: 'Customers in A cannot even fill a cart.',
-      say: 'Nothing goes wrong with the data, but two fifths of the shop is closed.',
+      outcome: 'In A, even the cart has to wait for a majority.',
+      say: 'That request will time out. Nothing goes wrong with the data, but two fifths of the shop is closed.',
     },
     loose: {
       caption: 'What if everything is in the AP store?',
@@ -99,19 +99,31 @@ export const oneShopTwoStores: LessonWords = {
       ],
     },
     compare: {
-      caption: 'The small side of the partition, in three designs.',
-      outcome: 'Choosing per kind of data avoids both failures.',
+      caption: 'Every design gives something up.',
+      outcome: 'The mix loses one order, but no cart and no lamp.',
       say: 'This does not beat the CAP theorem. Each store still gives something up, but where it hurts least.',
       checks: {
-        carts: { label: 'Carts', yes: 'Work', no: 'Fail in A' },
+        carts: { label: 'Cart in A', yes: 'Works', no: 'Times out' },
+        sale: { label: 'Order in A', yes: 'Succeeds', no: 'Times out' },
         stock: { label: 'Last lamp', yes: 'Sold once', no: 'Sold twice' },
       },
     },
+    'per-operation': {
+      caption: 'Two carts can be merged later. Two sales of one lamp cannot.',
+      say: 'Decide by what a mistake would cost, compared with what a lost customer would cost.',
+    },
+    'sold-twice': {
+      caption: 'In an AP store, both sides sell the last ticket.',
+      outcome: 'No merge can undo that.',
+      say: 'Two lists of reviews or wishes can be combined. Two people cannot have the same ticket.',
+      cards: { n1: { button: 'Buy a ticket' }, n2: { button: 'Buy a ticket' } },
+    },
+    summary: { takeaway: 'Stay available where you can merge, and consistent where you cannot.' },
   },
   apply: {
-    question: 'A ticket site has seat bookings, reviews and wish lists. Which of them needs a CP store?',
-    choices: ['Seat bookings', 'Reviews', 'Wish lists', 'All three'],
+    question: 'Which of a ticket site’s data needs a CP store?',
+    choices: ['Tickets', 'Reviews', 'Wish lists', 'All three'],
     explains:
-      'A seat can be sold only once. Reviews and wish lists from both sides of a partition can simply be merged.',
+      'A ticket can be sold only once. Reviews and wish lists from both sides of a partition can simply be merged.',
   },
 };

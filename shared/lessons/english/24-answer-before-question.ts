@@ -2,7 +2,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const answerBeforeQuestion: LessonWords = {
   title: 'Message order in a chat',
-  question: 'The link between A and C fails. A asks a question, and B replies to it. What does C see?',
+  question: 'A asks a question, and B replies. What does C see?',
   choices: ['Neither message yet', 'The reply without the question', 'The question, then the reply'],
   headline: 'C sees the reply before the question.',
   term: {
@@ -24,20 +24,19 @@ export const answerBeforeQuestion: LessonWords = {
       say: 'The three of you in each cluster share a group chat. Every phone keeps its own copy of it.',
     },
     hello: {
-      caption: 'Each phone sends its own messages directly to the others, and never forwards any.',
-      outcome: 'They are shown on arrival.',
-      say: 'A sender keeps retrying until every phone has confirmed the message. So no message is ever lost in this chat.',
+      caption: 'Each phone sends its messages directly to the others.',
+      outcome: 'They appear in the order of arrival.',
+      say: 'A sender keeps retrying until every phone has confirmed the message, so none is ever lost. No phone forwards the messages of another.',
       cards: { n3: { button: 'Ask “Anyone?”', prompt: 'Start the conversation.' } },
     },
-    question: { say: 'B can still reach both of the others. Trace the path of each message separately.' },
-    partition: {
-      caption: 'A partial network partition: A and C cannot reach each other, but both reach B.',
-      say: 'Nobody gets an error. All three phones look as if they were online.',
+    question: {
+      given: 'Phones never forward messages.',
+      say: 'B can still reach both of the others. Trace the path of each message separately.',
     },
     ask: {
-      caption: 'A asks a question.',
+      caption: 'The link between A and C fails, and A asks a question.',
       outcome: 'B receives it. The copy for C is stuck.',
-      say: 'A’s phone keeps trying to deliver the question to C.',
+      say: 'This is a partial partition: both still reach B, and nobody gets an error. A’s phone keeps trying to deliver the question to C.',
       cards: {
         n1: { button: 'Ask “Delete it?”', prompt: 'You want to know whether an old file can go.' },
         n2: { button: 'Open the chat', prompt: 'Is there anything new?' },
@@ -63,7 +62,7 @@ export const answerBeforeQuestion: LessonWords = {
     },
     heal: {
       caption: 'The partition heals.',
-      outcome: 'The question finally reaches C. Nothing was lost, only out of order.',
+      outcome: 'The question finally reaches C, after its reply.',
       say: 'That is eventual consistency: all copies end up with the same messages. It promises nothing about what you see on the way.',
       cards: {
         n1: { button: 'Open the chat', prompt: 'Does everyone have your question now?' },
@@ -72,6 +71,11 @@ export const answerBeforeQuestion: LessonWords = {
     },
     result: {
       say: 'Ask for other conversations in which the order matters. Then ask what B’s reply would have to bring along.',
+    },
+    order: {
+      caption: 'B read the question, and then replied.',
+      outcome: 'C saw the effect without its cause.',
+      say: 'Follow the chain from left to right: A asks, B reads, B replies, C reads. C’s read has the third link without the first.',
     },
     history: {
       caption: 'The fix: a reply carries everything its sender has seen.',
@@ -85,6 +89,10 @@ export const answerBeforeQuestion: LessonWords = {
         },
       ],
     },
+    causal: {
+      caption: 'The reply depends on the question, so it must not appear without it.',
+      say: 'A message depends on everything that its sender had seen. Messages that do not depend on each other need no order.',
+    },
     compare: {
       caption: 'The same partition, twice.',
       outcome: 'Causal order costs no availability.',
@@ -94,14 +102,17 @@ export const answerBeforeQuestion: LessonWords = {
         available: { label: 'Requests', yes: 'All succeeded', no: 'Some failed' },
       },
     },
+    'either-order': {
+      caption: 'Neither sender had seen the other’s post.',
+      outcome: 'The phones disagree on the order, and that is allowed.',
+      say: 'The two posts are concurrent: neither can be the cause of the other.',
+      cards: { n1: { button: 'Post' }, n3: { button: 'Post' } },
+    },
+    summary: { takeaway: 'Causal consistency: no reply appears without its question.' },
   },
   apply: {
-    question: 'A social network is causally consistent. Which of these can still happen?',
-    choices: [
-      'A comment appears before its photo',
-      'An edit appears before the original post',
-      'Two unrelated posts appear in different orders',
-    ],
+    question: 'A and C post at once. Which order does causal consistency require?',
+    choices: ['A’s post first', 'The same on every phone', 'None'],
     explains:
       'Causal consistency orders only events where one could have influenced the other. Unrelated posts may reach different readers in different orders.',
   },

@@ -2,8 +2,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const bHearsBoth: LessonWords = {
   title: 'When one link fails',
-  question:
-    'The link between A and C fails. B still reaches both. Each node then tries to write. Whose writes succeed?',
+  question: 'Only the link between A and C fails. Whose writes succeed?',
   choices: ['A’s and B’s', 'All three', 'Only B’s', 'None'],
   headline: 'A and B carry on. Only C cannot write.',
   term: {
@@ -25,21 +24,22 @@ export const bHearsBoth: LessonWords = {
       say: 'Networks rarely split into two clean halves. Today only one link out of three will fail.',
     },
     leader: {
-      caption: 'Three etcd nodes. A is the leader, and stays leader while a majority hears it.',
-      say: 'A majority of three is two: the leader and any one other node.',
+      caption: 'A is the leader. It stays leader while a majority, 2 of 3, hears its heartbeats.',
+      say: 'This is etcd. A majority of three is two: the leader and any one other node.',
     },
     write: {
-      caption: 'Nodes send writes directly to the leader; nobody relays for others.',
-      outcome: 'C’s write reaches all three.',
+      caption: 'C sends its write directly to the leader.',
+      outcome: 'The leader copies it to all three nodes.',
       say: 'C hands its write to A. A confirms it as soon as two nodes have stored it.',
       cards: { n3: { button: 'Write red', prompt: 'Your write goes to the leader first.' } },
     },
     question: {
+      given: 'Writes go directly to the leader. Nobody relays.',
       say: 'For each node, ask two things. Can it reach the leader? And can the leader reach a majority?',
     },
     partition: {
-      caption: 'A partial network partition: A and C lose contact. B still reaches both.',
-      say: 'C no longer hears the leader and asks B for a vote. B says no, because it still hears A.',
+      caption: 'The link between A and C fails. B still hears the leader’s heartbeats, but C does not.',
+      say: 'C asks B whether it would vote for a new leader. B ignores that, because it still hears A.',
       faq: [
         {
           question: 'Why doesn’t C start an election and win with B’s vote?',
@@ -50,7 +50,7 @@ export const bHearsBoth: LessonWords = {
     },
     'at-leader': {
       caption: 'A writes blue.',
-      outcome: 'A and B are two of three, a majority. The write succeeds.',
+      outcome: 'A and B are a majority, so the write succeeds.',
       say: 'The leader does not need C. C’s copy stays red.',
       cards: { n1: { button: 'Write blue', prompt: 'You are the leader, and C is silent.' } },
     },
@@ -62,19 +62,23 @@ export const bHearsBoth: LessonWords = {
     },
     'cut-off': {
       caption: 'C tries to write green.',
-      outcome: 'It cannot reach the leader, and B does not relay. The write times out.',
-      say: 'C is running and has a working link into the cluster, and still it is unavailable.',
+      outcome: 'It has no leader to send it to, so the write times out.',
+      say: 'C is running and has a working link to B, and still it is unavailable. B neither relays its write nor helps to elect it.',
       cards: { n3: { button: 'Write green', prompt: 'You can reach B, but not A.' } },
     },
     result: {
       say: 'One link failed, and one node lost service. Ask whether a different leader would have changed that.',
+    },
+    partial: {
+      caption: 'A working link is not enough: a node has to reach the leader.',
+      say: 'There are no two clean sides here. B belongs to both.',
     },
     hub: {
       caption: 'What if B is the leader when the same link fails?',
       say: 'Followers talk only to the leader. The link between two followers carries nothing important.',
     },
     'hub-writes': {
-      caption: 'All three write again.',
+      caption: 'A and B write as before. Then C writes green.',
       outcome: 'Everyone reaches the leader, so every write succeeds.',
       say: 'The clients would never notice that a link is down.',
     },
@@ -94,10 +98,16 @@ export const bHearsBoth: LessonWords = {
         'far-side': { label: 'Write at C', yes: 'Succeeded', no: 'Timed out' },
       },
     },
+    'through-leader': {
+      caption: 'A follower writes green.',
+      outcome: 'Every message uses a link to the leader, so it succeeds.',
+      say: 'The same holds for each follower. They would need each other only to elect a new leader.',
+      cards: { n4: { button: 'Write green' } },
+    },
+    summary: { takeaway: 'A node can write if it reaches a leader that has a majority.' },
   },
   apply: {
-    question:
-      'In a five-node etcd cluster, every link between followers fails. All links to the leader work. Who can write?',
+    question: 'Only the links to the leader still work. Who can write?',
     choices: ['Only the leader', 'All five nodes', 'Nobody'],
     explains:
       'Every node reaches the leader, and the leader reaches a majority. Followers need each other only when they have to elect a new leader.',

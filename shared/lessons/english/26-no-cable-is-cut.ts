@@ -3,14 +3,9 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 export const noCableIsCut: LessonWords = {
   title: 'Firewalls and slow links',
   question:
-    'n1’s write needs a round trip to the leader within 7 seconds. Delays apply each way. Which faults make it time out?',
-  choices: [
-    'None: no cable is cut',
-    'Only a firewall that blocks B',
-    'That firewall, or a 6 s delay',
-    'Those, or even a 0.3 s delay',
-  ],
-  headline: 'The firewall and the long delay both act as partitions.',
+    'We try a firewall that silences B, then one-way delays of 0.3 s and 6 s. Which make n1’s write time out?',
+  choices: ['None', 'Only the firewall', 'The firewall and 6 s', 'All three'],
+  headline: 'The firewall and the 6 s delay both cause a timeout.',
   term: {
     name: 'Network partition',
     definition: 'Any period in which messages between nodes are lost, or arrive too late to be of use.',
@@ -18,29 +13,25 @@ export const noCableIsCut: LessonWords = {
   runs: { main: 'Firewall', busy: '0.3-second delay', congested: '6-second delay' },
   decides: 'The write at n1 in each of the three runs. It was confirmed only with the short delay.',
   explains:
-    'A write at n1 needs a message to the leader and an answer back within 7 seconds. Behind the firewall n1 never hears from the leader, and with 6 seconds each way the answer comes too late. A node cannot tell these cases from a broken cable: all it sees is a timeout.',
+    'A write at n1 needs a message to the leader and an answer back within 7 seconds. Behind the firewall the answer never comes, and with 6 seconds each way it comes too late. The client cannot tell either case from a broken cable: its write times out.',
   hint: 'Ask which of these faults a person could cause with one typo. Wrong routes, expired certificates, failed DNS lookups and overload can all have the same effect, if they last longer than the timeout.',
   interview: 'Networks are reliable these days. Why plan for partitions?',
   answer:
-    'A partition needs no damaged cable. A firewall rule, a misconfiguration or enough congestion has the same effect, and a node cannot tell them apart.',
+    'A partition needs no damaged cable. A firewall rule, a misconfiguration or enough congestion has the same effect: requests time out.',
   slides: {
     lobby: {
       say: 'No cable breaks and no machine crashes in this lesson. We will see whether that is enough to keep a cluster working.',
     },
-    cluster: {
-      caption:
-        'etcd’s leader is in group B. We will try three faults: a firewall, a short delay and a long one.',
-      say: 'Group B has three of the five nodes, so it has a majority by itself.',
-    },
     write: {
-      caption: 'A write from A needs the leader’s answer within 7 seconds.',
-      outcome: 'Normally it takes milliseconds.',
-      say: 'The write travels to the leader, and the confirmation travels back. That is one round trip between the groups.',
+      caption: 'A write in A travels to the leader in B, and back.',
+      outcome: 'That normally takes milliseconds. The limit is 7 seconds.',
+      say: 'This is etcd. Group B has the leader and three of the five nodes, so it has a majority by itself. A write from A needs one round trip between the groups.',
       cards: {
         n2: { button: 'Write red', prompt: 'The network is healthy. See how fast the answer comes.' },
       },
     },
     question: {
+      given: 'The leader must answer within 7 s.',
       say: 'We will try each fault separately. The delays apply to each direction, so add up the round trip.',
     },
     firewall: {
@@ -49,14 +40,14 @@ export const noCableIsCut: LessonWords = {
     },
     blocked: {
       caption: 'n1 writes blue.',
-      outcome: 'It has no leader to send it to, so the write times out.',
+      outcome: 'The leader’s answer is blocked, so the write times out.',
       say: 'Ask the student at n1 whether their phone says anything about a firewall.',
       cards: { n1: { button: 'Write blue', prompt: 'Your cable is plugged in, and your node is running.' } },
     },
     majority: {
       caption: 'Group B reads.',
-      outcome: 'It has a majority and carries on, just as in any partition.',
-      say: 'A health check of the cables and the machines would show everything green.',
+      outcome: 'It has blue: the write took effect, but n1 never heard.',
+      say: 'A timeout does not mean that nothing happened. A health check of the cables and the machines would show everything green.',
       cards: {
         n3: { button: 'Read', prompt: 'Does the cluster still work for you?' },
         n4: { button: 'Read', prompt: 'Does the cluster still work for you?' },
@@ -70,7 +61,7 @@ export const noCableIsCut: LessonWords = {
     },
     congested: {
       caption: 'Third fault: messages take 6 seconds each way.',
-      outcome: 'The write arrives, but its answer is too late: a timeout.',
+      outcome: 'The answer is still on its way when the write times out.',
       say: 'The round trip takes 12 seconds. Look at group B: the write did arrive and took effect, but n1 gave up before it could hear that.',
       faq: [
         {
@@ -79,12 +70,6 @@ export const noCableIsCut: LessonWords = {
             'Then clients wait that much longer whenever a node really is gone. Every timeout is a guess about when slow means dead.',
         },
       ],
-    },
-    compare: {
-      caption: 'Three faults, and no broken cable.',
-      outcome: 'To n1’s client, too slow and disconnected both mean a timeout.',
-      say: 'The timeout draws the line between a slow network and a partitioned one.',
-      checks: { confirmed: { label: 'n1’s write', yes: 'Confirmed', no: 'Timed out' } },
     },
     result: {
       say: 'A partition is defined by its effect, not by its cause. That is why no choice of hardware can rule one out.',
@@ -96,11 +81,31 @@ export const noCableIsCut: LessonWords = {
         },
       ],
     },
+    'too-late': {
+      caption: 'With the 6 s delay, n1’s client gave up after 7 seconds.',
+      outcome: 'Yet B reads blue, just as behind the firewall.',
+      say: 'Compare the two writes. Not one message was lost in this run.',
+    },
+    compare: {
+      caption: 'Three faults, and no broken cable.',
+      outcome: 'To the client, too late and never both mean a timeout.',
+      say: 'The timeout draws the line between a slow network and a partitioned one.',
+      checks: { confirmed: { label: 'n1’s write', yes: 'Confirmed', no: 'Timed out' } },
+    },
+    partition: {
+      caption: 'A partition is defined by its effect, not by its cause.',
+      say: 'Where slow ends and partitioned begins depends on the timeout that you choose.',
+    },
+    silence: {
+      caption:
+        'The others notice only silence, and elect a new leader, as they would after a crash or a partition.',
+      say: 'We can see that n1 is frozen. No message tells n2 or n3 that.',
+    },
+    summary: { takeaway: 'A message that comes too late is as good as lost.' },
   },
   apply: {
-    question:
-      'A node freezes for 30 seconds of garbage collection. Its peers time out after 5 seconds. What can they conclude?',
-    choices: ['Only that it is not answering', 'That it has crashed', 'That the network is fine'],
+    question: 'The leader freezes and sends nothing. What can the others conclude?',
+    choices: ['Only that it is silent', 'That it has crashed', 'That the network is fine'],
     explains:
       'A pause, a crash, a slow link and a broken cable all look the same from outside: no answer within the timeout.',
   },

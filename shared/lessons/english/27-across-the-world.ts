@@ -2,13 +2,12 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const acrossTheWorld: LessonWords = {
   title: 'Replicas on three continents',
-  question:
-    'Round trips from the US: 2 ms locally, 80 ms to Europe, 150 ms to Asia. How long does a write at the leader take?',
+  question: 'How long does a write at the leader take?',
   choices: ['About 2 ms', 'About 80 ms', 'About 150 ms', 'About 230 ms'],
   headline: 'About 80 ms: a majority needs one node in Europe.',
   term: {
     name: 'PACELC',
-    definition: 'In a partition, choose availability or consistency. Else, choose latency or consistency.',
+    definition: 'In a Partition, choose Availability or Consistency. Else, choose Latency or Consistency.',
   },
   labels: { A: 'US', B: 'Europe', C: 'Asia' },
   runs: { main: 'Wait for a majority', async: 'Confirm first, replicate later' },
@@ -22,19 +21,24 @@ export const acrossTheWorld: LessonWords = {
   slides: {
     lobby: { say: 'Nothing will fail in this lesson. The only obstacle is the speed of light.' },
     regions: {
-      caption: 'Five etcd nodes, with one-way delays as shown. The leader, n1, is in the US.',
-      say: 'Spreading the nodes like this lets the data survive the loss of any one region.',
+      caption: 'The leader is in the US. Its messages take 40 ms to reach Europe, and 75 ms to reach Asia.',
+      say: 'This is etcd. Spreading the nodes like this lets the data survive the loss of any one region. The leader sends each write to all nodes at once, and counts itself towards the majority.',
     },
-    distances: {
-      caption: 'The leader sends each write to all nodes at once, and confirms when three of five have it.',
-      say: 'The leader counts itself as one of the three.',
+    question: {
+      given: 'It needs 3 of 5 nodes. Delays are one way.',
+      say: 'Put the five nodes in the order in which their acknowledgements arrive.',
     },
-    question: { say: 'Put the five nodes in the order in which their acknowledgements arrive.' },
     'at-leader': {
       caption: 'The leader writes red.',
-      outcome: 'The third copy is in Europe: one 80 ms round trip.',
+      outcome: 'The third copy is in Europe: 40 ms there, and 40 ms back.',
       say: 'The second US node answers at once, and Europe completes the majority. Asia’s answer comes too late to matter.',
       cards: { n1: { button: 'Write red', prompt: 'You are the leader. Note how long it takes.' } },
+    },
+    'from-europe': {
+      caption: 'n4 writes orange from Europe.',
+      outcome: '80 ms to the leader and back, plus 80 for the majority.',
+      say: 'The write crosses the Atlantic four times, although two copies are in Europe.',
+      cards: { n4: { button: 'Write orange', prompt: 'You are in Europe. Note how long it takes.' } },
     },
     'from-asia': {
       caption: 'n5 writes blue from Asia.',
@@ -51,12 +55,11 @@ export const acrossTheWorld: LessonWords = {
     },
     reads: {
       caption: 'n2 writes green, and Europe reads 20 ms later.',
-      outcome: 'The reads wait too, and return green.',
+      outcome: 'The read checks with the leader, and returns green.',
       say: 'A linearizable read checks with the leader first. That is slow, but it can never return an outdated value.',
       cards: {
         n2: { button: 'Write green', prompt: 'Europe is about to read.' },
         n3: { button: 'Read', prompt: 'The US has just started a write.' },
-        n4: { button: 'Read', prompt: 'The US has just started a write.' },
       },
     },
     result: {
@@ -64,7 +67,7 @@ export const acrossTheWorld: LessonWords = {
     },
     local: {
       caption: 'The alternative: confirm locally, and replicate afterwards.',
-      outcome: 'Writes are instant on every continent.',
+      outcome: 'The write is confirmed before any other copy has it.',
       say: 'Nobody waits for another region. The updates cross the oceans in the background.',
     },
     stale: {
@@ -88,11 +91,20 @@ export const acrossTheWorld: LessonWords = {
         fresh: { label: 'Reads in Europe', yes: 'Up to date', no: 'Stale' },
       },
     },
+    pacelc: {
+      caption: 'Consistency costs time even when nothing is broken.',
+      say: 'The first half is the CAP theorem. The second half is today’s lesson.',
+    },
+    'one-region': {
+      caption: 'Three US nodes are a majority.',
+      outcome: 'The write is confirmed before it leaves the US.',
+      say: 'If the US region failed now, this confirmed write would exist nowhere else.',
+    },
+    summary: { takeaway: 'A consistent write costs a round trip to the nearest majority.' },
   },
   apply: {
-    question:
-      'You move one European node to the US, next to the leader. What changes for writes at the leader?',
-    choices: ['Nothing', 'They are slower, but safer', 'They are faster, but depend on one region'],
+    question: 'n3 moves to the US. What changes for writes at the leader?',
+    choices: ['Nothing', 'Slower, but safer', 'Faster, but reliant on one region'],
     explains:
       'Three US nodes are a majority, so writes take about 2 ms. But if that region fails, the two remaining nodes have no majority, and may lack the latest writes.',
   },

@@ -2,8 +2,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const cableIsMended: LessonWords = {
   title: 'After the partition heals',
-  question:
-    'n2 writes blue while a partition isolates n1. A minute after it heals, each node reads its own copy. How many read blue?',
+  question: 'n1 misses a write of blue. A minute after the partition heals, how many nodes read blue?',
   unit: 'nodes',
   headline: 'Two nodes read blue. Nothing ever told n1.',
   term: {
@@ -14,7 +13,7 @@ export const cableIsMended: LessonWords = {
   decides:
     'The three reads a minute after the partition healed. n2 and n3 returned blue, and n1 still returned red.',
   explains:
-    'Replicas do not converge by themselves. Something has to resend the missed write, or compare the copies. This cluster did neither, so n1 stayed stale without any error. Cassandra normally resends missed writes for three hours; after a longer outage, only a repair brings all data up to date.',
+    'Replicas do not converge by themselves. Something has to resend the missed write, or compare the copies. This cluster did neither, so n1 stayed stale without any error. Cassandra normally collects missed writes for the first three hours of an outage; after a longer one, only a repair brings all data up to date.',
   hint: 'The cluster runs with maxHintWindow 0 and readRepair NONE. That stands for a partition that has outlasted the hints. Ask what a dashboard would have to show for anyone to notice.',
   interview: 'What do you monitor in an eventually consistent database?',
   answer:
@@ -24,29 +23,29 @@ export const cableIsMended: LessonWords = {
       say: 'Eventual consistency says that replicas agree in the end. Today we look at what that takes.',
     },
     replicas: {
-      caption: 'Cassandra sends a write to all three replicas, and confirms after one.',
+      caption: 'A write goes to all three replicas. One is enough to confirm it.',
       outcome: 'All three hold red.',
-      say: 'Reads also ask just one replica: here, the node’s own copy.',
+      say: 'This is Cassandra. Reads also ask just one replica: here, the node’s own copy.',
       cards: { n3: { button: 'Write red', prompt: 'Give all three replicas a first value.' } },
     },
-    settings: {
-      caption: 'In this cluster, nodes keep no writes for unreachable peers, and nobody runs repair.',
-      say: 'Cassandra normally keeps such writes, called hints, for three hours. We have switched that off, so that a short partition behaves like a very long one.',
+    question: {
+      given: 'Nodes read their own copy, and keep nothing for absent peers.',
+      say: 'Think about which messages each node receives, and when. Cassandra normally keeps writes for an unreachable node. We have switched that off, so that a short partition behaves like a very long one.',
     },
-    question: { say: 'Think about which messages each node receives, and when.' },
     partition: {
-      caption: 'A network partition isolates n1. The other two mark it as down.',
+      caption:
+        'A partition isolates n1. Its status messages, called gossip, stop arriving, so the others mark it as down.',
       say: 'After several seconds without gossip from n1, the others stop sending writes to it.',
     },
     write: {
       caption: 'n2 writes blue.',
-      outcome: 'The write succeeds, but n1 misses it.',
+      outcome: 'The write succeeds, and nothing is sent to n1.',
       say: 'One acknowledgement is enough, so the client has no idea that a replica was left out.',
       cards: { n2: { button: 'Write blue', prompt: 'n1 is unreachable, but one replica is enough.' } },
     },
     heal: {
       caption: 'The partition heals, and a minute passes.',
-      outcome: 'All links are up, yet n1 still holds red.',
+      outcome: 'Gossip flows again, but carries no data: n1 still holds red.',
       say: 'The nodes greet each other again, but nobody mentions blue. Waiting longer would change nothing.',
       faq: [
         {
@@ -67,16 +66,14 @@ export const cableIsMended: LessonWords = {
       },
     },
     result: { say: '“Eventually” is not a mechanism. Ask for two ways in which n1 could learn about blue.' },
-    repair: {
-      caption: 'First fix: an operator runs repair.',
-      outcome: 'The replicas compare their data, and n1 gets blue.',
-      cards: { n1: { button: 'Run repair' } },
-      say: 'Repair finds any difference, however old. It reads all the data, so operators schedule it, typically once a week.',
+    hint: {
+      caption: 'First fix: n2 keeps the write that n1 has missed. This note for later is called a hint.',
+      say: 'This is Cassandra’s default. Point at the envelope on n2: it is addressed to n1.',
     },
-    hints: {
-      caption: 'Second fix, Cassandra’s default: n2 keeps the missed write as a hint.',
-      outcome: 'It delivers blue after the heal.',
-      say: 'This is called hinted handoff. It is quick and automatic, but covers only the first three hours of an outage.',
+    handoff: {
+      caption: 'The partition heals, and n2 hands over its hint.',
+      outcome: 'n1 gets blue.',
+      say: 'This is called hinted handoff. It is quick and automatic, but hints are collected only for the first three hours of an outage.',
       faq: [
         {
           question: 'What about read repair?',
@@ -84,6 +81,16 @@ export const cableIsMended: LessonWords = {
             'It fixes a stale replica when a read asks several replicas and finds that they differ. It does nothing for reads from one replica, or for data that nobody reads.',
         },
       ],
+    },
+    repair: {
+      caption: 'Second fix, without hints: an operator runs repair.',
+      outcome: 'The replicas compare their data, and n1 gets blue.',
+      say: 'Repair finds any difference, however old. It reads all the data, so operators schedule it, typically once a week.',
+      cards: { n1: { button: 'Run repair' } },
+    },
+    'anti-entropy': {
+      caption: 'Repair finds a missed write even if nobody kept a hint.',
+      say: 'Entropy is the drift between the copies. Replicas compare hashes first, so that they send only what differs.',
     },
     compare: {
       caption: 'The same partition, three times.',
@@ -94,12 +101,18 @@ export const cableIsMended: LessonWords = {
         errors: { label: 'Errors', yes: 'None', no: 'Some' },
       },
     },
+    'both-fixes': {
+      caption: 'The hint delivers only the early write, blue.',
+      outcome: 'It takes a repair to find the later one, square.',
+      say: 'In this run hints are collected for 30 seconds instead of three hours.',
+      cards: { n1: { button: 'Run repair' } },
+    },
+    summary: { takeaway: 'Replicas converge only if something resends or compares the data.' },
   },
   apply: {
-    question:
-      'Cassandra stores hints for the first three hours of an outage. A node returns after two days. What brings it fully up to date?',
-    choices: ['The stored hints', 'A repair', 'Restarting the node'],
+    question: 'n2 stopped collecting hints during a long outage. What brings n1 fully up to date?',
+    choices: ['The stored hints', 'A repair', 'Restarting n1'],
     explains:
-      'Writes after the first three hours left no hints. Only a repair compares all the data and finds them.',
+      'Cassandra collects hints only for the first three hours of an outage, so later writes leave none. Only a repair compares all the data and finds them.',
   },
 };

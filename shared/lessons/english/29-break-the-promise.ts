@@ -4,10 +4,9 @@ const check = { button: 'Read', prompt: 'You are a customer. Is the service work
 
 export const breakThePromise: LessonWords = {
   title: 'Measuring availability',
-  question:
-    'A partition isolates two of the five nodes for the second half of the minute. What percentage of the minute’s requests succeed?',
+  question: 'n1 and n2 are cut off for half the minute. What percentage of its requests succeed?',
   unit: '%',
-  headline: 'About 80%: the target is missed, though no node crashed.',
+  headline: 'About 80%: the target is missed, with every node up.',
   term: {
     name: 'Service level objective (SLO)',
     definition:
@@ -25,27 +24,23 @@ export const breakThePromise: LessonWords = {
     lobby: { say: '“Highly available” means nothing until it is a number. Today we set one, and test it.' },
     promise: {
       caption: 'Our target: 90% of requests succeed in each minute.',
-      outcome: 'Each request needs a majority of the five nodes.',
+      outcome: 'Each request needs the leader, and a majority behind it.',
       say: 'This is etcd, so reads need a majority as well as writes. The minute starts now.',
       cards: { n1: check, n2: check, n3: check, n4: check, n5: check },
     },
     healthy: {
-      caption: 'Customers pick a node at random, and never retry at another.',
+      caption: 'Customers pick a node at random. Each tick is a request.',
       outcome: 'For 30 seconds, none fails.',
-      say: 'Simulated customers send about 150 requests in the minute, each to a node picked at random.',
+      say: 'Simulated customers send about 150 requests in the minute. They never retry at another node.',
     },
     question: {
+      given: 'Requests need 3 of 5 nodes.',
       say: 'Work out which share of the customers is affected, and for which share of the time. An answer within five points counts as right.',
     },
-    partition: {
-      caption:
-        'Halfway through the minute, a network partition isolates n1 and n2. Every node keeps running.',
-      say: 'The leader is on the larger side, so there is not even an election.',
-    },
     writes: {
-      caption: 'Count only the second half of the minute.',
-      outcome: 'B serves every request, and A serves none.',
-      say: 'Watch the share drop, although a check of the machines would still show five of five up.',
+      caption: 'Halfway through the minute, the network is partitioned.',
+      outcome: 'B carries on. In A, every request times out.',
+      say: 'The leader is on the larger side, so there is not even an election. Watch the share drop, although all five machines are running.',
       cards: {
         n1: { button: 'Write blue', prompt: 'You are a customer on the small side.' },
         n5: { button: 'Write green', prompt: 'You are a customer on the large side.' },
@@ -53,7 +48,7 @@ export const breakThePromise: LessonWords = {
     },
     total: {
       caption: 'Now count the whole minute.',
-      outcome: 'Two fifths of the customers, for half the time: the target is missed.',
+      outcome: 'Two of five nodes fail for half the time: a fifth is lost.',
       say: 'The exact figure depends on which nodes the customers happened to pick.',
       faq: [
         {
@@ -73,13 +68,17 @@ export const breakThePromise: LessonWords = {
         },
       ],
     },
+    slo: {
+      caption: 'Count the requests that succeed, not the servers that are running.',
+      say: 'An objective has three parts: what is measured, the target, and the period.',
+    },
     crash: {
-      caption: 'What if the leader crashes instead, and a load balancer skips it?',
+      caption: 'What if the leader crashes, and customers avoid it?',
       outcome: 'After a quick failover, the other four meet the target.',
       say: 'A load balancer notices a dead node, so we count only requests to the other four. The isolated nodes were still running, and would have passed a simple health check.',
     },
     available: {
-      caption: 'What if every node answers by itself during the partition?',
+      caption: 'What if every node answers by itself in the partition?',
       outcome: 'Every request succeeds, but some reads are stale.',
       say: 'This store never waits for a majority. It meets the availability target by giving up consistency.',
     },
@@ -92,12 +91,17 @@ export const breakThePromise: LessonWords = {
         fresh: { label: 'Stale reads', yes: 'None', no: 'Some' },
       },
     },
+    'longer-period': {
+      caption: 'The same failures, among three times as many requests.',
+      outcome: 'The target is met: an SLO depends on its period.',
+      say: 'Two fifths of the requests for a sixth of the time are about 7%. The exact figure depends on which nodes the customers picked.',
+    },
+    summary: { takeaway: 'Availability is the share of successful requests over a period.' },
   },
   apply: {
-    question:
-      'The target is 99% of requests per day, with even traffic. A partition fails half of all requests for 20 minutes. Is it met?',
-    choices: ['No: only 50% succeeded', 'No: about 98.6% succeeded', 'Yes: about 99.3% succeeded'],
+    question: 'The same partition, measured over three minutes: is the target met?',
+    choices: ['No: still about 80%', 'No: about 87%', 'Yes: about 93%'],
     explains:
-      'Half of 20 minutes equals 10 minutes of total outage. A day has 1,440 minutes, so about 0.7% of its requests failed.',
+      'Two fifths of the requests fail for a sixth of the period, which is about 7%. The same outage can miss or meet a target, depending on the period.',
   },
 };

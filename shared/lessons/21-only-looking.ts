@@ -12,7 +12,12 @@ const noAnswer = (at: string): Fact => ({
 });
 const copies: View = { kind: 'copies', keys: ['alice'] };
 const payments: View = { ...copies, messages: { hide: ['prepare', 'yes', 'read', 'value', 'ok'] } };
-const password: View = { kind: 'copies', keys: ['password'], nodes: ['n1', 'n3'] };
+const password: View = {
+  kind: 'copies',
+  keys: ['password'],
+  nodes: ['n1', 'n3'],
+  places: { n1: [50, 50], n3: [24, 50] },
+};
 
 export const onlyLooking: LessonFacts = {
   id: '21-only-looking',
@@ -21,16 +26,15 @@ export const onlyLooking: LessonFacts = {
   script: {
     seed: 1,
     system: 'primary-replica',
-    workload: 'bank',
     nodes: 4,
     groups: { A: ['n1', 'n2'], B: ['n3', 'n4'] },
     until: 30000,
     steps: [
-      { at: 2000, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 10 },
+      { at: 2000, do: 'write', node: 'n1', key: 'alice', value: 90 },
       { at: 4000, do: 'read', node: 'n3', key: 'alice' },
-      { at: 4000, do: 'read', node: 'n4', key: 'alice', options: { from: 'primary' } },
+      { at: 4500, do: 'read', node: 'n4', key: 'alice', options: { from: 'primary' } },
       { at: 5000, do: 'cut', between: ['A', 'B'] },
-      { at: 7000, do: 'transfer', node: 'n2', key: 'alice', to: 'bob', value: 80 },
+      { at: 7000, do: 'write', node: 'n2', key: 'alice', value: 10 },
       { at: 10000, do: 'read', node: 'n3', key: 'alice' },
       { at: 12000, do: 'read', node: 'n4', key: 'alice', options: { from: 'primary' } },
       { at: 19000, do: 'heal' },
@@ -39,7 +43,6 @@ export const onlyLooking: LessonFacts = {
   },
   runs: {
     lagging: {
-      workload: 'key-value',
       until: 9000,
       steps: [
         { at: 2000, do: 'write', node: 'n1', key: 'password', value: 'old' },
@@ -49,7 +52,7 @@ export const onlyLooking: LessonFacts = {
       ],
     },
   },
-  view: copies,
+  view: { ...copies, places: { n1: [45, 20], n2: [45, 78], n3: [24, 20], n4: [24, 78] } },
   slides: [
     { kind: 'scene', id: 'payment', until: 4000, view: payments, when: { held: 'alice', is: 90 } },
     { kind: 'scene', id: 'readers', until: 5000, when: { ops: { kind: 'read' }, are: { got: 90 } } },
@@ -59,7 +62,7 @@ export const onlyLooking: LessonFacts = {
       id: 'spend',
       until: 10000,
       view: payments,
-      when: { ops: { value: 80 }, are: { class: 'ok' } },
+      when: { ops: { kind: 'write', value: 10 }, are: { class: 'ok' } },
     },
     { kind: 'scene', id: 'replica', until: 12000, when: balance('n3', 90) },
     { kind: 'scene', id: 'primary', until: 19000, when: noAnswer('n4') },

@@ -5,7 +5,7 @@ import type { LessonFacts } from '../teaching/lesson.ts';
 
 const pageReads = (got: string): Fact => ({ ops: { key: 'page', kind: 'read' }, are: { got } });
 const lateWriteRejected: Fact = { ops: { value: 'A’s edit' }, are: { class: 'fail', error: 'stale' } };
-const lease: View = { kind: 'lease', keys: ['page'] };
+const lease: View = { kind: 'lease', keys: ['page'], messages: { hide: ['value'] } };
 const editors: View = { kind: 'timeline', keys: ['page'], nodes: ['n3', 'n4'] };
 const takeover: Step[] = [
   { at: 1000, do: 'lock', node: 'n3', key: 'printer' },
@@ -34,7 +34,7 @@ export const whoHasTheLock: LessonFacts = {
       { at: 18000, do: 'write', node: 'n4', key: 'page', value: 'B’s edit' },
       ...lateWrite,
       // The students at the two servers look too, but only the editors are pictured.
-      ...['n1', 'n2', 'n4'].map((node): Step => ({ at: 26000, do: 'read', node, key: 'page' })),
+      ...['n4', 'n1', 'n2'].map((node, i): Step => ({ at: 26000 + 200 * i, do: 'read', node, key: 'page' })),
     ],
   },
   runs: {
@@ -78,7 +78,7 @@ export const whoHasTheLock: LessonFacts = {
       kind: 'scene',
       id: 'tokens',
       run: 'fenced',
-      from: 16000,
+      from: 18000,
       until: 20000,
       focus: ['n2', 'n4'],
       when: { held: 'page', is: 'B’s edit' },
@@ -111,5 +111,5 @@ export const whoHasTheLock: LessonFacts = {
     preview: [22000],
     recap: { id: 'unseen', run: 'early', from: 22000, when: { held: 'page', is: 'A’s edit' } },
   },
-  summary: { run: 'fenced', until: 26000, view: editors },
+  summary: { run: 'fenced', until: 26000, view: { ...editors, from: 4000 } },
 };

@@ -2,14 +2,17 @@ import type { View } from '../scene/view.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
-const carts: View = {
+const NOISE = ['read', 'value', 'nothing', 'ok', 'repair', 'vote?', 'vote', 'leader', 'heartbeat'];
+const available = (key: string, ...hide: string[]): View => ({
   kind: 'copies',
-  keys: ['cart/basket'],
-  messages: { hide: ['read', 'value', 'ok', 'vote?', 'vote', 'leader', 'heartbeat'] },
-};
+  keys: [key],
+  messages: { hide: [...NOISE, ...hide] },
+});
+const requests: View = { kind: 'timeline', from: 8000, nodes: ['n1', 'n2', 'n4', 'n5'] };
 const lamps: View = { kind: 'copies', keys: ['stock/lamp'] };
-const stock: View = { ...lamps, kind: 'quorum', messages: { hide: ['latest?', 'leader?', 'commit'] } };
-const tickets: View = { kind: 'copies', keys: ['stock/ticket', 'reviews', 'cart/wishes'] };
+const stock: View = { ...lamps, kind: 'quorum', messages: { hide: ['latest?', 'leader?', 'commit', 'ok'] } };
+/** The shop workload knows the opening stock of its own keys only, so its chairs stand for tickets. */
+const tickets: View = { kind: 'copies', keys: ['stock/chair', 'cart/reviews', 'cart/wishes'] };
 
 const cartsWork: Fact = { ops: { phase: 'during', kind: 'add' }, are: { class: 'ok' } };
 const sales = (count: number, at: string[] = ['A', 'B']): Fact => ({
@@ -34,10 +37,10 @@ export const oneShopTwoStores: LessonFacts = {
     until: 52000,
     steps: [
       { at: 4000, do: 'checkout', node: 'n3', key: 'stock/lamp', value: 9 },
-      { at: 7000, do: 'add', node: 'n3', key: 'cart/basket', value: 'mug' },
+      { at: 7000, do: 'add', node: 'n3', key: 'cart/other', value: 'mug' },
       { at: 8000, do: 'cut', between: ['A', 'B'] },
       { at: 15000, do: 'add', node: 'n1', key: 'cart/basket', value: 'rug' },
-      { at: 15000, do: 'add', node: 'n4', key: 'cart/basket', value: 'chair' },
+      { at: 17000, do: 'add', node: 'n4', key: 'cart/basket', value: 'chair' },
       { at: 20000, do: 'checkout', node: 'n2', key: 'stock/lamp', value: 1 },
       { at: 32000, do: 'checkout', node: 'n5', key: 'stock/lamp', value: 1 },
       { at: 35000, do: 'heal' },
@@ -54,33 +57,46 @@ export const oneShopTwoStores: LessonFacts = {
       groups: { A: ['n1'], B: ['n2'] },
       until: 6000,
       steps: [
-        { at: 1000, do: 'checkout', node: 'n1', key: 'stock/ticket', value: 9 },
-        { at: 1500, do: 'post', node: 'n1', key: 'reviews', value: 'Great!' },
+        { at: 1000, do: 'checkout', node: 'n1', key: 'stock/chair', value: 9 },
+        { at: 1500, do: 'post', node: 'n1', key: 'cart/reviews', value: 'Great!' },
         { at: 2000, do: 'add', node: 'n2', key: 'cart/wishes', value: 'opera' },
         { at: 3000, do: 'cut', between: ['A', 'B'] },
-        { at: 4000, do: 'checkout', node: 'n1', key: 'stock/ticket', value: 1 },
-        { at: 4000, do: 'checkout', node: 'n2', key: 'stock/ticket', value: 1 },
+        { at: 4000, do: 'checkout', node: 'n1', key: 'stock/chair', value: 1 },
+        { at: 4000, do: 'checkout', node: 'n2', key: 'stock/chair', value: 1 },
       ],
     },
   },
   view: lamps,
   slides: [
     { kind: 'scene', id: 'stock', until: 7000, from: 4000, view: stock, when: { held: 'stock/lamp', is: 1 } },
-    { kind: 'scene', id: 'carts', until: 8000, view: carts },
-    { kind: 'question', preview: [8000, 15000, 20000, 32000] },
-    { kind: 'scene', id: 'add', until: 20000, view: carts, when: cartsWork },
+    { kind: 'scene', id: 'carts', until: 8000, view: available('cart/other') },
+    { kind: 'question', preview: [8000, 15000, 17000, 20000, 32000], view: requests },
+    {
+      kind: 'scene',
+      id: 'add-in-a',
+      until: 17000,
+      view: available('cart/basket', 'hint', 'handoff'),
+      when: cartsWork,
+    },
+    {
+      kind: 'scene',
+      id: 'add-in-b',
+      until: 20000,
+      view: available('cart/basket', 'write', 'handoff'),
+      when: cartsWork,
+    },
     { kind: 'scene', id: 'buy-in-a', until: 32000, view: stock, when: sales(0) },
     { kind: 'scene', id: 'buy-in-b', until: 35000, view: stock, when: onlyBSells },
     {
       kind: 'scene',
       id: 'heal',
       until: 52000,
-      view: carts,
+      view: available('cart/basket'),
       when: { ops: { kind: 'read' }, last: { values: 2 } },
     },
     { kind: 'result', votesOnly: true, at: 35000 },
     {
-      kind: 'recap',
+      kind: 'scene',
       id: 'strict',
       run: 'strict',
       from: 15000,
@@ -89,12 +105,12 @@ export const oneShopTwoStores: LessonFacts = {
       when: nothingInA,
     },
     {
-      kind: 'recap',
+      kind: 'scene',
       id: 'loose',
       run: 'loose',
       from: 20000,
       until: 35000,
-      view: { ...carts, keys: ['stock/lamp'] },
+      view: available('stock/lamp', 'handoff'),
       when: sales(2),
     },
     {
@@ -127,13 +143,9 @@ export const oneShopTwoStores: LessonFacts = {
       id: 'sold-twice',
       run: 'tickets',
       from: 3000,
-      view: { ...tickets, keys: ['stock/ticket'] },
+      view: { ...tickets, keys: ['stock/chair'] },
       when: oversold,
     },
   },
-  summary: {
-    from: 15000,
-    until: 35000,
-    view: { kind: 'timeline', from: 8000, nodes: ['n1', 'n2', 'n4', 'n5'] },
-  },
+  summary: { from: 15000, until: 35000, view: requests },
 };

@@ -2,7 +2,7 @@ import type { View } from '../scene/view.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
-const [QUESTION, REPLY] = ['Delete it?', 'Yes, do'];
+const [QUESTION, REPLY] = ['Delete?', 'Yes'];
 const lastReadAt = (at: string, has: string[], lacks: string[] = []): Fact => ({
   ops: { at, kind: 'read' },
   last: { has, lacks },
@@ -31,7 +31,6 @@ export const answerBeforeQuestion: LessonFacts = {
       { at: 9000, do: 'send', node: 'n2', key: 'room', value: REPLY },
       { at: 11000, do: 'read', node: 'n3', key: 'room' },
       { at: 13000, do: 'heal' },
-      { at: 24000, do: 'read', node: 'n1', key: 'room' },
       { at: 24000, do: 'read', node: 'n3', key: 'room' },
     ],
   },
@@ -41,7 +40,7 @@ export const answerBeforeQuestion: LessonFacts = {
       until: 3000,
       steps: [
         { at: 1000, do: 'send', node: 'n1', key: 'room', value: 'Lunch?' },
-        { at: 1000, do: 'send', node: 'n3', key: 'room', value: 'It’s snowing' },
+        { at: 1000, do: 'send', node: 'n3', key: 'room', value: 'Snow!' },
       ],
     },
   },
@@ -52,7 +51,13 @@ export const answerBeforeQuestion: LessonFacts = {
     { kind: 'scene', id: 'ask', until: 9000, when: lastReadAt('n2', [QUESTION]) },
     { kind: 'scene', id: 'reply', until: 11000 },
     { kind: 'scene', id: 'read', until: 13000, when: lastReadAt('n3', [REPLY], [QUESTION]) },
-    { kind: 'scene', id: 'heal', until: 26000, when: lastReadAt('n3', [QUESTION, REPLY]) },
+    {
+      kind: 'scene',
+      id: 'heal',
+      until: 26000,
+      view: { ...chat, messages: { hide: ['ok'], from: 13001 } },
+      when: lastReadAt('n3', [QUESTION, REPLY]),
+    },
     { kind: 'result', votesOnly: true, at: 13000 },
     {
       kind: 'recap',
@@ -67,6 +72,7 @@ export const answerBeforeQuestion: LessonFacts = {
       run: 'causal',
       from: 9000,
       until: 13000,
+      view: { ...chat, nodes: ['n2', 'n3'], places: { n2: [28, 50], n3: [64, 50] } },
       when: lastReadAt('n3', [QUESTION, REPLY]),
     },
     { kind: 'term', id: 'causal' },
@@ -100,5 +106,5 @@ export const answerBeforeQuestion: LessonFacts = {
     preview: [1000],
     recap: { id: 'either-order', run: 'unrelated', from: 1000, when: { held: 'room', distinct: 2 } },
   },
-  summary: { run: 'causal', from: 9000, until: 11000 },
+  summary: { from: 9000, until: 11000 },
 };

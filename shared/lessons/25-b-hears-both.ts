@@ -17,6 +17,7 @@ const copies: View = { kind: 'copies', keys: ['colour'], messages: { hide: ['com
 const heartbeats: View = { ...copies, messages: { show: ['heartbeat'] } };
 const star: View = {
   ...copies,
+  messages: { hide: ['commit', 'ok'] },
   places: { n1: [50, 50], n2: [26, 18], n3: [74, 18], n4: [26, 82], n5: [74, 82] },
 };
 
@@ -56,7 +57,7 @@ export const bHearsBoth: LessonFacts = {
       kind: 'scene',
       id: 'cut-off',
       until: 26000,
-      view: { ...copies, messages: { show: ['heartbeat', 'pre-vote'] } },
+      view: heartbeats,
       when: fails('n3'),
     },
     { kind: 'result', votesOnly: true },

@@ -54,7 +54,7 @@ export const noCableIsCut: LessonFacts = {
       ],
     },
   },
-  view: timed,
+  view: { ...timed, places: { n1: [58, 22], n2: [58, 78], n3: [62, 16], n4: [36, 50], n5: [62, 84] } },
   slides: [
     { kind: 'scene', id: 'write', from: 5000, until: 7000, when: { held: 'colour', is: 'red' } },
     { kind: 'question', preview: [7200], view: copies },
@@ -107,12 +107,12 @@ export const noCableIsCut: LessonFacts = {
     expected: 0,
     about: { run: 'frozen', at: 5000 },
     preview: [5000],
-    view: copies,
+    view: { ...copies, places: {} },
     recap: {
       id: 'silence',
       run: 'frozen',
       from: 5000,
-      view: { ...copies, messages: { hide: ['leader', 'heartbeat'] } },
+      view: { ...copies, places: {}, messages: { hide: ['leader', 'heartbeat', 'no'] } },
     },
   },
   summary: { run: 'congested', from: 7200, until: 16000 },

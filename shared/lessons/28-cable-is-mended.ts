@@ -5,7 +5,7 @@ import type { LessonFacts } from '../teaching/lesson.ts';
 
 const lastReadAtN1 = (got: string): Fact => ({ ops: { at: 'n1', kind: 'read' }, last: { got } });
 const everybodyReads = (at: number): Step[] =>
-  ['n1', 'n2', 'n3'].map((node) => ({ at, do: 'read', node, key: 'colour' }));
+  ['n1', 'n2', 'n3'].map((node, i) => ({ at: at + 200 * i, do: 'read', node, key: 'colour' }));
 const steps: Step[] = [
   { at: 2000, do: 'write', node: 'n3', key: 'colour', value: 'red' },
   { at: 5000, do: 'cut', between: ['A', 'B'] },
@@ -15,6 +15,7 @@ const steps: Step[] = [
 ];
 const copies: View = { kind: 'copies', keys: ['colour'] };
 const gossip: View = { ...copies, messages: { show: ['gossip'] } };
+const repairs: View = { ...copies, messages: { hide: ['ok', 'copy?'] } };
 const twoKeys: View = { kind: 'copies', keys: ['colour', 'shape'] };
 const allBlue: Fact = { held: 'colour', is: 'blue' };
 
@@ -86,7 +87,7 @@ export const cableIsMended: LessonFacts = {
     { kind: 'result', votesOnly: true },
     { kind: 'scene', id: 'hint', run: 'hints', from: 27000, until: 30000 },
     { kind: 'scene', id: 'handoff', run: 'hints', until: 90000, focus: ['n1'], when: allBlue },
-    { kind: 'scene', id: 'repair', run: 'repair', from: 85000, until: 90000, when: allBlue },
+    { kind: 'scene', id: 'repair', run: 'repair', from: 85000, until: 90000, view: repairs, when: allBlue },
     { kind: 'term', id: 'anti-entropy' },
     {
       kind: 'compare',
@@ -122,5 +123,5 @@ export const cableIsMended: LessonFacts = {
       when: { all: [allBlue, { held: 'shape', is: 'square' }] },
     },
   },
-  summary: { run: 'repair', from: 85000, until: 90000 },
+  summary: { run: 'repair', from: 85000, until: 90000, view: repairs },
 };

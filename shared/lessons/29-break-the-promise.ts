@@ -60,7 +60,7 @@ export const breakThePromise: LessonFacts = {
       kind: 'scene',
       id: 'writes',
       until: 45000,
-      view: { ...view, messages: { hide: ['ok', 'commit', 'leader?', 'latest?'] } },
+      view: { kind: 'availability', messages: { hide: ['ok', 'commit', 'leader?', 'latest?'] } },
       when: {
         all: [
           { ops: { phase: 'during', at: 'A', class: 'ok' }, count: 0 },
@@ -100,14 +100,14 @@ export const breakThePromise: LessonFacts = {
       when: { all: [{ not: meetsTarget }, { mishap: 'stale read', run: 'available' }] },
     },
   ],
-  number: { min: 41, max: 100, within: 5, of: { share: {} } },
+  // From 43, one of the wall's ranges is exactly the answers that count as right: 73 to 82.
+  number: { min: 43, max: 100, within: 5, of: { share: {} } },
   expected: 80,
   also: { share: { at: 'B' }, min: 1 },
   apply: {
     expected: 2,
     about: { run: 'longer', at: 35000 },
-    preview: [35000, 65000],
-    view: minute,
+    preview: [35000],
     recap: { id: 'longer-period', run: 'longer', view: minute, when: meetsTarget },
   },
   summary: { from: 45000, view: minute },

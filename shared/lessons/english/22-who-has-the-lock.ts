@@ -11,7 +11,7 @@ export const whoHasTheLock: LessonWords = {
       'A number that grows with each new lock holder, so that storage can reject writes from an earlier one.',
   },
   labels: { n1: 'Lock service', n2: 'Storage', n3: 'Editor A', n4: 'Editor B', printer: 'lock' },
-  runs: { main: 'Lease only', fenced: 'Lease with fencing tokens' },
+  runs: { main: 'Lease only', fenced: 'With tokens' },
   decides:
     'The final reads of the page, which returned A’s edit. With fencing tokens, storage rejected that write and B’s edit stayed.',
   explains:
@@ -95,7 +95,7 @@ export const whoHasTheLock: LessonWords = {
       say: 'Everyone followed the rules, and B’s work is still gone. Ask which machine could have stopped A’s write, and what it would need to know.',
     },
     tokens: {
-      caption: 'The fix: each write carries its lease’s number, a token.',
+      caption: 'The fix: each write carries its lease’s token.',
       outcome: 'B saves with token 2, and storage remembers it.',
       say: 'This is the same story with one change. Storage now rejects any token lower than the highest it has seen.',
     },

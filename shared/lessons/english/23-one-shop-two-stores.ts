@@ -11,8 +11,10 @@ export const oneShopTwoStores: LessonWords = {
   },
   labels: {
     'cart/basket': 'cart',
+    'cart/other': 'cart',
     'stock/lamp': 'lamps',
-    'stock/ticket': 'tickets',
+    'stock/chair': 'tickets',
+    'cart/reviews': 'reviews',
     'cart/wishes': 'wish list',
   },
   runs: { main: 'AP carts, CP stock', strict: 'Everything CP', loose: 'Everything AP' },
@@ -44,14 +46,17 @@ export const oneShopTwoStores: LessonWords = {
       given: 'Carts need any 2 nodes. Sales need 3.',
       say: 'There are four requests. For each one, ask which store it goes to, and how many nodes that store needs.',
     },
-    add: {
-      caption: 'During a partition, both sides add to the cart.',
-      outcome: 'Both succeed: each side has two nodes.',
-      say: 'Both databases suffer the same partition. The two sides now have different carts, which can be merged later.',
-      cards: {
-        n1: { button: 'Add a rug', prompt: 'You are shopping on the small side.' },
-        n4: { button: 'Add a chair', prompt: 'You are shopping on the large side.' },
-      },
+    'add-in-a': {
+      caption: 'During a partition, a customer in A adds a rug.',
+      outcome: 'Two nodes are enough, so it succeeds.',
+      say: 'Both databases suffer the same partition. The cart store needs no majority.',
+      cards: { n1: { button: 'Add a rug', prompt: 'You are shopping on the small side.' } },
+    },
+    'add-in-b': {
+      caption: 'In B, a chair is added to the same cart.',
+      outcome: 'Other nodes stand in for n1 and n2, so it succeeds too.',
+      say: 'A stand-in keeps its copy, called a hint, for the node that it could not reach. The two sides now have different carts, which can be merged later.',
+      cards: { n4: { button: 'Add a chair', prompt: 'You are shopping on the large side.' } },
     },
     'buy-in-a': {
       caption: 'A customer in A orders the last lamp.',
@@ -64,13 +69,13 @@ export const oneShopTwoStores: LessonWords = {
             'Yes, but A cannot know whether B has sold the lamp already. Not selling is the only way to be sure of not selling it twice.',
         },
       ],
-      cards: { n2: { button: 'Buy the lamp', prompt: 'There is only one left.' } },
+      cards: { n2: { button: 'Buy lamp', prompt: 'There is only one left.' } },
     },
     'buy-in-b': {
       caption: 'A customer in B orders the same lamp.',
       outcome: 'Three nodes are a majority, so B sells it.',
       say: 'Only one side can have a majority, so the lamp can be sold only once.',
-      cards: { n5: { button: 'Buy the lamp', prompt: 'There is only one left.' } },
+      cards: { n5: { button: 'Buy lamp', prompt: 'There is only one left.' } },
     },
     heal: {
       caption: 'The partition heals, and a customer opens the cart.',
@@ -83,7 +88,7 @@ export const oneShopTwoStores: LessonWords = {
     },
     strict: {
       caption: 'What if everything is in the CP store?',
-      outcome: 'In A, even the cart has to wait for a majority.',
+      outcome: 'In A, even the cart must wait.',
       say: 'That request will time out. Nothing goes wrong with the data, but two fifths of the shop is closed.',
     },
     loose: {
@@ -118,7 +123,7 @@ export const oneShopTwoStores: LessonWords = {
       say: 'Two lists of reviews or wishes can be combined. Two people cannot have the same ticket.',
       cards: { n1: { button: 'Buy a ticket' }, n2: { button: 'Buy a ticket' } },
     },
-    summary: { takeaway: 'Stay available where you can merge, and consistent where you cannot.' },
+    summary: { takeaway: 'Choose AP for data that can be merged, and CP for the rest.' },
   },
   apply: {
     question: 'Which of a ticket site’s data needs a CP store?',

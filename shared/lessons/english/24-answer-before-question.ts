@@ -11,7 +11,7 @@ export const answerBeforeQuestion: LessonWords = {
       'Nobody sees an effect before its cause: a reply never appears without the message it answers.',
   },
   labels: { n1: 'Phone A', n2: 'Phone B', n3: 'Phone C', room: 'chat' },
-  runs: { main: 'Each message travels alone', causal: 'Messages carry their history' },
+  runs: { main: 'Messages travel alone', causal: 'Messages carry their history' },
   decides: 'C’s read during the partition, which returned the reply but not the question.',
   explains:
     'The reply had a direct path from B to C, but the question had none from A to C. Every message arrived in the end, yet nothing kept them in order. A causally consistent chat shows a reply only together with what came before it.',
@@ -27,7 +27,7 @@ export const answerBeforeQuestion: LessonWords = {
       caption: 'Each phone sends its messages directly to the others.',
       outcome: 'They appear in the order of arrival.',
       say: 'A sender keeps retrying until every phone has confirmed the message, so none is ever lost. No phone forwards the messages of another.',
-      cards: { n3: { button: 'Ask “Anyone?”', prompt: 'Start the conversation.' } },
+      cards: { n3: { button: 'Say hello', prompt: 'Start the conversation.' } },
     },
     question: {
       given: 'Phones never forward messages.',
@@ -38,18 +38,18 @@ export const answerBeforeQuestion: LessonWords = {
       outcome: 'B receives it. The copy for C is stuck.',
       say: 'This is a partial partition: both still reach B, and nobody gets an error. A’s phone keeps trying to deliver the question to C.',
       cards: {
-        n1: { button: 'Ask “Delete it?”', prompt: 'You want to know whether an old file can go.' },
-        n2: { button: 'Open the chat', prompt: 'Is there anything new?' },
+        n1: { button: 'Ask', prompt: 'You want to know whether an old file can go.' },
+        n2: { button: 'Open chat', prompt: 'Is there anything new?' },
       },
     },
     reply: {
       caption: 'B has read the question, and replies to both of the others.',
       say: 'The reply exists only because of the question. We say that the question happened before it.',
-      cards: { n2: { button: 'Reply “Yes, do”', prompt: 'Answer A’s question.' } },
+      cards: { n2: { button: 'Reply', prompt: 'Answer A’s question.' } },
     },
     read: {
       caption: 'C opens the chat.',
-      outcome: 'It shows “Yes, do”, but not the question that it answers.',
+      outcome: 'It shows “Yes”, but not the question that it answers.',
       say: 'Ask the student at C what they are supposed to do.',
       faq: [
         {
@@ -58,15 +58,14 @@ export const answerBeforeQuestion: LessonWords = {
             'No. A timestamp can sort the messages that C has, but it cannot tell C that one is missing.',
         },
       ],
-      cards: { n3: { button: 'Open the chat', prompt: 'What does your chat say?' } },
+      cards: { n3: { button: 'Open chat', prompt: 'What does your chat say?' } },
     },
     heal: {
       caption: 'The partition heals.',
       outcome: 'The question finally reaches C, after its reply.',
       say: 'That is eventual consistency: all copies end up with the same messages. It promises nothing about what you see on the way.',
       cards: {
-        n1: { button: 'Open the chat', prompt: 'Does everyone have your question now?' },
-        n3: { button: 'Open the chat', prompt: 'Does the reply make sense now?' },
+        n3: { button: 'Open chat', prompt: 'Does the reply make sense now?' },
       },
     },
     result: {
@@ -108,11 +107,11 @@ export const answerBeforeQuestion: LessonWords = {
       say: 'The two posts are concurrent: neither can be the cause of the other.',
       cards: { n1: { button: 'Post' }, n3: { button: 'Post' } },
     },
-    summary: { takeaway: 'Causal consistency: no reply appears without its question.' },
+    summary: { takeaway: 'Without causal order, a reply can overtake its question.' },
   },
   apply: {
     question: 'A and C post at once. Which order does causal consistency require?',
-    choices: ['A’s post first', 'The same on every phone', 'None'],
+    choices: ['A’s post first', 'The same on every phone', 'No particular order'],
     explains:
       'Causal consistency orders only events where one could have influenced the other. Unrelated posts may reach different readers in different orders.',
   },

@@ -9,7 +9,7 @@ export const bHearsBoth: LessonWords = {
     name: 'Partial partition',
     definition: 'Some nodes cannot reach each other, while another node still reaches both sides.',
   },
-  labels: { n1: 'Node A', n2: 'Node B', n3: 'Node C' },
+  labels: { n1: 'Node A', n2: 'Node B', n3: 'Node C', n4: 'Node D', n5: 'Node E' },
   runs: { main: 'A is the leader', hub: 'B is the leader' },
   decides: 'The three writes during the partition. Those at A and B succeeded, and the one at C timed out.',
   explains:
@@ -29,7 +29,7 @@ export const bHearsBoth: LessonWords = {
     },
     write: {
       caption: 'C sends its write directly to the leader.',
-      outcome: 'The leader copies it to all three nodes.',
+      outcome: 'The leader copies it to both of the others.',
       say: 'C hands its write to A. A confirms it as soon as two nodes have stored it.',
       cards: { n3: { button: 'Write red', prompt: 'Your write goes to the leader first.' } },
     },

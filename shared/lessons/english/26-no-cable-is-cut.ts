@@ -4,7 +4,7 @@ export const noCableIsCut: LessonWords = {
   title: 'Firewalls and slow links',
   question:
     'We try a firewall that silences B, then one-way delays of 0.3 s and 6 s. Which make n1’s write time out?',
-  choices: ['None', 'Only the firewall', 'The firewall and 6 s', 'All three'],
+  choices: ['None', 'Only the firewall', 'Firewall and 6 s', 'All three'],
   headline: 'The firewall and the 6 s delay both cause a timeout.',
   term: {
     name: 'Network partition',

@@ -36,13 +36,13 @@ export const acrossTheWorld: LessonWords = {
     },
     'from-europe': {
       caption: 'n4 writes orange from Europe.',
-      outcome: '80 ms to the leader and back, plus 80 for the majority.',
+      outcome: 'About 80 ms to the leader and back, plus 80 for the majority.',
       say: 'The write crosses the Atlantic four times, although two copies are in Europe.',
       cards: { n4: { button: 'Write orange', prompt: 'You are in Europe. Note how long it takes.' } },
     },
     'from-asia': {
       caption: 'n5 writes blue from Asia.',
-      outcome: '150 ms to the leader and back, plus 80 for the majority.',
+      outcome: 'About 150 ms to the leader and back, plus 80 for the majority.',
       say: 'A client far from the leader pays twice. Five such writes in a row would take more than a second.',
       faq: [
         {
@@ -97,7 +97,7 @@ export const acrossTheWorld: LessonWords = {
     },
     'one-region': {
       caption: 'Three US nodes are a majority.',
-      outcome: 'The write is confirmed before it leaves the US.',
+      outcome: 'The write is confirmed before another region has it.',
       say: 'If the US region failed now, this confirmed write would exist nowhere else.',
     },
     summary: { takeaway: 'A consistent write costs a round trip to the nearest majority.' },

@@ -9,7 +9,7 @@ export const cableIsMended: LessonWords = {
     name: 'Anti-entropy repair',
     definition: 'Replicas compare their data and copy over what one of them has missed.',
   },
-  runs: { main: 'No hints, no repair', repair: 'An operator runs repair', hints: 'Hinted handoff' },
+  runs: { main: 'No help for n1', repair: 'An operator runs repair', hints: 'Hinted handoff' },
   decides:
     'The three reads a minute after the partition healed. n2 and n3 returned blue, and n1 still returned red.',
   explains:

@@ -12,7 +12,7 @@ export const breakThePromise: LessonWords = {
     definition:
       'A measurable target over a stated period, such as 90% of requests succeeding in each minute.',
   },
-  runs: { main: 'etcd: majority needed', crash: 'etcd, leader crash', available: 'Any node answers' },
+  runs: { main: 'Majority needed', crash: 'Leader crash', available: 'Any node answers' },
   decides: 'The share of all requests in the minute that succeeded.',
   explains:
     'Two of five nodes had no majority for half of the minute. So two fifths of half the requests failed, which is 20%. Every server was running the whole time: measure successful requests, not uptime. Over a whole hour, the same partition would cost only a third of a per cent.',
@@ -48,7 +48,7 @@ export const breakThePromise: LessonWords = {
     },
     total: {
       caption: 'Now count the whole minute.',
-      outcome: 'Two of five nodes fail for half the time: a fifth is lost.',
+      outcome: 'Two of five fail for half the time: about a fifth is lost.',
       say: 'The exact figure depends on which nodes the customers happened to pick.',
       faq: [
         {
@@ -73,7 +73,7 @@ export const breakThePromise: LessonWords = {
       say: 'An objective has three parts: what is measured, the target, and the period.',
     },
     crash: {
-      caption: 'What if the leader crashes, and customers avoid it?',
+      caption: 'What if the leader crashes instead?',
       outcome: 'After a quick failover, the other four meet the target.',
       say: 'A load balancer notices a dead node, so we count only requests to the other four. The isolated nodes were still running, and would have passed a simple health check.',
     },
@@ -92,15 +92,15 @@ export const breakThePromise: LessonWords = {
       },
     },
     'longer-period': {
-      caption: 'The same failures, among three times as many requests.',
+      caption: 'The same partition, in a period three times as long.',
       outcome: 'The target is met: an SLO depends on its period.',
-      say: 'Two fifths of the requests for a sixth of the time are about 7%. The exact figure depends on which nodes the customers picked.',
+      say: 'Two fifths of the requests for a sixth of the time are about 7%. A few more fail just after the heal, while the nodes reconnect.',
     },
     summary: { takeaway: 'Availability is the share of successful requests over a period.' },
   },
   apply: {
-    question: 'The same partition, measured over three minutes: is the target met?',
-    choices: ['No: still about 80%', 'No: about 87%', 'Yes: about 93%'],
+    question: 'We measure the same 30 s partition over three minutes. Is the target met?',
+    choices: ['No: still about 80%', 'No: about 87%', 'Yes: just over 90%'],
     explains:
       'Two fifths of the requests fail for a sixth of the period, which is about 7%. The same outage can miss or meet a target, depending on the period.',
   },

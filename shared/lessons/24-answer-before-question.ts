@@ -12,6 +12,7 @@ const duringPartition = (has: string[], lacks: string[] = []): Fact => ({
   are: { has, lacks },
 });
 const chat: View = { kind: 'copies', keys: ['room'], messages: { hide: ['ok'] } };
+const replyPath: View = { ...chat, nodes: ['n2', 'n3'], places: { n2: [28, 50], n3: [64, 50] } };
 
 export const answerBeforeQuestion: LessonFacts = {
   id: '24-answer-before-question',
@@ -50,7 +51,13 @@ export const answerBeforeQuestion: LessonFacts = {
     { kind: 'question', preview: [3000, 5000, 9000] },
     { kind: 'scene', id: 'ask', until: 9000, when: lastReadAt('n2', [QUESTION]) },
     { kind: 'scene', id: 'reply', until: 11000 },
-    { kind: 'scene', id: 'read', until: 13000, when: lastReadAt('n3', [REPLY], [QUESTION]) },
+    {
+      kind: 'scene',
+      id: 'read',
+      until: 13000,
+      view: { ...chat, messages: { hide: ['all'] } },
+      when: lastReadAt('n3', [REPLY], [QUESTION]),
+    },
     {
       kind: 'scene',
       id: 'heal',
@@ -72,7 +79,7 @@ export const answerBeforeQuestion: LessonFacts = {
       run: 'causal',
       from: 9000,
       until: 13000,
-      view: { ...chat, nodes: ['n2', 'n3'], places: { n2: [28, 50], n3: [64, 50] } },
+      view: replyPath,
       when: lastReadAt('n3', [QUESTION, REPLY]),
     },
     { kind: 'term', id: 'causal' },
@@ -106,5 +113,5 @@ export const answerBeforeQuestion: LessonFacts = {
     preview: [1000],
     recap: { id: 'either-order', run: 'unrelated', from: 1000, when: { held: 'room', distinct: 2 } },
   },
-  summary: { from: 9000, until: 11000 },
+  summary: { run: 'causal', from: 9000, until: 11000, view: replyPath },
 };

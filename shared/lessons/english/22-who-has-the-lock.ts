@@ -82,7 +82,7 @@ export const whoHasTheLock: LessonWords = {
       cards: { n3: { button: 'Save A’s edit', prompt: 'As far as you know, you still hold the lock.' } },
     },
     check: {
-      caption: 'B reloads the page.',
+      caption: 'B reloads.',
       outcome: 'B holds the lock, yet its edit is gone.',
       say: 'Follow A’s lease until it ends, and then find A’s write. Ask the students at the lock service and the storage whether they did anything wrong. Neither reported an error.',
       cards: {
@@ -100,7 +100,7 @@ export const whoHasTheLock: LessonWords = {
       say: 'This is the same story with one change. Storage now rejects any token lower than the highest it has seen.',
     },
     fenced: {
-      caption: 'A resumes and saves with token 1.',
+      caption: 'A saves with token 1.',
       outcome: 'Storage has seen token 2, so it rejects the write.',
       say: 'A is just as mistaken as before, but can no longer do harm. The check needs no clock, only a comparison of two numbers.',
     },

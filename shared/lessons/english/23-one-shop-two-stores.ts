@@ -43,7 +43,7 @@ export const oneShopTwoStores: LessonWords = {
       cards: { n3: { button: 'Add a mug', prompt: 'Start a shopping cart.' } },
     },
     question: {
-      given: 'Carts need any 2 nodes. Sales need 3.',
+      given: 'A has 2 nodes, B has 3. Carts need 2, sales 3.',
       say: 'There are four requests. For each one, ask which store it goes to, and how many nodes that store needs.',
     },
     'add-in-a': {
@@ -87,12 +87,12 @@ export const oneShopTwoStores: LessonWords = {
       say: 'Two databases are more work than one. Let us see what would happen with just one of them.',
     },
     strict: {
-      caption: 'What if everything is in the CP store?',
+      caption: 'What if everything is CP?',
       outcome: 'In A, even the cart must wait.',
       say: 'That request will time out. Nothing goes wrong with the data, but two fifths of the shop is closed.',
     },
     loose: {
-      caption: 'What if everything is in the AP store?',
+      caption: 'What if everything is AP?',
       outcome: 'Both sides sell the same last lamp.',
       say: 'Everybody is happy until the warehouse has to send one lamp to two addresses.',
       faq: [

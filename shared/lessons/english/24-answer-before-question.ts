@@ -107,7 +107,7 @@ export const answerBeforeQuestion: LessonWords = {
       say: 'The two posts are concurrent: neither can be the cause of the other.',
       cards: { n1: { button: 'Post' }, n3: { button: 'Post' } },
     },
-    summary: { takeaway: 'Without causal order, a reply can overtake its question.' },
+    summary: { takeaway: 'Causal consistency: no reply appears without its question.' },
   },
   apply: {
     question: 'A and C post at once. Which order does causal consistency require?',

@@ -79,8 +79,11 @@ export class LessonDriver {
   #position: LessonPosition;
   #repeats = 0;
   #traced: { readonly simulation: Simulation; readonly trace: Trace } | null = null;
-  /** For clusters that have left the script: whether the `when` of a slide was true at its end. */
-  readonly #outcomes = new WeakMap<ScriptPlayer, { readonly slide: number; readonly holds: boolean }>();
+  /** For clusters that have left the script: whether the `when` of a slide was true at its end; null while that is checked. */
+  readonly #outcomes = new WeakMap<
+    ScriptPlayer,
+    { readonly slide: number; readonly holds: boolean | null }
+  >();
   /** Outcomes are found one at a time. */
   #findingOutcomes: Promise<void> = Promise.resolve();
 
@@ -181,7 +184,13 @@ export class LessonDriver {
   holdsIn(player: ScriptPlayer): boolean {
     const { reached } = this.#position;
     const own = this.#outcomes.get(player);
-    return own?.slide === reached ? own.holds : this.#rehearsal?.stills[reached]?.holds === true;
+    return own?.slide === reached ? own.holds === true : this.#rehearsal?.stills[reached]?.holds === true;
+  }
+
+  /** Whether a cluster has finished the furthest slide, and its outcome is known. */
+  isSettled(player: ScriptPlayer): boolean {
+    const own = this.#outcomes.get(player);
+    return player.isDone && (own?.slide !== this.#position.reached || own.holds !== null);
   }
 
   /** Plays the lesson in a cluster, from where its recording stands. */
@@ -333,7 +342,7 @@ export class LessonDriver {
     const slide = this.plan.slides[reached];
     const when = slide?.spec.kind === 'scene' && slide.run === MAIN ? slide.spec.when : undefined;
     if (when !== undefined && player.isDone && player.progress?.isExact === false) {
-      this.#outcomes.set(player, { slide: reached, holds: false });
+      this.#outcomes.set(player, { slide: reached, holds: null });
       this.#queueOutcome(player, reached, when, 1);
     }
     // Starts the replay while other clusters are still playing.
@@ -350,14 +359,18 @@ export class LessonDriver {
     const { cluster } = player;
     const isCurrent = (): boolean => slide === this.#position.reached && this.playerOf(cluster.id) === player;
     if (!isCurrent()) return;
+    const settle = (holds: boolean): void => {
+      if (!isCurrent()) return;
+      this.#outcomes.set(player, { slide, holds });
+      this.#deps.onChange(cluster);
+    };
     try {
       const graded = { cluster, period: { faults: this.#faultsIn(player) } };
       const grades = await this.#grader.grade({ text: '', goal: when }, [graded]);
-      if (!isCurrent() || grades[cluster.id]?.right !== 0) return;
-      this.#outcomes.set(player, { slide, holds: true });
-      this.#deps.onChange(cluster);
+      settle(grades[cluster.id]?.right === 0);
     } catch (error) {
       if (error instanceof Cancelled) return;
+      settle(false);
       if (attempt === 1) this.#deps.log.warn(describeError(error), "a scene's outcome could not be checked");
       if (isTransient(error))
         this.#retries.schedule(attempt, () => this.#queueOutcome(player, slide, when, attempt + 1));

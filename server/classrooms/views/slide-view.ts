@@ -213,7 +213,7 @@ function sceneContent(
     };
   }
   const hasFact = slide.spec.kind === 'scene' && slide.spec.when !== undefined;
-  const finished = players.filter(({ isDone }) => isDone);
+  const finished = players.filter((player) => driver.isSettled(player));
   const isSame = (player: ScriptPlayer): boolean =>
     hasFact
       ? driver.holdsIn(player) === driver.holdsIn(featured)
@@ -241,7 +241,7 @@ function sceneContent(
         },
         trace,
       ),
-    isPlaying: driver.isPlaying,
+    isPlaying: driver.isPlaying || finished.length < players.filter(({ isDone }) => isDone).length,
     waiting: waitingCards(driver),
     ...(plan.isByHand ? { deciding: players.flatMap(({ deciding }) => deciding).length } : {}),
     tally:

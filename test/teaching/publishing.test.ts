@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Snapshot } from '../../server/classrooms/views/snapshot.ts';
+import { StoreError } from '../../server/stores/store.ts';
 import { newRef, VirtualClass, type Screen } from './virtual-class.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -71,6 +72,23 @@ test.each([LESSON, '31-box-office'])(
     }
   },
 );
+
+test('a debrief that is ready only long after its slide still reaches the phones', async () => {
+  const room = await VirtualClass.open('31-box-office', 5);
+  const [phone] = room.students;
+  const reading = vi.spyOn(room.medium.recordings, 'has').mockImplementation(() => {
+    throw new StoreError('unreadable', 'the disk fails');
+  });
+  while (room.wall.slide.content.kind !== 'debrief') {
+    await room.until(() => room.teacher.notes.next.does === 'slide');
+    await room.press('next');
+  }
+  await room.pass(5000);
+  expect(phone.latest['moves'].rounds).toHaveLength(0);
+  reading.mockRestore();
+  await room.pass(3000);
+  expect(phone.latest['moves'].rounds).toHaveLength(1);
+});
 
 test('a change to the class reaches phones that did not cause it', async () => {
   const room = await VirtualClass.open(LESSON, 5);

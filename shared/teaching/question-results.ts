@@ -41,7 +41,8 @@ export function allGrades({ grades }: AskedQuestion): ClusterGrade[] {
 
 /** The grade that applies to someone who sat in these clusters. */
 export function gradeFor(asked: AskedQuestion, clusters: readonly string[]): ClusterGrade | undefined {
-  const own = clusters.findLast((cluster) => cluster in asked.grades);
+  // Someone who moved when their cluster ended keeps the grades that it had by then.
+  const own = clusters.find((cluster) => cluster in asked.grades);
   if (own !== undefined) return asked.grades[own];
   if (asked.question.goal !== undefined) return undefined;
   // Someone who has left or came later has no cluster here, and needs none if all clusters agree.

@@ -16,7 +16,7 @@ export class Room {
   readonly #operations = new Map<string, { readonly act: number; readonly id: string }>();
   /** The date has leapt forward, so the seats of those who were not there may have been freed. */
   mayHaveAbsences = false;
-  /** The server has freed such a seat. Whoever returns gets any node, and shares one if none is free. */
+  /** The server has freed such a seat, or left out an ended cluster. Whoever returns gets any node, and shares one if none is free. */
   hasHadAbsences = false;
   /** Somebody has asked for the class to end. */
   mayHaveEnded = false;

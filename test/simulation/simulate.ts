@@ -131,6 +131,9 @@ function checkClasses({ server }: Lives, disk: SimulatedDisk, promises: Promises
       promises.break('P6', `a class stopped: ${health.message}`);
     const room = promises.rooms.find((one) => one.id === id);
     if (room?.mayHaveAbsences && stored.roster.size < stored.roster.all.length) room.hasHadAbsences = true;
+    // A cluster that the instructor has ended is not reopened, so its students move to the others.
+    if (room?.mayHaveEnded && act.clusters.length < stored.history.current.clusters.length)
+      room.hasHadAbsences = true;
     // Once a lesson has started over, latecomers may share a node.
     if (stored.history.number > 1 || room?.hasHadAbsences) continue;
     const nodes = stored.roster.present.map((person) => JSON.stringify(stored.roster.placeOf(person)));

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { gradebookOf } from '../../server/classrooms/views/gradebook.ts';
-import { VirtualClass, type Screen } from './virtual-class.ts';
+import { gradeFor } from '../../shared/teaching/question-results.ts';
+import { newRef, VirtualClass, type Screen } from './virtual-class.ts';
 
 const HOUR = 3600_000;
 const LESSON = '01-who-may-write';
@@ -56,6 +57,33 @@ test('next week, only those who come take seats and are counted, and everyone ke
   expect(room.wall.question.answered).toEqual({ count: 2, of: 3 });
   expect(gradebookOf(room.classroom.stored)).toEqual(marks);
   expect(room.errors).toEqual([]);
+});
+
+test('the students of an ended cluster keep their marks through a restart, and move to another cluster', async () => {
+  const room = await VirtualClass.open(LESSON, 12);
+  const [ended] = room.classroom.act.clusters;
+  const stranded = room.students.filter((student) => placeOf(room, student).cluster === ended.id);
+  await room.playTo('predict', 'question');
+  for (const student of room.students) await room.vote(student, 0);
+  await room.playTo('apply');
+  const marks = gradebookOf(room.classroom.stored);
+  const end = room.teacher.send('command', { ref: newRef(), command: { kind: 'end' } });
+  expect(await room.settle(end)).toMatchObject({ ok: true });
+
+  await later(room, 0);
+  const { act, stored } = room.classroom;
+  expect(act.find(ended.id)).toBeNull();
+  expect(stored.roster.size).toBe(12 - stranded.length);
+  expect(gradebookOf(stored)).toEqual(marks);
+  for (const student of stranded) await comeBack(room, student);
+  expect(room.students.filter(({ person }) => act.seatOf(person) !== null)).toHaveLength(12);
+  expect(gradebookOf(stored)).toEqual(marks);
+  expect(room.errors).toEqual([]);
+});
+
+test('a student who has moved keeps the grade of the cluster in which they answered', () => {
+  const grades = { ended: { right: 0, by: null }, other: { right: 1, by: null } };
+  expect(gradeFor({ grades } as never, ['earlier act', 'ended', 'other'])).toBe(grades.ended);
 });
 
 test('a phone that sleeps through a lecture keeps its seat, until the class has gone on for hours without it', async () => {

@@ -48,10 +48,7 @@ export class CurrentAct {
     this.#listener = listener;
     this.#reconciler = new Reconciler(deps.clock, () => this.#storeResults());
     this.#play(opened.map((one) => this.#open(one)));
-    // A cluster that cannot be opened does not stop the others: its people join again.
-    for (const person of roster.present) {
-      if (this.find(roster.placeOf(person)?.cluster) === null) roster.remove(person).catch(() => undefined);
-    }
+    this.#unseatStranded();
     this.#leave(
       restoreResults(history, false, deps.store, deps.jobs).catch((error: unknown) => this.#warn(error)),
     );
@@ -150,6 +147,20 @@ export class CurrentAct {
     this.#deps.jobs.cancel();
     this.#reconciler.close();
     await Promise.all([...this.#leaving, ...this.#seated.map((part) => part.close())]);
+  }
+
+  /**
+   * A cluster that has ended or cannot be opened does not stop the others. Its students keep their names and marks, and
+   * get another seat when they connect, even if this write fails.
+   */
+  #unseatStranded(): void {
+    const roster = this.#roster;
+    const stranded = roster.present.filter((person) => this.find(roster.placeOf(person)?.cluster) === null);
+    const unconfirmed = stranded.filter((person) => roster.isUnconfirmed(person));
+    void Promise.allSettled([
+      ...unconfirmed.map((person) => roster.remove(person)),
+      roster.markAbsent(stranded),
+    ]);
   }
 
   #play(seated: readonly SeatedCluster[]): void {

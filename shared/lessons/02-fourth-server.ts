@@ -1,16 +1,29 @@
+import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
 import type { Fact } from '../teaching/fact.ts';
 
+type Steps = LessonFacts['script']['steps'];
+
 const succeeds = (value: string): Fact => ({ ops: { kind: 'write', value }, are: { class: 'ok' } });
+const timesOut = (value: string): Fact => ({
+  ops: { kind: 'write', value },
+  are: { class: 'info', took: { max: 11000 } },
+});
 const [blue, green] = [succeeds('blue'), succeeds('green')];
 const neither: Fact = { all: [{ not: blue }, { not: green }] };
+const copies: View = { kind: 'copies', keys: ['colour'] };
 
-const splitAndWrite: LessonFacts['script']['steps'] = [
-  { at: 5000, do: 'write', node: 'n2', key: 'colour', value: 'red' },
-  { at: 7000, do: 'cut', between: ['A', 'B'] },
-  { at: 12000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
-  { at: 12000, do: 'write', node: 'n3', key: 'colour', value: 'green' },
+const start: Steps = [
+  { at: 4000, do: 'lead', node: 'n1' },
+  { at: 6000, do: 'write', node: 'n2', key: 'colour', value: 'red' },
+];
+const splitAndWrite: Steps = [
+  ...start,
+  { at: 8000, do: 'cut', between: ['A', 'B'] },
+  // Before n1 notices the partition, so that it still tries to collect a quorum.
+  { at: 8200, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
+  { at: 20000, do: 'write', node: 'n3', key: 'colour', value: 'green' },
 ];
 
 export const fourthServer: LessonFacts = {
@@ -22,48 +35,62 @@ export const fourthServer: LessonFacts = {
     system: 'etcd',
     nodes: 4,
     groups: { A: ['n1', 'n2'], B: ['n3', 'n4'] },
-    until: 34000,
-    steps: [...splitAndWrite, { at: 23000, do: 'read', node: 'n4', key: 'colour' }],
+    until: 42000,
+    steps: [...splitAndWrite, { at: 31000, do: 'read', node: 'n4', key: 'colour' }],
   },
   runs: {
-    three: { nodes: 3, groups: { A: ['n1'], B: ['n2', 'n3'] }, steps: splitAndWrite, until: 23000 },
+    three: { nodes: 3, groups: { A: ['n1', 'n2'], B: ['n3'] }, steps: splitAndWrite, until: 22000 },
     five: {
       nodes: 5,
       groups: { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] },
       steps: splitAndWrite,
-      until: 23000,
+      until: 22000,
+    },
+    six: {
+      nodes: 6,
+      groups: {},
+      until: 9000,
+      steps: [
+        ...start,
+        { at: 8000, do: 'crash', node: 'n4' },
+        { at: 8000, do: 'crash', node: 'n5' },
+        { at: 8200, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
+      ],
     },
   },
   view: { kind: 'quorum', keys: ['colour'] },
   slides: [
+    { kind: 'scene', id: 'three', run: 'three', from: 8000, until: 8700, when: blue },
+    { kind: 'scene', id: 'four', from: 6000, until: 8000, view: copies, when: succeeds('red') },
+    { kind: 'question', preview: [8000, 8200, 20000], view: copies },
+    { kind: 'scene', id: 'blue', until: 8700, when: { not: blue } },
     {
       kind: 'scene',
-      id: 'three',
-      run: 'three',
-      from: 7000,
-      until: 23000,
-      when: { all: [{ not: blue }, green] },
+      id: 'election',
+      until: 20000,
+      focus: [],
+      view: { ...copies, messages: { show: ['pre-vote'], from: 19200 } },
+      when: timesOut('blue'),
     },
-    { kind: 'scene', id: 'four', until: 7000, when: succeeds('red') },
-    { kind: 'question', preview: [7000, 12000] },
-    { kind: 'scene', id: 'partition', until: 12000 },
-    { kind: 'scene', id: 'writes', until: 23000, when: neither },
-    { kind: 'scene', id: 'read', until: 34000, when: { ops: { kind: 'read' }, are: { class: 'fail' } } },
-    { kind: 'result' },
-    { kind: 'scene', id: 'five', run: 'five', from: 7000, until: 23000, when: green },
+    { kind: 'scene', id: 'green', until: 31000, when: timesOut('green') },
+    { kind: 'scene', id: 'read', until: 42000, when: { ops: { kind: 'read' }, are: { class: 'fail' } } },
+    { kind: 'result', votesOnly: true },
+    { kind: 'scene', id: 'five', run: 'five', from: 20000, until: 22000, when: green },
     {
       kind: 'compare',
       id: 'sizes',
       runs: ['three', 'main', 'five'],
+      tableOnly: true,
       checks: [{ id: 'writes', when: { any: [blue, green] } }],
       when: {
         all: [
           neither,
-          { held: 'colour', distinct: 2, run: 'three' },
-          { held: 'colour', distinct: 2, run: 'five' },
+          { ops: { value: 'blue' }, are: { class: 'ok' }, run: 'three' },
+          { ops: { value: 'green' }, are: { class: 'ok' }, run: 'five' },
         ],
       },
     },
+    { kind: 'term', id: 'tolerance' },
   ],
   choices: [
     { all: [blue, green] },
@@ -71,11 +98,12 @@ export const fourthServer: LessonFacts = {
     neither,
   ],
   expected: 2,
-  also: {
-    all: [
-      { ops: { value: 'green' }, are: { class: 'ok' }, run: 'three' },
-      { ops: { value: 'green' }, are: { class: 'ok' }, run: 'five' },
-    ],
+  apply: {
+    expected: 1,
+    about: { run: 'six', at: 8000 },
+    preview: [],
+    view: copies,
+    recap: { id: 'two-crashes', run: 'six', from: 8000, when: blue },
   },
-  apply: { expected: 1 },
+  summary: { from: 8200, until: 8700 },
 };

@@ -3,7 +3,8 @@ import type { LessonFacts } from '../teaching/lesson.ts';
 
 import type { Fact } from '../teaching/fact.ts';
 
-const counted: View = { kind: 'availability', from: 6000, keys: ['colour'] };
+const counted: View = { kind: 'availability', from: 6000 };
+const copies: View = { kind: 'copies', keys: ['colour'] };
 const partitioned = { share: { kind: 'read' } } as const;
 const crashed = { run: 'crashed', share: { kind: 'read' } } as const;
 const sideAFailsFast: Fact = { ops: { kind: 'read', at: 'A' }, are: { class: 'fail', took: { max: 50 } } };
@@ -25,10 +26,10 @@ export const everythingIsUp: LessonFacts = {
       { at: 6000, do: 'cut', between: ['A', 'B'] },
       // By now the failure detectors have given up on the other side, so errors come at once.
       { at: 40000, do: 'read', node: 'n3', key: 'colour' },
-      { at: 40000, do: 'read', node: 'n4', key: 'colour' },
-      { at: 40000, do: 'read', node: 'n5', key: 'colour' },
-      { at: 42000, do: 'read', node: 'n1', key: 'colour' },
-      { at: 42000, do: 'read', node: 'n2', key: 'colour' },
+      { at: 41000, do: 'read', node: 'n1', key: 'colour' },
+      { at: 41000, do: 'read', node: 'n2', key: 'colour' },
+      { at: 42000, do: 'read', node: 'n4', key: 'colour' },
+      { at: 42000, do: 'read', node: 'n5', key: 'colour' },
     ],
   },
   runs: {
@@ -45,55 +46,59 @@ export const everythingIsUp: LessonFacts = {
         { at: 10000, do: 'read', node: 'n2', key: 'colour' },
       ],
     },
+    partitioned: { system: 'last-write-wins', knobs: {} },
+    all: {
+      knobs: { replicationFactor: 5, consistency: 'ALL' },
+      groups: {},
+      until: 41000,
+      steps: [
+        { at: 4000, do: 'write', node: 'n4', key: 'colour', value: 'red' },
+        { at: 6000, do: 'crash', node: 'n1' },
+        ...['n2', 'n3', 'n4', 'n5'].map((node) => ({ at: 40000, do: 'read' as const, node, key: 'colour' })),
+      ],
+    },
   },
-  view: { kind: 'availability', from: 6000 },
+  view: { kind: 'quorum', keys: ['colour'] },
   slides: [
-    { kind: 'scene', id: 'quorum', until: 6000, view: { kind: 'quorum', keys: ['colour'] } },
+    { kind: 'scene', id: 'quorum', until: 6000, when: { ops: { kind: 'write' }, are: { class: 'ok' } } },
+    { kind: 'question', preview: [6000], view: copies },
+    { kind: 'scene', id: 'majority', until: 41000, when: readsSucceed },
+    { kind: 'scene', id: 'minority', until: 42000, when: sideAFailsFast },
     {
       kind: 'scene',
-      id: 'crashes',
-      run: 'crashed',
-      from: 6000,
-      until: 10000,
-      view: counted,
-    },
-    { kind: 'question', preview: [6000, 40000, 42000], view: { kind: 'copies', keys: ['colour'] } },
-    { kind: 'scene', id: 'partition', until: 40000, view: counted },
-    {
-      kind: 'scene',
-      id: 'majority',
-      until: 42000,
-      view: { kind: 'quorum', keys: ['colour'] },
-      when: readsSucceed,
-    },
-    {
-      kind: 'scene',
-      id: 'minority',
+      id: 'count',
       until: 44000,
-      view: { kind: 'quorum', keys: ['colour'] },
-      when: sideAFailsFast,
+      view: { ...counted, messages: { hide: ['digest'] } },
+      when: { ...partitioned, min: 0.6, max: 0.6 },
     },
     {
       kind: 'scene',
       id: 'survivors',
       run: 'crashed',
+      from: 6000,
       until: 12000,
+      view: counted,
+      when: readsSucceed,
+    },
+    { kind: 'result', votesOnly: true },
+    {
+      kind: 'scene',
+      id: 'same-fault',
+      run: 'partitioned',
+      from: 41000,
+      until: 44000,
       view: counted,
       when: readsSucceed,
     },
     {
       kind: 'compare',
       id: 'services',
-      runs: ['main', 'crashed'],
+      runs: ['main', 'partitioned', 'crashed'],
+      tableOnly: true,
       checks: [{ id: 'available', when: readsSucceed }],
-      when: {
-        all: [
-          { ...partitioned, min: 0.6, max: 0.6 },
-          { ...crashed, min: 1 },
-        ],
-      },
+      when: { all: [sideAFailsFast, { ...crashed, min: 1 }, { ...partitioned, run: 'partitioned', min: 1 }] },
     },
-    { kind: 'result' },
+    { kind: 'term', id: 'availability' },
   ],
   choices: [
     {
@@ -108,5 +113,18 @@ export const everythingIsUp: LessonFacts = {
   ],
   expected: 0,
   also: sideAFailsFast,
-  apply: { expected: 2 },
+  apply: {
+    expected: 2,
+    about: { run: 'all', at: 40000 },
+    preview: [],
+    view: copies,
+    recap: {
+      id: 'none',
+      run: 'all',
+      from: 40000,
+      view: counted,
+      when: { ops: { kind: 'read' }, are: { class: 'fail' } },
+    },
+  },
+  summary: { from: 41000, until: 42000, view: copies },
 };

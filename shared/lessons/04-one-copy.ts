@@ -1,8 +1,10 @@
+import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
 import type { Fact } from '../teaching/fact.ts';
 
 const sideBFails: Fact = { ops: { kind: 'read', at: 'B' }, are: { class: 'fail' } };
+const balance: View = { kind: 'copies', keys: ['balance'] };
 
 export const oneCopy: LessonFacts = {
   id: '04-one-copy',
@@ -25,10 +27,21 @@ export const oneCopy: LessonFacts = {
       { at: 12000, do: 'read', node: 'n5', key: 'colour' },
     ],
   },
-  runs: { replicated: { system: 'last-write-wins' } },
-  view: { kind: 'copies', keys: ['colour'] },
+  runs: {
+    replicated: { system: 'last-write-wins' },
+    bank: {
+      nodes: 2,
+      groups: { office: ['n1'], branch: ['n2'] },
+      until: 12000,
+      steps: [
+        { at: 2000, do: 'write', node: 'n1', key: 'balance', value: 100 },
+        { at: 4000, do: 'cut', between: ['office', 'branch'] },
+        { at: 6000, do: 'read', node: 'n2', key: 'balance' },
+      ],
+    },
+  },
+  view: { kind: 'copies', keys: ['colour'], places: { n3: [42, 15], n4: [42, 48], n5: [42, 81] } },
   slides: [
-    { kind: 'scene', id: 'cluster', until: 2000, focus: ['n1'] },
     { kind: 'scene', id: 'red', until: 4000, when: { held: 'colour', is: 'red' } },
     { kind: 'question', preview: [4000, 6000] },
     { kind: 'scene', id: 'partition', until: 9000, when: { held: 'colour', is: 'blue' } },
@@ -39,28 +52,53 @@ export const oneCopy: LessonFacts = {
       when: { ops: { kind: 'read', at: 'A' }, are: { got: 'blue' } },
     },
     { kind: 'scene', id: 'far', until: 18000, when: sideBFails },
-    { kind: 'result' },
+    { kind: 'result', votesOnly: true },
+    {
+      kind: 'scene',
+      id: 'copies',
+      run: 'replicated',
+      from: 4000,
+      until: 9000,
+      view: { kind: 'copies', keys: ['colour'], messages: { hide: ['ok'] } },
+      when: { held: 'colour', distinct: 2 },
+    },
     {
       kind: 'scene',
       id: 'replicated',
       run: 'replicated',
-      from: 9000,
+      from: 12000,
       until: 18000,
+      view: { kind: 'copies', keys: ['colour'], messages: { hide: ['write'] } },
       when: { ops: { kind: 'read', at: 'B' }, are: { got: 'red', stale: true } },
     },
     {
       kind: 'compare',
       id: 'trade-off',
       runs: ['main', 'replicated'],
+      tableOnly: true,
       checks: [
         { id: 'consistent', when: { verdict: 'linearizable' } },
         { id: 'available', when: { ops: { phase: 'during' }, are: { class: 'ok' } } },
       ],
       when: { all: [sideBFails, { verdict: 'linearizable', is: 'violated', run: 'replicated' }] },
     },
+    { kind: 'term', id: 'no-ca' },
   ],
   number: { min: 0, max: 5, of: { ops: { kind: 'read', class: 'ok' } } },
   expected: 2,
   also: { all: [sideBFails, { verdict: 'linearizable' }] },
-  apply: { expected: 0 },
+  apply: {
+    expected: 0,
+    about: { run: 'bank', at: 4000 },
+    preview: [4000, 6000],
+    view: balance,
+    recap: {
+      id: 'branch',
+      run: 'bank',
+      from: 4000,
+      view: balance,
+      when: { ops: { kind: 'read' }, are: { class: 'fail' } },
+    },
+  },
+  summary: { from: 12000 },
 };

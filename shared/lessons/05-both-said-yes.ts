@@ -1,8 +1,17 @@
+import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
 import type { Fact } from '../teaching/fact.ts';
 
 const succeeds = (value: string): Fact => ({ ops: { kind: 'write', value }, are: { class: 'ok' } });
+// Nobody waits for the acknowledgements.
+const clocks: View = { kind: 'clocks', keys: ['colour'], messages: { hide: ['ok'] } };
+const quorum: View = {
+  kind: 'quorum',
+  keys: ['colour'],
+  messages: { hide: ['vote?', 'vote', 'leader', 'leader?', 'heartbeat'] },
+};
+const fileName: View = { kind: 'copies', keys: ['name'], messages: { hide: ['ok'] } };
 
 export const bothSaidYes: LessonFacts = {
   id: '05-both-said-yes',
@@ -21,22 +30,43 @@ export const bothSaidYes: LessonFacts = {
       { at: 14000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
       { at: 16000, do: 'read', node: 'n2', key: 'colour' },
       { at: 16000, do: 'read', node: 'n5', key: 'colour' },
-      { at: 27000, do: 'heal' },
+      // Just before the nodes retry, so that each value crosses once.
+      { at: 26990, do: 'heal' },
       { at: 32000, do: 'read', node: 'n4', key: 'colour' },
     ],
   },
-  runs: { majority: { system: 'etcd', until: 42000 } },
-  view: { kind: 'clocks', keys: ['colour'] },
+  runs: {
+    majority: { system: 'etcd', until: 42000 },
+    rename: {
+      nodes: 3,
+      groups: { laptop: ['n1'], server: ['n2'], phone: ['n3'] },
+      until: 12400,
+      steps: [
+        { at: 1000, do: 'write', node: 'n2', key: 'name', value: 'draft' },
+        { at: 2000, do: 'cut', between: ['laptop', 'server'] },
+        { at: 2000, do: 'cut', between: ['phone', 'server'] },
+        { at: 2000, do: 'cut', between: ['laptop', 'phone'] },
+        { at: 3000, do: 'write', node: 'n3', key: 'name', value: 'notes' },
+        { at: 5000, do: 'write', node: 'n1', key: 'name', value: 'report' },
+        { at: 7000, do: 'heal', between: ['laptop', 'server'] },
+        // Just before the nodes retry, so that each value crosses once.
+        { at: 11990, do: 'heal' },
+      ],
+    },
+  },
+  view: clocks,
   slides: [
-    { kind: 'scene', id: 'cluster', until: 3000 },
+    // Ends while the copies are still on their way.
+    { kind: 'scene', id: 'cluster', until: 3001, when: succeeds('red') },
     { kind: 'scene', id: 'red', until: 6000, when: { held: 'colour', is: 'red' } },
-    { kind: 'question', preview: [6000, 10000, 14000] },
+    { kind: 'question', preview: [6000] },
     { kind: 'scene', id: 'green', until: 14000, when: succeeds('green') },
     { kind: 'scene', id: 'blue', until: 16000, when: succeeds('blue') },
     {
       kind: 'scene',
       id: 'reads',
-      until: 27000,
+      until: 26990,
+      view: { ...clocks, messages: { hide: ['write'] } },
       when: {
         all: [
           { ops: { kind: 'read', at: 'A' }, are: { got: 'blue' } },
@@ -44,29 +74,44 @@ export const bothSaidYes: LessonFacts = {
         ],
       },
     },
-    { kind: 'scene', id: 'heal', until: 32000, when: { held: 'colour', is: 'blue' } },
+    { kind: 'scene', id: 'heal', until: 27400, when: { held: 'colour', is: 'blue' } },
     {
       kind: 'scene',
       id: 'check',
+      from: 32000,
       until: 33000,
       when: { ops: { kind: 'read', at: 'n4' }, last: { got: 'blue' } },
     },
-    { kind: 'result' },
+    { kind: 'result', votesOnly: true },
+    {
+      kind: 'recap',
+      id: 'order',
+      view: { kind: 'timeline', from: 6000, nodes: ['n1', 'n4'], timestamps: true },
+      when: { held: 'colour', is: 'blue' },
+    },
+    { kind: 'term', id: 'rule' },
     {
       kind: 'scene',
       id: 'majority',
       run: 'majority',
-      from: 6000,
-      until: 27000,
-      view: { kind: 'quorum', keys: ['colour'] },
-      when: { all: [succeeds('green'), { ops: { at: 'A', class: 'ok' }, count: 0 }] },
+      from: 10000,
+      until: 14000,
+      view: quorum,
+      when: succeeds('green'),
+    },
+    {
+      kind: 'scene',
+      id: 'minority',
+      run: 'majority',
+      until: 26990,
+      view: { ...quorum, kind: 'copies' },
+      when: { ops: { at: 'A', class: 'ok' }, count: 0 },
     },
     {
       kind: 'compare',
       id: 'trade-off',
-      at: 27000,
       runs: ['main', 'majority'],
-      view: { kind: 'copies', keys: ['colour'] },
+      tableOnly: true,
       checks: [
         { id: 'available', when: { ops: { phase: 'during' }, are: { class: 'ok' } } },
         { id: 'consistent', when: { verdict: 'linearizable' } },
@@ -88,5 +133,12 @@ export const bothSaidYes: LessonFacts = {
   ],
   expected: 3,
   also: { all: [{ ops: { phase: 'during' }, are: { class: 'ok' } }, { split: true }] },
-  apply: { expected: 0 },
+  apply: {
+    expected: 0,
+    about: { run: 'rename', at: 3000 },
+    preview: [3000, 5000],
+    view: fileName,
+    recap: { id: 'sync', run: 'rename', from: 11990, view: fileName, when: { held: 'name', is: 'report' } },
+  },
+  summary: { from: 26990, until: 27400 },
 };

@@ -1,8 +1,24 @@
+import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
 import type { Fact } from '../teaching/fact.ts';
 
 const cartReads = (...got: string[]): Fact => ({ ops: { phase: 'after', kind: 'read' }, last: { got } });
+const carts = (...hide: string[]): View => ({ kind: 'copies', keys: ['cart'], messages: { hide } });
+const everything: Fact = { held: 'cart', is: ['apples', 'bread', 'cheese'] };
+
+const conflict: LessonFacts['script']['steps'] = [
+  { at: 2000, do: 'add', node: 'n2', key: 'cart', value: 'apples' },
+  { at: 4000, do: 'add', node: 'n3', key: 'cart', value: 'bread' },
+  { at: 6000, do: 'cut', between: ['A', 'B'] },
+  { at: 9000, do: 'remove', node: 'n1', key: 'cart', value: 'apples' },
+  { at: 12000, do: 'add', node: 'n4', key: 'cart', value: 'cheese' },
+  // Just before the nodes retry, so that each value crosses once.
+  { at: 14990, do: 'heal' },
+];
+
+/** One node of each side leaves room for the carts that cross. */
+const pair: Partial<View> = { nodes: ['n1', 'n4'], places: { n1: [30, 45], n4: [70, 45] } };
 
 export const applesAreBack: LessonFacts = {
   id: '07-apples-are-back',
@@ -11,28 +27,24 @@ export const applesAreBack: LessonFacts = {
   script: {
     seed: 1,
     system: 'dynamo',
-    knobs: { n: 5 },
+    knobs: { n: 4 },
     workload: 'cart',
-    nodes: 5,
-    groups: { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] },
+    nodes: 4,
+    groups: { A: ['n1', 'n2'], B: ['n3', 'n4'] },
     until: 36000,
     steps: [
-      { at: 2000, do: 'add', node: 'n2', key: 'cart', value: 'apples' },
-      { at: 4000, do: 'add', node: 'n3', key: 'cart', value: 'bread' },
-      { at: 6000, do: 'cut', between: ['A', 'B'] },
-      { at: 9000, do: 'remove', node: 'n1', key: 'cart', value: 'apples' },
-      { at: 12000, do: 'add', node: 'n4', key: 'cart', value: 'cheese' },
-      { at: 15000, do: 'heal' },
-      { at: 29000, do: 'read', node: 'n5', key: 'cart' },
+      ...conflict,
+      { at: 29000, do: 'read', node: 'n3', key: 'cart' },
       // Any change merges the siblings. Both have bread, so this one does nothing else.
-      { at: 31000, do: 'add', node: 'n5', key: 'cart', value: 'bread' },
+      { at: 31000, do: 'add', node: 'n3', key: 'cart', value: 'bread' },
       { at: 34000, do: 'read', node: 'n1', key: 'cart' },
     ],
   },
   runs: {
+    changes: { system: 'outbox', knobs: {}, until: 20000, steps: conflict },
     set: {
       system: 'riak',
-      knobs: { allowMult: true, n: 5 },
+      knobs: { allowMult: true, n: 4 },
       until: 170000,
       steps: [
         { at: 2000, do: 'add', node: 'n2', key: 'cart', value: 'apples' },
@@ -45,42 +57,72 @@ export const applesAreBack: LessonFacts = {
         { at: 165000, do: 'read', node: 'n1', key: 'cart' },
       ],
     },
+    removals: {
+      system: 'vector-clock',
+      knobs: {},
+      nodes: 2,
+      groups: { A: ['n1'], B: ['n2'] },
+      until: 14000,
+      steps: [
+        { at: 1000, do: 'add', node: 'n1', key: 'cart', value: 'apples' },
+        { at: 2000, do: 'add', node: 'n1', key: 'cart', value: 'bread' },
+        { at: 3000, do: 'add', node: 'n1', key: 'cart', value: 'cheese' },
+        { at: 4000, do: 'cut', between: ['A', 'B'] },
+        { at: 5000, do: 'remove', node: 'n1', key: 'cart', value: 'apples' },
+        { at: 5000, do: 'remove', node: 'n2', key: 'cart', value: 'bread' },
+        { at: 7000, do: 'heal' },
+        { at: 12000, do: 'add', node: 'n1', key: 'cart', value: 'cheese' },
+      ],
+    },
   },
-  view: { kind: 'siblings', keys: ['cart'] },
+  // Each change first reads the cart. The new cart is what matters.
+  view: carts('read', 'value', 'nothing', 'ok'),
   slides: [
-    { kind: 'scene', id: 'cluster', until: 2000 },
-    { kind: 'scene', id: 'fill', until: 6000, when: { held: 'cart', is: ['apples', 'bread'] } },
+    { kind: 'scene', id: 'apples', until: 4000, when: { held: 'cart', is: ['apples'] } },
+    { kind: 'scene', id: 'bread', until: 6000, when: { held: 'cart', is: ['apples', 'bread'] } },
     { kind: 'question', preview: [6000, 9000, 12000] },
     { kind: 'scene', id: 'remove', until: 12000, when: { ops: { kind: 'remove' }, are: { got: ['bread'] } } },
     {
       kind: 'scene',
       id: 'cheese',
-      until: 15000,
+      until: 14990,
       when: { ops: { value: 'cheese' }, are: { has: ['apples', 'cheese'] } },
     },
-    { kind: 'scene', id: 'heal', until: 31000, when: { ops: { kind: 'read' }, last: { values: 2 } } },
-    { kind: 'scene', id: 'merge', until: 34000, when: { held: 'cart', is: ['apples', 'bread', 'cheese'] } },
+    {
+      kind: 'scene',
+      id: 'heal',
+      until: 29000,
+      view: { ...carts('ok'), ...pair },
+      when: { held: 'cart', distinct: 2 },
+    },
+    { kind: 'scene', id: 'siblings', until: 31000, when: { ops: { kind: 'read' }, last: { values: 2 } } },
+    { kind: 'scene', id: 'merge', until: 34000, when: everything },
     { kind: 'scene', id: 'check', until: 36000, when: cartReads('apples', 'bread', 'cheese') },
-    { kind: 'result' },
+    { kind: 'result', votesOnly: true },
+    { kind: 'term', id: 'resurrection' },
+    {
+      kind: 'scene',
+      id: 'changes',
+      run: 'changes',
+      from: 14990,
+      view: { ...carts('ok'), ...pair },
+      until: 20000,
+      when: { held: 'cart', is: ['bread', 'cheese'] },
+    },
     {
       kind: 'scene',
       id: 'set',
       run: 'set',
-      from: 6000,
-      until: 95000,
-    },
-    {
-      kind: 'scene',
-      id: 'set-merge',
-      run: 'set',
-      until: 170000,
-      when: cartReads('bread', 'cheese'),
+      from: 95000,
+      view: { ...carts('ok', 'repair'), ...pair },
+      until: 165000,
+      when: { held: 'cart', is: ['bread', 'cheese'] },
     },
     {
       kind: 'compare',
       id: 'merges',
       runs: ['main', 'set'],
-      view: { kind: 'siblings', keys: ['cart'], nodes: ['n1', 'n4'] },
+      tableOnly: true,
       checks: [
         { id: 'addition', when: { ops: { kind: 'read' }, last: { has: ['cheese'] } } },
         { id: 'removal', when: { ops: { kind: 'read' }, last: { lacks: ['apples'] } } },
@@ -100,5 +142,11 @@ export const applesAreBack: LessonFacts = {
       { ops: { phase: 'after', kind: 'read' }, are: { got: ['bread', 'cheese'] }, run: 'set' },
     ],
   },
-  apply: { expected: 0 },
+  apply: {
+    expected: 0,
+    about: { run: 'removals', at: 4000 },
+    preview: [4000, 5000],
+    recap: { id: 'both-back', run: 'removals', from: 12000, when: everything },
+  },
+  summary: { from: 31000, until: 34000 },
 };

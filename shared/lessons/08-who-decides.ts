@@ -1,3 +1,4 @@
+import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
 import type { Fact } from '../teaching/fact.ts';
@@ -8,15 +9,18 @@ const readsBoth: Fact = {
     { held: 'colour', distinct: 2 },
   ],
 };
+// Nobody waits for the acknowledgements.
+const siblings: View = { kind: 'siblings', keys: ['colour'], messages: { hide: ['ok'] } };
 
 const conflict: LessonFacts['script']['steps'] = [
-  { at: 3000, do: 'write', node: 'n3', key: 'colour', value: 'red' },
+  { at: 3000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
   { at: 6000, do: 'cut', between: ['A', 'B'] },
   { at: 8000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
   { at: 11000, do: 'write', node: 'n2', key: 'colour', value: 'gold' },
-  { at: 14000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
-  { at: 17000, do: 'heal' },
-  { at: 22000, do: 'read', node: 'n5', key: 'colour' },
+  { at: 14000, do: 'write', node: 'n3', key: 'colour', value: 'green' },
+  // Just before the nodes retry, so that each value crosses once.
+  { at: 16990, do: 'heal' },
+  { at: 22000, do: 'read', node: 'n3', key: 'colour' },
 ];
 
 export const whoDecides: LessonFacts = {
@@ -26,21 +30,35 @@ export const whoDecides: LessonFacts = {
   script: {
     seed: 1,
     system: 'vector-clock',
-    nodes: 5,
-    groups: { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] },
+    nodes: 3,
+    groups: { A: ['n1', 'n2'], B: ['n3'] },
     until: 23000,
     steps: conflict,
   },
   runs: {
     resolved: {
       until: 28000,
-      steps: [...conflict, { at: 24000, do: 'write', node: 'n5', key: 'colour', value: 'gold' }],
+      steps: [...conflict, { at: 24000, do: 'write', node: 'n3', key: 'colour', value: 'gold' }],
+    },
+    counters: {
+      nodes: 2,
+      groups: { A: ['n1'], B: ['n2'] },
+      until: 8400,
+      steps: [
+        { at: 1000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
+        { at: 2000, do: 'write', node: 'n2', key: 'colour', value: 'blue' },
+        { at: 3000, do: 'cut', between: ['A', 'B'] },
+        { at: 4000, do: 'write', node: 'n1', key: 'colour', value: 'gold' },
+        { at: 5000, do: 'write', node: 'n1', key: 'colour', value: 'X' },
+        { at: 6000, do: 'write', node: 'n2', key: 'colour', value: 'Y' },
+        // Just before the nodes retry, so that each value crosses once.
+        { at: 7990, do: 'heal' },
+      ],
     },
   },
-  view: { kind: 'siblings', keys: ['colour'] },
+  view: siblings,
   slides: [
-    { kind: 'scene', id: 'cluster', until: 3000 },
-    { kind: 'scene', id: 'red', until: 6000 },
+    { kind: 'scene', id: 'red', until: 6000, when: { held: 'colour', is: 'red' } },
     { kind: 'question', preview: [6000, 8000, 11000, 14000] },
     { kind: 'scene', id: 'blue', until: 11000, when: { ops: { value: 'blue' }, are: { class: 'ok' } } },
     {
@@ -54,17 +72,18 @@ export const whoDecides: LessonFacts = {
         ],
       },
     },
-    { kind: 'scene', id: 'green', until: 17000, when: { ops: { value: 'green' }, are: { class: 'ok' } } },
-    { kind: 'scene', id: 'heal', until: 22000, when: { held: 'colour', distinct: 2 } },
-    { kind: 'scene', id: 'read', until: 23000, when: readsBoth },
-    { kind: 'result' },
+    { kind: 'scene', id: 'green', until: 16990, when: { ops: { value: 'green' }, are: { class: 'ok' } } },
+    { kind: 'scene', id: 'heal', until: 17400, when: { held: 'colour', distinct: 2 } },
+    { kind: 'scene', id: 'read', from: 22000, until: 23000, when: readsBoth },
+    { kind: 'result', votesOnly: true },
+    { kind: 'term', id: 'vector-clock' },
     { kind: 'scene', id: 'choose', run: 'resolved', from: 22000, until: 24000 },
     {
       kind: 'scene',
       id: 'resolve',
       run: 'resolved',
       until: 28000,
-      focus: ['n5'],
+      focus: ['n3'],
       when: { held: 'colour', is: 'gold' },
     },
   ],
@@ -76,5 +95,11 @@ export const whoDecides: LessonFacts = {
   ],
   expected: 0,
   also: { all: [readsBoth, { held: 'colour', is: 'gold', run: 'resolved' }] },
-  apply: { expected: 2 },
+  apply: {
+    expected: 2,
+    about: { run: 'counters', at: 7500 },
+    preview: [],
+    recap: { id: 'concurrent', run: 'counters', from: 7990, when: { held: 'colour', distinct: 2 } },
+  },
+  summary: { from: 16990, until: 17400, view: { ...siblings, kind: 'copies' } },
 };

@@ -18,8 +18,9 @@ test('a phone is told while a poll is on top of the lesson', async () => {
 
 test('a phone points to the wall while it shows a run that the student’s node has no part in', async () => {
   const file = BUILT_IN.find(({ id }) => id === '05-both-said-yes');
-  const slides = file.slides.filter(({ kind }) => kind !== 'result');
-  const room = await VirtualClass.open({ ...file, slides: [...slides, { kind: 'result' }] }, 1);
+  const slides = file.slides.filter(({ kind }) => kind !== 'result' && kind !== 'term');
+  const ending = [{ kind: 'result' }, ...file.slides.filter(({ kind }) => kind === 'term')];
+  const room = await VirtualClass.open({ ...file, slides: [...slides, ...ending] }, 1);
   await room.playTo('run', 'scene');
   expect(room.students[0].activity.task).toBe('watch');
   await room.playTo('run', 'compare');

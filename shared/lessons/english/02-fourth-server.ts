@@ -3,7 +3,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 export const fourthServer: LessonWords = {
   title: 'Choosing a cluster size',
   question: 'A partition splits the four nodes two and two. Each side tries to write. Which writes succeed?',
-  choices: ['The writes on both sides', 'Only the one on the leader’s side', 'Neither of the two writes'],
+  choices: ['Both writes', 'Only the leader’s', 'Neither write'],
   headline: 'Neither succeeds: a majority of four is three.',
   term: {
     name: 'Fault tolerance',
@@ -23,23 +23,25 @@ export const fourthServer: LessonWords = {
   slides: {
     lobby: { say: 'More servers ought to mean more safety. We will add one to a cluster and test that.' },
     three: {
-      caption: 'Start with three nodes. A partition isolates n1.',
-      outcome: 'A write needs a majority, so the other two carry on.',
+      caption: 'Three nodes are partitioned. The leader writes blue.',
+      outcome: 'Two of three are a majority, so it succeeds.',
       say: 'Start with the smallest useful cluster. Two nodes out of three are a majority, so it survives the loss of one.',
     },
     four: {
       caption: 'To be safer, we add a fourth node. n2 writes red.',
-      outcome: 'A majority confirms it.',
+      outcome: 'The leader copies it, and a majority confirms it.',
       say: 'This is your cluster. It runs the same software with the same rule, and has one more server.',
       cards: { n2: { button: 'Write red', prompt: 'Check that the larger cluster works.' } },
     },
     question: {
+      given: 'Writes need a majority.',
       say: 'Picture two server rooms with two nodes each, and a broken link between them. All four nodes keep running.',
     },
-    partition: {
-      caption:
-        'A network partition splits the cluster evenly. A leader needs three votes, and each side has only two.',
-      say: 'The old leader steps down because it no longer hears from a majority. Both sides call elections, and neither can win one.',
+    blue: {
+      caption: 'The cluster splits evenly. The leader writes blue.',
+      outcome: 'Two of four is only half, so it waits.',
+      say: 'A moment ago, the same two nodes could write. Ask the class what has changed.',
+      cards: { n1: { button: 'Write blue', prompt: 'Try to write on side A.' } },
       faq: [
         {
           question: 'Why not let exactly half be enough?',
@@ -48,18 +50,20 @@ export const fourthServer: LessonWords = {
         },
       ],
     },
-    writes: {
-      caption: 'n1 writes blue, and n3 writes green.',
-      outcome: 'Both time out: two of four is half, not a majority.',
-      say: 'A moment ago, two nodes together could write. Ask the class what has changed.',
-      cards: {
-        n1: { button: 'Write blue', prompt: 'Try to write on side A.' },
-        n3: { button: 'Write green', prompt: 'Try to write on side B.' },
-      },
+    election: {
+      caption: 'Nodes keep asking for votes. A leader needs three.',
+      outcome: 'Nobody gets more than two. Blue times out.',
+      say: 'n1 steps down because it no longer hears from a majority. A pre-vote asks “would you vote for me?”. Nobody collects three, so no election even starts.',
+    },
+    green: {
+      caption: 'n3 writes green.',
+      outcome: 'With no leader, it times out.',
+      say: 'In lesson 1, side B elected a leader and carried on. Here it is one node short.',
+      cards: { n3: { button: 'Write green', prompt: 'Try to write on side B.' } },
     },
     read: {
-      caption: 'n4 tries to read.',
-      outcome: 'That needs a majority too: four healthy nodes, no service.',
+      caption: 'n4 reads.',
+      outcome: 'Four healthy nodes, and no service.',
       say: 'n4 has a copy, but cannot rule out that the others have changed the value. So it does not answer.',
       cards: { n4: { button: 'Read', prompt: 'Does reading still work?' } },
     },
@@ -75,7 +79,7 @@ export const fourthServer: LessonWords = {
     },
     five: {
       caption: 'The fix: five nodes. A majority is still three.',
-      outcome: 'B loses contact with two nodes and keeps writing.',
+      outcome: 'B elects a leader, and green succeeds.',
       say: 'The fifth node adds a spare without raising the quorum. In practice it often sits at a third site, as a tie-breaker.',
     },
     sizes: {
@@ -86,6 +90,16 @@ export const fourthServer: LessonWords = {
         writes: { label: 'Writes during the partition', yes: 'One side carries on', no: 'Both sides stop' },
       },
     },
+    tolerance: {
+      caption: 'The fourth node raised the majority from two to three, so it added no spare.',
+      say: 'Subtract the majority from the size. What is left is the number of nodes that you can lose.',
+    },
+    'two-crashes': {
+      caption: 'Two nodes crash, and the leader writes blue.',
+      outcome: 'Four of six are a majority, with none to spare.',
+      say: 'A third crash would leave exactly half. Five nodes survive two crashes as well.',
+    },
+    summary: { takeaway: 'Four nodes tolerate no more failures than three.' },
   },
   apply: {
     question:

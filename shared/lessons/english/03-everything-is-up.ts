@@ -6,18 +6,18 @@ export const everythingIsUp: LessonWords = {
   title: 'Uptime and availability',
   question:
     'X (shown) is partitioned. Y has three crashed nodes. Each running node gets one read. Which service completes a larger share?',
-  choices: ['Y, where any node answers', 'X, which needs three of five', 'Both complete the same share'],
+  choices: ['Y, where any node answers', 'X, which needs three', 'Equal shares'],
   headline: 'Y completes all of its reads; X completes only three in five.',
   term: {
     name: 'Availability',
     definition:
       'In the CAP theorem: every request to a running node is carried out. An error reply does not count.',
   },
-  runs: { main: 'Service X: needs 3 of 5', crashed: 'Service Y: any node answers' },
+  runs: { main: 'Service X', partitioned: 'Service Y, same partition', crashed: 'Service Y, three crashes' },
   decides:
     'The share of reads at running nodes that succeeded: three of five in service X, two of two in service Y.',
   explains:
-    'Every node of X was up and replied promptly, but the two on the minority side could only reply with an error. Y had lost most of its nodes, yet each survivor did what it was asked. Uptime counts running machines; availability counts requests that succeed.',
+    'Every node of X was up and replied promptly, but the two on the minority side could only reply with an error. Y had lost most of its nodes, yet each survivor did what it was asked. Uptime counts running machines; availability asks whether they carry out requests.',
   hint: 'Have a student in A read out the reply, and ask whether they were served. Some texts define availability as “every request gets a response”. Ask what a server that rejects everything would score.',
   interview: 'All nodes of a service ran for the whole month. Was it available?',
   answer:
@@ -27,34 +27,25 @@ export const everythingIsUp: LessonWords = {
       say: 'We will compare two services on a bad day, and work out what it means for a service to be available.',
     },
     quorum: {
-      caption:
-        'Service X keeps five copies. Every read and every write needs a quorum: three of the five nodes.',
+      caption: 'Service X needs three of its five nodes for every request.',
+      outcome: 'Three confirm red, so the write succeeds.',
       say: 'You are service X, which is Cassandra with quorum reads and writes. First we store a value.',
       cards: { n4: { button: 'Write red', prompt: 'Store a value for everyone to read later.' } },
     },
-    crashes: {
-      caption:
-        'Service Y also keeps five copies, but any node answers on its own. Three of its nodes have crashed.',
-      say: 'Bots run service Y. Its clients avoid the crashed nodes and use the two that are left.',
-    },
     question: {
-      say: 'The picture shows service X and the partition that is about to hit it. We count only requests sent to nodes that are running.',
-    },
-    partition: {
-      caption:
-        'A network partition splits service X. All five nodes keep running, so its uptime is still 100%.',
-      say: 'A dashboard that checks whether each server is running would be all green.',
+      given: 'An error does not count.',
+      say: 'The picture shows service X and the partition that is about to hit it. Service Y also keeps five copies, but each node answers on its own. We count only requests sent to nodes that are running.',
     },
     majority: {
-      caption: 'The three nodes in B read.',
-      outcome: 'Together they are a quorum, so all three reads succeed.',
-      say: 'Users on this side notice nothing.',
-      cards: { n3: read, n4: read, n5: read },
+      caption: 'A partition splits X. n3 reads.',
+      outcome: 'It reaches three nodes, counting itself, and succeeds.',
+      say: 'The other two send a digest, a checksum of their copy. Users on this side notice nothing.',
+      cards: { n3: read },
     },
     minority: {
-      caption: 'The two nodes in A read.',
-      outcome: 'They reply instantly, with an error: two nodes are no quorum.',
-      say: 'Ask n1 and n2 to read out their replies. They got a fast response, but did they get what they asked for?',
+      caption: 'n1 and n2 read.',
+      outcome: 'They know that three are out of reach, and refuse.',
+      say: 'Side B has been silent for half a minute, so they do not even ask it. Ask n1 and n2 to read out their replies. They got a fast response, but did they get what they asked for?',
       cards: { n1: read, n2: read },
       faq: [
         {
@@ -64,18 +55,16 @@ export const everythingIsUp: LessonWords = {
         },
       ],
     },
-    survivors: {
-      caption: 'In service Y, the two surviving nodes read.',
-      outcome: 'Each answers from its own copy, so both reads succeed.',
-      say: 'Most of this service is down, and yet no request fails.',
+    count: {
+      caption: 'n4 and n5 read too.',
+      outcome: 'Five nodes run, but only three serve their clients.',
+      say: 'A dashboard that checks whether each server is running would be all green: uptime is 100%.',
+      cards: { n4: read, n5: read },
     },
-    services: {
-      caption: 'Compare running nodes (uptime) with successful reads (availability).',
-      outcome: 'X has the better uptime, and Y the better availability.',
-      say: 'Ask which service looks better on a server dashboard, and which looks better to its users.',
-      checks: {
-        available: { label: 'Running nodes serve their reads', yes: 'All of them', no: 'Not on side A' },
-      },
+    survivors: {
+      caption: 'Now service Y: three nodes crash, and the other two read.',
+      outcome: 'Each answers alone, so both reads succeed.',
+      say: 'Bots run service Y. Most of it is down, and yet no request to a running node fails.',
     },
     result: {
       say: 'Available does not mean switched on, and it does not mean quick to say no. It means that running nodes do what they are asked.',
@@ -87,12 +76,33 @@ export const everythingIsUp: LessonWords = {
         },
       ],
     },
+    'same-fault': {
+      caption: 'A fair test: Y in the same partition.',
+      outcome: 'Every node answers alone, so all reads succeed.',
+      say: 'So far the two services had different faults. With the same fault, the only difference is the rule.',
+    },
+    services: {
+      caption: 'Does every running node serve its clients?',
+      outcome: 'In Y, yes. In X, only on the side with a majority.',
+      say: 'Ask which service looks better on a server dashboard, and which looks better to its users.',
+      checks: { available: { label: 'Running nodes that serve reads', yes: 'All', no: 'Only side B' } },
+    },
+    availability: {
+      caption: 'It is all or nothing: X refused two reads, so X is not available.',
+      say: 'Operators also use the word for the percentage of requests that succeed. That is a different measure, and the subject of lesson 29.',
+    },
+    none: {
+      caption: 'Each running node gets a read.',
+      outcome: 'Four nodes are up, and all four refuse.',
+      say: 'There is no partition here. One crash is enough when every request needs every copy.',
+    },
+    summary: { takeaway: 'A node that runs but refuses requests is not available.' },
   },
   apply: {
     question:
-      'A shop’s servers run all day. For six hours, they answer everything with “try again later”. With steady traffic, what is its availability?',
-    choices: ['100% available', '25% available', '75% available'],
+      'Service Z needs all five copies for every read. One node crashes. How many nodes still serve reads?',
+    choices: ['Four', 'Three', 'None'],
     explains:
-      'An error is a response, but not a service. Requests succeeded for 18 of 24 hours, so availability is 75% while uptime is 100%.',
+      'Four nodes are running, but none of them can reach all five copies. They reply with an error, which is a response but not a service.',
   },
 };

@@ -9,10 +9,11 @@ export const oneCopy: LessonWords = {
   unit: 'reads',
   headline: 'Two reads succeed: only side A can reach the single copy.',
   term: {
-    name: 'Single point of failure',
-    definition: 'One component that every request depends on. Whoever cannot reach it gets no service.',
+    name: 'The CAP trade-off',
+    definition:
+      'During a partition, a system gives up consistency (C) or availability (A). It cannot be “CA” and keep both.',
   },
-  labels: { n1: 'Database' },
+  labels: { n1: 'Database', office: 'Head office', branch: 'Branch' },
   runs: { main: 'One copy', replicated: 'A copy on every node' },
   decides: 'The five reads during the partition. The two in A succeeded, and the three in B timed out.',
   explains:
@@ -25,18 +26,14 @@ export const oneCopy: LessonWords = {
     lobby: {
       say: 'Copies can disagree, so why not keep just one? Some textbooks call that a CA system: consistent and available.',
     },
-    cluster: {
-      caption:
-        'One database holds the only copy. The other four nodes store nothing and forward every request to it.',
-      say: 'This is how many web applications start: several application servers and one database. There is no cache.',
-    },
     red: {
-      caption: 'n4 writes red.',
-      outcome: 'The database stores it. A single copy is always consistent.',
-      say: 'There is no replication, no election and no conflict to resolve.',
+      caption: 'One database holds the only copy. n4 writes red.',
+      outcome: 'n4 stores nothing: it forwards the request.',
+      say: 'This is how many web applications start: several application servers, one database and no cache. There is no replication, no election and no conflict to resolve.',
       cards: { n4: { button: 'Write red', prompt: 'Send a value to the database.' } },
     },
     question: {
+      given: 'Only the database stores the colour.',
       say: 'No machine crashes. Five reads are sent, one from each node, including the database itself. Answer with a number from zero to five.',
     },
     partition: {
@@ -54,7 +51,7 @@ export const oneCopy: LessonWords = {
     far: {
       caption: 'Side B reads.',
       outcome: 'All three time out. The database is healthy, but out of reach.',
-      say: 'Ask side B whether the service is up. To them it makes no difference whether the database or the network has failed.',
+      say: 'Ask side B whether the service is up. To them it makes no difference whether the database or the network has failed. A component that every request depends on is called a single point of failure.',
       cards: { n3: read, n4: read, n5: read },
       faq: [
         {
@@ -73,20 +70,35 @@ export const oneCopy: LessonWords = {
         },
       ],
     },
+    copies: {
+      caption: 'What if every node kept a copy? n2 writes blue again.',
+      outcome: 'Blue stops at the partition, so B keeps red.',
+      say: 'These are the same requests during the same partition. Each node now answers on its own and tells the others afterwards.',
+    },
     replicated: {
-      caption: 'What if every node kept a copy?',
-      outcome: 'All five reads succeed, but B gets the stale red.',
-      say: 'These are the same requests during the same partition. Side B is served now, but cannot know about blue.',
+      caption: 'Side B reads its own copies.',
+      outcome: 'All three get an answer, but it is out of date.',
+      say: 'Side B is served now, but cannot know about blue. Returning a value that has already been replaced is called a stale read.',
     },
     'trade-off': {
-      caption: 'One copy loses availability; independent copies lose consistency.',
-      outcome: 'In a partition, no design keeps both: there is no “CA”.',
+      caption: 'The same partition, two designs.',
+      outcome: 'Each gives up one of the two properties.',
       say: 'This is the CAP theorem. Side B cannot hear about blue, so it can either fail or answer with an old value.',
       checks: {
         consistent: { label: 'Consistent', yes: 'Every answer was current', no: 'Side B read a stale value' },
         available: { label: 'Available', yes: 'Both sides were served', no: 'Side B timed out' },
       },
     },
+    'no-ca': {
+      caption: 'One copy does not avoid the choice: its clients still need the network.',
+      say: 'A single copy chooses consistency. Whoever cannot reach it gets no service.',
+    },
+    branch: {
+      caption: 'The branch asks for a balance.',
+      outcome: 'It gets no answer, but never a wrong one.',
+      say: 'No answer is a loss of availability. A wrong answer would be a loss of consistency.',
+    },
+    summary: { takeaway: 'One copy stays consistent, but is unavailable across a partition.' },
   },
   apply: {
     question:

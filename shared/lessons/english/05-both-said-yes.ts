@@ -10,6 +10,7 @@ export const bothSaidYes: LessonWords = {
     name: 'Last write wins',
     definition: 'When copies conflict, keep the value with the latest timestamp and discard the others.',
   },
+  labels: { laptop: 'Laptop', server: 'Server', phone: 'Phone' },
   runs: { main: 'Last write wins', majority: 'Majority quorum' },
   decides:
     'The value on every node after the partition healed: blue. Every request during the partition had succeeded.',
@@ -24,17 +25,18 @@ export const bothSaidYes: LessonWords = {
       say: 'This database never turns a request away, even when the network breaks. We will find out what that costs.',
     },
     cluster: {
-      caption:
-        'There is no leader. Any node accepts a write at once, timestamps it and copies it to the others later.',
+      caption: 'There is no leader. n3 writes red, with a timestamp.',
+      outcome: 'It says OK before any other node has it.',
       say: 'No node asks for permission or waits for a majority. That makes this database fast and always available.',
-    },
-    red: {
-      caption: 'n3 writes red. Nodes keep the newest value they hear of.',
-      outcome: 'Red reaches all five.',
-      say: 'Every value carries a timestamp, which says when it was written. All clocks are correct in this lesson.',
       cards: { n3: { button: 'Write red', prompt: 'Store the first value in the cluster.' } },
     },
+    red: {
+      caption: 'The copies follow. Nodes keep the latest timestamp.',
+      outcome: 'Red reaches all five.',
+      say: 'Every value carries a timestamp, which says when it was written. All clocks are correct in this lesson.',
+    },
     question: {
+      given: 'Later timestamps win.',
       say: 'B has three nodes and writes first. A has two nodes and writes second. Then the network is repaired, and the nodes exchange what they have.',
     },
     green: {
@@ -89,10 +91,24 @@ export const bothSaidYes: LessonWords = {
         },
       ],
     },
+    order: {
+      caption: 'Both writes were confirmed, four seconds apart.',
+      outcome: 'The later timestamp wins, so green’s writer reads blue.',
+      say: 'Both writes fall inside the partition, so neither writer knew of the other.',
+    },
+    rule: {
+      caption: 'The copies agree in the end, which is called eventual consistency. But green is gone.',
+      say: 'Eventual consistency promises that the copies will agree once they can talk. It does not promise to keep every write.',
+    },
     majority: {
       caption: 'The same requests, but now each needs a majority.',
-      outcome: 'B works, A times out, and no conflict arises.',
-      say: 'This is etcd from lesson 1. It prevents the conflict by not serving the smaller side.',
+      outcome: 'Green reaches three of five, and succeeds.',
+      say: 'This is etcd from lesson 1.',
+    },
+    minority: {
+      caption: 'n1 writes blue, and both sides read.',
+      outcome: 'A times out, so no conflict arises.',
+      say: 'A majority system prevents the conflict by not serving the smaller side.',
     },
     'trade-off': {
       caption: 'The CAP theorem: one partition, two designs.',
@@ -103,6 +119,16 @@ export const bothSaidYes: LessonWords = {
         consistent: { label: 'Consistent', yes: 'Every answer was current', no: 'Side B read a stale value' },
       },
     },
+    apply: {
+      say: 'Both devices are offline when they rename the file. The laptop then reaches the server first.',
+      cards: { n1: { button: 'Rename' }, n3: { button: 'Rename' } },
+    },
+    sync: {
+      caption: 'The phone’s name, “notes”, arrives last.',
+      outcome: 'Its timestamp is older, so “report” stays.',
+      say: 'The time of the write decides, not the time of its arrival.',
+    },
+    summary: { takeaway: 'Both sides can write, but only the later write survives.' },
   },
   apply: {
     question:

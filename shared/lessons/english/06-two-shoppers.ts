@@ -4,8 +4,7 @@ const checkOut = { button: 'Open cart', prompt: 'Time to check out. Is everythin
 
 export const twoShoppers: LessonWords = {
   title: 'A shared shopping cart',
-  question:
-    'During a partition, A adds bread. Later, B adds cheese. What is in the cart after the partition heals?',
+  question: 'A adds bread. Later, B adds cheese. What is in the cart after the partition heals?',
   choices: ['Apples and cheese', 'Apples, bread and cheese', 'Only cheese', 'Apples and bread'],
   headline: 'Apples and cheese: B’s whole cart replaces A’s.',
   term: {
@@ -13,6 +12,7 @@ export const twoShoppers: LessonWords = {
     definition:
       'Two changes to one value, each made without seeing the other. Picking a winner loses one; merging keeps both.',
   },
+  labels: { you: 'You', colleague: 'Colleague' },
   runs: { main: 'Keep the later cart', merged: 'Merge the additions' },
   decides:
     'The two reads after the partition healed. Both found apples and cheese, although adding bread had been confirmed.',
@@ -26,33 +26,30 @@ export const twoShoppers: LessonWords = {
     lobby: {
       say: 'Two people share a cart in an online shop. The shop never refuses to add an item, even when its network is broken.',
     },
-    cluster: {
-      caption:
-        'Each node keeps a copy of one shopping cart and accepts changes at once. Between copies, the last write wins.',
-      say: 'This is the database from lesson 5. When two copies differ, the one with the later timestamp is kept.',
-    },
     apples: {
-      caption: 'n3 adds apples. Each change saves the whole cart as one value, with a new timestamp.',
-      say: 'The application loads the cart, adds the item and saves the cart again. The database does not look inside it.',
+      caption: 'n3 adds apples. The whole cart is saved as one value.',
+      outcome: 'Every node keeps the cart with the latest timestamp.',
+      say: 'This is the last-write-wins database from lesson 5. The application loads the cart, adds the item and saves the cart again. The database does not look inside it.',
       cards: { n3: { button: 'Add apples', prompt: 'Start the shopping.' } },
     },
     question: {
+      given: 'The cart is one value.',
       say: 'The cart starts with apples on both sides. Both shoppers are told that their item was added.',
     },
     bread: {
-      caption: 'The network partitions, and a shopper at n1 adds bread.',
-      outcome: 'Side A saves apples and bread.',
+      caption: 'During a partition, n1 adds bread.',
+      outcome: 'It sends the whole cart, which reaches only A.',
       say: 'The shopper sees the bread in the cart. Side B hears nothing about it.',
       cards: { n1: { button: 'Add bread', prompt: 'You are shopping on side A.' } },
     },
     cheese: {
-      caption: 'Later, a shopper at n4 adds cheese.',
-      outcome: 'Side B saves apples and cheese. Now the carts differ.',
+      caption: 'Later, n4 adds cheese.',
+      outcome: 'B’s new cart has no bread in it.',
       say: 'B starts from the cart that it knows, which has only apples.',
       cards: { n4: { button: 'Add cheese', prompt: 'You are shopping on side B.' } },
     },
     heal: {
-      caption: 'The partition heals, and the nodes compare timestamps.',
+      caption: 'The partition heals. Watch n1 and n4 exchange carts.',
       outcome: 'B’s cart is later, so it replaces A’s completely.',
       say: 'Watch the bread on side A.',
       faq: [
@@ -67,7 +64,7 @@ export const twoShoppers: LessonWords = {
       caption: 'Both sides open the cart.',
       outcome: 'They agree, but the bread is gone, and nobody removed it.',
       say: 'Ask the student at n1 whether they were warned.',
-      cards: { n2: checkOut, n5: checkOut },
+      cards: { n2: checkOut, n3: checkOut },
     },
     result: {
       say: 'The shoppers did not disagree: they added different things. The conflict exists only because both changed the same stored value.',
@@ -79,9 +76,18 @@ export const twoShoppers: LessonWords = {
         },
       ],
     },
+    conflict: {
+      caption: 'The shoppers added different items, but both replaced the same value.',
+      say: 'The larger the stored value, the more unrelated changes conflict.',
+    },
+    additions: {
+      caption: 'The fix: send each addition, not the whole cart.',
+      outcome: 'The additions wait at the partition.',
+      say: 'Compare the messages with those before. Each now says what changed.',
+    },
     merged: {
-      caption: 'The fix: nodes send each other the additions, not whole carts.',
-      outcome: 'After the partition, every cart has all three items.',
+      caption: 'The partition heals, and the additions cross.',
+      outcome: 'Each node adds what it missed. Nothing is lost.',
       say: 'Adding bread and adding cheese give the same cart in either order. So nobody has to pick a winner.',
     },
     rules: {
@@ -93,6 +99,16 @@ export const twoShoppers: LessonWords = {
         complete: { label: 'Confirmed items', yes: 'All kept', no: 'Bread is lost' },
       },
     },
+    apply: {
+      say: 'Each device saves the whole contact, as the shop saved the whole cart.',
+      cards: { n1: { button: 'Change number' }, n2: { button: 'Change address' } },
+    },
+    sync: {
+      caption: 'The two records cross.',
+      outcome: 'The later one wins, and brings back the old number.',
+      say: 'A timestamp for each field would keep both changes.',
+    },
+    summary: { takeaway: 'Last write wins keeps one whole value. It never merges.' },
   },
   apply: {
     question:

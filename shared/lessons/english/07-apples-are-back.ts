@@ -2,15 +2,14 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const applesAreBack: LessonWords = {
   title: 'Merging two carts',
-  question:
-    'During a partition, A removes the apples and B adds cheese. Afterwards the two carts are merged. What is in the result?',
+  question: 'A removes the apples, and B adds cheese. What is in the merged cart?',
   choices: ['Bread and cheese', 'Apples, bread and cheese', 'Only bread'],
   headline: 'The cheese is kept, but the removed apples come back.',
   term: {
     name: 'Resurrected delete',
     definition: 'A removed item that returns, because a merge cannot tell “removed” from “never added”.',
   },
-  runs: { main: 'Union of the carts', set: 'A set that remembers removals' },
+  runs: { main: 'Union of the carts', changes: 'Sending the changes', set: 'A set that remembers removals' },
   decides:
     'The read after the merge. It found apples, bread and cheese, although removing the apples had been confirmed.',
   explains:
@@ -23,27 +22,26 @@ export const applesAreBack: LessonWords = {
     lobby: {
       say: 'In lesson 6, one cart replaced the other and an item was lost. Amazon’s Dynamo merges the carts instead.',
     },
-    cluster: {
-      caption:
-        'This shop keeps conflicting carts and merges them as a union: every item that is in either cart.',
-      say: 'Both sides of a partition may change the cart. The database keeps both versions, and the application combines them.',
+    apples: {
+      caption: 'This shop keeps conflicting carts, and merges them later.',
+      outcome: 'n2 adds apples, and sends its cart to every node.',
+      say: 'Both sides of a partition may change the cart. The database keeps both versions, and the application combines them as a union: every item that is in either cart.',
+      cards: { n2: { button: 'Add apples', prompt: 'Start the shopping.' } },
     },
-    fill: {
-      caption: 'n2 adds apples, and n3 adds bread.',
-      outcome: 'Every node stores the cart as a plain list of items.',
-      say: 'Everyone starts from the same cart.',
-      cards: {
-        n2: { button: 'Add apples', prompt: 'Start the shopping.' },
-        n3: { button: 'Add bread', prompt: 'Add a second item.' },
-      },
+    bread: {
+      caption: 'n3 adds bread.',
+      outcome: 'A cart is only a list of items, and travels whole.',
+      say: 'Everyone starts from the same cart. It says what is in it, and nothing about how it got that way.',
+      cards: { n3: { button: 'Add bread', prompt: 'Add a second item.' } },
     },
     question: {
+      given: 'Merging keeps both carts’ items.',
       say: 'Both changes are confirmed. Write down the cart on each side first, then merge the two.',
     },
     remove: {
-      caption: 'During a network partition, n1 removes the apples.',
-      outcome: 'A’s cart has only bread, and no record of the removal.',
-      say: 'Nothing in A’s cart shows that it ever held apples.',
+      caption: 'During a partition, n1 removes the apples.',
+      outcome: 'Its new cart says “bread”, and nothing about apples.',
+      say: 'The picture strikes the apples through for us. Nothing in the stored cart shows that it ever held them.',
       cards: { n1: { button: 'Remove apples', prompt: 'You have changed your mind about the apples.' } },
     },
     cheese: {
@@ -53,16 +51,21 @@ export const applesAreBack: LessonWords = {
       cards: { n4: { button: 'Add cheese', prompt: 'You are shopping on side B.' } },
     },
     heal: {
-      caption: 'The partition heals, and n5 opens the cart.',
-      outcome: 'It finds two conflicting versions, called siblings.',
+      caption: 'The partition heals. Watch n1 and n4 exchange carts.',
+      outcome: 'Neither replaces the other: both are kept.',
+      say: 'The database can tell that each cart was written without knowledge of the other. Lesson 8 shows how.',
+    },
+    siblings: {
+      caption: 'n3 opens the cart.',
+      outcome: 'It gets both versions, called siblings.',
       say: 'Look only at these two lists. Did A remove the apples, or did B add them?',
-      cards: { n5: { button: 'Open cart', prompt: 'The network is back. What is in the cart?' } },
+      cards: { n3: { button: 'Open cart', prompt: 'The network is back. What is in the cart?' } },
     },
     merge: {
-      caption: 'n5 merges the siblings.',
-      outcome: 'The apples are in one of them, so the union includes them.',
+      caption: 'n3 merges the siblings into their union.',
+      outcome: 'The apples were in one, so every node gets them.',
       say: 'To the merge, the apples look just like the cheese: an item that only B has.',
-      cards: { n5: { button: 'Merge carts', prompt: 'Keep every item that is in either cart.' } },
+      cards: { n3: { button: 'Merge carts', prompt: 'Keep every item that is in either cart.' } },
       faq: [
         {
           question: 'Why not keep only the items that are in both carts?',
@@ -87,30 +90,42 @@ export const applesAreBack: LessonWords = {
         },
       ],
     },
-    set: {
-      caption:
-        'The fix: a cart that remembers removals. It is a conflict-free replicated data type (CRDT). The same changes again.',
-      say: 'This is a set in Riak. A data type that merges correctly by itself is called a CRDT: a conflict-free replicated data type.',
+    resurrection: {
+      caption: 'A’s cart kept no record of the removal, so B’s apples looked new.',
+      say: 'The remedy is to record the removal, so that it can travel like an addition.',
     },
-    'set-merge': {
-      caption: 'The carts merge, and A’s cart knows about the removal.',
-      outcome: 'So the apples stay out, and the cheese stays.',
-      say: 'An item that A has seen and no longer holds must have been removed. An item that A has never seen must be new.',
+    changes: {
+      caption: 'One fix: send the changes, including the removal.',
+      outcome: 'B learns of it, so the apples stay out.',
+      say: 'This is the same partition, healing. “Remove apples” is now a message of its own, as the additions were in lesson 6.',
+    },
+    set: {
+      caption: 'Or each cart remembers which additions it has seen.',
+      outcome: 'A had seen the apples and dropped them: they stay out.',
+      say: 'This is a set in Riak. Its record of additions travels with the cart, and is not drawn. An item that A has seen and no longer holds must have been removed. An item that A has never seen must be new.',
     },
     merges: {
-      caption: 'The same changes, merged in two ways.',
-      outcome: 'Only the set that remembers removals, a CRDT, respects both.',
+      caption: 'A conflict-free replicated data type (CRDT) merges by itself.',
+      outcome: 'This one keeps both changes.',
       say: 'Both shops stayed available throughout. The price of the correct merge is extra bookkeeping in every cart.',
       checks: {
         addition: { label: 'Added cheese', yes: 'Kept', no: 'Lost' },
         removal: { label: 'Removed apples', yes: 'Stay out', no: 'Come back' },
       },
     },
+    apply: { given: 'Merging keeps both carts’ items.' },
+    'both-back': {
+      caption: 'n1 has both carts, and merges them.',
+      outcome: 'Each cart brings back what the other removed.',
+      say: 'A union is safe only for a list that never shrinks, such as the pages you have ever visited.',
+      cards: { n1: { button: 'Merge carts' } },
+    },
+    summary: { takeaway: 'A merge undoes a removal unless the removal is recorded.' },
   },
   apply: {
-    question: 'Two devices sync their lists by taking the union. Which list is safe to sync that way?',
-    choices: ['Pages you have ever visited', 'Users you currently block', 'Tasks you still have to do'],
+    question: 'A removes the apples, and B removes the bread. What is in the merged cart?',
+    choices: ['Apples, bread and cheese', 'Only cheese', 'Bread and cheese'],
     explains:
-      'A union is safe for a list that only grows. Unblocking a user or finishing a task is a removal, which the other device’s copy would undo.',
+      'A’s cart still has the bread, and B’s still has the apples. The union takes both, so both removals are undone.',
   },
 };

@@ -2,9 +2,8 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const whoDecides: LessonWords = {
   title: 'Ordering writes without timestamps',
-  question:
-    'During a partition, A writes blue and then gold. Later, B writes green. After the partition heals, what does a read return?',
-  choices: ['Gold and green', 'Only gold', 'Only green', 'Blue, gold and green'],
+  question: 'A writes blue, then gold. Later, B writes green. After healing, what does a read return?',
+  choices: ['Gold and green', 'Only gold', 'Only green', 'All three'],
   headline: 'Gold and green: neither write had seen the other.',
   term: {
     name: 'Vector clock',
@@ -23,41 +22,37 @@ export const whoDecides: LessonWords = {
     lobby: {
       say: 'Timestamps always name a winner, even when two people knew nothing of each other. This database tracks who knew what instead.',
     },
-    cluster: {
-      caption:
-        'Any node accepts writes, and there are no timestamps. A write replaces only the values its node has already seen.',
-      say: 'Writes are copied to the other nodes in the background. A value stays until something replaces it.',
-    },
     red: {
-      caption:
-        'n3 writes red. Each value carries a vector clock, which counts the writes it has seen from each node.',
-      say: 'Red’s clock says one write from n3. Every later write copies the counters that its node knows, and adds one to its own.',
-      cards: { n3: { button: 'Write red', prompt: 'Store the first value.' } },
+      caption: 'No timestamps: each value counts the writes it has seen.',
+      outcome: 'Red has seen one write by n1: itself.',
+      say: 'Any node accepts writes. A write copies the counters that its node knows, and adds one to its own. It replaces only the values that it has seen. The row of counters is called a vector clock.',
+      cards: { n1: { button: 'Write red', prompt: 'Store the first value.' } },
     },
     question: {
+      given: 'Writes replace only what they saw.',
       say: 'Nodes on the same side still hear each other. For each write, ask which values its node had seen.',
     },
     blue: {
-      caption: 'A network partition separates A from B. n1 writes blue.',
-      outcome: 'Blue’s clock includes red’s, so blue replaces red in A.',
-      say: 'Blue’s clock contains red’s counter, plus one for n1.',
+      caption: 'During a partition, n1 writes blue: its second write.',
+      outcome: 'Blue has seen red, and replaces it in A.',
+      say: 'n1’s counter goes from one to two. Every counter of blue is at least as high as red’s.',
       cards: { n1: { button: 'Write blue', prompt: 'You can see red. Replace it.' } },
     },
     gold: {
       caption: 'n2 writes gold.',
-      outcome: 'Its clock includes everything in blue’s, so gold replaces blue.',
+      outcome: 'Gold has seen both of n1’s writes, so it replaces blue.',
       say: 'This is no conflict. The second writer knew about the first.',
       cards: { n2: { button: 'Write gold', prompt: 'You can see blue. Replace it.' } },
     },
     green: {
-      caption: 'In B, n4 writes green.',
-      outcome: 'Its clock includes red’s, but not the writes by n1 and n2.',
+      caption: 'In B, n3 writes green.',
+      outcome: 'Green has seen red, but neither blue nor gold.',
       say: 'Green is the latest write by the clock on the wall, but it knows nothing of what happened in A.',
-      cards: { n4: { button: 'Write green', prompt: 'You can still see red. Replace it.' } },
+      cards: { n3: { button: 'Write green', prompt: 'You can still see red. Replace it.' } },
     },
     heal: {
-      caption: 'The partition heals, and the nodes compare vector clocks.',
-      outcome: 'Each is ahead somewhere: gold and green are concurrent.',
+      caption: 'The partition heals, and gold and green cross.',
+      outcome: 'Each is ahead on some counter, so both stay.',
       say: 'Compare the two rows column by column. A highlighted cell is a write that the other version has not seen.',
       faq: [
         {
@@ -67,10 +62,10 @@ export const whoDecides: LessonWords = {
       ],
     },
     read: {
-      caption: 'n5 reads the colour.',
+      caption: 'n3 reads the colour.',
       outcome: 'It gets both values, called siblings, and has to choose.',
-      say: 'Ask the student at n5 which one they would show to a user.',
-      cards: { n5: { button: 'Read', prompt: 'The network is back. What colour is it?' } },
+      say: 'Ask the student at n3 which one they would show to a user.',
+      cards: { n3: { button: 'Read', prompt: 'The network is back. What colour is it?' } },
     },
     result: {
       say: 'Nothing was discarded without someone having seen it. In exchange, the application has to cope with more than one answer.',
@@ -82,17 +77,26 @@ export const whoDecides: LessonWords = {
         },
       ],
     },
+    'vector-clock': {
+      caption: 'If each version is ahead on some counter, neither saw the other: they are concurrent.',
+      say: 'Compare counter by counter. A version replaces another only if it is behind on none.',
+    },
     choose: {
-      caption:
-        'Vector clocks found the conflict, but cannot say which value is right. The application has to decide.',
+      caption: 'The counters cannot say which value is right. The application has to decide.',
       say: 'The application can apply a rule, merge the values or ask the user. Ask the class what they would do for a colour, and what for a shopping list.',
     },
     resolve: {
-      caption: 'Having seen both values, n5 chooses gold and writes it.',
+      caption: 'Having seen both values, n3 writes gold.',
       outcome: 'That write replaces both siblings on every node.',
       say: 'Resolving a conflict is an ordinary write by someone who has seen both sides. It is like a merge commit in Git.',
-      cards: { n5: { button: 'Keep gold' } },
+      cards: { n3: { button: 'Keep gold' } },
     },
+    concurrent: {
+      caption: 'X and Y meet.',
+      outcome: 'X is ahead on n1, and Y on n2, so both stay.',
+      say: 'X has the higher total, but totals mean nothing.',
+    },
+    summary: { takeaway: 'Writes that have not seen each other are both kept.' },
   },
   apply: {
     question:

@@ -23,23 +23,27 @@ export const savedByAQuorum: LessonWords = {
   slides: {
     lobby: { say: 'This time the network stays healthy and nothing crashes. Every request uses a quorum.' },
     quorums: {
-      caption:
-        'Three copies, and no partition. Every write and every read uses a quorum of two, so they always overlap.',
+      caption: 'Every write and every read waits for two of the three copies, so they always overlap.',
       say: 'This is Cassandra with the safe setting from lesson 9.',
+      cards: { n3: { button: 'Write green', prompt: 'Store the first value.' } },
     },
     timestamps: {
-      caption:
-        'A node stamps each write with its own clock. Every copy keeps the value with the highest timestamp.',
+      caption: 'n2 writes gold, stamped with the time on its own clock.',
+      outcome: 'Gold has the higher timestamp, so it replaces green.',
       say: 'That is last write wins. The timestamp travels with the value and never changes.',
+      cards: { n2: { button: 'Write gold', prompt: 'Replace green with a newer value.' } },
     },
     skew: {
       caption: 'n1’s clock goes wrong: it is now 60 seconds ahead of the others.',
       say: 'Clocks drift, and the service that corrects them can fail unnoticed.',
     },
-    question: { say: 'You have all the rules. Follow each write to the three copies.' },
+    question: {
+      given: 'The highest timestamp wins.',
+      say: 'You have all the rules. Follow each write to the three copies.',
+    },
     red: {
       caption: 'n1 writes red.',
-      outcome: 'Every copy stores it, with a timestamp one minute in the future.',
+      outcome: 'Its timestamp is a minute in the future.',
       say: 'The other nodes do not compare the timestamp with their own clocks.',
       cards: { n1: { button: 'Write red', prompt: 'Your clock is fast, but you do not know that.' } },
     },
@@ -75,9 +79,18 @@ export const savedByAQuorum: LessonWords = {
         },
       ],
     },
+    order: {
+      caption: 'In real time, blue came after red.',
+      outcome: 'By timestamp it came before, so both reads return red.',
+      say: 'Read the picture from left to right, and then read the two timestamps.',
+    },
+    'clock-skew': {
+      caption: 'The quorums overlapped, but the clocks decided which value counted as newest.',
+      say: 'Overlap guarantees that a read meets a copy that received blue. It does not guarantee that the copy kept it.',
+    },
     log: {
-      caption: 'The fix: a leader numbers the writes in a log, ignoring clocks.',
-      outcome: 'Blue comes after red, so blue stays.',
+      caption: 'The fix: a leader numbers the writes, ignoring clocks.',
+      outcome: 'Blue gets the next number, so blue stays.',
       say: 'This is etcd with the same wrong clock and the same requests. A write’s position in the log decides its order.',
     },
     orders: {
@@ -89,6 +102,12 @@ export const savedByAQuorum: LessonWords = {
         kept: { label: 'Later reads', yes: 'Blue', no: 'Red: blue is lost' },
       },
     },
+    'catching-up': {
+      caption: 'The slow node writes after 5 seconds, and after 31.',
+      outcome: 'Only the second timestamp is higher than red’s.',
+      say: 'Both writes are confirmed, so the client cannot tell which one took effect.',
+    },
+    summary: { takeaway: 'With a wrong clock, an earlier write can beat a later one.' },
   },
   apply: {
     question:

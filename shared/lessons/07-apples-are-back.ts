@@ -18,7 +18,7 @@ const conflict: LessonFacts['script']['steps'] = [
 ];
 
 /** One node of each side leaves room for the carts that cross. */
-const pair: Partial<View> = { nodes: ['n1', 'n4'], places: { n1: [30, 45], n4: [70, 45] } };
+const pair: Partial<View> = { nodes: ['n1', 'n4'], places: { n1: [21, 45], n4: [79, 45] } };
 
 export const applesAreBack: LessonFacts = {
   id: '07-apples-are-back',

@@ -51,8 +51,8 @@ export const fourthServer: LessonWords = {
       ],
     },
     election: {
-      caption: 'Nodes keep asking for votes. A leader needs three.',
-      outcome: 'Nobody gets more than two. Blue times out.',
+      caption: 'A new leader needs three votes.',
+      outcome: 'Nobody gets them. Blue times out.',
       say: 'n1 steps down because it no longer hears from a majority. A pre-vote asks “would you vote for me?”. Nobody collects three, so no election even starts.',
     },
     green: {

@@ -82,7 +82,7 @@ export const twoShoppers: LessonWords = {
     },
     additions: {
       caption: 'The fix: send each addition, not the whole cart.',
-      outcome: 'The additions wait at the partition.',
+      outcome: 'For now, each reaches only its own side.',
       say: 'Compare the messages with those before. Each now says what changed.',
     },
     merged: {

@@ -51,7 +51,7 @@ export const applesAreBack: LessonWords = {
       cards: { n4: { button: 'Add cheese', prompt: 'You are shopping on side B.' } },
     },
     heal: {
-      caption: 'The partition heals. Watch n1 and n4 exchange carts.',
+      caption: 'The partition heals, and the carts spread, as from n4 to n1.',
       outcome: 'Neither replaces the other: both are kept.',
       say: 'The database can tell that each cart was written without knowledge of the other. Lesson 8 shows how.',
     },

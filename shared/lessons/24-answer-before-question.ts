@@ -45,7 +45,7 @@ export const answerBeforeQuestion: LessonFacts = {
       ],
     },
   },
-  view: { ...chat, places: { n1: [29, 76], n2: [50, 20], n3: [71, 76] } },
+  view: { ...chat, places: { n1: [26, 76], n2: [50, 20], n3: [74, 76] } },
   slides: [
     { kind: 'scene', id: 'hello', until: 3000, when: { held: 'room', is: ['Anyone?'] } },
     { kind: 'question', preview: [3000, 5000, 9000] },

@@ -82,6 +82,14 @@ describe('the messages of a story', () => {
     ]);
   });
 
+  test('a reply that repeats the written value is drawn as a confirmation', () => {
+    const steps = [{ at: 4000, do: 'write', node: 'n3', key: 'colour', value: 'red' }];
+    expect(told(run({ system: 'single-copy', steps }).at(5000))).toEqual([
+      'n3>n1 red: delivered',
+      'n1>n3 ok: delivered',
+    ]);
+  });
+
   test('background load is not drawn', () => {
     const cluster = run({
       system: 'cassandra',

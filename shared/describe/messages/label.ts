@@ -110,5 +110,5 @@ export function entriesOf<T>(table: Readonly<Table<T>>): (readonly [key: string,
 
 /** The word to draw beside a message's values; null where it adds nothing to them. */
 export function wordOf({ word, values }: MessageLabel): string | null {
-  return values.length > 0 && (word === 'write' || word === 'value') ? null : word;
+  return values.length > 0 && ['write', 'value', 'append'].includes(word) ? null : word;
 }

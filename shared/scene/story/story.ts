@@ -1,5 +1,5 @@
 import { equal } from '../../base/json.ts';
-import { wordOf } from '../../describe/messages/label.ts';
+import { wordOf, type MessageLabel } from '../../describe/messages/label.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { isAdministration, type NodeId } from '../../sim/operation.ts';
 import type { Scene, SceneNode } from '../model.ts';
@@ -12,6 +12,7 @@ import { rewind } from './rewind.ts';
 import { fateOf, selectMessages } from './select.ts';
 import type { Moment, Trace, TracedMessage } from './trace.ts';
 
+const CONFIRMATION: MessageLabel = { role: 'ack', word: 'ok', key: null, values: [] };
 /** Earlier faults of a story take no beat of their own. */
 const FAULTS_MAX = 6;
 /** Live activity: messages this recent, in virtual milliseconds, and at most this many. */
@@ -76,9 +77,17 @@ function beginningOf({ simulation, options }: Subject, trace: Trace): number {
   return Math.min(request?.invoked ?? Infinity, fault?.at ?? Infinity, simulation.now);
 }
 
+/** Some protocols confirm a write with its value, which would look like the write going back. */
+function isEcho({ history }: Subject, { label, request, to }: TracedMessage): boolean {
+  if (label.word !== 'value' || request === null) return false;
+  const operation = history.findLast(({ id }) => id === request);
+  return operation?.kind === 'write' && operation.node === to && equal(label.values, [operation.value]);
+}
+
 /** A message that was queued and then retransmitted has two legs. */
 function legsOf(subject: Subject, traced: TracedMessage, since: number): Leg[] {
-  const { id, from, to, label, sent, stopped, resumed, delivered } = traced;
+  const { id, from, to, sent, stopped, resumed, delivered } = traced;
+  const label = isEcho(subject, traced) ? CONFIRMATION : traced.label;
   const values = label.values.length === 0 ? [] : shownValues(subject, label.key ?? '', label.values);
   const word = wordOf(label);
   const message: StoryMessage = {

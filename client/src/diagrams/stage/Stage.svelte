@@ -73,7 +73,10 @@
     return isLive ? liveBeats.next(scene.story, reached) : reached;
   });
   const { cards, network } = $derived(stateAt(elements, scene.story, beat));
-  const swatches = $derived((shownSwatches = swatchesOf(hasCards ? [] : [...cards.values()], shownSwatches)));
+  const swatches = $derived.by(() => {
+    shownSwatches = swatchesOf(hasCards ? [] : [...cards.values()], shownSwatches);
+    return shownSwatches;
+  });
   /** Verdicts wait for the end of the story. */
   const showsVerdicts = $derived(isLive || !playhead.isMoving);
 

@@ -1,5 +1,6 @@
 import { WIRE_VERSION } from '../../shared/wire/event.ts';
 import type { Hello } from '../../shared/wire/events.ts';
+import type { Query } from './line.ts';
 import type { World } from './person.ts';
 import type { Room } from './room.ts';
 import { Screen } from './screen.ts';
@@ -15,6 +16,11 @@ export class Colleague extends Screen {
 
   protected override get simulations(): boolean {
     return false;
+  }
+
+  /** Like a console of an earlier release, it does not ask for deltas. */
+  protected override query(): Query {
+    return { room: this.room.code };
   }
 
   protected override hello(): Hello {

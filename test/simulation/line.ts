@@ -28,6 +28,8 @@ export interface BrowserEnd {
   onClose(): void;
 }
 
+export type Query = { readonly room: string; readonly classroom?: 'deltas' };
+
 /** So long one end waits for a sign of the other before it calls the line dead. */
 const SILENCE_MS = 20_000;
 
@@ -87,10 +89,10 @@ export class Line {
   }
 
   /** What the server's code holds in its hands. */
-  socketFor(room: string, auth: Hello): Socket {
+  socketFor(query: Query, auth: Hello): Socket {
     const isConnected = () => this.#isConnected;
     return {
-      handshake: { auth: JSON.parse(JSON.stringify(auth)) as unknown, query: { room } },
+      handshake: { auth: JSON.parse(JSON.stringify(auth)) as unknown, query },
       request: this.conn.request,
       conn: this.conn,
       get connected() {

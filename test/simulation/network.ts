@@ -2,7 +2,7 @@ import type { Server, ServerOptions, Socket } from 'socket.io';
 import type { Listen } from '../../server/sockets/sockets.ts';
 import type { Hello } from '../../shared/wire/events.ts';
 import type { Life } from './life.ts';
-import { Emitter, Line, type BrowserEnd } from './line.ts';
+import { Emitter, Line, type BrowserEnd, type Query } from './line.ts';
 import type { Chance, Machine } from './machine.ts';
 
 type Use = (socket: Socket, next: (error?: Error) => void) => void;
@@ -53,7 +53,7 @@ export class Network {
   }
 
   /** Null when nobody listens; the browser hears of that a moment later. */
-  dial(room: string, auth: Hello, browser: BrowserEnd): Line | null {
+  dial(query: Query, auth: Hello, browser: BrowserEnd): Line | null {
     const server = this.#server;
     if (server === null || !server.life.isAlive) {
       this.#machine.at(1 + this.#chance(30), () => browser.onClose());
@@ -65,7 +65,7 @@ export class Network {
     server.life.later(line.latency, () => {
       if (line.isOver) return;
       server.options.allowRequest?.(line.conn.request as never, (_, isAllowed) => {
-        if (isAllowed) this.#enter(server, line, room, auth);
+        if (isAllowed) this.#enter(server, line, query, auth);
         else line.break();
       });
     });
@@ -73,9 +73,9 @@ export class Network {
   }
 
   /** Shows a newcomer to the server's middleware, one after the other, and lets it in. */
-  #enter(server: Listening, line: Line, room: string, auth: Hello): void {
+  #enter(server: Listening, line: Line, query: Query, auth: Hello): void {
     server.engine.notify('connection', line.conn);
-    const socket = line.socketFor(room, auth);
+    const socket = line.socketFor(query, auth);
     const step = (index: number): void => {
       if (line.isOver || !server.life.isAlive) return;
       const use = server.uses[index];

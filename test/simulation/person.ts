@@ -7,7 +7,7 @@ import {
   type ServerEventName,
   type ServerPayload,
 } from '../../shared/wire/events.ts';
-import type { BrowserEnd, Line } from './line.ts';
+import type { BrowserEnd, Line, Query } from './line.ts';
 import type { Chance, Machine } from './machine.ts';
 import type { Network } from './network.ts';
 import type { Promises } from './promises.ts';
@@ -55,6 +55,10 @@ export abstract class Person {
   protected abstract heard(event: string, text: string): void;
   protected abstract refused(reason: string): void;
   protected abstract handleGone(reason: string): void;
+
+  protected query(): Query {
+    return { room: this.room.code };
+  }
 
   get isOnline(): boolean {
     return this.#isOnline;
@@ -114,7 +118,7 @@ export abstract class Person {
         } else this.#hear(event as ServerEventName, text);
       },
     };
-    const line = network.dial(this.room.code, this.hello(), end);
+    const line = network.dial(this.query(), this.hello(), end);
     this.#line = line;
   }
 

@@ -1,14 +1,22 @@
+import * as v from 'valibot';
+import { patch } from '../../shared/base/delta.ts';
 import { WIRE_VERSION } from '../../shared/wire/event.ts';
-import type { Hello, ServerPayload } from '../../shared/wire/events.ts';
+import { SERVER_EVENTS, type Hello, type ServerPayload } from '../../shared/wire/events.ts';
 import { classOf } from './engine.ts';
+import type { Query } from './line.ts';
 import { Person } from './person.ts';
 
 /** A wall: replays the recording itself, and compares. */
 export class Screen extends Person {
   #simulation: ReturnType<typeof classOf> | null = null;
   #now = 0;
+  #classroom: unknown = null;
   /** The recording that is shown. */
   protected recorded = this.room.recording(this.room.id);
+
+  protected override query(): Query {
+    return { ...super.query(), classroom: 'deltas' };
+  }
 
   protected hello(): Hello {
     return { wire: WIRE_VERSION, role: 'screen' };
@@ -35,6 +43,12 @@ export class Screen extends Person {
       const { entries } = JSON.parse(text) as ServerPayload<'entries'>;
       promises.shown(this.recorded, entries);
       for (const entry of entries) this.#simulation?.apply(entry);
+    } else if (event === 'classroom') {
+      this.#classroom = JSON.parse(text);
+    } else if (event === 'classroom-delta') {
+      const { delta } = JSON.parse(text) as ServerPayload<'classroom-delta'>;
+      this.#classroom = patch(this.#classroom, delta);
+      v.parse(SERVER_EVENTS.classroom.schema, this.#classroom);
     } else if (event === 'clock') {
       const { now, digest } = JSON.parse(text) as ServerPayload<'clock'>;
       this.#show(now, this.#now);

@@ -43,7 +43,7 @@ export class Stranger {
   visit(): void {
     const { network, promises, chance } = this.#world;
     const { code = this.#room.code, hello, refusal } = pick(VISITS, chance);
-    const line = network.dial(code, hello, {
+    const line = network.dial({ room: code }, hello, {
       onConnect: () => refusal === null && line !== null && this.#speak(line),
       onRefused: (reason) => {
         // A class that cannot be opened at the moment tells nobody more than that, and one that has ended gets old.
@@ -79,6 +79,6 @@ export class Stranger {
 export function glance(code: string, { network, machine }: World): void {
   const nothing = () => undefined;
   const end = { onConnect: nothing, onRefused: nothing, onEvent: nothing, onClose: nothing };
-  const line = network.dial(code, { wire, role: 'screen' }, end);
+  const line = network.dial({ room: code }, { wire, role: 'screen' }, end);
   machine.at(1000, () => line?.break());
 }

@@ -65,11 +65,6 @@ export async function simulate(seed: number): Promise<Outcome> {
   }
   for (let trials = 1 + fate(3); trials > 0; trials--)
     machine.at(fate(TROUBLE_MS / 4), () => void school.tryOut());
-  // People who are away return during an outage. It ends in the calm, when no restart repairs what it left behind.
-  if (disk.troubles.habits.fills > 0) {
-    machine.at(TROUBLE_MS - 4000, () => school.dropOut(4000));
-    machine.at(TROUBLE_MS - 500, () => disk.troubles.block(5000));
-  }
   const presence = new PresenceCheck(machine, promises);
   machine.afterEach = () => {
     checkClasses(lives, disk, promises);
@@ -88,9 +83,19 @@ export async function simulate(seed: number): Promise<Outcome> {
     await machine.wait(10_000);
     // A class whose disk failed stands until the server is started again, as documented.
     lives.calmDown();
+    if (chanceOf(seed, 'outage')(2) === 0) await returnDuringOutage();
     await machine.wait(CALM_MS - 10_000);
     await school.probe();
     if (fate(4) === 0) promises.replay();
+  }
+
+  /** A last fault, which random ones rarely produce. No restart follows it, so none repairs what it leaves behind. */
+  async function returnDuringOutage(): Promise<void> {
+    await machine.wait(5000);
+    school.dropOut(4000);
+    await machine.wait(3500);
+    disk.troubles.block(4000);
+    await machine.wait(4000);
   }
 
   const deadline = TROUBLE_MS + 10 * CALM_MS;

@@ -8,25 +8,32 @@ type Figures = {
   readonly fps: number;
   /** The longest frame, milliseconds. */
   readonly slowest: number;
+  /** Virtual time per real time: below 1, the simulation cannot keep up. */
+  readonly pace: number;
 };
 
-const SIZES = [30, 300];
+const CLUSTERS = [
+  { system: 'etcd', nodes: 30 },
+  { system: 'last-write-wins', nodes: 300 },
+  { system: 'etcd', nodes: 300 },
+];
 
-/** The wall's stage for a partitioned etcd cluster that takes writes, simulated on the same page. */
+/** The wall's stage for a partitioned cluster that takes writes, simulated on the same page. */
 export const picture: Bench = {
   name: 'picture',
   text: 'The live stage in Chromium without a GPU',
   async run() {
     const figures = await onMeasuredPage<Figures>(async (measure) => {
       const measured = [];
-      for (const nodes of SIZES) measured.push(await measure(`nodes=${nodes}`));
+      for (const { system, nodes } of CLUSTERS)
+        measured.push(await measure(`system=${system}&nodes=${nodes}`));
       return measured;
     });
-    return figures.map(({ arrows, fps, slowest, cpuShare }, index): Row => ({
-      figure: `${SIZES[index]} nodes`,
+    return figures.map(({ arrows, fps, slowest, pace, cpuShare }, index): Row => ({
+      figure: `${CLUSTERS[index]?.system}, ${CLUSTERS[index]?.nodes} nodes`,
       value: Math.round(fps * 10) / 10,
       unit: 'frames/s',
-      note: `${Math.round(arrows)} arrows drawn, ${((cpuShare * 1000) / fps).toFixed(1)} ms of main-thread CPU per frame, longest frame ${Math.round(slowest)} ms`,
+      note: `${Math.round(arrows)} arrows drawn, ${((cpuShare * 1000) / fps).toFixed(1)} ms of main-thread CPU per frame, longest frame ${Math.round(slowest)} ms, simulated at ${pace.toFixed(2)} × real time`,
     }));
   },
 };

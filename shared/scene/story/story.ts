@@ -1,4 +1,4 @@
-import { equal } from '../../base/json.ts';
+import { canonical, equal } from '../../base/json.ts';
 import { wordOf, type MessageLabel } from '../../describe/messages/label.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { isAdministration, type NodeId } from '../../sim/operation.ts';
@@ -20,6 +20,9 @@ const ACTIVITY = { ms: 300, max: 8 };
 
 /** Live play is never further behind than this. Virtual milliseconds. */
 const LIVE_PAST_MS = 2500;
+
+/** The past pictures of each trace's latest live story. The next one, a moment later, needs mostly the same. */
+const livePictures = new WeakMap<Trace, ReadonlyMap<string, Scene>>();
 
 /** The story that ends in `scene`. `draw` pictures the same view of an earlier state. */
 export function storyOf(
@@ -56,9 +59,18 @@ export function storyOf(
   const passed =
     options.isLive === true ? moments.findLastIndex(({ at }) => at < simulation.now - LIVE_PAST_MS) : 0;
   const first = Math.max(0, Math.min(passed, moments.length - 2));
+  const look = canonical([options.view?.kind ?? null, options.labels]);
+  const known = options.isLive === true ? livePictures.get(trace) : undefined;
+  const pictures = new Map<string, Scene>();
+  if (options.isLive === true) livePictures.set(trace, pictures);
   const pictureAt = (moment: Moment): Scene => {
+    const key = `${moment.order} ${moment.at} ${look}`;
     const past = rewind(simulation, trace, moment);
-    return past === null ? scene : draw(past);
+    if (past === null) return scene;
+    const picture = known?.get(key) ?? draw(past);
+    // More can still happen at the present moment.
+    if (moment.at < simulation.now) pictures.set(key, picture);
+    return picture;
   };
   return {
     steps,

@@ -10,6 +10,8 @@ import type { MessageFate } from './model.ts';
 
 /** In a larger cluster, past states cost more than they show: its nodes are dots. */
 const SAMPLED_NODES_MAX = 40;
+/** There it also keeps only one in this many of the messages that no request caused: an election has n² of them. */
+const UNASKED_STRIDE = 17;
 /** Each list forgets its older half when it reaches this length. */
 const LIST_MAX = 6000;
 
@@ -78,6 +80,7 @@ export class Trace {
   /** The first event of each virtual millisecond. */
   readonly #instants: Moment[] = [];
   #order = 0;
+  #unasked = 0;
   #active: ActiveInput | null = null;
   #networkChange: Moment | null = null;
 
@@ -185,10 +188,12 @@ export class Trace {
     const id = idOf(flight);
     // The network has duplicated it.
     if (this.#underWay.has(id)) return;
-    const label = labelMessage(this.#simulation.header, body);
     const input = this.#inputAt(from, sent);
-    // A timer retries for the request that is open at its node.
     const open = this.#openRequests.get(from)?.at(-1);
+    const isUnasked = input.request === null && open === undefined;
+    if (!this.isSampled && isUnasked && this.#unasked++ % UNASKED_STRIDE !== 0) return;
+    const label = labelMessage(this.#simulation.header, body);
+    // A timer retries for the request that is open at its node.
     const isRetry = body.kind === 'request' || (label.role === 'query' && label.key === open?.key);
     const retried = isRetry ? open?.id : undefined;
     const message: TracedMessage = {

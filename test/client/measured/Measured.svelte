@@ -1,23 +1,25 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import LiveStage from '../../../client/src/diagrams/stage/live/LiveStage.svelte';
-  import { everyFrame, UPDATE_EVERY_MS } from '../../../client/src/ui/frames.ts';
+  import { everyFrame, UPDATE_EVERY_MS, WORK_MS } from '../../../client/src/ui/frames.ts';
   import type { Command } from '../../../shared/engine/command.ts';
   import { createSimulation } from '../../../shared/engine/engines.ts';
   import { Trace } from '../../../shared/scene/story/trace.ts';
   import { compileScript } from '../../../shared/simulate/compile.ts';
 
   /**
-   * The wall's stage for a partitioned etcd cluster, which is simulated on the same page and gets two writes a second.
+   * The wall's stage for a partitioned cluster, which is simulated on the same page and gets two writes a second.
    * `window.measure(ms)` counts frames.
    */
   const WRITE_EVERY_MS = 500;
   const ELECTED_BY_MS = 5000;
   const COLOURS = ['red', 'green', 'blue', 'gold'];
-  const count = Number(new URLSearchParams(location.search).get('nodes'));
+  const SLICE_MS = 4;
+  const query = new URLSearchParams(location.search);
+  const count = Number(query.get('nodes'));
   const nodes = Array.from({ length: count }, (_, i) => `n${i + 1}`);
   const groups = { A: nodes.slice(0, count * 0.4), B: nodes.slice(count * 0.4) };
-  const script = { seed: 1, system: 'etcd', nodes: count, groups, steps: [], until: 0 };
+  const script = { seed: 1, system: query.get('system') ?? '', nodes: count, groups, steps: [], until: 0 };
   const simulation = createSimulation(compileScript(script).header);
   const apply = (command: Command): void => {
     simulation.apply({ seq: simulation.seq + 1, at: simulation.now, command, ref: null });
@@ -27,7 +29,7 @@
   const trace = Trace.attach(simulation);
   let revision = $state(0);
 
-  type Measure = { fps: number; arrows: number; slowest: number };
+  type Measure = { fps: number; arrows: number; slowest: number; pace: number };
   type Measuring = { measure?: (ms: number) => Promise<Measure> };
 
   onMount(() => {
@@ -37,8 +39,11 @@
     return everyFrame((now) => {
       // The first frame may have begun before the component was mounted.
       const elapsed = Math.max(0, Math.floor(now - start));
-      simulation.advance(ELECTED_BY_MS + elapsed);
-      for (; writes * WRITE_EVERY_MS < elapsed; writes++) {
+      // As on the wall, a simulation that is too slow falls behind instead of holding up the frame.
+      const deadline = performance.now() + WORK_MS;
+      while (simulation.now < ELECTED_BY_MS + elapsed && performance.now() < deadline)
+        simulation.advance(simulation.now + SLICE_MS);
+      for (; writes * WRITE_EVERY_MS < simulation.now - ELECTED_BY_MS; writes++) {
         const value = COLOURS[writes % COLOURS.length] ?? '';
         apply({
           kind: 'operate',
@@ -53,6 +58,7 @@
   function countFrames(ms: number): Promise<Measure> {
     return new Promise((resolve) => {
       const start = performance.now();
+      const from = simulation.now;
       let [last, frames, slowest, arrows] = [start, 0, 0, 0];
       const stop = everyFrame((now) => {
         frames++;
@@ -61,7 +67,12 @@
         arrows += document.querySelectorAll('[data-trail]').length;
         if (now - start < ms) return;
         stop();
-        resolve({ fps: (frames * 1000) / (now - start), arrows: arrows / frames, slowest });
+        resolve({
+          fps: (frames * 1000) / (now - start),
+          arrows: arrows / frames,
+          slowest,
+          pace: (simulation.now - from) / (now - start),
+        });
       });
     });
   }

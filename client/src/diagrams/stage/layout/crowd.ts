@@ -64,6 +64,8 @@ export function arrangeCrowd(
     [...nodes].map(([node, { x, y }]) => [node, { x, y, width: diameter, height: diameter }]),
   );
   const rooms = new Map<string, Room>();
+  /** Other labels keep out of the strips even while those are empty, so that they never have to give way. */
+  const reserved: Box[] = [];
   const sizeOf = (key: string): Size => sizes.get(key) ?? NO_SIZE;
   const put = (key: string, room: Box): void => {
     const { width, height } = sizeOf(key);
@@ -72,7 +74,7 @@ export function arrangeCrowd(
     boxes.set(key, { x: room.x, y: room.y, width: width * zoom, height: height * zoom });
   };
   const putIfClear = (key: string, options: readonly Box[]): boolean => {
-    const taken = [...boxes.values()];
+    const taken = [...boxes.values(), ...reserved];
     const box = options.find((option) => taken.every((other) => overlap(option, other) < 0.05));
     if (box !== undefined) boxes.set(key, box);
     return box !== undefined;
@@ -87,6 +89,7 @@ export function arrangeCrowd(
       sizeOf(title),
       ground.x > bounds.x + 1,
     );
+    reserved.push(strips.values, strips.clients);
     if (sizes.has(title)) boxes.set(title, strips.title);
 
     const placeOf = (side: Elements['sides'][number]): number =>
@@ -159,7 +162,7 @@ const hasAnomaly = ({ requests }: Client): boolean => requests.some(({ anomaly }
 /** Places for a link's label, the best first. Messages stop in the middle of a partition, so its label goes to an end. */
 export function linkLabelSpots(link: SceneLink, borders: readonly Border[], bounds: Box, size: Size): Box[] {
   const border = borders.find((other) => other.link.from === link.from && other.link.to === link.to);
-  const spots = [0.5, 0.85, 0.15, 1, 0].flatMap((share) =>
+  const spots = [0.5, 0.76, 0.24, 1, 0].flatMap((share) =>
     (border?.segments ?? []).map((ends) => between(...ends, share)),
   );
   const costOf = (spot: Point): number => (spot.y - spot.x) / 100 - distance(spot, bounds);

@@ -11,10 +11,11 @@
     pointAt,
     reach,
     svgPoints,
+    type Path,
     type Point,
   } from '../layout/geometry.ts';
   import { HOP_MS, isInFlight, progressOf } from '../motion/choreograph.ts';
-  import { trailAt } from '../motion/frame.ts';
+  import { trailAt, type TrailFrame } from '../motion/frame.ts';
   import type { Playhead } from '../motion/playhead.svelte.ts';
   import SceneIcon from '../parts/SceneIcon.svelte';
   import { TONE_COLOURS } from '../parts/tones.ts';
@@ -30,8 +31,11 @@
   };
   const { elements, layout, playhead }: Props = $props();
 
+  type Stop = 'waiting' | 'refused';
+  type DrawnTrail = TrailFrame & { trail: Trail; path: Path; stop: Stop | undefined; colour: string };
+
   const HEAD = { length: 0.6, width: 0.33 };
-  const STOP_ICONS: Readonly<Record<string, 'waiting' | 'refused' | undefined>> = {
+  const STOP_ICONS: Readonly<Record<string, Stop | undefined>> = {
     queued: 'waiting',
     blocked: 'refused',
     lost: 'refused',
@@ -42,19 +46,21 @@
   const MARK_GAP = 1.1;
 
   const isCrowd = $derived(layout.detail !== 'card');
+  /** A trail that has come to rest stays the same object, so that frames do not draw it again. */
+  const resting = $derived(
+    elements.trails.map((trail) => ({
+      trail,
+      from: Math.max(...trail.steps.map(({ id }) => playhead.schedule.spans.get(id)?.end ?? -Infinity)),
+      frame: frameOf(trail, Infinity),
+    })),
+  );
   const trails = $derived(
-    elements.trails.flatMap((trail) => {
-      const route = layout.routes.get(trail.key);
-      if (route === undefined) return [];
-      const frame = trailAt(trail, route.stop, playhead.schedule, playhead.time);
-      if (isCrowd && frame.moving.length === 0 && isAcknowledgement(trail)) return [];
-      const isResumed = frame.moving.some(({ step }) => step.kind === 'message' && step.isResumed);
-      const stop = frame.ended?.kind === 'message' && !isResumed ? STOP_ICONS[frame.ended.fate] : undefined;
-      return [{ trail, path: route.path, ...frame, stop, colour: colourOf(trail) }];
-    }),
+    resting.flatMap(({ trail, from, frame }) =>
+      playhead.time >= from ? frame : frameOf(trail, playhead.time),
+    ),
   );
   const marks = $derived.by(() => {
-    const kept: { key: string; stop: 'waiting' | 'refused'; point: Point }[] = [];
+    const kept: { key: string; stop: Stop; point: Point }[] = [];
     for (const { trail, path, drawn, stop } of trails) {
       if (stop === undefined) continue;
       const point = pointAt(path, drawn);
@@ -85,6 +91,16 @@
       ];
     });
   });
+
+  function frameOf(trail: Trail, time: number): DrawnTrail[] {
+    const route = layout.routes.get(trail.key);
+    if (route === undefined) return [];
+    const frame = trailAt(trail, route.stop, playhead.schedule, time);
+    if (isCrowd && frame.moving.length === 0 && isAcknowledgement(trail)) return [];
+    const isResumed = frame.moving.some(({ step }) => step.kind === 'message' && step.isResumed);
+    const stop = frame.ended?.kind === 'message' && !isResumed ? STOP_ICONS[frame.ended.fate] : undefined;
+    return [{ trail, path: route.path, ...frame, stop, colour: colourOf(trail) }];
+  }
 
   function colourOf({ request, from, labels: [first] }: Trail): string {
     if (first !== undefined) return messageColour(first.message);

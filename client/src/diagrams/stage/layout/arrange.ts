@@ -70,7 +70,7 @@ class Arrangement {
   readonly #bounds: Box;
   readonly #boxes = new Map<string, Box>();
   readonly #routes = new Map<string, { path: Path; stop: number }>();
-  /** Boxes that nothing may cover. Dots are not among them. */
+  /** Boxes that nothing may cover. */
   readonly #solids: Box[] = [];
   /** Points that are better left uncovered, with what it costs to cover one. */
   #lines: (Point & { readonly cost: number })[] = [];
@@ -149,31 +149,23 @@ class Arrangement {
         const count = Math.ceil(distance(from, to));
         return Array.from({ length: count }, (_, i) => ({ ...between(from, to, i / count), cost: 1.5 }));
       });
-    const dots = this.#positions.detail === 'dot' ? [...this.#positions.nodes.values()] : [];
     const inSets = this.#elements.sets.flatMap(({ nodes }) => {
       const points = nodes.flatMap((node) => this.#positions.nodes.get(node) ?? []);
       return points.flatMap((point) =>
         [0.5, 1].map((share) => ({ ...between(point, centreOf(points), share), cost: 3 })),
       );
     });
-    return [...onBorders, ...inSets, ...dots.map((dot) => ({ ...dot, cost: 0.5 }))];
+    return [...onBorders, ...inSets];
   }
 
   #placeNode(node: NodeId, point: Point): void {
-    const { detail, diameter } = this.#positions;
-    if (detail === 'card') {
-      const size = this.#sizes.get(node) ?? NO_SIZE;
-      const ground = this.#groundAt(node);
-      const box = fitInto(grown(ground, -0.15), point, size);
-      // Arrows need some room between two cards.
-      if (this.#covered(grown(box, 0.5)) > OVERLAP_MIN || size.height > ground.height + 1)
-        this.isCrowded = true;
-      this.#put(node, box);
-      return;
-    }
-    const box = { ...point, width: diameter, height: diameter };
-    this.#boxes.set(node, box);
-    if (detail === 'disc') this.#solids.push(box);
+    const size = this.#sizes.get(node) ?? NO_SIZE;
+    const ground = this.#groundAt(node);
+    const box = fitInto(grown(ground, -0.15), point, size);
+    // Arrows need some room between two cards.
+    if (this.#covered(grown(box, 0.5)) > OVERLAP_MIN || size.height > ground.height + 1)
+      this.isCrowded = true;
+    this.#put(node, box);
   }
 
   #placeClient(key: string, node: NodeId): void {
@@ -211,9 +203,9 @@ class Arrangement {
   #route(trail: Trail): void {
     const [from, to] = [this.#boxes.get(trail.from), this.#boxes.get(trail.to)];
     if (from === undefined || to === undefined) return;
-    const { detail, nodes } = this.#positions;
+    const { nodes } = this.#positions;
     const isClient = !nodes.has(trail.from) || !nodes.has(trail.to);
-    const obstacles = isClient || detail !== 'card' ? [] : this.#solids;
+    const obstacles = isClient ? [] : this.#solids;
     const path = routeBetween(
       from,
       to,
@@ -297,7 +289,7 @@ class Arrangement {
         const route = this.#routes.get(trail.key);
         const isRepeat = named.has(label.family);
         if (route === undefined || this.#boxes.has(label.key)) continue;
-        if (isRepeat && (!isLastChance || this.#positions.detail !== 'card')) continue;
+        if (isRepeat && !isLastChance) continue;
         const size = this.#sizes.get(label.key) ?? NO_SIZE;
         const { right } = heading(pointAt(route.path, 0), pointAt(route.path, 1));
         const aside = reach({ x: 0, y: 0, ...size }, { x: 0, y: 0 }, right) - 0.15;
@@ -325,7 +317,7 @@ class Arrangement {
           this.#covered(box) < OVERLAP_MIN &&
           (!isRepeat || (options.indexOf(box) < spots.length / 3 && this.#hidden(box) < 3));
         if (!isClear && (isRepeat || !isLastChance)) continue;
-        if (this.#covered(box) > 1 && this.#positions.detail === 'card') this.isCrowded = true;
+        if (this.#covered(box) > 1) this.isCrowded = true;
         named.add(label.family);
         this.#put(label.key, box);
       }
@@ -345,7 +337,7 @@ class Arrangement {
     );
     const isClear = this.#covered(box) <= OVERLAP_MIN;
     if (isClear || isEssential) this.#put(key, box);
-    if (!isClear && isEssential && this.#positions.detail === 'card') this.isCrowded = true;
+    if (!isClear && isEssential) this.isCrowded = true;
     return box;
   }
 

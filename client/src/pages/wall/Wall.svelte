@@ -66,7 +66,17 @@
           ? { word: words.paused, text: words.pausedText }
           : null}
   />
-  <main><LivePicture {live} {view} /></main>
+  <main>
+    <LivePicture {live} {view} />
+    <!-- The headline has room for one side's reason. Screen readers get them all. -->
+    {#if sides.length > 1}
+      <ul class="unseen">
+        {#each sides as side (side.nodes[0])}
+          <li>{sideName(side, groups ?? [], sides)}: {side.text}</li>
+        {/each}
+      </ul>
+    {/if}
+  </main>
   <footer>
     {#if !lesson.ended && !isSolo}<JoinStrip {code} {url} {address} {isNew} />{/if}
     <div class="keys">

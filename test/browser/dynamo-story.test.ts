@@ -98,7 +98,7 @@ describe('Dynamo: both sides fill the cart', () => {
     await replay.getByRole('slider').first().waitFor();
     await replay.keyboard.press('End');
     await replay.getByRole('radio', { name: 'Operations' }).check();
-    await replay.getByText(/bread/).first().waitFor();
+    await replay.getByRole('region', { name: 'Operations' }).getByText(/bread/).first().waitFor();
     await expectAccessible(replay);
   });
 

@@ -102,13 +102,17 @@ export function playRun(plan: LessonPlan, run: string, engine: number, stills: D
   const simulation = createSimulation({ ...header, engine });
   const trace = pictured.length === 0 || stills.length === 0 ? null : Trace.attach(simulation);
   const observation = new Observation();
-  const earlier: Scene[] = [];
+  const scenes: { readonly scene: Scene; readonly until: number }[] = [];
   function capture(now: number): void {
     for (const { slide, at, still, place } of pictured) {
       if (at !== now || still === undefined) continue;
+      // A slide that plays a part of the run again marks the changes since that part began.
+      const isReplay = slide.spec.kind === 'recap' || slide.spec.kind === 'summary';
+      const start = isReplay ? slide.picture.since : now;
+      const earlier = scenes.filter(({ until }) => until <= start).map(({ scene }) => scene);
       const scene = sceneOf(simulation, { ...pictureOptions(plan, slide, run), earlier }, trace);
       still.scenes.set(run, scene);
-      if (slide.spec.kind === 'scene') earlier.push(scene);
+      if (slide.spec.kind === 'scene') scenes.push({ scene, until: now });
       if (slide.spec.kind === 'compare' || !('when' in slide.spec) || slide.spec.when === undefined) continue;
       const { when } = slide.spec;
       markPlace(place);

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { rehearse } from '../../shared/teaching/rehearsal.ts';
 import { check } from '../lessons/support.ts';
 import { STAGED } from './example.ts';
 import { VirtualClass } from './virtual-class.ts';
@@ -102,6 +103,16 @@ test('the closing question, its answer and the summary have pictures', async () 
   const summary = await next(room);
   expect(summary.takeaway).toBe('A copy can be out of date.');
   expect(nodesIn(summary.scene)).toHaveLength(3);
+});
+
+test('a summary that replays a scene marks the same changes as the scene', () => {
+  const { plan } = check({ ...IN_BEATS, summary: { from: 1500, until: 3000 } });
+  const { stills } = rehearse(plan);
+  const holdingsAt = (index: number) =>
+    nodesIn(stills.at(index).scenes.get('main')).map(({ holdings }) => holdings);
+  const scene = holdingsAt(plan.slides.findIndex(({ spec }) => spec.id === 'cut'));
+  expect(scene.flat().map(({ was }) => was)).toEqual([null, 'red', 'red']);
+  expect(holdingsAt(-1)).toEqual(scene);
 });
 
 test('playing a slide again reaches the wall, and changes nothing else', async () => {

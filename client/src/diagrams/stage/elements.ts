@@ -67,7 +67,7 @@ export type TrailLabel = {
   readonly order: number | null;
 };
 
-type MessageStep = Extract<StoryStep, { kind: 'message' }>;
+export type MessageStep = Extract<StoryStep, { kind: 'message' }>;
 
 /** `hasCards`: otherwise the nodes are too small for values, and each side names them. */
 export function elementsOf(scene: Scene, hasCards: boolean): Elements {
@@ -153,11 +153,15 @@ function brief(request: SceneRequest): SceneRequest {
   return { ...request, order: null, notes: [], meter: null };
 }
 
+/** Equal for messages with the same label. */
+export function textOf({ word, values }: MessageStep): string {
+  return canonical([word, values.map(({ text }) => text)]);
+}
+
 function messageTrails(messages: readonly MessageStep[], hasCards: boolean): Trail[] {
   const isStopped = ({ id, fate }: MessageStep): boolean =>
     ['queued', 'blocked', 'lost'].includes(fate) && !messages.some((other) => other.id === `${id} resumed`);
   const keyOf = (message: MessageStep): string => `${message.from}>${message.to} ${isStopped(message)}`;
-  const textOf = ({ word, values }: MessageStep): string => canonical([word, values.map(({ text }) => text)]);
   const familyOf = (message: MessageStep): string =>
     `${textOf(message)} ${message.role === 'ack' || message.role === 'refusal' ? message.to : message.from} ${message.start}`;
   const trails = [...new Set(messages.map(keyOf))].map((key) => {

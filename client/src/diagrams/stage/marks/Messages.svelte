@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isAcknowledgement, type Elements, type Trail } from '../elements.ts';
+  import { isAcknowledgement, textOf, type Elements, type MessageStep, type Trail } from '../elements.ts';
   import type { Layout } from '../layout/arrange.ts';
   import {
     between,
@@ -32,6 +32,7 @@
   const { elements, layout, playhead }: Props = $props();
 
   type Stop = 'waiting' | 'refused';
+  type Token = { readonly message: MessageStep; readonly share: number };
   type DrawnTrail = TrailFrame & { trail: Trail; path: Path; stop: Stop | undefined; colour: string };
 
   const HEAD = { length: 0.6, width: 0.33 };
@@ -102,6 +103,18 @@
     return [{ trail, path: route.path, ...frame, stop, colour: colourOf(trail) }];
   }
 
+  /** The labels that move along a trail, by their text. Retries share one, or they would look like new messages. */
+  function tokensOf({ labels }: Trail, moving: TrailFrame['moving']): ReadonlyMap<string, Token> {
+    const hasRoom = labels.some(({ key }) => layout.boxes.has(key));
+    const tokens = moving.flatMap(({ step, share }): Token[] =>
+      step.kind === 'message' && (hasRoom || (!isCrowd && step.values.every(({ items }) => items === null)))
+        ? [{ message: step, share }]
+        : [],
+    );
+    // Of equal ones, the furthest stays.
+    return new Map(tokens.sort((a, b) => a.share - b.share).map((token) => [textOf(token.message), token]));
+  }
+
   function colourOf({ request, from, labels: [first] }: Trail): string {
     if (first !== undefined) return messageColour(first.message);
     return request !== null && layout.nodes.has(from)
@@ -146,15 +159,15 @@
   {/each}
 </svg>
 {#each trails as { trail, path, moving } (trail.key)}
+  {@const tokens = tokensOf(trail, moving)}
   {#each trail.labels as { key, message, order } (key)}
-    <Placed {key} {layout} isShown={progressOf(playhead.schedule, message.id, playhead.time) === 1}>
+    {@const hasArrived = progressOf(playhead.schedule, message.id, playhead.time) === 1}
+    <Placed {key} {layout} isShown={hasArrived && !tokens.has(textOf(message))}>
       <MessageLabel {message} {order} />
     </Placed>
   {/each}
-  {#each moving as { step, share } (step.id)}
-    {#if step.kind === 'message' && ((!isCrowd && step.values.every(({ items }) => items === null)) || trail.labels.some( ({ key }) => layout.boxes.has(key) ))}
-      <div class="token" style:translate={at(pointAt(path, share))}><MessageLabel message={step} /></div>
-    {/if}
+  {#each tokens as [text, { message, share }] (text)}
+    <div class="token" style:translate={at(pointAt(path, share))}><MessageLabel {message} /></div>
   {/each}
 {/each}
 {#each marks as { key, stop, point } (key)}

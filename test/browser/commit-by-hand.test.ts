@@ -69,11 +69,15 @@ test('two students play two-phase commit to the summary, and one guesses wrong',
   await next('Next step');
   await wall.getByText('Total 750, should be 500').waitFor();
 
+  await next('Next step');
+  await wall.getByText('Boris pays, and Cleo gets nothing.').waitFor();
   await next('compare the runs');
   await next('show the answer');
+  await next('name it');
   await next('ask the question');
   await vote('Abort at once');
   await next('Close the vote');
+  await next('Next step');
   await next('summary');
   await wall.getByText('Right on a new case').waitFor();
   expect(room.errors).toEqual([]);

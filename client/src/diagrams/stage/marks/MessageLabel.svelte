@@ -44,6 +44,8 @@
   }
   .word {
     padding: 0 0.35em;
+    /* Some values' colours, such as gold, are too light for text. */
+    color: var(--ink);
     white-space: nowrap;
   }
   .tick {

@@ -147,7 +147,7 @@ describe('who can write', () => {
     expect(said(played)).toBe('Everybody can write.');
     played.cut();
     expect(said(played)).toBe('B can write. A cannot.');
-    expect(standing(played)).toMatchObject({ sign: 'cut', tone: 'info', term: '' });
+    expect(standing(played)).toMatchObject({ sign: 'cut', tone: 'info', term: 'NO QUORUM' });
     expect(standing(played).why).toMatch(/^A: 2 of 5 nodes: no majority/);
     played.heal();
     expect(said(played)).toBe('Everybody can write.');

@@ -18,7 +18,7 @@ export type WriteAvailability = {
   /** The sign beside it. */
   readonly sign: Headline | 'cut';
   readonly tone: Tone;
-  /** The field's word for it, to be learnt in passing; empty while the sides differ, each has its own in the picture. */
+  /** The field's word for it, to be learnt in passing; while the sides differ, that of the one that `why` is about. */
   readonly term: string;
   readonly why: string;
 };
@@ -94,7 +94,8 @@ export function writeAvailabilityOf(
   });
   const worst = sidesThat(present.at(-1) ?? 'cannot')[0];
   const why = worst === undefined ? '' : `${sideName(worst, groups, sides)}: ${firstOf(worst.text)}`;
-  return { parts, sign: 'cut', tone: 'info', term: '', why };
+  const term = worst === undefined || worst.isStranded ? '' : clusterWords.headline[worst.state];
+  return { parts, sign: 'cut', tone: 'info', term, why };
 }
 
 /** Who is meant where there is one side: everybody, or all but those whose nodes are down. */

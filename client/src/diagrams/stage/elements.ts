@@ -67,7 +67,7 @@ export type TrailLabel = {
   readonly order: number | null;
 };
 
-export type MessageStep = Extract<StoryStep, { kind: 'message' }>;
+type MessageStep = Extract<StoryStep, { kind: 'message' }>;
 
 /** `hasCards`: otherwise the nodes are too small for values, and each side names them. */
 export function elementsOf(scene: Scene, hasCards: boolean): Elements {
@@ -154,7 +154,7 @@ function brief(request: SceneRequest): SceneRequest {
 }
 
 /** Equal for messages with the same label. */
-export function textOf({ word, values }: MessageStep): string {
+export function textOf({ word, values }: StoryMessage): string {
   return canonical([word, values.map(({ text }) => text)]);
 }
 

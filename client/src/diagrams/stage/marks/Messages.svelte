@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { isAcknowledgement, textOf, type Elements, type MessageStep, type Trail } from '../elements.ts';
+  import type { StoryMessage } from '../../../../../shared/scene/story/model.ts';
+  import { isAcknowledgement, textOf, type Elements, type Trail } from '../elements.ts';
   import type { Layout } from '../layout/arrange.ts';
   import {
     between,
@@ -32,7 +33,7 @@
   const { elements, layout, playhead }: Props = $props();
 
   type Stop = 'waiting' | 'refused';
-  type Token = { readonly message: MessageStep; readonly share: number };
+  type Token = { readonly message: StoryMessage; readonly share: number };
   type DrawnTrail = TrailFrame & { trail: Trail; path: Path; stop: Stop | undefined; colour: string };
 
   const HEAD = { length: 0.6, width: 0.33 };

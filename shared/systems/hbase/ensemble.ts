@@ -46,6 +46,7 @@ export function stepEnsemble(ctx: StepContext, input: Input<EnsembleShape>): voi
         if (output.mark.name !== 'leader' && output.mark.name !== 'commit') ctx.outputs.push(output);
         break;
       case 'close':
+      case 'pipe':
       case 'halt':
         ctx.outputs.push(output);
         break;

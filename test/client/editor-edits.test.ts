@@ -25,14 +25,14 @@ describe('a problem is shown where it is', () => {
     ['choices', (l) => edits.removeChoice(l, 3), 'none of them comes true'],
     ['script.steps[5]', (l) => edits.setNodeCount(l, 4), 'Step 6 (node): there is no node n5'],
     [
-      'slides[1]',
+      'slides[0]',
       (l) => Object.assign(l.script.steps[0], { value: 'gold' }),
-      'Slide 2: its outcome is not true',
+      'Slide 1: its outcome is not true',
     ],
     [
       'slides[1]',
       (l) => Object.assign(l.slides?.[1] ?? {}, { until: 2500 }),
-      'must be after 3 s and at most 33 s, not 2.5 s',
+      'must be after 3.001 s and at most 33 s, not 2.5 s',
     ],
     ['slides[3]', (l) => (edits.slideWords(l, 'green').caption = ''), 'Slide 4 (caption): this is empty'],
     ['script.until', (l) => (l.script.until = 4_000_000), 'more than the limit'],
@@ -67,7 +67,10 @@ test.each<[string, (lesson: Lesson) => unknown]>([
   ['a comparison run', (l) => edits.addRun(l, 'single-copy', 'One copy')],
   [
     'a setting beside a run of another system',
-    (l) => [(l.runs = { one: { system: 'single-copy' } }), edits.setSettings(l, { clock: 'hybrid' })],
+    (l) => [
+      (l.runs = { ...l.runs, one: { system: 'single-copy' } }),
+      edits.setSettings(l, { clock: 'hybrid' }),
+    ],
   ],
   ['a step after the end', (l) => edits.setStep(l, 8, { at: 40_000, do: 'read', node: 'n4', key: 'colour' })],
   ['another node', (l) => edits.setNodeCount(l, 6)],

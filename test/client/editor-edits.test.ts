@@ -25,9 +25,9 @@ describe('a problem is shown where it is', () => {
     ['choices', (l) => edits.removeChoice(l, 3), 'none of them comes true'],
     ['script.steps[5]', (l) => edits.setNodeCount(l, 4), 'Step 6 (node): there is no node n5'],
     [
-      'slides[0]',
-      (l) => Object.assign(l.script.steps[0], { value: 'gold' }),
-      'Slide 1: its outcome is not true',
+      'slides[1]',
+      (l) => Object.assign(l.slides?.[1] ?? {}, { when: { held: 'colour', is: 'green' } }),
+      'Slide 2: its outcome is not true',
     ],
     [
       'slides[1]',

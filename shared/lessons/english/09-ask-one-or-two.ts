@@ -23,8 +23,7 @@ export const askOneOrTwo: LessonWords = {
       say: 'In Cassandra, every request says how many copies must answer. We will see what that number buys.',
     },
     red: {
-      caption:
-        'Three nodes keep a copy each (N = 3). A write goes to all, and succeeds once two have it (W = 2).',
+      caption: 'Three nodes keep a copy each (N = 3). A write goes to all three, and waits for two (W = 2).',
       say: 'The write is sent to all three, but the writer waits for only two. So one copy may lag behind.',
       cards: { n2: { button: 'Write red', prompt: 'Store the first value. Two copies must confirm it.' } },
     },

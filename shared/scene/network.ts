@@ -12,6 +12,8 @@ const words = sceneWords.link;
 
 /** The links between blocks grow with the square of their number. */
 const BLOCKS_MAX = 10;
+/** Where a large cluster has too many blocks to show, such as in a ring, a few stand for them all. */
+const SAMPLE_BLOCKS = 5;
 /** In a larger cluster, nodes are compared by their links to a sample of this size. */
 const PROBES_MAX = 16;
 
@@ -55,7 +57,7 @@ export class SceneNetwork {
   }
 
   /** Splits blocks until the nodes of each have the same links. What does not fit is returned as `rest`. */
-  split(blocks: readonly Block[]): { blocks: Block[]; rest: NodeId[] } {
+  split(blocks: readonly Block[], limit = BLOCKS_MAX): { blocks: Block[]; rest: NodeId[] } {
     if (this.#subject.simulation.world.faults.length === 0 && this.#plannedCuts.size === 0)
       return { blocks: [...blocks], rest: [] };
     const all = blocks.flatMap(({ nodes }) => nodes);
@@ -65,7 +67,7 @@ export class SceneNetwork {
     const rest: NodeId[] = [];
     for (const [i, { name, nodes }] of blocks.entries()) {
       const own: NodeId[][] = [];
-      const room = BLOCKS_MAX - parts.length - (blocks.length - 1 - i);
+      const room = limit - parts.length - (blocks.length - 1 - i);
       for (const node of nodes) {
         const part = own.find(([first = node]) => this.#areAlike(first, node, probes));
         if (part !== undefined) part.push(node);
@@ -74,6 +76,8 @@ export class SceneNetwork {
       }
       parts.push(...own.map((part) => ({ name, nodes: part })));
     }
+    const sample = Math.max(SAMPLE_BLOCKS, blocks.length);
+    if (rest.length > 0 && all.length > PROBES_MAX && limit > sample) return this.split(blocks, sample);
     return { blocks: parts, rest };
   }
 

@@ -148,8 +148,10 @@ test('a full Redis takes no commands, and the class goes on by itself when there
 
 test('a Redis that is nearly full takes no new class, and has room for those that go on', async () => {
   const { redis, app, write, kept } = await start();
+  // Client buffers come and go by several per cent of an empty Redis. Beside 32 MB, they do not count.
+  await redis.send(['SETRANGE', 'ballast', String(32 * 1024 * 1024), 'x']);
   const used = Number(/^used_memory:(\d+)/m.exec(String(await redis.send(['INFO', 'memory'])))?.[1]);
-  await redis.send(['CONFIG', 'SET', 'maxmemory', String(Math.floor(used * 1.2))]);
+  await redis.send(['CONFIG', 'SET', 'maxmemory', String(Math.floor(used * 1.15))]);
   await expect(openClass(app.url)).rejects.toThrow(/Redis has used \d\d % of its maxmemory/);
   await write(5);
   await redis.send(['CONFIG', 'SET', 'maxmemory', String(used * 2)]);

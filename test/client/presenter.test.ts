@@ -157,14 +157,44 @@ describe('Next and Back', () => {
     await key('ArrowRight', { repeat: true });
     await key('ArrowLeft', { altKey: true });
     // A clicker's blank-screen key, and the fault shortcuts of the full console.
-    for (const name of ['.', ' ', 'c', 'h']) await key(name);
+    for (const name of ['.', 'c', 'h']) await key(name);
     expect(await fireEvent.keyDown(button('Next step'), { key: 'Enter', repeat: true })).toBe(false);
     const field = document.body.appendChild(document.createElement('input'));
     await fireEvent.keyDown(field, { key: 'ArrowRight' });
     field.remove();
     await press('Menu');
+    await key('ArrowDown');
+    await press('End class', dialog());
     await key('PageDown');
     expect(connection.asked).toHaveLength(6);
+  });
+
+  test.each([
+    ['<select></select>', ['PageDown']],
+    ['<input type="radio">', ['PageDown']],
+    ['<button></button>', ['PageDown', 'ArrowRight', 'ArrowDown']],
+    ['<div data-scrolls></div>', ['PageDown', 'ArrowRight', ' ']],
+  ])('%s keeps its own keys only when it was reached by Tab', async (html, movingAfterTab) => {
+    const keys = ['PageDown', 'ArrowRight', 'ArrowDown', ' '];
+    const parent = document.body.appendChild(document.createElement('div'));
+    parent.innerHTML = html;
+    const control = parent.children[0]!;
+    async function movingKeys(): Promise<string[]> {
+      const moving: string[] = [];
+      for (const name of keys) {
+        const before = sent().length;
+        const isLeftToControl = await fireEvent.keyDown(control, { key: name });
+        expect(sent().length - before).toBe(isLeftToControl ? 0 : 1);
+        if (!isLeftToControl) moving.push(name);
+        await acknowledge();
+      }
+      return moving;
+    }
+    await fireEvent.pointerDown(control);
+    expect(await movingKeys()).toEqual(keys);
+    await key('Tab');
+    expect(await movingKeys()).toEqual(movingAfterTab);
+    parent.remove();
   });
 
   test('R or a button plays a picture again, and Next does not wait for it', async () => {

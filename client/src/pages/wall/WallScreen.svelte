@@ -11,6 +11,7 @@
   import SlideView from '../../features/slides/SlideView.svelte';
   import Button from '../../ui/Button.svelte';
   import { pathOf } from '../../ui/router.ts';
+  import { isSolo } from '../../ui/site.ts';
   import { theme } from '../../ui/theme.svelte.ts';
   import { ScreenWakeLock } from '../../ui/wake-lock.svelte.ts';
   import { fetchActs } from '../../net/acts.ts';
@@ -26,6 +27,7 @@
   import { withStranded } from './stranded.ts';
   import { Wall as WallState } from './wall-state.svelte.ts';
   import Wall from './Wall.svelte';
+  import WallClicker from './WallClicker.svelte';
 
   /** `/screen/CODE`: what the class sees. No controls, nothing private. Keys: J join card, F full screen. */
   let { code }: { readonly code: string } = $props();
@@ -114,6 +116,7 @@
 
 <svelte:head><title>{words.title(shown)}</title></svelte:head>
 <svelte:window onkeydown={(event) => wall?.onKey(event)} onpointermove={() => wall?.onPointer()} />
+{#if room !== null && !isSolo}<WallClicker code={room} hasLesson={slide !== null} />{/if}
 
 <!-- Live text would be left behind by a browser that translates the page; the parts that follow say so themselves. -->
 <div class={['screen', { still: wall?.cursorHidden, one: wall?.view === 'one' }]} translate="no">

@@ -6,6 +6,7 @@ import { ClassroomState } from '../../live/classroom.svelte.ts';
 import type { ConnectionState } from '../../live/connection.svelte.ts';
 import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
 import { openConnection } from '../../net/connection.ts';
+import { toggleFullScreen } from '../../ui/full-screen.ts';
 import { isSolo } from '../../ui/site.ts';
 import { Sight } from './sight.svelte.ts';
 
@@ -175,14 +176,4 @@ export class Wall {
 /** Of two recordings of a classroom, whether the first is of an earlier act. */
 function isEarlier(one: string, other: string | undefined): boolean {
   return other !== undefined && locationOf(one).act < locationOf(other).act;
-}
-
-/** Browsers refuse full screen for reasons of their own; the wall is as good without. */
-async function toggleFullScreen(): Promise<void> {
-  try {
-    if (document.fullscreenElement === null) await document.documentElement.requestFullscreen();
-    else await document.exitFullscreen();
-  } catch {
-    return;
-  }
 }

@@ -85,6 +85,7 @@ export const wallWords = {
   waiting: 'Waiting for the classroom…',
   offline: 'Connection lost. This is not part of the exercise. Reconnecting…',
   instructorAway: 'The instructor’s console is reconnecting. The class is still running.',
+  noConsole: 'To use the clicker, open the console in this browser, or click the console’s window.',
   notFound: 'There is no classroom with this code.',
   failed: (why: string): string => `Couldn’t show this classroom: ${why}`,
 } as const;

@@ -25,8 +25,6 @@
   async function setLimit(select: HTMLSelectElement): Promise<void> {
     const isSet = await cues.decisionLimit(select.value === '' ? null : Number(select.value));
     if (!isSet) select.value = String(deciding?.seconds ?? '');
-    // Otherwise the arrow keys and the clicker would keep changing the limit.
-    select.blur();
   }
 </script>
 

@@ -32,7 +32,7 @@
   title={t.menu.lessonMenu}
   bind:open={() => classroom.overlay === 'menu', (open: boolean) => classroom.setOverlay('menu', open)}
 >
-  <div>
+  <div data-clicker-closes>
     <Button onclick={() => leave('restart')}>{t.menu.restart}</Button>
     {@render opens('lessons', t.menu.another)}
     <Button onclick={() => leave('free-play')}>{t.menu.freePlay}</Button>

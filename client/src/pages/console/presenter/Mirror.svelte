@@ -2,6 +2,7 @@
   import { onMount } from 'svelte';
   import { removeKeyFromAddress } from '../../../net/instructor-key.ts';
   import Button from '../../../ui/Button.svelte';
+  import { toggleFullScreen } from '../../../ui/full-screen.ts';
   import { theme } from '../../../ui/theme.svelte.ts';
   import StepButtons from './StepButtons.svelte';
   import WallView from './WallView.svelte';
@@ -18,11 +19,6 @@
     if (theme.choice === 'auto') document.documentElement.dataset.theme = 'light';
     return () => (document.documentElement.dataset.theme = theme.shown);
   });
-
-  async function toggleFullScreen(): Promise<void> {
-    if (document.fullscreenElement === null) await document.documentElement.requestFullscreen();
-    else await document.exitFullscreen();
-  }
 </script>
 
 <div class="mirror">

@@ -1,33 +1,58 @@
+import { clickerMoveOf, type ClickerMove } from '../../../features/slides/clicker.ts';
 import type { LessonControls } from './lesson-controls.svelte.ts';
 
-/** Clickers send PageDown and PageUp, or one pair of arrow keys. */
-const MOVES: Readonly<Record<string, 'next' | 'back' | 'playAgain' | undefined>> = {
-  PageDown: 'next',
-  PageUp: 'back',
-  ArrowRight: 'next',
-  ArrowLeft: 'back',
-  ArrowDown: 'next',
-  ArrowUp: 'back',
-  r: 'playAgain',
-  R: 'playAgain',
-};
-const FIELDS = 'input, textarea, select, [contenteditable]';
+const TEXT_FIELDS =
+  'input:not([type=checkbox], [type=radio], [type=range], [type=button]), textarea, [contenteditable]';
+/** Controls whose value the arrow keys change. */
+const PICKERS = 'select, input, [role=tab], [role=slider]';
+const PRESSABLE = 'button, a[href], summary, select, input, [role=button], [role=tab]';
 
-/** Navigates the lesson by keyboard or clicker. Up and Down still scroll the page or a `data-scrolls` element. */
+/** A control keeps the focus after a click, but only somebody who reached it by Tab means to operate it by keyboard. */
+let isFocusFromPointer = false;
+addEventListener('pointerdown', () => (isFocusFromPointer = true), true);
+addEventListener('keydown', ({ key }) => (isFocusFromPointer &&= key !== 'Tab'), true);
+
+export function isFocusFromClick(): boolean {
+  return isFocusFromPointer;
+}
+
+/** Whether the focused element or the page has its own use for the key. */
+function isKeyTaken(key: string, target: Element | null, isFullConsole: boolean): boolean {
+  const isIn = (selector: string): boolean => target?.closest(selector) != null;
+  if (key === 'PageDown' || key === 'PageUp') return false;
+  if (isIn(TEXT_FIELDS) || document.querySelector('dialog[open]') !== null) return true;
+  if (key === ' ') return isFullConsole || (!isFocusFromPointer && isIn(PRESSABLE));
+  if (!key.startsWith('Arrow')) return isIn('select');
+  if (isIn(PICKERS)) return !isFocusFromPointer;
+  const isVertical = key === 'ArrowDown' || key === 'ArrowUp';
+  return isVertical && (isFullConsole || (!isFocusFromPointer && isIn('[data-scrolls]')));
+}
+
+/**
+ * Navigates the lesson by keyboard or clicker. In the full console, Up and Down scroll and Space pauses. Keys do nothing
+ * while a dialog waits for an answer.
+ */
 export function pressSlideKey(
   event: KeyboardEvent,
-  controls: Pick<LessonControls, 'next' | 'back' | 'playAgain'>,
-  pageScrolls: boolean,
+  controls: Pick<LessonControls, ClickerMove>,
+  isFullConsole: boolean,
 ): void {
   const target = event.target instanceof Element ? event.target : null;
   // A held Enter key would click the focused button over and over.
   if (event.key === 'Enter' && event.repeat && target?.closest('button')) event.preventDefault();
-  const move = MOVES[event.key];
-  if (move === undefined || event.defaultPrevented) return;
-  if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
-  if (target?.closest(FIELDS) || document.querySelector('dialog[open]') !== null) return;
-  const isVertical = event.key === 'ArrowDown' || event.key === 'ArrowUp';
-  if (isVertical && (pageScrolls || target?.closest('[data-scrolls]'))) return;
+  const move = clickerMoveOf(event);
+  if (move === undefined || event.defaultPrevented || isKeyTaken(event.key, target, isFullConsole)) return;
+  if (!dismissDialogs()) return;
   event.preventDefault();
+  // Otherwise Enter, which some clickers also send, would press the clicked button again.
+  if (isFocusFromPointer && document.activeElement instanceof HTMLElement) document.activeElement.blur();
   if (!event.repeat) controls[move]();
+}
+
+/** Closes the open dialogs if the clicker may close them all, and returns whether it may. */
+export function dismissDialogs(): boolean {
+  const dialogs = [...document.querySelectorAll<HTMLDialogElement>('dialog[open]')];
+  if (dialogs.some((dialog) => dialog.querySelector('[data-clicker-closes]') === null)) return false;
+  for (const dialog of dialogs) dialog.close();
+  return true;
 }

@@ -30,7 +30,7 @@
   {#if url === null}
     <p>{words.noAddress}</p>
   {:else}
-    <div class="qr"><QrCode text={url} label={words.qr(url)} /></div>
+    <div class="qr" data-clicker-closes><QrCode text={url} label={words.qr(url)} /></div>
     <p class="address">{address}</p>
     <p class="code mono">{formatRoomCode(clusterConsole.classroom.code)}</p>
     {#if isOnlyHere}<p class="only">{words.onlyHere}</p>{/if}

@@ -16,7 +16,7 @@
   import LessonMenu from '../presenter/LessonMenu.svelte';
   import Mirror from '../presenter/Mirror.svelte';
   import Presenter from '../presenter/Presenter.svelte';
-  import { pressSlideKey } from '../presenter/slide-keys.ts';
+  import SlideKeys from '../presenter/SlideKeys.svelte';
   import { consoleWords } from '../words.ts';
 
   /** Shows the view that the teacher has chosen, and the dialogs that all views share. */
@@ -42,14 +42,10 @@
     classroom.setOverlay('private-link', false);
   }
 
-  function onkeydown(event: KeyboardEvent): void {
-    if (lesson !== null) pressSlideKey(event, classroom.lessonControls, shownView === 'controls');
-  }
-
   $effect(() => startConsoleEffects(clusterConsole));
 </script>
 
-<svelte:window {onkeydown} />
+{#if lesson !== null}<SlideKeys {classroom} />{/if}
 
 {#snippet privateLink()}
   {#if !isLinkSaved}<Recovery link={key.linkTo(secret, clusterConsole.origin)} onkept={markLinkSaved} />{/if}

@@ -1,5 +1,6 @@
 import { parseRoomCode } from '../../shared/classroom/room-code.ts';
 import { planOf } from '../../shared/teaching/plan.ts';
+import { contentVersion } from '../../shared/teaching/student-copy.ts';
 import { WIRE_VERSION } from '../../shared/wire/event.ts';
 import type { ClientEventName, ClientPayload, ClientReply } from '../../shared/wire/events.ts';
 import type {
@@ -76,7 +77,7 @@ export class SoloHost {
     this.#api = createApi({ config, clock, log, registry, guard, signIn, library, pool, ...alone });
     this.#service.start();
     this.#start(request).then(
-      (keys) => post({ kind: 'started', keys }),
+      async (keys) => post({ kind: 'started', keys, lessonVersion: await this.#lessonVersion(keys) }),
       (error: unknown) => {
         const message = error instanceof Error ? error.message : String(error);
         post({ kind: 'failed', isRefused: error instanceof Refused, message });
@@ -139,6 +140,13 @@ export class SoloHost {
     teacher.close();
     await this.#files.write(KEYS_FILE, JSON.stringify(keys));
     return keys;
+  }
+
+  async #lessonVersion(keys: ClassKeys): Promise<string | null> {
+    const code = parseRoomCode(keys.code);
+    const classroom = code === null ? null : await this.#service.registry.find(code).catch(() => null);
+    const lesson = classroom?.stored.lesson.position?.lesson;
+    return lesson === undefined ? null : contentVersion(lesson);
   }
 
   async #fetch({ method, url, authorization, body }: Omit<FetchRequest, 'kind'>): Promise<FetchReply> {

@@ -15,7 +15,8 @@ export type StartRequest = {
 };
 
 export type StartMessage =
-  | { readonly kind: 'started'; readonly keys: ClassKeys }
+  /** `lessonVersion`: of the lesson that the class began with; null in free play. */
+  | { readonly kind: 'started'; readonly keys: ClassKeys; readonly lessonVersion: string | null }
   /** `refused`: the lesson is invalid. */
   | { readonly kind: 'failed'; readonly isRefused: boolean; readonly message: string }
   /** The page answers each one, in order, with any message. */

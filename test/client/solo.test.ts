@@ -1,15 +1,16 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { Superseded } from '../../client/src/pages/solo/class-database.ts';
+import { Superseded } from '../../client/src/pages/solo/storage/class-database.ts';
 import { PhoneRack } from '../../client/src/pages/solo/phone-rack.svelte.ts';
-import { Saver } from '../../client/src/pages/solo/saver.ts';
+import { Saver } from '../../client/src/pages/solo/storage/saver.ts';
 
 describe('saving a class', () => {
   beforeEach(() => void vi.useFakeTimers());
   afterEach(() => void vi.useRealTimers());
 
   function setUp() {
-    const seen = { failure: null as Error | null, written: [], states: [], proceeded: [] };
+    const seen = { failure: null as Error | null, delay: null, written: [], states: [], proceeded: [] };
     const write = async (changes) => {
+      await seen.delay;
       if (seen.failure !== null) throw seen.failure;
       seen.written.push(changes.map(({ text }) => text));
     };
@@ -24,7 +25,7 @@ describe('saving a class', () => {
   test('goes on while the storage is full, and catches up in one transaction', async () => {
     const { seen, save } = setUp();
     await save('log', 0, 'a');
-    seen.failure = new Error('QuotaExceededError');
+    seen.failure = new DOMException('', 'QuotaExceededError');
     await save('log', 1, 'b');
     await save('people', 0, 'old');
     await save('people', 0, 'new');
@@ -32,6 +33,24 @@ describe('saving a class', () => {
     seen.failure = null;
     await vi.runAllTimersAsync();
     expect(seen).toMatchObject({ written: [['a'], ['b', 'new']], states: ['saved', 'full', 'saved'] });
+  });
+
+  test('does not call a lost connection full, and catches up when it is back', async () => {
+    const { seen, save } = setUp();
+    seen.failure = new DOMException('Connection to Indexed Database server lost', 'UnknownError');
+    await save('log', 0, 'a');
+    seen.failure = null;
+    await vi.runAllTimersAsync();
+    expect(seen).toMatchObject({ proceeded: ['a'], written: [['a']], states: ['lost', 'saved'] });
+  });
+
+  test('goes on when a write is never answered', async () => {
+    const { seen, save } = setUp();
+    seen.delay = new Promise(() => undefined);
+    await save('log', 0, 'a');
+    await vi.runAllTimersAsync();
+    await save('log', 1, 'b');
+    expect(seen).toMatchObject({ proceeded: ['a', 'b'], written: [], states: ['lost'] });
   });
 
   test('acknowledges nothing once another tab has the class', async () => {

@@ -17,6 +17,7 @@ else void start(host);
 
 async function start(host: PaneHost): Promise<void> {
   const { code, secret } = host.keys;
+  if (location.hash !== '') history.replaceState(null, '', `${location.pathname}?${location.hash.slice(1)}`);
   const target = paneTarget(location.search);
   keepInMemory(code);
   useLocalTransport(portTransport(host.post));

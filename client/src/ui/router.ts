@@ -52,14 +52,16 @@ export function parseRoute(pathname: string): Route {
 export function pathOf(route: Exclude<Route, { name: 'unknown' }>): string {
   const place = placeOf(route);
   if (!isStaticSite) return serverPath(place);
-  // A static host has no fallback page for unknown paths, so the route goes into the query.
-  return serverPath(place === '/' ? '/index.html' : `/index.html?at=${place}`);
+  // A static host has no fallback page for unknown paths, and may drop the query in a redirect.
+  return serverPath(place === '/' ? '/index.html' : `/index.html#${place}`);
 }
 
 /** The path for `parseRoute` in an address that `pathOf` made. */
-export function routePathIn({ pathname, search }: Pick<URL, 'pathname' | 'search'>): string {
-  if (!isStaticSite || !['/', '/index.html'].includes(withoutBase(pathname))) return pathname;
-  return serverPath(/^\?at=([^?&]*)/.exec(search)?.[1] ?? '/');
+export function routePathIn({ pathname, search, hash }: Pick<URL, 'pathname' | 'search' | 'hash'>): string {
+  if (!isStaticSite || !/^(?:\/|\/index(?:\.html|\/)?)?$/.test(withoutBase(pathname))) return pathname;
+  // Release 0.3 had the route in the query.
+  const place = /^#(\/[^?#]*)/.exec(hash) ?? /^\?at=([^?&]*)/.exec(search);
+  return serverPath(place?.[1] ?? '/');
 }
 
 /** The page of one stored class. */

@@ -2,10 +2,10 @@ import { isStaticSite } from './site.ts';
 
 /**
  * The path that the pages lie below: `/quorum` of `https://school.example/quorum`. A server writes it into the page. All
- * pages of an exported site are in its top folder.
+ * pages of an exported site are in its top folder, which is their base URL.
  */
 const BASE = isStaticSite
-  ? location.pathname.slice(0, location.pathname.lastIndexOf('/'))
+  ? new URL('.', document.baseURI).pathname.slice(0, -1)
   : (globalThis.document
       ?.querySelector<HTMLMetaElement>('meta[name="server-path"]')
       ?.content.replace(/\/$/, '') ?? '');

@@ -5,3 +5,8 @@ export const isStaticSite = marks?.['staticSite'] !== undefined;
 
 /** The page shows a class that runs in this tab. Nobody else can join it, so it has no address or private link. */
 export const isSolo = marks?.['solo'] !== undefined;
+
+/** What a SCORM package assigns, as the fragment of a homework link; null on any other page. */
+export const scormAssignment = marks?.['scorm'] ?? null;
+
+export const isScormPackage = scormAssignment !== null;

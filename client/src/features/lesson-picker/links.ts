@@ -1,8 +1,15 @@
-import { deflateSync, Inflate } from 'fflate';
 import { LESSON_BYTES_MAX } from '../../../../shared/teaching/lesson-bytes.ts';
 import { isNewerLesson, LESSON_VERSION, withVersion } from '../../../../shared/teaching/lesson-version.ts';
+import { withoutNotes } from '../../../../shared/teaching/student-copy.ts';
+import { packJson, unpackJson } from '../../ui/packed-json.ts';
 import { serverPath } from '../../ui/server-path.ts';
+import { linkParameters } from './link-parameters.ts';
 import { lessonsWords } from './words.ts';
+
+/*
+ * Links to solo.html. Their parameters are in the fragment, which is never sent to the web host and so survives its
+ * redirects. `pages/solo/address.ts` reads them.
+ */
 
 /** The ID of a built-in lesson, or the contents of a lesson file. */
 export type LessonSource = string | object;
@@ -15,28 +22,34 @@ export class LessonLinkError extends Error {
 }
 
 const t = lessonsWords.link;
-const FILE_PREFIX = '#file=';
-/** Deflate expands at most about a thousandfold, so one chunk overshoots the limit by little. */
-const CHUNK_BYTES = 256;
 
+/** A lesson for one player, with nothing to hand in. */
 export function soloLink(lesson: LessonSource): string {
-  return lessonLink([], lesson);
+  return serverPath(`/solo.html#play&${lessonParameter(lesson)}`);
+}
+
+/** A lesson as its teacher sees it, with the notes. */
+export function rehearsalLink(lesson: LessonSource): string {
+  return serverPath(`/solo.html#rehearse&${lessonParameter(lesson)}`);
 }
 
 export function freePlayLink(): string {
-  return serverPath('/solo.html?free');
+  return serverPath('/solo.html#free');
 }
 
 export function homeworkLink(lesson: LessonSource): string {
-  return lessonLink(['homework'], lesson);
+  return homeworkPath(
+    typeof lesson === 'string' ? openParameter(lesson) : lessonParameter(withoutNotes(lesson)),
+  );
 }
 
-export function courseHomeworkLink(course: CourseId): string {
-  return serverPath(`/solo.html?homework&course=${course}`);
+/** `lesson`: the one that is open, or null for the list of lessons. */
+export function courseHomeworkLink(course: CourseId, lesson: string | null = null): string {
+  return homeworkPath(`course=${course}${lesson === null ? '' : `&${openParameter(lesson)}`}`);
 }
 
 export function resultsLink(): string {
-  return serverPath('/solo.html?results');
+  return serverPath('/solo.html#results');
 }
 
 /** A link with scheme and host, to be pasted somewhere else. */
@@ -44,55 +57,51 @@ export function absoluteLink(link: string): string {
   return new URL(link, location.href).href;
 }
 
-function lessonLink(flags: readonly string[], lesson: LessonSource): string {
-  const isBuiltIn = typeof lesson === 'string';
-  const query = [...flags, ...(isBuiltIn ? [`lesson=${encodeURIComponent(lesson)}`] : [])].join('&');
-  return serverPath(`/solo.html${query === '' ? '' : `?${query}`}${isBuiltIn ? '' : fileFragment(lesson)}`);
+/** Some mail filters escape the `#`. The query then keeps the fragment from becoming part of the file's name. */
+function homeworkPath(fragment: string): string {
+  return serverPath(`/solo.html?homework#${fragment}`);
 }
 
-/** `#file=DATA`: the lesson's JSON, deflated, in base64url. A fragment is never sent to the web host. */
+/** It is not called `lesson`, so that no remnant of a homework link is the teacher's `?lesson=ID`. */
+function openParameter(id: string): string {
+  return `open=${encodeURIComponent(id)}`;
+}
+
+function lessonParameter(lesson: LessonSource): string {
+  return typeof lesson === 'string'
+    ? `lesson=${encodeURIComponent(lesson)}`
+    : `file=${packJson(withVersion(lesson))}`;
+}
+
+/** `#file=DATA`, which carries a whole lesson. */
 export function fileFragment(lesson: object): string {
-  const bytes = deflateSync(new TextEncoder().encode(JSON.stringify(withVersion(lesson))), { level: 9 });
-  const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
-  return FILE_PREFIX + base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  return `#${lessonParameter(lesson)}`;
 }
 
-/**
- * The JSON object in a `#file=` fragment such as `location.hash`, or null if the fragment is something else. The caller
- * checks its fields. Throws LessonLinkError.
- */
+/** The lesson in a fragment such as `location.hash`, or null if it has no `file`. Throws LessonLinkError. */
 export function lessonInFragment(fragment: string): object | null {
-  if (!fragment.startsWith(FILE_PREFIX)) return null;
-  const data = fragment.slice(FILE_PREFIX.length);
-  if (data.length > LESSON_BYTES_MAX * 2) throw tooLarge();
-  let value: unknown;
-  try {
-    const binary = atob(data.replaceAll('-', '+').replaceAll('_', '/'));
-    value = JSON.parse(inflateText(Uint8Array.from(binary, (character) => character.charCodeAt(0))));
-  } catch (error) {
-    throw error instanceof LessonLinkError ? error : new LessonLinkError(t.damaged);
-  }
+  const { file } = linkParameters(fragment);
+  return file === undefined ? null : unpackLesson(file);
+}
+
+/** The JSON object in a `file` parameter. The caller checks its fields. Throws LessonLinkError. */
+export function unpackLesson(data: string): object {
+  let unpacked = unpackJson(data, LESSON_BYTES_MAX);
+  // Quoted-printable mail writes `=` as `=3D`.
+  if ('problem' in unpacked && data.startsWith('3D')) unpacked = unpackJson(data.slice(2), LESSON_BYTES_MAX);
+  if ('problem' in unpacked)
+    throw new LessonLinkError(
+      unpacked.problem === 'damaged' ? t.damaged : t.tooLarge(LESSON_BYTES_MAX / 1024),
+    );
+  const { value } = unpacked;
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     throw new LessonLinkError(t.damaged);
   if (isNewerLesson(value)) throw new LessonLinkError(t.newer);
-  // Progress is stored by a lesson's contents, which must not depend on whether the link names its version.
-  const { version, ...lesson } = value as Record<string, unknown>;
-  return version === LESSON_VERSION ? lesson : value;
+  return withoutFormatVersion(value);
 }
 
-function inflateText(bytes: Uint8Array): string {
-  const decoder = new TextDecoder('utf-8', { fatal: true });
-  let [text, size] = ['', 0];
-  const inflater = new Inflate((chunk, isLast) => {
-    size += chunk.length;
-    if (size > LESSON_BYTES_MAX) throw tooLarge();
-    text += decoder.decode(chunk, { stream: !isLast });
-  });
-  for (let at = 0; at < bytes.length; at += CHUNK_BYTES)
-    inflater.push(bytes.subarray(at, at + CHUNK_BYTES), at + CHUNK_BYTES >= bytes.length);
-  return text;
-}
-
-function tooLarge(): LessonLinkError {
-  return new LessonLinkError(t.tooLarge(LESSON_BYTES_MAX / 1024));
+/** Progress is stored by a lesson's contents, which must not depend on whether a link or file names its format. */
+export function withoutFormatVersion(file: object): object {
+  const { version, ...lesson } = file as Record<string, unknown>;
+  return version === LESSON_VERSION ? lesson : file;
 }

@@ -88,7 +88,8 @@ export const lessonsWords = {
     syntaxCauses: SYNTAX_CAUSES,
   },
   link: {
-    damaged: 'This lesson link is incomplete or damaged. Copy the whole link, or ask for the lesson file.',
+    damaged:
+      'This lesson link is incomplete or damaged. Copy the whole link, or ask for the lesson as a file.',
     newer:
       'This link was made by a newer release of Quorum Call. Reload the page. If that does not help, ask your teacher to update this site or to share a new link.',
     tooLarge: (max: number): string => `The lesson in this link is larger than the limit of ${max} KiB.`,

@@ -14,6 +14,13 @@
   const solo = new SoloClass(untrack(() => spec));
   const { state } = $derived(solo);
   onDestroy(() => solo.close());
+
+  /** A resumed class keeps the lesson that it began with, so only the class knows the version. */
+  function withVersion(hooks: HomeworkHooks, version: string | null): HomeworkHooks {
+    return version === null
+      ? hooks
+      : { ...hooks, onresult: (result) => hooks.onresult({ ...result, version }) };
+  }
 </script>
 
 {#if state.kind === 'running'}
@@ -22,7 +29,7 @@
       keys={state.keys}
       post={state.post}
       storage={solo.storage}
-      {homework}
+      homework={homework && withVersion(homework, state.lessonVersion)}
       onstartover={() => solo.startOver()}
     />
   {/key}

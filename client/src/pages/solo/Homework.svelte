@@ -6,8 +6,9 @@
   import { common } from '../../text/common.ts';
   import ClassPage from './ClassPage.svelte';
   import Problem from './Problem.svelte';
-  import { HOMEWORK_KEYS, homeworkClass, lessonKey, parseAddress, type SoloAddress } from './address.ts';
-  import { deleteClasses } from './class-database.ts';
+  import { parseAddress, type SoloAddress } from './address.ts';
+  import { HOMEWORK_KEYS, homeworkClass, lessonKey } from './class-specs.ts';
+  import { deleteClasses } from './storage/class-database.ts';
   import type { HomeworkHooks } from './homework-hooks.ts';
   import { soloWords as t } from './words.ts';
 
@@ -35,8 +36,8 @@
   function play(lesson: AssignedLesson | null): void {
     playing = lesson?.source ?? null;
     if (address.kind !== 'course') return;
-    const query = lesson === null ? '' : `&lesson=${encodeURIComponent(lesson.key)}`;
-    history.pushState(null, '', courseHomeworkLink(address.course) + query);
+    const { hash } = new URL(courseHomeworkLink(address.course, lesson?.key), location.href);
+    history.pushState(null, '', location.pathname + location.search + hash);
   }
 
   function hooksFor(key: string): HomeworkHooks {

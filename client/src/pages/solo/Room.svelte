@@ -18,13 +18,14 @@
   import { offerPaneHost, paneUrl } from './pane-host.ts';
   import { PhoneRack } from './phone-rack.svelte.ts';
   import { connectPresenter } from './presenter.ts';
+  import type { StorageState } from './storage/class-storage.svelte.ts';
   import { soloWords as t } from './words.ts';
 
   /** All screens of a running class, side by side, or one at a time where there is no room. */
   type Props = {
     readonly keys: ClassKeys;
     readonly post: PostToWorker;
-    readonly storage: 'saved' | 'blocked' | 'full';
+    readonly storage: StorageState;
     readonly homework: HomeworkHooks | null;
     readonly onstartover: () => void;
   };

@@ -7,7 +7,8 @@
   import ClassPage from './ClassPage.svelte';
   import Homework from './Homework.svelte';
   import Problem from './Problem.svelte';
-  import { FREE_PLAY_CLASS, parseAddress, trialClass, type SoloAddress } from './address.ts';
+  import { parseAddress, type SoloAddress } from './address.ts';
+  import { FREE_PLAY_CLASS, trialClass } from './class-specs.ts';
   import { soloWords as t } from './words.ts';
 
   /** solo.html: a class without a server, homework, or the teacher's table of results. */
@@ -25,10 +26,18 @@
       throw error;
     }
   }
+
+  /** A link that differs only in its fragment loads no page. A course follows its own lessons. */
+  function onhashchange(): void {
+    if (courseIn(address) === null || courseIn(address) !== courseIn(readAddress())) location.reload();
+  }
+
+  function courseIn(one: SoloAddress | LessonLinkError): string | null {
+    return 'course' in one ? one.course : null;
+  }
 </script>
 
-<!-- Links to two lesson files differ only in their fragments. -->
-<svelte:window onhashchange={() => location.reload()} />
+<svelte:window {onhashchange} />
 
 {#if address instanceof LessonLinkError}
   <Problem title={t.problem.badLink} text={address.message} />
@@ -42,10 +51,10 @@
   {/await}
 {:else if address.kind === 'free'}
   <ClassPage spec={FREE_PLAY_CLASS} />
-{:else if address.kind === 'try'}
-  <ClassPage spec={trialClass(address.lesson)} />
-{:else}
+{:else if address.kind === 'course' || address.kind === 'homework'}
   <Homework {address} />
+{:else}
+  <ClassPage spec={trialClass(address.lesson)} />
 {/if}
 
 <Toasts />

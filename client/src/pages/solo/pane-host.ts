@@ -45,7 +45,8 @@ export function paneUrl(target: PaneTarget): string {
   const query = new URLSearchParams(target.kind === 'page' ? target.search : '');
   if (target.kind === 'page') query.set('page', target.path);
   else query.set('phone', String(target.index));
-  return serverPath(`/pane.html?${query}`);
+  // Some web hosts drop the query in a redirect. `entries/pane.ts` puts it back.
+  return serverPath(`/pane.html#${query}`);
 }
 
 export function paneTarget(search: string): PaneTarget {

@@ -1,11 +1,9 @@
-import type { Chunk, ClassKeys, StartMessage, WorkerRequest } from '../../../../shared/wire/solo.ts';
+import type { ClassKeys, StartMessage, WorkerRequest } from '../../../../shared/wire/solo.ts';
 import { portTransport, type PostToWorker } from '../../net/port-transport.ts';
-import { newRequestId } from '../../net/request-id.ts';
 import { useLocalTransport } from '../../net/transport.ts';
 import { SeatTab } from '../student/seat-tab.ts';
 import { serverPath } from '../../ui/server-path.ts';
-import { ClassDatabase } from './class-database.ts';
-import { Saver } from './saver.ts';
+import { ClassStorage, type StorageState } from './storage/class-storage.svelte.ts';
 
 /** Which class a page plays. The same key resumes the same class. */
 export type ClassSpec = {
@@ -19,7 +17,12 @@ export type ClassSpec = {
 
 export type ClassState =
   | { readonly kind: 'starting' }
-  | { readonly kind: 'running'; readonly keys: ClassKeys; readonly post: PostToWorker }
+  | {
+      readonly kind: 'running';
+      readonly keys: ClassKeys;
+      readonly post: PostToWorker;
+      readonly lessonVersion: string | null;
+    }
   /** Another tab has the class. */
   | { readonly kind: 'elsewhere' }
   | { readonly kind: 'refused'; readonly message: string }
@@ -28,12 +31,11 @@ export type ClassState =
 /** A class that runs in this tab: its worker, its storage, and the agreement with other tabs. */
 export class SoloClass {
   state: ClassState = $state.raw({ kind: 'starting' });
-  storage: 'saved' | 'blocked' | 'full' = $state('saved');
   readonly #spec: ClassSpec;
   readonly #tab: SeatTab;
   /** A message on it means that another tab has started the class. */
   readonly #takeovers: BroadcastChannel;
-  #run: { readonly worker: Worker; database?: ClassDatabase; saver?: Saver } | null = null;
+  #run: { readonly worker: Worker; readonly storage: ClassStorage } | null = $state.raw(null);
 
   constructor(spec: ClassSpec) {
     const name = `solo:${serverPath('/')}${spec.key}`;
@@ -45,6 +47,10 @@ export class SoloClass {
       if (this.#run !== null && this.storage === 'saved') this.#stop({ kind: 'elsewhere' });
     };
     void this.#start('if-free');
+  }
+
+  get storage(): StorageState {
+    return this.#run?.storage.state ?? 'saved';
   }
 
   /** Takes the class from another tab, or tries again after a failure. */
@@ -68,54 +74,34 @@ export class SoloClass {
     const worker = new Worker(new URL('../../../../server/solo/worker.ts', import.meta.url), {
       type: 'module',
     });
-    const run: { readonly worker: Worker; database?: ClassDatabase; saver?: Saver } = { worker };
+    const storage = new ClassStorage(this.#spec, () => this.#stop({ kind: 'elsewhere' }));
+    const run = { worker, storage };
     const isCurrent = (): boolean => this.#run === run;
     this.#run = run;
     worker.onerror = () => isCurrent() && this.#stop({ kind: 'failed' });
     if (how !== 'if-free') this.#tab.take();
     else if (!(await this.#tab.takeIfFree())) return this.#stop({ kind: 'elsewhere' });
-    const stored = await this.#load(how === 'start-over');
-    if (!isCurrent()) return stored?.database.close();
-    this.storage = stored === null ? 'blocked' : 'saved';
-    if (stored !== null) {
-      this.#takeovers.postMessage(null);
-      run.database = stored.database;
-      run.saver = new Saver(stored.database, (state) => {
-        if (state === 'superseded') this.#stop({ kind: 'elsewhere' });
-        else this.storage = state;
-      });
-    }
+    const chunks = await storage.open(how === 'start-over');
+    if (!isCurrent()) return storage.close();
+    if (storage.state !== 'blocked') this.#takeovers.postMessage(null);
     const post = (request: WorkerRequest, port: MessagePort): void => worker.postMessage(request, [port]);
     const { port1, port2 } = new MessageChannel();
     const proceed = (): void => port1.postMessage(null);
     port1.onmessage = ({ data }: MessageEvent<StartMessage>) => {
       if (!isCurrent()) return;
-      if (data.kind === 'write')
-        return run.saver === undefined ? proceed() : run.saver.save(data.change, proceed);
+      if (data.kind === 'write') return storage.save(data.change, proceed);
       if (data.kind === 'failed')
         return this.#stop(data.isRefused ? { kind: 'refused', message: data.message } : { kind: 'failed' });
       useLocalTransport(portTransport(post));
-      this.state = { kind: 'running', keys: data.keys, post };
+      this.state = { kind: 'running', keys: data.keys, post, lessonVersion: data.lessonVersion };
     };
     const { opening, phonesMin } = this.#spec;
-    post({ kind: 'start', chunks: stored?.chunks ?? [], opening, phonesMin }, port2);
-  }
-
-  /** Null where the browser blocks storage. */
-  async #load(isRestart: boolean): Promise<{ database: ClassDatabase; chunks: Chunk[] } | null> {
-    try {
-      const database = await ClassDatabase.open(this.#spec.key, newRequestId(), this.#spec.isDisposable);
-      if (isRestart) await database.clear();
-      return { database, chunks: await database.claim() };
-    } catch {
-      return null;
-    }
+    post({ kind: 'start', chunks, opening, phonesMin }, port2);
   }
 
   #stop(state: ClassState): void {
     this.#run?.worker.terminate();
-    this.#run?.saver?.stop();
-    this.#run?.database?.close();
+    this.#run?.storage.close();
     this.#run = null;
     this.state = state;
   }

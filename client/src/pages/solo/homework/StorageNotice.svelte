@@ -1,14 +1,26 @@
 <script lang="ts">
+  import { common } from '../../../text/common.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { isScormPackage } from '../../../ui/site.ts';
+  import type { StorageState } from '../storage/class-storage.svelte.ts';
   import { homeworkWords } from './words.ts';
 
   /** Says that the browser is not saving progress, and what that means. */
-  type Props = { readonly storage: 'saved' | 'blocked' | 'full' | 'unstored'; readonly isHomework: boolean };
+  type Props = { readonly storage: StorageState | 'unstored'; readonly isHomework: boolean };
   let { storage, isHomework }: Props = $props();
 
   const t = homeworkWords.storage;
 </script>
 
-{#if storage !== 'saved'}
+{#if isScormPackage && storage !== 'saved'}
+  <p role="alert">{storage === 'unstored' ? t.unreported : t.unresumable}</p>
+{:else if storage === 'lost'}
+  <p role="alert">
+    <b>{t.lost}</b>
+    {t.reload}
+    <Button size="s" onclick={() => location.reload()}>{common.reload}</Button>
+  </p>
+{:else if storage !== 'saved'}
   <p role="alert"><b>{t[storage]}</b> {isHomework ? t.homework : t.trial}</p>
 {/if}
 

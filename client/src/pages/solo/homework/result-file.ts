@@ -10,6 +10,8 @@ const Text = v.pipe(v.string(), v.maxLength(2000));
 export const LessonResult = v.object({
   id: Text,
   title: Text,
+  /** Changes whenever the lesson does. Release 0.3 did not record it. */
+  version: v.optional(v.pipe(v.string(), v.maxLength(40))),
   isFinished: v.boolean(),
   /** The questions that have been graded. `answer` is null for a goal, and `isRight` where no answer is right. */
   questions: v.pipe(

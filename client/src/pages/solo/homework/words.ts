@@ -11,6 +11,11 @@ export const homeworkWords = {
   storage: {
     blocked: 'This browser blocks storage, so your progress isn’t saved.',
     full: 'This browser’s storage is full, so your latest progress isn’t saved. Free some space to resume saving.',
+    lost: 'This browser has lost the connection to its storage.',
+    reload: 'Reload the page to resume saving from this step.',
+    unreported:
+      'The course site hasn’t accepted your latest result. Check your connection, and keep this page open until this message goes.',
+    unresumable: 'This browser isn’t saving your place. Finish this lesson before you close the page.',
     unstored: 'This browser’s storage is blocked or full, so your results aren’t saved.',
     homework: 'You can continue. Save your result file before you reload or close this tab.',
     trial: 'You can continue, but a reload loses what isn’t saved.',

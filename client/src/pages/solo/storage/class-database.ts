@@ -1,8 +1,8 @@
-import type { Chunk, FileChange } from '../../../../shared/wire/solo.ts';
-import { serverPath } from '../../ui/server-path.ts';
+import type { Chunk, FileChange } from '../../../../../shared/wire/solo.ts';
+import { serverPath } from '../../../ui/server-path.ts';
 
 /** Sites below different paths of one host keep their classes apart. */
-const NAME = `quorum-call-solo:${serverPath('/')}`;
+const NAME_PREFIX = 'quorum-call-solo:';
 /** By class key, file and index. */
 const CHUNKS = 'chunks';
 /** By class key. */
@@ -27,31 +27,74 @@ export class Superseded extends Error {
  * the owner, so even a tab that was frozen meanwhile overwrites nothing.
  */
 export class ClassDatabase {
-  readonly #db: IDBDatabase;
   readonly #owner: Owner;
+  #connection: Promise<IDBDatabase> | null = null;
   #isClaimed = false;
+  #isClosed = false;
 
-  private constructor(db: IDBDatabase, owner: Owner) {
-    this.#db = db;
-    this.#owner = owner;
+  constructor(key: string, tab: string, isDisposable: boolean) {
+    this.#owner = { key, tab, since: Date.now(), isDisposable };
   }
 
-  /** Rejects where the browser blocks storage. */
-  static async open(key: string, tab: string, isDisposable: boolean): Promise<ClassDatabase> {
-    return new ClassDatabase(await openDatabase(), { key, tab, since: Date.now(), isDisposable });
+  /** Continues the claim that `tab` made earlier. */
+  static claimedBy(key: string, tab: string): ClassDatabase {
+    const database = new ClassDatabase(key, tab, false);
+    database.#isClaimed = true;
+    return database;
   }
 
-  /** Claims the class and reads it. A full storage refuses the claim; the next write then tries again. */
+  /**
+   * Claims the class and reads it. A full storage refuses the claim; the next write then tries again. Rejects where the
+   * browser blocks storage.
+   */
   async claim(): Promise<Chunk[]> {
     await this.write([]).catch(() => undefined);
-    const chunks = this.#db.transaction(CHUNKS).objectStore(CHUNKS);
-    return resultOf(chunks.getAll(below(this.#owner.key)) as IDBRequest<Chunk[]>);
+    return this.#use((db) =>
+      resultOf(
+        db.transaction(CHUNKS).objectStore(CHUNKS).getAll(below(this.#owner.key)) as IDBRequest<Chunk[]>,
+      ),
+    );
   }
 
   /** Writes all changes or none. Rejects with Superseded, or with the browser's error. */
-  async write(changes: readonly FileChange[]): Promise<void> {
+  write(changes: readonly FileChange[]): Promise<void> {
+    return this.#use((db) => this.#write(db, changes));
+  }
+
+  /** Deletes the class. */
+  clear(): Promise<void> {
+    return this.#use((db) => {
+      const transaction = db.transaction(CHUNKS, 'readwrite');
+      transaction.objectStore(CHUNKS).delete(below(this.#owner.key));
+      return completionOf(transaction);
+    });
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#disconnect();
+  }
+
+  /** Browsers drop the connections of tabs in the background, so failed work is repeated on a new one. */
+  async #use<T>(work: (db: IDBDatabase) => Promise<T>): Promise<T> {
+    const attempt = async (): Promise<T> => work(await (this.#connection ??= openDatabase(serverPath('/'))));
+    try {
+      return await attempt();
+    } catch (error) {
+      if (error instanceof Superseded || isStorageFull(error) || this.#isClosed) throw error;
+      this.#disconnect();
+      return attempt();
+    }
+  }
+
+  #disconnect(): void {
+    this.#connection?.then((db) => db.close()).catch(() => undefined);
+    this.#connection = null;
+  }
+
+  async #write(db: IDBDatabase, changes: readonly FileChange[]): Promise<void> {
     const { key, tab, since } = this.#owner;
-    const transaction = this.#db.transaction([CHUNKS, OWNERS], 'readwrite');
+    const transaction = db.transaction([CHUNKS, OWNERS], 'readwrite');
     const [chunks, owners] = [transaction.objectStore(CHUNKS), transaction.objectStore(OWNERS)];
     const done = completionOf(transaction);
     try {
@@ -69,21 +112,10 @@ export class ClassDatabase {
     } catch (error) {
       done.catch(() => undefined);
       if (transaction.error === null) transaction.abort();
-      throw error;
+      throw transaction.error !== null && isStorageFull(transaction.error) ? transaction.error : error;
     }
     await done;
     this.#isClaimed = true;
-  }
-
-  /** Deletes the class. */
-  async clear(): Promise<void> {
-    const transaction = this.#db.transaction(CHUNKS, 'readwrite');
-    transaction.objectStore(CHUNKS).delete(below(this.#owner.key));
-    await completionOf(transaction);
-  }
-
-  close(): void {
-    this.#db.close();
   }
 
   async #deleteOldest(chunks: IDBObjectStore, owners: IDBObjectStore): Promise<void> {
@@ -96,9 +128,13 @@ export class ClassDatabase {
   }
 }
 
+export function isStorageFull(error: unknown): boolean {
+  return error instanceof DOMException && error.name === 'QuotaExceededError';
+}
+
 /** Deletes every class whose key starts with `prefix`. A tab that is running one of them is superseded. */
 export async function deleteClasses(prefix: string): Promise<void> {
-  const db = await openDatabase();
+  const db = await openDatabase(serverPath('/'));
   const transaction = db.transaction([CHUNKS, OWNERS], 'readwrite');
   const end = `${prefix}\uffff`;
   transaction.objectStore(CHUNKS).delete(IDBKeyRange.bound([prefix], [end]));
@@ -106,8 +142,8 @@ export async function deleteClasses(prefix: string): Promise<void> {
   await completionOf(transaction).finally(() => db.close());
 }
 
-function openDatabase(): Promise<IDBDatabase> {
-  const request = indexedDB.open(NAME, 1);
+async function openDatabase(site: string): Promise<IDBDatabase> {
+  const request = indexedDB.open(NAME_PREFIX + site, 1);
   request.onupgradeneeded = () => {
     request.result.createObjectStore(CHUNKS);
     request.result.createObjectStore(OWNERS, { keyPath: 'key' });

@@ -74,7 +74,7 @@ export const oldFlag: LessonFacts = {
       kind: 'scene',
       id: 'off',
       until: 13000,
-      view: quorum,
+      view: quiet(quorum, 'ok'),
       when: { ops: { value: 'off' }, are: { class: 'ok' } },
     },
     {

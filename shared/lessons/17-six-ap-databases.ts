@@ -81,8 +81,8 @@ export const sixApDatabases: LessonFacts = {
     { kind: 'scene', id: 'regions', from: 3000, until: 5000, when: { held: 'colour', is: 'yellow' } },
     { kind: 'scene', id: 'rule', until: 9000, when: { held: 'colour', is: 'red' } },
     { kind: 'question', preview: [9000, 24000, 27000], view: copies },
-    { kind: 'scene', id: 'blue', until: 24100, when: bothAccepted },
-    { kind: 'scene', id: 'green', until: 27100, view: clocksFrom(27000), when: bothAccepted },
+    { kind: 'scene', id: 'blue', until: 24600, when: bothAccepted },
+    { kind: 'scene', id: 'green', until: 27600, view: clocksFrom(27000), when: bothAccepted },
     {
       kind: 'scene',
       id: 'read',
@@ -110,7 +110,7 @@ export const sixApDatabases: LessonFacts = {
       id: 'siblings',
       run: 'dynamo',
       from: 171000,
-      view: copies,
+      view: { ...copies, nodes: ['n2', 'n4'] },
       when: { all: [bothKept, readsBoth] },
     },
     {

@@ -117,7 +117,8 @@ export function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
       outcomeKind: outcome.kind,
       outcome: isPlain && isReplaced(subject, operation) ? words.replaced(text) : text,
       got: hasRead ? shownValues(subject, operation.key, valuesRead(operation)) : [],
-      anomaly: anomaly ?? detail.anomaly ?? null,
+      // It could give the answer away.
+      anomaly: subject.isQuestion ? null : (anomaly ?? detail.anomaly ?? null),
       notes: detail.notes ?? [],
       meter: detail.meter ?? (remembered?.meter?.kind === 'count' ? remembered.meter : null),
     };

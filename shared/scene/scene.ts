@@ -78,7 +78,10 @@ function withMessages(subject: Subject, scene: Scene, trace: Trace): Scene {
   const sets = options.view?.sets === true ? { sets: nodeSetsOf(subject, trace) } : {};
   if (subject.isQuestion || overlayOf(subject).hidesMessages === true) return { ...scene, ...sets };
   const draw = (past: Simulation): Scene => stillOf(new Subject(past, options), () => new Map());
-  return { ...scene, ...sets, story: storyOf(subject, scene, trace, draw) };
+  const hidden = subject.simulation.header.nodes.filter((node) => !subject.nodes.has(node)).length;
+  const omission: Note[] = hidden === 0 ? [] : [{ text: words.notShown(hidden), tone: 'plain' }];
+  const summary = [...scene.summary, ...omission];
+  return { ...scene, ...sets, summary, story: storyOf(subject, scene, trace, draw) };
 }
 
 function overlayOf(subject: Subject): Overlay {

@@ -6,6 +6,7 @@ export const sceneWords = {
   group: (name: string): string => (name.length === 1 ? `Group ${name}` : name),
   mixed: 'in various states',
   unplaced: (count: number): string => `${plural(count, 'more node')} in other partitions`,
+  notShown: (count: number): string => `${plural(count, 'node')} not shown`,
   nodes: (count: number): string => plural(count, 'node'),
   status: { crashed: 'crashed', frozen: 'frozen', spare: 'spare' },
   noLeader: 'has no leader',
@@ -20,7 +21,8 @@ export const sceneWords = {
   was: (sum: number, opening: number): string => `${sum}, was ${opening}`,
   totalWas: (sum: number, opening: number): string => `total ${sum}, was ${opening}`,
   confirmed: (key: string, sum: number): string => `${key}: ${sum} confirmed`,
-  sold: (key: string, sold: number, stock: number): string => `${key}: ${sold} of ${stock} sold`,
+  sold: (key: string, sold: number, stock: number | null): string =>
+    `${key}: ${sold}${stock === null ? '' : ` of ${stock}`} sold`,
 
   seats: {
     free: 'free',
@@ -88,6 +90,7 @@ export const sceneWords = {
       `${home}\u00a0home + ${plural(standIns, 'stand\u2011in').replace(' ', '\u00a0')}`,
   },
   clocks: {
+    older: 'older',
     skew: (offset: number): string => `${duration(Math.abs(offset))} ${offset < 0 ? 'slow' : 'fast'}`,
     stamp: (time: string): string => `at ${time}`,
     winner: (winner: string, loser: string): string => `The highest timestamp wins: ${winner} beats ${loser}`,

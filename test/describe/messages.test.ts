@@ -234,7 +234,7 @@ const KEYLESS_WORDS = [
     'lease',
     'revoke',
     'your turn',
-    'open',
+    'take over',
     'close',
     'fence',
     'log',

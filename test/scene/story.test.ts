@@ -60,6 +60,42 @@ describe('the messages of a story', () => {
     );
   });
 
+  test('an answer shows what the cards show for a counter that nobody has written', () => {
+    const scene = run({
+      system: 'quorum',
+      workload: 'feed',
+      steps: [{ at: 1000, do: 'read', node: 'n1', key: 'likes' }],
+    }).at(2000);
+    const answers = messagesIn(scene).filter(({ to }) => to === 'n1');
+    expect(answers[0]).toMatchObject({ word: null, values: [{ text: '0', thing: 'likes' }] });
+  });
+
+  test('a balance names its account, and a picture says how many nodes it leaves out', () => {
+    const scene = run({
+      system: 'last-write-wins',
+      workload: 'bank',
+      steps: [{ at: 1000, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 100 }],
+    }).at(2000, { view: { kind: 'copies', nodes: ['n1', 'n2'], messages: { hide: ['ok'] } } });
+    expect(told(scene).sort()).toEqual(['n1>n2 alice 0: delivered', 'n1>n2 bob 200: delivered']);
+    expect(scene.summary).toMatchObject([{ text: '3 nodes not shown' }]);
+  });
+
+  test('a write that loses to a higher timestamp is called older', () => {
+    const scene = run({
+      system: 'last-write-wins',
+      steps: [
+        { at: 1000, do: 'cut', between: ['A', 'B'] },
+        { at: 2000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
+        { at: 3000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
+        { at: 4000, do: 'heal' },
+      ],
+    }).at(20_000, { since: 4000, view: { kind: 'clocks', nodes: ['n1', 'n4'], messages: { hide: ['ok'] } } });
+    const arrived = messagesIn(scene).filter(({ fate }) => fate === 'delivered');
+    expect(new Set(arrived.map(({ word, values }) => `${word} ${values[0]!.text}`))).toEqual(
+      new Set(['older blue', 'null green']),
+    );
+  });
+
   test('hiding a word hides its acknowledgements too', () => {
     const view = { kind: 'copies', messages: { hide: ['write'] } };
     expect(told(minorityWrite().at(8700, { since: 8200, view }))).toEqual([]);

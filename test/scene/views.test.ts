@@ -400,6 +400,34 @@ describe('views', () => {
     expect(held(scene, 'n1')).toEqual([bill]);
   });
 
+  test('replies: a request that arrived before its link was cut is not called lost', () => {
+    const scene = run({
+      system: 'single-copy',
+      steps: [
+        { at: 1000, do: 'cut', from: 'A', to: 'B' },
+        { at: 2000, do: 'increment', node: 'n4', key: 'bill', value: 20 },
+        { at: 3000, do: 'cut', between: ['A', 'B'] },
+      ],
+    }).at(15_000);
+    expect(nodeIn(scene, 'n4').requests).toMatchObject([
+      { notes: [{ text: 'arrived, reply lost' }], anomaly: 'took effect' },
+    ]);
+  });
+
+  test('a question does not mark a stale read', () => {
+    const cluster = run({
+      system: 'last-write-wins',
+      steps: [
+        { at: 1000, do: 'cut', between: ['A', 'B'] },
+        { at: 2000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
+        { at: 3000, do: 'read', node: 'n4', key: 'colour' },
+      ],
+    });
+    const anomaly = (isQuestion: boolean) =>
+      nodeIn(cluster.at(4000, { isQuestion }), 'n4').requests[0]!.anomaly;
+    expect([anomaly(false), anomaly(true)]).toEqual(['stale read', null]);
+  });
+
   test('availability: the share of the chosen clients and period, against the target', () => {
     const etcd = splitEtcd();
     const view = { kind: 'availability', target: 0.6 } as const;

@@ -62,7 +62,10 @@ export const hbase: Labeller = {
     'log-refused': ({ why }) => (why === 'sealed' ? refusal('fenced') : NO),
     'log-recover': ({ seal }) => (seal ? data('fence') : query('log?')),
     'log-recovered': ({ entries }) => ({ ...(labelEdits(entries ?? []) ?? data('log')), word: 'log' }),
-    'open-region': ({ rows }) => ({ ...transfer('open', entriesOf(rows.cells), cellValues), word: 'open' }),
+    'open-region': ({ rows }) => ({
+      ...transfer('take over', entriesOf(rows.cells), cellValues),
+      word: 'take over',
+    }),
     'region-opened': OK,
     'close-region': data('close'),
     'region-closed': OK,

@@ -63,6 +63,10 @@ export function found(values: readonly Stored[], key: string | null = null): Mes
   return data(present.length === 0 ? 'nothing' : 'value', key, present);
 }
 
+export function isFinding({ word }: MessageLabel): boolean {
+  return word === 'value' || word === 'nothing';
+}
+
 /** A write that travels for a special reason, such as a hint or a repair. A deletion keeps its own word. */
 export function reworded(word: string, label: MessageLabel): MessageLabel {
   return label.word === 'delete' ? label : { ...label, word };

@@ -21,10 +21,10 @@ export const onlyLooking: LessonWords = {
   slides: {
     lobby: { say: 'Most requests only read. It is tempting to send them all to the nearest copy.' },
     payment: {
-      caption: 'The primary takes a payment, and copies it to the replicas.',
+      caption: 'The primary takes a deposit, and copies it to the replicas.',
       outcome: 'Alice has 90, on every copy.',
       say: 'The primary confirms a payment once one replica has it, and the others follow a moment later. The primary stays the same throughout this lesson.',
-      cards: { n1: { button: 'Pay 10', prompt: 'You are the primary. Alice buys lunch.' } },
+      cards: { n1: { button: 'Deposit 90', prompt: 'You are the primary. Alice opens her account.' } },
     },
     readers: {
       caption: 'The app reads its own copy. The checkout asks the primary.',

@@ -41,10 +41,11 @@ export function selectMessages(
       );
     })
     .sort((a, b) => a.sent.order - b.sent.order);
+  const news = candidates.filter((message) => !isOvertaken(subject, message, candidates));
   /** By ID: the message that is drawn for it, which is an earlier one if it is a repeat. */
   const drawnAs = new Map<string, TracedMessage>();
   const kept = new Map<string, TracedMessage>();
-  for (const message of thinFanOuts(candidates)) {
+  for (const message of thinFanOuts(news)) {
     const { id, from, to, label, request, answers } = message;
     const question = drawnAs.get(answers ?? '');
     const isAnswer = label.role === 'ack' || label.role === 'refusal' || label.word === 'value';
@@ -85,6 +86,20 @@ function isOutdated({ simulation: { world } }: Subject, message: TracedMessage):
     world.isCut(message.from, message.to, traffic),
   );
   return fate === 'delivered' ? !cuts.includes(false) : !cuts.includes(true);
+}
+
+/** It still waits at a healed partition for its next retransmission, while a copy of it has arrived. */
+function isOvertaken(
+  { simulation }: Subject,
+  message: TracedMessage,
+  others: readonly TracedMessage[],
+): boolean {
+  const { from, to, label } = message;
+  if (fateOf(message) !== 'queued' || simulation.world.isCut(from, to)) return false;
+  return others.some(
+    (other) =>
+      other.delivered !== null && other.from === from && other.to === to && equal(other.label, label),
+  );
 }
 
 /** Requests of the story's time that the picture leaves out, such as background load. */

@@ -1,18 +1,16 @@
 import { canonical, equal } from '../../base/json.ts';
-import { wordOf, type MessageLabel } from '../../describe/messages/label.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { isAdministration, type NodeId } from '../../sim/operation.ts';
 import type { Scene, SceneNode } from '../model.ts';
 import type { Subject } from '../subject.ts';
-import { shownValues } from '../values.ts';
 import { assignBeats, type Happening, type Leg } from './beats.ts';
+import { contentOf, type MessageContent } from './content.ts';
 import type { Keyframe, Story, StoryMessage } from './model.ts';
 import { networkOf, nodesOf } from '../contents.ts';
 import { rewind } from './rewind.ts';
 import { fateOf, selectMessages } from './select.ts';
 import type { Moment, Trace, TracedMessage } from './trace.ts';
 
-const CONFIRMATION: MessageLabel = { role: 'ack', word: 'ok', key: null, values: [] };
 /** Earlier faults of a story take no beat of their own. */
 const FAULTS_MAX = 6;
 /** Live activity: messages this recent, in virtual milliseconds, and at most this many. */
@@ -37,7 +35,7 @@ export function storyOf(
     nodesOf(scene).flatMap(({ ids: [node = ''], requests }) => requests.map(({ id }) => [id, node] as const)),
   );
   const messages = selectMessages(subject, trace, new Set(senders.keys()), since);
-  const legs = messages.flatMap((message) => legsOf(subject, message, since));
+  const legs = messages.flatMap((message) => legsOf(message, contentOf(subject, trace, message), since));
   const recent = trace.events.filter(({ at }) => at >= since);
   const happenings: Happening[] = [
     ...recent.flatMap((event) => (event.kind === 'fault' ? [event] : [])).slice(-FAULTS_MAX),
@@ -89,29 +87,10 @@ function beginningOf({ simulation, options }: Subject, trace: Trace): number {
   return Math.min(request?.invoked ?? Infinity, fault?.at ?? Infinity, simulation.now);
 }
 
-/** Some protocols confirm a write with its value, which would look like the write going back. */
-function isEcho({ history }: Subject, { label, request, to }: TracedMessage): boolean {
-  if (label.word !== 'value' || request === null) return false;
-  const operation = history.findLast(({ id }) => id === request);
-  return operation?.kind === 'write' && operation.node === to && equal(label.values, [operation.value]);
-}
-
 /** A message that was queued and then retransmitted has two legs. */
-function legsOf(subject: Subject, traced: TracedMessage, since: number): Leg[] {
+function legsOf(traced: TracedMessage, content: MessageContent, since: number): Leg[] {
   const { id, from, to, sent, stopped, resumed, delivered } = traced;
-  const label = isEcho(subject, traced) ? CONFIRMATION : traced.label;
-  const values = label.values.length === 0 ? [] : shownValues(subject, label.key ?? '', label.values);
-  const word = wordOf(label);
-  const message: StoryMessage = {
-    id,
-    from,
-    to,
-    role: label.role,
-    word,
-    values,
-    fate: fateOf(traced),
-    isResumed: false,
-  };
+  const message: StoryMessage = { id, from, to, ...content, fate: fateOf(traced), isResumed: false };
   const inStory = (moment: Moment | null): Moment | null =>
     moment !== null && moment.at >= since ? moment : null;
   if (stopped === null) return [{ message, began: inStory(sent), ended: delivered }];

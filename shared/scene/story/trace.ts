@@ -1,5 +1,6 @@
 import { equal } from '../../base/json.ts';
 import { labelMessage, type MessageLabel } from '../../describe/messages/index.ts';
+import { isFinding } from '../../describe/messages/label.ts';
 import type { NodeFacts, Simulation, World } from '../../engine/api.ts';
 import type { ClusterCommand, Traffic } from '../../sim/command.ts';
 import type { Quality } from '../../sim/faults.ts';
@@ -192,13 +193,16 @@ export class Trace {
     const open = this.#openRequests.get(from)?.at(-1);
     const isUnasked = input.request === null && open === undefined;
     if (!this.isSampled && isUnasked && this.#unasked++ % UNASKED_STRIDE !== 0) return;
-    const label = labelMessage(this.#simulation.header, body);
+    const question = input.message?.from === to && input.message.label.role !== 'ack' ? input.message : null;
+    const own = labelMessage(this.#simulation.header, body);
+    // The answer to a read rarely repeats the key.
+    const label = isFinding(own) ? { ...own, key: own.key ?? question?.label.key ?? null } : own;
     // A timer retries for the request that is open at its node.
     const isRetry = body.kind === 'request' || (label.role === 'query' && label.key === open?.key);
     const retried = isRetry ? open?.id : undefined;
     const message: TracedMessage = {
       ...{ id, from, to, label, sent },
-      answers: input.message?.from === to && input.message.label.role !== 'ack' ? input.message.id : null,
+      answers: question?.id ?? null,
       request: label.role === 'background' ? null : (input.request ?? retried ?? null),
       ...{ stopped: null, metPartition: false, resumed: null, delivered: null, effect: null },
     };

@@ -78,6 +78,6 @@ function confirmedTotal(subject: Subject, key: string): Note[] {
   const label = keyLabel(subject, key);
   if (!updates.some(({ kind }) => kind === 'checkout'))
     return [{ text: words.confirmed(label, sum), tone: 'plain' }];
-  const stock = openingValue(subject.simulation.plan.workload, key) ?? 0;
-  return [{ text: words.sold(label, -sum, stock), tone: -sum > stock ? 'bad' : 'plain' }];
+  const stock = openingValue(subject.simulation.plan.workload, key);
+  return [{ text: words.sold(label, -sum, stock), tone: -sum > (stock ?? Infinity) ? 'bad' : 'plain' }];
 }

@@ -15,20 +15,24 @@ export function replies(subject: Subject): Overlay {
   return {
     request: (operation) => {
       if (operation.class === 'ok') return {};
-      const anomaly = operation.returned !== null && tookEffect(subject, operation) ? words.tookEffect : null;
-      return { notes: journeyOf(subject, operation), anomaly };
+      const hasArrived = operation.returned !== null && tookEffect(subject, operation);
+      return {
+        notes: journeyOf(subject, operation, hasArrived),
+        anomaly: hasArrived ? words.tookEffect : null,
+      };
     },
     summary: compare(subject, key),
   };
 }
 
-/** Where the network stops a request to the node that leads, or its reply. */
-function journeyOf(subject: Subject, operation: OperationRecord): Note[] {
+/** Where the network stops a request to the node that leads, or its reply. A cut may have come after it arrived. */
+function journeyOf(subject: Subject, operation: OperationRecord, hasArrived: boolean): Note[] {
   const { node } = operation;
   const { world } = subject.simulation;
   const server = subject.view(node).leader;
   if (server === null || server === node || !subject.sawCurrentNetwork(operation)) return [];
-  if (world.isCut(node, server, 'clients')) return [{ text: words.requestLost, tone: 'plain' }];
+  if (!hasArrived && world.isCut(node, server, 'clients'))
+    return [{ text: words.requestLost, tone: 'plain' }];
   const isReplyLost = subject.isRunning(server) && world.isCut(server, node, 'clients');
   return isReplyLost ? [{ text: words.replyLost, tone: 'plain' }] : [];
 }

@@ -32,14 +32,15 @@
   };
   const { elements, layout, playhead }: Props = $props();
 
-  type Stop = 'waiting' | 'refused';
+  type Stop = 'blocked' | 'refused' | 'waiting';
   type Token = { readonly message: StoryMessage; readonly share: number };
   type DrawnTrail = TrailFrame & { trail: Trail; path: Path; stop: Stop | undefined; colour: string };
 
   const HEAD = { length: 0.6, width: 0.33 };
   const STOP_ICONS: Readonly<Record<string, Stop | undefined>> = {
-    queued: 'waiting',
-    blocked: 'refused',
+    'in-flight': 'waiting',
+    queued: 'blocked',
+    blocked: 'blocked',
     lost: 'refused',
     'node-down': 'refused',
   };

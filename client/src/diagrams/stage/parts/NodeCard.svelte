@@ -67,7 +67,7 @@
         {#each node.log as { label, text, state, index }, i (i)}
           <div class={isStrip ? 'value' : 'row'}>
             <span class="key"
-              >{#if state === 'rolled-back'}<SceneIcon name="refused" />{:else}{index ?? words.log}{/if}
+              >{#if state === 'rolled-back'}<SceneIcon name="refused" />{:else}{words.logCell(index)}{/if}
               {label}</span
             >
             <ValueChip value={{ text, state, items: null, isEmpty: false }} />

@@ -3,6 +3,7 @@
   const PATHS = {
     ok: 'M4 13l5 5L20 6',
     refused: 'M5 5l14 14M19 5L5 19',
+    blocked: 'M3 12h18',
     unanswered: 'M7 8a5 5 0 1 1 7.5 4.3C12.7 13.3 12 14 12 16M12 21v.01',
     waiting: 'M6 3h12M6 21h12M7 3c0 8 10 10 10 18M17 3c0 8-10 10-10 18',
     planned: 'M4 12h15M13 5l7 7-7 7',

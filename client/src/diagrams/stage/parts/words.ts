@@ -1,7 +1,7 @@
 import type { LogEntry } from '../../../../../shared/scene/model.ts';
 
 export const partWords = {
-  log: 'log',
+  logCell: (index: number | undefined): string => (index === undefined ? 'log' : `#${index}`),
   noCopy: 'no copy',
   changed: 'changed',
   was: (value: string): string => `was ${value}`,

@@ -21,7 +21,13 @@ const CHARACTERS_PER_WORK_UNIT = 100;
 /** How far a recording extends past the last event, so that a replay shows its effect. */
 const TAIL_MS = 100;
 
-type Host = { readonly process: Process; readonly buffer: OutputBuffer; wakeAt: number | null };
+type Host = {
+  readonly process: Process;
+  readonly buffer: OutputBuffer;
+  wakeAt: number | null;
+  /** Its latest inputs that had no output, all at one virtual time. */
+  silent: { readonly at: number; readonly count: number };
+};
 type Input = readonly [node: NodeId, line: string | null];
 
 /** One run of a program under a schedule. The program runs in lock step with the kernel and takes no virtual time. */
@@ -140,8 +146,13 @@ export class Run {
       output.wake = reaction.wakeAt - now;
     }
     const { lines, notes, copies, wake, exit } = output;
-    if (lines.length > 0 || (notes ?? copies ?? wake ?? exit) !== undefined)
-      this.#apply({ kind: 'emit', node, output });
+    const isSilent = lines.length === 0 && (notes ?? copies ?? wake ?? exit) === undefined;
+    const skipped = host.silent.at === now ? host.silent.count : 0;
+    host.silent = { at: now, count: isSilent ? skipped + 1 : 0 };
+    if (isSilent) return;
+    // Pictures pair the inputs and outputs of an instant in order, so earlier inputs need an empty output.
+    for (let i = 0; i < skipped; i++) this.#apply({ kind: 'emit', node, output: { lines: [] } });
+    this.#apply({ kind: 'emit', node, output });
   }
 
   #countTraffic(lines: readonly string[]): Crash | null {
@@ -174,7 +185,7 @@ export class Run {
       world.node(node).clockOffset,
       buffer,
     );
-    const host = { process, buffer, wakeAt: null };
+    const host = { process, buffer, wakeAt: null, silent: { at: 0, count: 0 } };
     this.#hosts.set(node, host);
     return host;
   }

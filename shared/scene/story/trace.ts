@@ -100,6 +100,7 @@ export class Trace {
     this.isSampled = world.nodes.length <= SAMPLED_NODES_MAX;
     for (const node of world.nodes) this.#sample(node, start);
     this.#sampleNetwork(start);
+    if (simulation.plan.system.isExternal === true) this.#followPrograms(world);
   }
 
   readonly observe = (event: TimelineEvent): void => {
@@ -160,6 +161,23 @@ export class Trace {
 
   networkAt(order: number): NetworkSample | undefined {
     return sampleAt(this.#networkSamples, order);
+  }
+
+  /** A program's output is a separate input, later in the same instant. It counts as part of the input that caused it. */
+  #followPrograms(world: World): void {
+    let piped: ActiveInput[] = [];
+    world.onPipe = (node) => {
+      if (piped[0]?.at !== world.now) piped = [];
+      piped.push(this.#inputAt(node, { order: this.#order, at: world.now }));
+    };
+    world.onInput = (node, { input }) => {
+      if (input.kind !== 'emit') return;
+      this.settle();
+      const cause = piped.find((one) => one.node === node && one.at === world.now);
+      piped = piped.filter((one) => one !== cause);
+      const unprompted = { order: this.#order, at: world.now, node, message: null, request: null };
+      this.#active = { ...(cause ?? unprompted), inputs: this.#inputsOf(node) + 1 };
+    };
   }
 
   #command(command: ClusterCommand, moment: Moment): void {

@@ -141,7 +141,7 @@ function keepEarlierAssets() {
 /** Beside each text file of the pages the same one as browsers like it best, so that the server has no work with it. */
 function compressPages(folder) {
   for (const entry of readdirSync(folder, { withFileTypes: true, recursive: true })) {
-    if (!/\.(js|css|svg)$/.test(entry.name)) continue;
+    if (!/\.(js|css|svg|wasm)$/.test(entry.name)) continue;
     const file = path.join(entry.parentPath, entry.name);
     const content = readFileSync(file);
     writeFileSync(`${file}.gz`, gzipSync(content, { level: 9 }));

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { seconds } from '../../shared/checker/story.ts';
+import { notesOf } from '../../shared/challenges/notes.ts';
 import type { Example, Report } from '../../shared/challenges/report.ts';
 import { CHALLENGE_IDS, type ChallengeId } from '../../shared/challenges/rules.ts';
 import { describeStep } from '../../shared/challenges/schedule.ts';
@@ -26,9 +26,6 @@ to read standard input. Without a file, prints the challenge's task, starter cod
 Exit status: 0 the program passes, 1 any other verdict, 2 invalid option or unreadable file.`,
 };
 const USAGE = usageOf(MANUAL);
-
-/** How many of a run's last notes are printed. */
-const NOTES_SHOWN = 50;
 
 await runProgram(MANUAL, async (args, onProgress) => {
   const { challenge, file, record } = readArguments(args);
@@ -73,17 +70,12 @@ function saveRecordings(file: string, { examples }: Report): void {
 }
 
 function describeExample({ schedule, failure, recording }: Example): object {
-  const notes = recording.entries.flatMap(({ at, command }) =>
-    command.kind === 'emit'
-      ? (command.output.notes ?? []).map((note) => `${seconds(at)}: ${command.node}: ${note}`)
-      : [],
-  );
   return {
     nodes: schedule.size,
     steps: schedule.steps.map(describeStep),
     failure: failure?.summary ?? null,
     requests: failure?.requests.map(describeRequest) ?? [],
-    notes: notes.slice(-NOTES_SHOWN),
+    notes: notesOf(recording),
   };
 }
 

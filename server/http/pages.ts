@@ -61,6 +61,7 @@ export async function builtPages(root: string, base = '', shared?: SharedAssets)
     return (_request, response, next) => void (files.send(response, file, REVALIDATE) || next());
   };
   router.get(/^\/pane\.html$/, allowOwnFrames);
+  router.get(/^\/assets\/browser-worker-[\w-]+\.js$/, allowWebAssembly);
   router.use((request, response, next) => {
     (request.path.startsWith('/assets/') ? assets : others)(request, response, next);
   });
@@ -80,6 +81,13 @@ const allowOwnFrames: RequestHandler = (_request, response, next) => {
   const policy = response.get('Content-Security-Policy') ?? '';
   response.set('Content-Security-Policy', policy.replace("frame-ancestors 'none'", "frame-ancestors 'self'"));
   response.set('X-Frame-Options', 'SAMEORIGIN');
+  next();
+};
+
+/** The worker that tests a challenge's program compiles QuickJS. A worker follows the policy of its own script. */
+const allowWebAssembly: RequestHandler = (_request, response, next) => {
+  const policy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self'";
+  response.set('Content-Security-Policy', policy);
   next();
 };
 

@@ -90,7 +90,7 @@ export function describeRequest({ kind, key, value }: OperationRequest): string 
   return kind === 'write' ? `a write of ${key} = ${String(value)}` : `an add of ${String(value)}`;
 }
 
-function describeAction(action: Action): string {
+export function describeAction(action: Action): string {
   switch (action.kind) {
     case 'request':
       return `a client sends ${action.node} ${describeRequest(action.operation)}`;

@@ -57,6 +57,10 @@
         const id = route.id;
         return show(`editor ${id}`, { id }, (await import('../pages/editor/Editor.svelte')).default);
       }
+      case 'challenge': {
+        const id = route.id;
+        return show(`challenge ${id}`, { id }, (await import('../pages/challenge/Challenge.svelte')).default);
+      }
       case 'unknown':
         return null;
       default:

@@ -13,6 +13,7 @@ export type Route =
   | { readonly name: 'lesson'; readonly id: string }
   /** `id`: of a draft, or of the built-in lesson to copy. */
   | { readonly name: 'editor'; readonly id: string | null }
+  | { readonly name: 'challenge'; readonly id: string | null }
   | { readonly name: 'check' }
   | { readonly name: 'unknown' };
 
@@ -35,10 +36,10 @@ export function parseRoute(pathname: string): Route {
       return { name: 'interview', code: second };
     case 'lesson':
       return second === null ? { name: 'unknown' } : { name: 'lesson', id: second };
+    case 'challenge':
     case 'editor':
-      return { name: 'editor', id: second };
     case 'replay':
-      return { name: 'replay', id: second };
+      return { name: first, id: second };
     case 'recordings':
       return { name: 'recordings' };
     case 'check':
@@ -81,6 +82,7 @@ function placeOf(route: Exclude<Route, { name: 'unknown' }>): string {
     case 'console':
       return `/${route.name}/${encodeURIComponent(route.code)}`;
     case 'lesson':
+    case 'challenge':
     case 'editor':
     case 'replay':
       return route.id === null ? `/${route.name}` : `/${route.name}/${encodeURIComponent(route.id)}`;

@@ -21,6 +21,7 @@
       {#if !isStaticSite}<a class="join" href={pathOf({ name: 'join', code: null })}>{t.joinLink}</a>{/if}
       <a href={serverPath('/manual/teaching/first-class.html')}>{t.guide}</a>
       <a class="editor" href={pathOf({ name: 'editor', id: null })}>{t.editor}</a>
+      <a class="editor" href={pathOf({ name: 'challenge', id: null })}>{t.challenges}</a>
     </nav>
   {/snippet}
   <div class="home">
@@ -46,6 +47,7 @@
     <footer>
       <nav aria-label={t.more}>
         <a href={pathOf({ name: 'editor', id: null })}>{t.write}</a>
+        <a href={pathOf({ name: 'challenge', id: null })}>{t.challenges}</a>
         <a href={pathOf({ name: 'interview', code: null })}>{lessonsWords.interview}</a>
         {#if !isStaticSite}<a href={pathOf({ name: 'recordings' })}>{t.recordings}</a>{/if}
         <a href={pathOf({ name: 'replay', id: null })}>{t.replay}</a>

@@ -10,6 +10,7 @@ export const home = {
   pages: 'Pages',
   guide: 'Teacher’s guide',
   editor: 'Lesson editor',
+  challenges: 'Write the node',
   joinLink: 'Join a class',
   teach: 'Teach a lesson',
   teachText:

@@ -1,0 +1,106 @@
+<script lang="ts">
+  import type { ChallengeId } from '../../../../shared/challenges/rules.ts';
+  import { TASKS } from '../../../../shared/challenges/tasks.ts';
+  import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
+  import { saveText } from '../../ui/download.ts';
+  import type { Draft } from './draft.svelte.ts';
+  import CodeEditor from './editor/CodeEditor.svelte';
+  import type { Tester } from './tester.svelte.ts';
+  import { challengeWords as words } from './words.ts';
+
+  /** The editor and its buttons. */
+  type Props = {
+    readonly challenge: ChallengeId;
+    readonly draft: Draft;
+    readonly tester: Tester;
+    readonly ontest: () => void;
+  };
+  const { challenge, draft, tester, ontest }: Props = $props();
+
+  const { progress, result } = $derived(tester);
+  let isResetting = $state(false);
+
+  function reset(): void {
+    draft.source = TASKS[challenge].starter;
+    isResetting = false;
+  }
+</script>
+
+<div class="program">
+  <CodeEditor
+    source={draft.source}
+    label={words.editor}
+    crashLine={result?.source === draft.source ? result.report.line : null}
+    onchange={(source) => (draft.source = source)}
+    onsubmit={ontest}
+  />
+  <div class="actions">
+    <Button
+      tone={progress === null ? 'primary' : 'plain'}
+      onclick={progress === null ? ontest : () => tester.cancel()}
+    >
+      {progress === null ? words.test : words.cancel}
+    </Button>
+    {#if progress === null}
+      <p class="keys">{words.keys}</p>
+      <Button
+        tone="quiet"
+        size="s"
+        onclick={() => saveText(`${challenge}.js`, 'text/javascript', draft.source)}
+      >
+        {words.download}
+      </Button>
+      <Button tone="quiet" size="s" onclick={() => (isResetting = true)}>{words.reset.action}</Button>
+    {:else}
+      <label class="tabular">{words.progress(progress)}<progress value={progress.share}></progress></label>
+    {/if}
+  </div>
+  {#if tester.error !== null}<p role="alert">{words.testFailed(tester.error)}</p>{/if}
+  {#if draft.isUnstored}<p role="alert">{words.unstored}</p>{/if}
+</div>
+
+<Dialog title={words.reset.title} bind:open={isResetting}>
+  <p>{words.reset.text}</p>
+  <Button tone="danger" onclick={reset}>{words.reset.confirm}</Button>
+</Dialog>
+
+<style>
+  .program {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    gap: var(--space-2);
+    height: 100%;
+  }
+  .actions {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    white-space: nowrap;
+  }
+  .actions > :global(:first-child) {
+    min-width: 5.5rem;
+    margin-right: auto;
+  }
+  .keys,
+  label {
+    display: grid;
+    flex: 1;
+    color: var(--ink-soft);
+    font-size: var(--text-xs);
+    white-space: normal;
+  }
+  progress {
+    width: 100%;
+    accent-color: var(--accent);
+  }
+  [role='alert'] {
+    color: var(--fail);
+    font-weight: 600;
+  }
+  @media (pointer: coarse), (max-width: 32rem) {
+    .keys {
+      display: none;
+    }
+  }
+</style>

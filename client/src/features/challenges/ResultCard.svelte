@@ -1,0 +1,64 @@
+<script lang="ts">
+  import type { Report } from '../../../../shared/challenges/report.ts';
+  import { RULES } from '../../../../shared/challenges/rules.ts';
+  import Evidence from './Evidence.svelte';
+  import { challengeWords as words } from './words.ts';
+
+  type Props = { readonly report: Report; readonly isOutdated: boolean };
+  const { report, isOutdated }: Props = $props();
+
+  const { verdict } = $derived(report);
+  const isProof = $derived(
+    RULES[report.challenge].test === 'proof' && (verdict === 'inconsistent' || verdict === 'unavailable'),
+  );
+
+  /** On a narrow screen the result is below the editor. */
+  function reveal(card: HTMLElement): () => void {
+    const frame = requestAnimationFrame(() => {
+      const { top } = card.getBoundingClientRect();
+      if (top < 0 || top > innerHeight / 2) card.scrollIntoView();
+    });
+    return () => cancelAnimationFrame(frame);
+  }
+</script>
+
+<section class="card" aria-label={words.result} {@attach reveal}>
+  <header class={verdict}>
+    <h2>{words.verdicts[verdict]}</h2>
+    <p>{report.summary}</p>
+  </header>
+  {#if isOutdated}<p class="soft">{words.outdated}</p>{/if}
+  {#if isProof}<p>{words.proof}</p>{/if}
+  <Evidence {report} />
+</section>
+
+<style>
+  section {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3);
+    padding: var(--space-3);
+  }
+  header {
+    padding: var(--space-2) var(--space-3);
+    border-radius: var(--radius-m);
+    background: var(--fail-tint);
+    overflow-wrap: anywhere;
+  }
+  h2 {
+    color: var(--fail);
+    font-size: var(--text-l);
+  }
+  .passes {
+    --fail: var(--ok);
+    --fail-tint: var(--ok-tint);
+  }
+  .undecided {
+    --fail: var(--info);
+    --fail-tint: var(--info-tint);
+  }
+  .soft {
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+  }
+</style>

@@ -1,0 +1,71 @@
+<script lang="ts">
+  import type { Task } from '../../../../shared/challenges/tasks.ts';
+  import Button from '../../ui/Button.svelte';
+  import { serverPath } from '../../ui/server-path.ts';
+  import { challengeWords as words } from './words.ts';
+
+  /** A challenge's task, the API, and hints on request. */
+  const { task }: { readonly task: Task } = $props();
+
+  let hintsShown = $state(0);
+</script>
+
+{#snippet marked(text: string)}
+  {#each text.split('`') as part, i (i)}{#if i % 2 === 1}<code>{part}</code>{:else}{part}{/if}{/each}
+{/snippet}
+
+<div class="task">
+  {#each task.text as paragraph, i (i)}<p>{@render marked(paragraph)}</p>{/each}
+  <details>
+    <summary>{words.api.title}</summary>
+    <dl>
+      {#each words.api.entries as [name, meaning] (name)}
+        <dt><code>{name}</code></dt>
+        <dd>{meaning}</dd>
+      {/each}
+    </dl>
+    <a href={serverPath('/manual/reference/challenges.html')} target="_blank">{words.api.more}</a>
+  </details>
+  <ol aria-label={words.hints} aria-live="polite">
+    {#each task.hints.slice(0, hintsShown) as hint, i (i)}<li>{@render marked(hint)}</li>{/each}
+  </ol>
+  {#if hintsShown < task.hints.length}
+    <div>
+      <Button size="s" onclick={() => hintsShown++}
+        >{words.showHint(hintsShown + 1, task.hints.length)}</Button
+      >
+    </div>
+  {/if}
+</div>
+
+<style>
+  .task,
+  ol {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-2);
+  }
+  code {
+    padding: 0 0.2em;
+    border-radius: var(--radius-s);
+    background: var(--sunken);
+    white-space: nowrap;
+  }
+  summary {
+    padding-block: var(--space-1);
+    font-weight: 600;
+  }
+  dt code {
+    white-space: normal;
+  }
+  dd {
+    margin-bottom: var(--space-2);
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+  }
+  li {
+    padding: var(--space-2) var(--space-3);
+    border-radius: var(--radius-m);
+    background: var(--info-tint);
+  }
+</style>

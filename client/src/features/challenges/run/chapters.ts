@@ -1,0 +1,73 @@
+import {
+  describeAction,
+  describeRequest,
+  type Schedule,
+  type Step,
+} from '../../../../../shared/challenges/schedule.ts';
+import type { Recording } from '../../../../../shared/recording/recording.ts';
+import { Replay } from '../../../../../shared/recording/replay.ts';
+import { sceneOf, type Scene } from '../../../../../shared/scene/scene.ts';
+import { Trace } from '../../../../../shared/scene/story/trace.ts';
+import type { OperationRecord } from '../../../../../shared/sim/operation.ts';
+import { runWords as words } from './words.ts';
+
+/** Reads that are sent within this time of each other share a picture. Virtual milliseconds. */
+const READS_TOGETHER_MS = 500;
+
+/** Some steps of a run, and the picture of what followed until the next one. */
+export type Chapter = { readonly at: number; readonly caption: string; readonly scene: Scene };
+
+export type PlayedRun = {
+  readonly chapters: readonly Chapter[];
+  readonly operations: readonly OperationRecord[];
+};
+
+type Group = [Step, ...Step[]];
+
+/** Replays a program's recording, and draws it step by step. Throws ReplayError. */
+export function playRun(schedule: Schedule, recording: Recording): PlayedRun {
+  const replay = new Replay(recording);
+  const trace = Trace.attach(replay.simulation);
+  const groups = groupSteps(schedule.steps.filter(({ at }) => at <= replay.end));
+  const keys = [
+    ...new Set(schedule.steps.flatMap((step) => (step.kind === 'request' ? [step.operation.key] : []))),
+  ];
+  const view = { kind: 'copies' as const, ...(keys.length > 0 ? { keys } : {}) };
+  const chapters = groups.map((group, index): Chapter => {
+    const [{ at }] = group;
+    const next = groups[index + 1]?.[0].at;
+    const simulation = replay.play(next === undefined ? replay.end : next - 1);
+    const options = { view, since: at, focus: [], labels: {}, requests: [], planned: [] };
+    return { at, caption: captionOf(group), scene: sceneOf(simulation, options, trace) };
+  });
+  return { chapters, operations: replay.simulation.world.operations };
+}
+
+function groupSteps(steps: readonly Step[]): Group[] {
+  const groups: Group[] = [];
+  for (const step of steps) {
+    const group = groups.at(-1);
+    const last = group?.at(-1);
+    const follows =
+      last !== undefined &&
+      (last.at === step.at || (isRead(last) && isRead(step) && step.at - last.at <= READS_TOGETHER_MS));
+    if (follows) group?.push(step);
+    else groups.push([step]);
+  }
+  return groups;
+}
+
+function isRead(step: Step): boolean {
+  return step.kind === 'request' && step.operation.kind === 'read';
+}
+
+function captionOf(group: Group): string {
+  const requests = group.flatMap((step) => (step.kind === 'request' ? [step] : []));
+  const [kind, ...others] = new Set(requests.map(({ operation }) => describeRequest(operation)));
+  if (group.length > 1 && requests.length === group.length && kind !== undefined && others.length === 0)
+    return words.clientsSend(
+      requests.map(({ node }) => node),
+      kind,
+    );
+  return words.steps(group.map(describeAction));
+}

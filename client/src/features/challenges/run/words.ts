@@ -1,0 +1,8 @@
+export const runWords = {
+  steps: (steps: readonly string[]) =>
+    `${steps.join('; ').replace(/^(?!n\d)./, (first) => first.toUpperCase())}.`,
+  clientsSend: (nodes: readonly string[], request: string) => `Clients send ${nodes.join(', ')} ${request}.`,
+  stepList: 'Steps',
+  step: (number: number, count: number) => `Step ${number} of ${count}`,
+  playAgain: 'Play again',
+};

@@ -1,0 +1,77 @@
+<script lang="ts">
+  import { CHALLENGE_IDS } from '../../../../shared/challenges/rules.ts';
+  import { TASKS } from '../../../../shared/challenges/tasks.ts';
+  import { Draft } from '../../features/challenges/draft.svelte.ts';
+  import { challengeWords as words } from '../../features/challenges/words.ts';
+  import Workbench from '../../features/challenges/Workbench.svelte';
+  import { common, pages } from '../../text/common.ts';
+  import Button from '../../ui/Button.svelte';
+  import Icon from '../../ui/Icon.svelte';
+  import { check } from '../../ui/icons.ts';
+  import Logo from '../../ui/Logo.svelte';
+  import Page from '../../ui/Page.svelte';
+  import { pathOf } from '../../ui/router.ts';
+
+  /** The challenges. Without an `id`, the first that this browser has not passed. */
+  const { id }: { readonly id: string | null } = $props();
+
+  const ladder = CHALLENGE_IDS.map((challenge) => ({ challenge, draft: new Draft(challenge) }));
+  const next = ladder.find(({ draft }) => !draft.hasPassed);
+  const current = $derived(id === null ? next : ladder.find(({ challenge }) => challenge === id));
+</script>
+
+<svelte:head>
+  {#if current !== undefined}<title>{TASKS[current.challenge].title} · {common.product}</title>{/if}
+</svelte:head>
+
+{#if current === undefined}
+  <Page title={pages.notFoundTitle}>
+    <h1>{pages.notFoundTitle}</h1>
+    <p>{pages.notFoundText}</p>
+    <Button href={pathOf({ name: 'challenge', id: null })} tone="primary">{words.list}</Button>
+  </Page>
+{:else}
+  <Workbench {...current}>
+    <a href={pathOf({ name: 'home' })}><Logo /></a>
+    <nav aria-label={words.list}>
+      {#each ladder as { challenge, draft } (challenge)}
+        <a
+          href={pathOf({ name: 'challenge', id: challenge })}
+          aria-current={challenge === current.challenge ? 'page' : undefined}
+        >
+          {#if draft.hasPassed}<Icon path={check} size={16} /><span class="unseen">{words.passed}:</span>{/if}
+          {TASKS[challenge].title}
+        </a>
+      {/each}
+    </nav>
+  </Workbench>
+{/if}
+
+<style>
+  nav {
+    display: flex;
+    gap: var(--space-1);
+    overflow-x: auto;
+  }
+  a {
+    position: relative;
+    display: inline-flex;
+    align-items: center;
+    gap: var(--space-1);
+    min-height: 2.75rem;
+    text-decoration: none;
+  }
+  nav a {
+    padding-inline: var(--space-3);
+    border-radius: var(--radius-m);
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+    font-weight: 600;
+    white-space: nowrap;
+    outline-offset: -3px;
+  }
+  nav a[aria-current] {
+    background: var(--ink);
+    color: var(--on-ink);
+  }
+</style>

@@ -1,0 +1,141 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import type { Page } from 'playwright-core';
+import { afterEach, describe, expect, onTestFinished, test } from 'vitest';
+import { recordingText } from '../../shared/recording/recording-text.ts';
+import { TASKS } from '../../shared/challenges/tasks.ts';
+import { solution, testHere } from '../challenges/solutions.ts';
+import { expectAccessible } from '../support/axe.ts';
+import { Stage, type BrowserClass } from '../support/browser.ts';
+import { editorOf, paste, pressTest, resultOf, testProgram } from '../support/challenge-page.ts';
+import { hostExportedSite } from '../support/static-host.ts';
+
+const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
+
+describe('the challenge page', () => {
+  const stage = new Stage();
+  let site: BrowserClass;
+
+  function open(path: string): Promise<Page> {
+    site = stage.enter({ code: '', id: '', secret: '' });
+    return site.page(path, LAPTOP);
+  }
+
+  afterEach(async () => {
+    await site.close();
+    expect(site.errors).toEqual([]);
+  });
+
+  test('plays a failure, and saves the recording that Node.js makes, which replays without the program', async () => {
+    const page = await open('/challenge/counter');
+    await page.getByRole('button', { name: 'Show hint 1 of 3' }).click();
+    expect(await page.getByRole('list', { name: 'Hints' }).getByRole('listitem').count()).toBe(1);
+    const report = await testHere({ challenge: 'counter', source: TASKS.counter.starter });
+    expect(await pressTest(page)).toBe(`Inconsistent: ${report.summary}`);
+
+    // The steps play by themselves, and the second is the add whose message the partition stops.
+    const result = resultOf(page);
+    await result
+      .getByText(/a client sends n\d an add of/i)
+      .first()
+      .waitFor();
+    await result.getByRole('button', { name: /^Step 2 of/ }).click();
+    expect(await result.locator('[data-stage] [role=img]').getAttribute('aria-label')).toMatch(/added/);
+    await result
+      .getByRole('img', { name: /Increment count by/ })
+      .last()
+      .waitFor();
+    await expectAccessible(page);
+
+    const download = page.waitForEvent('download');
+    await result.getByRole('button', { name: 'Save recording' }).click();
+    const file = await (await download).path();
+    expect(readFileSync(file, 'utf8')).toBe(recordingText(report.examples[0]!.recording));
+    await page.goto(`${site.origin}/replay`);
+    await page.locator('input[type=file]').setInputFiles(file);
+    await page.locator('[data-stage]').first().waitFor();
+  });
+
+  test('gives broken programs a verdict and a line, and then passes a correct one, which it remembers', async () => {
+    const page = await open('/challenge');
+    const marked = () => editorOf(page).locator('.crashed').textContent();
+    expect(await testProgram(page, 'const a = 1;\nconst = 2;')).toMatch(
+      /^Crashed: On line 2, .+syntax error/,
+    );
+    expect(await marked()).toBe('const = 2;');
+    const markup = '<img src=x onerror=alert(1)>';
+    expect(await testProgram(page, `console.error('${markup}');\n\nthrow new Error('${markup}');`)).toContain(
+      `On line 3, n1 threw Error: ${markup}`,
+    );
+    expect(await resultOf(page).getByRole('listitem').textContent()).toContain(markup);
+    expect(await resultOf(page).locator('img').count()).toBe(0);
+    expect(await testProgram(page, '\nwhile (true) {}')).toMatch(/^Crashed: .+loop/);
+    expect(await testProgram(page, 'const all = [];\nfor (;;) all.push(new Array(1e5).fill(1));')).toMatch(
+      /^Crashed: .+memory/,
+    );
+    const flood = "node.on('init', () => {\n  for (;;) node.send('n1', { type: 'hello' });\n});";
+    expect(await testProgram(page, flood)).toMatch(/^Crashed: .+more than 200/);
+
+    expect(await testProgram(page, solution('single-map').source)).toBe(
+      'Passes: No failure found in 300 runs, which is not a proof of correctness.',
+    );
+    await page.goto(`${site.origin}/challenge`);
+    await page.getByRole('heading', { name: 'Always available' }).waitFor();
+    await page.getByRole('link', { name: 'passed: One node' }).click();
+    await editorOf(page).filter({ hasText: 'data.set(key, value)' }).waitFor();
+    await page.getByRole('button', { name: 'Start over' }).click();
+    await page.getByRole('button', { name: 'Replace' }).click();
+    await editorOf(page).filter({ hasText: 'return { value: null }' }).waitFor();
+  });
+
+  test('shows progress, and Cancel ends the worker', async () => {
+    const page = await open('/challenge/single');
+    // It never hears from its interpreter, so the test cannot end by itself.
+    await page.context().route('**/*.wasm', () => undefined);
+    await paste(page, solution('single-map').source);
+    const started = page.waitForEvent('worker');
+    await page.keyboard.press('ControlOrMeta+Enter');
+    await page.getByRole('progressbar', { name: 'Starting…' }).waitFor();
+    const worker = await started;
+    const closed = new Promise((resolve) => worker.once('close', resolve));
+    await page.getByRole('button', { name: 'Cancel' }).click();
+    await closed;
+    await page.getByRole('button', { name: 'Test', exact: true }).waitFor();
+    expect(await resultOf(page).count()).toBe(0);
+    expect(await page.getByRole('alert').filter({ hasText: /./ }).count()).toBe(0);
+  });
+
+  test('only the test’s worker may compile WebAssembly', async () => {
+    await open('/icon.svg');
+    const workers = readdirSync('dist/client/assets').filter((file) => /worker.*\.js$/.test(file));
+    const allowed = [];
+    for (const path of ['/', '/j', '/challenge', '/solo.html', ...workers.map((file) => `/assets/${file}`)]) {
+      const { headers } = await fetch(site.origin + path, { method: 'HEAD' });
+      if (headers.get('content-security-policy')!.includes('unsafe')) allowed.push(path);
+    }
+    expect(allowed).toEqual([expect.stringMatching(/^\/assets\/browser-worker-/)]);
+  });
+
+  test('shows the two runs of the proof side by side, from the static site', async () => {
+    const host = await hostExportedSite();
+    onTestFinished(() => host.close());
+    const page = await stage.browser.newPage(LAPTOP);
+    onTestFinished(() => page.close());
+    await page.goto(host.url);
+    await page.getByRole('link', { name: 'Write the node' }).first().click();
+    await page.getByRole('link', { name: 'Consistent and available' }).click();
+    await page.getByRole('heading', { name: 'Consistent and available' }).waitFor();
+    expect(
+      await testProgram(page, "node.on('write', () => {});\nnode.on('read', () => ({ value: 1 }));"),
+    ).toMatch(/^Inconsistent: n2 read 1/);
+    await resultOf(page).getByText('No failure here').waitFor();
+    await resultOf(page).getByRole('button', { name: 'Step 2 of 3' }).click();
+    const runs = resultOf(page).getByRole('figure');
+    expect(await runs.locator('figcaption').allTextContents()).toEqual([
+      expect.stringContaining('a write of x = 1'),
+      expect.stringContaining('a write of x = 2'),
+    ]);
+    const [left, right] = [await runs.first().boundingBox(), await runs.last().boundingBox()];
+    expect(right!.y).toBe(left!.y);
+    expect(host.missing).toEqual([]);
+  });
+});

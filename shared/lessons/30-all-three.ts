@@ -1,43 +1,90 @@
+import type { View } from '../scene/view.ts';
+import type { Script, Step } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
-const OTHERS = [
-  ...[
-    'zookeeper',
-    'mongodb',
-    'hbase',
-    'redis-cluster',
-    'dynamodb',
-    'dynamo',
-    'cassandra',
-    'riak',
-    'voldemort',
-    'couchdb',
-  ],
-  ...[
-    'quorum',
-    'last-write-wins',
-    'vector-clock',
-    'two-phase-commit',
-    'primary-replica',
-    'single-copy',
-    'lease',
-    'outbox',
-  ],
-];
-const available = (run = 'main'): Fact => ({ ops: { phase: 'during' }, are: { class: 'ok' }, run });
-/** A system that answers no read gives no wrong answer. */
-const consistent = (run = 'main'): Fact => ({
-  any: [
-    { verdict: 'linearizable', run },
-    { ops: { kind: 'read', class: 'ok' }, count: 0, run },
-  ],
+type Variation = Partial<Script>;
+
+const write = (at: number, node: string, value: string, key = 'colour'): Step => ({
+  at,
+  do: 'write',
+  node,
+  key,
+  value,
 });
-const both = (run = 'main'): Fact => ({ all: [available(run), consistent(run)] });
+const read = (at: number, node: string, key = 'colour'): Step => ({ at, do: 'read', node, key });
+const healthy = [write(15000, 'n3', 'red'), read(18000, 'n2'), read(18000, 'n5')];
+const cut: Step = { at: 20000, do: 'cut', between: ['A', 'B'] };
+const cassandra = (consistency: string): Variation => ({
+  system: 'cassandra',
+  knobs: { consistency, replicationFactor: 5 },
+});
+
+/** Each with its default settings, unless it names others. */
+const SYSTEMS = {
+  main: {},
+  zookeeper: { system: 'zookeeper' },
+  mongodb: { system: 'mongodb' },
+  // Three masters with a replica each.
+  redis: { system: 'redis-cluster', nodes: 6, groups: { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5', 'n6'] } },
+  one: cassandra('ONE'),
+  quorum: cassandra('QUORUM'),
+  single: { system: 'single-copy' },
+} satisfies Record<string, Variation>;
+
+/** The tests besides the class's own, whose partition every node has had time to notice. */
+const TESTS = {
+  sudden: { until: 40000, steps: [...healthy, cut, write(20100, 'n4', 'green'), read(21000, 'n2')] },
+  // In Redis Cluster, n1 is the master for this key.
+  alone: {
+    until: 65000,
+    steps: [
+      write(15000, 'n3', 'red', 'size'),
+      { at: 20000, do: 'isolate', node: 'n1' },
+      write(20500, 'n1', 'blue', 'size'),
+      read(21000, 'n1', 'size'),
+      read(55000, 'n4', 'size'),
+    ],
+  },
+  clock: {
+    until: 70000,
+    steps: [
+      { at: 14000, do: 'skew', node: 'n3', offset: 60000 },
+      ...healthy,
+      cut,
+      write(50000, 'n4', 'green'),
+      read(53000, 'n2'),
+      read(53000, 'n5'),
+    ],
+  },
+} satisfies Record<string, Variation>;
+
+const scenariosOf = (system: string): string[] => Object.keys(TESTS).map((test) => `${system}-${test}`);
+const testRuns = Object.entries(SYSTEMS).flatMap(([name, system]): [string, Variation][] => [
+  [name, system],
+  ...Object.entries(TESTS).map(([test, script]): [string, Variation] => [
+    `${name}-${test}`,
+    { ...system, ...script },
+  ]),
+]);
+
+const available = (run = 'main'): Fact => ({ ops: { phase: 'during' }, are: { class: 'ok' }, run });
+const consistent = (run = 'main'): Fact => ({ verdict: 'linearizable', run });
+const passes = (system: string): Fact => ({
+  all: [system, ...scenariosOf(system)].flatMap((run) => [available(run), consistent(run)]),
+});
+const nonePasses: Fact = { not: { any: Object.keys(SYSTEMS).map(passes) } };
 const inGroup = (at: string, kind: 'read' | 'write', count: number): Fact => ({
   ops: { phase: 'during', at, kind, class: 'ok' },
   count,
 });
+
+const copies = (...hide: string[]): View => ({
+  kind: 'copies',
+  keys: ['colour'],
+  messages: { hide: ['ok', 'commit', 'vote?', 'vote', 'leader', 'heartbeat', ...hide] },
+});
+const inOrder = (from: number, ...nodes: string[]): View => ({ kind: 'timeline', from, nodes });
 
 export const allThree: LessonFacts = {
   id: '30-all-three',
@@ -50,50 +97,96 @@ export const allThree: LessonFacts = {
     groups: { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] },
     until: 56000,
     steps: [
-      { at: 15000, do: 'write', node: 'n3', key: 'colour', value: 'red' },
-      { at: 20000, do: 'cut', between: ['A', 'B'] },
-      { at: 30000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
-      { at: 33000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
-      { at: 41000, do: 'read', node: 'n2', key: 'colour' },
-      { at: 41000, do: 'read', node: 'n5', key: 'colour' },
+      ...healthy,
+      cut,
+      write(30000, 'n1', 'blue'),
+      write(33000, 'n4', 'green'),
+      read(41000, 'n2'),
+      read(41000, 'n5'),
     ],
   },
-  runs: Object.fromEntries(OTHERS.map((system) => [system, { system }])),
-  view: { kind: 'copies', keys: ['colour'] },
+  runs: {
+    ...Object.fromEntries(testRuns.filter(([name]) => name !== 'main')),
+    brief: {
+      until: 45000,
+      steps: [
+        ...healthy,
+        cut,
+        read(21000, 'n2'),
+        { at: 32000, do: 'heal' },
+        read(40000, 'n2'),
+        read(42000, 'n5'),
+      ],
+    },
+  },
+  view: copies(),
   slides: [
-    { kind: 'scene', id: 'rules', until: 19000 },
-    { kind: 'scene', id: 'definitions', until: 20000 },
-    { kind: 'question', preview: [20000, 30000, 33000, 41000] },
-    { kind: 'scene', id: 'partition', until: 30000 },
+    { kind: 'scene', id: 'consistent', from: 15000, until: 18000 },
+    {
+      kind: 'scene',
+      id: 'available',
+      until: 20000,
+      when: { all: [{ ops: { kind: 'read' }, are: { got: 'red' } }, consistent()] },
+    },
+    { kind: 'question', preview: [20000] },
     {
       kind: 'scene',
       id: 'writes',
       until: 41000,
+      view: { ...copies(), messages: { ...copies().messages, from: 30000 } },
       when: { all: [inGroup('A', 'write', 0), inGroup('B', 'write', 1)] },
     },
     { kind: 'scene', id: 'reads', until: 56000, when: { all: [inGroup('A', 'read', 0), consistent()] } },
-    { kind: 'scene', id: 'ap-writes', run: 'last-write-wins', from: 20000, until: 41000, when: available() },
     {
-      kind: 'scene',
-      id: 'ap-reads',
-      run: 'last-write-wins',
-      until: 56000,
-      when: { all: [available(), { ops: { at: 'n2' }, are: { got: 'blue' } }] },
+      kind: 'recap',
+      id: 'answers',
+      run: 'one',
+      from: 20000,
+      view: inOrder(20000, 'n1', 'n2', 'n4', 'n5'),
+      when: { all: [available(), { ops: { at: 'n2' }, last: { got: 'blue', stale: true } }] },
+    },
+    {
+      kind: 'recap',
+      id: 'neither',
+      run: 'redis-alone',
+      from: 20000,
+      view: inOrder(20000, 'n1', 'n4'),
+      when: {
+        all: [
+          { ops: { value: 'blue' }, are: { class: 'ok' } },
+          { ops: { at: 'n4' }, last: { got: 'red' } },
+        ],
+      },
     },
     {
       kind: 'compare',
       id: 'all',
-      runs: ['main', ...OTHERS],
+      runs: Object.keys(SYSTEMS),
+      scenarios: Object.fromEntries(Object.keys(SYSTEMS).map((system) => [system, scenariosOf(system)])),
       checks: [
         { id: 'available', when: available() },
         { id: 'consistent', when: consistent() },
       ],
-      when: { none: both() },
+      when: nonePasses,
     },
     { kind: 'result', votesOnly: true },
     { kind: 'term', id: 'theorem' },
   ],
-  choices: [{ all: [both(), both('zookeeper'), both('mongodb')] }, both('single-copy'), { none: both() }],
+  choices: [{ any: ['main', 'zookeeper', 'mongodb'].map(passes) }, passes('single'), nonePasses],
   expected: 2,
-  apply: { expected: 1 },
+  apply: {
+    expected: 1,
+    about: { run: 'brief', at: 20000 },
+    preview: [],
+    recap: {
+      id: 'rare',
+      run: 'brief',
+      from: 17000,
+      view: inOrder(17000, 'n2', 'n5'),
+      when: {
+        all: [consistent(), inGroup('A', 'read', 0), { ops: { phase: 'after' }, are: { class: 'ok' } }],
+      },
+    },
+  },
+  summary: { from: 41000, until: 56000 },
 };

@@ -1,4 +1,5 @@
 import { keysOf, lookUp } from '../base/table.ts';
+import { runsInRow } from './compared-runs.ts';
 import { LessonError } from './lesson-error.ts';
 import type { Lesson } from './lesson.ts';
 import { isByHand, MAIN, runNames, scriptOf } from './scripts.ts';
@@ -136,6 +137,15 @@ function checkByHand(lesson: Lesson, slide: Named, before: readonly SlideSpec[],
 function checkRuns(lesson: Lesson, slide: Named, place: string): void {
   if (slide.kind === 'scene') checkKnown(lesson, [slide.run ?? MAIN], `${place}.run`);
   if ('runs' in slide) checkKnown(lesson, slide.runs, `${place}.runs`);
+  if (slide.kind !== 'compare') return;
+  for (const row of keysOf(slide.scenarios ?? {})) {
+    if (!slide.runs.includes(row))
+      throw new LessonError(
+        `${place}.scenarios.${row}`,
+        `must be one of the slide's runs: ${slide.runs.join(', ')}`,
+      );
+    checkKnown(lesson, runsInRow(slide, row), `${place}.scenarios.${row}`);
+  }
 }
 
 function checkKnown(lesson: Lesson, runs: readonly string[], place: string): void {

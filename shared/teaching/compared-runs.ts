@@ -1,3 +1,4 @@
+import { lookUp } from '../base/table.ts';
 import type { Lesson } from './lesson.ts';
 import { MAIN, runNames } from './scripts.ts';
 import type { SlideSpec } from './slide-spec.ts';
@@ -9,7 +10,17 @@ export function comparedRuns(lesson: Lesson): string[] {
   return runNames(lesson).filter((run) => staged.includes(run) || !closing.includes(run));
 }
 
-function runsOf(slide: SlideSpec): string[] {
+/** The runs that one row of a comparison stands for. */
+export function runsInRow(
+  { scenarios = {} }: Extract<SlideSpec, { kind: 'compare' }>,
+  run: string,
+): string[] {
+  return [run, ...(lookUp(scenarios, run) ?? [])];
+}
+
+/** The runs that a slide shows. */
+export function runsOf(slide: SlideSpec): string[] {
+  if (slide.kind === 'compare') return slide.runs.flatMap((run) => runsInRow(slide, run));
   if ('runs' in slide) return slide.runs;
   if (slide.kind === 'question') return [slide.about?.run ?? MAIN];
   return ['run' in slide ? (slide.run ?? MAIN) : MAIN];

@@ -8,6 +8,7 @@ import { sceneOf, type Scene } from '../scene/scene.ts';
 import { Trace } from '../scene/story/trace.ts';
 import type { OperationRecord } from '../sim/operation.ts';
 import { advanceMetered } from '../simulate/metered.ts';
+import { runsInRow } from './compared-runs.ts';
 import { find, type Evidence, type Runs, type Truth } from './facts.ts';
 import { evidenceOf, faultsAfter, grade } from './grading.ts';
 import type { Lesson } from './lesson.ts';
@@ -58,8 +59,8 @@ export function rehearse(
     if (spec.kind !== 'compare' || still === undefined) continue;
     markPlace(placeOfSlide(plan, i));
     for (const name of spec.runs) {
-      const main = played[name];
-      const results = spec.checks.map(({ when }) => (main === undefined ? null : find(when, { main }).is));
+      const row = runsInRow(spec, name).flatMap((run) => played[run] ?? []);
+      const results = spec.checks.map(({ when }) => overall(row.map((main) => find(when, { main }).is)));
       still.checks.set(name, results);
     }
     still.holds = spec.when !== undefined && find(spec.when, runs).is === true;
@@ -81,6 +82,11 @@ export function rehearse(
     evidence: by.map((operation) => ({ run: runOf.get(operation) ?? MAIN, operation })),
     stills,
   };
+}
+
+/** One failure refutes a check, and runs that did not test it say nothing. */
+function overall(results: readonly Truth[]): Truth {
+  return results.includes(false) ? false : results.includes(true) ? true : null;
 }
 
 /** The period that facts call `during`: from the first fault after the question, or else from the first of all. */

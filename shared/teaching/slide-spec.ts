@@ -111,6 +111,8 @@ const SlideSpec = v.variant('kind', [
     kind: v.literal('compare'),
     id: Id,
     runs: v.pipe(v.array(Name), v.minLength(2)),
+    /** For one of `runs`: more runs that its row stands for. A check then fails if it fails in any of them. */
+    scenarios: v.optional(v.record(Name, v.array(Name))),
     /** Leaves out the pictures. */
     tableOnly: v.optional(v.boolean()),
     /** The moment that the pictures show. Default: the end of each run. */

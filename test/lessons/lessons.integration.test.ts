@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { isRight } from '../../shared/teaching/answers.ts';
-import { comparedRuns } from '../../shared/teaching/compared-runs.ts';
+import { comparedRuns, runsOf } from '../../shared/teaching/compared-runs.ts';
 import { playTo } from '../../shared/teaching/debrief.ts';
 import { find } from '../../shared/teaching/facts.ts';
 import { grade } from '../../shared/teaching/grading.ts';
@@ -16,6 +16,18 @@ function decidingNodes(lesson): string[] {
   const simulation = playTo(compileRun(lesson, MAIN), lesson.script.until);
   return [...new Set(simulation.world.moves.map(({ node }) => node))];
 }
+
+test('lesson 30 reports a violation that any of a system’s tests finds', () => {
+  const { plan, rehearsal } = check(BUILT_IN.find(({ id }) => id === '30-all-three'));
+  const { checks } = rehearsal.stills[plan.slides.findIndex(({ spec }) => spec.kind === 'compare')];
+  expect(rehearsal.runs.redis.verdictOn('linearizable').verdict).toBe('ok');
+  expect(Object.fromEntries(checks)).toEqual({
+    main: [false, true],
+    single: [false, true],
+    one: [true, false],
+    ...Object.fromEntries(['zookeeper', 'mongodb', 'redis', 'quorum'].map((run) => [run, [false, false]])),
+  });
+});
 
 describe.each(BUILT_IN.map((file) => [file.id, file] as const))('%s', (_, file) => {
   let checked: ReturnType<typeof check>;
@@ -74,7 +86,7 @@ describe.each(BUILT_IN.map((file) => [file.id, file] as const))('%s', (_, file) 
     const { headline, term, apply, runs = {} } = lesson.words;
     expect([headline, term, apply]).not.toContain(undefined);
     const shown = (slides: typeof plan.slides) =>
-      new Set(slides.flatMap(({ spec, run }) => ('runs' in spec ? spec.runs : [run])));
+      new Set(slides.flatMap(({ spec, run }) => ('runs' in spec ? runsOf(spec) : [run])));
     const names = runNames(lesson);
     expect([...shown(plan.slides)].toSorted()).toEqual(names.toSorted());
     const compared = comparedRuns(lesson);

@@ -1,68 +1,65 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
+const SYSTEMS = {
+  main: 'etcd',
+  zookeeper: 'ZooKeeper, no sync',
+  mongodb: 'MongoDB, local reads',
+  redis: 'Redis Cluster',
+  one: 'Cassandra, ONE',
+  quorum: 'Cassandra, QUORUM',
+  single: 'Single copy',
+};
+const TESTS = { sudden: 'sudden partition', alone: 'n1 cut off', clock: 'wrong clock' };
+
 export const allThree: LessonWords = {
-  title: 'Nineteen systems, one partition',
-  question:
-    'During a partition, both sides write, and then both read. Which of nineteen systems are both available and consistent?',
-  choices: ['Those with a leader, such as etcd', 'The one with a single copy', 'None of the nineteen'],
-  headline: 'No system is both available and consistent in a partition.',
+  title: 'Real databases in a partition',
+  question: 'Which of these stay both available and consistent in every partition?',
+  choices: ['One with a leader', 'The single copy', 'None'],
+  headline: 'None is both available and consistent in a partition.',
   term: {
     name: 'CAP theorem',
     definition: 'During a network partition, a system cannot guarantee both consistency and availability.',
   },
-  runs: {
-    main: 'etcd',
-    zookeeper: 'ZooKeeper',
-    mongodb: 'MongoDB',
-    hbase: 'HBase',
-    'redis-cluster': 'Redis Cluster',
-    dynamodb: 'DynamoDB',
-    dynamo: 'Dynamo',
-    cassandra: 'Cassandra',
-    riak: 'Riak',
-    voldemort: 'Voldemort',
-    couchdb: 'CouchDB',
-    quorum: 'Quorum',
-    'last-write-wins': 'Last write wins',
-    'vector-clock': 'Vector clocks',
-    'two-phase-commit': 'Two-phase commit',
-    'primary-replica': 'Primary–replica',
-    'single-copy': 'Single copy',
-    lease: 'Lease',
-    outbox: 'Outbox',
-  },
+  runs: Object.fromEntries(
+    Object.entries(SYSTEMS).flatMap(([run, system]): [string, string][] => [
+      [run, system],
+      ...Object.entries(TESTS).map(([test, name]): [string, string] => [
+        `${run}-${test}`,
+        `${system}: ${name}`,
+      ]),
+    ]),
+  ),
   decides:
-    'Two facts about each system: whether all four requests succeeded, and whether the answers were linearizable. No system had both.',
+    'Two checks of each system in four tests: whether every request during the partition succeeded, and whether the answers were linearizable. No system passed both.',
   explains:
-    'During a partition, neither side can know what the other has just written. A node can answer anyway and risk being wrong, or refuse and be unavailable. No product or setting removes that choice. Without a partition, a system can be both.',
-  hint: 'Before the vote, have each team name the system it trusts most. Afterwards, have them say what their system gave up. All systems run with their default settings, and a tick for consistency means only that this one run showed no violation.',
+    'During a partition, neither side can know what the other has just written. A node can answer anyway and risk being wrong, or refuse and be unavailable. No product or setting removes that choice, and some settings lose both. Without a partition, a system can be both.',
+  hint: 'Before the vote, have each team name the system it trusts most. Afterwards, have them say what their system gave up. Settings are the defaults, except that Cassandra keeps five copies and uses the level that the table names. A test can find a violation, but cannot prove that there is none.',
   interview: 'What does the CAP theorem say?',
   answer:
     'During a partition, a node that cannot reach the others must either refuse a request or risk a wrong answer. It does not say that you can pick any two of three.',
   slides: {
-    lobby: {
-      say: 'This is the final test. We put every system in the simulator through the same partition.',
-    },
-    rules: {
-      caption: 'Nineteen systems get the same test. We play etcd, and all start with red.',
-      say: 'Bots play the other eighteen, each with its default settings.',
+    lobby: { say: 'We put well-known databases through the same partitions, and check their answers.' },
+    consistent: {
+      caption: 'Consistent: the cluster behaves like a single copy. This is called linearizability.',
+      say: 'Every request appears to take effect at one instant between its start and its answer. So a read never returns something older than a write or a read that had already finished. We play etcd; bots play the others.',
       cards: { n3: { button: 'Write red', prompt: 'Set the starting value.' } },
     },
-    definitions: {
-      caption:
-        'Available: every request to a running node succeeds. Consistent: every read returns the latest confirmed write.',
-      say: 'These are the theorem’s own definitions. This kind of consistency is called linearizability.',
+    available: {
+      caption: 'Available: every running node answers, and not with an error.',
+      outcome: 'Without a partition, etcd is both.',
+      say: 'This availability is all or nothing: one refused request breaks it. It is not the percentage in a service level objective.',
+      cards: {
+        n2: { button: 'Read', prompt: 'What is the latest value?' },
+        n5: { button: 'Read', prompt: 'What is the latest value?' },
+      },
     },
     question: {
-      say: 'Imagine that you are n2 when the read arrives. What would you have to know, and how could you know it?',
-    },
-    partition: {
-      caption: 'A network partition splits the cluster. No message crosses between A and B.',
-      say: 'The partition lasts until the end of the test.',
+      given: 'We test etcd, ZooKeeper, MongoDB, Redis Cluster, Cassandra and a single copy',
+      say: 'The first three have one leader. Imagine that you are n2 when a read arrives. What would you have to know, and how could you know it?',
     },
     writes: {
-      caption: 'A writes blue, then B writes green.',
-      outcome: 'etcd accepts only the majority’s write.',
+      caption: 'A partition begins. A writes blue, then B writes green.',
+      outcome: 'etcd confirms only the majority’s write.',
       say: 'etcd would rather leave a customer without an answer than let the two sides disagree.',
       cards: {
         n1: { button: 'Write blue', prompt: 'You are on the small side.' },
@@ -71,22 +68,17 @@ export const allThree: LessonWords = {
     },
     reads: {
       caption: 'Both sides read.',
-      outcome: 'A gives no answer rather than a wrong one: consistent, but not available.',
-      say: 'Systems that make this choice are called CP.',
+      outcome: 'A fails instead of being wrong: consistent, but not available.',
+      say: 'Configurations that make this choice are called CP.',
       cards: {
         n2: { button: 'Read', prompt: 'What is the latest value?' },
         n5: { button: 'Read', prompt: 'What is the latest value?' },
       },
     },
-    'ap-writes': {
-      caption: 'The same test with last write wins.',
-      outcome: 'Both sides accept their write.',
-      say: 'Every customer has been served. Green is the later write.',
-    },
-    'ap-reads': {
-      caption: 'Both sides read.',
-      outcome: 'A returns blue although green is newer: available, but not consistent.',
-      say: 'Systems that make this choice are called AP. n2 had no way of hearing about green.',
+    answers: {
+      caption: 'The same test, with one copy enough for an answer.',
+      outcome: 'A misses green: available, but not consistent.',
+      say: 'This is Cassandra at level ONE. Configurations that make this choice are called AP. n2 had no way of hearing about green.',
       faq: [
         {
           question: 'Could a cleverer algorithm get it right?',
@@ -95,24 +87,35 @@ export const allThree: LessonWords = {
         },
       ],
     },
+    neither: {
+      caption: 'One test is not enough. Here, one Redis master is cut off.',
+      outcome: 'It confirms blue, and its successor returns red.',
+      say: 'In the first test, Redis Cluster gave no wrong answer only because its reads failed. So each system gets four tests: a long partition, a sudden one, one node cut off, and a partition with a wrong clock.',
+      cards: { n4: { button: 'Read' } },
+    },
     all: {
-      caption: 'All nineteen, in this one test. Another test would sort them differently.',
-      outcome: 'No row has two ticks.',
-      say: 'Find your favourite system. Some give up availability, some give up consistency, and some lose both.',
+      caption: 'Four partition tests for each.',
+      outcome: 'None passes both checks.',
+      say: 'Find your favourite system. Some give up availability, some give up consistency, and some lose both. “No violation found” is not a proof.',
       faq: [
         {
-          question: 'Aren’t Riak and Voldemort supposed to be available?',
+          question: 'Aren’t ZooKeeper and MongoDB called CP?',
           answer:
-            'It depends on settings and timing. With their defaults, some request here did not reach enough replicas in time. CP and AP describe a configuration, not a product.',
+            'Their writes need a majority, but their default reads do not. A cut-off ZooKeeper server answers from its own copy for a few seconds, and an old MongoDB primary shows a write that is later rolled back. MongoDB has read concern linearizable, and ZooKeeper has sync. CP and AP describe a configuration, not a product.',
+        },
+        {
+          question: 'Why isn’t Cassandra with QUORUM consistent?',
+          answer:
+            'Its quorums overlap, but timestamps decide between writes. With a wrong clock, an earlier write beats a later one.',
         },
       ],
       checks: {
-        available: { label: 'Available here', yes: 'Yes', no: 'No' },
-        consistent: { label: 'Consistent here', yes: 'Yes', no: 'No' },
+        available: { label: 'Available?', yes: 'No request failed', no: 'No' },
+        consistent: { label: 'Consistent?', yes: 'No violation found', no: 'No' },
       },
     },
     result: {
-      say: 'Nineteen failures are not a proof. The proof is the argument about n2: it cannot know what it cannot hear.',
+      say: 'A few failures are not a proof. The proof is the argument about n2: it cannot know what it cannot hear.',
       faq: [
         {
           question: 'Doesn’t Google Spanner have both?',
@@ -125,15 +128,16 @@ export const allThree: LessonWords = {
       caption: 'A node cannot know what it cannot hear.',
       say: 'That argument, and not the table, is the proof.',
     },
+    rare: {
+      caption: 'A consistent database, with one short partition.',
+      outcome: 'Only a request during the partition fails.',
+      say: 'If partitions last a few minutes a year, so do these failures.',
+    },
+    summary: { takeaway: 'In a partition, a node must refuse or risk a wrong answer.' },
   },
   apply: {
-    question:
-      'A vendor says: “Our database is linearizable and 99.999% available.” Does that contradict the CAP theorem?',
-    choices: [
-      'Yes: it must give up one of them',
-      'No: partitions may just be rare',
-      'No: CAP applies only to NoSQL',
-    ],
+    question: 'A vendor promises “linearizable and 99.999% available”. Does that contradict the CAP theorem?',
+    choices: ['Yes: it must give one up', 'No: partitions may be rare', 'No: CAP is only for NoSQL'],
     explains:
       'CAP forces a choice only while a partition lasts. A consistent system can be available nearly all the time, if partitions are rare and short.',
   },

@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest';
+import { outcomeOf } from '../../shared/describe/outcome.ts';
+import { currentEngine } from '../../shared/engine/engines.ts';
+import { dataOperations } from '../../shared/sim/operation.ts';
+import { parseLesson } from '../../shared/teaching/check-lesson.ts';
+import { planOf } from '../../shared/teaching/plan.ts';
+import { playRun } from '../../shared/teaching/rehearsal.ts';
+import { MAIN, scriptOf } from '../../shared/teaching/scripts.ts';
+import { BUILT_IN } from './support.ts';
+
+const FAULTS = ['cut', 'cause', 'isolate', 'shape', 'sever', 'link', 'crash', 'pause', 'skew', 'jump'];
+const REPAIRS = ['heal', 'restart', 'resume'];
+/** A healthy cluster gives these answers too. */
+const CORRECT_REFUSALS = ['taken', 'sold-out', 'insufficient-funds', 'aborted'];
+
+/** These blame concurrency, distance and a second vote. */
+const BLAMES_NO_FAULT = ['12-press-like-together', '27-across-the-world', '33-election-by-hand'];
+/** Where the bots of the class's own run avoid the damage. */
+const DAMAGED_RUN = { '32-commit-by-hand': 'abort' };
+
+/** Anomalies, refusals and long waits. */
+function troubleIn(lesson, script): string[] {
+  const plan = planOf({ ...lesson, runs: { ...lesson.runs, played: script } });
+  const { operations, judgement, verdictOn } = playRun(plan, 'played', currentEngine.number);
+  // A client waits for a lock for as long as somebody else holds it.
+  const requests = dataOperations(operations).filter(({ kind }) => kind !== 'lock');
+  return [
+    ...judgement.anomalies.map(({ kind }) => kind),
+    ...(verdictOn('linearizable').verdict === 'violated' ? ['not linearizable'] : []),
+    ...requests.flatMap((request) => {
+      const outcome = outcomeOf(request);
+      if (outcome.kind === 'ok') return request.returned! - request.invoked > 5000 ? ['slow'] : [];
+      return 'cause' in outcome && CORRECT_REFUSALS.includes(outcome.cause) ? [] : [outcome.kind];
+    }),
+  ];
+}
+
+function withoutFaults(script) {
+  const steps = script.steps
+    .filter((step) => ![...FAULTS, ...REPAIRS].includes(step.do))
+    // A request can also tell its coordinator when to crash.
+    .map((step) => {
+      const { crash, ...options } = step.options ?? {};
+      return crash === undefined ? step : { ...step, options };
+    });
+  return { ...script, steps };
+}
+
+test.each(BUILT_IN.filter(({ id }) => !BLAMES_NO_FAULT.includes(id)).map((file) => [file.id, file] as const))(
+  '%s: the trouble disappears without the fault',
+  (id, file) => {
+    const lesson = parseLesson(file);
+    const script = scriptOf(lesson, DAMAGED_RUN[id] ?? MAIN);
+    expect(troubleIn(lesson, script)).not.toEqual([]);
+    expect(troubleIn(lesson, withoutFaults(script))).toEqual([]);
+  },
+);

@@ -81,8 +81,8 @@ export const sixApDatabases: LessonFacts = {
     { kind: 'scene', id: 'regions', from: 3000, until: 5000, when: { held: 'colour', is: 'yellow' } },
     { kind: 'scene', id: 'rule', until: 9000, when: { held: 'colour', is: 'red' } },
     { kind: 'question', preview: [9000, 24000, 27000], view: copies },
-    { kind: 'scene', id: 'blue', until: 24600, when: bothAccepted },
-    { kind: 'scene', id: 'green', until: 27600, view: clocksFrom(27000), when: bothAccepted },
+    { kind: 'scene', id: 'blue', until: 24300, when: bothAccepted },
+    { kind: 'scene', id: 'green', until: 27300, view: clocksFrom(27000), when: bothAccepted },
     {
       kind: 'scene',
       id: 'read',

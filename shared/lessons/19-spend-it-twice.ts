@@ -86,7 +86,7 @@ export const spendItTwice: LessonFacts = {
       kind: 'scene',
       id: 'heal',
       until: 36000,
-      view: branches(20000),
+      view: branches(21000),
       when: {
         all: [
           { held: 'alice', is: 0 },

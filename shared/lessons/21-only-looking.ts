@@ -52,7 +52,7 @@ export const onlyLooking: LessonFacts = {
       ],
     },
   },
-  view: { ...copies, places: { n1: [45, 20], n2: [45, 78], n3: [24, 20], n4: [24, 78] } },
+  view: { ...copies, places: { n1: [35, 20], n2: [35, 78], n3: [24, 20], n4: [24, 78] } },
   slides: [
     { kind: 'scene', id: 'payment', until: 4000, view: payments, when: { held: 'alice', is: 90 } },
     { kind: 'scene', id: 'readers', until: 5000, when: { ops: { kind: 'read' }, are: { got: 90 } } },

@@ -82,7 +82,7 @@ export const sceneWords = {
         ...(read === null ? [] : [`a read needs R = ${read}`]),
       ].join(' · '),
     side: (have: number, of: number, isMajority: boolean): string =>
-      `reaches ${have} of ${of}: ${isMajority ? 'majority' : 'no majority'}`,
+      `${have} of ${of}: ${isMajority ? 'majority' : 'no majority'}`,
     leaderOutOfReach: 'cannot reach the leader',
     request: (have: number, need: number): string => `has\u00a0${have}, needs\u00a0${need}`,
     waitedFor: (need: number, of: number): string => `waited for ${need}\u00a0of\u00a0${of}`,

@@ -152,11 +152,7 @@ describe('the picture on the page', () => {
 
   test('the same is there as text, with what each side can do', () => {
     const text = wall(simulationAfter(CUT), { n5: 'Ana' });
-    for (const part of [
-      'Between Group A and Group B: partition',
-      'Group A, reaches 3 of 5: majority',
-      'Ana: ',
-    ])
+    for (const part of ['Between Group A and Group B: partition', 'Group A, 3 of 5: majority', 'Ana: '])
       expect(text).toContain(part);
   });
 

@@ -38,7 +38,7 @@ export const breakThePromise: LessonWords = {
       say: 'Work out which share of the customers is affected, and for which share of the time. An answer within five points counts as right.',
     },
     writes: {
-      caption: 'Halfway through the minute, the network is partitioned.',
+      caption: 'Halfway through the minute, a partition begins.',
       outcome: 'B carries on. In A, every request times out.',
       say: 'The leader is on the larger side, so there is not even an election. Watch the share drop, although all five machines are running.',
       cards: {

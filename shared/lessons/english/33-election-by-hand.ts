@@ -35,7 +35,7 @@ export const electionByHand: LessonWords = {
     },
     'debrief-1': {
       label: 'Round 1: on instinct',
-      caption: 'n1 and n5 were both candidates.',
+      caption: 'n1 and n5 competed.',
       say: 'Count the votes. Five nodes with one vote each cannot give two candidates three votes.',
       faq: [
         {

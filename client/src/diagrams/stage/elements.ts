@@ -63,7 +63,7 @@ export type TrailLabel = {
   readonly message: StoryMessage;
   /** The same for the messages of a fan-out, and for the answers to one. */
   readonly family: string;
-  /** Its place in the story, where an arrow has several labels. */
+  /** Its place in the story, where an arrow has labels of different times. */
   readonly order: number | null;
 };
 
@@ -175,7 +175,8 @@ function messageTrails(messages: readonly MessageStep[], hasCards: boolean): Tra
       labelled: all.filter((step, i) => all.findIndex((other) => textOf(other) === textOf(step)) === i),
     };
   });
-  const isNumbered = hasCards && trails.some(({ labelled }) => labelled.length > 1);
+  const isNumbered =
+    hasCards && trails.some(({ labelled }) => labelled.some(({ start }) => start !== labelled[0]?.start));
   const starts = [...new Set(trails.flatMap(({ labelled }) => labelled.map(({ start }) => start)))].sort(
     (a, b) => a - b,
   );

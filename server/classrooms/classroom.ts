@@ -121,7 +121,12 @@ export class Classroom {
       ...{ act, history, joinService, attendance, screens },
       nodesMax: nodesMax.classroom,
     });
-    this.studentActions = new StudentActions({ sessions: this.studentSessions, lessons, polls });
+    this.studentActions = new StudentActions({
+      sessions: this.studentSessions,
+      lessons,
+      polls,
+      roster: stored.roster,
+    });
     this.cues = new Cues({ stored, act, acts, lessons, legacyLessons, polls, screenSessions, screens });
     this.instructorActions = new InstructorActions({
       ...{ stored, act, lessons, polls, screenSessions, screens, killServer },

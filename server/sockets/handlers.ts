@@ -16,9 +16,9 @@ export type Handlers = {
 const NO_SEAT = refusal('no-seat', 'take a seat first');
 
 export const HANDLERS: Handlers = {
-  async join(visitor, { ref, name }) {
+  async join(visitor, { ref, ...applicant }) {
     if (visitor.person !== null) return refusal('refused', 'you already have a seat');
-    const joined = await visitor.classroom.studentSessions.join(visitor.connection, ref, name);
+    const joined = await visitor.classroom.studentSessions.join(visitor.connection, ref, applicant);
     if (!joined.ok) return joined;
     const { person, ...answer } = joined;
     visitor.person = person;
@@ -47,6 +47,10 @@ export const HANDLERS: Handlers = {
   ),
 
   rename: asStudent(({ classroom }, seat, { name }) => classroom.studentActions.rename(seat, name)),
+
+  identify: asStudent(({ classroom }, seat, { studentId }) =>
+    classroom.studentActions.identify(seat, studentId),
+  ),
 
   leave: asStudent(async (visitor, seat) => {
     const answer = await visitor.classroom.studentActions.leave(seat);

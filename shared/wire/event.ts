@@ -35,6 +35,9 @@ export const Count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 export const Token = v.pipe(v.string(), v.regex(/^[A-Za-z0-9_-]{20,64}$/));
 /** A person's name as typed. The server cleans and shortens it. */
 export const PersonName = v.pipe(v.string(), v.maxLength(200));
+/** A student number, username or email address, by which a course site knows the student. */
+export const STUDENT_ID_MAX = 254;
+export const StudentId = v.pipe(v.string(), v.maxLength(STUDENT_ID_MAX));
 
 /** Plain data that is validated where it is used. A full schema of the kernel's state would duplicate the kernel. */
 export const Deep = <T>(): v.GenericSchema<unknown, T> =>

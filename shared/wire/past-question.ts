@@ -10,6 +10,8 @@ export const PastQuestion = v.object({
   /** The lesson that asked it. */
   lesson: v.nullable(v.string()),
   lessonTitle: v.nullish(v.string(), null),
+  /** Its lesson was repeated, and only the last result counts towards a score. */
+  isSuperseded: v.optional(v.literal(true)),
   text: v.string(),
   kind: QuestionKind,
   /** The labels under which answers are counted: a few ranges for a number, none for a goal. */

@@ -3,7 +3,7 @@ import { Name, Request } from '../sim/operation.ts';
 import { RequestId } from '../engine/request-id.ts';
 import { KnobValues, Stores } from '../engine/stores.ts';
 import { DECISION_EVENTS } from './decisions.ts';
-import { Count, Deep, GONE, PersonName, Token, type Contract, type Limit } from './event.ts';
+import { Count, Deep, GONE, PersonName, StudentId, Token, type Contract, type Limit } from './event.ts';
 import type { FlatInputs } from './frame.ts';
 import { QUESTION_EVENT } from './question.ts';
 import { Recorded, Reply } from './refusals.ts';
@@ -25,10 +25,14 @@ export const STUDENT_EVENTS = {
   client: {
     join: {
       roles: ['student'],
-      schema: v.strictObject({ ref: RequestId, name: v.nullable(PersonName) }),
+      schema: v.strictObject({
+        ref: RequestId,
+        name: v.nullable(PersonName),
+        studentId: v.optional(StudentId),
+      }),
       reply: Reply({ token: Token, node: Name, name: v.string() }),
       limit: { perSecond: 1, burst: 5 },
-      text: "Takes a seat, replacing a bot at its node. The reply contains the seat's token. If the reply is lost, retry with the same reference to get the same seat.",
+      text: "Takes a seat, replacing a bot at its node. The reply contains the seat's token. If the reply is lost, retry with the same reference to get the same seat. The optional `studentId` appears only in the instructor's gradebook; without one, a name that is an email address is used.",
     },
     confirm: {
       roles: ['student'],
@@ -58,6 +62,13 @@ export const STUDENT_EVENTS = {
       reply: Reply({ name: v.string() }),
       limit: { perSecond: 1, burst: 5 },
       text: "Changes the student's own name.",
+    },
+    identify: {
+      roles: ['student'],
+      schema: v.strictObject({ studentId: v.optional(StudentId) }),
+      reply: Reply({ studentId: v.string() }),
+      limit: { perSecond: 1, burst: 5 },
+      text: "Returns the student's own student ID, after changing it if `studentId` is given. An empty text means no ID.",
     },
     leave: {
       roles: ['student'],

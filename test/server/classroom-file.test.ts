@@ -12,7 +12,7 @@ async function openClass(students: number) {
   const { stored } = StoredClassroom.create(store, ID, 'K7M2QX');
   const seated = await Promise.all(
     Array.from({ length: students }, (_, i) =>
-      stored.roster.sit({ cluster: ID, node: `n${i}` }, `Student ${i}`, `join-${i}`),
+      stored.roster.sit({ cluster: ID, node: `n${i}` }, { name: `Student ${i}` }, `join-${i}`),
     ),
   );
   const ask = () => {
@@ -115,7 +115,7 @@ test('votes and joins that share a failed write leave no trace, and an invalid v
   await ask();
   await vote('p1');
   medium.isFull = true;
-  const sit = (node: string) => stored.roster.sit({ cluster: ID, node }, node, node);
+  const sit = (node: string) => stored.roster.sit({ cluster: ID, node }, { name: node }, node);
   await Promise.allSettled([vote('p2'), vote('p3'), vote('p4'), sit('x'), sit('y')]);
   expect([stored.questions.shown.asked.votes, stored.roster.size]).toEqual([[{ p1: 1 }], 4]);
   medium.isFull = false;

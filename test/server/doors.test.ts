@@ -30,6 +30,8 @@ function payloadOf(event: ClientEventName): object {
       return { ref: newRef(), request: write };
     case 'rename':
       return { name: 'Eva' };
+    case 'identify':
+      return { studentId: 's123' };
     case 'decide':
       return { ref: newRef(), decision: 'serve/1/0', option: 'sell' };
     case 'rejoin':

@@ -41,7 +41,11 @@ describe('the file of people', () => {
     expect(people.keys.isInstructor('the-instructor-secret-of-a-released-file')).toBe(true);
     expect(people.roster.find('token-of-ana-at-n1')).toBe('p1');
     expect(people.roster.isBlocked('token-of-a-blocked-one')).toBe(true);
-    const { person } = await people.roster.sit({ cluster: 'a-class', node: 'n2' }, 'Ben', 'a-reference');
+    const { person } = await people.roster.sit(
+      { cluster: 'a-class', node: 'n2' },
+      { name: 'Ben' },
+      'a-reference',
+    );
     const again = await StoredClassroom.load(store, 'a-class');
     expect([again?.roster.nameOf('p1'), again?.roster.find('token-of-ana-at-n1')]).toEqual(['Ana', 'p1']);
     expect([again?.roster.findJoin('a-reference'), again?.roster.isUnconfirmed(person)]).toEqual([
@@ -62,7 +66,7 @@ describe('the file of people', () => {
     const { stored: people } = StoredClassroom.create(store, 'a-class', 'K7M2QX');
     const nodes = Array.from({ length: 100 }, (_, i) => `n${i + 1}`);
     const sat = await Promise.all(
-      nodes.map((node) => people.roster.sit({ cluster: 'a-class', node }, 'Ana', node)),
+      nodes.map((node) => people.roster.sit({ cluster: 'a-class', node }, { name: 'Ana' }, node)),
     );
     expect(new Set(sat.map(({ person }) => people.roster.nameOf(person))).size).toBe(100);
     expect(writes).toHaveLength(2);

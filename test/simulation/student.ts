@@ -82,11 +82,16 @@ export class Student extends Person {
         if (chance(4) === 0) await this.#leave();
         return;
       case 5:
-        await this.request('rename', { name: `Name ${chance(100)}` });
+        await this.#changeIdentity(chance(100));
         return;
       default:
         await this.operate();
     }
+  }
+
+  async #changeIdentity(number: number): Promise<void> {
+    if (number % 2 === 0) await this.request('rename', { name: `Name ${number}` });
+    else await this.request('identify', { studentId: `s${number}` });
   }
 
   operate(): Promise<Answer | null> {

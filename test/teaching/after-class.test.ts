@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { gradebookCsv } from '../../client/src/features/report/gradebook.ts';
 import { momentsOf } from '../../client/src/moments/key-moments.ts';
+import { endingView } from '../../server/classrooms/views/ending-view.ts';
 import { gradebookOf } from '../../server/classrooms/views/gradebook.ts';
+import { pastQuestions } from '../../server/classrooms/views/past-questions.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import { scenesFor } from '../../shared/teaching/captions.ts';
 import { POLL, STAGED, write } from './example.ts';
@@ -75,4 +77,26 @@ test('the gradebook has a row per student and a column per graded question', asy
     'Student 3,2,0,0,0,,',
     '',
   ]);
+});
+
+test('only the last attempt at a restarted lesson counts, in the gradebook as on the wall', async () => {
+  const room = await VirtualClass.open(STAGED, 1);
+  const [student] = room.students;
+  const { stored } = room.classroom;
+  const attempt = async (choice: number): Promise<void> => {
+    await room.playTo('predict');
+    await room.vote(student, choice);
+    await room.playTo('result');
+  };
+  const csv = () => gradebookCsv(gradebookOf(stored)).replaceAll('"', '').split('\r\n');
+  await attempt(0);
+  await room.press('restart');
+  expect(csv()[1]).toBe('Student 1,1,1,0,0,0');
+  await attempt(1);
+  const [head, row] = csv();
+  expect(row).toBe('Student 1,1,1,1,1,0,1');
+  expect(head).toMatch(/Question 1 \([^)]*, earlier attempt, not counted\).*Question 2 \([^,)]*\)/);
+  expect(endingView(stored, true).podium).toEqual([{ right: 1, names: ['Student 1'] }]);
+  const own = pastQuestions(stored, { is: 'student', person: student.person });
+  expect(own.map(({ isSuperseded }) => isSuperseded)).toEqual([true, undefined]);
 });

@@ -2,6 +2,8 @@ import type { OperationRequest } from '../../../shared/sim/operation.ts';
 import { isLessonRef } from '../../../shared/teaching/cluster-progress.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
+import { cleanStudentId } from '../state/names.ts';
+import type { Roster } from '../state/roster.ts';
 import type { LessonControl } from '../teaching/lesson-control.ts';
 import type { Polls } from '../teaching/polls.ts';
 import type { Seat, StudentSessions } from './student-sessions.ts';
@@ -10,6 +12,7 @@ export interface StudentActionsDeps {
   readonly sessions: StudentSessions;
   readonly lessons: LessonControl;
   readonly polls: Polls;
+  readonly roster: Roster;
 }
 
 /** What a seated student can do. */
@@ -51,6 +54,16 @@ export class StudentActions {
 
   rename(seat: Seat, name: string): Promise<RequestResult<{ name: string }>> {
     return this.#publishAfter(seat, seat.seated.clusterRoster.rename(seat.person, name));
+  }
+
+  /** Returns the student's ID, after changing it if one is given. */
+  async identify(
+    { person }: Seat,
+    studentId: string | undefined,
+  ): Promise<RequestResult<{ studentId: string }>> {
+    const { roster } = this.#deps;
+    if (studentId !== undefined) await roster.setStudentId(person, cleanStudentId(studentId));
+    return { ok: true, studentId: roster.studentIdOf(person) ?? '' };
   }
 
   leave({ seated, person }: Seat): Promise<RequestResult<object>> {

@@ -3,7 +3,7 @@ import type { Connection, PersonId } from '../../clusters/seats/connection.ts';
 import type { Resume } from '../../clusters/seats/seats.ts';
 import type { Attendance } from '../acts/attendance.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
-import type { JoinService, Joined } from '../acts/join-service.ts';
+import type { Applicant, JoinService, Joined } from '../acts/join-service.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';
 import type { ActHistory } from '../state/act-history.ts';
 import type { Screens } from '../views/screens.ts';
@@ -42,10 +42,10 @@ export class StudentSessions {
   }
 
   /** Seats a new student. Throws StoreError. */
-  async join(connection: Connection, ref: string, name: string | null): Promise<Joined> {
+  async join(connection: Connection, ref: string, applicant: Applicant): Promise<Joined> {
     const { act, joinService } = this.#deps;
     act.wake();
-    const joined = await joinService.join(connection, ref, name);
+    const joined = await joinService.join(connection, ref, applicant);
     const seat = joined.ok ? this.seatOf(joined.person, connection) : null;
     if (seat === null) return joined;
     this.publish(seat);

@@ -1,5 +1,5 @@
 import { isReserved } from '../../../shared/classroom/lookalikes.ts';
-import { cleanName } from '../state/names.ts';
+import { cleanName, cleanStudentId } from '../state/names.ts';
 import { offerName } from '../../../shared/classroom/names-offered.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
@@ -8,9 +8,12 @@ import { drawBelow } from '../../secrets.ts';
 import type { Acts } from './acts.ts';
 import type { SeatedCluster } from './seated-cluster.ts';
 import type { ActHistory } from '../state/act-history.ts';
-import type { Roster } from '../state/roster.ts';
+import type { Identity, Roster } from '../state/roster.ts';
 
 export type Joined = RequestResult<{ person: PersonId; token: string; node: NodeId; name: string }>;
+
+/** The join form, as typed. */
+export type Applicant = { readonly name: string | null; readonly studentId?: string | undefined };
 
 /** A seat that was found for somebody. `shares`: others sit there as well. */
 type Seat = { readonly part: SeatedCluster; readonly node: NodeId; readonly shares: boolean };
@@ -46,7 +49,7 @@ export class JoinService {
   }
 
   /** Gives a student a seat. A retry with the same request ID, after a lost reply, gets the same seat. */
-  join(connection: Connection, ref: string, asked: string | null): Promise<Joined> {
+  join(connection: Connection, ref: string, asked: Applicant): Promise<Joined> {
     return this.#inTurn(ref, () => {
       const own = this.#findJoin(ref);
       return own === null ? this.#seat(connection, ref, asked) : this.#seatAgain(own, connection);
@@ -99,7 +102,7 @@ export class JoinService {
     }
   }
 
-  async #seat(connection: Connection, ref: string, asked: string | null): Promise<Joined> {
+  async #seat(connection: Connection, ref: string, asked: Applicant): Promise<Joined> {
     for (;;) {
       this.#queued++;
       while (this.#acts.isChanging) await this.#acts.settled();
@@ -108,8 +111,8 @@ export class JoinService {
       if (going.length === 0) return refusal('ended', 'the classroom has ended');
       const open = going.filter(({ cluster }) => !cluster.sequencer.simulation.class.locked);
       if (open.length === 0) return refusal('locked', 'the classroom is locked');
-      const wanted = asked === null ? '' : cleanName(asked);
-      if (isReserved(wanted))
+      const wanted = identityOf(asked);
+      if (isReserved(wanted.name))
         return refusal('refused', "name: this name could be mistaken for the instructor's; choose another");
       const free = findFree(open);
       if (
@@ -127,12 +130,11 @@ export class JoinService {
     }
   }
 
-  async #give(seat: Seat, connection: Connection, ref: string, wanted: string): Promise<Joined> {
+  async #give(seat: Seat, connection: Connection, ref: string, wanted: Identity): Promise<Joined> {
     const { part, node, shares } = seat;
     this.#giving.add(seat);
     try {
-      const name = wanted === '' ? offerName(drawBelow(2 ** 32 - 1)) : wanted;
-      const given = await part.grants.give(node, name, ref, shares);
+      const given = await part.grants.give(node, wanted, ref, shares);
       return given.ok ? this.#welcome(given.person, connection, given.token) : given;
     } finally {
       this.#giving.delete(seat);
@@ -197,6 +199,16 @@ export class JoinService {
       a.crowd === b.crowd ? a.fill < b.fill : a.crowd < b.crowd;
     return seats.reduce((least, seat) => (isEmptier(seat, least) ? seat : least));
   }
+}
+
+/** A name is shortened, so an email address that was typed as one is also kept whole, as the student ID. */
+function identityOf({ name, studentId = '' }: Applicant): Identity {
+  const cleaned = cleanName(name ?? '');
+  const address = /^[^\s@]+@[^\s@]+\.[^\s@]+$/.exec(name?.trim() ?? '')?.[0] ?? '';
+  return {
+    name: cleaned === '' ? offerName(drawBelow(2 ** 32 - 1)) : cleaned,
+    studentId: cleanStudentId(studentId) ?? cleanStudentId(address),
+  };
 }
 
 function findOwn(part: SeatedCluster, preferred: NodeId): Seat | null {

@@ -13,6 +13,8 @@ export type Place = { readonly cluster: string; readonly node: NodeId };
 export type Student = {
   readonly name: string;
   readonly skeleton: string;
+  /** For the instructor's gradebook only. Never shown to the class. */
+  readonly studentId?: string | undefined;
   readonly token: string;
   readonly ref: string | null;
   /** Where they have sat, act by act. The last is their seat now. */

@@ -65,9 +65,10 @@ function contentOf(state: ClassroomState): Version3 {
     asked: [...questions.asked],
     shown: questions.shown,
     lesson,
-    people: [...students].map(([id, { name, token, ref, places, seenAt, absent }]) => ({
+    people: [...students].map(([id, { name, studentId, token, ref, places, seenAt, absent }]) => ({
       id,
       name,
+      ...(studentId === undefined ? {} : { studentId }),
       token,
       ...(ref === null ? {} : { ref }),
       places: [...places],

@@ -84,7 +84,12 @@ const Version3 = v.strictObject({
   decisionSeconds: v.optional(DecisionSeconds),
   lesson: v.nullable(LessonPosition),
   people: v.array(
-    v.strictObject({ ...Person.entries, seenAt: v.optional(Count), absent: v.optional(v.literal(true)) }),
+    v.strictObject({
+      ...Person.entries,
+      studentId: v.optional(v.string()),
+      seenAt: v.optional(Count),
+      absent: v.optional(v.literal(true)),
+    }),
   ),
 });
 export type Version3 = v.InferOutput<typeof Version3>;

@@ -41,6 +41,12 @@ export function cleanName(text: string): string {
   return shorten(visible.replace(/ +/g, ' ').trim(), 0);
 }
 
+/** A student ID without anything invisible; undefined when nothing is left. It is never shortened. */
+export function cleanStudentId(text: string): string | undefined {
+  const visible = text.normalize('NFC').replace(/\s+/gu, ' ').replace(/\p{C}/gu, '').trim();
+  return visible === '' ? undefined : visible;
+}
+
 /**
  * A name that nobody of the class has, nor one that looks like it: `Ana`, or else `Ana 2`. `taken`: the
  * skeletons of the others' names.

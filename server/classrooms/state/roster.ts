@@ -11,6 +11,9 @@ const BLOCKED_MAX = 1000;
 
 const ANYWHERE = '';
 
+/** What a student says about themselves when they join. */
+export type Identity = Pick<Student, 'name' | 'studentId'>;
+
 type Students = ClassroomState['students'];
 
 /** The students: who sits where under which name, and the token that proves it. */
@@ -77,6 +80,10 @@ export class Roster {
     return this.#students.get(person)?.name ?? null;
   }
 
+  studentIdOf(person: PersonId): string | undefined {
+    return this.#students.get(person)?.studentId;
+  }
+
   isBlocked(token: string): boolean {
     return this.#file.state.blocked.has(hashSecret(token));
   }
@@ -101,7 +108,7 @@ export class Roster {
   /** Seats someone under the name they want, or a similar free one. `shares`: others may sit there as well. */
   async sit(
     place: Place,
-    wanted: string,
+    { name, studentId }: Identity,
     ref: string,
     shares = false,
   ): Promise<{ person: PersonId; token: string }> {
@@ -115,7 +122,7 @@ export class Roster {
         if (other.ref === hashes.ref || (!shares && other.ref !== null && isAt(other, place)))
           students.delete(id);
       });
-      students.set(person, { ...freeName(wanted, students), ...hashes, places: [place] });
+      students.set(person, { ...freeName(name, students), studentId, ...hashes, places: [place] });
       return { ...state, students };
     });
     return { person, token };
@@ -161,6 +168,13 @@ export class Roster {
       return { ...student, ...free };
     });
     return renamed ? name : null;
+  }
+
+  /** Rewrites the whole file, so that no earlier ID stays in it. */
+  async setStudentId(person: PersonId, studentId: string | undefined): Promise<void> {
+    await this.#edit(person, (student) =>
+      student.studentId === studentId ? student : { ...student, studentId },
+    );
   }
 
   /** False if they had left already. */

@@ -2,18 +2,13 @@ import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
 import { answerOf, isAnswerRight, voteResults } from '../../../shared/teaching/question-results.ts';
 import { headlineOf } from '../../../shared/teaching/slide-text.ts';
 import type { Ending, LearnedLesson, PodiumPlace } from '../../../shared/wire/ending.ts';
-import type { ActLesson } from '../state/classroom-state.ts';
 import type { Roster } from '../state/roster.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
+import { finishedLessons, type FinishedLesson } from './finished-lessons.ts';
 
 const PODIUM_PLACES = 3;
 
 type Sections = Pick<StoredClassroom, 'roster' | 'history' | 'questions'>;
-type Finished = {
-  readonly lesson: ActLesson;
-  readonly prediction: AskedQuestion;
-  readonly apply: AskedQuestion | undefined;
-};
 
 /** What a class learned. It names nobody unless `withPodium`. */
 export function endingView(stored: Sections, withPodium: boolean): Ending {
@@ -27,23 +22,7 @@ export function endingView(stored: Sections, withPodium: boolean): Ending {
   };
 }
 
-/** The lessons that reached their result. One that did so twice counts with its last attempt. */
-function finishedLessons({ history, questions }: Sections): Finished[] {
-  const byLesson = new Map<string, Finished>();
-  for (const [index, { lesson }] of history.all.entries()) {
-    const graded = questions.current.asked.filter(
-      ({ role, is }) => role?.act === index + 1 && is === 'graded',
-    );
-    const prediction = graded.find(({ role }) => role?.kind === 'prediction');
-    const apply = graded.find(({ role }) => role?.kind === 'apply');
-    if (lesson === null || prediction === undefined) continue;
-    // A teacher's own file often keeps the ID of the lesson that it was copied from.
-    byLesson.set(`${lesson.id} ${lesson.title}`, { lesson, prediction, apply });
-  }
-  return [...byLesson.values()];
-}
-
-function learnedFrom({ lesson, prediction, apply }: Finished, roster: Roster): LearnedLesson {
+function learnedFrom({ lesson, prediction, apply }: FinishedLesson, roster: Roster): LearnedLesson {
   const scoresOf = (asked: AskedQuestion): LearnedLesson['prediction'] =>
     voteResults(asked, (person) => roster.clustersOf(person)).map(({ right, voters }) => ({ right, voters }));
   return {

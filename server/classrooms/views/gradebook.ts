@@ -3,24 +3,33 @@ import { allGrades, answerOf, gradeFor, isAnswerRight } from '../../../shared/te
 import type { Gradebook } from '../../../shared/wire/gradebook.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
+import { supersededQuestions } from './finished-lessons.ts';
 
 type Mark = Gradebook['students'][number]['marks'][number];
 
-/** A row for each student who is in the class. The names of those who left are not kept. */
+/** A row for each student who is in the class. The names and IDs of those who left are not kept. */
 export function gradebookOf({
   questions,
   roster,
   history,
 }: Pick<StoredClassroom, 'questions' | 'roster' | 'history'>): Gradebook {
   const graded = [...questions.current.asked.entries()].filter(([, asked]) => isGraded(asked));
+  const superseded = supersededQuestions({ questions, history });
   return {
-    questions: graded.map(([i, { role, question }]) => {
-      return { number: i + 1, lesson: history.lessonOf(role?.act)?.title ?? null, text: question.text };
-    }),
-    students: roster.all.map((person) => ({
-      name: roster.nameOf(person) ?? '',
-      marks: graded.map(([, asked]) => markOf(asked, person, roster.clustersOf(person))),
+    questions: graded.map(([i, asked]) => ({
+      number: i + 1,
+      lesson: history.lessonOf(asked.role?.act)?.title ?? null,
+      text: asked.question.text,
+      ...(superseded.has(asked) ? { isSuperseded: true } : {}),
     })),
+    students: roster.all.map((person) => {
+      const studentId = roster.studentIdOf(person);
+      return {
+        name: roster.nameOf(person) ?? '',
+        ...(studentId === undefined ? {} : { studentId }),
+        marks: graded.map(([, asked]) => markOf(asked, person, roster.clustersOf(person))),
+      };
+    }),
   };
 }
 

@@ -14,6 +14,7 @@ import type { PastQuestion } from '../../../shared/wire/past-question.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Roster } from '../state/roster.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
+import { supersededQuestions } from './finished-lessons.ts';
 
 /** Who is requesting a class's past questions: anyone with the code, one of its students, or the instructor. */
 export type Requester =
@@ -33,6 +34,7 @@ export function pastQuestions(
 ): PastQuestion[] {
   const person = requester.is === 'student' ? requester.person : null;
   const clusters = person === null ? [] : roster.clustersOf(person);
+  const superseded = supersededQuestions({ questions, history });
   return questions.current.asked.flatMap((asked, i): PastQuestion[] => {
     const last = person === null ? null : answerOf(asked, person);
     const isDecided = Object.keys(asked.grades).length > 0;
@@ -43,6 +45,7 @@ export function pastQuestions(
         number: i + 1,
         lesson: question.lesson ?? null,
         lessonTitle: history.lessonOf(asked.role?.act)?.title ?? null,
+        ...(superseded.has(asked) ? { isSuperseded: true } : {}),
         ...describeQuestion(asked),
         unit: question.number?.unit ?? '',
         ...findingsOf(asked, person === null ? allGrades(asked) : [gradeFor(asked, clusters)]),

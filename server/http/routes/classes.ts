@@ -91,7 +91,7 @@ export const CLASS_ROUTES: readonly ApiRoute[] = [
     doc: {
       request: 'Downloads a whole class, even while it is running.',
       response:
-        "Returns a ZIP file with `class.json` (the export's `version`, which is 1, the class and its acts), `questions.json` and `gradebook.json` (both with students' names), and every recording in `recordings/`. Recordings are checked as they are sent: `warnings` in `class.json`, and `WARNINGS.txt`, name any that are damaged or missing.",
+        "Returns a ZIP file with `class.json` (the export's `version`, which is 1, the class and its acts), `questions.json` and `gradebook.json` (both with students' names, the gradebook also with their student IDs), and every recording in `recordings/`. Recordings are checked as they are sent: `warnings` in `class.json`, and `WARNINGS.txt`, name any that are damaged or missing.",
     },
     handle: exportClass,
   },

@@ -25,10 +25,12 @@ export const reportWords = {
   csv: 'Questions (CSV)',
   gradebook: {
     save: 'Gradebook (CSV)',
+    fill: 'Fill a course gradebook',
+    studentId: 'Student ID',
     empty: 'No question has been graded yet.',
     columns: ['Student', 'Questions', 'Answered', 'Right at first', 'Right in the end'],
-    question: (number: number, lesson: string | null, text: string): string =>
-      `Question ${number}${lesson === null ? '' : ` (${lesson})`}: ${text}`,
+    question: (number: number, lesson: string | null, text: string, isSuperseded: boolean): string =>
+      `Question ${number}${lesson === null ? '' : ` (${lesson}${isSuperseded ? ', earlier attempt, not counted' : ''})`}: ${text}`,
   },
   votingOpen: 'Voting is still open. A question is exported once its vote is closed.',
   questionsFailed: 'Couldn’t load the questions. Check the connection and try again.',

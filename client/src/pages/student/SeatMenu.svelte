@@ -1,11 +1,13 @@
 <script lang="ts">
   import { common } from '../../text/common.ts';
+  import StudentIdForm from './join/StudentIdForm.svelte';
   import { later as t } from './later-words.ts';
   import type { StudentState } from './student-state.svelte.ts';
   import { voteWords } from './question/words.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import Field from '../../ui/Field.svelte';
+  import { isSolo } from '../../ui/site.ts';
   import ThemeSwitch from '../../ui/ThemeSwitch.svelte';
   import { announce } from '../../ui/announce.svelte.ts';
 
@@ -56,6 +58,7 @@
       {#snippet aside()}<Button type="submit">{t.renameDo}</Button>{/snippet}
     </Field>
   </form>
+  {#if !isSolo}<StudentIdForm {student} />{/if}
   <ThemeSwitch />
   {#if !awake}<p class="hint">{t.keepAwake}</p>{/if}
   <div class="leave">

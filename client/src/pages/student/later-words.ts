@@ -20,6 +20,10 @@ export const later = {
   rename: 'Your name',
   renameDo: 'Rename',
   renamed: (name: string) => `Your name is ${name}.`,
+  studentId: {
+    save: 'Save',
+    saved: (id: string) => (id === '' ? 'Your ID was deleted.' : `Saved ${id}.`),
+  },
   leave: 'Leave the classroom',
   leaveText: 'A bot takes over your node. You can join again, but may get a different node.',
   keepAwake: 'This browser can’t keep the screen on. Set it to stay on, or touch it now and then.',

@@ -126,8 +126,8 @@ export class StudentState {
    * Takes a seat under a name, or under one that the server picks. Where every node has its student it goes on asking:
    * somebody leaves, the instructor has students share, or the next act has more nodes.
    */
-  async join(name: string | null): Promise<RequestResult<'join'>> {
-    const answer = await sendWithRetry(() => this.#join(name), {
+  async join(name: string | null, studentId = ''): Promise<RequestResult<'join'>> {
+    const answer = await sendWithRetry(() => this.#join(name, studentId), {
       delayMs: WAIT_MS,
       shouldGiveUp: ({ code }) => {
         // A student who is already waiting does not lose their turn to a broken connection.
@@ -145,9 +145,10 @@ export class StudentState {
     return kind !== 'refused' && kind !== 'gone' && kind !== 'closed';
   }
 
-  async #join(name: string | null): Promise<RequestResult<'join'>> {
+  async #join(name: string | null, studentId: string): Promise<RequestResult<'join'>> {
     if (!(await this.#comesOnline())) return { ok: false, code: 'offline' };
-    const answer = await this.#connection.request('join', { ref: this.#ref, name });
+    const identity = studentId === '' ? { name } : { name, studentId };
+    const answer = await this.#connection.request('join', { ref: this.#ref, ...identity });
     if (!answer.ok) return answer;
     this.#token.value = answer.token;
     this.#tab?.take();
@@ -158,6 +159,11 @@ export class StudentState {
 
   rename(name: string): Promise<RequestResult<'rename'>> {
     return this.#connection.request('rename', { name });
+  }
+
+  /** Returns the student's ID, after changing it if one is given. */
+  identify(studentId?: string): Promise<RequestResult<'identify'>> {
+    return this.#connection.request('identify', studentId === undefined ? {} : { studentId });
   }
 
   /** Gives the seat up for good. */

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { formatRoomCode, parseRoomCode, type RoomCode } from '../../../../../shared/classroom/room-code.ts';
+  import { STUDENT_ID_MAX } from '../../../../../shared/wire/event.ts';
   import { common } from '../../../text/common.ts';
   import { join as t } from '../../../text/join.ts';
   import { laterCards } from '../cards.ts';
@@ -21,7 +22,7 @@
     readonly joining: boolean;
     /** Every node has its student, and this page asks for one by itself. */
     readonly waiting: boolean;
-    readonly onjoin: (code: string, name: string) => void;
+    readonly onjoin: (code: string, name: string, studentId: string) => void;
     readonly onchange: () => void;
   };
   let { code, typed, codeError, refused, closed, joining, waiting, onjoin, onchange }: Props = $props();
@@ -29,15 +30,25 @@
   // svelte-ignore state_referenced_locally
   let entered = $state(typed);
   let name = $state(readStorage('name') ?? '');
+  let studentId = $state(readStorage('student-id') ?? '');
   let wrongCode = $state(false);
   let nameField = $state<HTMLInputElement>();
+  /** A remembered ID is always in view, because it may be somebody else's. */
+  // svelte-ignore state_referenced_locally
+  let isIdOpen = $state(studentId !== '');
+
+  /** An address or a long number does not belong in a name that the room may see. */
+  function offerIdField(typedName: string): void {
+    if (/@|\d{5}/.test(typedName)) isIdOpen = true;
+  }
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
     wrongCode = code === null && parseRoomCode(entered) === null;
     if (wrongCode) return;
     writeStorage('name', name.trim() === '' ? null : name.trim());
-    onjoin(code ?? entered, name);
+    writeStorage('student-id', studentId.trim() === '' ? null : studentId.trim());
+    onjoin(code ?? entered, name, studentId);
   }
 
   async function pick(): Promise<void> {
@@ -79,6 +90,7 @@
       hint={t.nameHint}
       bind:value={name}
       bind:element={nameField}
+      oninput={({ currentTarget }) => offerIdField(currentTarget.value)}
       autocomplete="nickname"
       enterkeyhint="go"
       maxlength={100}
@@ -89,6 +101,19 @@
         </Button>
       {/snippet}
     </Field>
+    <details bind:open={isIdOpen}>
+      <summary>{t.addStudentId}</summary>
+      <Field
+        label={t.studentId}
+        hint={t.studentIdHint}
+        bind:value={studentId}
+        autocomplete="off"
+        autocapitalize="none"
+        spellcheck="false"
+        enterkeyhint="go"
+        maxlength={STUDENT_ID_MAX}
+      />
+    </details>
   {/if}
   {#if waiting}
     <div class="waiting" role="status">
@@ -139,6 +164,16 @@
     font-size: var(--text-2xl);
     font-weight: 700;
     letter-spacing: 0.04em;
+  }
+  details {
+    margin-block: calc(-1 * var(--space-3));
+  }
+  details[open] {
+    margin-bottom: 0;
+  }
+  summary {
+    font-size: var(--text-s);
+    line-height: 2.75rem;
   }
   .error {
     padding: var(--space-3);

@@ -57,7 +57,7 @@
     return status.kind === 'lost' ? t.offline : null;
   }
 
-  async function enter(typed: string, name: string): Promise<void> {
+  async function enter(typed: string, name: string, studentId: string): Promise<void> {
     const wanted = parseRoomCode(typed);
     if (wanted === null || joining) return;
     joining = true;
@@ -70,7 +70,7 @@
     const current = student;
     // A student who returns to the join page with a code already has a seat.
     if (current.phase === 'joining') {
-      const answer = await current.join(name.trim() === '' ? null : name);
+      const answer = await current.join(name.trim() === '' ? null : name, studentId);
       // Somebody who waited for a free node has gone to another classroom.
       if (student !== current) return;
       if (answer.ok) announce(t.joinedAs(answer.name, answer.node));

@@ -35,7 +35,9 @@
   {#if title === undefined}<p>{t.loading}</p>{/if}
 {:then questions}
   {#if questions.length > 0}
-    {@const graded = questions.filter(({ isRight }) => isRight !== null)}
+    {@const graded = questions.filter(
+      ({ isRight, isSuperseded }) => isRight !== null && isSuperseded !== true,
+    )}
     <section aria-label={title}>
       {#if title !== undefined}<h3>{title}</h3>{/if}
       {#if graded.length > 0}

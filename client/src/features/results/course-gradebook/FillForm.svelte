@@ -1,0 +1,163 @@
+<script lang="ts">
+  import type { Gradebook } from '../../../../../shared/wire/gradebook.ts';
+  import { parseDecimal } from '../../../text/decimal.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { saveBlob } from '../../../ui/download.ts';
+  import type { CourseGradebook, GradeColumn } from './course-gradebook.ts';
+  import { countedQuestions, filledFile, planFill, type FillOptions, type FillPlan } from './fill.ts';
+  import StudentList from './StudentList.svelte';
+  import { fillWords as t } from './words.ts';
+
+  /** Chooses the column and the points, previews who is matched, and saves the file. */
+  type Props = { readonly course: CourseGradebook; readonly marks: Gradebook; readonly fileName: string };
+  let { course, marks, fileName }: Props = $props();
+
+  let column = $state.raw<GradeColumn | null>(null);
+  let lesson = $state<string | null>(null);
+  let counts = $state<FillOptions['counts']>('right');
+  let matchesNames = $state(false);
+  let replacesGrades = $state(false);
+  let typedMaximum = $state<string | null>(null);
+  let savedPlan = $state.raw<FillPlan | null>(null);
+
+  const lessons = $derived(new Set(marks.questions.flatMap((question) => question.lesson ?? [])));
+  const questions = $derived(countedQuestions(marks, lesson).length);
+  const maximumText = $derived(typedMaximum ?? String(column?.maximum ?? questions));
+  const maximum = $derived(parseDecimal(maximumText) ?? 0);
+  const plan = $derived(
+    column === null || maximum <= 0
+      ? null
+      : planFill(course, marks, {
+          column: column.index,
+          lesson,
+          counts,
+          maximum,
+          matchesNames,
+          replacesGrades,
+        }),
+  );
+
+  function save(): void {
+    if (plan === null || column === null) return;
+    const name = fileName.replace(/(\.\w+)?$/, '-filled$1');
+    saveBlob(name, new Blob([filledFile(course, plan, column.index)], { type: 'application/octet-stream' }));
+    savedPlan = plan;
+  }
+</script>
+
+{#if course.hasRoundedIds}<p role="alert">{t.roundedIds}</p>{/if}
+<div class="fields">
+  <label>
+    {t.column}
+    <select bind:value={column} onchange={() => (typedMaximum = null)}>
+      <option value={null} disabled>{t.chooseColumn}</option>
+      {#each course.columns as each (each.index)}<option value={each}>{each.title}</option>{/each}
+    </select>
+  </label>
+  {#if lessons.size > 1}
+    <label>
+      {t.lesson}
+      <select bind:value={lesson}>
+        <option value={null}>{t.wholeClass}</option>
+        {#each lessons as title (title)}<option value={title}>{title}</option>{/each}
+      </select>
+    </label>
+  {/if}
+  <label>
+    {t.counts}
+    <select bind:value={counts}>
+      <option value="right">{t.right}</option>
+      <option value="answered">{t.answered}</option>
+    </select>
+  </label>
+  <label>
+    {t.maximum(questions)}
+    <input
+      inputmode="decimal"
+      aria-invalid={maximum <= 0}
+      bind:value={() => maximumText, (text: string) => (typedMaximum = text)}
+    />
+  </label>
+</div>
+{#if maximum <= 0}<p role="alert">{t.badMaximum}</p>{/if}
+{#if plan !== null}
+  <div>
+    {#if matchesNames || plan.onlyInClass.length > 0}
+      <label class="check"><input type="checkbox" bind:checked={matchesNames} /> {t.matchesNames}</label>
+    {/if}
+    {#if replacesGrades || plan.kept.length > 0}
+      <label class="check"><input type="checkbox" bind:checked={replacesGrades} /> {t.replacesGrades}</label>
+    {/if}
+  </div>
+  <div>
+    <StudentList
+      title={t.filled(plan.filled.length)}
+      rows={plan.filled.map(({ student, names, points, existing }) => [
+        student.name || student.ids.join(', '),
+        t.joinedAs(names),
+        existing.replace('-', '') === '' ? points : t.replacing(points, existing),
+      ])}
+    />
+    <StudentList
+      title={t.kept(plan.kept.length)}
+      rows={plan.kept.map(({ student, names, existing }) => [
+        student.name || student.ids.join(', '),
+        t.joinedAs(names),
+        existing,
+      ])}
+    />
+    <StudentList
+      open
+      title={t.onlyInClass(plan.onlyInClass.length)}
+      rows={plan.onlyInClass.map(({ student: { name, studentId }, reason, points }) => [
+        studentId === undefined ? name : `${name} (${studentId})`,
+        t.reasons[reason],
+        points,
+      ])}
+    />
+    <StudentList
+      open={plan.onlyInFile.length <= 10}
+      title={t.onlyInFile(plan.onlyInFile.length)}
+      rows={plan.onlyInFile.map(({ name, ids }) => [name, ids.join(', ')])}
+    />
+  </div>
+{/if}
+<div class="save">
+  <Button tone="primary" disabled={plan === null || plan.filled.length === 0} onclick={save}>{t.save}</Button>
+  <span role="status">{plan !== null && plan === savedPlan ? t.saved : ''}</span>
+</div>
+
+<style>
+  .fields {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(11rem, 1fr));
+    gap: var(--space-3);
+  }
+  .fields label {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-1);
+    font-size: var(--text-s);
+    font-weight: 600;
+  }
+  .fields label > * {
+    font-weight: 400;
+  }
+  .check {
+    display: block;
+    padding-block: var(--space-1);
+    font-size: var(--text-s);
+  }
+  [role='alert'] {
+    color: var(--fail);
+    font-size: var(--text-s);
+    font-weight: 600;
+  }
+  .save {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-3);
+    font-size: var(--text-s);
+  }
+</style>

@@ -1,0 +1,46 @@
+<script lang="ts">
+  /** One group of students in the preview of a filled gradebook. Empty groups are not shown. */
+  type Props = {
+    readonly title: string;
+    readonly rows: readonly (readonly string[])[];
+    readonly open?: boolean;
+  };
+  let { title, rows, open = false }: Props = $props();
+</script>
+
+{#if rows.length > 0}
+  <details {open}>
+    <summary>{title}</summary>
+    <table aria-label={title}>
+      <tbody>
+        {#each rows as cells, row (row)}
+          <tr>
+            {#each cells as text, column (column)}<td><bdi>{text}</bdi></td>{/each}
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+  </details>
+{/if}
+
+<style>
+  summary {
+    padding-block: var(--space-1);
+    font-weight: 650;
+  }
+  table {
+    width: 100%;
+    border-collapse: collapse;
+    table-layout: fixed;
+    font-size: var(--text-s);
+  }
+  td {
+    padding: var(--space-1) var(--space-2);
+    border-top: 1px solid var(--line);
+    overflow-wrap: anywhere;
+  }
+  td:nth-child(3) {
+    width: 20%;
+    text-align: end;
+  }
+</style>

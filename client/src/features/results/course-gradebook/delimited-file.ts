@@ -1,0 +1,140 @@
+import { FileTextError } from '../../../../../shared/base/file-text.ts';
+
+/** A cell's text, and its place in `DelimitedFile.raw`, quotes included. */
+export type Cell = { readonly text: string; readonly start: number; readonly end: number };
+export type Row = readonly Cell[];
+
+/** A CSV or tab-separated file that can be changed in place. CSV libraries do not report where a cell is. */
+export type DelimitedFile = {
+  /** One character for each byte, or for each code unit of UTF-16, so that writing it back loses nothing. */
+  readonly raw: string;
+  readonly encoding: Encoding;
+  readonly delimiter: string;
+  /** Without empty rows. */
+  readonly rows: readonly Row[];
+};
+
+export type CellChange = { readonly row: Row; readonly column: number; readonly text: string };
+
+type Encoding = 'utf-8' | 'windows-1252' | 'utf-16le' | 'utf-16be';
+
+const DELIMITERS = ['\t', ';', ','];
+const QUOTED = /^"[^"]*(?:""[^"]*)*"$/;
+/** Byte order marks as they appear in `raw`, and Excel's line that names the delimiter. */
+const PREAMBLE = /^(?:\uFEFF|\xEF\xBB\xBF)*(?:"?sep=.[^\r\n]*)?/i;
+/** The signatures of .xlsx and .ods, of .xls, and of XML, HTML and JSON. */
+const OTHER_FORMAT = /^(?:PK\p{Cc}|\xD0\xCF|(?:\xEF\xBB\xBF)?\s*[<{[])/u;
+
+/** Throws FileTextError. */
+export function readDelimitedFile(bytes: Uint8Array): DelimitedFile {
+  const encoding = encodingOf(bytes);
+  const raw = rawOf(bytes, encoding);
+  if (OTHER_FORMAT.test(raw))
+    throw new FileTextError('is not a CSV file: export the gradebook as CSV or plain text');
+  const [best] = DELIMITERS.map((delimiter) => {
+    const rows = splitRows(raw, delimiter);
+    return { delimiter, rows, fit: tableFit(rows) };
+  }).sort((a, b) => b.fit - a.fit);
+  if (best === undefined || best.fit === 0)
+    throw new FileTextError('has no columns: choose the CSV file that your course site exported');
+  const unclosed = best.rows.flat().find(isUnclosed);
+  if (unclosed !== undefined) {
+    const line = raw.slice(0, unclosed.start).split(/\r\n?|\n/).length;
+    throw new FileTextError(`has a quotation mark on line ${line} that is never closed: export it again`);
+  }
+  const decoder = new TextDecoder(encoding);
+  const decode = (text: string): string =>
+    /[^ -~]/.test(text) ? decoder.decode(bytesOf(text, encoding)) : text;
+  const rows = best.rows
+    .map((row) => row.map((cell) => ({ ...cell, text: decode(unquote(cell.text)).trim() })))
+    .filter((row) => row.some(({ text }) => text !== ''));
+  return { raw, encoding, delimiter: best.delimiter, rows };
+}
+
+/** The file with some cells replaced by ASCII text without quotation marks. Every other byte stays as it is. */
+export function writeCells(
+  { raw, encoding, delimiter }: DelimitedFile,
+  changes: readonly CellChange[],
+): Uint8Array<ArrayBuffer> {
+  const edits = changes.map(({ row, column, text }) => {
+    const rowEnd = row.at(-1)?.end ?? 0;
+    const { start, end } = row[column] ?? { start: rowEnd, end: rowEnd };
+    // Some programs omit the empty cells at the end of a row.
+    const padding = delimiter.repeat(Math.max(0, column + 1 - row.length));
+    const isQuoted = raw.slice(start, end).startsWith('"') || text.includes(delimiter);
+    return { start, end, text: padding + (isQuoted ? `"${text}"` : text) };
+  });
+  let written = '';
+  let position = 0;
+  for (const { start, end, text } of edits.sort((a, b) => a.start - b.start)) {
+    written += raw.slice(position, start) + text;
+    position = end;
+  }
+  return bytesOf(written + raw.slice(position), encoding);
+}
+
+function encodingOf(bytes: Uint8Array): Encoding {
+  const [first, second] = bytes;
+  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
+  if ((first === 0xfe && second === 0xff) || first === 0) return 'utf-16be';
+  try {
+    new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    return 'utf-8';
+  } catch {
+    return 'windows-1252';
+  }
+}
+
+function rawOf(bytes: Uint8Array, encoding: Encoding): string {
+  if (!encoding.startsWith('utf-16')) return Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
+  if (bytes.length % 2 !== 0) throw new FileTextError('is incomplete: export it again');
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  const unitAt = (index: number): number => view.getUint16(2 * index, encoding === 'utf-16le');
+  return Array.from({ length: bytes.length / 2 }, (_, index) => String.fromCharCode(unitAt(index))).join('');
+}
+
+function bytesOf(raw: string, encoding: Encoding): Uint8Array<ArrayBuffer> {
+  const isWide = encoding.startsWith('utf-16');
+  const view = new DataView(new ArrayBuffer(raw.length * (isWide ? 2 : 1)));
+  for (let index = 0; index < raw.length; index++) {
+    if (isWide) view.setUint16(2 * index, raw.charCodeAt(index), encoding === 'utf-16le');
+    else view.setUint8(index, raw.charCodeAt(index));
+  }
+  return new Uint8Array(view.buffer);
+}
+
+/** The cells' text is still quoted and undecoded. */
+function splitRows(raw: string, delimiter: string): Row[] {
+  const cell = new RegExp(`(?: *"[^"]*(?:""[^"]*)*"?)?[^${delimiter}\\r\\n]*`, 'y');
+  const rows: Row[] = [];
+  let row: Cell[] = [];
+  for (let start = PREAMBLE.exec(raw)?.[0].length ?? 0; start <= raw.length; start = cell.lastIndex + 1) {
+    cell.lastIndex = start;
+    const text = cell.exec(raw)?.[0] ?? '';
+    row.push({ text, start, end: cell.lastIndex });
+    if (raw[cell.lastIndex] === delimiter) continue;
+    if (row.length > 1 || text !== '') rows.push(row);
+    row = [];
+  }
+  return rows;
+}
+
+/** How well a delimiter fits: how often it occurs in the largest set of rows that have the same width. */
+function tableFit(rows: readonly Row[]): number {
+  const byWidth = new Map<number, number>();
+  for (const { length } of rows) byWidth.set(length, (byWidth.get(length) ?? 0) + length - 1);
+  return Math.max(0, ...byWidth.values());
+}
+
+/** A quote that is never closed takes in the lines below, up to the next quote or the end of the file. */
+function isUnclosed({ text }: Cell): boolean {
+  const trimmed = text.trim();
+  return (
+    trimmed.startsWith('"') && !QUOTED.test(trimmed) && (/[\r\n]/.test(text) || !trimmed.includes('"', 1))
+  );
+}
+
+function unquote(text: string): string {
+  const trimmed = text.replace(/^ +| +$/g, '');
+  return QUOTED.test(trimmed) ? trimmed.slice(1, -1).replaceAll('""', '"') : text;
+}

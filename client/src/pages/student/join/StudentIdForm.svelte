@@ -1,0 +1,57 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { STUDENT_ID_MAX } from '../../../../../shared/wire/event.ts';
+  import { common } from '../../../text/common.ts';
+  import { join } from '../../../text/join.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Field from '../../../ui/Field.svelte';
+  import { writeStorage } from '../../../ui/storage.ts';
+  import { later } from '../later-words.ts';
+  import type { StudentState } from '../student-state.svelte.ts';
+
+  /** Lets a student who has already joined add, correct or delete their ID. */
+  let { student }: { readonly student: StudentState } = $props();
+
+  let studentId = $state('');
+  let error = $state<string | null>(null);
+  let status = $state('');
+
+  onMount(async () => {
+    const answer = await student.identify();
+    if (answer.ok && studentId === '') studentId = answer.studentId;
+  });
+
+  async function save(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    status = '';
+    const answer = await student.identify(studentId);
+    error = answer.ok ? null : common.refusal[answer.code];
+    if (!answer.ok) return;
+    writeStorage('student-id', answer.studentId === '' ? null : answer.studentId);
+    status = later.studentId.saved(answer.studentId);
+  }
+</script>
+
+<form onsubmit={save}>
+  <Field
+    label={join.studentId}
+    hint={join.studentIdHint}
+    bind:value={studentId}
+    {error}
+    autocomplete="off"
+    autocapitalize="none"
+    spellcheck="false"
+    maxlength={STUDENT_ID_MAX}
+  >
+    {#snippet aside()}<Button type="submit">{later.studentId.save}</Button>{/snippet}
+  </Field>
+  <p aria-live="polite">{status}</p>
+</form>
+
+<style>
+  p {
+    font-size: var(--text-s);
+    font-weight: 600;
+    overflow-wrap: anywhere;
+  }
+</style>

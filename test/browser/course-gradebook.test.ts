@@ -1,0 +1,74 @@
+import { readFileSync } from 'node:fs';
+import type { Locator, Page } from 'playwright-core';
+import { expect, onTestFinished, test } from 'vitest';
+import { expectAccessible } from '../support/axe.ts';
+import { connectInstructor, newRef } from '../support/browser-line.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
+
+const stage = new SteppedStage();
+const button = (root: Page | Locator, name: string | RegExp) =>
+  root.getByRole('button', { name, exact: true });
+
+const exported = (points: string): Buffer =>
+  Buffer.from(
+    '\uFEFF"Last Name"\t"First Name"\t"Username"\t"Student ID"\t"CAP [Total Pts: 5 Score] |2"\r\n' +
+      `"Fernández"\t"María"\t"mfo"\t"0012345"\t"${points}"\r\n` +
+      '"Park"\t"Cleo"\t"cleo"\t"0012347"\t""\r\n',
+    'utf16le',
+  );
+
+test('a student’s ID takes their mark into the gradebook of a course site', async () => {
+  const opened = await stage.open({ system: 'last-write-wins', nodes: 3 });
+  onTestFinished(() => opened.close());
+  const { code, secret, consoleUrl } = opened.room;
+  const phone = await opened.page(`/j/${code}`);
+  await phone.getByLabel('Your name').fill('María');
+  await phone.getByText('Add a student ID').click();
+  await phone.getByLabel('Student ID or email').fill('0012354');
+  await button(phone, 'Join').click();
+  await button(phone, 'Menu').click();
+  const id = phone.getByRole('dialog').getByLabel('Student ID or email');
+  await expect.poll(() => id.inputValue()).toBe('0012354');
+  await id.fill('12345');
+  await id.press('Enter');
+  await phone.getByText('Saved 12345.').waitFor();
+  await phone.keyboard.press('Escape');
+
+  const teacher = await connectInstructor(opened.origin, code, secret);
+  const cue = (given: object) => teacher.request('cue', { ref: newRef(), cue: given } as never);
+  const choices = [
+    { text: 'No split brain', when: { split: false } },
+    { text: 'Two leaders', when: { split: true } },
+  ];
+  await cue({ kind: 'ask', question: { text: 'What happens?', choices } });
+  await button(phone, /No split brain/).click();
+  await stage.until('the vote to arrive', () =>
+    Promise.resolve(teacher.all('question').at(-1)?.question?.answered.count === 1),
+  );
+  await cue({ kind: 'close' });
+  await cue({ kind: 'grade' });
+
+  const page = await opened.page(consoleUrl, { viewport: { width: 1366, height: 768 } });
+  await page.waitForURL((url) => url.hash === '');
+  await page.goto(`${opened.origin}/recordings`);
+  await page.getByRole('link', { name: 'Details' }).first().click();
+  await button(page, 'Fill a course gradebook').click();
+  const choose = (name: string, buffer: Buffer) =>
+    page.getByLabel('Exported gradebook').setInputFiles({ name, mimeType: 'text/csv', buffer });
+  await choose('grades.xlsx', Buffer.from('PK\u0003\u0004'));
+  await page.getByText('grades.xlsx is not a CSV file').waitFor();
+  await choose('grades.xls', exported(''));
+  await page.getByLabel('Column to fill').selectOption({ index: 1 });
+  await page
+    .getByRole('table', { name: /^In the file, but not matched/ })
+    .getByText('Park Cleo')
+    .waitFor();
+  await expectAccessible(page);
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    button(page, 'Save the filled file').click(),
+  ]);
+  expect(download.suggestedFilename()).toBe('grades-filled.xls');
+  expect(readFileSync(await download.path())).toEqual(exported('5'));
+  expect(opened.errors).toEqual([]);
+});

@@ -1,0 +1,64 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, test, vi } from 'vitest';
+import type { Gradebook } from '../../shared/wire/gradebook.ts';
+import { openClass, startApp } from '../support/app.ts';
+import { connectInstructor, connectScreen, connectStudent, join, newRef } from '../support/browser-line.ts';
+
+vi.setConfig({ testTimeout: 60_000 });
+
+const ID = 'maria.fernandez-ortega@uni.example';
+
+async function idsIn(url: string, room: { code: string; secret: string }): Promise<(string | undefined)[]> {
+  const headers = { Authorization: `Bearer ${room.secret}` };
+  const response = await fetch(`${url}/api/classrooms/${room.code}/gradebook`, { headers });
+  return ((await response.json()) as Gradebook).students.map(({ studentId }) => studentId);
+}
+
+function filesWith(folder: string, text: string): string[] {
+  return readdirSync(folder, { withFileTypes: true, recursive: true })
+    .filter((entry) => entry.isFile() && readFileSync(path.join(entry.parentPath, entry.name)).includes(text))
+    .map(({ name }) => name);
+}
+
+test('a student ID is in the gradebook and the people file, and nowhere else', async () => {
+  const { url, folder, journal, stop } = await startApp();
+  const room = await openClass(url, { nodes: 3, system: 'last-write-wins' });
+  const teacher = await connectInstructor(url, room.code, room.secret);
+  const wall = await connectScreen(url, room.code);
+  await teacher.request('people', { kind: 'names', shown: true });
+  const ben = await join(url, room.code, 'Ben');
+  const maria = await connectStudent(url, room.code);
+  await maria.request('join', { ref: newRef(), name: 'Maria', studentId: ` ${ID}\u200B\n` });
+  await maria.request('confirm', {});
+  await expect.poll(() => JSON.stringify(wall.heard)).toContain('Maria');
+  expect(await ben.line.request('identify', {})).toEqual({ ok: true, studentId: '' });
+  expect(JSON.stringify([wall.heard, teacher.heard, ben.line.heard, journal])).not.toContain(ID);
+  await stop();
+
+  expect(filesWith(folder, ID)).toEqual([expect.stringMatching(/\.people\.json$/)]);
+  expect(await idsIn((await startApp({ folder })).url, room)).toEqual([undefined, ID]);
+});
+
+test('an ID that is corrected, deleted or left behind is gone from the disk', async () => {
+  const { url, folder, stop } = await startApp();
+  const room = await openClass(url, { nodes: 3, system: 'last-write-wins' });
+  const [ana, ben] = [await join(url, room.code, 'Ana'), await join(url, room.code, 'Ben')];
+  for (const studentId of ['old-id-1', 'old-id-2']) await ana.line.request('identify', { studentId });
+  await ben.line.request('identify', { studentId: 'old-id-3' });
+  const tooLong = await ana.line.raw('identify', { studentId: 'x'.repeat(255) });
+  expect(tooLong).toMatchObject({ ok: false, code: 'malformed' });
+  expect(await idsIn(url, room)).toEqual(['old-id-2', 'old-id-3']);
+  await ana.line.request('identify', { studentId: ' ' });
+  await ben.line.request('leave', {});
+  expect(await idsIn(url, room)).toEqual([undefined]);
+  await stop();
+  expect(filesWith(folder, 'old-id')).toEqual([]);
+});
+
+test('an email address that is typed as a name is kept whole, as the ID', async () => {
+  const { url } = await startApp();
+  const room = await openClass(url);
+  await join(url, room.code, ID);
+  expect(await idsIn(url, room)).toEqual([ID]);
+});

@@ -7,6 +7,7 @@ import { ShapeName } from '../sim/shapes.ts';
 import { CauseName } from './causes.ts';
 import { DistanceName } from './distances.ts';
 import { explain, explainSyntax, findInheritedName } from './explain.ts';
+import { findLookalikeKey } from './lookalike-keys.ts';
 
 /** A script that cannot be run; the message names the field and what is wrong with it. */
 export class ScriptError extends Error {
@@ -165,5 +166,7 @@ export function parseScript(text: string): Script {
   if (inherited !== null) throw new ScriptError(`${inherited}: there is no such field`);
   const result = v.safeParse(Script, value, { abortEarly: true });
   if (!result.success) throw new ScriptError(explain(result.issues[0]));
+  const lookalike = findLookalikeKey(result.output.steps);
+  if (lookalike !== null) throw new ScriptError(`${lookalike.place}: ${lookalike.problem}`);
   return result.output;
 }

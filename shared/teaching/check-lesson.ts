@@ -118,7 +118,10 @@ function checkNames(fact: Fact | Measure | undefined, place: string, runs: Runs,
   const oneOf = (field: string, what: string, given: unknown, known: readonly unknown[]): void => {
     const unknown = [given].flat().find((one) => one !== undefined && !known.includes(one));
     if (unknown === undefined) return;
-    const allowed = [...new Set(known)].slice(0, 20).join(', ');
+    // Quotes show a space that would otherwise make two values look the same.
+    const shown = (one: unknown): unknown =>
+      typeof one === 'string' && one !== one.trim() ? JSON.stringify(one) : one;
+    const allowed = [...new Set(known)].slice(0, 20).map(shown).join(', ');
     throw new LessonError(
       `${place}.${field}`,
       `there is no ${what} ${JSON.stringify(unknown)}, only ${allowed}`,

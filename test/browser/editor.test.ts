@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { parseLesson } from '../../shared/teaching/check-lesson.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { latestOperation, operate, type BrowserClass } from '../support/browser.ts';
+import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { pressNextUnless } from '../support/browser-next.ts';
 
@@ -155,5 +156,61 @@ test('a draft says when it is open twice, and when the browser will not store it
   });
   await blocked.getByRole('alert').filter({ hasText: 'blocks storage' }).waitFor();
   await status(blocked, 'Ready to teach');
+  expect(opened.errors).toEqual([]);
+});
+
+test('ordinary gestures change nothing else without a word', async () => {
+  const opened = await open();
+  const page = await opened.page('/editor/04-one-copy', LAPTOP);
+  await status(page, 'Ready to teach');
+  await expectNow(page.getByText('True if').count()).toBe(0);
+  const retype = async (input: Locator, text: string): Promise<void> => {
+    await input.fill('');
+    await input.pressSequentially(text);
+  };
+
+  const time = field(page, 'Time (s)').last();
+  const end = field(page, 'The run ends at (s)').first();
+  const [firstTime, firstEnd] = [await time.inputValue(), await end.inputValue()];
+  await retype(time, '15000');
+  await expectNow(end.inputValue()).toBe(firstEnd);
+  await time.blur();
+  await page.getByText('The run now ends at 15010 s').waitFor();
+  await retype(time, '0,5');
+  await time.blur();
+  await expect.poll(() => Promise.all([time.inputValue(), end.inputValue()])).toEqual(['0.5', firstEnd]);
+  await retype(time, '1,500');
+  await time.blur();
+  await page.getByText('“1,500” is not a plain number like 1500 or 1.5, so it stays 0.5.').waitFor();
+  await time.fill(firstTime);
+
+  const value = field(page, 'Value').first();
+  const firstValue = await value.inputValue();
+  await value.fill(`${firstValue} `);
+  await value.blur();
+  await expect.poll(() => value.inputValue()).toBe(firstValue);
+  await status(page, 'Ready to teach');
+
+  const explanation = field(page, 'Explanation for students');
+  for (const text of ['Rewritten.', '']) {
+    await explanation.fill(text);
+    await explanation.blur();
+  }
+  await page.keyboard.press('ControlOrMeta+z');
+  await expect.poll(() => explanation.inputValue()).toBe('Rewritten.');
+  await button(page, 'Redo').click();
+  await status(page, 'Explanation for students: this is empty');
+
+  await page
+    .getByText(/^Settings: /)
+    .first()
+    .click();
+  const setting = page.getByRole('spinbutton').first();
+  const firstSetting = await setting.inputValue();
+  await setting.click({ position: { x: 10, y: 10 } });
+  const top = await page.evaluate(() => scrollY);
+  await page.mouse.wheel(0, 100);
+  await page.waitForFunction((before) => scrollY > before, top);
+  await expectNow(setting.inputValue()).toBe(firstSetting);
   expect(opened.errors).toEqual([]);
 });

@@ -1,4 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { lessonFileText } from '../../client/src/features/lesson-picker/lesson-file.ts';
+import { UNMARKED } from '../../client/src/pages/editor/answers.ts';
 import {
   deleteDraft,
   listDrafts,
@@ -10,6 +12,7 @@ import {
 import { Draft } from '../../client/src/pages/editor/drafts/draft.svelte.ts';
 import { draftFromBuiltIn, draftFromFile } from '../../client/src/pages/editor/drafts/new-draft.ts';
 import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
+import type { Lesson } from '../../shared/teaching/lesson.ts';
 import { builtIn, stubStorage } from './editor-support.ts';
 
 let failure: { name: string | null };
@@ -44,16 +47,33 @@ describe('a new draft', () => {
     expect(draftFromFile(builtIn(5))).toBe(draftFromFile(builtIn(5)));
   });
 
-  test('may have mistakes that the forms can correct, but no others, and keeps to the limits', () => {
+  test('may have mistakes that the forms can correct, but no others', () => {
     const lesson = builtIn(5);
     expect(open(draftFromFile({ ...lesson, words: { ...lesson.words, title: '' } })).lesson.words.title).toBe(
       '',
     );
     expect(() => draftFromFile({ ...lesson, script: 5 })).toThrow('lesson.script: must be an object');
     expect(() => draftFromFile({ ...lesson, chioces: [] })).toThrow('lesson.chioces');
-    expect(() => draftFromFile({ ...lesson, script: { ...lesson.script, until: 4_000_000 } })).toThrow(
-      'limit',
+    expect(() => draftFromFile({ ...lesson, script: { ...lesson.script, nodes: 1e9 } })).toThrow(
+      'script.nodes',
     );
+  });
+
+  test.each<[string, (lesson: Lesson) => unknown]>([
+    ['a run past the limit', (l) => (l.script.until = 15_010_000)],
+    ['a negative time', (l) => (l.script.steps[0].at = -1)],
+    ['no right answers', (l) => (l.expected = l.apply.expected = UNMARKED)],
+    [
+      'an empty key and a long value',
+      (l) => Object.assign(l.script.steps[0], { key: '', value: 'x'.repeat(201) }),
+    ],
+    ['a rule with a negative count', (l) => (l.choices[0] = { all: [{ ops: {}, count: -1 }] })],
+    ['a fraction for a seed', (l) => (l.script.seed = 0.5)],
+    ['an empty card', (l) => (l.words.slides.green.cards = { n4: { button: '', prompt: 'Go' } })],
+  ])('opens a file that was saved with %s', (_, spoil) => {
+    const lesson = builtIn(5);
+    spoil(lesson);
+    expect(open(draftFromFile(JSON.parse(lessonFileText(lesson)))).lesson).toMatchObject(lesson);
   });
 });
 
@@ -80,6 +100,31 @@ test('typing in one field is undone at once, other changes one by one', () => {
   expect(titles()).toEqual(['One']);
   draft.undo();
   expect([titles(), draft.canUndo]).toEqual([[builtIn(5).words.title], false]);
+});
+
+test('Redo repeats what was undone, until something else is changed', () => {
+  const draft = open(draftFromBuiltIn(builtIn(5)));
+  retitle(draft, 'One');
+  retitle(draft, 'Two');
+  draft.undo();
+  draft.undo();
+  draft.redo();
+  expect([titles(), draft.canUndo, draft.canRedo]).toEqual([['One'], true, true]);
+  retitle(draft, 'Three');
+  expect(draft.canRedo).toBe(false);
+});
+
+test('the choices come back after another kind of question and a reload, and go with their draft', () => {
+  const draft = open(draftFromBuiltIn(builtIn(5)));
+  const original = JSON.parse(draft.json);
+  for (const kind of ['number', 'goal'] as const) draft.setQuestionKind(kind);
+  draft.commit(null);
+  const reloaded = open(draft.id);
+  expect(reloaded.lesson.choices).toBeUndefined();
+  reloaded.setQuestionKind('choices');
+  expect(JSON.parse(reloaded.json)).toEqual(original);
+  deleteDraft(draft.id);
+  expect(Object.keys(localStorage)).toEqual([]);
 });
 
 test.each([

@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { describeFact, factOf, formOf } from '../../client/src/pages/editor/conditions.ts';
+import * as answers from '../../client/src/pages/editor/answers.ts';
+import { describeFact, factOf, formOf, outlineOf } from '../../client/src/pages/editor/conditions.ts';
 import * as edits from '../../client/src/pages/editor/edits.ts';
 import { longSlides } from '../../client/src/pages/editor/long-slides.ts';
-import { locateProblem } from '../../client/src/pages/editor/problems.ts';
+import { findAuthoringProblem, locateProblem } from '../../client/src/pages/editor/problems.ts';
 import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
 import { lessonFileText } from '../../client/src/features/lesson-picker/lesson-file.ts';
 import type { Lesson } from '../../shared/teaching/lesson.ts';
@@ -22,7 +23,30 @@ describe('a problem is shown where it is', () => {
     ['choices[1]', (l) => (l.words.choices[1] = 'x'.repeat(121)), 'Choice B: this is 121 characters long'],
     ['choices', (l) => (l.expected = 0), 'Choices: D comes true, but A is marked as the right answer.'],
     ['choices', (l) => l.choices?.splice(0, 1, { split: true }), 'A and D come true together'],
-    ['choices', (l) => edits.removeChoice(l, 3), 'none of them comes true'],
+    ['choices', (l) => l.choices?.splice(3, 1, { split: false }), 'none of them comes true'],
+    ['choices', (l) => answers.removeChoice(l, 3), 'Choices: no answer is marked as right'],
+    ['words.apply', (l) => answers.removeClosingAnswer(l, l.apply.expected), 'no answer is marked as right'],
+    [
+      'choices',
+      (l) => (l.words.choices[2] = `${l.words.choices[0].toUpperCase()} `),
+      'A and C have the same text',
+    ],
+    ['words.apply', (l) => l.words.apply.choices.fill('Yes'), 'A and B have the same text'],
+    [
+      'script.steps[5]',
+      (l) => Object.assign(l.script.steps[5], { key: 'colour ' }),
+      'in step 1, but differs in spaces',
+    ],
+    [
+      'script.steps[0]',
+      (l) => (l.script.steps[0].at = -1000),
+      '(time): must be from 0 s to 86400 s, not -1 s',
+    ],
+    [
+      'script.steps[0]',
+      (l) => (l.script.steps[0] = { at: 1, do: 'lead', node: 'n1' }),
+      '(action): “Make a node the leader” is not available in',
+    ],
     ['script.steps[5]', (l) => edits.setNodeCount(l, 4), 'Step 6 (node): there is no node n5'],
     [
       'slides[1]',
@@ -35,11 +59,11 @@ describe('a problem is shown where it is', () => {
       'must be after 3.001 s and at most 33 s, not 2.5 s',
     ],
     ['slides[3]', (l) => (edits.slideWords(l, 'green').caption = ''), 'Slide 4 (caption): this is empty'],
-    ['script.until', (l) => (l.script.until = 4_000_000), 'more than the limit'],
+    ['script.until', (l) => (l.script.until = 4_000_000), '4000 s is more than the limit of 3600 s'],
   ])('%s (%#)', (anchor, spoil, text) => {
     const lesson = lesson5();
     spoil(lesson);
-    const problem = locateProblem(play(lesson), lesson);
+    const problem = findAuthoringProblem(lesson) ?? locateProblem(play(lesson), lesson);
     expect(problem?.anchor).toBe(anchor);
     expect(`${problem?.where}: ${problem?.text}`).toContain(text);
   });
@@ -72,14 +96,17 @@ test.each<[string, (lesson: Lesson) => unknown]>([
       edits.setSettings(l, { clock: 'hybrid' }),
     ],
   ],
-  ['a step after the end', (l) => edits.setStep(l, 8, { at: 40_000, do: 'read', node: 'n4', key: 'colour' })],
-  ['another node', (l) => edits.setNodeCount(l, 6)],
-  ['a wrong choice removed', (l) => edits.removeChoice(l, 0)],
-  ['a number as the answer', (l) => edits.setQuestionKind(l, 'number')],
   [
-    'a number, then choices again',
-    (l) => [edits.setQuestionKind(l, 'number'), edits.setQuestionKind(l, 'choices')],
+    'a step after the end',
+    (l) => [
+      l.script.steps.push({ at: 40_000, do: 'read', node: 'n4', key: 'colour' }),
+      (l.script.until = edits.endAfterSteps(l.script, l.script.until)),
+    ],
   ],
+  ['another node', (l) => edits.setNodeCount(l, 6)],
+  ['a wrong choice removed', (l) => answers.removeChoice(l, 0)],
+  ['a number as the answer', (l) => answers.setAnswers(l, answers.defaultAnswers('number'))],
+  ['the default choices', (l) => answers.setAnswers(l, answers.defaultAnswers('choices'))],
 ])('a lesson stays valid with %s', (_, edit) => {
   const lesson = lesson5();
   edit(lesson);
@@ -98,11 +125,43 @@ test('the rules of the built-in lessons survive their forms and read as sentence
   expect(describeFact({ ops: { value: 'blue', class: 'ok' }, count: 0 })).toBe('no request of blue succeeds');
 });
 
+test('a rule is said without double negatives, as a list, and with the names of its runs', () => {
+  const stale = { ops: { kind: 'read', stale: true }, run: 'ap' } as const;
+  const fact = {
+    not: { any: [stale, { not: { split: true } }, { ops: {}, are: { class: 'ok' as const } }] },
+  };
+  expect(outlineOf(fact, { ap: 'Always answer' })).toEqual({
+    text: 'all of these hold:',
+    items: [
+      'no read is a stale read in the run “Always answer”',
+      'there is a split brain',
+      'not every request succeeds',
+    ],
+  });
+});
+
+test('no built-in lesson has a problem that only the editor finds', () => {
+  for (const { file } of CATALOGUE) expect(findAuthoringProblem(file as Lesson)).toBeNull();
+});
+
+test('an edit says what else it changed', () => {
+  const lesson = builtIn(5);
+  expect(edits.removeRun(lesson, 'majority')).toMatch(/^Also removed: \d+ slide/);
+  lesson.script.knobs = { clock: 'hybrid' };
+  expect(edits.setSystem(lesson, 'etcd')).toContain('settings were removed: clock');
+  expect(edits.setSystem(lesson, 'single-copy')).toBeNull();
+  lesson.script.steps = [{ at: 1, do: 'read', node: 'n1', key: 'a' }];
+  lesson.view = { ...lesson.view, keys: ['a'] };
+  expect(edits.replaceStep(lesson, 0, { at: 1, do: 'read', node: 'n1', key: 'b' })).toContain(
+    'No step uses “a”',
+  );
+});
+
 describe('slides with one idea each', () => {
   test('the closing question keeps its pictures when its answer changes, and loses them with their run', () => {
     const lesson = builtIn(1);
     const { about, recap } = lesson.apply;
-    edits.setClosingAnswer(lesson, 0);
+    answers.setClosingAnswer(lesson, 0);
     expect(lesson.apply).toMatchObject({ expected: 0, about, recap });
     edits.useAutomaticSlides(lesson);
     edits.useOwnSlides(lesson);

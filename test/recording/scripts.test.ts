@@ -302,6 +302,18 @@ describe('what is wrong is named', () => {
     expect(complaintOf({ steps })).toBe('nothing');
   });
 
+  test.each([
+    ['cafe\u0301', 'how its accents are encoded'],
+    ['caf\u00e9 ', 'spaces'],
+  ])('a key like %j is refused beside one that looks the same', (key, difference) => {
+    const scriptWith = (...keys: string[]): string =>
+      JSON.stringify({ ...base, steps: keys.map((each) => ({ at: 1, do: 'read', node: 'n1', key: each })) });
+    expect(() => parseScript(scriptWith('caf\u00e9', key))).toThrow(
+      `steps[1].key: "${key}" looks like "caf\u00e9" in steps[0].key, but differs in ${difference}`,
+    );
+    expect(parseScript(scriptWith(key, key)).steps).toHaveLength(2);
+  });
+
   test.each(['', '{', '[]', 'null', '7'])('%j is no script', (text) => {
     expect(() => parseScript(text)).toThrow(ScriptError);
   });

@@ -16,7 +16,13 @@ export function startPage<Props extends object>(component: Component<Props>, pro
   target.textContent = '';
   router.start();
   reloadWhenOutdated();
+  addEventListener('wheel', releaseNumberField, { passive: true, capture: true });
   mount(component, { target, props });
+}
+
+/** Browsers let the wheel change a focused number field, when the person meant to scroll the page. */
+function releaseNumberField({ target }: WheelEvent): void {
+  if (target instanceof HTMLInputElement && target.type === 'number') target.blur();
 }
 
 /** True without what the whole product is built on and `ui/array-copies.ts` does not bring. */

@@ -14,9 +14,9 @@ export class LessonFileError extends Error {
 }
 
 /** The JSON object in a lesson file; the server checks its fields. Throws LessonFileError. */
-export async function readLessonFile(file: File): Promise<object> {
+export async function readLessonFile(file: File, kibMax = FILE_KIB_MAX): Promise<object> {
   const kib = Math.ceil(file.size / 1024);
-  if (kib > FILE_KIB_MAX) throw new LessonFileError(t.tooLarge(file.name, kib, FILE_KIB_MAX));
+  if (kib > kibMax) throw new LessonFileError(t.tooLarge(file.name, kib, kibMax));
   const text = await readFile(file).catch((error: unknown) => {
     throw error instanceof FileTextError
       ? new LessonFileError(t.unreadable(file.name, error.message))

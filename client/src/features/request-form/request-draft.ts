@@ -44,7 +44,7 @@ export function has(kind: OperationKind, field: 'value' | 'expected' | 'to'): bo
 
 /** A typed text as a value of the workload: a whole number where all offered values are numbers. */
 export function valueFrom(text: string, offered: readonly Value[]): Value {
-  const typed = text.trim();
+  const typed = text.trim().normalize();
   const known = offered.find((value) => String(value) === typed);
   if (known !== undefined) return known;
   const number = Number(typed);
@@ -64,7 +64,8 @@ export function requestFrom(
   const isGiven = OPERATION_FIELDS[kind].must.includes('value') || value.trim() !== '';
   return {
     kind,
-    key,
+    // A phone's keyboard adds a space after a word, which would make it another key.
+    key: key.trim().normalize(),
     ...(has(kind, 'value') && isGiven ? { value: valueFrom(value, offered) } : {}),
     ...(has(kind, 'expected')
       ? { expected: expected.trim() === '' ? null : valueFrom(expected, offered) }

@@ -35,7 +35,6 @@
   >
   <Button disabled={!isReady} onclick={() => (isSharing = true)}>{t.share}</Button>
   <Button onclick={save}>{t.save}</Button>
-  <Button disabled={!draft.canUndo} onclick={() => draft.undo()}>{t.undo}</Button>
 </div>
 
 <Dialog title={t.share} bind:open={isSharing}>

@@ -14,6 +14,8 @@
   import StepsForm from './forms/StepsForm.svelte';
   import { EditorSession, setSession } from './session.svelte.ts';
   import Status from './Status.svelte';
+  import { isTextField } from './text-field.ts';
+  import UndoButtons from './UndoButtons.svelte';
   import { checkWords, editorWords as t } from './words.ts';
 
   /** The forms of one draft, beside what the bots make of it. */
@@ -21,6 +23,8 @@
 
   /** Real milliseconds without a change before the bots start. */
   const PLAY_AFTER = 250;
+  /** How much of the window Page Down scrolls. */
+  const PAGE_SHARE = 0.875;
 
   const draft = untrack(() => new Draft(id, json));
   const session = setSession(new EditorSession(draft));
@@ -32,17 +36,26 @@
     ),
   );
 
+  /** Stands for one visit to a text field, which is one step for Undo. */
+  let visit: object | null = null;
+
   $effect(() => {
-    const changed = draft.json;
-    const field = document.activeElement;
-    untrack(() =>
-      draft.commit(
-        field?.matches('textarea, input:not([type=radio], [type=checkbox])') === true ? field : null,
-      ),
-    );
-    const timer = setTimeout(() => session.bots.play(changed), PLAY_AFTER);
+    void draft.json;
+    untrack(() => draft.commit(visit));
+  });
+
+  $effect(() => {
+    const playable = session.playableJson;
+    const timer = setTimeout(() => session.bots.play(playable), PLAY_AFTER);
     return () => clearTimeout(timer);
   });
+
+  /** In a list that still has the focus, Page Down would pick another option instead of scrolling. */
+  function scrollPastList(event: KeyboardEvent): void {
+    if (!(event.target instanceof HTMLSelectElement) || !['PageDown', 'PageUp'].includes(event.key)) return;
+    event.preventDefault();
+    scrollBy(0, (event.key === 'PageDown' ? PAGE_SHARE : -PAGE_SHARE) * innerHeight);
+  }
 
   $effect(() => {
     // Without the router, which would rebuild the forms under the cursor.
@@ -54,7 +67,12 @@
   onDestroy(() => session.bots.stop());
 </script>
 
-<svelte:window onstorage={() => draft.refresh()} />
+<svelte:window
+  onstorage={() => draft.refresh()}
+  onkeydown={scrollPastList}
+  onfocusin={({ target }) => (visit = isTextField(target) ? {} : null)}
+  onfocusout={() => (visit = null)}
+/>
 
 <h1>{t.title}</h1>
 <div class="editor">
@@ -70,7 +88,9 @@
   <div class="side">
     <div class="status">
       {#each notices as notice (notice)}<p class="notice" role="alert">{notice}</p>{/each}
+      {#if draft.sideEffect !== null}<p class="notice" role="alert">{draft.sideEffect}</p>{/if}
       <Status />
+      <UndoButtons />
     </div>
     <section class="card" aria-labelledby="findings">
       <h2 id="findings">{checkWords.title}</h2>
@@ -113,7 +133,7 @@
     bottom: var(--space-2);
   }
   :global(html):has(.editor) {
-    scroll-padding-bottom: 8rem;
+    scroll-padding-bottom: 11rem;
   }
   h2 {
     font-size: var(--text-m);

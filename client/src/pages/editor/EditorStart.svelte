@@ -20,6 +20,9 @@
   /** The drafts, and the ways to begin one. An `id` of a built-in lesson or a `#file=` fragment begins one at once. */
   let { id }: { readonly id: string | null } = $props();
 
+  /** More than a lesson may have, so that a draft that was saved too large can be opened and shortened. */
+  const DRAFT_KIB_MAX = 256;
+
   const options = CATALOGUE.map((entry): Option<string> => [
     entry.id,
     `${numberOf(entry)} ${entry.file.words.title}`,
@@ -59,7 +62,7 @@
     input.value = '';
     refusal = null;
     try {
-      open(draftFromFile(await readLessonFile(file)), 'push');
+      open(draftFromFile(await readLessonFile(file, DRAFT_KIB_MAX)), 'push');
     } catch (error) {
       refuse(file.name, error);
     }

@@ -1,6 +1,8 @@
 import { equal } from '../../../../shared/base/json.ts';
+import { lookUp } from '../../../../shared/base/table.ts';
 import { valueText } from '../../../../shared/describe/values.ts';
 import type { Became, Fact, Span, Which } from '../../../../shared/teaching/fact.ts';
+import { MAIN } from '../../../../shared/teaching/scripts.ts';
 import { judgeWords } from '../../features/analysis/words.ts';
 import { conditionWords as t } from './words.ts';
 
@@ -109,23 +111,56 @@ export function outcomeKindOf(outcome: Became): OutcomeKind | null {
   return kinds.find((kind) => equal(OUTCOMES[kind], outcome)) ?? null;
 }
 
+/** The names of a lesson's runs on its slides. */
+type RunTitles = Readonly<Record<string, string>>;
+
+/** A fact as the rest of a sentence, or as a list if it combines several. */
+export function outlineOf(given: Fact, runs: RunTitles = {}): { text: string; items: string[] } {
+  const fact = withoutNegation(given);
+  const parts = 'all' in fact ? fact.all : 'any' in fact ? fact.any : [];
+  if (parts.length < 2) return { text: `${describeFact(fact, runs)}.`, items: [] };
+  return { text: 'all' in fact ? t.allOf : t.anyOf, items: parts.map((part) => describeFact(part, runs)) };
+}
+
 /** A fact as a clause: "every read at n1 during the fault returns red". */
-export function describeFact(fact: Fact, isNested = false): string {
+export function describeFact(given: Fact, runs: RunTitles = {}, isNested = false): string {
+  const fact = withoutNegation(given);
+  const inRun = (clause: string, run: string | undefined): string =>
+    run === undefined || run === MAIN ? clause : t.inRun(clause, lookUp(runs, run) ?? run);
   const list = (parts: readonly Fact[], word: string): string => {
-    const text = parts.map((part) => describeFact(part, parts.length > 1)).join(word);
+    const text = parts.map((part) => describeFact(part, runs, parts.length > 1)).join(word);
     return isNested && parts.length > 1 ? `(${text})` : text;
   };
   if ('all' in fact) return list(fact.all, t.and);
   if ('any' in fact) return list(fact.any, t.or);
-  if ('not' in fact) return t.not(describeFact(fact.not, true));
-  if ('none' in fact) return t.inNoRun(describeFact(fact.none, true));
+  if ('not' in fact) {
+    if ('mishap' in fact.not) return inRun(t.noMishap(fact.not.mishap), fact.not.run);
+    const clause = describeFact(fact.not, runs, true);
+    return 'are' in fact.not || 'is' in fact.not ? t.notEvery(clause) : t.not(clause);
+  }
+  if ('none' in fact) return t.inNoRun(describeFact(fact.none, runs, true));
   if ('greater' in fact) {
     const [larger = '', smaller = ''] = fact.greater.map(({ share, run }) =>
-      t.inRun(describeWhich(share), run),
+      inRun(describeWhich(share), run),
     );
     return t.greater(larger, smaller);
   }
-  return t.inRun(describeSimple(fact), fact.run);
+  return inRun(describeSimple(fact), fact.run);
+}
+
+/** The same fact without an outer `not`, where it has a direct opposite. */
+function withoutNegation(fact: Fact): Fact {
+  if (!('not' in fact)) return fact;
+  const inner = fact.not;
+  if ('not' in inner) return withoutNegation(inner.not);
+  if ('all' in inner) return { any: inner.all.map((not) => ({ not })) };
+  if ('any' in inner) return { all: inner.any.map((not) => ({ not })) };
+  if ('split' in inner) return { ...inner, split: !inner.split };
+  if ('verdict' in inner) return { ...inner, is: inner.is === 'violated' ? 'ok' : 'violated' };
+  if (!('ops' in inner)) return fact;
+  const form = formOf(inner);
+  if (form.quantity !== 'some' && form.quantity !== 'none') return fact;
+  return factOf({ ...form, quantity: form.quantity === 'some' ? 'none' : 'some' });
 }
 
 function describeSimple(

@@ -4,55 +4,41 @@ import { planOf } from '../../../../shared/teaching/plan.ts';
 import { MAIN } from '../../../../shared/teaching/scripts.ts';
 import type { SlideSpec, SlideWords } from '../../../../shared/teaching/slide-spec.ts';
 import type { Step } from '../../../../shared/simulate/script.ts';
-import { requestCondition } from './conditions.ts';
-import { defaults } from './words.ts';
+import { systemOf } from '../../features/lesson-from-run/system-of.ts';
+import { withAnswersMarked } from './answers.ts';
+import { defaults, sideEffectWords } from './words.ts';
 
 /* Edits that touch several parts of a lesson. Each changes the lesson in place. */
 
-export type QuestionKind = 'choices' | 'number' | 'goal';
+/** What an edit changed that the teacher may not expect, as a sentence. */
+type SideEffect = string | null;
 
 /** Virtual milliseconds that a request is given to finish when the script has to be extended for it. */
 const TIME_TO_FINISH = 10_000;
 
-export function questionKindOf({ number, goal }: Lesson): QuestionKind {
-  return number !== undefined ? 'number' : goal !== undefined ? 'goal' : 'choices';
-}
-
-export function setQuestionKind(lesson: Lesson, kind: QuestionKind): void {
-  const choices = [requestCondition('every'), requestCondition('none')];
-  const number = { min: 0, max: 10, within: 0, of: { ops: { class: 'ok' as const } } };
-  lesson.choices = kind === 'choices' ? choices : undefined;
-  lesson.words.choices = kind === 'choices' ? [...defaults.choices] : [];
-  lesson.number = kind === 'number' ? number : undefined;
-  lesson.words.unit = kind === 'number' ? defaults.unit : undefined;
-  lesson.goal = kind === 'goal' ? { mishap: 'stale read' } : undefined;
-  lesson.expected = kind === 'goal' ? undefined : 0;
-}
-
-export function addChoice(lesson: Lesson): void {
-  lesson.choices?.push({ mishap: 'lost acknowledged write' });
-  lesson.words.choices.push(defaults.choice);
-}
-
-export function removeChoice(lesson: Lesson, index: number): void {
-  lesson.choices?.splice(index, 1);
-  lesson.words.choices.splice(index, 1);
-  lesson.expected = indexAfterRemoval(lesson.expected ?? 0, index);
-}
-
-/** Where an item of a list is once another one has been removed; the first place if it was removed itself. */
-export function indexAfterRemoval(index: number, removed: number): number {
-  return index === removed ? 0 : index > removed ? index - 1 : index;
-}
-
-export function setSystem(lesson: Lesson, system: string): void {
+export function setSystem(lesson: Lesson, system: string): SideEffect {
   const { script } = lesson;
+  const reset = Object.keys(script.knobs ?? {});
   for (const run of Object.values(lesson.runs ?? {})) {
     // Settings belong to one system, so a comparison run that changes settings stays with it.
     if (run.knobs !== undefined) run.system ??= script.system;
   }
   setSettings(lesson, undefined);
   script.system = system;
+  return reset.length === 0 ? null : sideEffectWords.settingsReset(reset);
+}
+
+/** A run that was named after its system is renamed with it. */
+export function setRunSystem(lesson: Lesson, name: string, system: string): SideEffect {
+  const { script, runs, words } = lesson;
+  const run = runs?.[name];
+  if (run === undefined) return null;
+  const titleOf = (id: string): string => systemOf({ system: id })?.title ?? id;
+  if (words.runs?.[name] === titleOf(run.system ?? script.system)) words.runs[name] = titleOf(system);
+  const reset = Object.keys(run.knobs ?? {});
+  run.system = system;
+  run.knobs = {};
+  return reset.length === 0 ? null : sideEffectWords.settingsReset(reset);
 }
 
 export function setSettings({ script, runs = {} }: Lesson, knobs: Lesson['script']['knobs']): void {
@@ -93,21 +79,26 @@ export function setGroup({ script }: Lesson, node: string, group: string | undef
   script.groups = left.length === 0 ? undefined : Object.fromEntries(left);
 }
 
-/** Replaces a step, or appends one. */
-export function setStep(lesson: Lesson, index: number, step: Step): void {
+/** The end of a run that leaves every step time to finish, and is no earlier than `until`. */
+export function endAfterSteps({ steps }: Lesson['script'], until: number): number {
+  const last = Math.max(0, ...steps.map(({ at }) => at));
+  return last > until ? last + TIME_TO_FINISH : until;
+}
+
+export function replaceStep(lesson: Lesson, index: number, step: Step): SideEffect {
   const { script } = lesson;
   const old = script.steps[index];
   script.steps[index] = step;
-  if (step.at > script.until) script.until = step.at + TIME_TO_FINISH;
   if (old === undefined || !('key' in old) || script.steps.some((one) => 'key' in one && one.key === old.key))
-    return;
+    return null;
   // A picture of a key that no request names any more would be empty.
-  for (const view of [
+  const emptied = [
     lesson.view,
     ...[lesson.apply, lesson.apply?.recap, lesson.summary].map((pictured) => pictured?.view),
     ...(lesson.slides ?? []).map((slide) => ('view' in slide ? slide.view : undefined)),
-  ])
-    if (view?.keys?.includes(old.key) === true) view.keys = undefined;
+  ].flatMap((view) => (view?.keys?.includes(old.key) === true ? [view] : []));
+  for (const view of emptied) view.keys = undefined;
+  return emptied.length === 0 ? null : sideEffectWords.allKeysShown(old.key);
 }
 
 /** The texts of a slide, created if it has none yet. */
@@ -159,10 +150,6 @@ export function splitResult(lesson: Lesson): void {
   slides.splice(index + 1, 0, ...beats);
 }
 
-export function setClosingAnswer(lesson: Lesson, expected: number): void {
-  lesson.apply = { ...lesson.apply, expected };
-}
-
 export function removeClosingQuestion(lesson: Lesson): void {
   removeClosingRecap(lesson);
   lesson.apply = lesson.words.apply = undefined;
@@ -182,7 +169,7 @@ export function sceneStart({ slides = [] }: Lesson, index: number): number {
 }
 
 /** The question stays where it was. */
-export function useAutomaticSlides(lesson: Lesson): void {
+export function useAutomaticSlides(lesson: Lesson): SideEffect {
   const before =
     lesson.slides?.slice(
       0,
@@ -192,12 +179,14 @@ export function useAutomaticSlides(lesson: Lesson): void {
   lesson.asks = scenes.findLast(({ run = MAIN }) => run === MAIN)?.until ?? 0;
   removeSlides(lesson, () => true);
   lesson.slides = undefined;
+  return sideEffectWords.slidesReplaced;
 }
 
 /** Turns the automatic slides into slides that can be edited. Throws LessonError. */
 export function useOwnSlides(lesson: Lesson): void {
   const slides: SlideSpec[] = [];
-  for (const { spec, words, section } of planOf(parseLesson(JSON.parse(JSON.stringify(lesson)))).slides) {
+  const plan = planOf(parseLesson(JSON.parse(JSON.stringify(withAnswersMarked(lesson)))));
+  for (const { spec, words, section } of plan.slides) {
     if (spec.kind === 'question' || spec.kind === 'result') slides.push(spec);
     if (!('id' in spec) || section === 'apply') continue;
     slides.push(spec.kind === 'scene' ? { ...spec, until: Math.min(spec.until, lesson.script.until) } : spec);
@@ -219,7 +208,8 @@ export function addRun(lesson: Lesson, system: string, title: string): void {
 }
 
 /** Also removes the slides that show only this run. */
-export function removeRun(lesson: Lesson, name: string): void {
+export function removeRun(lesson: Lesson, name: string): SideEffect {
+  const before = countSlidesAndPictures(lesson);
   delete lesson.runs?.[name];
   delete lesson.words.runs?.[name];
   for (const slide of lesson.slides ?? []) {
@@ -233,6 +223,13 @@ export function removeRun(lesson: Lesson, name: string): void {
   removeSlides(lesson, (slide) =>
     'run' in slide ? slide.run === name : slide.kind === 'compare' && slide.runs.length < 2,
   );
+  const removed = before - countSlidesAndPictures(lesson);
+  return removed === 0 ? null : sideEffectWords.slidesRemoved(removed);
+}
+
+function countSlidesAndPictures({ slides = [], apply, summary }: Lesson): number {
+  const pictures = slides.map((slide) => (slide.kind === 'question' ? slide.about : undefined));
+  return slides.length + [...pictures, apply?.about, apply?.recap, summary].filter(Boolean).length;
 }
 
 function unusedName(stem: string, taken: readonly string[]): string {

@@ -1,5 +1,9 @@
+import { findLookalikeKey, visibleForm } from '../../../../shared/simulate/lookalike-keys.ts';
 import type { Lesson } from '../../../../shared/teaching/lesson.ts';
-import type { DryRun } from '../../features/lesson-picker/dry-run.ts';
+import type { DryRun, Problem } from '../../features/lesson-picker/dry-run.ts';
+import { systemOf } from '../../features/lesson-from-run/system-of.ts';
+import { UNMARKED } from './answers.ts';
+import { actionLabel } from './steps.ts';
 import { fieldLabels, problemWords as t } from './words.ts';
 
 /** A problem in the terms of the forms. `anchor`: the `Place` that shows it; null if none does. */
@@ -8,6 +12,29 @@ export type LocatedProblem = {
   readonly where: string;
   readonly text: string;
 };
+
+/** A mistake that bots cannot find. A server accepts look-alike texts, so that existing lesson files keep working. */
+export function findAuthoringProblem(lesson: Lesson): LocatedProblem | null {
+  const { choices, expected, apply, words, script } = lesson;
+  const questions = [
+    { anchor: 'choices', texts: words.choices, right: choices === undefined ? undefined : expected },
+    { anchor: 'words.apply', texts: words.apply?.choices ?? [], right: apply?.expected },
+  ] as const;
+  for (const { anchor, texts, right } of questions) {
+    const text = right === UNMARKED ? t.unmarked : describeDuplicate(texts);
+    if (text !== null) return { anchor, where: fieldLabels[anchor], text };
+  }
+  const lookalike = findLookalikeKey(script.steps);
+  if (lookalike === null) return null;
+  const problem = { place: `script.${lookalike.place}`, text: lookalike.problem };
+  return locateProblem({ problem, played: null }, lesson);
+}
+
+function describeDuplicate(texts: readonly string[]): string | null {
+  const seen = texts.map((text) => visibleForm(text).toLowerCase());
+  const second = seen.findIndex((text, i) => text !== '' && seen.indexOf(text) < i);
+  return second === -1 ? null : t.sameText(letterOf(seen.indexOf(seen[second] ?? '')), letterOf(second));
+}
 
 export function locateProblem({ problem, played }: DryRun, lesson: Lesson): LocatedProblem | null {
   if (problem === null) return null;
@@ -22,16 +49,22 @@ export function locateProblem({ problem, played }: DryRun, lesson: Lesson): Loca
   }
   const isUntrue = /^slides\[\d+\]\.when$/.test(place) && played !== null;
   const [anchor, where, rest] = anchorOf(place, lesson);
-  const field = isUntrue ? '' : rest.replace(/^\./, '');
+  const field = isUntrue ? '' : fieldName(place, rest.replace(/^\./, ''));
   return {
     anchor,
     where: field === '' ? where : `${where} (${field})`,
-    text: isUntrue ? t.untrue : reword(problem.text),
+    text: isUntrue ? t.untrue : reword(problem, lesson),
   };
 }
 
 export function letterOf(index: number): string {
   return String.fromCharCode('A'.charCodeAt(0) + index);
+}
+
+/** The forms' name for a field of the file. */
+function fieldName(place: string, field: string): string {
+  const isInRule = /^(?:choices\[|goal|number\.of)|\.when\b/.test(place);
+  return isInRule && field !== '' ? t.rule : (t.fields[field] ?? field);
 }
 
 function anchorOf(
@@ -55,6 +88,8 @@ function anchorOf(
   }
   if (table !== undefined) return [`runs.${name}`, t.run(words.runs?.[name] ?? name), after];
 
+  if (place === 'expected') return ['number', fieldLabels.number, `.${place}`];
+  if (/^apply\b/.test(place)) return ['words.apply', fieldLabels['words.apply'], place.slice('apply'.length)];
   const labelled = Object.entries(fieldLabels).filter(
     ([one]) => place === one || place.startsWith(`${one}.`),
   );
@@ -62,11 +97,22 @@ function anchorOf(
   return [anchor, label, place.slice(anchor?.length ?? 0)];
 }
 
-/** The schema speaks of lengths and the script of milliseconds; the forms have texts and seconds. */
-function reword(text: string): string {
+/** Servers speak of the file, with its lengths, IDs and milliseconds; the forms have texts, titles and seconds. */
+function reword({ place, text }: Problem, lesson: Lesson): string {
   if (text.startsWith('Invalid length: Expected >=1 ')) return t.empty;
   const tooLong = /^must have a length of at most (\d+), not (\d+)$/.exec(text);
   if (tooLong !== null) return t.tooLong(Number(tooLong[2]), Number(tooLong[1]));
-  const isAboutTimes = /^must be after \d+ and at most|is after the end of the script/.test(text);
-  return isAboutTimes ? text.replace(/\d+/g, (milliseconds) => `${Number(milliseconds) / 1000} s`) : text;
+  const [, system, action] = /^(\S+) with \S+ does not support (\w+);/.exec(text) ?? [];
+  if (system !== undefined && action !== undefined)
+    return t.unsupported(systemOf({ system })?.title ?? system, actionLabel(action));
+  if (text.includes('is after the end of the script')) return t.afterEnd(lesson.script.until / 1000);
+  const isTime = /(?:^asks|\.(?:at|until|from|offset))$/.test(place) && /^must be|milliseconds/.test(text);
+  const plain = text.replace(/steps\[(\d+)\](?:\.\w+)?/g, (_, index) =>
+    t.step(Number(index) + 1).toLowerCase(),
+  );
+  if (!isTime) return plain.replace('script.step', 'step');
+  return plain
+    .replace(/\d+/g, (milliseconds) => `${Number(milliseconds) / 1000} s`)
+    .replace(' milliseconds are', ' is')
+    .replace('a whole number ', '');
 }

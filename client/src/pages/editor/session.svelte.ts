@@ -2,16 +2,25 @@ import { createContext } from 'svelte';
 import type { Lesson } from '../../../../shared/teaching/lesson.ts';
 import { BotPlayer } from '../../features/lesson-picker/bot-player.svelte.ts';
 import type { Played } from '../../features/lesson-picker/dry-run.ts';
+import { withAnswersMarked } from './answers.ts';
 import type { Draft } from './drafts/draft.svelte.ts';
-import { locateProblem, type LocatedProblem } from './problems.ts';
+import { endAfterSteps } from './edits.ts';
+import { findAuthoringProblem, locateProblem, type LocatedProblem } from './problems.ts';
+import { sideEffectWords } from './words.ts';
 
 /** A draft, and what the bots say about it. While they play, the previous findings stay in view. */
 export class EditorSession {
   readonly draft: Draft;
   readonly bots = new BotPlayer();
-  readonly problem: LocatedProblem | null = $derived.by(() =>
-    this.bots.result === null ? null : locateProblem(this.bots.result, this.lesson),
-  );
+  /** What the bots are to play. */
+  readonly playableJson: string = $derived.by(() => JSON.stringify(withAnswersMarked(this.lesson)));
+  readonly problem: LocatedProblem | null = $derived.by(() => {
+    const { result } = this.bots;
+    return findAuthoringProblem(this.lesson) ?? (result === null ? null : locateProblem(result, this.lesson));
+  });
+
+  /** The end of the run before and after `fitRunToSteps` last moved it. */
+  #extension: { readonly from: number; readonly to: number } | null = null;
 
   constructor(draft: Draft) {
     this.draft = draft;
@@ -26,12 +35,23 @@ export class EditorSession {
   }
 
   get isPlaying(): boolean {
-    return this.bots.playedJson !== this.draft.json;
+    return this.bots.playedJson !== this.playableJson;
   }
 
   /** A server would accept the draft as it stands. */
   get isReady(): boolean {
     return !this.isPlaying && this.problem === null;
+  }
+
+  /** Extends the run to a step after its end, and takes that back when the step's time is corrected. */
+  fitRunToSteps(): void {
+    const { script } = this.lesson;
+    const from = this.#extension?.to === script.until ? this.#extension.from : script.until;
+    const to = endAfterSteps(script, from);
+    this.#extension = { from, to };
+    if (to === script.until) return;
+    this.draft.report(sideEffectWords.endMoved(script.until / 1000, to / 1000));
+    script.until = to;
   }
 }
 

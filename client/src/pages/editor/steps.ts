@@ -1,3 +1,4 @@
+import { requestWords } from '../../../../shared/describe/request-words.ts';
 import { currentEngine } from '../../../../shared/engine/engines.ts';
 import { isAboutNode, OPERATION_FIELDS, type OperationKind } from '../../../../shared/sim/operation.ts';
 import type { Script, Step } from '../../../../shared/simulate/script.ts';
@@ -5,6 +6,7 @@ import { kindsOf, offerOf, type Workload } from '../../../../shared/workloads/wo
 import { systemOf } from '../../features/lesson-from-run/system-of.ts';
 import { nodesOf } from './edits.ts';
 import type { Option } from './values.ts';
+import { formWords } from './words.ts';
 
 /** The faults and repairs that the forms can create. Steps of other kinds are kept, and can be moved or removed. */
 const EVENTS = ['cut', 'heal', 'isolate', 'link', 'crash', 'restart', 'pause', 'resume', 'skew'] as const;
@@ -12,6 +14,15 @@ const EVENTS = ['cut', 'heal', 'isolate', 'link', 'crash', 'restart', 'pause', '
 export type EditableKind = (typeof EVENTS)[number] | OperationKind;
 
 export const SYSTEM_OPTIONS = currentEngine.systems.map(({ id, title }): Option<string> => [id, title]);
+
+const ACTION_LABELS: Readonly<Record<string, string | undefined>> = {
+  ...Object.fromEntries(Object.entries(requestWords).map(([kind, { verb }]) => [kind, verb])),
+  ...formWords.events,
+};
+
+export function actionLabel(kind: string): string {
+  return ACTION_LABELS[kind] ?? kind;
+}
 
 function workloadOf({ workload = 'key-value' }: Script): Workload | undefined {
   return currentEngine.workloads.find(({ id }) => id === workload);

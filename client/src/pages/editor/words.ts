@@ -33,6 +33,7 @@ export const editorWords = {
     'This draft was saved by a newer release of Quorum Call. Reload the page. If that does not help, save it as a file and open it on an updated site.',
   damaged: 'This draft is damaged and cannot be shown. You can still save it as a file.',
   undo: 'Undo',
+  redo: 'Redo',
   save: 'Save as a file',
   teach: 'Give in class',
   share: 'Share as homework',
@@ -45,6 +46,18 @@ export const editorWords = {
   forked:
     'Another tab had changed this draft in the meantime, so your version is now a separate draft. Both are under “All drafts”.',
   deleted: 'This draft was deleted in another tab. It is stored again as soon as you change it.',
+} as const;
+
+/** What an edit changed besides the field that was edited. */
+export const sideEffectWords = {
+  endMoved: (from: number, to: number): string => `The run now ends at ${to} s instead of ${from} s.`,
+  settingsReset: (names: readonly string[]): string =>
+    `The previous system’s settings were removed: ${formatList(names)}. Undo brings them back.`,
+  allKeysShown: (key: string): string =>
+    `No step uses “${key}” any more, so its pictures now show every key.`,
+  slidesReplaced: 'Your own slides were removed, with their captions and notes. Undo brings them back.',
+  slidesRemoved: (count: number): string =>
+    `Also removed: ${counted(count, { one: 'slide or picture', other: 'slides or pictures' })} of this run. Undo brings everything back.`,
 } as const;
 
 export const checkWords = {
@@ -96,6 +109,26 @@ export const problemWords = {
   slide: (number: number): string => `Slide ${number}`,
   choice: (letter: string): string => `Choice ${letter}`,
   run: (name: string): string => `Comparison run “${name}”`,
+  rule: 'rule',
+  /** The fields of a lesson file whose names the forms do not use. */
+  fields: {
+    do: 'action',
+    at: 'time',
+    until: 'end',
+    knobs: 'settings',
+    expected: 'expected value',
+    explains: 'explanation',
+    say: 'what to say',
+    min: 'smallest answer',
+    max: 'largest answer',
+  } as Readonly<Record<string, string | undefined>>,
+  unmarked: 'no answer is marked as right. Mark one.',
+  sameText: (first: string, second: string): string =>
+    `${first} and ${second} have the same text. Change one of them.`,
+  unsupported: (system: string, action: string): string =>
+    `“${action}” is not available in ${system} with this application. Choose another action, or remove the step.`,
+  afterEnd: (seconds: number): string =>
+    `this is after the end of the run, at ${seconds} s. Move the step or the end.`,
   empty: 'this is empty. Enter some text.',
   tooLong: (length: number, max: number): string =>
     `this is ${length} characters long. Shorten it to ${max} or fewer.`,
@@ -179,6 +212,10 @@ export const formWords = {
   offset: 'Ahead by (s)',
   disk: 'Its disk is',
   byDefault: 'Default',
+  showSteps: (count: number): string => `Show all ${count} steps`,
+  showRuns: (count: number): string => `Show all ${count} comparison runs`,
+  notANumber: (text: string, kept: string): string =>
+    `${text === '' ? 'a number is required' : `“${text}” is not a plain number like 1500 or 1.5`}, so it stays ${kept === '' ? 'empty' : kept}.`,
   addStep: 'Add a step',
   sort: 'Sort the steps by time',
   asksAt: 'Ask the question at (s)',
@@ -255,6 +292,9 @@ export const formWords = {
 } as const;
 
 export const conditionWords = {
+  folded: 'When is this true?',
+  allOf: 'all of these hold:',
+  anyOf: 'at least one of these holds:',
   kind: 'Condition',
   kinds: {
     requests: 'Requests end in a certain way',
@@ -321,10 +361,10 @@ export const conditionWords = {
   notStale: 'is not stale',
   notLost: 'is not lost',
   not: (clause: string): string => `it is false that ${clause}`,
+  notEvery: (clause: string): string => `not ${clause}`,
   that: (clause: string): string => `that ${clause}`,
   inNoRun: (clause: string): string => `in none of the runs ${clause}`,
-  inRun: (clause: string, run: string | undefined): string =>
-    run === undefined ? clause : `${clause} in run “${run}”`,
+  inRun: (clause: string, run: string): string => `${clause} in the run “${run}”`,
   greater: (larger: string, smaller: string): string =>
     `a ${larger} is more likely to succeed than a ${smaller}`,
   exactly: (count: number): string =>
@@ -338,6 +378,7 @@ export const conditionWords = {
     `the nodes end up with ${counted(count, { one: 'value', other: 'different values' })} of ${key}`,
   held: (key: string, value: string): string => `every node ends up with ${key} = ${value}`,
   mishap: (kind: string): string => `the anomaly “${kind}” occurs`,
+  noMishap: (kind: string): string => `the anomaly “${kind}” does not occur`,
   verdict: (model: string, holds: boolean): string =>
     `the model “${model}” ${holds ? 'holds' : 'is violated'}`,
   divergence: (span: string): string => `the nodes differ for ${span} ms`,

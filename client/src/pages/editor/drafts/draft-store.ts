@@ -1,4 +1,5 @@
 import { isNewerLesson } from '../../../../../shared/teaching/lesson-version.ts';
+import { saveShelved } from './shelved-answers.ts';
 
 /** Why a draft is only in this tab's memory. */
 export type StorageFailure = 'blocked' | 'full';
@@ -75,6 +76,7 @@ export function releaseDraft(id: string): void {
 
 export function deleteDraft(id: string): void {
   releaseDraft(id);
+  saveShelved(id, {});
   if (storedJson(id) !== null) localStorage.removeItem(PREFIX + id);
 }
 

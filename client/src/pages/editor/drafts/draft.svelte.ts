@@ -1,4 +1,5 @@
 import type { Lesson } from '../../../../../shared/teaching/lesson.ts';
+import { answersOf, defaultAnswers, questionKindOf, setAnswers, type QuestionKind } from '../answers.ts';
 import {
   failureOf,
   isNewerDraft,
@@ -8,6 +9,7 @@ import {
   storedJson,
   type StorageFailure,
 } from './draft-store.ts';
+import { loadShelved, saveShelved, type ShelvedAnswers } from './shelved-answers.ts';
 
 const UNDO_MAX = 100;
 
@@ -19,9 +21,14 @@ export class Draft {
   failure: StorageFailure | null;
   /** What another tab has done to this draft. */
   conflict: 'forked' | 'deleted' | null = $state(null);
+  /** What the latest edit changed besides the field that was edited. */
+  sideEffect: string | null = $state(null);
   readonly json: string = $derived.by(() => JSON.stringify(this.lesson));
 
   #history: readonly string[] = $state.raw([]);
+  #undone: readonly string[] = $state.raw([]);
+  #pendingSideEffect: string | null = null;
+  #shelved: ShelvedAnswers;
   #committed: string;
   /** What this tab last read from or wrote to the browser's storage. */
   #stored: string | null;
@@ -31,6 +38,7 @@ export class Draft {
     this.id = $state(id);
     this.lesson = $state(JSON.parse(json) as Lesson);
     this.failure = $state(failureOf(id));
+    this.#shelved = loadShelved(id);
     this.#committed = json;
     this.#stored = storedJson(id);
   }
@@ -39,10 +47,30 @@ export class Draft {
     return this.#history.length > 0;
   }
 
+  get canRedo(): boolean {
+    return this.#undone.length > 0;
+  }
+
+  /** Tells the teacher about the side effect of the edit that is being made, if it has one. */
+  report(sideEffect: string | null): void {
+    this.#pendingSideEffect = sideEffect ?? this.#pendingSideEffect;
+  }
+
+  /** Changes how students answer. The answers of the previous kind come back when it is chosen again. */
+  setQuestionKind(kind: QuestionKind): void {
+    const previous = questionKindOf(this.lesson);
+    if (kind === previous) return;
+    this.#shelved = { ...this.#shelved, [previous]: answersOf(JSON.parse(this.json) as Lesson) };
+    saveShelved(this.id, this.#shelved);
+    setAnswers(this.lesson, structuredClone(this.#shelved[kind]) ?? defaultAnswers(kind));
+  }
+
   /** Stores the changes since the last call. Successive changes in one `field` are undone together. */
   commit(field: object | null): void {
     if (this.json === this.#committed) return;
     if (field === null || field !== this.#lastField) this.#pushHistory();
+    this.sideEffect = this.#pendingSideEffect ?? this.sideEffect;
+    this.#pendingSideEffect = null;
     this.#lastField = field;
     this.#committed = this.json;
     this.#save();
@@ -52,7 +80,17 @@ export class Draft {
     const previous = this.#history.at(-1);
     if (previous === undefined) return;
     this.#history = this.#history.slice(0, -1);
+    this.#undone = [...this.#undone, this.#committed];
     this.#show(previous);
+    this.#save();
+  }
+
+  redo(): void {
+    const next = this.#undone.at(-1);
+    if (next === undefined) return;
+    this.#undone = this.#undone.slice(0, -1);
+    this.#history = [...this.#history, this.#committed];
+    this.#show(next);
     this.#save();
   }
 
@@ -72,12 +110,15 @@ export class Draft {
 
   #pushHistory(): void {
     this.#history = [...this.#history.slice(1 - UNDO_MAX), this.#committed];
+    this.#undone = [];
+    this.sideEffect = null;
   }
 
   #show(json: string): void {
     this.lesson = JSON.parse(json) as Lesson;
     this.#committed = json;
     this.#lastField = null;
+    this.sideEffect = null;
   }
 
   #save(): void {
@@ -85,6 +126,7 @@ export class Draft {
     if (stored !== null && stored !== this.#stored) {
       releaseDraft(this.id);
       this.id = newDraftId();
+      saveShelved(this.id, this.#shelved);
       this.conflict = 'forked';
     } else if (this.conflict === 'deleted') this.conflict = null;
     this.failure = saveDraft(this.id, this.#committed);

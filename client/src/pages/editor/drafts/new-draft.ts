@@ -4,7 +4,6 @@ import { describeIssue } from '../../../../../shared/simulate/explain.ts';
 import { LessonError } from '../../../../../shared/teaching/lesson-error.ts';
 import { refuseNewerLesson, withVersion } from '../../../../../shared/teaching/lesson-version.ts';
 import { Lesson } from '../../../../../shared/teaching/lesson.ts';
-import { checkLimits } from '../../../../../shared/teaching/limits.ts';
 import { createDraft } from './draft-store.ts';
 
 const DEPTH_MAX = 32;
@@ -12,7 +11,7 @@ const ID_MAX = 40;
 
 /**
  * Makes a draft of a lesson file and returns its ID. The file may have mistakes that the forms can correct, such as an
- * empty text; it must have the shape of a lesson and keep to the limits. Throws LessonError.
+ * empty text or a run that is too long, but it must have the shape of a lesson. Throws LessonError.
  */
 export function draftFromFile(file: object): string {
   if (isDeeper(file, DEPTH_MAX)) throw new LessonError('', `maximum nesting depth: ${DEPTH_MAX}`);
@@ -22,7 +21,9 @@ export function draftFromFile(file: object): string {
     const issue = parsed.issues.find(({ kind }) => kind === 'schema') ?? parsed.issues[0];
     throw new LessonError(...describeIssue(issue));
   }
-  checkLimits(parsed.output);
+  // The forms list every node, so they cannot show an absurd number of them.
+  const nodesIssue = parsed.issues?.find((issue) => describeIssue(issue)[0] === 'script.nodes');
+  if (nodesIssue !== undefined) throw new LessonError(...describeIssue(nodesIssue));
   return createDraft(JSON.stringify(parsed.output));
 }
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Value } from '../../../../../shared/sim/operation.ts';
+  import { visibleForm } from '../../../../../shared/simulate/lookalike-keys.ts';
   import { parseValue } from '../values.ts';
   import { conditionWords } from '../words.ts';
   import TextInput from './TextInput.svelte';
@@ -12,7 +13,10 @@
   let typed = $state('');
 
   function parse(text: string): Value[] {
-    return text.split(',').flatMap((item) => (item.trim() === '' ? [] : [parseValue(item.trim())]));
+    return text
+      .split(',')
+      .map(visibleForm)
+      .flatMap((item) => (item === '' ? [] : [parseValue(item)]));
   }
 </script>
 

@@ -5,6 +5,7 @@
     readonly label: string;
     readonly value: string | undefined;
     readonly onchange: (text: string) => void;
+    readonly onblur?: () => void;
     /** More than one for a text that wraps. */
     readonly rows?: number;
     readonly width?: number;
@@ -12,18 +13,30 @@
     readonly placeholder?: string | undefined;
     readonly suggestions?: readonly string[];
   };
-  let { label, value = '', onchange, rows = 1, width = 12, hint, placeholder, suggestions }: Props = $props();
+  let {
+    label,
+    value = '',
+    onchange,
+    onblur,
+    rows = 1,
+    width = 12,
+    hint,
+    placeholder,
+    suggestions,
+  }: Props = $props();
 </script>
 
 <Labelled {label} {width} {hint}>
   {#snippet children(id)}
     {#if rows > 1}
-      <textarea {id} {rows} {value} oninput={({ currentTarget }) => onchange(currentTarget.value)}></textarea>
+      <textarea {id} {rows} {value} {onblur} oninput={({ currentTarget }) => onchange(currentTarget.value)}
+      ></textarea>
     {:else}
       <input
         {id}
         {value}
         {placeholder}
+        {onblur}
         autocomplete="off"
         list={suggestions === undefined ? undefined : `${id}-list`}
         oninput={({ currentTarget }) => onchange(currentTarget.value)}

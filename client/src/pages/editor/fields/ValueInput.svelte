@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Value } from '../../../../../shared/sim/operation.ts';
   import { parseValue } from '../values.ts';
-  import TextInput from './TextInput.svelte';
+  import ExactInput from './ExactInput.svelte';
 
   /** A stored value. An empty field is reported as undefined. */
   type Props = {
@@ -13,7 +13,7 @@
   let { label, value, onchange, placeholder }: Props = $props();
 </script>
 
-<TextInput
+<ExactInput
   {label}
   {placeholder}
   width={6}

@@ -1,7 +1,8 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { CHOICES_MAX } from '../../../../../shared/teaching/question.ts';
   import Button from '../../../ui/Button.svelte';
-  import { addChoice, removeChoice } from '../edits.ts';
+  import { addChoice, removeChoice } from '../answers.ts';
   import Item from '../fields/Item.svelte';
   import Place from '../fields/Place.svelte';
   import RemoveButton from '../fields/RemoveButton.svelte';
@@ -16,6 +17,13 @@
   const session = getSession();
   const { lesson } = $derived(session);
   const choices = $derived(lesson.choices ?? []);
+  const initialTexts = untrack(() => [...lesson.words.choices]);
+
+  /** A rule is worth reading when the bots object to it, or when the text that it must agree with is new. */
+  function isRuleNeeded(index: number): boolean {
+    const isQuestioned = ['choices', `choices[${index}]`].includes(session.problem?.anchor ?? '');
+    return isQuestioned || !initialTexts.includes(lesson.words.choices[index] ?? '');
+  }
 </script>
 
 <Place at="choices">
@@ -40,7 +48,12 @@
           onclick={() => removeChoice(lesson, i)}
         />
       </Row>
-      <Rule lead={t.trueIf} {fact} onchange={(changed) => (choices[i] = changed)} />
+      <Rule
+        lead={t.trueIf}
+        isNeeded={isRuleNeeded(i)}
+        {fact}
+        onchange={(changed) => (choices[i] = changed)}
+      />
     </Item>
   {/each}
   <Row>

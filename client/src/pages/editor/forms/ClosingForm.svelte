@@ -1,7 +1,8 @@
 <script lang="ts">
   import { CHOICES_MAX } from '../../../../../shared/teaching/question.ts';
   import Button from '../../../ui/Button.svelte';
-  import { indexAfterRemoval, removeClosingQuestion, setClosingAnswer, slideWords } from '../edits.ts';
+  import { removeClosingAnswer, setClosingAnswer, UNMARKED } from '../answers.ts';
+  import { removeClosingQuestion, slideWords } from '../edits.ts';
   import Place from '../fields/Place.svelte';
   import RemoveButton from '../fields/RemoveButton.svelte';
   import RightAnswer from '../fields/RightAnswer.svelte';
@@ -19,13 +20,8 @@
   const recap = $derived(lesson.apply?.recap?.id);
 
   function add(): void {
-    lesson.apply = { expected: 0 };
+    lesson.apply = { expected: UNMARKED };
     lesson.words.apply = { question: '', choices: ['', ''], explains: '' };
-  }
-
-  function removeAnswer(index: number): void {
-    apply?.choices.splice(index, 1);
-    setClosingAnswer(lesson, indexAfterRemoval(lesson.apply?.expected ?? 0, index));
   }
 </script>
 
@@ -58,7 +54,7 @@
           <RemoveButton
             label={t.removeNamed(label)}
             disabled={apply.choices.length <= 2}
-            onclick={() => removeAnswer(i)}
+            onclick={() => removeClosingAnswer(lesson, i)}
           />
         </Row>
       {/each}

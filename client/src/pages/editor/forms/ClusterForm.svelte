@@ -37,7 +37,7 @@
         width={14}
         options={SYSTEM_OPTIONS}
         value={script.system}
-        onchange={(system) => setSystem(lesson, system)}
+        onchange={(system) => session.draft.report(setSystem(lesson, system))}
       />
       <Select
         label={t.workload}

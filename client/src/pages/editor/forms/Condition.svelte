@@ -49,7 +49,7 @@
     {:else if 'not' in fact}
       {@render condition(fact.not, (not) => onchange({ not }), null)}
     {:else if 'none' in fact || 'greater' in fact || kindOf(fact) === null}
-      <p>{describeFact(fact)}</p>
+      <p>{describeFact(fact, session.lesson.words.runs)}</p>
     {:else}
       <SimpleCondition {fact} {onchange} />
     {/if}

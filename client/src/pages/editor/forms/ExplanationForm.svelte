@@ -1,4 +1,5 @@
 <script lang="ts">
+  import ExactInput from '../fields/ExactInput.svelte';
   import NumberInput from '../fields/NumberInput.svelte';
   import Place from '../fields/Place.svelte';
   import Row from '../fields/Row.svelte';
@@ -39,12 +40,16 @@
   <Place at="minutes">
     <NumberInput
       label={fieldLabels.minutes}
-      min={1}
       value={lesson.minutes}
       onchange={(minutes) => (lesson.minutes = minutes)}
     />
   </Place>
   <Place at="id">
-    <TextInput label={fieldLabels.id} hint={t.idHint} value={lesson.id} onchange={(id) => (lesson.id = id)} />
+    <ExactInput
+      label={fieldLabels.id}
+      hint={t.idHint}
+      value={lesson.id}
+      onchange={(id) => (lesson.id = id)}
+    />
   </Place>
 </Section>

@@ -86,7 +86,7 @@
   <NumberInput
     label={t.offset}
     width={6}
-    min={-86_400}
+    isSigned
     scale={1000}
     value={step.offset}
     onchange={(offset) => onchange({ ...step, offset })}

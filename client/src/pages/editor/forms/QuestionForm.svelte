@@ -1,6 +1,6 @@
 <script lang="ts">
   import Segmented from '../../../ui/Segmented.svelte';
-  import { questionKindOf, setQuestionKind } from '../edits.ts';
+  import { questionKindOf } from '../answers.ts';
   import Place from '../fields/Place.svelte';
   import Section from '../fields/Section.svelte';
   import WordsInput from '../fields/WordsInput.svelte';
@@ -23,7 +23,7 @@
     label={t.asks}
     compact
     {options}
-    bind:value={() => questionKindOf(lesson), (kind) => setQuestionKind(lesson, kind)}
+    bind:value={() => questionKindOf(lesson), (kind) => session.draft.setQuestionKind(kind)}
   />
   {#if lesson.number !== undefined}
     <NumberForm />

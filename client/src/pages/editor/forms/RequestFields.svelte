@@ -3,9 +3,9 @@
   import type { RequestStep } from '../../../../../shared/simulate/script.ts';
   import { has } from '../../../features/request-form/request-draft.ts';
   import { optionText } from '../../../text/operations.ts';
+  import ExactInput from '../fields/ExactInput.svelte';
   import NumberInput from '../fields/NumberInput.svelte';
   import Select from '../fields/Select.svelte';
-  import TextInput from '../fields/TextInput.svelte';
   import ValueInput from '../fields/ValueInput.svelte';
   import { getSession } from '../session.svelte.ts';
   import { systemOf } from '../../../features/lesson-from-run/system-of.ts';
@@ -39,7 +39,7 @@
   }
 </script>
 
-<TextInput
+<ExactInput
   label={t.key}
   width={6}
   suggestions={keysOf(script)}
@@ -57,7 +57,7 @@
   />
 {/if}
 {#if has(step.do, 'to')}
-  <TextInput label={t.to} width={6} value={step.to} onchange={(to) => onchange({ ...step, to })} />
+  <ExactInput label={t.to} width={6} value={step.to} onchange={(to) => onchange({ ...step, to })} />
 {/if}
 {#each names as name (name)}
   {@const value = step.options?.[name]}

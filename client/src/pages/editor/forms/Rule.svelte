@@ -1,18 +1,37 @@
 <script lang="ts">
   import Pencil from '@lucide/svelte/icons/pencil';
   import type { Fact } from '../../../../../shared/teaching/fact.ts';
-  import { describeFact } from '../conditions.ts';
+  import { outlineOf } from '../conditions.ts';
+  import { getSession } from '../session.svelte.ts';
+  import { conditionWords as t } from '../words.ts';
   import Condition from './Condition.svelte';
 
-  /** A fact as a sentence that opens into its form. `lead`: the sentence's first words. */
-  type Props = { readonly lead: string; readonly fact: Fact; readonly onchange: (fact: Fact) => void };
-  let { lead, fact, onchange }: Props = $props();
+  /** A fact in plain words, which opens into its form. `lead`: the first words. */
+  type Props = {
+    readonly lead: string;
+    readonly fact: Fact;
+    /** If not, the words are shown only together with the form. */
+    readonly isNeeded?: boolean;
+    readonly onchange: (fact: Fact) => void;
+  };
+  let { lead, fact, isNeeded = true, onchange }: Props = $props();
 
+  const session = getSession();
+  const { text, items } = $derived(outlineOf(fact, session.lesson.words.runs));
   let open = $state(false);
 </script>
 
 <details bind:open>
-  <summary><b>{lead}</b> {describeFact(fact)}. <Pencil size={14} aria-hidden="true" /></summary>
+  <summary>
+    {#if isNeeded || open}
+      <b>{lead}</b>
+      {text}
+      <Pencil size={14} aria-hidden="true" />
+      {#each items as item, i (i)}<span class="item">{item}</span>{/each}
+    {:else}
+      <span class="folded">{t.folded}</span>
+    {/if}
+  </summary>
   {#if open}<Condition {fact} {onchange} />{/if}
 </details>
 
@@ -24,6 +43,14 @@
   }
   summary :global(svg) {
     color: var(--accent);
+  }
+  .folded {
+    color: var(--ink-soft);
+  }
+  .item {
+    display: list-item;
+    margin-left: 2rem;
+    list-style: disc;
   }
   details[open] summary {
     margin-bottom: var(--space-2);

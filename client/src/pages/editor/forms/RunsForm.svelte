@@ -2,8 +2,9 @@
   import { LESSON_LIMITS } from '../../../../../shared/teaching/limits.ts';
   import { MAIN } from '../../../../../shared/teaching/scripts.ts';
   import Button from '../../../ui/Button.svelte';
-  import { addRun, removeRun } from '../edits.ts';
+  import { addRun, removeRun, setRunSystem } from '../edits.ts';
   import Item from '../fields/Item.svelte';
+  import LongList from '../fields/LongList.svelte';
   import NumberInput from '../fields/NumberInput.svelte';
   import Place from '../fields/Place.svelte';
   import Preserved from '../fields/Preserved.svelte';
@@ -16,6 +17,8 @@
   import { SYSTEM_OPTIONS } from '../steps.ts';
   import { fieldLabels, formWords as t, problemWords } from '../words.ts';
   import SystemSettings from './SystemSettings.svelte';
+
+  const SHOWN_MAX = 2;
 
   const session = getSession();
   const { lesson } = $derived(session);
@@ -34,56 +37,56 @@
     ];
     addRun(lesson, system, title);
   }
-
-  function setRunSystem([name, run]: (typeof runs)[number], system: string): void {
-    const titleOf = (id: string): string => SYSTEM_OPTIONS.find(([one]) => one === id)?.[1] ?? id;
-    if (words.runs?.[name] === titleOf(run.system ?? script.system)) rename(name, titleOf(system));
-    run.system = system;
-    run.knobs = {};
-  }
 </script>
 
 <Section title={fieldLabels.runs} text={t.runsText}>
   <Place at="runs">
-    {#if runs.length > 0}
-      <TextInput label={t.mainName} value={words.runs?.[MAIN]} onchange={(text) => rename(MAIN, text)} />
-    {/if}
-    {#each runs as [name, run] (name)}
-      {@const label = problemWords.run(words.runs?.[name] ?? name)}
-      <Item at="runs.{name}" {label}>
-        <Row>
-          <TextInput
-            label={t.runName}
-            placeholder={name}
-            value={words.runs?.[name]}
-            onchange={(text) => rename(name, text)}
-          />
-          <Select
-            label={t.runSystem}
-            width={12}
-            options={SYSTEM_OPTIONS}
-            value={run.system ?? script.system}
-            onchange={(system) => setRunSystem([name, run], system)}
-          />
-          {#if run.until !== undefined}
-            <NumberInput
-              label={fieldLabels['script.until']}
-              width={8}
-              scale={1000}
-              value={run.until}
-              onchange={(until) => (run.until = until)}
+    <LongList at="runs." isLong={runs.length > SHOWN_MAX} label={t.showRuns(runs.length)}>
+      {#if runs.length > 0}
+        <TextInput label={t.mainName} value={words.runs?.[MAIN]} onchange={(text) => rename(MAIN, text)} />
+      {/if}
+      {#each runs as [name, run] (name)}
+        {@const label = problemWords.run(words.runs?.[name] ?? name)}
+        <Item at="runs.{name}" {label}>
+          <Row>
+            <TextInput
+              label={t.runName}
+              placeholder={name}
+              value={words.runs?.[name]}
+              onchange={(text) => rename(name, text)}
             />
-          {/if}
-          <RemoveButton label={t.removeNamed(label)} onclick={() => removeRun(lesson, name)} />
-        </Row>
-        <SystemSettings
-          system={run.system ?? script.system}
-          knobs={run.knobs ?? script.knobs}
-          onchange={(knobs) => (run.knobs = knobs)}
-        />
-        <Preserved of={run} edited={['system', 'knobs', 'until']} />
-      </Item>
-    {/each}
-    <Row><Button size="s" disabled={runs.length >= LESSON_LIMITS.runs} onclick={add}>{t.addRun}</Button></Row>
+            <Select
+              label={t.runSystem}
+              width={12}
+              options={SYSTEM_OPTIONS}
+              value={run.system ?? script.system}
+              onchange={(system) => session.draft.report(setRunSystem(lesson, name, system))}
+            />
+            {#if run.until !== undefined}
+              <NumberInput
+                label={fieldLabels['script.until']}
+                width={8}
+                scale={1000}
+                value={run.until}
+                onchange={(until) => (run.until = until)}
+              />
+            {/if}
+            <RemoveButton
+              label={t.removeNamed(label)}
+              onclick={() => session.draft.report(removeRun(lesson, name))}
+            />
+          </Row>
+          <SystemSettings
+            system={run.system ?? script.system}
+            knobs={run.knobs ?? script.knobs}
+            onchange={(knobs) => (run.knobs = knobs)}
+          />
+          <Preserved of={run} edited={['system', 'knobs', 'until']} />
+        </Item>
+      {/each}
+      <Row
+        ><Button size="s" disabled={runs.length >= LESSON_LIMITS.runs} onclick={add}>{t.addRun}</Button></Row
+      >
+    </LongList>
   </Place>
 </Section>

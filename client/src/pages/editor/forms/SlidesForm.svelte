@@ -49,7 +49,11 @@
       {#each lesson.slides as slide, index (index)}
         <SlideForm {index} id={'id' in slide ? slide.id : slide.kind} />
       {/each}
-      <Row><Button size="s" onclick={() => useAutomaticSlides(lesson)}>{t.automaticSlides}</Button></Row>
+      <Row
+        ><Button size="s" onclick={() => session.draft.report(useAutomaticSlides(lesson))}
+          >{t.automaticSlides}</Button
+        ></Row
+      >
     {/if}
     <TextInput
       label={t.takeaway}

@@ -1,11 +1,10 @@
 <script lang="ts">
   import { OUTCOME_MARKS, outcomeOf } from '../../../../../shared/describe/outcome.ts';
-  import { requestWords } from '../../../../../shared/describe/request-words.ts';
   import { LEADER } from '../../../../../shared/sim/command.ts';
   import type { Step } from '../../../../../shared/simulate/script.ts';
   import { answerText } from '../../../text/operations.ts';
   import OutcomeMark from '../../../ui/OutcomeMark.svelte';
-  import { nodesOf, setStep } from '../edits.ts';
+  import { nodesOf, replaceStep } from '../edits.ts';
   import Item from '../fields/Item.svelte';
   import NumberInput from '../fields/NumberInput.svelte';
   import Preserved from '../fields/Preserved.svelte';
@@ -13,7 +12,7 @@
   import Row from '../fields/Row.svelte';
   import Select from '../fields/Select.svelte';
   import { getSession } from '../session.svelte.ts';
-  import { stepKindsOf, stepOfKind, type EditableKind } from '../steps.ts';
+  import { actionLabel, stepKindsOf, stepOfKind, type EditableKind } from '../steps.ts';
   import { plainOptions, type Option } from '../values.ts';
   import { formWords as t, problemWords } from '../words.ts';
   import FaultFields from './FaultFields.svelte';
@@ -30,23 +29,17 @@
     crash: ['disk'],
     skew: ['offset'],
   };
-  const LABELS: Readonly<Record<string, string | undefined>> = {
-    ...Object.fromEntries(Object.entries(requestWords).map(([kind, { verb }]) => [kind, verb])),
-    ...t.events,
-  };
 
   const session = getSession();
   const { script } = $derived(session.lesson);
   const label = $derived(problemWords.step(index + 1));
-  const kinds = $derived(
-    stepKindsOf(script).map((kind): Option<EditableKind> => [kind, LABELS[kind] ?? kind]),
-  );
+  const kinds = $derived(stepKindsOf(script).map((kind): Option<EditableKind> => [kind, actionLabel(kind)]));
   const nodes = $derived<Option<string>[]>([
     ...plainOptions(nodesOf(script)),
     ...(step.do === 'isolate' ? [[LEADER, t.leader] as const] : []),
   ]);
   const operation = $derived(session.played?.requests.get(index));
-  const onchange = (changed: Step): void => setStep(session.lesson, index, changed);
+  const onchange = (changed: Step): void => session.draft.report(replaceStep(session.lesson, index, changed));
 </script>
 
 <Item at="script.steps[{index}]" {label}>
@@ -54,13 +47,19 @@
     <b aria-hidden="true">{index + 1}</b>
     <div class="fields">
       <Row>
-        <NumberInput label={t.at} scale={1000} value={step.at} onchange={(at) => onchange({ ...step, at })} />
+        <NumberInput
+          label={t.at}
+          scale={1000}
+          value={step.at}
+          onchange={(at) => onchange({ ...step, at })}
+          onfinish={() => session.fitRunToSteps()}
+        />
         <Select
           label={t.action}
           width={9}
           options={kinds}
           value={step.do}
-          other={LABELS[step.do] ?? step.do}
+          other={actionLabel(step.do)}
           onchange={(kind) => onchange(stepOfKind(kind, step.at, script, step))}
         />
         {#if 'node' in step}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Button from '../../../ui/Button.svelte';
-  import { setStep } from '../edits.ts';
+  import LongList from '../fields/LongList.svelte';
   import NumberInput from '../fields/NumberInput.svelte';
   import Place from '../fields/Place.svelte';
   import Row from '../fields/Row.svelte';
@@ -12,25 +12,33 @@
 
   /** Virtual milliseconds between the last step and a new one. */
   const GAP = 2000;
+  const SHOWN_MAX = 12;
 
   const session = getSession();
-  const { lesson } = $derived(session);
-  const { script } = $derived(lesson);
+  const { script } = $derived(session.lesson);
   const isSorted = $derived(script.steps.every(({ at }, i) => at >= (script.steps[i - 1]?.at ?? 0)));
 
   function add(): void {
     const at = Math.max(0, ...script.steps.map((step) => step.at)) + GAP;
-    setStep(lesson, script.steps.length, stepOfKind('read', at, script));
+    script.steps.push(stepOfKind('read', at, script));
+    session.fitRunToSteps();
   }
 </script>
 
 <Section title={t.steps} text={t.stepsText}>
-  {#each script.steps as step, index (index)}<StepForm {step} {index} />{/each}
-  <Row>
-    <Button size="s" onclick={add}>{t.addStep}</Button>
-    {#if !isSorted}<Button size="s" onclick={() => script.steps.sort((a, b) => a.at - b.at)}>{t.sort}</Button
-      >{/if}
-  </Row>
+  <LongList
+    at="script.steps"
+    isLong={script.steps.length > SHOWN_MAX}
+    label={t.showSteps(script.steps.length)}
+  >
+    {#each script.steps as step, index (index)}<StepForm {step} {index} />{/each}
+    <Row>
+      <Button size="s" onclick={add}>{t.addStep}</Button>
+      {#if !isSorted}<Button size="s" onclick={() => script.steps.sort((a, b) => a.at - b.at)}
+          >{t.sort}</Button
+        >{/if}
+    </Row>
+  </LongList>
   <Place at="script.until">
     <NumberInput
       label={fieldLabels['script.until']}

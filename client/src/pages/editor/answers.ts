@@ -1,0 +1,78 @@
+import type { Lesson } from '../../../../shared/teaching/lesson.ts';
+import { requestCondition } from './conditions.ts';
+import { defaults } from './words.ts';
+
+/* Edits of a lesson's answers. Each changes the lesson in place. */
+
+export type QuestionKind = 'choices' | 'number' | 'goal';
+
+/** The parts of a lesson that depend on the kind of its question. */
+export type Answers = Pick<Lesson, 'choices' | 'number' | 'goal' | 'expected'> & {
+  readonly words: Pick<Lesson['words'], 'choices' | 'unit'>;
+};
+
+/** As `expected`: no answer is marked as right. A draft can be saved like this, and no server accepts it. */
+export const UNMARKED = -1;
+
+export function questionKindOf({ number, goal }: Lesson): QuestionKind {
+  return number !== undefined ? 'number' : goal !== undefined ? 'goal' : 'choices';
+}
+
+export function answersOf({ choices, number, goal, expected, words }: Lesson): Answers {
+  return { choices, number, goal, expected, words: { choices: words.choices, unit: words.unit } };
+}
+
+export function defaultAnswers(kind: QuestionKind): Answers {
+  switch (kind) {
+    case 'choices': {
+      const choices = [requestCondition('every'), requestCondition('none')];
+      return { choices, expected: 0, words: { choices: [...defaults.choices] } };
+    }
+    case 'number': {
+      const number = { min: 0, max: 10, within: 0, of: { ops: { class: 'ok' as const } } };
+      return { number, expected: 0, words: { choices: [], unit: defaults.unit } };
+    }
+    case 'goal':
+      return { goal: { mishap: 'stale read' }, words: { choices: [] } };
+  }
+}
+
+export function setAnswers(lesson: Lesson, { choices, number, goal, expected, words }: Answers): void {
+  Object.assign(lesson, { choices, number, goal, expected });
+  Object.assign(lesson.words, { choices: words.choices, unit: words.unit });
+}
+
+export function addChoice(lesson: Lesson): void {
+  lesson.choices?.push({ mishap: 'lost acknowledged write' });
+  lesson.words.choices.push(defaults.choice);
+}
+
+export function removeChoice(lesson: Lesson, index: number): void {
+  lesson.choices?.splice(index, 1);
+  lesson.words.choices.splice(index, 1);
+  lesson.expected = expectedAfterRemoval(lesson.expected, index);
+}
+
+export function setClosingAnswer(lesson: Lesson, expected: number): void {
+  lesson.apply = { ...lesson.apply, expected };
+}
+
+export function removeClosingAnswer(lesson: Lesson, index: number): void {
+  lesson.words.apply?.choices.splice(index, 1);
+  setClosingAnswer(lesson, expectedAfterRemoval(lesson.apply?.expected, index));
+}
+
+/** The lesson with the first answer standing in for an unmarked one, so that bots can still play it. */
+export function withAnswersMarked(lesson: Lesson): Lesson {
+  const { choices, expected, apply } = lesson;
+  return {
+    ...lesson,
+    ...(choices !== undefined && expected === UNMARKED ? { expected: 0 } : {}),
+    ...(apply?.expected === UNMARKED ? { apply: { ...apply, expected: 0 } } : {}),
+  };
+}
+
+function expectedAfterRemoval(expected: number | undefined, removed: number): number {
+  if (expected === undefined || expected === removed) return UNMARKED;
+  return expected > removed ? expected - 1 : expected;
+}

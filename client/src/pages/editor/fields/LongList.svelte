@@ -1,0 +1,29 @@
+<script lang="ts">
+  import { untrack, type Snippet } from 'svelte';
+  import Button from '../../../ui/Button.svelte';
+  import { getSession } from '../session.svelte.ts';
+
+  /** A list that starts folded if it is long, and unfolds when the draft's problem is in it. */
+  type Props = {
+    readonly isLong: boolean;
+    /** The label of the button that unfolds it. */
+    readonly label: string;
+    /** How the places of its items begin. */
+    readonly at: string;
+    readonly children: Snippet;
+  };
+  let { isLong, label, at, children }: Props = $props();
+
+  const session = getSession();
+  let isOpen = $state(untrack(() => !isLong));
+
+  $effect(() => {
+    if (session.problem?.anchor?.startsWith(at) === true) isOpen = true;
+  });
+</script>
+
+{#if isOpen}
+  {@render children()}
+{:else}
+  <Button onclick={() => (isOpen = true)}>{label}</Button>
+{/if}

@@ -18,6 +18,8 @@ const CUE_KINDS: Readonly<Record<Cue['kind'], string>> = {
   point:
     'For clients that follow the `lesson` event: moves the lesson to this point, counted from 0. While a point is playing, it has bots play the pending cards instead.',
   slide: 'Controls the lesson; see the moves below.',
+  'what-if':
+    'Has walls and consoles cover the slide with a copy of their cluster after `steps`; null uncovers it. Nothing is recorded or stored, and the next slide ends it. `act` and `from` are as for `slide`.',
   'decision-limit':
     'Sets the time for a decision by hand, for the rest of the class and for open decisions. Null removes the limit, for a lesson’s cards too.',
   'skip-decisions': 'Lets the system’s own rule make the decisions that are open.',

@@ -1,3 +1,4 @@
+import type { ClusterCommand } from '../sim/command.ts';
 import type { OutcomeKind } from '../describe/outcome.ts';
 import type { Scene } from '../scene/scene.ts';
 import type { NodeId, OperationRequest } from '../sim/operation.ts';
@@ -224,8 +225,13 @@ export type Slide = {
   readonly hasPoll: boolean;
   /** Changes whenever the teacher asks to see the slide's motion again. */
   readonly repeats: number;
+  /** Present while the teacher tries these faults on a copy of the cluster, which then covers the slide. */
+  readonly whatIf?: readonly ClusterCommand[];
   readonly content: SlideContent;
 };
+
+/** Screens replay all steps of a what-if on each change, so there are few. */
+export const WHAT_IF_STEPS_MAX = 12;
 
 /** What only the teacher sees. */
 export type PresenterNotes = {

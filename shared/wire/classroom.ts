@@ -13,7 +13,7 @@ import { Count, Deep, type Contract } from './event.ts';
 import { LESSON_EVENT } from './lesson.ts';
 import { QUESTION_EVENT } from './question.ts';
 import { Refusal, Reply } from './refusals.ts';
-import { SLIDE_EVENT, SlideCue } from './slides.ts';
+import { SLIDE_EVENT, SlideCue, WhatIfCue } from './slides.ts';
 import { InstructorCommand, PersonId, WATCH_EVENTS } from './watch.ts';
 
 /** What happens to a student who finds no free node: they are refused, share a node, or get a new cluster. */
@@ -49,6 +49,7 @@ export const Cue = v.variant('kind', [
   /** Advances the lesson to this point, counted from 0. During a point, bots send the requests that people have not. */
   v.strictObject({ kind: v.literal('point'), point: Count }),
   SlideCue,
+  WhatIfCue,
   ...DECISION_CUES,
   /** Shows or hides the podium in the wall's ending. The only cue that a class takes after it has ended. */
   v.strictObject({ kind: v.literal('podium'), shown: v.boolean() }),

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
-import type { Activity, PresenterNotes, Slide } from '../teaching/slide.ts';
+import { ClusterCommand } from '../sim/command.ts';
+import { WHAT_IF_STEPS_MAX, type Activity, type PresenterNotes, type Slide } from '../teaching/slide.ts';
 import { Count, Deep, type ServerEvent } from './event.ts';
 
 /** A teacher's button press in a lesson. `act` and `from` identify the slide, so a repeated press does nothing. */
@@ -11,6 +12,15 @@ export const SlideCue = v.strictObject({
   from: Count,
 });
 export type SlideCue = v.InferOutput<typeof SlideCue>;
+
+/** Covers the slide `from` with a copy of the cluster after these steps. Null returns to the slide. */
+export const WhatIfCue = v.strictObject({
+  kind: v.literal('what-if'),
+  act: Count,
+  from: Count,
+  steps: v.nullable(v.pipe(v.array(ClusterCommand), v.maxLength(WHAT_IF_STEPS_MAX))),
+});
+export type WhatIfCue = v.InferOutput<typeof WhatIfCue>;
 
 export const SLIDE_EVENT = {
   roles: ['instructor', 'screen'],

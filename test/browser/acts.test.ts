@@ -3,10 +3,11 @@ import { expectAccessible } from '../support/axe.ts';
 import { latestOperation, nodeOf, operate } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectNow } from '../support/browser-now.ts';
+import { endClass, openTab } from '../support/dashboard.ts';
 
 const stage = new SteppedStage();
 
-test('Next act leads the same people to another system, and nobody scans again', async () => {
+test('Change system leads the same people to another system, and nobody scans again', async () => {
   const room = await stage.open({ system: 'etcd', nodes: 5, overflow: 'share' });
   onTestFinished(() => room.close());
   const consolePage = await room.console();
@@ -17,18 +18,19 @@ test('Next act leads the same people to another system, and nobody scans again',
   if (ada === undefined) throw new Error('nobody joined');
   await operate(ada, 'Write', 'red');
   await latestOperation(ada, /write colour = red.*OK/s);
+  await openTab(consolePage, 'Requests');
   await consolePage.getByText('colour = red').first().waitFor();
   const nodes = await Promise.all(phones.map(nodeOf));
   const addresses = phones.map((phone) => phone.url());
 
-  await consolePage.getByRole('button', { name: 'Next act', exact: true }).click();
-  const dialog = consolePage.getByRole('dialog', { name: 'Next act' });
+  await consolePage.getByRole('button', { name: 'Change system', exact: true }).click();
+  const dialog = consolePage.getByRole('dialog', { name: 'Change system' });
   await dialog.getByText('3 students keep their nodes.').waitFor();
   await dialog.getByText('Any replica accepts writes').click();
   await dialog.getByRole('radio', { name: /^Dynamo \(/ }).check();
-  await dialog.getByRole('radio', { name: 'Shopping cart' }).check({ force: true });
+  await dialog.getByRole('radio', { name: 'Shopping cart' }).press('Space');
   await expectAccessible(consolePage);
-  await dialog.getByRole('button', { name: 'Start the next act' }).click();
+  await dialog.getByRole('button', { name: 'Start this system' }).click();
   await dialog.waitFor({ state: 'hidden' });
 
   for (const phone of phones) await phone.getByRole('button', { name: /^Add/ }).first().waitFor();
@@ -46,8 +48,9 @@ test('Next act leads the same people to another system, and nobody scans again',
     .waitFor();
   await consolePage.reload();
   await consolePage.getByText(/Dynamo \(2007\) · Shopping cart/).waitFor();
-  await consolePage.getByRole('button', { name: 'End class' }).click();
-  await consolePage.getByRole('button', { name: 'End the class' }).click();
+  await endClass(consolePage);
+  await consolePage.getByRole('heading', { name: 'The class has ended' }).waitFor();
+  await expectNow(consolePage.locator('button:disabled').count()).toBe(0);
   const results = consolePage.getByRole('region', { name: 'What happened to the writes' });
   await results.getByRole('link', { name: 'Replay of act 1: etcd (Raft)' }).waitFor();
   await results.getByRole('link', { name: 'Replay of act 2: Dynamo (2007)' }).waitFor();

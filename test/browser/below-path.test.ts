@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { BrowserClass, latestOperation, operate, type Room } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { startPlainProxy } from '../support/plain-proxy.ts';
+import { fromMenu } from '../support/dashboard.ts';
 
 describe('below a path of another server', () => {
   const env: Record<string, string> = {};
@@ -25,6 +26,7 @@ describe('below a path of another server', () => {
     const room = (await response.json()) as Room;
     const opened = new BrowserClass(stage.browser, url, room);
     const teacher = await opened.console();
+    await fromMenu(teacher, 'Show the join code');
     await teacher
       .getByText(`${url.replace('http://', '')}/j/${room.code}`)
       .first()

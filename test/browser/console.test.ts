@@ -1,14 +1,17 @@
 import { expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { cutNetwork, fromMenu, healNetwork, openTab } from '../support/dashboard.ts';
 
 const stage = new SteppedStage();
 
-test('on plain http the private link is copied, and Cut, Heal all and Undo do what they say', async () => {
+test('on plain http the private link is copied, and Cut, Heal and Undo do what they say', async () => {
   const lesson = await stage.open({ system: 'etcd', nodes: 5 }, 'classroom.test');
   const page = await lesson.page(lesson.room.consoleUrl, { viewport: { width: 1366, height: 768 } });
+  await fromMenu(page, 'Save your private link');
   await page.getByRole('button', { name: /^Copy: / }).click();
   await page.getByText('Copied').first().waitFor();
+  await page.getByRole('button', { name: 'I have saved it' }).click();
   await page.evaluate(() => {
     const field = document.createElement('input');
     field.id = 'pasted';
@@ -18,18 +21,14 @@ test('on plain http the private link is copied, and Cut, Heal all and Undo do wh
   await page.keyboard.press('Control+V');
   await expect.poll(() => page.locator('#pasted').inputValue()).toContain(lesson.room.secret);
   await page.locator('#pasted').evaluate((field) => field.remove());
-  await page
-    .getByRole('button', { name: /^Cut( |$)/ })
-    .first()
-    .click();
+  await cutNetwork(page);
+  await expectAccessible(page);
+  await openTab(page, 'Cut');
   await page.getByText('Cut A ↔ B', { exact: true }).waitFor();
   await expectAccessible(page);
-  await page.getByRole('button', { name: /^Heal all/ }).click();
+  await healNetwork(page);
   await page.getByText(/No faults/).waitFor();
-  await page
-    .getByRole('button', { name: /^Undo( |$)/ })
-    .first()
-    .click();
+  await page.getByRole('button', { name: 'Undo', exact: true }).click();
   await page.getByText('Cut A ↔ B', { exact: true }).waitFor();
   const replay = await lesson.page(`/replay/${lesson.room.id}`, { viewport: { width: 1440, height: 900 } });
   for (const part of ['What if', 'Compare systems', 'Report']) {

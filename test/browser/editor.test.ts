@@ -7,6 +7,7 @@ import { latestOperation, operate, type BrowserClass } from '../support/browser.
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { pressNextUnless } from '../support/browser-next.ts';
+import { cutNetwork, fromMenu, openTab } from '../support/dashboard.ts';
 
 const stage = new SteppedStage();
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
@@ -48,14 +49,15 @@ test('a free-play run becomes a lesson, which is given to a class and graded', a
   const opened = await open();
   const consolePage = await opened.console();
   const student = await opened.student('Ada');
-  await button(consolePage, /^Cut\b( C)?$/).click();
+  await cutNetwork(consolePage);
   await consolePage.getByRole('button', { name: /^Links between Group A and Group B: cut/ }).waitFor();
   await operate(student, 'Write', 'blue');
   await latestOperation(student, /blue.*OK/s);
+  await openTab(consolePage, 'Requests');
   await consolePage.getByText('colour = blue').first().waitFor();
   await student.close();
 
-  await button(consolePage, 'Make this a lesson').click();
+  await fromMenu(consolePage, 'Make this a lesson');
   await status(consolePage, 'The lesson has 2 steps');
   const [editor] = await Promise.all([
     consolePage.context().waitForEvent('page'),

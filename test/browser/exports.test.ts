@@ -3,6 +3,7 @@ import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { connectInstructor, join, newRef } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { openTab } from '../support/dashboard.ts';
 
 const stage = new SteppedStage();
 
@@ -25,7 +26,7 @@ test('the CSV files of a live class name the right students and keep their text'
   await newcomer.line.request('operate', write('second'));
 
   const consolePage = await opened.console();
-  await consolePage.getByRole('tab', { name: 'Judge' }).click();
+  await openTab(consolePage, 'Judge');
   await consolePage.getByLabel('Include names').check();
   const [, first, second] = await download(consolePage, 'Operations (CSV)');
   expect(first).toContain('"n1","","write रंग = first"');

@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { operate } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { cutNetwork } from '../support/dashboard.ts';
 
 const stage = new SteppedStage();
 
@@ -16,11 +17,7 @@ test('in free play the wall and the console say whose decision the time is pause
   const phone = await room.student('Zoe');
   const wall = await room.wall();
   await consolePage.getByLabel('Time per decision').selectOption('No limit');
-  await consolePage
-    .getByRole('button', { name: /^Cut( |$)/ })
-    .first()
-    .click();
-  await consolePage.getByText('Cut A ↔ B', { exact: true }).waitFor();
+  await cutNetwork(consolePage);
 
   await operate(phone, 'Reserve');
   await phone.getByText('n3, n4, and n5 don’t answer.').waitFor();

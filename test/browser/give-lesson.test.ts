@@ -8,6 +8,7 @@ import { PHONE, type BrowserClass } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { nextButton, pressNextUnless } from '../support/browser-next.ts';
+import { endClass, fromMenu, openTab } from '../support/dashboard.ts';
 
 const stage = new SteppedStage();
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
@@ -28,11 +29,6 @@ async function joinAs(opened: BrowserClass, code: string, name: string): Promise
   await button(phone, 'Join').click();
   await phone.getByText('You’re in.').waitFor();
   return phone;
-}
-
-async function fromMenu(consolePage: Page, item: string): Promise<void> {
-  await button(consolePage, /^(Menu|Lesson menu)$/).click();
-  await button(consolePage.getByRole('dialog'), item).click();
 }
 
 /** The page times the second click: two clicks sent from here can be a second apart on a busy machine. */
@@ -141,7 +137,7 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   await interview.getByText(words.question).waitFor();
   await expectAccessible(interview);
   await button(consolePage, 'All controls').click();
-  await consolePage.getByRole('tab', { name: 'Judge' }).click();
+  await openTab(consolePage, 'Judge');
   await button(consolePage, 'Questions (CSV)').waitFor();
   await expectAccessible(consolePage);
   await button(consolePage, 'Another lesson').click();
@@ -150,8 +146,7 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   await button(consolePage.getByRole('dialog'), /^1 /).click();
   await button(consolePage, 'Start the lesson').waitFor();
   await button(consolePage, 'Show votes and expected answer').waitFor();
-  await fromMenu(consolePage, 'End class');
-  await button(consolePage, 'End the class').click();
+  await endClass(consolePage);
   await ben.getByText('1 of 2 right').waitFor();
   await ana.reload();
   await ana.getByText('2 of 2 right').waitFor();
@@ -188,7 +183,7 @@ test('from a phone: a lesson for a class without one, a restart, a bad file, and
     ...PHONE,
     viewport: { width: 320, height: 568 },
   });
-  await button(consolePage, 'Lessons').click();
+  await fromMenu(consolePage, 'Give a lesson');
   await consolePage.getByRole('button', { name: words.title }).click();
   await button(consolePage, 'Start the lesson').waitFor();
   await playUntil(consolePage, [], /^Close the vote/);
@@ -223,7 +218,7 @@ test('from a phone: a lesson for a class without one, a restart, a bad file, and
   await expectNow(consolePage.content()).not.toMatch(new RegExp(`Your notes|${opened.room.secret}`));
   await expectAccessible(consolePage);
   await fromMenu(consolePage, 'Free play');
-  await button(consolePage, 'Lessons').waitFor();
+  await button(consolePage, 'Cut the network').waitFor();
   expect(opened.errors.filter((complaint) => !complaint.includes('status of 400'))).toEqual([]);
 });
 
@@ -250,9 +245,8 @@ test('a lesson file can be dropped on the start page, and its mistakes are shown
 test('the private link of an ended class gives another browser its key', async () => {
   const opened = await open({ system: 'etcd', nodes: 2 });
   const consolePage = await opened.console();
-  await button(consolePage, 'End class').click();
-  await button(consolePage, 'End the class').click();
-  await consolePage.getByText('Ended').first().waitFor();
+  await endClass(consolePage);
+  await consolePage.getByRole('heading', { name: 'The class has ended' }).waitFor();
   const other = await opened.page(opened.room.consoleUrl, LAPTOP);
   await other.waitForURL((url) => url.hash === '');
   await expect

@@ -70,7 +70,6 @@ describe('the oldest browsers that the build is for', () => {
       { viewport: { width: 1440, height: 900 } },
       age,
     );
-    await consolePage.getByRole('button', { name: 'I have saved it' }).click();
     await consolePage.getByText('1 of 3 here').waitFor();
     const home = await lesson.page('/', PHONE, age);
     await home.getByRole('heading', { name: 'Give a lesson' }).waitFor();

@@ -7,6 +7,7 @@ import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { HEAVY } from '../support/heavy-lessons.ts';
 import { hostExportedSite, type StaticHost } from '../support/static-host.ts';
+import { cutNetwork, fromMenu } from '../support/dashboard.ts';
 
 const LESSON = '05-both-said-yes';
 const LAPTOP: BrowserContextOptions = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' };
@@ -139,7 +140,7 @@ test('free play on the product’s server shows a split brain and its replay, an
   page.on('request', (request) => asked.push(request.url()));
   await page.goto(`${origin}/solo.html?free`);
   const screen = page.frameLocator('main iframe');
-  await screen.getByRole('button', { name: /^Cut/ }).first().click();
+  await cutNetwork(screen);
   for (const [phone, colour] of [
     [1, 'red'],
     [2, 'green'],
@@ -149,10 +150,10 @@ test('free play on the product’s server shows a split brain and its replay, an
     await frame.getByRole('button', { name: /^Write/ }).click();
     await frame.getByRole('region', { name: 'Data on your node' }).getByText(colour).first().waitFor();
   }
-  await screen.getByRole('link', { name: 'Replay' }).click();
+  await fromMenu(screen, 'Replay');
   await screen.getByRole('slider').first().waitFor();
   await page.getByRole('button', { name: 'Back to the console' }).click();
-  await screen.getByRole('button', { name: 'Make this a lesson' }).click();
+  await fromMenu(screen, 'Make this a lesson');
   await screen.getByText('Open in the editor').click();
   await page.waitForURL(/\/editor/);
   await page.getByText('Try it alone').first().waitFor();

@@ -11,6 +11,7 @@ import {
 } from '../support/browser.ts';
 import { connectScreen } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { fromMenu, openTab } from '../support/dashboard.ts';
 
 function data(page: Page, text: string): Promise<void> {
   return page.getByRole('region', { name: 'Data on your node' }).getByText(text).waitFor();
@@ -43,7 +44,7 @@ describe('staying joined through reloads, other tabs and restricted networks', (
 
   test('a changed instructor key: the console that asked goes on, the others lose their rights at once', async () => {
     const [consolePage, other] = [await lesson.console(), await lesson.console()];
-    await consolePage.getByRole('button', { name: 'Links and keys' }).click();
+    await fromMenu(consolePage, 'Links and keys');
     await consolePage.getByRole('button', { name: 'Change the instructor key' }).click();
     await other.getByText(/key was changed on another console/).waitFor();
     await consolePage.reload();
@@ -192,6 +193,7 @@ describe('staying joined through long silences and a restart, in real time', () 
     await data(page, 'red');
     await operate(page, 'Write', 'green');
     await latestOperation(page, /green.*OK/s);
+    await openTab(consolePage, 'Requests');
     await consolePage.getByText('colour = green').first().waitFor();
     await consolePage.getByText('1 of 3 here').waitFor();
     await consolePage

@@ -1,22 +1,20 @@
 <script lang="ts">
-  import LinkControls from '../../client/src/diagrams/stage/live/LinkControls.svelte';
+  import Gestures from '../../client/src/diagrams/stage/live/Gestures.svelte';
   import LiveStage from '../../client/src/diagrams/stage/live/LiveStage.svelte';
-  import NodeControls from '../../client/src/diagrams/stage/live/NodeControls.svelte';
   import { networkViewOf } from '../../client/src/diagrams/status/network-view.ts';
   import type { Simulation } from '../../shared/engine/api.ts';
 
-  /** A live stage with the console's controls. */
+  /** A live stage with the dashboard's gestures. */
   type Handler = (...values: unknown[]) => void;
-  type Props = { simulation: Simulation; onselect?: Handler; onmove?: Handler; onlink?: Handler };
+  type Props = { simulation: Simulation; onselect?: Handler; oncommand?: Handler };
   const ignore = (): void => undefined;
-  const { simulation, onselect = ignore, onmove = ignore, onlink = ignore }: Props = $props();
+  const { simulation, onselect = ignore, oncommand = ignore }: Props = $props();
 
   const networkView = $derived(networkViewOf(simulation));
 </script>
 
 <LiveStage {simulation} trace={null} revision={0}>
   {#snippet children(layout)}
-    <LinkControls {layout} {networkView} {onlink} />
-    <NodeControls {layout} {networkView} selected={null} {onselect} {onmove} />
+    <Gestures {layout} {networkView} selected={null} {onselect} {oncommand} />
   {/snippet}
 </LiveStage>

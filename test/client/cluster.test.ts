@@ -126,23 +126,35 @@ describe('the picture on the page', () => {
 
   test('Enter chooses a node; Shift and an arrow move it to the next group', async () => {
     const onselect = vi.fn();
-    const onmove = vi.fn();
-    show(simulationAfter(), { onselect, onmove });
+    const oncommand = vi.fn();
+    show(simulationAfter(), { onselect, oncommand });
     const node = screen.getByRole('button', { name: /^n1,/ });
     await fireEvent.keyDown(node, { key: 'Enter' });
     expect(onselect).toHaveBeenCalledWith('n1');
     await fireEvent.keyDown(node, { key: 'ArrowRight', shiftKey: true });
-    expect(onmove).toHaveBeenCalledWith('n1', 'B');
+    expect(oncommand).toHaveBeenCalledWith({ kind: 'move', node: 'n1', group: 'B' });
   });
 
   test('a bundle is a button that says its state; Shift means one way', async () => {
-    const onlink = vi.fn();
-    show(simulationAfter(), { onlink });
+    const oncommand = vi.fn();
+    show(simulationAfter(), { oncommand });
     const bundle = screen.getByRole('button', { name: /Links between Group A and Group B: up/ });
     await fireEvent.keyDown(bundle, { key: 'Enter' });
-    expect(onlink).toHaveBeenLastCalledWith('A', 'B', false, 'up');
+    expect(oncommand).toHaveBeenLastCalledWith(CUT);
     await fireEvent.keyDown(bundle, { key: 'Enter', shiftKey: true });
-    expect(onlink).toHaveBeenLastCalledWith('A', 'B', true, 'up');
+    expect(oncommand).toHaveBeenLastCalledWith({ ...CUT, oneWay: true });
+  });
+
+  test('X marks nodes, and a button cuts the marked ones off', async () => {
+    const oncommand = vi.fn();
+    show(simulationAfter(), { oncommand });
+    for (const name of [/^n2,/, /^n3,/, /^n4,/, /^n3,/])
+      await fireEvent.keyDown(screen.getByRole('button', { name }), { key: 'x' });
+    await fireEvent.click(screen.getByRole('button', { name: 'Cut off n2, n4' }));
+    expect(oncommand.mock.calls).toEqual([
+      [{ ...CUT, from: { nodes: ['n1', 'n3', 'n5'] }, to: { nodes: ['n2', 'n4'] } }],
+    ]);
+    expect(screen.queryByRole('button', { name: /^Cut off/ })).toBeNull();
   });
 
   function wall(simulation: Simulation, names = {}): string {

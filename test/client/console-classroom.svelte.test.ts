@@ -77,8 +77,7 @@ describe('a console in the next act', () => {
     const first = console.clusterConsole;
     first?.select('n2');
     if (first !== null) first.chosen = ['A'];
-    console.classroom.panels.show('judge');
-    console.classroom.checklist.tick('wall');
+    console.classroom.drawer.panel = 'judge';
 
     line.show('a');
     expect(console.clusterConsole).toBe(first);
@@ -87,8 +86,7 @@ describe('a console in the next act', () => {
     expect(second).not.toBe(first);
     expect(second?.system?.id).toBe('dynamo');
     expect(second).toMatchObject({ selected: null, chosen: [], faults: [], operations: [] });
-    expect(second?.classroom.panels.right).toBe('judge');
-    expect(second?.classroom.checklist.isDone('wall')).toBe(true);
+    expect(second?.classroom.drawer.panel).toBe('judge');
 
     const entries = [{ seq: 1, at: 0, command: CUT_AB, ref: null }];
     line.say('entries', { entries });

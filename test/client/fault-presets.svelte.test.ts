@@ -1,6 +1,7 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
 import FaultPanel from '../../client/src/pages/console/faults/FaultPanel.svelte';
+import Inspector from '../../client/src/pages/console/node/Inspector.svelte';
 import { CauseName } from '../../shared/simulate/causes.ts';
 import { DistanceName } from '../../shared/simulate/distances.ts';
 import { ShapeName } from '../../shared/sim/shapes.ts';
@@ -10,10 +11,10 @@ import { LocalConsole } from './local-console.ts';
 
 afterEach(cleanup);
 
-function show(tab: string): Promise<LocalConsole> {
+function show(kind: 'cut' | 'quality' | 'advanced'): LocalConsole {
   const clusterConsole = new LocalConsole();
-  render(FaultPanel, { clusterConsole: clusterConsole.state });
-  return fireEvent.click(screen.getByRole('radio', { name: tab })).then(() => clusterConsole);
+  render(FaultPanel, { clusterConsole: clusterConsole.state, kind });
+  return clusterConsole;
 }
 
 const press = (name: string | RegExp): Promise<boolean> =>
@@ -39,7 +40,7 @@ async function undoEach(clusterConsole: LocalConsole): Promise<void> {
 }
 
 test.each(CauseName.options)('%s is one press, says what it models, and is undone', async (cause) => {
-  const clusterConsole = await show('Causes');
+  const clusterConsole = show('advanced');
   const { name, models } = causeWords.causes[cause];
   expect(screen.getByText(models)).toBeDefined();
   await press(new RegExp(`^${name}: A`));
@@ -49,7 +50,7 @@ test.each(CauseName.options)('%s is one press, says what it models, and is undon
 test.each(ShapeName.options)(
   'the shape %s is one press, says what it models, and is undone',
   async (shape) => {
-    const clusterConsole = await show('Shapes');
+    const clusterConsole = show('advanced');
     const { name, models } = shapeWords[shape];
     expect(screen.getByText(models)).toBeDefined();
     await press(`Cut into ${name}`);
@@ -59,14 +60,14 @@ test.each(ShapeName.options)(
 );
 
 test.each(DistanceName.options)('the distances of %s are one press and are undone', async (name) => {
-  const clusterConsole = await show('Slow or lossy');
+  const clusterConsole = show('quality');
   await press(distanceWords.distances[name].name);
   await vi.waitFor(() => expect(clusterConsole.state.faults).toHaveLength(3));
   await undoEach(clusterConsole);
 });
 
 test('a bridge is the node that is chosen, and may come and go', async () => {
-  const clusterConsole = await show('Shapes');
+  const clusterConsole = show('advanced');
   await fireEvent.change(screen.getByRole('combobox', { name: /^First node/ }), {
     target: { value: 'n3' },
   });
@@ -87,8 +88,9 @@ test('a bridge is the node that is chosen, and may come and go', async () => {
 });
 
 test('a firewall cuts one kind of traffic', async () => {
-  const clusterConsole = await show('Cut');
+  const clusterConsole = show('cut');
   for (const group of [/^A /, /^B /]) await fireEvent.click(screen.getByRole('checkbox', { name: group }));
+  await fireEvent.click(screen.getByText('Advanced'));
   await fireEvent.change(screen.getByRole('combobox', { name: 'Traffic to drop' }), {
     target: { value: 'replicas' },
   });
@@ -100,7 +102,9 @@ test('a firewall cuts one kind of traffic', async () => {
 });
 
 test('a clock drifts, jumps, and is set right again', async () => {
-  const clusterConsole = await show('Nodes');
+  const clusterConsole = show('cut');
+  clusterConsole.state.select('n1');
+  render(Inspector, { clusterConsole: clusterConsole.state });
   const type = (name: RegExp, value: string): Promise<boolean> =>
     fireEvent.input(screen.getByRole('spinbutton', { name }), { target: { value } });
   await type(/^Clock drift/, '2.5');

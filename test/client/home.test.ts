@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import OpenForm from '../../client/src/pages/home/OpenForm.svelte';
+import LiveClass from '../../client/src/pages/home/LiveClass.svelte';
 import { firstSentence } from '../../client/src/features/cluster-setup/families.ts';
 import { partsOf } from '../../client/src/features/cluster-setup/parts.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';
@@ -24,17 +24,29 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
+function openForm(): Promise<boolean> {
+  render(LiveClass);
+  return fireEvent.click(screen.getByRole('button', { name: 'Any system and workload' }));
+}
+
+test('a ready set-up opens with one press, and says so if the server refuses', async () => {
+  render(LiveClass);
+  await fireEvent.click(screen.getByRole('button', { name: 'Merging a conflict' }));
+  expect((await screen.findByRole('alert')).textContent).toContain('knobs.w: 9 is more');
+  expect(asked).toMatchObject({ system: 'vector-clock', workload: 'cart', overflow: 'share' });
+});
+
 const submit = (): Promise<boolean> => fireEvent.submit(screen.getByRole('button', { name: 'Open' }));
 
 test('every system and workload is offered', async () => {
-  render(OpenForm);
+  await openForm();
   await screen.findByRole('radio', { name: /^etcd/ });
   const systems = screen.getAllByRole<HTMLInputElement>('radio', { hidden: true }).map(({ value }) => value);
   expect(systems).toEqual(expect.arrayContaining([...SYSTEMS, ...WORKLOADS].map(({ id }) => id)));
 });
 
 test('the shop can have a store of its own for its stock, with its own settings', async () => {
-  render(OpenForm);
+  await openForm();
   await fireEvent.click(await screen.findByRole('radio', { name: /^Dynamo \(/, hidden: true }));
   expect(screen.queryByRole('combobox', { name: /^Store for/ })).toBeNull();
   await fireEvent.click(screen.getByRole('radio', { name: 'Hybrid shop' }));
@@ -60,7 +72,7 @@ test('the shop begins with two stores, whichever system was chosen', async () =>
     [/^etcd/, 'dynamo', 'etcd'],
     [/^Cassandra/, 'cassandra', 'etcd'],
   ] as const) {
-    render(OpenForm);
+    await openForm();
     await fireEvent.click(await screen.findByRole('radio', { name: system, hidden: true }));
     await fireEvent.click(screen.getByRole('radio', { name: 'Hybrid shop' }));
     await submit();
@@ -73,7 +85,7 @@ test('the shop begins with two stores, whichever system was chosen', async () =>
 });
 
 test('a wrong setting is refused by its name, here and by the server', async () => {
-  render(OpenForm);
+  await openForm();
   const field = await screen.findByRole('spinbutton', { name: 'heartbeatMs', hidden: true });
   await fireEvent.change(field, { target: { value: '-3' } });
   expect(screen.getByRole('alert', { hidden: true }).textContent).toMatch(

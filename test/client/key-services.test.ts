@@ -1,6 +1,6 @@
 import { cleanup, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import SituationStrip from '../../client/src/pages/console/shell/SituationStrip.svelte';
+import SituationStrip from '../../client/src/diagrams/status/SituationStrip.svelte';
 import Wall from '../../client/src/pages/wall/Wall.svelte';
 import { networkViewOf } from '../../client/src/diagrams/status/network-view.ts';
 import { clusterWords } from '../../client/src/diagrams/status/words.ts';

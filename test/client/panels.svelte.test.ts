@@ -5,7 +5,7 @@ import GroupsPanel from '../../client/src/pages/console/groups/GroupsPanel.svelt
 import Inspector from '../../client/src/pages/console/node/Inspector.svelte';
 import Absent from '../../client/src/pages/console/people/Absent.svelte';
 import Roster from '../../client/src/pages/console/people/Roster.svelte';
-import SituationStrip from '../../client/src/pages/console/shell/SituationStrip.svelte';
+import SituationStrip from '../../client/src/diagrams/status/SituationStrip.svelte';
 import { controlsOf } from '../../client/src/pages/console/controls/controls.ts';
 import { CUT_AB } from './console-support.ts';
 import { LocalConsole } from './local-console.ts';
@@ -19,7 +19,7 @@ function button(name: string | RegExp): HTMLElement {
 describe('faults', () => {
   test('two groups are chosen and cut, the cut is listed with its time, and Undo takes it back', async () => {
     const clusterConsole = new LocalConsole();
-    render(FaultPanel, { clusterConsole: clusterConsole.state });
+    render(FaultPanel, { clusterConsole: clusterConsole.state, kind: 'cut' });
     expect(button('Choose two or more groups').hasAttribute('disabled')).toBe(true);
     await fireEvent.click(screen.getByRole('checkbox', { name: /^A / }));
     await fireEvent.click(screen.getByRole('checkbox', { name: /^B / }));
@@ -33,7 +33,7 @@ describe('faults', () => {
 
   test('one way is in the order of choice, and can be turned round', async () => {
     const clusterConsole = new LocalConsole();
-    render(FaultPanel, { clusterConsole: clusterConsole.state });
+    render(FaultPanel, { clusterConsole: clusterConsole.state, kind: 'cut' });
     await fireEvent.click(screen.getByRole('checkbox', { name: /^B / }));
     await fireEvent.click(screen.getByRole('checkbox', { name: /^A / }));
     await fireEvent.click(screen.getByRole('checkbox', { name: 'One way only' }));
@@ -44,8 +44,7 @@ describe('faults', () => {
 
   test('the qualities of a link need a number, and say which', async () => {
     const clusterConsole = new LocalConsole();
-    render(FaultPanel, { clusterConsole: clusterConsole.state });
-    await fireEvent.click(screen.getByRole('radio', { name: 'Slow or lossy' }));
+    render(FaultPanel, { clusterConsole: clusterConsole.state, kind: 'quality' });
     await fireEvent.click(button('Apply to these links'));
     expect(screen.getByRole('alert').textContent).toContain('at least one');
     await fireEvent.input(screen.getByRole('spinbutton', { name: /^Loss/ }), { target: { value: '12.5' } });
@@ -188,10 +187,7 @@ test('the situation is told in words: headline, sentence, every side', () => {
 
 test('a pace pressed twice before the server answered goes two stops', async () => {
   const clusterConsole = new LocalConsole();
-  const controls = controlsOf(
-    () => clusterConsole.state,
-    () => undefined,
-  );
+  const controls = controlsOf(() => clusterConsole.state);
   controls.slower();
   controls.slower();
   await vi.waitFor(() => expect(clusterConsole.run.simulation.class.pacePerMille).toBe(200));

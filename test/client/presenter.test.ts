@@ -290,7 +290,7 @@ describe('a mirrored screen', () => {
 
 describe.each([
   ['the presenter view', 'Menu', null],
-  ['the full console', 'Lesson menu', 'All controls'],
+  ['the dashboard', 'Menu', 'All controls'],
   ['a mirrored screen', 'Menu', 'Present on this screen'],
 ])('in %s', (_name, menu, view) => {
   beforeEach(async () => {
@@ -352,7 +352,8 @@ test('a class in free play can be given a lesson, which opens in the presenter v
   await press('All controls');
   connection.say('slide', { slide: null, notes: null });
   flushSync();
-  await press('Lessons');
+  await press('Menu');
+  await press('Give a lesson', dialog());
   await vi.dynamicImportSettled();
   await vi.advanceTimersByTimeAsync(0);
   await press(/^5 Writing on both sides/, dialog());

@@ -237,7 +237,7 @@ export class BrowserClass {
       viewport: { width: 1440, height: 900 },
       reducedMotion,
     });
-    await page.getByRole('button', { name: 'I have saved it' }).click();
+    await page.getByRole('button', { name: 'More faults' }).waitFor();
     return page;
   }
 

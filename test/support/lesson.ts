@@ -2,6 +2,7 @@ import type { Locator, Page } from 'playwright-core';
 import { onTestFinished } from 'vitest';
 import { nodeOf, type BrowserClass } from './browser.ts';
 import type { SteppedStage } from './browser-stepped.ts';
+import { endClass, healNetwork, openTab } from './dashboard.ts';
 
 const NAMES = ['Ada', 'Grace', 'Barbara', 'Radia', 'Frances'];
 
@@ -51,7 +52,7 @@ export class Lesson {
 
   /** Turns the pace down until people can follow within a timeout of the system, or up until it is over soon. */
   async pace(wanted: '1/5' | '10×'): Promise<void> {
-    const group = this.consolePage.getByRole('group', { name: 'Pace' });
+    const group = (await openTab(this.consolePage, 'Advanced')).getByRole('group', { name: 'Pace' });
     const turn = group.getByRole('button', { name: wanted === '10×' ? 'Faster' : 'Slower' });
     for (;;) {
       const shown = await group.locator('output').innerText();
@@ -69,7 +70,7 @@ export class Lesson {
   }
 
   async isolate(node: string): Promise<void> {
-    await this.consolePage.getByRole('tab', { name: 'Faults' }).click();
+    await openTab(this.consolePage, 'Cut');
     const section = this.consolePage.locator('section', { hasText: 'Isolate one node' }).last();
     await section.getByLabel('Node').selectOption(node);
     await section.getByRole('button', { name: 'Isolate', exact: true }).click();
@@ -77,15 +78,14 @@ export class Lesson {
   }
 
   async heal(): Promise<void> {
-    await this.consolePage.getByRole('button', { name: /^Heal all/ }).click();
-    await this.consolePage.getByRole('tab', { name: 'Faults' }).click();
+    await healNetwork(this.consolePage);
+    await openTab(this.consolePage, 'Cut');
     await this.consolePage.getByText('No faults').first().waitFor();
   }
 
   /** Waits until a fact of the inside of a node reads so, which only the console sees. */
   async inspect(node: string, fact: string, text: string): Promise<void> {
-    await this.consolePage.getByRole('tab', { name: 'Node', exact: true }).click();
-    const panel = this.consolePage.getByRole('tabpanel', { name: /^Node/ });
+    const panel = await openTab(this.consolePage, 'Node');
     await panel.getByLabel('Node', { exact: true }).selectOption(node);
     await panel.locator(`dt:text-is("${fact}") + dd`).getByText(text, { exact: true }).waitFor();
   }
@@ -97,8 +97,7 @@ export class Lesson {
 
   /** The judge's list for the ended class, in a browser of its own that has replayed it as the server did. */
   async judged(): Promise<Locator> {
-    await this.consolePage.getByRole('button', { name: 'End class' }).click();
-    await this.consolePage.getByRole('button', { name: 'End the class' }).click();
+    await endClass(this.consolePage);
     const page = await this.room.page(`/replay/${this.room.room.id}`, {
       viewport: { width: 1440, height: 900 },
     });

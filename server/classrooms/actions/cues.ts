@@ -70,6 +70,8 @@ export class Cues {
         return polls.ask(cue.question, ref);
       case 'slide':
         return lessons.press(cue, ref);
+      case 'what-if':
+        return lessons.whatIf(cue);
       case 'point':
         return legacyLessons.goToPoint(cue.point);
       default:

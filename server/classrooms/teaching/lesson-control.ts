@@ -2,7 +2,7 @@ import { unreachable } from '../../../shared/base/assert.ts';
 import type { NodeId, OperationRequest } from '../../../shared/sim/operation.ts';
 import { cardRef, isLessonRef } from '../../../shared/teaching/cluster-progress.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
-import type { SlideCue } from '../../../shared/wire/slides.ts';
+import type { SlideCue, WhatIfCue } from '../../../shared/wire/slides.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import { newSecret } from '../../secrets.ts';
@@ -89,6 +89,15 @@ export class LessonControl {
         default:
           return unreachable(cue.move);
       }
+    });
+  }
+
+  /** Like a press, it does nothing if it was meant for a slide that is gone. */
+  whatIf({ act, from, steps }: WhatIfCue): Promise<RequestResult<object>> {
+    return this.#inTurn(() => {
+      const driver = this.#driver;
+      if (driver?.act === act && driver.position.shown === from) driver.whatIf = steps;
+      return Promise.resolve(OK);
     });
   }
 

@@ -2,6 +2,7 @@ import type { Table } from '../../../shared/base/table.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
 import type { Entry } from '../../../shared/engine/command.ts';
 import { Trace } from '../../../shared/scene/story/trace.ts';
+import type { ClusterCommand } from '../../../shared/sim/command.ts';
 import { isRight } from '../../../shared/teaching/answers.ts';
 import type { AskedQuestion, ClusterGrade, QuestionRole } from '../../../shared/teaching/asked-question.ts';
 import type { Fact } from '../../../shared/teaching/fact.ts';
@@ -67,6 +68,8 @@ export class LessonDriver {
   readonly plan: LessonPlan;
   readonly act: number;
   readonly debriefs: Debriefs;
+  /** Faults that screens try on their own copy of the cluster. They are not stored, and end with the slide. */
+  whatIf: readonly ClusterCommand[] | null = null;
   readonly #deps: DriverDeps;
   readonly #jobs: Jobs;
   readonly #engine: number;
@@ -324,6 +327,7 @@ export class LessonDriver {
       return next;
     });
     this.#position = position;
+    this.whatIf = null;
     for (const player of this.players) {
       if (player.timeline === position.timelines[player.cluster.id]) player.update();
       else this.add(player.cluster);

@@ -49,7 +49,7 @@ type SceneContent = Extract<SlideContent, { kind: 'scene' }>;
 
 /** What the wall shows of a lesson. */
 export function slideView(sources: SlideSources): Slide | null {
-  const { plan, position } = sources.driver;
+  const { plan, position, whatIf } = sources.driver;
   const slide = plan.slides[position.shown];
   const content = slide === undefined ? null : contentOf(slide, sources);
   if (slide === undefined || content === null) return null;
@@ -61,6 +61,7 @@ export function slideView(sources: SlideSources): Slide | null {
     isReview: position.shown < position.reached,
     hasPoll: sources.hasPoll,
     repeats: sources.driver.repeats,
+    ...(whatIf === null || sources.hasPoll ? {} : { whatIf }),
     content,
   };
 }

@@ -36,8 +36,8 @@ export const clusterWords = {
     `${counted(messages, { one: 'message still queued', other: 'messages still queued' })}: next retry in ${seconds} s.`,
   slowBy: (ms: number): string => `+${ms} ms`,
   lossy: (perMillion: number): string => `${Number((perMillion / 10_000).toFixed(1))} % lost`,
-  pressToCut: 'Click to cut; Shift-click to cut one direction.',
-  pressToHeal: 'Click to heal.',
+  pressToCut: 'Press Enter to cut, or Shift and Enter to cut one direction.',
+  pressToHeal: 'Press Enter to heal.',
 
   headline: {
     quorum: 'QUORUM',
@@ -50,6 +50,13 @@ export const clusterWords = {
     healing: 'HEALING',
     conflicts: 'CONFLICTS',
   } satisfies Record<Headline, string>,
+
+  status: {
+    title: 'Cluster status',
+    nodes: (count: number): string => counted(count, { one: 'node', other: 'nodes' }),
+    leads: (node: string): string => `leader: ${node}`,
+    more: (count: number): string => `and ${counted(count, { one: 'more side', other: 'more sides' })}`,
+  },
 
   keys: 'Keys',
   keyServices: {

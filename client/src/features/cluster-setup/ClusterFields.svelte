@@ -61,13 +61,16 @@
 {/each}
 <div class="numbers">
   <NumberField label={t.nodes} hint={t.nodesHint} min={1} max={300} bind:value={draft.nodes} />
-  {#if system?.membersChange === true}
-    <NumberField label={t.spares} hint={t.sparesHint} min={0} max={300} bind:value={draft.spares} />
-  {/if}
   <NumberField label={t.groups} hint={t.groupsHint} min={1} max={26} bind:value={draft.groups} />
 </div>
 <OverflowChoice bind:value={draft.overflow} />
 <div>
+  {#if system?.membersChange === true}
+    <details>
+      <summary>{t.advanced}</summary>
+      <NumberField label={t.spares} hint={t.sparesHint} min={0} max={300} bind:value={draft.spares} />
+    </details>
+  {/if}
   {#each settings as { place, chosen, keep } (`${place} ${chosen.system}`)}
     {@const owner = draft.find(chosen)}
     {#if owner !== null}
@@ -77,6 +80,10 @@
 </div>
 
 <style>
+  summary {
+    padding: var(--space-2) 0;
+    font-weight: 600;
+  }
   .numbers {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(12rem, 1fr));

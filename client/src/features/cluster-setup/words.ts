@@ -1,8 +1,15 @@
+import type { ReadySetup } from '../../../../shared/classroom/ready-setups.ts';
 import type { Family } from '../../../../shared/systems/system.ts';
 import type { Overflow } from '../../../../shared/wire/classroom.ts';
 
 /** The text of the cluster setup form. */
 export const setupWords = {
+  ready: {
+    'quorum-loss': { title: 'Losing the quorum', text: 'The minority side can no longer write.' },
+    'split-brain': { title: 'Split brain', text: 'Both sides keep writing, and one side’s writes are lost.' },
+    merge: { title: 'Merging a conflict', text: 'Two shopping carts meet, and the class merges them.' },
+  } satisfies Record<ReadySetup['id'], { title: string; text: string }>,
+  advanced: 'Advanced',
   system: 'System',
   families: {
     majority: 'Majority quorum',
@@ -23,7 +30,7 @@ export const setupWords = {
   systemWithLabel: (title: string, label: string) => `${title} · ${label}`,
   nodes: 'Nodes',
   spares: 'Spare nodes',
-  sparesHint: 'Spares start outside the cluster. You can add them under Faults, Members.',
+  sparesHint: 'Spares start outside the cluster. You can add them under More faults, Advanced.',
   nodesHint: 'One per student; bots play the rest. Five are enough for a demonstration.',
   groups: 'Groups',
   groupsHint: 'Network partitions separate groups. With two groups, B is the larger.',

@@ -5,13 +5,11 @@ import type { BotLoad } from '../../../../shared/wire/watch.ts';
 import type { Headline } from '../../../../shared/analysis/situation.ts';
 import type { Announcement } from './state/announcer.ts';
 import { clusterWords } from '../../diagrams/status/words.ts';
-import { counted } from '../../text/format.ts';
 import { common } from '../../text/common.ts';
 import { faultText, sideName } from '../../text/faults.ts';
 
 /** Text for the console, except for its panels. */
 export const consoleWords = {
-  title: 'Console',
   pageTitle: (code: string): string => `${code} · Console · Quorum Call`,
   opening: 'Opening the classroom…',
   unreachable: 'Can’t reach the server. Retrying…',
@@ -66,30 +64,6 @@ export const consoleWords = {
     flooding: 'The server disconnected this console because it sent too many requests.',
     other: 'The server closed this console.',
     reopen: 'Use it here',
-  },
-  header: {
-    server: (name: string): string => `on ${name}`,
-    serverText: 'The server that hosts this class. If it fails, another server takes over.',
-    room: 'Room',
-    join: 'Join at',
-    wall: 'Open the wall',
-    nextAct: 'Next act',
-    ask: 'Ask',
-    lessons: 'Lessons',
-    people: 'Students',
-    screens: 'Other screens',
-    inClusters: (students: number, clusters: number): string =>
-      `${counted(students, { one: 'student', other: 'students' })} in ${clusters} clusters`,
-    inClustersText: 'students in all clusters',
-    peopleText: 'connected students, out of all seats',
-    recording: 'Recording',
-    ended: 'Ended',
-    clock: 'Virtual time',
-    links: 'Links and keys',
-    replay: 'Replay',
-    end: 'End class',
-
-    usually: (label: string): string => `usually called ${label}`,
   },
   joinCard: {
     title: 'Join',
@@ -153,27 +127,12 @@ export const consoleWords = {
     show: 'Show the podium',
     hide: 'Hide the podium',
   },
-  quickControls: {
-    title: 'Controls',
-    hold: 'Pause time',
-    goOn: 'Resume time',
-    step: 'Step',
-    stepText: 'Runs the next event while time is paused.',
-    stepOne: 'Runs the next event in the cluster you are viewing, while time is paused.',
-    pace: 'Pace',
-    slower: 'Slower',
-    faster: 'Faster',
-    paceText: (pace: string): string => `${pace} of real time`,
-    cut: 'Cut',
-    heal: 'Heal all',
-    join: 'Join',
-    names: 'Names',
-    namesText: 'Names on the wall',
-    lock: 'Lock',
-    undo: 'Undo',
-    undoNamed: (what: string): string => `Undo last: ${what}`,
-    nothingToUndo: 'There is nothing to undo.',
-    help: 'Keyboard shortcuts',
+  undo: {
+    button: 'Undo',
+    named: (what: string): string => `Undo last: ${what}`,
+    nothing: 'There is nothing to undo.',
+    heal: 'Healed the network',
+    move: (node: string, group: string): string => `Moved ${node} to ${group}`,
   },
   cutting: {
     title: 'Cut',
@@ -196,34 +155,8 @@ export const consoleWords = {
     join: 'Show the QR code for joining',
     names: 'Names on the wall',
     lock: 'Lock or unlock the classroom',
-    undo: 'Undo the last fault or heal',
+    undo: 'Undo the last fault, heal or move',
     help: 'Show this list',
-  },
-  checklist: {
-    title: 'First lesson',
-    hide: 'Hide',
-    show: 'Checklist',
-    steps: {
-      wall: ['Open the wall', 'Press “Open the wall” and drag the new window to the projector.'],
-      students: ['Students join', 'They scan the QR code on the wall. Bots play the remaining nodes.'],
-      groups: ['Create groups', 'Drag nodes between groups, or use “Quick arrange” under Groups.'],
-      cut: ['Cut', 'Press C and choose the groups to separate. Ask first: which side can still write?'],
-      heal: ['Heal', 'Press H. Watch how the two sides reconcile their data.'],
-      act: ['Next act', 'Press “Next act” and choose another system. Everybody stays in the class.'],
-      replay: ['Replay', 'Open “Replay” at the top and go back to the start of the partition.'],
-    },
-    done: 'done',
-    allDone: 'You have completed every step.',
-  },
-  tabs: {
-    label: 'Panels',
-    left: 'People and groups',
-    right: 'Faults and nodes',
-    people: 'People',
-    groups: 'Groups',
-    faults: 'Faults',
-    node: (id: string | null): string => (id === null ? 'Node' : `Node ${id}`),
-    operations: 'Operations',
   },
   problem: (why: string): string =>
     `The server can’t write the recording, so it is rejecting all commands: ${why}`,
@@ -283,11 +216,3 @@ export function announcementText(announcement: Announcement): string {
       return unreachable(announcement);
   }
 }
-
-/** Text for the cluster status strip above the tabs. */
-export const situationWords = {
-  title: 'Cluster status',
-  nodes: (count: number): string => counted(count, { one: 'node', other: 'nodes' }),
-  leads: (node: string): string => `leader: ${node}`,
-  more: (count: number): string => `and ${counted(count, { one: 'more side', other: 'more sides' })}`,
-} as const;

@@ -3,7 +3,6 @@
   import { soloLink, type LessonSource } from '../../features/lesson-picker/links.ts';
   import { openClass } from '../../features/lesson-picker/open-class.ts';
   import { isStaticSite } from '../../ui/site.ts';
-  import OpenForm from './OpenForm.svelte';
   import { home as t } from './words.ts';
 
   function playAlone(lesson: LessonSource): Promise<void> {
@@ -17,12 +16,6 @@
     <h2 id="lessons" tabindex="-1">{isStaticSite ? t.lessonsAlone : t.lessons}</h2>
     <p>{t.lessonsText}</p>
   </header>
-  {#if !isStaticSite}
-    <details>
-      <summary>{t.free}</summary>
-      <OpenForm />
-    </details>
-  {/if}
   <LessonPicker hasLinks canTeach={!isStaticSite} start={isStaticSite ? playAlone : openClass} />
 </section>
 
@@ -40,13 +33,5 @@
   header p {
     margin-top: var(--space-1);
     color: var(--ink-soft);
-  }
-  summary {
-    padding: var(--space-2) 0;
-    font-weight: 650;
-  }
-  details[open] {
-    max-width: 46rem;
-    margin-bottom: var(--space-5);
   }
 </style>

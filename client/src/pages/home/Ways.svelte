@@ -1,15 +1,17 @@
 <script lang="ts">
   import FlaskConical from '@lucide/svelte/icons/flask-conical';
   import Presentation from '@lucide/svelte/icons/presentation';
+  import Scissors from '@lucide/svelte/icons/scissors';
   import Smartphone from '@lucide/svelte/icons/smartphone';
   import { freePlayLink, soloLink } from '../../features/lesson-picker/links.ts';
   import { isStaticSite } from '../../ui/site.ts';
   import Button from '../../ui/Button.svelte';
   import { pathOf } from '../../ui/router.ts';
   import CodeForm from './CodeForm.svelte';
+  import LiveClass from './LiveClass.svelte';
   import { home as t } from './words.ts';
 
-  /** The three ways on: join a class, teach a lesson, try it alone. */
+  /** The ways on: join a class, teach a lesson, run a live class, try it alone. */
   const FLAGSHIP = '31-box-office';
 
   function showLessons(): void {
@@ -34,6 +36,10 @@
         >
       </div>
     </section>
+    <section class="card">
+      <h2><Scissors aria-hidden="true" /> {t.live}</h2>
+      <LiveClass />
+    </section>
   {/if}
   <section class="card">
     <h2><FlaskConical aria-hidden="true" /> {t.alone}</h2>
@@ -54,7 +60,7 @@
 <style>
   .ways {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 17rem), 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 14rem), 1fr));
     gap: var(--space-4);
   }
   section {
@@ -85,5 +91,10 @@
   .buttons > :global(.button) {
     flex-grow: 1;
     padding: 0 var(--space-3);
+  }
+  @media (min-width: 36rem) and (max-width: 63.9rem) {
+    .ways {
+      grid-template-columns: repeat(2, minmax(0, 1fr));
+    }
   }
 </style>

@@ -4,7 +4,8 @@ import { counted } from '../../text/format.ts';
 export const soloWords = {
   starting: 'Starting the class in this tab…',
   freePlay: 'Free play',
-  freePlayHint: 'Press Cut, write a different colour on each phone, and then press Heal all.',
+  freePlayHint:
+    'Press Cut the network, write a different colour on each phone, and then press Heal the network.',
   about: (minutes: number): string => `About ${counted(minutes, { one: 'minute', other: 'minutes' })}`,
   screens: 'Screens',
   wall: 'Wall',

@@ -9,6 +9,7 @@
   import { typedAddress } from '../../features/slides/join-details.ts';
   import PollView from '../../features/slides/PollView.svelte';
   import SlideView from '../../features/slides/SlideView.svelte';
+  import WhatIfSlide from '../../features/what-if/WhatIfSlide.svelte';
   import Button from '../../ui/Button.svelte';
   import { pathOf } from '../../ui/router.ts';
   import { isSolo } from '../../ui/site.ts';
@@ -135,6 +136,11 @@
         </main>
       {/if}
     {/await}
+  {:else if wall?.view === 'slide' && slide?.whatIf !== undefined}
+    <main>
+      <h1 class="unseen">{slide.lesson.title}</h1>
+      <WhatIfSlide live={wall.live} steps={slide.whatIf} title={slide.lesson.title} {join} />
+    </main>
   {:else if wall?.view === 'slide' && slide !== null}
     <!-- The storyboard script waits for these attributes. -->
     <main data-slide={slide.index} data-playing={'isPlaying' in slide.content && slide.content.isPlaying}>

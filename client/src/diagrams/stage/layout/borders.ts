@@ -19,6 +19,8 @@ const EPSILON = 0.01;
 /** Where a link between two sides is drawn: the line that every straight way from one to the other crosses. */
 export type Border = {
   readonly link: SceneLink;
+  /** The nodes of the link's two sides. */
+  readonly sides: readonly [from: readonly NodeId[], to: readonly NodeId[]];
   readonly segments: readonly Segment[];
   /** For sides that do not touch: a line between them, which the segment crosses. */
   readonly bridge: Segment | null;
@@ -53,6 +55,7 @@ export function bordersOf({ sides, links }: Network, positions: Positions): Bord
     }
   const borders = labelled.map((link) => ({
     link,
+    sides: [sides[link.from] ?? [], sides[link.to] ?? []] as const,
     segments: joined(edges.get(`${link.from} ${link.to}`) ?? []),
     bridge: null,
   }));
@@ -72,7 +75,7 @@ export function bordersOf({ sides, links }: Network, positions: Positions): Bord
       .flatMap(({ segments }) => segments);
     if (crossing(bridge, alike) !== null) return [];
     const [middle, { right }] = [between(...bridge, 0.5), heading(...bridge)];
-    return [{ link, segments: [[moved(middle, right, -1.2), moved(middle, right, 1.2)]], bridge }];
+    return [{ ...border, segments: [[moved(middle, right, -1.2), moved(middle, right, 1.2)]], bridge }];
   });
 }
 

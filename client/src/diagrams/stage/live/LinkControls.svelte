@@ -8,11 +8,11 @@
   import type { Layout } from '../layout/arrange.ts';
   import { distance, heading, moved, reach, type Point } from '../layout/geometry.ts';
 
-  /** A button between each two groups of a stage, which cuts or heals their links. */
+  /** For the keyboard: a button between each two groups, which cuts or heals their links. It shows while focused. */
   type Props = {
     readonly layout: Layout;
     readonly networkView: NetworkView;
-    /** With Shift it is one way, away from the side on which it was pressed. `state`: before the press. */
+    /** With Shift it is one way. `state`: before the press. */
     readonly onlink: (from: string, to: string, oneWay: boolean, state: BundleView['state']) => void;
   };
   const { layout, networkView, onlink }: Props = $props();
@@ -33,19 +33,9 @@
       // The diagonals of four groups meet in one point.
       while (taken.some((other) => distance(other, point) < SIZE)) point = moved(point, ahead, -SIZE / 2);
       taken.push(point);
-      return [{ bundle, a, b, point, ahead }];
+      return [{ bundle, a, b, point }];
     });
   });
-
-  function press(
-    event: MouseEvent & { currentTarget: HTMLElement },
-    { bundle, a, b, ahead }: (typeof links)[number],
-  ): void {
-    const { left, top, width, height } = event.currentTarget.getBoundingClientRect();
-    const along = (event.clientX - left - width / 2) * ahead.x + (event.clientY - top - height / 2) * ahead.y;
-    if (event.shiftKey && along > 1) onlink(b, a, true, bundle.state);
-    else onlink(a, b, event.shiftKey, bundle.state);
-  }
 
   function onkeydown(event: KeyboardEvent, { bundle, a, b }: (typeof links)[number]): void {
     if (event.key !== 'Enter' && event.key !== ' ') return;
@@ -65,7 +55,7 @@
     title={label}
     style="translate: calc({link.point.x}em - 50%) calc({link.point
       .y}em - 50%); width: {SIZE}em; height: {SIZE}em"
-    onclick={(event) => press(event, link)}
+    onclick={() => onlink(link.a, link.b, false, link.bundle.state)}
     onkeydown={(event) => onkeydown(event, link)}
   >
     {#if isUp}<Scissors size="1.2em" />{:else}<Cable size="1.2em" />{/if}
@@ -86,6 +76,9 @@
     background: var(--surface);
     color: var(--ink);
     font: inherit;
-    cursor: pointer;
+    pointer-events: none;
+  }
+  button:not(:focus-visible) {
+    opacity: 0;
   }
 </style>

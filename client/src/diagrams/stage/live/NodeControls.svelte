@@ -17,8 +17,10 @@
     readonly onselect: (node: NodeId | null) => void;
     /** A node was dragged, or moved with Shift and an arrow key. */
     readonly onmove?: (node: NodeId, group: string) => void;
+    /** X was pressed on a node. */
+    readonly onmark?: (node: NodeId) => void;
   };
-  const { layout, networkView, names = {}, selected, onselect, onmove }: Props = $props();
+  const { layout, networkView, names = {}, selected, onselect, onmove, onmark }: Props = $props();
 
   let frame = $state<HTMLElement>();
   /** The node that Tab comes to. */
@@ -52,6 +54,7 @@
   function onkeydown(event: KeyboardEvent, node: NodeId): void {
     const direction = directionOfKey(event.key);
     if (event.key === 'Enter' || event.key === ' ') choose(node);
+    else if (event.key.toLowerCase() === 'x' && onmark !== undefined) onmark(node);
     else if (event.key === 'Escape' && (drag.now !== null || selected !== null)) {
       drag.cancel();
       onselect(null);

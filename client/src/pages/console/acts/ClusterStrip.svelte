@@ -91,9 +91,7 @@
     flex: 1 1 24rem;
     grid-template-columns: repeat(auto-fill, minmax(11rem, 1fr));
     gap: var(--space-1);
-    max-height: 8.75rem;
     padding: 2px;
-    overflow-y: auto;
   }
   .many {
     grid-template-columns: repeat(auto-fill, minmax(8.25rem, 1fr));

@@ -1,8 +1,8 @@
 <script lang="ts">
   import ClusterForm from '../../../features/cluster-setup/ClusterForm.svelte';
   import type { SetupDraft } from '../../../features/cluster-setup/draft.svelte.ts';
+  import ReadySetups from '../../../features/cluster-setup/ReadySetups.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
-  import { toasts } from '../../../ui/toast-list.svelte.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { seatingPreviewOf, startOf } from './next-act.ts';
   import { actWords as words } from './words.ts';
@@ -13,12 +13,10 @@
   const { classroom } = $derived(clusterConsole);
   const { cues, summary } = $derived(classroom);
 
-  async function startAct({ forms, overflow }: SetupDraft): Promise<string | null> {
+  async function start(send: () => Promise<boolean>): Promise<string | null> {
     if (!(await classroom.lessonControls.confirmDiscard('free-play'))) return null;
-    const act = (summary?.act ?? 0) + 1;
-    if (!(await cues.act(forms, overflow))) return cues.refusal('act');
+    if (!(await send())) return cues.refusal('act');
     classroom.overlay = null;
-    toasts.show(words.started(act));
     return null;
   }
 </script>
@@ -26,15 +24,17 @@
 <Dialog
   wide
   title={words.next}
-  bind:open={() => classroom.overlay === 'act', (open: boolean) => (classroom.overlay = open ? 'act' : null)}
+  bind:open={() => classroom.overlay === 'act', (open: boolean) => classroom.setOverlay('act', open)}
 >
   <p>{words.text}</p>
   {#if summary !== null && clusterConsole.live.simulation !== null}
+    <ReadySetups onstart={(setup) => start(() => classroom.startSetup(setup))} />
+    <h3>{words.custom}</h3>
     <ClusterForm
       pairs
       start={startOf(summary, clusterConsole.live.simulation)}
       submit={[words.start, words.starting]}
-      onsubmit={startAct}
+      onsubmit={({ forms, overflow }) => start(() => cues.act(forms, overflow))}
     >
       {#snippet seatingPreview({ forms, overflow }: SetupDraft)}
         <p role="status">{words.seatingPreview(seatingPreviewOf(forms, overflow, summary))}</p>

@@ -8,13 +8,13 @@ const NODES = { one: 'node', other: 'nodes' };
 
 /** Text for acts, clusters and overflow. */
 export const actWords = {
-  next: 'Next act',
-  start: 'Start the next act',
+  next: 'Change system',
+  start: 'Start this system',
+  custom: 'Or choose any system and workload',
   starting: 'Starting…',
-  text: 'This ends the current act and saves its recording. The room code stays the same, so nobody has to rejoin.',
+  text: 'The class moves to a new cluster; nobody has to rejoin. This run’s recording is kept.',
   /** The tab with the results of finished acts. */
   results: 'Acts so far',
-  started: (act: number): string => `Act ${act} has started.`,
 
   seatingPreview: ({ people, waiting, clusters, keeps, nodes }: SeatingPreview): string => {
     const sentences = [
@@ -40,7 +40,7 @@ export const actWords = {
       `${counted(people, PEOPLE)} share ${counted(nodes, NODES)}.`,
     share: 'Let them share nodes',
     grow: 'Add more clusters',
-    more: 'Next act with more nodes',
+    more: 'Restart with more nodes',
   },
 
   clusters: {

@@ -13,18 +13,10 @@ export function faster(pace: number): number | undefined {
   return PACES.find((stop) => stop > pace);
 }
 
-export function canSlow(pace: number): boolean {
-  return slower(pace) !== undefined;
-}
+/** The key under which the dashboard shows why a button, shortcut or gesture failed. */
+export const CONTROL = 'dashboard';
 
-export function canSpeed(pace: number): boolean {
-  return faster(pace) !== undefined;
-}
-
-/** Errors are shown beside the quick controls. */
-const CONTROL = 'essentials';
-
-/** The actions of the quick controls. A button and its shortcut share one function, so they cannot differ. */
+/** The dashboard's actions. A button and its shortcut share one function, so they cannot differ. */
 export type Controls = {
   readonly [
     name in
@@ -32,8 +24,9 @@ export type Controls = {
   ]: () => void;
 };
 
-/** `getConsole` returns the cluster in view. `chooseGroups` moves to the group selector, wherever the layout has it. */
-export function controlsOf(getConsole: () => ClusterConsole, chooseGroups: () => void): Controls {
+/** `getConsole` returns the cluster in view. */
+export function controlsOf(getConsole: () => ClusterConsole): Controls {
+  const chooseGroups = (): void => void (getConsole().classroom.drawer.panel = 'cut');
   const send = (...commands: readonly InstructorCommand[]): void =>
     void getConsole().commands.send(CONTROL, ...commands);
   /** The unacknowledged pace, so that a quick second press continues from it. */
@@ -67,22 +60,12 @@ export function controlsOf(getConsole: () => ClusterConsole, chooseGroups: () =>
       else if (pairState(world, a, b) === 'cut') chooseGroups();
       else send(...cutPairs([[a.name, b.name]], false));
     },
-    heal: () => void healAll(getConsole()),
-    undo: () => void undoLast(getConsole()),
+    heal: () => void getConsole().perform(CONTROL, { kind: 'heal', between: null }),
+    undo: () => void getConsole().undo(CONTROL),
     join: () => toggle('join'),
     names: () =>
       void getConsole().commands.people(CONTROL, { kind: 'names', shown: !getConsole().live.namesShown }),
     lock: () => send({ kind: 'lock', locked: !(getConsole().class?.locked ?? false) }),
     help: () => toggle('keys'),
   };
-}
-
-async function healAll({ commands, faults, healed, live }: ClusterConsole): Promise<void> {
-  const seq = live.simulation?.seq ?? 0;
-  if (await commands.send(CONTROL, { kind: 'heal', between: null })) healed.note(faults, seq);
-}
-
-async function undoLast({ undoing, commands, healed }: ClusterConsole): Promise<void> {
-  if (undoing === null) return;
-  if ((await commands.send(CONTROL, ...undoing.commands)) && undoing.isHealing) healed.forget();
 }

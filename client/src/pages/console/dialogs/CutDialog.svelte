@@ -25,7 +25,7 @@
   title={words.title}
   bind:open={
     () => clusterConsole.classroom.overlay === 'cut',
-    (open: boolean) => (clusterConsole.classroom.overlay = open ? 'cut' : null)
+    (open: boolean) => clusterConsole.classroom.setOverlay('cut', open)
   }
 >
   <p>{words.text}</p>

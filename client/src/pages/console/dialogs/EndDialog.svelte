@@ -19,7 +19,7 @@
   title={words.title}
   bind:open={
     () => clusterConsole.classroom.overlay === 'end',
-    (open: boolean) => (clusterConsole.classroom.overlay = open ? 'end' : null)
+    (open: boolean) => clusterConsole.classroom.setOverlay('end', open)
   }
 >
   <p>{words.text}</p>

@@ -2,6 +2,8 @@
   import { consoleWords } from '../words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import type { Shortcuts } from '../controls/shortcuts.svelte.ts';
+  import { gestureWords } from '../../../diagrams/stage/live/words.ts';
+  import { clusterWords } from '../../../diagrams/status/words.ts';
   import Dialog from '../../../ui/Dialog.svelte';
 
   /** Lists the single-key shortcuts, with a switch to turn them off. */
@@ -15,7 +17,7 @@
   title={words.title}
   bind:open={
     () => clusterConsole.classroom.overlay === 'keys',
-    (open: boolean) => (clusterConsole.classroom.overlay = open ? 'keys' : null)
+    (open: boolean) => clusterConsole.classroom.setOverlay('keys', open)
   }
 >
   <dl>
@@ -24,6 +26,7 @@
       <dd>{text}</dd>
     {/each}
   </dl>
+  <p>{clusterWords.moveHint} {gestureWords.keyboard}</p>
   <label>
     <input
       type="checkbox"

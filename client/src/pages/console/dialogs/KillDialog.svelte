@@ -19,7 +19,7 @@
   title={words.open}
   bind:open={
     () => clusterConsole.classroom.overlay === 'kill',
-    (open: boolean) => (clusterConsole.classroom.overlay = open ? 'kill' : null)
+    (open: boolean) => clusterConsole.classroom.setOverlay('kill', open)
   }
 >
   <p>{words.ask}</p>

@@ -35,7 +35,7 @@
   title={words.title}
   bind:open={
     () => clusterConsole.classroom.overlay === 'links',
-    (open: boolean) => (clusterConsole.classroom.overlay = open ? 'links' : null)
+    (open: boolean) => clusterConsole.classroom.setOverlay('links', open)
   }
 >
   <section>

@@ -12,10 +12,7 @@
   import Refused from '../shell/Refused.svelte';
 
   /** Partitions groups from each other, one from all the others, or in one direction only. */
-  let {
-    clusterConsole,
-    first = $bindable(),
-  }: { readonly clusterConsole: ClusterConsole; first?: HTMLInputElement | undefined } = $props();
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const words = faultWords.cut;
   type Mode = 'between' | 'split';
@@ -83,7 +80,6 @@
       {groups}
       {chosen}
       onchange={(names: readonly string[]) => (clusterConsole.chosen = names)}
-      bind:first
     />
     {#if groups.length > 2}
       <Segmented
@@ -98,15 +94,18 @@
       />
     {/if}
     <label class="check"><input type="checkbox" bind:checked={oneWay} />{words.oneWay}</label>
-    <label class="traffic">
-      {words.traffic}
-      <select value={traffic} onchange={(event) => setTraffic(event.currentTarget.value)}>
-        {#each TRAFFIC as each (each)}
-          <option value={each}>{words.traffics[each]}</option>
-        {/each}
-      </select>
-    </label>
-    <FlapField {flap} onchange={(changed: Flap | undefined) => (flap = changed)} />
+    <details>
+      <summary>{words.advanced}</summary>
+      <label class="traffic">
+        {words.traffic}
+        <select value={traffic} onchange={(event) => setTraffic(event.currentTarget.value)}>
+          {#each TRAFFIC as each (each)}
+            <option value={each}>{words.traffics[each]}</option>
+          {/each}
+        </select>
+      </label>
+      <FlapField {flap} onchange={(changed: Flap | undefined) => (flap = changed)} />
+    </details>
     {#if oneWay && chosen.length === 2}
       <p class="direction">
         {words.direction} <strong>{what}</strong>
@@ -133,6 +132,11 @@
 </div>
 
 <style>
+  summary {
+    padding-block: var(--space-2);
+    font-size: var(--text-s);
+    font-weight: 600;
+  }
   .form {
     display: grid;
     gap: var(--space-3);

@@ -6,12 +6,10 @@
   import { faultWords } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
-  import Segmented from '../../../ui/Segmented.svelte';
   import CauseForm from './CauseForm.svelte';
   import CutForm from './CutForm.svelte';
   import DistanceForm from './DistanceForm.svelte';
   import MembersForm from './MembersForm.svelte';
-  import NodeActions from '../node/NodeActions.svelte';
   import NodePicker from '../controls/NodePicker.svelte';
   import QualityForm from './QualityForm.svelte';
   import Refused from '../shell/Refused.svelte';
@@ -19,15 +17,10 @@
   import ActiveFaultList from './ActiveFaultList.svelte';
 
   /** The active faults, and the forms for injecting new ones. */
-  type Props = {
-    readonly clusterConsole: ClusterConsole;
-    /** The first group checkbox, so that a shortcut can focus it. */
-    first?: HTMLInputElement | undefined;
-  };
-  let { clusterConsole, first = $bindable() }: Props = $props();
+  type Props = { readonly clusterConsole: ClusterConsole; readonly kind: 'cut' | 'quality' | 'advanced' };
+  let { clusterConsole, kind }: Props = $props();
 
   const words = faultWords;
-  let kind: 'cut' | 'shape' | 'cause' | 'quality' | 'node' | 'members' = $state('cut');
   const hasMembers = $derived(clusterConsole.system !== null && hasMembership(clusterConsole.system));
   let lone: string | null = $state(null);
   const node = $derived(lone ?? clusterConsole.selected ?? clusterConsole.nodes[0] ?? null);
@@ -40,22 +33,8 @@
 <div class="faults">
   <ActiveFaultList {clusterConsole} />
   <hr />
-  <Segmented
-    label={words.kinds}
-    hideLabel
-    compact
-    options={[
-      { value: 'cut', label: words.kind.cut },
-      { value: 'shape', label: words.kind.shape },
-      { value: 'cause', label: words.kind.cause },
-      { value: 'quality', label: words.kind.quality },
-      { value: 'node', label: words.kind.node },
-      ...(hasMembers ? [{ value: 'members' as const, label: words.kind.members }] : []),
-    ]}
-    bind:value={kind}
-  />
   {#if kind === 'cut'}
-    <CutForm {clusterConsole} bind:first />
+    <CutForm {clusterConsole} />
     <hr />
     <section>
       <h3>{words.isolate.title}</h3>
@@ -83,25 +62,27 @@
       <Refused commands={clusterConsole.commands} control="isolate" />
       <p class="models">{nodeFaultWords.models.isolate}</p>
     </section>
-  {:else if kind === 'shape'}
-    <ShapeForm {clusterConsole} />
-  {:else if kind === 'cause'}
-    <CauseForm {clusterConsole} />
   {:else if kind === 'quality'}
     <QualityForm {clusterConsole} />
     <hr />
     <DistanceForm {clusterConsole} />
-  {:else if kind === 'members'}
-    <MembersForm {clusterConsole} />
   {:else}
-    <NodePicker
-      label={words.isolate.node}
-      nodes={clusterConsole.nodes}
-      names={clusterConsole.names}
-      value={node}
-      onchange={(name: string) => (lone = name)}
-    />
-    {#if node !== null}<NodeActions {clusterConsole} {node} />{/if}
+    <section aria-labelledby="shapes-title">
+      <h3 id="shapes-title">{words.kind.shape}</h3>
+      <ShapeForm {clusterConsole} />
+    </section>
+    <hr />
+    <section aria-labelledby="causes-title">
+      <h3 id="causes-title">{words.kind.cause}</h3>
+      <CauseForm {clusterConsole} />
+    </section>
+    {#if hasMembers}
+      <hr />
+      <section aria-labelledby="members-title">
+        <h3 id="members-title">{words.kind.members}</h3>
+        <MembersForm {clusterConsole} />
+      </section>
+    {/if}
   {/if}
 </div>
 

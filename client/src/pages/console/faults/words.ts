@@ -11,13 +11,10 @@ export const faultWords = {
   undo: 'Undo',
   undoNamed: (fault: string): string => `Undo: ${fault}`,
   undoEvery: 'Undo all faults',
-  kinds: 'Fault type',
+  kinds: 'What to cut',
   kind: {
-    cut: 'Cut',
     shape: 'Shapes',
     cause: 'Causes',
-    quality: 'Slow or lossy',
-    node: 'Nodes',
     members: 'Members',
   },
   cut: {
@@ -32,6 +29,7 @@ export const faultWords = {
     oneWay: 'One way only',
     oneWayModels:
       'Messages are dropped in one direction only, as when a firewall blocks incoming traffic but allows outgoing traffic.',
+    advanced: 'Advanced',
     traffic: 'Traffic to drop',
     traffics: {
       all: 'everything',

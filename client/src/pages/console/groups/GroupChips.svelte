@@ -11,15 +11,8 @@
     /** In selection order. */
     readonly chosen: readonly string[];
     readonly onchange: (chosen: readonly string[]) => void;
-    /** The first checkbox, so that a shortcut can focus it. */
-    first?: HTMLInputElement | undefined;
   };
-  let { legend, groups, chosen, onchange, first = $bindable() }: Props = $props();
-  const boxes: HTMLInputElement[] = $state([]);
-
-  $effect(() => {
-    first = boxes[0];
-  });
+  let { legend, groups, chosen, onchange }: Props = $props();
 
   function toggle(name: string): void {
     onchange(chosen.includes(name) ? chosen.filter((other) => other !== name) : [...chosen, name]);
@@ -29,14 +22,9 @@
 <fieldset>
   <legend>{legend}</legend>
   <div class="chips">
-    {#each groups as group, index (group.name)}
+    {#each groups as group (group.name)}
       <label data-group={groupStyle(group.name).hue}>
-        <input
-          bind:this={boxes[index]}
-          type="checkbox"
-          checked={chosen.includes(group.name)}
-          onchange={() => toggle(group.name)}
-        />
+        <input type="checkbox" checked={chosen.includes(group.name)} onchange={() => toggle(group.name)} />
         <GroupShape group={group.name} size={22} />
         <span>{group.name}</span>
         <span class="count tabular">{groupWords.count(group.nodes.length)}</span>

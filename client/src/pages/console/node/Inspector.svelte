@@ -39,6 +39,11 @@
       <span class="note">{row?.name ?? rosterWords.bot}</span>
     </p>
     {#key found.node}
+      <section aria-labelledby="node-faults-title">
+        <h3 id="node-faults-title">{nodeWords.faults}</h3>
+        <NodeActions {clusterConsole} node={found.node} />
+        <MoveTo {clusterConsole} node={found.node} />
+      </section>
       <section aria-labelledby="operate-title">
         <h3 id="operate-title">{nodeWords.operate}</h3>
         <OperateForm {clusterConsole} node={found.node} />
@@ -47,11 +52,6 @@
         {/if}
       </section>
       <NodeState {found} others={clusterConsole.nodes.length - 1} agrees={row?.agrees ?? null} />
-      <section aria-labelledby="node-faults-title">
-        <h3 id="node-faults-title">{nodeWords.faults}</h3>
-        <NodeActions {clusterConsole} node={found.node} />
-        <MoveTo {clusterConsole} node={found.node} />
-      </section>
     {/key}
   {/if}
 </div>

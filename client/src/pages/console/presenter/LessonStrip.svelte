@@ -6,7 +6,7 @@
   import { waitingLines } from './waiting.ts';
   import { presenterWords as t } from './words.ts';
 
-  /** The lesson in the full console, in as little height as possible. */
+  /** The lesson on the dashboard, in as little height as possible. */
   let { classroom, slide, notes }: LessonProps = $props();
 
   const status = $derived.by(() => {
@@ -23,11 +23,7 @@
   <Button size="s" onclick={() => (classroom.view = 'presenter')}>{t.presenter}</Button>
   <p title={status}><b>{t.sections[slide.section]}:</b> <bdi>{status}</bdi></p>
   <div>
-    <StepButtons {classroom} {slide} {notes} variant="compact">
-      <Button size="s" aria-haspopup="dialog" onclick={() => (classroom.overlay = 'menu')}>
-        {t.menu.lessonMenu}
-      </Button>
-    </StepButtons>
+    <StepButtons {classroom} {slide} {notes} variant="compact" />
   </div>
 </section>
 

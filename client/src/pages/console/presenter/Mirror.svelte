@@ -1,9 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { removeKeyFromAddress } from '../../../net/instructor-key.ts';
   import Button from '../../../ui/Button.svelte';
   import { toggleFullScreen } from '../../../ui/full-screen.ts';
-  import { theme } from '../../../ui/theme.svelte.ts';
+  import { prepareForMirror } from '../shell/mirrored-screen.ts';
   import StepButtons from './StepButtons.svelte';
   import WallView from './WallView.svelte';
   import type { LessonProps } from './props.ts';
@@ -12,13 +11,7 @@
   /** For a laptop that the projector mirrors: only the slide, and nothing that the class must not see. */
   let { classroom, slide, notes, joinUrl }: LessonProps & { readonly joinUrl: string } = $props();
 
-  onMount(() => {
-    // The key is still in the address if this browser could not store it.
-    removeKeyFromAddress(location);
-    // As on the wall: a projector washes dark pages out.
-    if (theme.choice === 'auto') document.documentElement.dataset.theme = 'light';
-    return () => (document.documentElement.dataset.theme = theme.shown);
-  });
+  onMount(prepareForMirror);
 </script>
 
 <div class="mirror">

@@ -43,6 +43,9 @@
           {t.openWall}
         </Button>
         <Button size="s" tone="quiet" onclick={() => (classroom.view = 'mirror')}>{t.mirror}</Button>
+        {#if !slide.hasPoll}<Button size="s" tone="quiet" onclick={() => classroom.lessonControls.whatIf([])}
+            >{t.whatIf}</Button
+          >{/if}
       </span>
       <Button size="s" tone="quiet" onclick={() => (classroom.view = 'controls')}>{t.allControls}</Button>
       <Button size="s" aria-haspopup="dialog" onclick={() => (classroom.overlay = 'menu')}>

@@ -1,3 +1,4 @@
+import type { ClusterCommand } from '../../../../../shared/sim/command.ts';
 import type { PresenterNotes, Slide } from '../../../../../shared/teaching/slide.ts';
 import type { SlideCue } from '../../../../../shared/wire/slides.ts';
 import { hasMotion } from '../../../features/slides/content.ts';
@@ -70,6 +71,7 @@ export class LessonControls {
   }
 
   next(): void {
+    if (this.#classroom.slide?.whatIf !== undefined) return this.endWhatIf();
     const action = this.nextAction;
     if (!this.canGoNext || action === 'end') return;
     if (action === 'reveal-poll' || action === 'dismiss-poll') {
@@ -84,6 +86,7 @@ export class LessonControls {
   }
 
   back(): void {
+    if (this.#classroom.slide?.whatIf !== undefined) return this.endWhatIf();
     if (this.isConfirmingClose) {
       this.#isWarned = false;
       this.#doublePress.start(DOUBLE_PRESS_MS);
@@ -100,6 +103,17 @@ export class LessonControls {
 
   playAgain(): void {
     if (this.canPlayAgain && !this.isBusy) this.#move('play-again');
+  }
+
+  /** Covers the slide with a copy of the cluster after these steps. */
+  whatIf(steps: readonly ClusterCommand[]): void {
+    if (!this.#cues.isPending('slide')) this.#sendWhatIf([...steps]);
+  }
+
+  /** Next takes the place of this button, so a double click must not reach it. */
+  endWhatIf(): void {
+    this.#doublePress.start(DOUBLE_PRESS_MS);
+    this.#sendWhatIf(null);
   }
 
   voteAgain(): void {
@@ -126,6 +140,12 @@ export class LessonControls {
   get #closesSparseVote(): boolean {
     const next = this.#classroom.notes?.next;
     return this.nextAction === 'slide' && next?.does === 'slide' && next.closesSparseVote;
+  }
+
+  #sendWhatIf(steps: ClusterCommand[] | null): void {
+    const { slide, notes } = this.#classroom;
+    if (slide !== null && notes !== null)
+      void this.#cues.slide({ kind: 'what-if', act: notes.act, from: slide.index, steps });
   }
 
   #move(move: SlideCue['move']): void {

@@ -17,31 +17,31 @@ export function isFocusFromClick(): boolean {
 }
 
 /** Whether the focused element or the page has its own use for the key. */
-function isKeyTaken(key: string, target: Element | null, isFullConsole: boolean): boolean {
+function isKeyTaken(key: string, target: Element | null, isDashboard: boolean): boolean {
   const isIn = (selector: string): boolean => target?.closest(selector) != null;
   if (key === 'PageDown' || key === 'PageUp') return false;
   if (isIn(TEXT_FIELDS) || document.querySelector('dialog[open]') !== null) return true;
-  if (key === ' ') return isFullConsole || (!isFocusFromPointer && isIn(PRESSABLE));
+  if (key === ' ') return isDashboard || (!isFocusFromPointer && isIn(PRESSABLE));
   if (!key.startsWith('Arrow')) return isIn('select');
   if (isIn(PICKERS)) return !isFocusFromPointer;
   const isVertical = key === 'ArrowDown' || key === 'ArrowUp';
-  return isVertical && (isFullConsole || (!isFocusFromPointer && isIn('[data-scrolls]')));
+  return isVertical && (isDashboard || (!isFocusFromPointer && isIn('[data-scrolls]')));
 }
 
 /**
- * Navigates the lesson by keyboard or clicker. In the full console, Up and Down scroll and Space pauses. Keys do nothing
+ * Navigates the lesson by keyboard or clicker. On the dashboard, Up and Down scroll and Space pauses. Keys do nothing
  * while a dialog waits for an answer.
  */
 export function pressSlideKey(
   event: KeyboardEvent,
   controls: Pick<LessonControls, ClickerMove>,
-  isFullConsole: boolean,
+  isDashboard: boolean,
 ): void {
   const target = event.target instanceof Element ? event.target : null;
   // A held Enter key would click the focused button over and over.
   if (event.key === 'Enter' && event.repeat && target?.closest('button')) event.preventDefault();
   const move = clickerMoveOf(event);
-  if (move === undefined || event.defaultPrevented || isKeyTaken(event.key, target, isFullConsole)) return;
+  if (move === undefined || event.defaultPrevented || isKeyTaken(event.key, target, isDashboard)) return;
   if (!dismissDialogs()) return;
   event.preventDefault();
   // Otherwise Enter, which some clickers also send, would press the clicked button again.

@@ -5,7 +5,7 @@ import { formatCommaList } from '../../../text/lists.ts';
 
 const students = (count: number): string => counted(count, { one: 'student', other: 'students' });
 
-/** Text for the presenter view, and for the lesson controls in the full console. */
+/** Text for the presenter view, and for the lesson controls on the dashboard. */
 export const presenterWords = {
   lesson: 'Lesson',
   facts: (count: number, minutes: number, code: string): string =>
@@ -14,6 +14,7 @@ export const presenterWords = {
   openWall: 'Open the wall',
   mirror: 'Present on this screen',
   presenter: 'Presenter view',
+  whatIf: 'What if we cut here?',
   allControls: 'All controls',
   fullScreen: 'Full screen',
   wall: 'What the wall shows',
@@ -112,7 +113,7 @@ export const presenterWords = {
 
   menu: {
     open: 'Menu',
-    lessonMenu: 'Lesson menu',
+    replay: 'Replay',
     give: 'Give a lesson',
     restart: 'Restart lesson',
     another: 'Another lesson',

@@ -57,7 +57,7 @@
   }
 </script>
 
-<div class={{ fill: isSlideView && status.kind !== 'refused' }}>
+<div class={{ fill: status.kind !== 'refused' }}>
   <SystemBanner {connection} />
   {#if status.kind === 'refused'}
     {#if status.reason === 'not-allowed'}

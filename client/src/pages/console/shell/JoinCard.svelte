@@ -24,7 +24,7 @@
   title={words.title}
   bind:open={
     () => clusterConsole.classroom.overlay === 'join',
-    (open: boolean) => (clusterConsole.classroom.overlay = open ? 'join' : null)
+    (open: boolean) => clusterConsole.classroom.setOverlay('join', open)
   }
 >
   {#if url === null}

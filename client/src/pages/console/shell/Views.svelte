@@ -3,7 +3,10 @@
   import Dialog from '../../../ui/Dialog.svelte';
   import { pathOf } from '../../../ui/router.ts';
   import { isSolo } from '../../../ui/site.ts';
-  import FullConsole from './FullConsole.svelte';
+  import Dashboard from '../dashboard/Dashboard.svelte';
+  import Ended from '../dashboard/Ended.svelte';
+  import KillDialog from '../dialogs/KillDialog.svelte';
+  import LinksDialog from '../dialogs/LinksDialog.svelte';
   import EndDialog from '../dialogs/EndDialog.svelte';
   import JoinCard from './JoinCard.svelte';
   import Recovery from './Recovery.svelte';
@@ -13,10 +16,11 @@
   import AskDialog from '../poll/AskDialog.svelte';
   import DiscardDialog from '../presenter/DiscardDialog.svelte';
   import LessonDialog from '../presenter/LessonDialog.svelte';
-  import LessonMenu from '../presenter/LessonMenu.svelte';
+  import ClassMenu from './ClassMenu.svelte';
   import Mirror from '../presenter/Mirror.svelte';
   import Presenter from '../presenter/Presenter.svelte';
   import SlideKeys from '../presenter/SlideKeys.svelte';
+  import WhatIfView from '../presenter/WhatIfView.svelte';
   import { consoleWords } from '../words.ts';
 
   /** Shows the view that the teacher has chosen, and the dialogs that all views share. */
@@ -47,12 +51,12 @@
 
 {#if lesson !== null}<SlideKeys {classroom} />{/if}
 
-{#snippet privateLink()}
-  {#if !isLinkSaved}<Recovery link={key.linkTo(secret, clusterConsole.origin)} onkept={markLinkSaved} />{/if}
-{/snippet}
-
-{#if lesson === null || shownView === 'controls'}
-  <FullConsole {clusterConsole} {privateLink} {onrotated} />
+{#if classroom.summary?.ended === true}
+  <Ended {clusterConsole} />
+{:else if lesson?.slide.whatIf !== undefined}
+  <WhatIfView {clusterConsole} steps={lesson.slide.whatIf} />
+{:else if lesson === null || shownView === 'controls'}
+  <Dashboard {clusterConsole} {joinUrl} />
 {:else if shownView === 'mirror'}
   <Mirror {classroom} {...lesson} {joinUrl} />
 {:else}
@@ -62,17 +66,19 @@
 {/if}
 
 <!-- The menu comes first, so that it closes before the dialog that it opens takes the focus. -->
-<LessonMenu {classroom} {isLinkSaved} />
+<ClassMenu {clusterConsole} {isLinkSaved} />
 <LessonDialog {classroom} {secret} />
 <DiscardDialog {classroom} />
 <AskDialog {classroom} />
 {#if !isSolo}<JoinCard {clusterConsole} />{/if}
 <EndDialog {clusterConsole} />
+<LinksDialog {clusterConsole} {onrotated} />
+<KillDialog {clusterConsole} />
 <Dialog
   title={consoleWords.links.privateTitle}
   bind:open={
     () => classroom.overlay === 'private-link', (open: boolean) => classroom.setOverlay('private-link', open)
   }
 >
-  {@render privateLink()}
+  <Recovery link={key.linkTo(secret, clusterConsole.origin)} onkept={markLinkSaved} />
 </Dialog>

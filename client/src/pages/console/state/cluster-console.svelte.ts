@@ -1,4 +1,4 @@
-import type { Side } from '../../../../../shared/sim/command.ts';
+import type { ClusterCommand } from '../../../../../shared/sim/command.ts';
 import type { System } from '../../../../../shared/systems/system.ts';
 import type { Workload } from '../../../../../shared/workloads/workload.ts';
 import type { NodeId, OperationRecord, Options } from '../../../../../shared/sim/operation.ts';
@@ -10,13 +10,13 @@ import { Commands } from './commands.svelte.ts';
 import { forEveryCluster } from '../acts/everywhere.ts';
 import type { ConsoleClassroom } from './console-classroom.svelte.ts';
 import { FaultList, type ActiveFault } from '../../../moments/faults.ts';
-import { groupOf, groupsOf, type Group } from '../groups/groups.ts';
+import { groupsOf, type Group } from '../groups/groups.ts';
 import { History, latest, SideTallies, type SideTally } from '../operations/history.ts';
 import { inspect, type Inspection } from '../node/inspect.ts';
 import { countHere, Roster, type RosterRow, type RosterSnapshot } from '../people/roster.ts';
 import { sharersOf, type Sharer } from '../people/sharers.ts';
 import { stableResult } from './stable-result.ts';
-import { HealHistory, type UndoAction } from './undo.svelte.ts';
+import { inverseOf, UndoHistory, type UndoAction } from './undo.svelte.ts';
 import type { Draft } from '../../../features/request-form/request-draft.ts';
 import { LiveMoments } from './live-moments.svelte.ts';
 import { LiveCluster } from '../../../live/live-cluster.svelte.ts';
@@ -45,7 +45,6 @@ export class ClusterConsole {
   /** Recent history, for the space-time diagram. */
   readonly past = new LivePast();
   readonly moments = new LiveMoments();
-  readonly healed = new HealHistory();
 
   /** The node whose inspector is open. */
   selected: NodeId | null = $state(null);
@@ -62,6 +61,7 @@ export class ClusterConsole {
   });
 
   readonly #stops: readonly (() => void)[];
+  readonly #undoHistory = new UndoHistory();
   readonly #faultList = new FaultList();
   readonly #roster = new Roster();
   readonly #sideTallies = new SideTallies();
@@ -101,7 +101,7 @@ export class ClusterConsole {
   );
   readonly faults: readonly ActiveFault[] = $derived.by(() => this.#track(this.#readFaults));
   /** What the Undo button would revert, if anything. */
-  readonly undoing: UndoAction | null = $derived(this.healed.undoing(this.faults));
+  readonly undoing: UndoAction | null = $derived(this.#undoHistory.latest(this.faults));
   readonly groups: readonly Group[] = $derived.by(() => this.#track(this.#readGroups));
   readonly operations: readonly OperationRecord[] = $derived.by(() => this.#track(this.#readOperations));
   readonly class = $derived.by(() => this.#track(this.#readClass));
@@ -159,9 +159,23 @@ export class ClusterConsole {
   /** Opens the inspector of a node, or closes it. */
   select(node: NodeId | null): void {
     this.selected = node;
-    const { panels } = this.classroom;
-    if (node !== null) panels.show('node');
-    else if (panels.right === 'node') panels.show('faults');
+    this.classroom.drawer.panel = node === null ? null : 'node';
+  }
+
+  /** Sends a command so that Undo can take it back, even if it is no fault. */
+  async perform(control: string, command: ClusterCommand): Promise<void> {
+    const { simulation } = this.live;
+    if (simulation === null) return;
+    const { seq, world } = simulation;
+    const inverse = inverseOf(command, world, this.faults);
+    if ((await this.commands.send(control, command)) && inverse !== null)
+      this.#undoHistory.note(inverse, seq);
+  }
+
+  async undo(control: string): Promise<void> {
+    const { undoing } = this;
+    if (undoing === null || this.commands.isPending(control)) return;
+    if (await this.commands.send(control, ...undoing.commands)) this.#undoHistory.forget(undoing);
   }
 
   /** Loads and analyses the part of the run that this page missed, if any. */
@@ -181,12 +195,6 @@ export class ClusterConsole {
   /** The origin at which other devices reach this server. The page's own may be `localhost`. */
   get origin(): string {
     return this.joinUrl === null ? location.origin : new URL(this.joinUrl).origin;
-  }
-
-  /** Converts a group in the picture to a command's side. The empty name means all ungrouped nodes. */
-  sideOf(group: string): Side {
-    if (group !== '') return { group };
-    return { nodes: this.nodes.filter((node) => groupOf(this.groups, node) === null) };
   }
 
   hideGroup(name: string): void {

@@ -1,18 +1,18 @@
+import { nodesFor, type ReadySetup } from '../../../../../shared/classroom/ready-setups.ts';
 import { ClassroomState } from '../../../live/classroom.svelte.ts';
 import { ConnectionState } from '../../../live/connection.svelte.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { readStorage, writeStorage } from '../../../ui/storage.ts';
 import { isSolo } from '../../../ui/site.ts';
-import { Checklist } from './checklist-state.svelte.ts';
 import { Cues } from './cues.svelte.ts';
-import { Panels } from './panels.svelte.ts';
+import { Drawer } from './drawer.svelte.ts';
 import { LessonControls } from '../presenter/lesson-controls.svelte.ts';
 
 /** The console's dialogs. */
 export type Overlay =
   'join' | 'cut' | 'links' | 'keys' | 'act' | 'ask' | 'kill' | 'end' | 'menu' | 'lessons' | 'private-link';
 
-/** How the console shows a lesson: with notes, as the slide alone, or with all controls. */
+/** How the console shows a lesson: with notes, as the class may see it, or on the dashboard. */
 const VIEWS = ['presenter', 'mirror', 'controls'] as const;
 export type View = (typeof VIEWS)[number];
 
@@ -22,8 +22,7 @@ export class ConsoleClassroom extends ClassroomState {
   readonly connection: ConnectionState;
   readonly cues: Cues;
   readonly lessonControls: LessonControls;
-  readonly checklist: Checklist;
-  readonly panels = new Panels();
+  readonly drawer = new Drawer();
   overlay: Overlay | null = $state(null);
   /** Whether commands go to all clusters or only to the one in view. */
   reach: 'all' | 'one' = $state('all');
@@ -46,8 +45,6 @@ export class ConsoleClassroom extends ClassroomState {
     this.#view =
       VIEWS.find((view) => view === readStorage(`view:${code}`, 'tab')) ??
       (isSolo ? 'controls' : 'presenter');
-    const storageKey = `checklist:${code}`;
-    this.checklist = new Checklist(readStorage(storageKey), (text) => writeStorage(storageKey, text));
   }
 
   /** The view that the teacher has chosen. It survives a reload, which must not put the notes on a mirrored screen. */
@@ -68,6 +65,12 @@ export class ConsoleClassroom extends ClassroomState {
   setOverlay(overlay: Overlay, isOpen: boolean): void {
     if (isOpen) this.overlay = overlay;
     else if (this.overlay === overlay) this.overlay = null;
+  }
+
+  /** Starts the next act with a ready set-up, in one cluster of the class's size. */
+  startSetup({ system, workload }: ReadySetup): Promise<boolean> {
+    const nodes = nodesFor((this.summary?.students ?? 0) + (this.summary?.waiting ?? 0));
+    return this.cues.act([{ system, workload, nodes, spares: 0, knobs: {} }], 'share');
   }
 
   /** Whether commands go to every cluster of the act. */

@@ -5,17 +5,11 @@ import type { ClusterConsole } from './cluster-console.svelte.ts';
 import { announcementText } from '../words.ts';
 
 /**
- * Starts the background effects for the cluster in view: analysis, key moments, announcements, the checklist, and
- * showing the results after the class. Call it inside an effect; they stop when that effect is destroyed.
+ * Starts the background effects for the cluster in view: analysis, key moments and announcements. Call it inside
+ * an effect; they stop when that effect is destroyed.
  */
 export function startConsoleEffects(clusterConsole: ClusterConsole): void {
   const announcer = new Announcer();
-  const { classroom } = clusterConsole;
-  const hasFinalResults = $derived(
-    classroom.summary !== null &&
-      classroom.summary.ended &&
-      classroom.summary.past.length === classroom.summary.act,
-  );
 
   $effect(() => {
     const { situation, simulation } = clusterConsole.live;
@@ -39,15 +33,5 @@ export function startConsoleEffects(clusterConsole: ClusterConsole): void {
     if (situation === null) return;
     const announcements = announcer.read({ faults, situation, leader, paused }, now);
     if (announcements.length > 0) announce(announcements.map(announcementText).join(' '));
-  });
-  $effect(() => {
-    const { here } = clusterConsole.attendance;
-    const groups = clusterConsole.groups.filter((group) => group.nodes.length > 0).length;
-    const hasCut = clusterConsole.faults.some(({ what }) => what.kind === 'cut' || what.kind === 'isolate');
-    const act = classroom.summary?.act ?? 1;
-    untrack(() => classroom.checklist.watch({ students: here, groups, hasCut, act }));
-  });
-  $effect(() => {
-    if (hasFinalResults) untrack(() => (classroom.panels.stage = 'results'));
   });
 }

@@ -1,5 +1,5 @@
 import type { Cue, Overflow } from '../../../../../shared/wire/classroom.ts';
-import type { SlideCue } from '../../../../../shared/wire/slides.ts';
+import type { SlideCue, WhatIfCue } from '../../../../../shared/wire/slides.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { newRequestId } from '../../../net/request-id.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';
@@ -39,7 +39,7 @@ export class Cues extends ControlStatuses {
   }
 
   /** Moves through the lesson, or out of it. */
-  slide(cue: SlideCue): Promise<boolean> {
+  slide(cue: SlideCue | WhatIfCue): Promise<boolean> {
     return this.#send('slide', cue);
   }
 

@@ -7,15 +7,14 @@
   import PowerOff from '@lucide/svelte/icons/power-off';
   import RefreshCw from '@lucide/svelte/icons/refresh-cw';
   import Split from '@lucide/svelte/icons/split';
-  import type { Headline, SideReport, Situation } from '../../../../../shared/analysis/situation.ts';
-  import KeyServices from '../../../diagrams/status/KeyServices.svelte';
-  import { headlineTones as tones } from '../../../diagrams/status/tones.ts';
-  import { whyOf } from '../../../diagrams/status/late.ts';
-  import { clusterWords } from '../../../diagrams/status/words.ts';
-  import { sentence } from '../../../text/format.ts';
-  import { sideName } from '../../../text/faults.ts';
-  import { situationWords } from '../words.ts';
-  import GroupShape from '../../../ui/GroupShape.svelte';
+  import type { Headline, SideReport, Situation } from '../../../../shared/analysis/situation.ts';
+  import KeyServices from './KeyServices.svelte';
+  import { headlineTones as tones } from './tones.ts';
+  import { whyOf } from './late.ts';
+  import { clusterWords } from './words.ts';
+  import { sentence } from '../../text/format.ts';
+  import { sideName } from '../../text/faults.ts';
+  import GroupShape from '../../ui/GroupShape.svelte';
 
   /** The cluster's status in the wall's wording: a headline, a sentence, and the state of each side. */
   let { situation }: { readonly situation: Situation } = $props();
@@ -34,14 +33,16 @@
     'split-brain': Split,
   } as const;
   const Mark = $derived(marks[situation.headline]);
-  const shown = $derived(situation.sides.slice(0, SIDES_MAX));
+  const shown = $derived(
+    situation.sides.slice(0, SIDES_MAX).toSorted((a, b) => sideName(a).localeCompare(sideName(b))),
+  );
 
   function markOf(side: SideReport): (typeof marks)[Headline] {
     return marks[side.state];
   }
 </script>
 
-<section class="situation" aria-label={situationWords.title}>
+<section class="situation" aria-label={clusterWords.status.title}>
   <p class="headline {tones[situation.headline]}" data-headline={situation.headline}>
     <Mark size={22} aria-hidden="true" />
     <strong>
@@ -57,18 +58,19 @@
       <li class={tones[side.state]} title={sentence(side.text)}>
         {#each side.groups as group (group)}<GroupShape {group} size={18} />{/each}
         <span class="name">{sideName(side)}</span>
-        <span class="count tabular">{situationWords.nodes(side.nodes.length)}</span>
+        <span class="count tabular">{clusterWords.status.nodes(side.nodes.length)}</span>
         <span class="state"><SideMark size={15} aria-hidden="true" />{clusterWords.headline[side.state]}</span
         >
         {#if side.leader !== null}
-          <span class="leader"><Crown size={14} aria-hidden="true" />{situationWords.leads(side.leader)}</span
+          <span class="leader"
+            ><Crown size={14} aria-hidden="true" />{clusterWords.status.leads(side.leader)}</span
           >
         {/if}
         <span class="keys"><KeyServices keys={side.keys} most={4} /></span>
       </li>
     {/each}
     {#if situation.sides.length > SIDES_MAX}
-      <li>{situationWords.more(situation.sides.length - SIDES_MAX)}</li>
+      <li>{clusterWords.status.more(situation.sides.length - SIDES_MAX)}</li>
     {/if}
   </ul>
   {#if situation.conflicts > 0 && situation.headline !== 'conflicts'}
@@ -81,23 +83,24 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: var(--space-2) var(--space-3);
+    gap: var(--space-1) var(--space-3);
   }
   .headline {
     display: inline-flex;
     align-items: center;
     gap: var(--space-2);
-    padding: var(--space-1) var(--space-3);
+    padding: 0 var(--space-3);
     border: 2px solid currentColor;
     border-radius: var(--radius-m);
-    font-size: var(--text-l);
+    font-size: 1.25em;
     letter-spacing: 0.01em;
     white-space: nowrap;
   }
   .text {
-    flex: 1 1 14rem;
+    flex: 1 1 100%;
+    order: 3;
     min-width: 0;
-    font-size: var(--text-s);
+    font-size: 1em;
     line-height: 1.3;
   }
   .situation > ul {
@@ -114,7 +117,7 @@
     border: 1.5px solid var(--line);
     border-radius: var(--radius-m);
     background: var(--surface);
-    font-size: var(--text-xs);
+    font-size: 0.9em;
   }
   .name {
     font-weight: 700;
@@ -156,16 +159,7 @@
   }
   @media (max-width: 64rem) {
     .situation {
-      gap: var(--space-1) var(--space-2);
-    }
-    .headline {
-      padding: 0 var(--space-2);
-      font-size: var(--text-m);
-    }
-    .text {
-      flex-basis: 100%;
-      order: 3;
-      font-size: var(--text-xs);
+      font-size: 0.85em;
     }
   }
   .conflicts {

@@ -8,7 +8,7 @@
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Files from '../../../features/report/Files.svelte';
   import Button from '../../../ui/Button.svelte';
-  import Refused from './Refused.svelte';
+  import Refused from '../shell/Refused.svelte';
   import JudgePanel from '../../../features/analysis/JudgePanel.svelte';
 
   /** Live analysis of the running class, updated every few seconds while it is visible. */

@@ -2,24 +2,14 @@
   /** The ARIA tabs pattern: a single tab stop, with arrow keys to move between tabs. */
   type Props = {
     readonly label: string;
-    readonly tabs: readonly {
-      readonly value: T;
-      readonly label: string;
-      readonly count?: number;
-      readonly alarm?: boolean;
-    }[];
-    value: T;
-    readonly onchange?: (value: T) => void;
+    readonly tabs: readonly { readonly value: T; readonly label: string }[];
+    readonly value: T;
+    readonly onchange: (value: T) => void;
     /** The id of the one panel below. */
     readonly panel: string;
   };
-  let { label, tabs, value = $bindable(), onchange, panel }: Props = $props();
+  let { label, tabs, value, onchange, panel }: Props = $props();
   const buttons: HTMLButtonElement[] = $state([]);
-
-  function choose(chosen: T): void {
-    value = chosen;
-    onchange?.(chosen);
-  }
 
   function onkeydown(event: KeyboardEvent, index: number): void {
     const turn = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
@@ -29,7 +19,7 @@
     const tab = tabs[next];
     if (tab === undefined) return;
     event.preventDefault();
-    choose(tab.value);
+    onchange(tab.value);
     buttons[next]?.focus();
   }
 </script>
@@ -44,13 +34,10 @@
       aria-controls={panel}
       aria-selected={tab.value === value}
       tabindex={tab.value === value ? 0 : -1}
-      onclick={() => choose(tab.value)}
+      onclick={() => onchange(tab.value)}
       onkeydown={(event) => onkeydown(event, index)}
     >
       {tab.label}
-      {#if tab.count !== undefined && tab.count > 0}<span class="count tabular" class:alarm={tab.alarm}
-          >{tab.count}</span
-        >{/if}
     </button>
   {/each}
 </div>
@@ -58,9 +45,7 @@
 <style>
   div {
     display: flex;
-    gap: 2px;
-    overflow-x: auto;
-    border-bottom: 1.5px solid var(--line);
+    flex-wrap: wrap;
   }
   button {
     display: inline-flex;
@@ -68,7 +53,7 @@
     align-items: center;
     gap: var(--space-1);
     min-height: 2.75rem;
-    padding: 0 var(--space-3);
+    padding: 0 0.6rem;
     border: 0;
     border-bottom: 3px solid transparent;
     background: none;
@@ -83,18 +68,5 @@
   button[aria-selected='true'] {
     border-bottom-color: var(--accent);
     color: var(--ink);
-  }
-  .count {
-    min-width: 1.3rem;
-    padding: 0 5px;
-    border-radius: var(--radius-pill);
-    background: var(--sunken);
-    color: var(--ink-soft);
-    font-size: var(--text-xs);
-    text-align: center;
-  }
-  .alarm {
-    background: var(--fail-tint);
-    color: var(--fail);
   }
 </style>

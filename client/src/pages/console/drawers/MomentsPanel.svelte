@@ -5,7 +5,7 @@
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import MomentItem from '../../../features/analysis/MomentItem.svelte';
-  import Refused from './Refused.svelte';
+  import Refused from '../shell/Refused.svelte';
 
   /** The key moments, newest first. The instructor can show any of them to everybody, then return to the present. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();

@@ -1,0 +1,74 @@
+<script lang="ts">
+  import type { ClusterCommand } from '../../../../../shared/sim/command.ts';
+  import type { NodeId } from '../../../../../shared/sim/operation.ts';
+  import Button from '../../../ui/Button.svelte';
+  import type { BundleView } from '../../status/bundles.ts';
+  import type { NetworkView } from '../../status/network-view.ts';
+  import type { Layout } from '../layout/arrange.ts';
+  import type { Border } from '../layout/borders.ts';
+  import CutControls from './CutControls.svelte';
+  import { cutOff, sideOf } from './gesture-commands.ts';
+  import LinkControls from './LinkControls.svelte';
+  import NodeControls from './NodeControls.svelte';
+  import { gestureWords as words } from './words.ts';
+
+  /** Everything that an instructor can do on a stage with a mouse, a finger or the keyboard. */
+  type Props = {
+    readonly layout: Layout;
+    readonly networkView: NetworkView;
+    readonly names?: Readonly<Record<NodeId, string>>;
+    readonly selected: NodeId | null;
+    readonly onselect: (node: NodeId | null) => void;
+    readonly oncommand: (command: ClusterCommand) => void;
+  };
+  const { layout, networkView, names = {}, selected, onselect, oncommand }: Props = $props();
+
+  const { groups } = $derived(networkView);
+  let marked = $state.raw<readonly NodeId[]>([]);
+
+  function mark(node: NodeId): void {
+    marked = marked.includes(node) ? marked.filter((other) => other !== node) : [...marked, node];
+  }
+
+  function cut(nodes: readonly NodeId[]): void {
+    marked = [];
+    oncommand(cutOff(nodes, groups));
+  }
+
+  function heal([one, other]: Border['sides'], isOnly: boolean): void {
+    const between = { from: sideOf(one, groups), to: sideOf(other, groups), oneWay: false };
+    oncommand({ kind: 'heal', between: isOnly ? null : between });
+  }
+
+  function toggleLinks(a: string, b: string, oneWay: boolean, state: BundleView['state']): void {
+    const side = (name: string) => sideOf(groups.find((group) => group.name === name)?.nodes ?? [], groups);
+    const links = { from: side(a), to: side(b) };
+    if (state === 'up') oncommand({ kind: 'cut', ...links, oneWay });
+    else oncommand({ kind: 'heal', between: { ...links, oneWay: false } });
+  }
+</script>
+
+<CutControls {layout} {marked} oncut={cut} onheal={heal} />
+<LinkControls {layout} {networkView} onlink={toggleLinks} />
+<NodeControls
+  {layout}
+  {networkView}
+  {names}
+  {selected}
+  {onselect}
+  onmove={(node, group) => oncommand({ kind: 'move', node, group })}
+  onmark={mark}
+/>
+{#if marked.length > 0 && marked.length < networkView.nodes.length}
+  <div><Button tone="danger" onclick={() => cut(marked)}>{words.cutOff(marked)}</Button></div>
+{/if}
+
+<style>
+  div {
+    position: absolute;
+    bottom: 0.5em;
+    left: 50%;
+    z-index: 5;
+    translate: -50%;
+  }
+</style>

@@ -1,0 +1,91 @@
+<script lang="ts">
+  import { READY_SETUPS, type ReadySetup } from '../../../../shared/classroom/ready-setups.ts';
+  import { setupWords } from './words.ts';
+
+  /** One button for each ready set-up. */
+  type Props = {
+    /** Resolves to why it could not be started; null when it was. */
+    readonly onstart: (setup: ReadySetup) => Promise<string | null>;
+    /** Shows only the titles. */
+    readonly isCompact?: boolean;
+  };
+  let { onstart, isCompact = false }: Props = $props();
+
+  const id = $props.id();
+  let isStarting = $state(false);
+  let failure = $state<string | null>(null);
+
+  async function start(setup: ReadySetup): Promise<void> {
+    if (isStarting) return;
+    isStarting = true;
+    failure = null;
+    failure = await onstart(setup);
+    isStarting = false;
+  }
+</script>
+
+<ul class:compact={isCompact}>
+  {#each READY_SETUPS as setup (setup.id)}
+    {@const { title, text } = setupWords.ready[setup.id]}
+    <li>
+      <button
+        type="button"
+        aria-label={title}
+        aria-describedby="{id}-{setup.id}"
+        title={isCompact ? text : undefined}
+        aria-disabled={isStarting}
+        onclick={() => void start(setup)}
+      >
+        <b>{title}</b>
+        <span id="{id}-{setup.id}" hidden={isCompact}>{text}</span>
+      </button>
+    </li>
+  {/each}
+</ul>
+{#if failure !== null}<p role="alert">{failure}</p>{/if}
+
+<style>
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 11rem), 1fr));
+    gap: var(--space-2);
+  }
+  button {
+    display: grid;
+    align-content: start;
+    gap: var(--space-1);
+    width: 100%;
+    height: 100%;
+    padding: var(--space-3);
+    border: 1.5px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    text-align: left;
+    cursor: pointer;
+  }
+  .compact {
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-1);
+  }
+  .compact button {
+    place-content: center;
+    min-height: 2.75rem;
+    padding-block: 0;
+  }
+  b {
+    font-weight: 650;
+  }
+  button:hover {
+    border-color: var(--accent);
+    background: var(--accent-tint);
+  }
+  span {
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+  }
+  p {
+    color: var(--fail);
+    font-weight: 600;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,25 @@
+<script lang="ts">
+  import type { ClusterCommand } from '../../../../shared/sim/command.ts';
+  import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
+  import Frame from '../slides/Frame.svelte';
+  import type { JoinDetails } from '../slides/join-details.ts';
+  import { WhatIf } from './what-if.svelte.ts';
+  import WhatIfPicture from './WhatIfPicture.svelte';
+  import { whatIfWords as words } from './words.ts';
+
+  /** The wall while the teacher tries faults on a copy of the lesson's cluster. */
+  type Props = {
+    readonly live: LiveCluster;
+    readonly steps: readonly ClusterCommand[];
+    readonly title: string;
+    readonly join: JoinDetails;
+  };
+  const { live, steps, title, join }: Props = $props();
+
+  const whatIf = new WhatIf(
+    () => live,
+    () => steps,
+  );
+</script>
+
+<Frame section={words.title} {title} progress={null} {join}><WhatIfPicture run={whatIf.run} /></Frame>

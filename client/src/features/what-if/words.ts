@@ -1,0 +1,9 @@
+/** Text for trying faults on a copy of a lesson's cluster. */
+export const whatIfWords = {
+  title: 'What if?',
+  preparing: 'Copying the cluster…',
+  copy: 'This is a copy of the lesson’s cluster. The lesson, its votes and its grades stay as they are.',
+  writes: 'After each fault, a client on each side tries to write.',
+  full: 'This copy has had enough changes. Undo one, or go back to the lesson and start again.',
+  back: 'Back to the lesson',
+} as const;

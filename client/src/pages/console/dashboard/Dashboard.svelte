@@ -1,0 +1,119 @@
+<script lang="ts">
+  import { readySetupOf } from '../../../../../shared/classroom/ready-setups.ts';
+  import { setupWords } from '../../../features/cluster-setup/words.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { pathOf } from '../../../ui/router.ts';
+  import { isSolo } from '../../../ui/site.ts';
+  import Crowd from '../acts/Crowd.svelte';
+  import NextAct from '../acts/NextAct.svelte';
+  import { actWords } from '../acts/words.ts';
+  import { CONTROL, controlsOf } from '../controls/controls.ts';
+  import { consoleKeys } from '../controls/keys.ts';
+  import CutDialog from '../dialogs/CutDialog.svelte';
+  import KeysDialog from '../dialogs/KeysDialog.svelte';
+  import Drawer from '../drawers/Drawer.svelte';
+  import DrawerButton from '../drawers/DrawerButton.svelte';
+  import Absent from '../people/Absent.svelte';
+  import LessonStrip from '../presenter/LessonStrip.svelte';
+  import { presenterWords } from '../presenter/words.ts';
+  import HealthAlerts from '../shell/HealthAlerts.svelte';
+  import Layout from '../shell/Layout.svelte';
+  import { prepareForMirror } from '../shell/mirrored-screen.ts';
+  import Refused from '../shell/Refused.svelte';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+  import { consoleWords } from '../words.ts';
+  import { factsOf } from './facts.ts';
+  import { mainMoveOf } from './main-move.ts';
+  import Picture from './Picture.svelte';
+  import SidePanel from './SidePanel.svelte';
+  import { dashboardWords as words } from './words.ts';
+
+  /** The console in free play: the cluster to act on, guidance beside it, and everything else in drawers. */
+  type Props = { readonly clusterConsole: ClusterConsole; readonly joinUrl: string };
+  let { clusterConsole, joinUrl }: Props = $props();
+
+  const { classroom, commands, undoing } = $derived(clusterConsole);
+  const { lesson, drawer, cues } = $derived(classroom);
+  const controls = controlsOf(() => clusterConsole);
+  const shortcuts = consoleKeys(controls);
+  const isMirrored = $derived(classroom.view === 'mirror');
+  const move = $derived(mainMoveOf(clusterConsole));
+  const title = $derived.by(() => {
+    const header = clusterConsole.live.simulation?.header;
+    const setup = header === undefined ? null : readySetupOf(header);
+    return lesson?.slide.lesson.title ?? (setup === null ? words.freePlay : setupWords.ready[setup.id].title);
+  });
+
+  $effect(() => (isMirrored ? prepareForMirror() : undefined));
+
+  /** The button changes its meaning with each press, so the second half of a double click is ignored. */
+  function makeMove({ detail }: MouseEvent): void {
+    if (detail > 1 || commands.isPending(CONTROL) || cues.isPending('act')) return;
+    if (move.kind === 'grow') void classroom.startSetup(move.setup);
+    else controls[move.kind]();
+  }
+</script>
+
+<svelte:window
+  onkeydown={(event: KeyboardEvent) => void shortcuts.press(event)}
+  onpointerdown={(event: PointerEvent) => shortcuts.point(event)}
+/>
+
+<Layout
+  {title}
+  facts={factsOf(clusterConsole)}
+  sideWidth={drawer.panel === null ? 'narrow' : drawer.panel === 'diagram' ? 'full' : 'wide'}
+>
+  {#snippet links()}
+    {#if !isMirrored && !isSolo}
+      <Button size="s" tone="quiet" href={pathOf({ name: 'screen', code: classroom.code })} target="_blank">
+        {presenterWords.openWall}
+      </Button>
+    {/if}
+    <Button size="s" aria-haspopup="dialog" onclick={() => (classroom.overlay = 'menu')}>
+      {presenterWords.menu.open}
+    </Button>
+  {/snippet}
+  {#snippet alerts()}
+    <HealthAlerts {clusterConsole} />
+    {#if lesson !== null}<LessonStrip {classroom} {...lesson} />{/if}
+    <Absent {clusterConsole} />
+    {#if (classroom.summary?.waiting ?? 0) > 0}<Crowd {classroom} />{/if}
+    <Refused {commands} control={CONTROL} />
+    {#if classroom.overlay !== 'act'}<Refused commands={cues} control="act" />{/if}
+  {/snippet}
+  <!-- A gesture or a form belongs to one cluster. -->
+  {#key clusterConsole}<Picture {clusterConsole} {isMirrored} {joinUrl} />{/key}
+  {#snippet side()}
+    {#if drawer.panel === null}
+      <SidePanel {clusterConsole} {isMirrored} {joinUrl} />
+    {:else}
+      <Drawer {clusterConsole} {controls} />
+    {/if}
+  {/snippet}
+  {#snippet buttons()}
+    {@const isPaused = clusterConsole.class?.held ?? false}
+    <Button aria-keyshortcuts={shortcuts.labelOf(' ')} onclick={controls.hold}>
+      {isPaused ? words.resume : words.pause}
+    </Button>
+    <Button
+      disabled={undoing === null}
+      title={undoing === null ? consoleWords.undo.nothing : consoleWords.undo.named(undoing.what)}
+      aria-keyshortcuts={shortcuts.labelOf('u')}
+      onclick={controls.undo}>{consoleWords.undo.button}</Button
+    >
+    <Button aria-haspopup="dialog" onclick={() => (classroom.overlay = 'act')}>{actWords.next}</Button>
+    <DrawerButton {drawer} name="faults" />
+    <DrawerButton {drawer} name="people" />
+    <DrawerButton {drawer} name="check" />
+  {/snippet}
+  {#snippet mainButton()}
+    <Button size="l" tone={lesson === null ? 'primary' : 'plain'} onclick={makeMove}>
+      {move.kind === 'grow' ? words.grow(move.students, move.nodes) : words[move.kind]}
+    </Button>
+  {/snippet}
+</Layout>
+
+<CutDialog {clusterConsole} />
+<KeysDialog {clusterConsole} {shortcuts} />
+<NextAct {clusterConsole} />

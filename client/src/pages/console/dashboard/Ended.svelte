@@ -1,0 +1,59 @@
+<script lang="ts">
+  import { classroomOf } from '../../../../../shared/classroom/recording-id.ts';
+  import Results from '../../../features/results/Results.svelte';
+  import Button from '../../../ui/Button.svelte';
+  import { classPath, pathOf } from '../../../ui/router.ts';
+  import { isSolo } from '../../../ui/site.ts';
+  import { controlsOf } from '../controls/controls.ts';
+  import Drawer from '../drawers/Drawer.svelte';
+  import DrawerButton from '../drawers/DrawerButton.svelte';
+  import Layout from '../shell/Layout.svelte';
+  import MomentBanner from '../shell/MomentBanner.svelte';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+  import { consoleWords } from '../words.ts';
+  import { factsOf } from './facts.ts';
+  import { dashboardWords } from './words.ts';
+
+  /** The console after the class: only what can still be done. */
+  let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
+
+  const words = dashboardWords.ended;
+  const { classroom, recording } = $derived(clusterConsole);
+  const { drawer } = $derived(classroom);
+  const isOpen = $derived(drawer.name === 'check');
+  const controls = controlsOf(() => clusterConsole);
+</script>
+
+<Layout
+  title={words.title}
+  facts={factsOf(clusterConsole)}
+  sideWidth={isOpen ? (drawer.panel === 'diagram' ? 'full' : 'wide') : 'narrow'}
+>
+  {#snippet links()}
+    {#if !isSolo}
+      <Button size="s" tone="quiet" href={pathOf({ name: 'home' })}>{consoleWords.accessError.home}</Button>
+    {/if}
+  {/snippet}
+  {#snippet alerts()}<MomentBanner {clusterConsole} />{/snippet}
+  <div class="results"><Results acts={classroom.summary?.past ?? []} /></div>
+  {#snippet side()}
+    {#if isOpen}<Drawer {clusterConsole} {controls} />{:else}<p>{words.text}</p>{/if}
+  {/snippet}
+  {#snippet buttons()}
+    <DrawerButton {drawer} name="check" />
+    {#if !isSolo}
+      <Button href={classPath(classroomOf(recording))}>{consoleWords.accessError.manage}</Button>
+    {/if}
+  {/snippet}
+  {#snippet mainButton()}
+    <Button size="l" tone="primary" href={pathOf({ name: 'replay', id: recording })} target="_blank">
+      {consoleWords.accessError.replay}
+    </Button>
+  {/snippet}
+</Layout>
+
+<style>
+  .results {
+    overflow-y: auto;
+  }
+</style>

@@ -1,0 +1,31 @@
+<script lang="ts">
+  import { formatRoomCode } from '../../../../../shared/classroom/room-code.ts';
+  import { typedAddress } from '../../../features/slides/join-details.ts';
+  import QrCode from '../../../ui/QrCode.svelte';
+  import { consoleWords } from '../words.ts';
+  import { dashboardWords as words } from './words.ts';
+
+  /** How students join, for a class that has no wall yet or sees this screen. */
+  let { code, url }: { readonly code: string; readonly url: string } = $props();
+</script>
+
+<div>
+  <QrCode text={url} label={consoleWords.joinCard.qr(url)} />
+  <p>{words.joinAt} <b>{typedAddress(url)}</b> <strong class="mono">{formatRoomCode(code)}</strong></p>
+</div>
+
+<style>
+  div {
+    display: grid;
+    grid-template-columns: min(45%, 9rem) minmax(0, 1fr);
+    align-items: center;
+    gap: var(--space-2);
+  }
+  p {
+    display: grid;
+    font-size: var(--text-s);
+  }
+  strong {
+    font-size: var(--text-xl);
+  }
+</style>

@@ -1,0 +1,104 @@
+<script lang="ts">
+  import { formatRoomCode } from '../../../../../shared/classroom/room-code.ts';
+  import { detailOf } from '../../../diagrams/stage/layout/positions.ts';
+  import Gestures from '../../../diagrams/stage/live/Gestures.svelte';
+  import LiveStage from '../../../diagrams/stage/live/LiveStage.svelte';
+  import SituationStrip from '../../../diagrams/status/SituationStrip.svelte';
+  import PollView from '../../../features/slides/PollView.svelte';
+  import Button from '../../../ui/Button.svelte';
+  import { CONTROL } from '../controls/controls.ts';
+  import MomentBanner from '../shell/MomentBanner.svelte';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+  import { consoleWords } from '../words.ts';
+
+  /** The cluster under its headline. Gestures on it become commands. */
+  type Props = {
+    readonly clusterConsole: ClusterConsole;
+    /** The class sees this screen instead of a wall. */
+    readonly isMirrored: boolean;
+    readonly joinUrl: string;
+  };
+  let { clusterConsole, isMirrored, joinUrl }: Props = $props();
+
+  const { classroom, networkView, live } = $derived(clusterConsole);
+  const { pastView } = $derived(live);
+  const simulation = $derived(pastView?.simulation ?? live.simulation);
+  const situation = $derived(pastView?.situation ?? live.situation);
+  const names = $derived(isMirrored && !live.namesShown ? {} : clusterConsole.names);
+  /** Names would hide a crowd of dots. */
+  const labels = $derived(detailOf(clusterConsole.nodes.length) === 'dot' ? {} : names);
+  /** As on the wall, a question covers the cluster except while the run decides it. */
+  const poll = $derived(isMirrored && classroom.poll?.is !== 'closed' ? classroom.poll : null);
+</script>
+
+<div class="picture">
+  <div class="headline" class:large={isMirrored}>
+    {#if situation !== null}<SituationStrip {situation} />{/if}
+  </div>
+  <section aria-label={consoleWords.picture}>
+    {#if poll !== null}
+      <PollView {poll} join={{ code: formatRoomCode(classroom.code), url: joinUrl, isNewAddress: false }} />
+    {:else if networkView === null || simulation === null}
+      <p>{consoleWords.notReady}</p>
+    {:else}
+      <!-- A rendering error must not take down the console of a running class. -->
+      <svelte:boundary onerror={(error: unknown) => console.error(error)}>
+        <div class="cluster">
+          <LiveStage
+            {simulation}
+            trace={pastView === null ? live.trace : null}
+            revision={situation}
+            names={labels}
+          >
+            {#snippet children(layout)}
+              {#if pastView === null}
+                <Gestures
+                  {layout}
+                  {networkView}
+                  {names}
+                  selected={classroom.drawer.panel === 'node' ? clusterConsole.selected : null}
+                  onselect={(node) => clusterConsole.select(node)}
+                  oncommand={(command) => void clusterConsole.perform(CONTROL, command)}
+                />
+              {/if}
+            {/snippet}
+          </LiveStage>
+        </div>
+        {#snippet failed(_error: unknown, reset: () => void)}
+          <p>
+            {consoleWords.pictureFailed}
+            <Button size="s" onclick={reset}>{consoleWords.drawAgain}</Button>
+          </p>
+        {/snippet}
+      </svelte:boundary>
+    {/if}
+  </section>
+  <MomentBanner {clusterConsole} />
+</div>
+
+<style>
+  .picture {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+    gap: var(--space-1);
+  }
+  /* Room for a second line, so that the nodes do not move under a finger. */
+  .headline {
+    min-height: 3.9em;
+  }
+  .large {
+    font-size: max(1rem, 1.6vw);
+  }
+  section {
+    position: relative;
+    container-type: size;
+  }
+  .cluster {
+    height: 100%;
+    font-size: clamp(0.75rem, min(2cqw, 3.6cqh), 2rem);
+  }
+  p {
+    padding: var(--space-4);
+    color: var(--ink-faint);
+  }
+</style>

@@ -1,0 +1,40 @@
+<script lang="ts">
+  import { isSolo } from '../../../ui/site.ts';
+  import QuestionBar from '../poll/QuestionBar.svelte';
+  import Decisions from '../presenter/Decisions.svelte';
+  import GestureHints from '../shell/GestureHints.svelte';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+  import JoinCode from './JoinCode.svelte';
+  import { dashboardWords as words } from './words.ts';
+
+  /** The column beside the picture while no drawer is open. */
+  type Props = {
+    readonly clusterConsole: ClusterConsole;
+    /** The class sees this screen instead of a wall. */
+    readonly isMirrored: boolean;
+    readonly joinUrl: string;
+  };
+  let { clusterConsole, isMirrored, joinUrl }: Props = $props();
+
+  const { classroom } = $derived(clusterConsole);
+  const showsCode = $derived(!isSolo && (isMirrored || classroom.summary?.students === 0));
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<section aria-label={words.guide} tabindex="0" data-scrolls>
+  {#if showsCode}<JoinCode code={classroom.code} url={joinUrl} />{/if}
+  <Decisions {classroom} canSkip />
+  {#if classroom.poll !== null}<QuestionBar {classroom} question={classroom.poll} stacked />{/if}
+  {#if !isMirrored}<GestureHints />{/if}
+</section>
+
+<style>
+  section {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    gap: var(--space-4);
+    overflow-y: auto;
+    overflow-wrap: anywhere;
+  }
+</style>

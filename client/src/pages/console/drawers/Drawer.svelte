@@ -1,0 +1,91 @@
+<script lang="ts">
+  import X from '@lucide/svelte/icons/x';
+  import { common } from '../../../text/common.ts';
+  import Button from '../../../ui/Button.svelte';
+  import type { Controls } from '../controls/controls.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+  import { DRAWERS, type Panel } from '../state/drawer.svelte.ts';
+  import DrawerPanel from './DrawerPanel.svelte';
+  import Tabs from './Tabs.svelte';
+  import { drawerWords as words } from './words.ts';
+
+  /** The open drawer. It is not modal: the picture beside it still takes gestures. */
+  type Props = { readonly clusterConsole: ClusterConsole; readonly controls: Controls };
+  let { clusterConsole, controls }: Props = $props();
+
+  const { classroom } = $derived(clusterConsole);
+  const { drawer } = $derived(classroom);
+  const { name, panel } = $derived(drawer);
+  const panels = $derived<readonly Panel[]>(name === null ? [] : DRAWERS[name]);
+  const tabs = $derived(panels.filter(hasContent).map((value) => ({ value, label: words.tabs[value] })));
+  const shown = $derived(tabs.find(({ value }) => value === panel)?.value ?? tabs[0]?.value);
+  let element = $state<HTMLElement>();
+
+  $effect(() => {
+    void name;
+    element?.focus();
+  });
+
+  function hasContent(tab: Panel): boolean {
+    if (tab === 'clusters') return classroom.isMany;
+    return tab !== 'results' || (classroom.summary?.ended === false && classroom.summary.past.length > 0);
+  }
+
+  function onkeydown({ key, target }: KeyboardEvent): void {
+    if (key === 'Escape' && target instanceof Element && target.closest('dialog') === null)
+      drawer.panel = null;
+  }
+</script>
+
+<svelte:window {onkeydown} />
+
+{#if name !== null && shown !== undefined}
+  <section aria-label={words.names[name]} tabindex="-1" bind:this={element}>
+    <header>
+      <Tabs
+        label={words.names[name]}
+        panel="drawer"
+        {tabs}
+        value={shown}
+        onchange={(tab) => (drawer.panel = tab)}
+      />
+      <Button size="s" tone="quiet" aria-label={common.close} onclick={() => (drawer.panel = null)}>
+        {#snippet icon()}<X size={20} aria-hidden="true" />{/snippet}
+      </Button>
+    </header>
+    {#key shown}
+      <div id="drawer" role="tabpanel" tabindex="0" aria-labelledby="drawer-{shown}" data-scrolls>
+        {#key clusterConsole}<DrawerPanel {clusterConsole} {controls} panel={shown} />{/key}
+      </div>
+    {/key}
+  </section>
+{/if}
+
+<style>
+  section {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    overflow: hidden;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    outline: none;
+  }
+  header {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: start;
+    border-bottom: 1px solid var(--line);
+  }
+  header :global(.button.button) {
+    min-height: 2.75rem;
+    padding-inline: var(--space-3);
+  }
+  div {
+    /* Contains absolutely positioned screen-reader text. */
+    position: relative;
+    padding: var(--space-3);
+    overflow-y: auto;
+    overscroll-behavior: contain;
+    outline-offset: -3px;
+  }
+</style>

@@ -1,0 +1,99 @@
+<script lang="ts">
+  import Results from '../../../features/results/Results.svelte';
+  import Button from '../../../ui/Button.svelte';
+  import ClusterStrip from '../acts/ClusterStrip.svelte';
+  import Crowd from '../acts/Crowd.svelte';
+  import type { Controls } from '../controls/controls.ts';
+  import FaultPanel from '../faults/FaultPanel.svelte';
+  import GroupsPanel from '../groups/GroupsPanel.svelte';
+  import Inspector from '../node/Inspector.svelte';
+  import OperationList from '../operations/OperationList.svelte';
+  import Totals from '../operations/Totals.svelte';
+  import Roster from '../people/Roster.svelte';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+  import type { Panel } from '../state/drawer.svelte.ts';
+  import { consoleWords } from '../words.ts';
+  import ConsoleJudge from './ConsoleJudge.svelte';
+  import LiveDiagram from './LiveDiagram.svelte';
+  import MomentsPanel from './MomentsPanel.svelte';
+  import TimeControls from './TimeControls.svelte';
+  import { drawerWords as words } from './words.ts';
+
+  /** The contents of one of the drawers' tabs. */
+  type Props = {
+    readonly clusterConsole: ClusterConsole;
+    readonly controls: Controls;
+    readonly panel: Panel;
+  };
+  let { clusterConsole, controls, panel }: Props = $props();
+
+  const { classroom, live, networkView } = $derived(clusterConsole);
+</script>
+
+{#if panel === 'cut' || panel === 'quality'}
+  <FaultPanel {clusterConsole} kind={panel} />
+{:else if panel === 'advanced'}
+  <div class="stack">
+    <TimeControls {clusterConsole} {controls} />
+    <FaultPanel {clusterConsole} kind={panel} />
+  </div>
+{:else if panel === 'node'}
+  <Inspector {clusterConsole} />
+{:else if panel === 'groups'}
+  <GroupsPanel {clusterConsole} />
+{:else if panel === 'people'}
+  <div class="stack">
+    <div class="row">
+      <Button size="s" aria-pressed={live.namesShown} onclick={controls.names}>{words.showNames}</Button>
+      <Button
+        size="s"
+        aria-pressed={clusterConsole.class?.locked ?? false}
+        title={consoleWords.lock.text}
+        onclick={controls.lock}>{words.lock}</Button
+      >
+    </div>
+    {#if classroom.summary?.waiting === 0}<Crowd {classroom} />{/if}
+    <Roster {clusterConsole} />
+  </div>
+{:else if panel === 'clusters'}
+  <ClusterStrip {classroom} inView={clusterConsole.recording} />
+{:else if panel === 'judge'}
+  <ConsoleJudge {clusterConsole} />
+{:else if panel === 'moments'}
+  <MomentsPanel {clusterConsole} />
+{:else if panel === 'operations'}
+  <div class="stack">
+    <Totals sides={clusterConsole.tallies} since={clusterConsole.talliedSince} />
+    <OperationList operations={clusterConsole.operations} onselect={(node) => clusterConsole.select(node)} />
+  </div>
+{:else if panel === 'results'}
+  <Results acts={classroom.summary?.past ?? []} />
+{:else if live.simulation === null || networkView === null}
+  <p>{consoleWords.notReady}</p>
+{:else}
+  {#key live.simulation}
+    <!-- A rendering error must not take down the console of a running class. -->
+    <svelte:boundary onerror={(error: unknown) => console.error(error)}>
+      <LiveDiagram simulation={live.simulation} {live} past={clusterConsole.past} {networkView} />
+      {#snippet failed()}<p>{consoleWords.pictureFailed}</p>{/snippet}
+    </svelte:boundary>
+  {/key}
+{/if}
+
+<style>
+  .stack {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3);
+  }
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+  .row :global(.button[aria-pressed='true']) {
+    border-color: var(--accent);
+    background: var(--accent-tint);
+    box-shadow: inset 0 -3px 0 var(--accent);
+  }
+</style>

@@ -1,0 +1,53 @@
+<script lang="ts">
+  import { clockTime, exactTime, paceText } from '../../../text/format.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { faster, slower, type Controls } from '../controls/controls.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+  import { drawerWords } from './words.ts';
+
+  /** Virtual time, its pace, and single steps. */
+  type Props = { readonly clusterConsole: ClusterConsole; readonly controls: Controls };
+  let { clusterConsole, controls }: Props = $props();
+
+  const words = drawerWords.time;
+  const isPaused = $derived(clusterConsole.class?.held ?? false);
+  const pace = $derived(clusterConsole.class?.pacePerMille ?? 1000);
+  const { now } = $derived(clusterConsole.live);
+</script>
+
+<section>
+  <h3>{words.title} <span class="tabular">{isPaused ? exactTime(now) : clockTime(now)}</span></h3>
+  <div role="group" aria-label={words.pace}>
+    <Button size="s" disabled={slower(pace) === undefined} onclick={controls.slower}>{words.slower}</Button>
+    <output class="tabular" aria-label={words.paceText(paceText(pace))}>{paceText(pace)}</output>
+    <Button size="s" disabled={faster(pace) === undefined} onclick={controls.faster}>{words.faster}</Button>
+    <Button size="s" disabled={!isPaused} onclick={controls.step}>{words.step}</Button>
+  </div>
+  <p>{words.stepText}</p>
+</section>
+
+<style>
+  section {
+    display: grid;
+    gap: var(--space-2);
+  }
+  h3 {
+    font-size: var(--text-s);
+  }
+  span,
+  p {
+    color: var(--ink-soft);
+    font-size: var(--text-xs);
+    font-weight: 400;
+  }
+  div {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+  }
+  output {
+    min-width: 2.6rem;
+    font-weight: 700;
+    text-align: center;
+  }
+</style>

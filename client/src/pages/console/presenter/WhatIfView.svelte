@@ -1,0 +1,108 @@
+<script lang="ts">
+  import type { ClusterCommand } from '../../../../../shared/sim/command.ts';
+  import type { NodeId } from '../../../../../shared/sim/operation.ts';
+  import { WHAT_IF_STEPS_MAX } from '../../../../../shared/teaching/slide.ts';
+  import { cutOff } from '../../../diagrams/stage/live/gesture-commands.ts';
+  import Gestures from '../../../diagrams/stage/live/Gestures.svelte';
+  import { WhatIf } from '../../../features/what-if/what-if.svelte.ts';
+  import WhatIfPicture from '../../../features/what-if/WhatIfPicture.svelte';
+  import { whatIfWords as words } from '../../../features/what-if/words.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { dashboardWords } from '../dashboard/words.ts';
+  import NodeFaults from '../node/NodeFaults.svelte';
+  import NodeState from '../node/NodeState.svelte';
+  import { inspect } from '../node/inspect.ts';
+  import GestureHints from '../shell/GestureHints.svelte';
+  import Layout from '../shell/Layout.svelte';
+  import { prepareForMirror } from '../shell/mirrored-screen.ts';
+  import Refused from '../shell/Refused.svelte';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+  import { consoleWords } from '../words.ts';
+
+  /** Lets the teacher try faults on a copy of the lesson's cluster, with the dashboard's gestures. The wall follows. */
+  type Props = { readonly clusterConsole: ClusterConsole; readonly steps: readonly ClusterCommand[] };
+  let { clusterConsole, steps }: Props = $props();
+
+  const { classroom } = $derived(clusterConsole);
+  const whatIf = new WhatIf(
+    () => clusterConsole.live,
+    () => steps,
+  );
+  const { run } = $derived(whatIf);
+  const isFull = $derived(steps.length >= WHAT_IF_STEPS_MAX);
+  const isCut = $derived(run?.simulation.world.faults.some(({ kind }) => kind !== 'link') ?? false);
+  let selected = $state<NodeId | null>(null);
+
+  $effect(() => (classroom.view === 'mirror' ? prepareForMirror() : undefined));
+
+  function add(step: ClusterCommand): void {
+    if (!isFull) classroom.lessonControls.whatIf([...steps, step]);
+  }
+
+  /** Without two groups, the first half of the nodes is cut off. */
+  function cutOrHeal({ detail }: MouseEvent): void {
+    if (run === null || detail > 1) return;
+    const { groups, nodes } = run.networkView;
+    const half = nodes.slice(0, Math.floor(nodes.length / 2)).map(({ id }) => id);
+    const side = groups.length > 1 ? (groups[0]?.nodes ?? half) : half;
+    if (isCut) add({ kind: 'heal', between: null });
+    else if (side.length > 0) add(cutOff(side, groups));
+  }
+</script>
+
+<Layout title={words.title} facts={classroom.slide?.lesson.title ?? ''}>
+  {#snippet alerts()}
+    <Refused commands={classroom.cues} control="slide" />
+    {#if isFull}<p role="status">{words.full}</p>{/if}
+  {/snippet}
+  <WhatIfPicture {run}>
+    {#snippet overlay(layout)}
+      {#if run !== null}
+        <Gestures
+          {layout}
+          networkView={run.networkView}
+          {selected}
+          onselect={(node) => (selected = node)}
+          oncommand={add}
+        />
+      {/if}
+    {/snippet}
+  </WhatIfPicture>
+  {#snippet side()}
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <section aria-label={dashboardWords.guide} tabindex="0" data-scrolls>
+      {#if run !== null && selected !== null}
+        {@const found = inspect(run.simulation, selected)}
+        <h2>{selected}</h2>
+        <NodeFaults node={selected} machine={found.machine} oncommand={add} />
+        <NodeState {found} others={run.networkView.nodes.length - 1} agrees={null} />
+      {:else}
+        <p>{words.copy}</p>
+        <p>{words.writes}</p>
+        <GestureHints />
+      {/if}
+    </section>
+  {/snippet}
+  {#snippet buttons()}
+    <Button disabled={steps.length === 0} onclick={() => classroom.lessonControls.whatIf(steps.slice(0, -1))}>
+      {consoleWords.undo.button}
+    </Button>
+    <Button disabled={isFull} onclick={cutOrHeal}>{isCut ? dashboardWords.heal : dashboardWords.cut}</Button>
+  {/snippet}
+  {#snippet mainButton()}
+    <Button size="l" tone="primary" onclick={() => classroom.lessonControls.endWhatIf()}>{words.back}</Button>
+  {/snippet}
+</Layout>
+
+<style>
+  section {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    gap: var(--space-4);
+    overflow-y: auto;
+  }
+  h2 {
+    font-size: var(--text-l);
+  }
+</style>

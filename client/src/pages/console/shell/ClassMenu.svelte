@@ -1,0 +1,96 @@
+<script lang="ts">
+  import Button from '../../../ui/Button.svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import { pathOf } from '../../../ui/router.ts';
+  import type { Overlay, View } from '../state/console-classroom.svelte.ts';
+  import { serverPath } from '../../../ui/server-path.ts';
+  import { isSolo } from '../../../ui/site.ts';
+  import MakeLesson from '../../../features/lesson-from-run/MakeLesson.svelte';
+  import { fetchRecording } from '../../../net/recordings.ts';
+  import { presenterWords as t } from '../presenter/words.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+  import { consoleWords } from '../words.ts';
+
+  /** What is needed only now and then, in lessons and in free play. */
+  type Props = { readonly clusterConsole: ClusterConsole; readonly isLinkSaved: boolean };
+  let { clusterConsole, isLinkSaved }: Props = $props();
+
+  const { classroom, recording } = $derived(clusterConsole);
+  const { code, lesson } = $derived(classroom);
+  const isMirrored = $derived(classroom.view === 'mirror');
+
+  function leave(move: 'restart' | 'free-play'): void {
+    classroom.overlay = null;
+    void classroom.lessonControls.leave(move);
+  }
+
+  function whatIf(): void {
+    classroom.overlay = null;
+    classroom.lessonControls.whatIf([]);
+  }
+
+  function show(view: View): void {
+    classroom.overlay = null;
+    classroom.view = view;
+  }
+</script>
+
+{#snippet opens(overlay: Overlay, label: string)}
+  <Button onclick={() => (classroom.overlay = overlay)}>{label}</Button>
+{/snippet}
+
+<Dialog
+  title={t.menu.open}
+  bind:open={() => classroom.overlay === 'menu', (open: boolean) => classroom.setOverlay('menu', open)}
+>
+  <div data-clicker-closes>
+    {#if lesson === null}
+      {@render opens('lessons', t.menu.give)}
+      <Button href={pathOf({ name: 'replay', id: recording })} target="_blank">{t.menu.replay}</Button>
+      <MakeLesson load={() => fetchRecording(recording)} />
+    {:else}
+      <Button onclick={() => leave('restart')}>{t.menu.restart}</Button>
+      {@render opens('lessons', t.menu.another)}
+      <Button onclick={() => leave('free-play')}>{t.menu.freePlay}</Button>
+      {#if !lesson.slide.hasPoll}<Button onclick={whatIf}>{t.whatIf}</Button>{/if}
+    {/if}
+    {@render opens('ask', t.menu.ask)}
+  </div>
+  <div>
+    <Button href={pathOf({ name: 'screen', code })} target="_blank">{t.openWall}</Button>
+    {#if isMirrored}
+      <Button onclick={() => show('presenter')}>{t.presenter}</Button>
+    {:else}
+      <Button onclick={() => show('mirror')}>{t.mirror}</Button>
+    {/if}
+    {#if !isSolo}{@render opens('join', t.menu.join)}{/if}
+    {#if !isMirrored}
+      {#if lesson !== null}
+        <Button href={pathOf({ name: 'interview', code })} target="_blank">{t.menu.interview}</Button>
+        <Button href={pathOf({ name: 'replay', id: recording })} target="_blank">{t.menu.replay}</Button>
+      {/if}
+      {#if !isLinkSaved}{@render opens('private-link', t.menu.privateLink)}{/if}
+      {#if !isSolo}{@render opens('links', consoleWords.links.title)}{/if}
+    {/if}
+    {#if classroom.shownView === 'controls'}{@render opens('keys', consoleWords.keys.title)}{/if}
+    <Button href={serverPath('/manual/teaching/first-class.html')} target="_blank">{t.menu.guide}</Button>
+    {#if classroom.owner?.killable === true}{@render opens('kill', consoleWords.kill.open)}{/if}
+    {@render opens('end', t.menu.end)}
+  </div>
+</Dialog>
+
+<style>
+  div {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(12rem, 1fr));
+    gap: var(--space-2);
+  }
+  div + div {
+    padding-top: var(--space-4);
+    border-top: 1px solid var(--line);
+  }
+  div :global(.button.button) {
+    padding-inline: var(--space-2);
+    font-size: var(--text-s);
+  }
+</style>

@@ -1,0 +1,183 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+
+  /** The presenter view's arrangement for a live picture: a header, the picture beside a column, and a row of buttons. */
+  type Props = {
+    readonly title: string;
+    readonly facts: string;
+    readonly links?: Snippet;
+    readonly alerts?: Snippet;
+    readonly children: Snippet;
+    readonly side: Snippet;
+    /** `full` hides the picture. */
+    readonly sideWidth?: 'narrow' | 'wide' | 'full';
+    readonly buttons: Snippet;
+    readonly mainButton?: Snippet;
+  };
+  const {
+    title,
+    facts,
+    links,
+    alerts,
+    children,
+    side,
+    sideWidth = 'narrow',
+    buttons,
+    mainButton,
+  }: Props = $props();
+</script>
+
+<div class="layout">
+  <header>
+    <div class="title">
+      <h1 dir="auto">{title}</h1>
+      <p>{facts}</p>
+    </div>
+    <div class="links">{@render links?.()}</div>
+  </header>
+  <div class="alerts">{@render alerts?.()}</div>
+  <main class={sideWidth}>
+    {#if sideWidth !== 'full'}<div class="picture">{@render children()}</div>{/if}
+    <div class="side">{@render side()}</div>
+  </main>
+  <footer>
+    <div class="buttons">{@render buttons()}</div>
+    {#if mainButton}<div class="main-button">{@render mainButton()}</div>{/if}
+  </footer>
+</div>
+
+<style>
+  .layout {
+    --side: 21rem;
+    --gutter: var(--space-5);
+    flex: 1;
+    display: grid;
+    grid-template: auto auto minmax(0, 1fr) auto / minmax(0, 1fr);
+    min-height: 0;
+    background: var(--surface);
+  }
+  header,
+  footer {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--space-2);
+    padding: var(--space-2) var(--gutter);
+  }
+  header {
+    border-bottom: 1px solid var(--line);
+  }
+  .title {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 var(--space-4);
+    min-width: 0;
+  }
+  h1 {
+    font-size: var(--text-m);
+    line-height: 1.3;
+  }
+  .title p {
+    color: var(--ink-faint);
+    font-size: var(--text-s);
+  }
+  .links {
+    display: flex;
+    flex: none;
+    gap: var(--space-1);
+  }
+  .alerts {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    padding: 0 var(--gutter);
+  }
+  .alerts > :global(*) {
+    margin-top: var(--space-2);
+  }
+  main {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr) var(--side);
+    gap: var(--space-4);
+    padding: var(--space-3) var(--gutter);
+  }
+  .wide {
+    --side: min(28rem, 45vw);
+  }
+  .full {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  .picture,
+  .side {
+    /* Contains absolutely positioned screen-reader text, which would otherwise lengthen the page. */
+    position: relative;
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+  }
+  footer {
+    padding-bottom: calc(var(--space-2) + env(safe-area-inset-bottom));
+    border-top: 1px solid var(--line);
+  }
+  .buttons {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+  .main-button {
+    display: grid;
+    flex: none;
+    width: var(--side);
+  }
+  @media (max-width: 75rem) {
+    .layout {
+      --side: 17rem;
+      --gutter: var(--space-3);
+    }
+    .buttons {
+      gap: var(--space-1);
+    }
+    footer :global(.button.button) {
+      min-height: 2.75rem;
+      padding-inline: var(--space-2);
+      font-size: var(--text-s);
+    }
+  }
+  @media (max-width: 44rem), (max-width: 64rem) and (orientation: portrait) {
+    main {
+      grid-template: minmax(0, 5fr) minmax(0, 2fr) / minmax(0, 1fr);
+      gap: var(--space-2);
+    }
+    .wide {
+      grid-template-rows: minmax(0, 1fr) minmax(0, 1fr);
+    }
+    .full {
+      grid-template-rows: minmax(0, 1fr);
+    }
+    footer {
+      flex-direction: column;
+      align-items: stretch;
+    }
+    .buttons > :global(*) {
+      flex: 1 1 auto;
+    }
+    .main-button {
+      width: auto;
+    }
+  }
+  /* A phone has no room for both: the page scrolls to the column, and a drawer takes the picture's place. */
+  @media (max-width: 44rem) {
+    .title p {
+      font-size: var(--text-xs);
+    }
+    .narrow {
+      grid-template-rows: max(20rem, 85%) max-content;
+      overflow-y: auto;
+    }
+    .wide {
+      grid-template-rows: minmax(0, 1fr);
+    }
+    .wide .picture {
+      display: none;
+    }
+  }
+</style>

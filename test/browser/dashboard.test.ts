@@ -1,0 +1,172 @@
+import type { Locator, Page } from 'playwright-core';
+import { expect, onTestFinished, test } from 'vitest';
+import { bothSaidYes } from '../../shared/lessons/english/05-both-said-yes.ts';
+import { expectAccessible } from '../support/axe.ts';
+import type { BrowserClass } from '../support/browser.ts';
+import { join, newRef, type Seated } from '../support/browser-line.ts';
+import { nextButton, pressNextUnless } from '../support/browser-next.ts';
+import { expectNow } from '../support/browser-now.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
+import { openTab } from '../support/dashboard.ts';
+import { Teacher } from '../support/teacher.ts';
+
+const stage = new SteppedStage();
+const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
+const TABLET = { viewport: { width: 1024, height: 768 }, reducedMotion: 'reduce', hasTouch: true } as const;
+
+const button = (page: Page, name: string | RegExp): Locator =>
+  page.getByRole('button', { name, exact: true });
+const says = (page: Page, text: string): Promise<void> =>
+  page.getByRole('region', { name: 'Cluster status' }).getByText(text).first().waitFor();
+
+async function open(form: object): Promise<BrowserClass> {
+  const opened = await stage.open(form);
+  onTestFinished(() => opened.close());
+  return opened;
+}
+
+/** Everything that can be pressed or typed into, apart from the picture. */
+function countControls(page: Page): Promise<number> {
+  return page
+    .locator(':is(button, a[href], input, select, textarea, summary, [role=slider]):not([data-stage] *)')
+    .filter({ visible: true })
+    .count();
+}
+
+test.each([
+  ['a mouse', 12, LAPTOP],
+  ['a finger', 100, TABLET],
+])('with %s and %i students, a new teacher reaches all three experiences', async (_name, size, device) => {
+  const opened = await open({ system: 'single-copy', nodes: 2 });
+  const page = await opened.page('/', device);
+  const teacher = await Teacher.at(page);
+  await teacher.press(button(page, 'Losing the quorum'));
+  await page.getByText('Students join at').waitFor();
+  const code = /console\/([^#/]+)/.exec(page.url())?.[1] ?? '';
+  const students: Seated[] = await stage.clock.during(
+    'the class to join',
+    Promise.all(
+      Array.from({ length: size }, (_, i) =>
+        join(opened.origin, code, `${['Ada', 'Ben', 'Cem'][i % 3]} ${i}`),
+      ),
+    ),
+  );
+  if (size > 12) await teacher.press(button(page, `Give all ${size} a node`));
+
+  /** Cuts between the groups, and has a student on each side send a request. */
+  async function cutAndSend(kind: 'write' | 'add', key: string, values: readonly string[]): Promise<void> {
+    await page.getByText(`${size} of ${size} here`).waitFor();
+    await teacher.node('n1').waitFor();
+    await teacher.swipeBetween('A', 'B');
+    await button(page, 'Heal the network').waitFor();
+    for (const [i, group] of ['A', 'B'].entries()) {
+      const label = await teacher.group(group).first().getAttribute('aria-label');
+      const student = students.find(({ name }) => label?.includes(`, ${name},`));
+      const sent = student?.line.request('operate', {
+        ref: newRef(),
+        request: { kind, key, value: values[i] },
+      });
+      expect(await sent).toMatchObject({ ok: true });
+    }
+    await expectNow(countControls(page)).toBeLessThanOrEqual(14);
+  }
+
+  async function changeTo(setup: string): Promise<void> {
+    await teacher.press(button(page, 'Change system'));
+    await teacher.press(button(page, setup));
+    await page.getByRole('heading', { name: setup }).waitFor();
+  }
+
+  await cutAndSend('write', 'colour', ['blue', 'green']);
+  await says(page, 'NO QUORUM');
+  await page.locator('[data-stage]').getByText('OK').filter({ visible: true }).waitFor();
+
+  await changeTo('Split brain');
+  await cutAndSend('write', 'colour', ['blue', 'green']);
+  await says(page, 'SPLIT BRAIN');
+  await page.getByRole('img', { name: /blue[^]*green/ }).waitFor();
+
+  await changeTo('Merging a conflict');
+  await cutAndSend('add', 'cart', ['bread', 'cheese']);
+  await page.getByRole('img', { name: /bread[^]*cheese/ }).waitFor();
+  await teacher.tapCut();
+  await says(page, 'CONFLICTS');
+  await stage.until('every node to hold both carts', async () => {
+    return (await page.getByRole('button', { name: /holds 2 conflicting values/ }).count()) === size;
+  });
+  await expectNow(countControls(page)).toBeLessThanOrEqual(14);
+  expect(teacher.presses).toBeLessThanOrEqual(12);
+  expect(opened.errors).toEqual([]);
+});
+
+test('a finger drags, crashes and cuts off single nodes, and Undo takes each back', async () => {
+  const opened = await open({ system: 'etcd', nodes: 5 });
+  await opened.student('Zelda');
+  const page = await opened.page(opened.room.consoleUrl, {
+    ...TABLET,
+    viewport: { width: 768, height: 1024 },
+  });
+  const teacher = await Teacher.at(page);
+  const undo = () => teacher.press(button(page, 'Undo'));
+  await teacher.drag('n1', 'n5');
+  await button(page, /^n1, .*Group B/).waitFor();
+  await undo();
+  await button(page, /^n1, .*Group A/).waitFor();
+
+  await teacher.circle('n4');
+  await button(page, /^n4, .*isolated/).waitFor();
+  await undo();
+  await button(page, 'Cut the network').waitFor();
+
+  await teacher.press(teacher.node('n3'));
+  await teacher.press(button(page, 'Crash, keep disk'));
+  await button(page, /^n3, .*crashed/).waitFor();
+  await expectAccessible(page);
+  await undo();
+  await button(page, /^n3, .*crashed/).waitFor({ state: 'detached' });
+
+  await page.keyboard.press('Escape');
+  await teacher.press(button(page, 'Menu'));
+  await teacher.press(button(page, 'Present on this screen'));
+  await page.reload();
+  await teacher.node('n1').waitFor();
+  await page.getByText('Students join at').waitFor();
+  await expectNow(page.content()).not.toMatch(new RegExp(`Zelda|${opened.room.secret}`));
+  expect(opened.errors).toEqual([]);
+});
+
+test('in a lesson, a what-if shows on the wall and leaves the slide and the vote as they were', async () => {
+  const opened = await open({ lesson: '05-both-said-yes' });
+  const [page, wall] = [await opened.page(opened.room.consoleUrl, LAPTOP), await opened.wall()];
+  const ana = await stage.clock.during('Ana to join', join(opened.origin, opened.room.code, 'Ana'));
+  const teacher = await Teacher.at(page);
+  const playUntil = (label: RegExp) =>
+    stage.until(`Next to read ${label}`, async () => label.test(await pressNextUnless(page, [label])));
+  await playUntil(/^Close the vote/);
+  await ana.line.request('answer', { question: 1, choice: 3 });
+  await wall.getByText('1 of 1 answered').waitFor();
+
+  await teacher.press(button(page, 'What if we cut here?'));
+  await teacher.swipeBetween('A', 'B');
+  for (const screen of [page, wall]) await says(screen, 'SPLIT BRAIN');
+  await expectAccessible(page);
+  await teacher.tapCut();
+  await wall.locator('[data-partition]').waitFor({ state: 'detached' });
+  await teacher.press(teacher.node('n1'));
+  await teacher.press(button(page, 'Crash, keep disk'));
+  await wall.getByRole('img', { name: /crashed/ }).waitFor();
+  await page.reload();
+  await button(page, /^n1, .*crashed/).waitFor();
+
+  await page.keyboard.press('PageDown');
+  await wall.getByText('1 of 1 answered').waitFor();
+  await nextButton(page).filter({ hasText: 'Close the vote' }).waitFor();
+  const recording = await (await fetch(`${opened.origin}/api/recordings/${opened.room.id}`)).text();
+  expect(recording).toContain('"kind":"operate"');
+  expect(recording).not.toMatch(/"kind":"(cut|heal|crash)"/);
+  await playUntil(/^Next: show the answer/);
+  await playUntil(/^Close the vote and show the answer/);
+  const graded = ana.line.all('question').find(({ question }) => question?.is === 'graded');
+  expect(graded?.question).toMatchObject({ text: bothSaidYes.question, mine: 3, right: [0, 0, 0, 1] });
+  expect(opened.errors).toEqual([]);
+});

@@ -215,7 +215,7 @@ export class Cluster {
     );
     this.#host.applied(entries);
     const { held, ended } = this.sequencer.simulation.class;
-    if (!held) this.showing.end();
+    if (!held) this.showing.timeResumed();
     if (ended) this.#host.ended();
   }
 

@@ -24,9 +24,12 @@ type Past = {
   readonly packed: Delta;
 };
 
+type Shown = Past & { readonly screensOnly: boolean };
+
 /**
  * Shows everyone a past moment that the instructor picks while the class is paused or has ended. Students see their own
- * node; consoles and walls see the whole cluster. This is not recorded.
+ * node; consoles and walls see the whole cluster. Those alone can also look back while the class plays on. This is not
+ * recorded.
  */
 export class PastMomentPresenter {
   readonly #simulation: Simulation;
@@ -34,7 +37,7 @@ export class PastMomentPresenter {
   readonly #subscribers: RecordingSubscribers;
   readonly #clock: Clock;
   readonly #read: () => Promise<string | undefined>;
-  #past: Past | null = null;
+  #past: Shown | null = null;
   /** Numbers the requests, so that the latest one wins even if an earlier replay finishes after it. */
   #latestRequest = 0;
 
@@ -54,20 +57,22 @@ export class PastMomentPresenter {
   }
 
   /** Shows the moment `at` (virtual milliseconds); null returns to the present. */
-  async show(at: number | null): Promise<RequestResult<object>> {
+  async show(at: number | null, screensOnly = false): Promise<RequestResult<object>> {
     const request = ++this.#latestRequest;
     if (at === null) {
       this.end();
       return { ok: true };
     }
-    if (!this.#isPausedOrEnded) return refusal('refused', 'pause time first');
+    const isAllowed = (): boolean => screensOnly || this.#isPausedOrEnded;
+    if (!isAllowed()) return refusal('refused', 'pause time first');
     if (at > this.#simulation.now) return refusal('refused', 'at: this has not happened yet');
     const past = await this.#replayTo(at);
     if (past === null) return refusal('refused', 'the recording cannot be replayed to that point');
     // Time may have resumed, or another moment been requested, during the replay.
-    if (request !== this.#latestRequest || !this.#isPausedOrEnded)
+    if (request !== this.#latestRequest || !isAllowed())
       return refusal('refused', 'superseded by a later action');
-    this.#past = past;
+    if (screensOnly) this.#returnStudents();
+    this.#past = { ...past, screensOnly };
     this.#seats.notify(({ node, connection }) => this.greet(node, connection));
     this.#subscribers.notifyAll((connection) => this.greetSubscriber(connection));
     return { ok: true };
@@ -77,14 +82,24 @@ export class PastMomentPresenter {
   end(): void {
     this.#latestRequest++;
     if (this.#past === null) return;
+    this.#returnStudents();
     this.#past = null;
-    this.#seats.notify(({ connection }) => connection.send('moment', { at: null, mirror: null }));
     this.#subscribers.notifyAll((connection) => connection.send('scene', { at: null, state: null }));
+  }
+
+  /** Students cannot stay in the past while their nodes run. */
+  timeResumed(): void {
+    if (this.#past?.screensOnly === false) this.end();
+  }
+
+  #returnStudents(): void {
+    if (this.#past?.screensOnly !== false) return;
+    this.#seats.notify(({ connection }) => connection.send('moment', { at: null, mirror: null }));
   }
 
   /** Sends the moment being shown to a student who connects. */
   greet(node: NodeId, connection: Connection): void {
-    if (this.#past === null) return;
+    if (this.#past?.screensOnly !== false) return;
     const { at, simulation, heard } = this.#past;
     connection.send('moment', { at, mirror: seatOf(simulation, heard, node) });
   }

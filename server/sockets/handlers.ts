@@ -77,8 +77,8 @@ export const HANDLERS: Handlers = {
     return answer.ok ? { ok: true } : answer;
   },
 
-  async show(visitor, { at }) {
-    const answer = await clusterOf(visitor).showing.show(at);
+  async show(visitor, { at, screensOnly }) {
+    const answer = await clusterOf(visitor).showing.show(at, screensOnly);
     return answer.ok ? { ok: true } : answer;
   },
 

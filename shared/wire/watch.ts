@@ -98,10 +98,10 @@ export const WATCH_EVENTS = {
     },
     show: {
       roles: ['instructor'],
-      schema: v.strictObject({ at: v.nullable(Count) }),
+      schema: v.strictObject({ at: v.nullable(Count), screensOnly: v.optional(v.boolean()) }),
       reply: Reply({}),
       limit: { perSecond: 2, burst: 6 },
-      text: 'While time is paused or after the class has ended, shows everybody a past moment; null returns to the present. It ends when time resumes, and is not recorded.',
+      text: 'While time is paused or after the class has ended, shows everybody a past moment; null returns to the present. It ends when time resumes, and is not recorded. With `screensOnly`, only walls and consoles see it: time need not be paused, and the class plays on.',
     },
     rotate: {
       roles: ['instructor'],

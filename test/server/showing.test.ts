@@ -79,6 +79,19 @@ describe('a moment that everybody is shown', () => {
     await wall.next('scene', (told) => told.at === null);
   });
 
+  test('screens alone can look back while the class plays on', async () => {
+    const { url, room, teacher, screen, ana, at } = await pausedClass();
+    expect(await teacher.request('show', { at, screensOnly: true })).toEqual({ ok: true });
+    expect(await ana.line.request('operate', write('third'))).toMatchObject({ ok: true });
+    const late = await join(url, room.code, 'Cem');
+    const wall = await connectScreen(url, room.code);
+    expect((await wall.next('scene')).at).toBe(at);
+    expect(screen.all('scene')).toMatchObject([{ at }]);
+    await teacher.request('show', { at: null });
+    await screen.next('scene', (told) => told.at === null);
+    expect([...ana.line.all('moment'), ...late.line.all('moment')]).toEqual([]);
+  });
+
   test('when the class is over the wall still goes to a moment', async () => {
     const { teacher, screen, at } = await pausedClass();
     await teacher.request('command', { ref: newRef(), command: { kind: 'end' } });

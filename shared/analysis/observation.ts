@@ -49,14 +49,15 @@ export function observe(
   { header, entries }: { readonly header: Header; readonly entries: readonly Entry[] },
   end: number,
   progress: (share: number) => void = () => undefined,
-  look: (simulation: Simulation) => void = () => undefined,
+  look: (simulation: Simulation, situation: Situation) => void = () => undefined,
 ): Observed {
   const replay = new Replay({ header, entries: [...entries], checkpoints: [] });
   const observation = new Observation();
   for (const at of sampleTimes(entries, end)) {
     replay.play(at);
-    observation.look(at, assess(replay.simulation));
-    look(replay.simulation);
+    const situation = assess(replay.simulation);
+    observation.look(at, situation);
+    look(replay.simulation, situation);
     progress(end === 0 ? 1 : at / end);
   }
   return { simulation: replay.simulation, observation };

@@ -47,6 +47,9 @@ export type Situation = {
   readonly conflicts: number;
   /** Keys of which two running replicas hold different versions, or that one of them lacks. */
   readonly diverged: number;
+  /** The keys that those two count. */
+  readonly conflictingKeys: readonly string[];
+  readonly divergedKeys: readonly string[];
   /**
    * Messages that still wait although no link is cut, and when the next of them go out, virtual milliseconds from now;
    * null where none do. Without it nobody sees why a heal has no effect yet.
@@ -62,6 +65,12 @@ const WITHOUT_DATA: readonly string[] = ['spare', 'arbiter', 'client'];
 
 /** How many keys the service of a side is told for: more than a wall can show. */
 const KEYS_SHOWN = 24;
+
+const SELLING_ALONE: SideStatus = {
+  state: 'serving',
+  leader: null,
+  text: 'These nodes have sold seats without a majority.',
+};
 
 /** Judges the cluster as it stands. */
 export function assess(simulation: Simulation): Situation {
@@ -80,7 +89,9 @@ export function assess(simulation: Simulation): Situation {
       const view = views.get(node);
       return view === undefined ? [] : [{ node, view }];
     });
-    const status = system.judge(members, initial, knobs);
+    const judgement = system.judge(members, initial, knobs);
+    const isSelling = isBoxOffice(simulation) && found.length > 1 && hasUnsharedSale(world, nodes, views);
+    const status = judgement.state === 'no-quorum' && isSelling ? SELLING_ALONE : judgement;
     const service: Table<KeyService> = {};
     for (const key of judged) {
       service[key] = system.judgeKey?.(key, members, initial, knobs) ?? 'none';
@@ -88,7 +99,8 @@ export function assess(simulation: Simulation): Situation {
     return { ...status, nodes, groups: groupsOf(world, nodes), keys: service };
   });
   const leaders = header.nodes.filter((node) => views.get(node)?.role === 'leader');
-  const { conflicts, diverged } = compareData(views, expectedReplicas(simulation));
+  const compared = compareData(views, expectedReplicas(simulation), isBoxOffice(simulation));
+  const [conflicts, diverged] = [compared.conflictingKeys.length, compared.divergedKeys.length];
   const rivals = system.isExternal ? 0 : rivalsAmong(whole).length;
   const sides = whole.map((side) => ({ ...side, keys: someOf(side.keys, judged.slice(0, KEYS_SHOWN)) }));
   const headline = pickHeadline(world, sides, rivals, conflicts, diverged);
@@ -100,8 +112,30 @@ export function assess(simulation: Simulation): Situation {
     leaders,
     conflicts,
     diverged,
+    ...compared,
     late: lateIn(world),
   };
+}
+
+/** Its students may sell against the rule, and a replica keeps only one buyer of a seat that was sold twice. */
+function isBoxOffice({ plan: { system, workload } }: Simulation): boolean {
+  return system.id === 'box-office' && workload.id === 'seats';
+}
+
+/** Whether one of these nodes holds a seat that it has sold, and no node elsewhere has heard of the sale. */
+function hasUnsharedSale(
+  world: World,
+  nodes: readonly NodeId[],
+  views: ReadonlyMap<NodeId, ReplicaView>,
+): boolean {
+  const others = [...views.keys()].filter((node) => !nodes.includes(node));
+  return world.operations.some(({ kind, node, key, value, class: outcome }) => {
+    const holds = (holder: NodeId): boolean =>
+      lookUp(views.get(holder)?.data ?? {}, key)?.values.includes(value) === true;
+    return (
+      kind === 'reserve' && outcome === 'ok' && nodes.includes(node) && holds(node) && !others.some(holds)
+    );
+  });
 }
 
 function lateIn(world: World): Situation['late'] {
@@ -212,24 +246,30 @@ function keysInUse(offered: readonly string[], views: readonly ReplicaView[]): s
   return [...new Set([...offered, ...keysOf(stored)])];
 }
 
-/** Counts keys with concurrent values, and keys that differ: their holders disagree, or a replica lacks its copy. */
+/**
+ * Finds keys with concurrent values, and keys that differ: their holders disagree, or a replica lacks its copy.
+ * `isWrittenOnce`: no value replaces another, so two values of a key conflict even on different nodes.
+ */
 function compareData(
   views: ReadonlyMap<NodeId, ReplicaView>,
   replicasOf: (key: string) => readonly NodeId[],
-): { conflicts: number; diverged: number } {
+  isWrittenOnce: boolean,
+): Pick<Situation, 'conflictingKeys' | 'divergedKeys'> {
   const versions = new Map<string, string>();
   const conflicting = new Set<string>();
   const diverging = new Set<string>();
-  const stored = new Set<string>();
+  const stored = new Map<string, string>();
   for (const { role, data } of views.values()) {
     // The data that a machine has left of its time as a member is nobody's copy any more.
     if (role === 'spare') continue;
     for (const key of keysOf(data)) {
       const held = lookUp(data, key);
       if (held === undefined) continue;
-      if (held.values.length > 0) stored.add(key);
-      if (held.values.length > 1) conflicting.add(key);
-      const version = `${held.version} ${canonical(held.values)}`;
+      const values = canonical(held.values);
+      const isRival = isWrittenOnce && held.values.length > 0 && (stored.get(key) ?? values) !== values;
+      if (held.values.length > 0) stored.set(key, values);
+      if (held.values.length > 1 || isRival) conflicting.add(key);
+      const version = `${held.version} ${values}`;
       const other = versions.get(key);
       if (other === undefined) versions.set(key, version);
       else if (other !== version) diverging.add(key);
@@ -239,9 +279,9 @@ function compareData(
     const view = views.get(node);
     return view !== undefined && !WITHOUT_DATA.includes(view.role) && lookUp(view.data, key) === undefined;
   };
-  for (const key of stored)
+  for (const key of stored.keys())
     if (!diverging.has(key) && replicasOf(key).some((node) => lacks(node, key))) diverging.add(key);
-  return { conflicts: conflicting.size, diverged: diverging.size };
+  return { conflictingKeys: [...conflicting].sort(), divergedKeys: [...diverging].sort() };
 }
 
 function isRunning(world: World, node: NodeId): boolean {

@@ -34,7 +34,7 @@ export type ClusterSummary = {
   readonly writes: Writes;
 };
 
-const NO_WRITES: ReadonlySet<OperationKind> = new Set(['read', 'sync', 'watch']);
+export const NO_WRITES: ReadonlySet<OperationKind> = new Set(['read', 'sync', 'watch']);
 /** So much of a value as has room in a small picture, characters. */
 const SHOWN_MAX = 16;
 

@@ -30,8 +30,9 @@ export type OtherRun = {
    * mid-run, because a recording has a single system.
    */
   readonly recording: Recording | null;
-  /** The changed run at its end. */
+  /** The changed run at its end, and the original. */
   readonly simulation: Simulation;
+  readonly original: Simulation;
   /** All operations of the changed run, including the original's before `from`. */
   readonly operations: readonly OperationRecord[];
   readonly skipped: readonly Skipped[];
@@ -87,6 +88,7 @@ export function whatIf(
   return {
     recording: handedOver === null ? { header, entries: run.applied, checkpoints: [] } : null,
     simulation: run.simulation,
+    original: original.simulation,
     operations: before === null ? operations : [...before.operations, ...operations.slice(before.count)],
     skipped: run.skipped,
     difference,

@@ -33,8 +33,10 @@ test('one press leads from a finding to what the node saw, and What if leaves th
   await expectAccessible(page);
 
   await page.getByRole('radio', { name: 'What if…' }).check();
-  await page.getByRole('checkbox', { name: /^n1 chooses: sell/ }).check();
+  await page.getByRole('checkbox', { name: /^Follow the rule in the 1 decision/ }).check();
   await page.getByRole('button', { name: 'Run it again' }).click();
+  await page.getByText('With this change, no seat would have been sold twice, instead of 1.').waitFor();
+  await page.getByText('Figures and verdicts').click();
   const anomalies = page.getByRole('row', { name: /^Anomalies/ });
   await expect.poll(() => anomalies.innerText()).toMatch(/[1-9]\s+0$/);
   await context.close();

@@ -121,9 +121,13 @@ describe('the judge', () => {
     await page.getByRole('radio', { name: 'What if' }).check();
     const again = panel(page).getByRole('button', { name: 'Run it again' });
     await again.click();
-    await page.getByText('The two runs are identical, event for event.').waitFor();
+    await page.getByText('With this change, the same writes would have been confirmed').waitFor();
     await panel(page).getByRole('checkbox', { name: /^Cut / }).first().check();
     await again.click();
+    await page.getByText(/^With this change, (?!the same)/).waitFor();
+    expect(await page.getByRole('figure').locator('[data-stage]').count()).toBe(2);
+    await expectAccessible(page);
+    await panel(page).getByText('Figures and verdicts').click();
     await page.getByText(/The runs diverge at 0:03\.0/).waitFor();
     await page.getByRole('row', { name: /^Linearizable violated.*holds$/ }).waitFor();
     await page.getByRole('radio', { name: 'Compare systems' }).check();

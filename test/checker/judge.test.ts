@@ -3,10 +3,8 @@ import { operationRows, toCsv } from '../../client/src/features/analysis/csv.ts'
 import { revealFor } from '../../client/src/features/analysis/reveal.ts';
 import type { Script } from '../../client/src/features/analysis/analysed-run.ts';
 import { carryOut, type Order, type Report } from '../../client/src/features/analysis/orders.ts';
-import { keyMinutes } from '../../client/src/features/report/key-minutes.ts';
 import { pack, unpack } from '../../client/src/features/report/packed.ts';
 import { reportHtml } from '../../client/src/features/report/report.ts';
-import type { KeyMoment } from '../../client/src/moments/key-moments.ts';
 import { recordingText } from '../../shared/recording/recording-text.ts';
 import type { ServiceTargets } from '../../shared/checker/scorecard.ts';
 import type { Command } from '../../shared/engine/command.ts';
@@ -246,30 +244,5 @@ describe('what is taken along', () => {
     expect(html.match(/<\/script>/g)).toHaveLength(3);
     expect(html.match(/<\/style>/g)).toHaveLength(3);
     expect(html).not.toContain('<!--');
-  });
-
-  test('key minutes: the first of each kind of turn, told once, in order', () => {
-    const moment = (at: number, sign: KeyMoment['sign']): KeyMoment => ({
-      at,
-      sign,
-      node: null,
-      text: sign ?? '',
-    });
-    const moments = [
-      moment(1000, 'leader'),
-      moment(9000, 'cut'),
-      moment(9500, null),
-      moment(10_000, 'no-quorum'),
-      moment(30_000, 'heal'),
-      moment(40_000, 'cut'),
-    ];
-    const minutes = keyMinutes(moments, 50_000);
-    expect(minutes.map(({ view }) => view)).toEqual([
-      { from: 200, until: 3400 },
-      { from: 8200, until: 12_400 },
-      { from: 29_200, until: 32_400 },
-    ]);
-    expect(minutes[1]?.moments.map(({ sign }) => sign)).toEqual(['cut', 'no-quorum']);
-    expect(keyMinutes([], 50_000)).toEqual([]);
   });
 });

@@ -115,17 +115,23 @@ test('a moment beyond either end is that end', () => {
   expect(run.at).toBe(0);
 });
 
-test('playing goes with real time and the chosen speed, and stops at the end', () => {
+test('playing goes with real time and the chosen speed, skips idle time, and stops at the end', () => {
   const run = new ReplayRun(RECORDING);
   const play = (ms: number, from: number): void => {
     for (let now = from; now <= from + ms; now += 20) run.tick(now, () => 0);
   };
+  run.seek(3000);
   run.toggle();
   play(2000, 0);
-  expect(run.simulation.now).toBe(2000);
+  expect(run.simulation.now).toBe(5000);
+  run.seek(16_000);
+  run.pace = 0.5;
+  play(1000, 2000);
+  expect(run.simulation.now).toBe(16_500);
+  run.pace = 1;
+  play(1000, 3000);
+  expect(run.simulation.now).toBeGreaterThan(24_000);
   run.pace = 10;
-  play(2000, 2000);
-  expect(run.simulation.now).toBeGreaterThan(21_000);
   play(4000, 4000);
   expect(run.at).toBe(40_000);
   expect(run.playing).toBe(false);

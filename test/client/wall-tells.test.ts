@@ -10,7 +10,7 @@ import {
   writeAvailabilityOf,
   type WriteAvailability,
 } from '../../client/src/pages/wall/write-availability.ts';
-import { withStranded } from '../../client/src/pages/wall/stranded.ts';
+import { withStranded } from '../../shared/analysis/sides.ts';
 import { assess } from '../../shared/analysis/situation.ts';
 import type { NodeId, OperationRequest } from '../../shared/sim/operation.ts';
 import { summarize } from '../../shared/analysis/summary.ts';

@@ -36,6 +36,9 @@ export type KeyMoment = {
 /** A time during which a student's real browser was lost. */
 export type Absence = { readonly node: NodeId; readonly from: number; readonly until: number };
 
+/** As replicas append them to their marks: ` (n4:1 n6:1 | n6:2)` or `: n4:1 | n6:2`. */
+const VERSION_VECTORS = / \(\w+:\d[\w:| ]*\)|: \w+:\d[\w:| ]*$/;
+
 /** People's actions, in chronological order. Seats, horizons and operations have their own lists. */
 export function momentsOf(entries: readonly Entry[]): KeyMoment[] {
   return entries.flatMap(({ at, command, ref }): KeyMoment[] => {
@@ -100,7 +103,7 @@ export function momentOfRefusal(history: readonly OperationRecord[]): KeyMoment[
 export function momentOfMark(at: number, node: NodeId, mark: Mark): KeyMoment | null {
   switch (mark.name) {
     case 'conflict':
-      return { at, sign: 'conflict', node, text: named(node, mark.text) };
+      return { at, sign: 'conflict', node, text: named(node, mark.text.replace(VERSION_VECTORS, '')) };
     case 'rollback':
       return { at, sign: 'loss', node, text: named(node, mark.text) };
     case 'members':

@@ -1,4 +1,5 @@
-import { keysOf, lookUp, type Table } from '../../../../shared/base/table.ts';
+import { disjointGroups } from '../../../../shared/analysis/sides.ts';
+import type { Table } from '../../../../shared/base/table.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import { groupStyle, type GroupStyle } from '../../ui/groups.ts';
 
@@ -21,15 +22,8 @@ const NO_STYLE: GroupStyle = { ...groupStyle('a'), letter: '–' };
  * drawn in the first by name; nodes in none are drawn together at the end.
  */
 export function groupsOf(groups: Readonly<Table<readonly NodeId[]>>, nodes: readonly NodeId[]): GroupView[] {
-  const placed = new Set<NodeId>();
-  const pictures: GroupView[] = [];
-  for (const name of keysOf(groups)) {
-    const members = new Set(lookUp(groups, name) ?? []);
-    const own = nodes.filter((node) => members.has(node) && !placed.has(node));
-    for (const node of own) placed.add(node);
-    if (own.length > 0) pictures.push({ name, style: groupStyle(name), nodes: own });
-  }
-  const left = nodes.filter((node) => !placed.has(node));
-  if (left.length > 0) pictures.push({ name: NO_GROUP, style: NO_STYLE, nodes: left });
-  return pictures;
+  return disjointGroups(groups, nodes).map((group) => ({
+    ...group,
+    style: group.name === NO_GROUP ? NO_STYLE : groupStyle(group.name),
+  }));
 }

@@ -1,12 +1,19 @@
 <script lang="ts">
+  import { moveOf } from '../../../../shared/analysis/trace-damage.ts';
+  import type { Move } from '../../../../shared/sim/decision.ts';
   import type { Entry } from '../../../../shared/engine/command.ts';
   import type { Change } from '../../../../shared/recording/what-if.ts';
   import { judgeWords as words } from './words.ts';
   import { describeCommand } from '../../text/commands.ts';
 
   /** The faults of a recording: each can be left out, or come at another time; one that stands already can end. */
-  type Props = { readonly entries: readonly Entry[]; readonly end: number; change: Change };
-  let { entries, end, change = $bindable() }: Props = $props();
+  type Props = {
+    readonly entries: readonly Entry[];
+    readonly moves?: readonly Move[];
+    readonly end: number;
+    change: Change;
+  };
+  let { entries, moves = [], end, change = $bindable() }: Props = $props();
 
   function timeOf({ seq, at }: Entry): number {
     return change.moved.find((other) => other.seq === seq)?.at ?? at;
@@ -17,7 +24,7 @@
     change = { ...change, without: isOut ? [...without, seq] : without };
   }
 
-  function move({ seq, at: recorded }: Entry, seconds: number): void {
+  function reschedule({ seq, at: recorded }: Entry, seconds: number): void {
     if (Number.isNaN(seconds)) return;
     const at = Math.min(end, Math.max(change.from, Math.round(seconds * 1000)));
     const moved = change.moved.filter((other) => other.seq !== seq);
@@ -27,8 +34,8 @@
 
 <ul>
   {#each entries as entry (entry.seq)}
-    {@const description = describeCommand(entry.command)}
-    {@const text = entry.command.kind === 'decide' ? words.choiceAt(description, entry.at) : description}
+    {@const move = moveOf(entry, moves)}
+    {@const text = move === undefined ? describeCommand(entry.command) : words.choiceAt(move)}
     {@const isOut = change.without.includes(entry.seq)}
     <li class={{ out: isOut }}>
       <label>
@@ -47,7 +54,7 @@
           disabled={isOut}
           aria-label={words.faultTime(text)}
           value={timeOf(entry) / 1000}
-          onchange={({ currentTarget }) => move(entry, currentTarget.valueAsNumber)}
+          onchange={({ currentTarget }) => reschedule(entry, currentTarget.valueAsNumber)}
         />
         <span>s</span>{/if}
     </li>

@@ -6,7 +6,7 @@
   import { clockTime, duration } from '../../text/format.ts';
   import { judgeWords as words } from './words.ts';
 
-  /** A changed run beside the original: both scorecards, the first event that differs, and what could not be done. */
+  /** A changed run beside the original: both scorecards, when they first differ, and what could not be done. */
   type Props = { readonly original: AnalysisResult; readonly other: OtherRun };
   let { original, other }: Props = $props();
   const { columns } = words;
@@ -53,15 +53,7 @@
     <p class="note">{words.handedOver(other.title, other.handedOver.carried, other.handedOver.missed)}</p>
   {/if}
   {#if other.bots !== null}<p class="note">{words.askedByBots(other.bots.asked)}</p>{/if}
-  {#if other.difference === null}
-    <p class="difference">{words.same}</p>
-  {:else}
-    <div class="difference">
-      <p>{words.differs(other.difference.at)}</p>
-      <p><strong>{words.was}</strong> {other.difference.was ?? words.nothing}</p>
-      <p><strong>{words.now}</strong> {other.difference.now ?? words.nothing}</p>
-    </div>
-  {/if}
+  <p class="note">{other.difference === null ? words.same : words.differs(other.difference.at)}</p>
   <table>
     <thead>
       <tr
@@ -96,12 +88,6 @@
     display: grid;
     gap: var(--space-3);
     font-size: var(--text-s);
-  }
-  .difference {
-    padding: var(--space-2) var(--space-3);
-    border-left: 4px solid var(--accent);
-    background: var(--accent-tint);
-    overflow-wrap: anywhere;
   }
   table {
     width: 100%;

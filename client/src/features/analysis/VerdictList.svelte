@@ -16,7 +16,8 @@
   };
   let { verdicts, drawWitness, at, onseek }: Props = $props();
 
-  const decided = $derived(verdicts.filter(({ verdict }) => verdict !== 'unknown'));
+  const decided = $derived(verdicts.filter(({ verdict }) => verdict === 'ok' || verdict === 'violated'));
+  const untested = $derived(verdicts.filter(({ verdict }) => verdict === 'vacuous'));
   const open = $derived(verdicts.filter(({ verdict }) => verdict === 'unknown'));
 
   function isComing({ at: brokenAt }: Verdict): boolean {
@@ -44,7 +45,6 @@
         <div class="body">
           <p class="meaning">{words.meanings[verdict.consistency]}</p>
           {#if verdict.story !== null}<p class="story">{verdict.story}</p>{/if}
-          {#if verdict.verdict === 'vacuous'}<p>{words.untestedFor(verdict.reason)}</p>{/if}
           {#if verdict.witness.length > 0}
             <h4>{words.witness}</h4>
             <Timeline
@@ -61,22 +61,25 @@
       </details>
     </li>
   {/each}
-  {#if open.length > 0}
-    <li class="unknown">
-      <details>
-        <summary>
-          <VerdictMark verdict="unknown" />
-          <span class="name">{words.notDecided(open)}</span>
-        </summary>
-        <div class="body">
-          {#each [...new Set(open.map(({ reason }) => reason))] as reason (reason)}
-            <p>{words.openFor(reason, open)}</p>
-          {/each}
-        </div>
-      </details>
-    </li>
-  {/if}
+  {#if open.length > 0}{@render folded('unknown', words.notDecided(open), open)}{/if}
+  {#if untested.length > 0}{@render folded('vacuous', words.notTestedModels(untested.length), untested)}{/if}
 </ul>
+
+{#snippet folded(verdict: Verdict['verdict'], title: string, models: readonly Verdict[])}
+  <li class={verdict}>
+    <details>
+      <summary>
+        <VerdictMark {verdict} />
+        <span class="name">{title}</span>
+      </summary>
+      <div class="body">
+        {#each [...new Set(models.map(({ reason }) => reason))] as reason (reason)}
+          <p>{words.openFor(reason, models)}</p>
+        {/each}
+      </div>
+    </details>
+  </li>
+{/snippet}
 
 <style>
   ul {

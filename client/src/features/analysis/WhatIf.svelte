@@ -44,19 +44,18 @@
     if (simulation === null) return [];
     return new FaultList().read(simulation, script.entries).flatMap(({ made }) => made ?? []);
   });
+  const choices = $derived(script.entries.filter(({ command }) => command.kind === 'decide'));
+  const moves = $derived(choices.length === 0 ? [] : (simulationAt(script.until)?.world.moves ?? []));
   /** Choices against the rule: leaving one out lets the rule decide. */
-  const departures = $derived.by((): readonly Entry[] => {
-    const choices = script.entries.filter(({ command }) => command.kind === 'decide');
-    const moves = choices.length === 0 ? [] : (simulationAt(script.until)?.world.moves ?? []);
-    return choices.filter((choice) => {
+  const departures = $derived(
+    choices.filter((choice) => {
       const move = moveOf(choice, moves);
-      return move !== undefined && move.option !== move.rule;
-    });
-  });
+      return choice.at >= from && move !== undefined && move.option !== move.rule;
+    }),
+  );
   const faults = $derived([
     ...activeFaults,
     ...script.entries.filter(({ at: time, command }) => time >= change.from && FAULTS.includes(command.kind)),
-    ...departures.filter(({ at: time }) => time >= change.from),
   ]);
   const knobs = $derived(
     (systems.find(({ id }) => id === system)?.knobs ?? []).map((knob) =>
@@ -70,16 +69,17 @@
     change = id === recorded ? others : { ...others, system: id };
   }
 
+  /** Later decisions may differ once an earlier one has, so the rule takes those that agreed with it too. */
+  function followRule(isFollowed: boolean): void {
+    const decided = choices.filter(({ at: time }) => time >= from).map(({ seq }) => seq);
+    const others = change.without.filter((seq) => !decided.includes(seq));
+    change = { ...change, without: isFollowed ? [...others, ...decided] : others };
+  }
+
   const isReplaced = $derived(change.from > 0 && (change.system !== undefined || change.knobs !== undefined));
 </script>
 
 <div class="form">
-  <BranchPoint
-    {at}
-    {moments}
-    from={change.from}
-    onchange={(from) => (change = { ...change, from, without: [], moved: [] })}
-  />
   <label class="system">
     <span>{words.system}</span>
     <select value={system} onchange={({ currentTarget }) => choose(currentTarget.value)}>
@@ -104,6 +104,29 @@
       <FaultChoice entries={faults} end={script.until} bind:change />
     </fieldset>
   {/if}
+  {#if departures.length > 0}
+    <label>
+      <input
+        type="checkbox"
+        checked={departures.every(({ seq }) => change.without.includes(seq))}
+        onchange={({ currentTarget }) => followRule(currentTarget.checked)}
+      />
+      {words.followRule(departures.length)}
+    </label>
+    <details>
+      <summary>{words.singleDecisions}</summary>
+      <FaultChoice entries={departures} {moves} end={script.until} bind:change />
+    </details>
+  {/if}
+  <details>
+    <summary>{words.laterStart}</summary>
+    <BranchPoint
+      {at}
+      {moments}
+      from={change.from}
+      onchange={(from) => (change = { ...change, from, without: [], moved: [] })}
+    />
+  </details>
   {#if isReplaced}<p class="note">{words.replaces}</p>{/if}
   <div class="buttons">
     <Button tone="primary" disabled={analysis.work !== null} onclick={() => analysis.whatIf(script, change)}>
@@ -117,7 +140,10 @@
     <p class="note">{words.working(Math.floor(analysis.work.share * 100))}</p>
   {/if}
   {#if analysis.other !== null && analysis.analysed !== null}
-    <SideBySide original={analysis.analysed} other={analysis.other} />
+    <details>
+      <summary>{words.figures}</summary>
+      <SideBySide original={analysis.analysed} other={analysis.other} />
+    </details>
   {/if}
 </div>
 

@@ -6,6 +6,7 @@ import { LiveHistory } from '../../../../shared/histories/live-history.ts';
 import type { OperationRecord } from '../../../../shared/sim/operation.ts';
 import {
   count,
+  examine,
   findIn,
   judge,
   type Findings,
@@ -28,6 +29,7 @@ export type LiveUpdate = Omit<AnalysedRun, 'operations' | 'intervals'> & {
 /** Up to this many operations are all looked through whenever one is added; beyond that, only once a tenth are new. */
 const LOOKED_THROUGH_MAX = 1000;
 const UPDATE_SHARE = 10;
+const CHECKED_WHOLE_MAX = 300;
 
 /**
  * A class that goes on, as its judge knows it: each operation is judged once, when it comes. Faults that only the whole
@@ -74,7 +76,7 @@ export class LiveRun {
   judgeSoFar(run: AnalysedRun, targets: ServiceTargets): RunJudgement {
     const live = this.#verdict(run);
     const [before, ...others] = this.#full?.verdicts ?? [];
-    const first = live.verdict === 'unknown' ? (before ?? live) : live;
+    const first = live.verdict === 'unknown' ? (this.#checkWhole(run, targets) ?? before ?? live) : live;
     const findings = this.#findings(run, targets);
     return { ...count(run, findings, targets), verdicts: [first, ...others] };
   }
@@ -84,6 +86,13 @@ export class LiveRun {
     const judgement = judge(run, targets);
     this.#full = { verdicts: judgement.verdicts, asOf: run.intervals.at(-1)?.until ?? 0 };
     return judgement;
+  }
+
+  /** The verdict that a replay would give, while the history is short enough to be checked again and again. */
+  #checkWhole(run: AnalysedRun, targets: ServiceTargets): Verdict | null {
+    return this.#operations.length > CHECKED_WHOLE_MAX
+      ? null
+      : examine(run, targets).verdictOn('linearizable');
   }
 
   #findings(run: AnalysedRun, targets: ServiceTargets): Findings {

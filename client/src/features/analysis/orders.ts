@@ -1,5 +1,7 @@
 import { assert } from '../../../../shared/base/assert.ts';
 import type { ServiceTargets, StableInterval } from '../../../../shared/checker/scorecard.ts';
+import { NO_NARRATIVE, type Narrative } from '../../../../shared/analysis/narrative/model.ts';
+import { narrate } from '../../../../shared/analysis/narrative/narrate.ts';
 import { observe } from '../../../../shared/analysis/observation.ts';
 import type { Entry } from '../../../../shared/engine/command.ts';
 import { engineOf } from '../../../../shared/engine/engines.ts';
@@ -39,6 +41,7 @@ export type Recalled = {
   readonly entries: readonly Entry[];
   readonly intervals: readonly StableInterval[];
   readonly moments: readonly KeyMoment[];
+  readonly narrative: Narrative;
 };
 
 /** Reports of the worker. Every order ends with `judged`, `other`, `compared`, `recollected` or `failed`. */
@@ -110,8 +113,10 @@ function backfill(text: string, progress: (share: number) => void): Recalled {
   if (recording === null) throw new Error(damage?.message ?? 'there is no recording');
   const turns = new TurningPoints();
   const turned: KeyMoment[] = [];
+  let narrative = NO_NARRATIVE;
   const until = endOf(recording);
-  const { observation } = observe(recording, until, progress, (simulation) => {
+  const { observation } = observe(recording, until, progress, (simulation, situation) => {
+    narrative = narrate(narrative, simulation, situation);
     turned.push(...turns.observe(simulation));
   });
   const { entries } = recording;
@@ -120,6 +125,7 @@ function backfill(text: string, progress: (share: number) => void): Recalled {
     entries,
     intervals: observation.intervals,
     moments: inOrder([...momentsOf(entries), ...turned]),
+    narrative,
   };
 }
 

@@ -10,11 +10,13 @@ import type { Difference } from '../../../../shared/recording/first-difference.t
 import { NO_CHANGE, whatIf, type Change } from '../../../../shared/recording/what-if.ts';
 import type { OperationRecord } from '../../../../shared/sim/operation.ts';
 import { judgeScript, runOf, type AnalysisResult, type Script } from './analysed-run.ts';
+import { compareRuns, type Comparison } from './comparison.ts';
 import { verdictReasons } from './verdict-words.ts';
 
 /** A changed run beside the original. */
 export type OtherRun = AnalysisResult & {
   readonly title: string;
+  readonly comparison: Comparison;
   /** From when on it is another run, virtual milliseconds. */
   readonly from: number;
   /** Null where the cluster was replaced on the way. */
@@ -69,7 +71,8 @@ export function playOther(
   ];
   const asked = withBotRequests(recorded, wanted, stood, isCompared);
   const half = (started: number) => (share: number) => progress(started + share / 2);
-  const other = play(asked, targets, asked.bots === null ? progress : half(0));
+  const played = play(asked, targets, asked.bots === null ? progress : half(0));
+  const other = { ...played, comparison: compareRuns(recorded, wanted) };
   if (asked.bots === null) return { ...other, bots: null };
   const original = judgeScript(asked.script, targets, half(0.5));
   const judgement = weigh(original.judgement, original.operations, asked.fault);
@@ -106,11 +109,14 @@ function play(
   { script, change, bots, fault }: BotRun,
   targets: ServiceTargets,
   progress: (share: number) => void,
-): Omit<OtherRun, 'bots'> {
-  const { recording, simulation, operations, intervals, ...others } = watch(script, change, progress);
+): Omit<OtherRun, 'bots' | 'comparison'> {
+  const { recording, simulation, operations, intervals, ...run } = watch(script, change, progress);
+  const { skipped, difference, handedOver } = run;
   const judgement = judge({ ...runOf(simulation, intervals), operations }, targets);
   return {
-    ...others,
+    skipped,
+    difference,
+    handedOver,
     judgement: bots === null ? judgement : weigh(judgement, operations, fault),
     operations,
     intervals,

@@ -10,7 +10,6 @@ import { clockTime, counted, duration } from '../../text/format.ts';
 import { formatCommaList } from '../../text/lists.ts';
 
 const OPERATIONS = { one: 'operation', other: 'operations' };
-const MESSAGES = { one: 'message', other: 'messages' };
 const KEYS = { one: 'key', other: 'keys' };
 
 const CONSISTENCY_NAMES: Readonly<Record<Consistency, string>> = {
@@ -47,7 +46,8 @@ export const judgeWords = {
   brokenAt: (at: number): string => `since ${clockTime(at)}`,
   holdsSoFar: 'holds so far',
   brokenLater: (at: number): string => `(violated at ${clockTime(at)})`,
-  untestedFor: (reason: string): string => `Not tested: ${reason}.`,
+  notTestedModels: (count: number): string =>
+    `${counted(count, { one: 'model', other: 'models' })} that this run didn’t test`,
   /** All models that are undecided, in a line. */
   notDecided: (open: readonly Verdict[]): string => `Undecided: ${modelsOf(open)}`,
   openFor: (reason: string, open: readonly Verdict[]): string =>
@@ -188,15 +188,21 @@ export const judgeWords = {
   asRecorded: (title: string): string => `${title}, as recorded`,
   knobs: 'Settings',
   faults: 'Leave out',
-  choiceAt: (text: string, at: number): string => `${text}, at ${clockTime(at)}`,
+  choiceAt: (move: Move): string => `${clockTime(move.opened)} ${moveText(move)}`,
   faultTime: (text: string): string => `${text}: time in seconds`,
   run: 'Run it again',
   original: 'Original',
+  originalRun: (system: string): string => `What happened: ${system}`,
+  onSystem: (system: string, clause: string): string => `On ${system}, ${clause}.`,
+  withChange: (clause: string): string => `With this change, ${clause}.`,
+  figures: 'Figures and verdicts',
+  laterStart: 'Branch off later',
+  followRule: (count: number): string =>
+    `Follow the rule in the ${counted(count, { one: 'decision', other: 'decisions' })} that departed from it`,
+  singleDecisions: 'Single decisions',
   changedRun: (system: string): string => `What if: ${system}`,
   same: 'The two runs are identical, event for event.',
-  differs: (at: number): string => `The runs diverge at ${clockTime(at)}:`,
-  was: 'Original:',
-  now: 'What if:',
+  differs: (at: number): string => `The runs diverge at ${clockTime(at)}.`,
   nothing: 'nothing happened',
   skipped: (count: number): string => `${counted(count, OPERATIONS)} or commands were skipped in this run:`,
   save: 'Save this run as a recording',
@@ -230,9 +236,7 @@ export const judgeWords = {
   withoutReplay: 'The report was saved without the replay, which isn’t available on this server.',
   openReplay: 'Open the replay',
   backToReport: '← Back to the report',
-  keyMinutes: 'Key moments',
-  figure: (from: number, until: number, count: number): string =>
-    `${clockTime(from)} to ${clockTime(until)}: ${counted(count, MESSAGES)} between the nodes`,
+  story: 'What happened',
   csv: 'Operations (CSV)',
   withNames: 'Include names',
   reportTitle: (system: string): string => `A class with ${system}`,

@@ -77,11 +77,9 @@
     const content = { script, analysed, moments, lesson: await fetchRecordedLesson(name) };
     const recording = await record();
     const requesters = areNodesNamed && withNames ? requestersIn(recording) : null;
-    const figures = recording === null ? [] : await drawFigures(recording, analysed.operations, moments);
-    const replay =
-      recording === null
-        ? null
-        : await encloseReplay(recording.header, recordingText(recording)).catch(() => null);
+    const text = recording === null ? '' : recordingText(recording);
+    const figures = recording === null ? [] : await drawFigures(recording, text);
+    const replay = recording === null ? null : await encloseReplay(recording.header, text).catch(() => null);
     if (replay === null) toasts.show(words.withoutReplay, 'fail');
     const questions = await loadQuestions(withNames);
     if (questions === null) toasts.show(reportWords.questionsFailed, 'fail');

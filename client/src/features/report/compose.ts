@@ -1,30 +1,27 @@
+import { mainChapters } from '../../../../shared/analysis/narrative/chapters.ts';
 import type { Header } from '../../../../shared/engine/header.ts';
 import { ENGINE_NUMBER } from '../../../../shared/engine/number.ts';
 import { playedBy } from '../../../../shared/engine/released.ts';
 import type { Recording } from '../../../../shared/recording/recording.ts';
-import type { OperationRecord } from '../../../../shared/sim/operation.ts';
-import { groupsOf } from '../../diagrams/status/groups.ts';
-import type { KeyMoment } from '../../moments/key-moments.ts';
-import { Chronicle } from '../../diagrams/spacetime/chronicle.ts';
+import { Replay } from '../../../../shared/recording/replay.ts';
+import { recallChapters } from '../analysis/recall.ts';
 import { drawStill } from './still.ts';
 import type { Enclosed, Figure } from './content.ts';
-import { keyMinutes } from './key-minutes.ts';
 import { pack } from './packed.ts';
 import { serverPath } from '../../ui/server-path.ts';
 
-/** Draws the key minutes of a run. */
-export async function drawFigures(
-  recording: Recording,
-  operations: readonly OperationRecord[],
-  moments: readonly KeyMoment[],
-): Promise<Figure[]> {
-  const { nodes, network, ...header } = recording.header;
-  const source = new Chronicle(recording, operations);
-  const groups = groupsOf(header.groups, nodes);
+/** In a longer story, only the main partition has pictures. */
+const PICTURES_MAX = 8;
+
+/** The chapters of a run, with the stage at the moment that each describes. */
+export async function drawFigures(recording: Recording, recordingText: string): Promise<Figure[]> {
+  const chapters = await recallChapters(recordingText);
+  const pictured = chapters.length <= PICTURES_MAX ? chapters : mainChapters(chapters);
+  const replay = new Replay(recording);
   const figures: Figure[] = [];
-  for (const minute of keyMinutes(moments, source.end)) {
-    const still = await drawStill({ source, view: minute.view, groups, nodes, delay: network.delay });
-    if (still !== null) figures.push({ ...minute, still });
+  for (const chapter of chapters) {
+    const still = pictured.includes(chapter) ? await drawStill(replay.seek(chapter.at, Infinity)) : null;
+    figures.push({ ...chapter, still });
   }
   return figures;
 }

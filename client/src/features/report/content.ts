@@ -1,21 +1,21 @@
+import type { Chapter } from '../../../../shared/analysis/narrative/chapters.ts';
 import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
 import type { RecordedLesson } from '../../../../shared/wire/recorded-lesson.ts';
 import type { Names } from '../analysis/csv.ts';
 import type { AnalysisResult, Script } from '../analysis/analysed-run.ts';
 import type { KeyMoment } from '../../moments/key-moments.ts';
-import type { KeyMinute } from './key-minutes.ts';
 import type { Packed } from './packed.ts';
 
-/** A picture as a data URL, with how many messages happened in its time. Pixels of the page. */
+/** A picture as a data URL, with its text equivalent. Pixels of the page. */
 export type Still = {
   readonly url: string;
   readonly width: number;
   readonly height: number;
-  readonly messages: number;
+  readonly description: string;
 };
 
-/** A part of the run that has a picture. */
-export type Figure = KeyMinute & { readonly still: Still };
+/** A chapter of the run. In a long story only some have a picture. */
+export type Figure = Chapter & { readonly still: Still | null };
 
 /** The replay as a report has it inside. `engine`: the file of the recording's own engine; null where that is the program's. */
 export type Enclosed = {

@@ -1,4 +1,5 @@
 import { describeDamage } from '../../../../shared/analysis/damage.ts';
+import { PHASE_TITLES } from '../../../../shared/analysis/narrative/model.ts';
 import { planOf } from '../../../../shared/engine/engines.ts';
 import { scenesFor } from '../../../../shared/teaching/captions.ts';
 import type { RecordedLesson } from '../../../../shared/wire/recorded-lesson.ts';
@@ -26,7 +27,7 @@ export function reportHtml({
   const { header } = script;
   const system = planOf(header).system.title;
   const title = lesson === null ? words.reportTitle(system) : reportWords.lessonTitle(lesson.title, system);
-  const label = [header.id, header.opened ?? '', header.workload].filter((part) => part !== '').join(' · ');
+  const label = [header.opened ?? '', header.workload].filter((part) => part !== '').join(' · ');
   return `<!doctype html>
 <html lang="${LOCALE}">
 <head>
@@ -44,6 +45,7 @@ ${replay === null ? '' : `<style id="desk" media="not all">${replay.style.replac
 <p>${escape(label)}</p>
 ${replay === null ? '' : `<p><a class="open" href="#replay">${escape(words.openReplay)}</a></p>`}
 ${lessonSteps(lesson, script)}
+${figures.length === 0 ? '' : `<h2>${words.story}</h2>\n${figures.map(figure).join('\n')}`}
 ${questionSection(questions)}
 <h2>${words.scorecard}</h2>
 ${scoreTables(judgement.scorecard)}
@@ -57,7 +59,6 @@ ${list(
   words.noAnomalies,
 )}
 ${damageSection(analysed)}
-${figures.length === 0 ? '' : `<h2>${words.keyMinutes}</h2>\n${figures.map(figure).join('\n')}`}
 <h2>${words.moments}</h2>
 ${momentList(moments)}
 <h2>${words.operations}</h2>
@@ -88,12 +89,12 @@ function lessonSteps(lesson: RecordedLesson | null, { entries, until }: ReportCo
   return steps.length === 0 ? '' : `<h2>${escape(reportWords.steps)}</h2>\n${list(steps, '')}`;
 }
 
-/** The same in words stands under each picture. */
-function figure({ view, moments, still }: Figure): string {
-  const caption = words.figure(view.from, view.until, still.messages);
+function figure({ phase, at, text, still }: Figure): string {
+  const caption = `<b>${clockTime(at)} ${PHASE_TITLES[phase]}.</b> ${escape(text)}`;
+  if (still === null) return `<p>${caption}</p>`;
   return `<figure>
-<img src="${still.url}" width="${still.width}" height="${Math.round(still.height)}" alt="${escape(caption)}">
-<figcaption><b>${escape(caption)}</b>${momentList(moments)}</figcaption>
+<figcaption>${caption}</figcaption>
+<img src="${escape(still.url)}" width="${still.width}" height="${still.height}" alt="${escape(still.description)}">
 </figure>`;
 }
 
@@ -134,8 +135,7 @@ ol { padding-left: 1.2rem; }
 .wide { overflow-x: auto; }
 figure { margin: 0 0 1.5rem; }
 img { display: block; width: 100%; height: auto; border: 1px solid #d3dae6; border-radius: 8px; }
-figcaption { margin-top: 0.4rem; font-size: 0.9rem; }
-figcaption ol { margin: 0.25rem 0 0; }
+figcaption { margin-bottom: 0.4rem; }
 .open { display: inline-block; padding: 0.7rem 1.3rem; border-radius: 8px; background: #0f172a; color: #fff; font-weight: 650; text-decoration: none; }
 .open:focus-visible { outline: 3px solid #2563eb; outline-offset: 2px; }
 footer { margin-top: 2rem; color: #59637b; font-size: 0.85rem; }

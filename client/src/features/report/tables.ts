@@ -5,15 +5,21 @@ import { operationRows, type Names } from '../analysis/csv.ts';
 import { judgeWords as words } from '../analysis/words.ts';
 import type { AnalysisResult } from '../analysis/analysed-run.ts';
 import { escape } from './escape.ts';
+import { reportWords } from './words.ts';
 
-/** The verdict of each model on the run. */
+/** The verdict of each model that the run has tested. */
 export function verdictTable({ judgement }: AnalysisResult): string {
-  const rows = judgement.verdicts.map(({ consistency, verdict, at, story, reason }) => [
+  const tested = judgement.verdicts.filter(({ verdict }) => verdict !== 'vacuous');
+  const untested = judgement.verdicts.length - tested.length;
+  const rows = tested.map(({ consistency, verdict, at, story, reason }) => [
     words.consistencies[consistency],
     `${SIGNS[verdict]} ${words.verdict[verdict]}${at === null ? '' : ` ${words.brokenAt(at)}`}`,
     story ?? (verdict === 'ok' ? '' : reason),
   ]);
-  return table([[words.consistency, words.verdictColumn, words.why], ...rows]);
+  const rest = untested === 0 ? '' : `<p>${escape(reportWords.leftOut(words.notTestedModels(untested)))}</p>`;
+  return (
+    (rows.length === 0 ? '' : table([[words.consistency, words.verdictColumn, words.why], ...rows])) + rest
+  );
 }
 
 /** Every request with its outcome, in the words of the screens. */

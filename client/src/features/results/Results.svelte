@@ -1,4 +1,6 @@
 <script lang="ts">
+  import type { Chapter } from '../../../../shared/analysis/narrative/chapters.ts';
+  import { PHASE_TITLES } from '../../../../shared/analysis/narrative/model.ts';
   import { locationOf } from '../../../../shared/classroom/recording-id.ts';
   import type { ActResult } from '../../../../shared/wire/act-result.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
@@ -15,13 +17,16 @@
     readonly acts: readonly (readonly ActResult[])[];
     /** Each act leads to its replay. Nobody can press on a wall. */
     readonly links?: boolean;
+    /** The story of a recording. It stands in place of the counts, unless those cover further clusters. */
+    readonly storyOf?: (recording: string) => readonly Chapter[];
   };
-  let { acts, links = true }: Props = $props();
+  let { acts, links = true, storyOf = () => [] }: Props = $props();
 
   const ENDS = ['ok', 'fail', 'info', 'lost'] as const;
   const results = $derived(acts.flat());
   const titles = $derived(loadTitles(results));
-  const met = $derived(ENDS.filter((end) => results.some(({ writes }) => writes[end] > 0)));
+  const counted = $derived(results.filter((one) => one.clusters > 1 || storyOf(one.recording).length === 0));
+  const met = $derived(ENDS.filter((end) => counted.some(({ writes }) => writes[end] > 0)));
 
   function detailsOf({ workload, clusters }: ActResult, known: Titles | null): string {
     const title = known?.workloads.get(workload) ?? workload;
@@ -45,16 +50,24 @@
             {words.replay}
           </a>
         {/if}
-        <ul>
-          {#each ENDS as end (end)}
-            <li class={[end, { none: result.writes[end] === 0 }]}>
-              <OutcomeMark outcome={end} size="1.1em" />
-              <b>{result.writes[end]}</b>
-              {words.ends[end]}
-            </li>
-          {/each}
-        </ul>
-        {#if result.conflicts > 0}<p class="conflicts">{words.conflicts(result.conflicts)}</p>{/if}
+        {#each storyOf(result.recording) as { from, phase, text }, i (from)}
+          <p class="story">
+            <b>{PHASE_TITLES[phase]}</b>
+            <span>{i === 0 && result.clusters > 1 ? words.inFirstCluster(text) : text}</span>
+          </p>
+        {/each}
+        {#if counted.includes(result)}
+          <ul>
+            {#each ENDS as end (end)}
+              <li class={[end, { none: result.writes[end] === 0 }]}>
+                <OutcomeMark outcome={end} size="1.1em" />
+                <b>{result.writes[end]}</b>
+                {words.ends[end]}
+              </li>
+            {/each}
+          </ul>
+          {#if result.conflicts > 0}<p class="conflicts">{words.conflicts(result.conflicts)}</p>{/if}
+        {/if}
       </li>
     {/each}
   </ol>
@@ -62,9 +75,9 @@
 
 <section aria-label={words.title}>
   {#await titles}{@render list(null)}{:then known}{@render list(known)}{/await}
-  {#if met.length === 0}
+  {#if met.length === 0 && counted.length === results.length}
     <p class="legend">{words.none}</p>
-  {:else}
+  {:else if met.length > 0}
     <dl class="legend">
       {#each met as end (end)}
         <div>
@@ -106,10 +119,19 @@
     font-size: 0.85em;
   }
   .act {
-    flex-basis: 100%;
     font-weight: 650;
   }
+  .story b {
+    color: var(--accent);
+  }
+  .story {
+    display: grid;
+    grid-template-columns: 6.2em minmax(0, 1fr);
+    line-height: 1.2;
+    overflow-wrap: anywhere;
+  }
   ul,
+  .story,
   .conflicts {
     grid-column: 1 / -1;
   }

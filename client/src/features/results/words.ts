@@ -6,6 +6,7 @@ export const resultsWords = {
   title: 'What happened to the writes',
   act: (number: number): string => `Act ${number}`,
   clusters: (count: number): string => counted(count, { one: 'cluster', other: 'clusters' }),
+  inFirstCluster: (sentence: string): string => `Cluster 1: ${sentence}`,
   none: 'Nobody wrote anything.',
   ends: {
     ok: outcomeClassWords.ok.short,

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
+  import { lineAt } from '../../../../shared/analysis/narrative/chapters.ts';
   import { planOf } from '../../../../shared/engine/engines.ts';
   import type { RecordedLesson } from '../../../../shared/wire/recorded-lesson.ts';
-  import { whyOf } from '../../diagrams/status/late.ts';
-  import { clusterWords } from '../../diagrams/status/words.ts';
+  import ContrastPictures from '../../features/analysis/ContrastPictures.svelte';
   import { replayWords as words } from './words.ts';
   import { spacetimeWords } from '../../diagrams/spacetime/words.ts';
   import { startTimeOf } from './start-time.ts';
@@ -28,7 +28,7 @@
   };
   let { run, lesson, judge }: Props = $props();
 
-  let tab: Tab = $state('moments');
+  let tab: Tab = $state('story');
   let beside = $state(true);
   let stage = $state<'cluster' | 'diagram'>('cluster');
   let view = $state<ViewChoice | null>(null);
@@ -46,6 +46,7 @@
     return run.start();
   });
 
+  const isNarrated = $derived(run.at <= run.surveyed * run.end);
   const title = $derived(lesson?.title ?? planOf(run.recording.header).system.title);
 
   /** A student comes to see what became of it all: the end, as their own node knew it, and the judge. */
@@ -63,35 +64,41 @@
   }}
 />
 
-<div class={['player', { judged: isAnalysisTab(tab) }]}>
-  <div class={['stage', { drawn: stage === 'diagram' }]}>
+<div class={['player', { judged: isAnalysisTab(tab) && tab !== 'what-if' }]}>
+  <div class={['stage', { drawn: stage === 'diagram' || run.comparison !== null }]}>
     <div class="bar">
       <h1>{title}</h1>
-      <Segmented
-        label={spacetimeWords.views}
-        hideLabel
-        compact
-        options={[
-          { value: 'cluster', label: spacetimeWords.cluster },
-          { value: 'diagram', label: spacetimeWords.diagram },
-        ]}
-        bind:value={stage}
-      />
-      {#if stage === 'cluster'}<ViewSelect simulation={run.simulation} bind:value={view} />{/if}
-      {#if scenes.length > 0}
+      {#if run.comparison === null}
+        <Segmented
+          label={spacetimeWords.views}
+          hideLabel
+          compact
+          options={[
+            { value: 'cluster', label: spacetimeWords.cluster },
+            { value: 'diagram', label: spacetimeWords.diagram },
+          ]}
+          bind:value={stage}
+        />
+        {#if stage === 'cluster'}<ViewSelect simulation={run.simulation} bind:value={view} />{/if}
+      {/if}
+      {#if run.comparison !== null}
+        <p class="sentence" role="status">{run.comparison.sentence}</p>
+      {:else if scenes.length > 0}
         <CaptionBar {run} {scenes} index={sceneIndex} />
-      {:else if run.situation !== null}
-        <p class={['state', run.situation.headline]}>
-          {clusterWords.headline[run.situation.headline]}
-          <span>{whyOf(run.situation)}</span>
-        </p>
+      {:else}
+        <p class="sentence">{isNarrated ? lineAt(run.lines, run.at)?.text : run.situation?.text}</p>
       {/if}
     </div>
-    <Pictures {run} {stage} {view} {staging} {beside} />
-    <div class="below">
+    {#if run.comparison === null}
+      <Pictures {run} {stage} {view} {staging} {beside} />
+    {:else}
+      <ContrastPictures comparison={run.comparison} />
+    {/if}
+    <div class="below" hidden={run.comparison !== null}>
       <Scrubber
         at={run.at}
         end={run.end}
+        activeTime={run.activeTime}
         moments={run.moments}
         absences={run.absences}
         onseek={(at) => run.seekSoon(at)}
@@ -99,13 +106,11 @@
       <Transport {run} />
       <p class="hint">
         {words.keys}
-        {run.disagreement !== null
-          ? ''
-          : run.surveyed < 1
-            ? words.checking(Math.floor(run.surveyed * 100))
-            : run.recording.checkpoints.length > 0
-              ? words.checked
-              : ''}
+        {#if run.disagreement === null && run.surveyed < 1}
+          {words.checking(Math.floor(run.surveyed * 100))}
+        {:else if run.disagreement === null && run.recording.checkpoints.length > 0}
+          <span class="unseen">{words.checked}</span>
+        {/if}
       </p>
     </div>
   </div>
@@ -140,26 +145,15 @@
   h1 {
     font-size: var(--text-l);
   }
-  .state {
-    font-weight: 850;
-    color: var(--info);
+  .sentence {
+    flex: 1 0 100%;
+    min-height: 2.5em;
+    font-size: var(--text-l);
+    font-weight: 650;
+    line-height: 1.25;
+    overflow-wrap: anywhere;
   }
-  .quorum,
-  .serving {
-    color: var(--ok);
-  }
-  .no-quorum,
-  .split-brain,
-  .down {
-    color: var(--fail);
-  }
-  .state span {
-    margin-left: var(--space-2);
-    font-size: var(--text-s);
-    font-weight: 500;
-    color: var(--ink-soft);
-  }
-  .below {
+  .below:not([hidden]) {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--space-1);

@@ -36,15 +36,13 @@
   }
 
   const run = $derived(opened?.run ?? null);
-  const name = $derived(run?.recording.header.id ?? id ?? '');
 </script>
 
-<svelte:head><title>{words.pageTitle(name)}</title></svelte:head>
+<svelte:head><title>{words.pageTitle}</title></svelte:head>
 
 <div class={['page', { full: run !== null }]}>
   <header>
     <a href={pathOf({ name: 'home' })} aria-label={common.product}><Logo /></a>
-    <p class="name">{name}</p>
     {#if isSolo || !isStaticSite}<a class="list" href={pathOf({ name: 'recordings' })}>{words.recordings}</a
       >{/if}
   </header>
@@ -92,11 +90,6 @@
     align-items: center;
     min-height: var(--target);
     text-decoration: none;
-  }
-  .name {
-    font-family: var(--font-mono);
-    font-size: var(--text-s);
-    color: var(--ink-soft);
   }
   .list {
     margin-left: auto;

@@ -41,6 +41,10 @@
     if (analysis.analysed === null) judge();
   });
   onDestroy(() => analysis.stop());
+  $effect(() => {
+    run.comparison = tab === 'what-if' ? (analysis.other?.comparison ?? null) : null;
+    return () => (run.comparison = null);
+  });
 
   function replay({ node, opened }: Move): void {
     run.playing = false;

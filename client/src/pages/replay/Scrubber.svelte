@@ -1,17 +1,19 @@
 <script lang="ts">
   import { clockTime } from '../../text/format.ts';
+  import type { ActiveTime } from './active-time.ts';
   import { replayWords as words } from './words.ts';
   import type { Absence, KeyMoment, KeyMomentSign } from '../../moments/key-moments.ts';
 
-  /** The whole run as a line: where it stands, what happened when, and when real browsers were lost. */
+  /** The run without its idle time, as a line: where it stands, what happened when, and when real browsers were lost. */
   type Props = {
     readonly at: number;
     readonly end: number;
+    readonly activeTime: ActiveTime;
     readonly moments: readonly KeyMoment[];
     readonly absences: readonly Absence[];
     readonly onseek: (at: number) => void;
   };
-  let { at, end, moments, absences, onseek }: Props = $props();
+  let { at, end, activeTime, moments, absences, onseek }: Props = $props();
 
   type Sign = Exclude<KeyMomentSign, null>;
   const SIGNS: Readonly<Record<Sign, { readonly d: string; readonly y: number }>> = {
@@ -28,7 +30,7 @@
     converged: { d: 'M-5 5L0 0L5 5M0 0V-6', y: 43 },
   };
   let width = $state(600);
-  const x = (time: number): number => (end === 0 ? 0 : (time / end) * width);
+  const x = (time: number): number => (activeTime.positionOf(time) / Math.max(1, activeTime.length)) * width;
 
   /** One sign in each few pixels: a thousand conflicts look like one otherwise, and cost like a thousand. */
   const drawn = $derived.by(() => {
@@ -60,12 +62,12 @@
   <input
     type="range"
     min="0"
-    max={end}
+    max={activeTime.length}
     step="1"
-    value={Math.floor(at)}
+    value={activeTime.positionOf(Math.floor(at))}
     aria-label={words.position}
     aria-valuetext={words.positionText(at, end)}
-    oninput={(event) => onseek(Number(event.currentTarget.value))}
+    oninput={(event) => onseek(activeTime.timeAt(Number(event.currentTarget.value)))}
   />
   <svg {width} height="52" aria-hidden="true">
     <defs>

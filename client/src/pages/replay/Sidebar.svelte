@@ -5,6 +5,7 @@
   import { replayWords as words } from './words.ts';
   import type { ReplayRun } from './replay-run.svelte.ts';
   import Segmented from '../../ui/Segmented.svelte';
+  import ChapterList from './ChapterList.svelte';
   import KnowledgePanel from './KnowledgePanel.svelte';
   import MomentList from './MomentList.svelte';
   import OperationTable from './OperationTable.svelte';
@@ -26,6 +27,7 @@
     { value: 'compare' as const, label: judgeWords.compare },
   ];
   const tabs = $derived([
+    { value: 'story' as const, label: words.story },
     { value: 'moments' as const, label: words.moments },
     { value: 'operations' as const, label: words.operations },
     ...(judge === undefined
@@ -52,8 +54,10 @@
     {/if}
   </div>
   {#if run.knowledge !== null}<KnowledgePanel knowledge={run.knowledge} />{/if}
-  <Segmented label={words.moments} hideLabel compact options={tabs} bind:value={tab} />
-  {#if tab === 'moments'}
+  <Segmented label={words.panels} hideLabel compact options={tabs} bind:value={tab} />
+  {#if tab === 'story'}
+    <ChapterList {run} />
+  {:else if tab === 'moments'}
     <MomentList moments={run.moments} at={run.at} onseek={(at) => run.seek(at)} />
   {:else if isAnalysisTab(tab)}
     {@render judge?.(tab)}

@@ -1,3 +1,5 @@
+import { chaptersOf, type Chapter } from '../../../../shared/analysis/narrative/chapters.ts';
+import type { Line } from '../../../../shared/analysis/narrative/model.ts';
 import { assess, type Situation } from '../../../../shared/analysis/situation.ts';
 import type { Simulation } from '../../../../shared/engine/api.ts';
 import type { Recording } from '../../../../shared/recording/recording.ts';
@@ -5,6 +7,8 @@ import { Replay, ReplayError, type Disagreement } from '../../../../shared/recor
 import { Trace } from '../../../../shared/scene/story/trace.ts';
 import type { NodeId, OperationRecord } from '../../../../shared/sim/operation.ts';
 import type { TimelineEvent } from '../../../../shared/sim/timeline.ts';
+import type { Comparison } from '../../features/analysis/comparison.ts';
+import { ActiveTime } from './active-time.ts';
 import { Hearing, startOfRunUp } from './hearing.ts';
 import { knowledgeOf, type Knowledge } from './knowledge.ts';
 import { networkViewOf, type NetworkView } from '../../diagrams/status/network-view.ts';
@@ -32,6 +36,9 @@ const TRACED_MS = 75_000;
 /** The scrubber has come to rest. Real milliseconds. */
 const REST_MS = 300;
 
+/** Commands that are worth watching, besides the faults, which are key moments. */
+const ACTIONS: readonly string[] = ['operate', 'decide', 'emit', 'restart', 'resume', 'timeout', 'move'];
+
 /** A recording being watched: where it stands, what is seen there, and by whom. */
 export class ReplayRun {
   readonly recording: Recording;
@@ -54,6 +61,21 @@ export class ReplayRun {
   disagreement: Disagreement | null = $state.raw(null);
   /** How much of the run has been checked against its digests, 0 to 1. */
   surveyed = $state(0);
+  /** The story, as far as the run has been checked. */
+  lines: readonly Line[] = $state.raw([]);
+  readonly chapters: readonly Chapter[] = $derived(chaptersOf(this.lines));
+  /** The result of What if, which takes the picture's place while it is set. */
+  comparison: Comparison | null = $state.raw(null);
+  readonly activeTime: ActiveTime = $derived.by(() => {
+    const { entries } = this.recording;
+    const events = [
+      ...entries.filter(({ command }) => ACTIONS.includes(command.kind)),
+      ...this.moments.filter(({ sign }) => sign !== null),
+      ...this.chapters,
+    ].map(({ at }) => at);
+    const answers = (this.history ?? []).flatMap(({ returned }) => returned ?? []);
+    return new ActiveTime([...events, ...answers], this.end);
+  });
 
   #seenBy: NodeId | null = $state(null);
   readonly #replay: Replay;
@@ -179,6 +201,9 @@ export class ReplayRun {
   }
 
   #playOn(elapsed: number, isOutOfTime: () => boolean): void {
+    // Somebody who slows the replay down wants to see even heartbeats.
+    const active = this.pace < 1 ? this.#exact : this.activeTime.next(this.#exact);
+    if (active > this.#exact) this.seek(active, 0);
     const target = Math.min(this.end, this.#exact + elapsed * this.pace);
     let goesOn = true;
     while (goesOn && this.simulation.now < Math.floor(target) && !isOutOfTime()) {
@@ -230,6 +255,7 @@ export class ReplayRun {
     let found: readonly KeyMoment[] = [];
     const goesOn = this.#attempt(() => (found = this.#survey.work(isOutOfTime)));
     this.surveyed = goesOn ? this.#survey.progress : 1;
+    this.lines = this.#survey.lines;
     if (found.length > 0) this.moments = inOrder([...this.moments, ...found]);
     this.disagreement ??= this.#survey.disagreement;
   }

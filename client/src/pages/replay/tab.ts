@@ -2,8 +2,8 @@
 export type AnalysisTab = 'judge' | 'what-if' | 'compare' | 'report';
 
 /** The panels of the player's sidebar. */
-export type Tab = 'moments' | 'operations' | AnalysisTab;
+export type Tab = 'story' | 'moments' | 'operations' | AnalysisTab;
 
 export function isAnalysisTab(tab: Tab): tab is AnalysisTab {
-  return tab !== 'moments' && tab !== 'operations';
+  return tab !== 'story' && tab !== 'moments' && tab !== 'operations';
 }

@@ -7,7 +7,7 @@ const ENTRIES = { one: 'entry', other: 'entries' };
 
 /** Words of the replay and of the list of recordings. */
 export const replayWords = {
-  pageTitle: (id: string): string => `Replay ${id} · Quorum Call`,
+  pageTitle: 'Replay · Quorum Call',
   loading: 'Loading the recording…',
   notFound: 'There is no recording with this name on this server.',
   notYours:
@@ -73,6 +73,9 @@ export const replayWords = {
   data: 'Data',
   noData: 'no data',
 
+  story: 'Story',
+  noChapters: 'This run had no partition, crash or conflict.',
+  panels: 'Panel',
   moments: 'Moments',
   noMoments: 'Nothing has happened in this recording.',
   operations: 'Operations',

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { highlightsOf, type Chapter } from '../../../../shared/analysis/narrative/chapters.ts';
   import { classroomOf } from '../../../../shared/classroom/recording-id.ts';
   import type { ActResult } from '../../../../shared/wire/act-result.ts';
   import type { Ending } from '../../../../shared/wire/ending.ts';
@@ -6,10 +7,11 @@
   import Results from '../../features/results/Results.svelte';
   import { pathOf } from '../../ui/router.ts';
   import { isSolo } from '../../ui/site.ts';
+  import { ActStories } from './act-stories.svelte.ts';
   import Learned from './Learned.svelte';
   import { wallWords as words } from './words.ts';
 
-  /** The end of the class: what it learned or, without lessons, how each act went; and the way to the replays. Nobody can join any more. */
+  /** The end of the class: what it learned or, without lessons, the story of each act; and the way to the replays. Nobody can join any more. */
   type Props = {
     readonly acts: readonly (readonly ActResult[])[];
     readonly ending: Ending | null;
@@ -18,8 +20,19 @@
   };
   let { acts, ending, origin }: Props = $props();
 
+  const stories = new ActStories();
+  const results = $derived(acts.flat());
+  const hasLessons = $derived(ending !== null && ending.lessons.length > 0);
+  $effect(() => {
+    if (!hasLessons) for (const { recording } of results) stories.load(recording);
+  });
+
+  function storyOf(recording: string): readonly Chapter[] {
+    return results.length === 1 ? stories.of(recording) : highlightsOf(stories.of(recording));
+  }
+
   const url = $derived.by(() => {
-    const [first, ...others] = acts.flat();
+    const [first, ...others] = results;
     if (first === undefined) return origin + pathOf({ name: 'recordings' });
     const isOne = others.length === 0 && first.clusters === 1;
     if (isOne) return origin + pathOf({ name: 'replay', id: first.recording });
@@ -33,13 +46,13 @@
   >
 {/snippet}
 
-{#if ending !== null && ending.lessons.length > 0}
+{#if ending !== null && hasLessons}
   <main><Learned {ending} {replays} /></main>
 {:else}
   <main class="acts">
-    <div class={['how', { many: acts.flat().length > 3 }]}>
+    <div class={['how', { many: results.length > 2 }]}>
       <h1>{words.over}</h1>
-      <Results {acts} links={false} />
+      <Results {acts} links={false} {storyOf} />
     </div>
     <div class="replays">
       <h2>{words.replays}</h2>
@@ -51,7 +64,7 @@
 <style>
   .acts {
     display: grid;
-    grid-template-columns: minmax(0, 1fr) min(46vh, 30vw);
+    grid-template-columns: minmax(0, 1fr) min(38vh, 24vw);
     align-items: center;
     gap: 4vw;
     height: 100%;

@@ -7,7 +7,7 @@
   import LivePicture from './LivePicture.svelte';
   import { pauseOf } from './pause.ts';
   import { writeAvailabilityOf } from './write-availability.ts';
-  import { withStranded } from './stranded.ts';
+  import { withStranded } from '../../../../shared/analysis/sides.ts';
   import { wallWords as words } from './words.ts';
 
   /** One of two clusters side by side: its picture, and what became of its writes. */

@@ -1,7 +1,6 @@
 <script lang="ts">
+  import { inOrder, sideName, withStranded } from '../../../../shared/analysis/sides.ts';
   import type { Simulation } from '../../../../shared/engine/api.ts';
-  import type { ViewChoice } from '../../diagrams/stage/live/views.ts';
-  import ViewSelect from '../../diagrams/stage/live/ViewSelect.svelte';
   import KeyServices from '../../diagrams/status/KeyServices.svelte';
   import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
   import { clockTime } from '../../text/format.ts';
@@ -11,8 +10,6 @@
   import JoinStrip from './JoinStrip.svelte';
   import LivePicture from './LivePicture.svelte';
   import { pauseOf } from './pause.ts';
-  import { inOrder, sideName } from './side-names.ts';
-  import { withStranded } from './stranded.ts';
   import { wallWords as words } from './words.ts';
   import { writeAvailabilityOf } from './write-availability.ts';
 
@@ -32,7 +29,6 @@
 
   /** More lines would take the picture's room. */
   const PARTLY_SERVED_MAX = 2;
-  let view = $state<ViewChoice | null>(null);
   const moment = $derived(live.pastView);
   const groups = $derived((moment?.networkView ?? live.networkView)?.groups ?? null);
   const situation = $derived.by(() => {
@@ -67,7 +63,7 @@
           : null}
   />
   <main>
-    <LivePicture {live} {view} />
+    <LivePicture {live} />
     <!-- The headline has room for one side's reason. Screen readers get them all. -->
     {#if sides.length > 1}
       <ul class="unseen">
@@ -86,7 +82,6 @@
       {/each}
     </div>
     {#if place !== null}<p class="place">{place}</p>{/if}
-    <ViewSelect {simulation} bind:value={view} />
   </footer>
 </div>
 

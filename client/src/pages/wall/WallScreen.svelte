@@ -25,7 +25,7 @@
   import NewOwner from './NewOwner.svelte';
   import NextAct from './NextAct.svelte';
   import Pair from './Pair.svelte';
-  import { withStranded } from './stranded.ts';
+  import { withStranded } from '../../../../shared/analysis/sides.ts';
   import { Wall as WallState } from './wall-state.svelte.ts';
   import Wall from './Wall.svelte';
   import WallClicker from './WallClicker.svelte';
@@ -94,8 +94,8 @@
   });
   /** A question in free play. In a lesson the slide shows it. */
   const asked = $derived(slide === null ? (wall?.classroom.question ?? null) : null);
-  /** While the run decides it, everybody looks at the cluster. */
-  const question = $derived(asked?.is === 'closed' ? null : asked);
+  /** While the run decides it, or the teacher looks back, everybody looks at the cluster. */
+  const question = $derived(asked?.is === 'closed' || live?.pastView ? null : asked);
   /** A goal is read while the class tries: it stays in sight of the picture. */
   const goal = $derived(asked?.is === 'closed' && asked.kind === 'goal' ? asked.text : null);
   const status = $derived(wall?.connection.status ?? null);

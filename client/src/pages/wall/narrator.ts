@@ -1,8 +1,7 @@
 import type { GroupView } from '../../diagrams/status/groups.ts';
-import { inOrder, sideName } from './side-names.ts';
 import { formatList } from '../../text/lists.ts';
 import { writeAvailabilityOf } from './write-availability.ts';
-import type { SituationView } from './stranded.ts';
+import { inOrder, sideName, type SituationView } from '../../../../shared/analysis/sides.ts';
 import { wallWords as words } from './words.ts';
 
 /** A state that lasts less than this is transient, as during a vote or a late message. Virtual milliseconds. */

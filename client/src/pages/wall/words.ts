@@ -39,7 +39,6 @@ export const wallWords = {
     partly: (who: string): string => `${who} can write some data.`,
   },
   nobody: { 'not yet': 'Nobody can write yet.', cannot: 'Nobody can write.' },
-  unheard: (leader: string): string => `cannot reach the leader, ${leader}.`,
   notYet: (who: string): string => `${who} cannot write yet.`,
   cannot: (who: string): string => `${who} cannot.`,
   /** Two sides take writes and do not hear of each other's. */

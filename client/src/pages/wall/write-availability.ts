@@ -1,16 +1,19 @@
+import {
+  abilityOf,
+  inOrder,
+  sideName,
+  type Ability,
+  type SideView,
+  type SituationView,
+} from '../../../../shared/analysis/sides.ts';
 import type { Headline } from '../../../../shared/analysis/situation.ts';
 import type { GroupView } from '../../diagrams/status/groups.ts';
 import { headlineTones } from '../../diagrams/status/tones.ts';
 import { clusterWords } from '../../diagrams/status/words.ts';
 import { whyOf } from '../../diagrams/status/late.ts';
-import { inOrder, sideName } from './side-names.ts';
 import type { Tone } from './headline-style.ts';
-import type { SideView, SituationView } from './stranded.ts';
 import { formatList } from '../../text/lists.ts';
 import { wallWords as words } from './words.ts';
-
-/** What a side can do about writes. */
-type Ability = 'can' | 'partly' | 'not yet' | 'cannot';
 
 /** Who can write: the first thing that the back row wants to know. Each part is coloured by its meaning. */
 export type WriteAvailability = {
@@ -33,22 +36,6 @@ const TONES: Readonly<Record<Ability, Tone>> = {
 const ORDER: readonly Ability[] = ['can', 'partly', 'not yet', 'cannot'];
 /** So many names have room in a line that is read from afar. */
 const NAMES_MAX = 3;
-
-function abilityOf({ state, isStranded }: Pick<SideView, 'state' | 'isStranded'>): Ability {
-  if (isStranded) return 'cannot';
-  switch (state) {
-    case 'quorum':
-    case 'serving':
-      return 'can';
-    case 'partly':
-      return 'partly';
-    case 'electing':
-      return 'not yet';
-    case 'no-quorum':
-    case 'down':
-      return 'cannot';
-  }
-}
 
 /** Says who can write. Nodes that are cut off from those that can are always mentioned. */
 export function writeAvailabilityOf(

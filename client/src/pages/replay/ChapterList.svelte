@@ -1,0 +1,73 @@
+<script lang="ts">
+  import { PHASE_TITLES } from '../../../../shared/analysis/narrative/model.ts';
+  import { clockTime } from '../../text/format.ts';
+  import type { ReplayRun } from './replay-run.svelte.ts';
+  import { replayWords as words } from './words.ts';
+
+  /** The story of the run. Each chapter leads to the moment that its sentence describes. */
+  let { run }: { readonly run: ReplayRun } = $props();
+
+  /** A flapping link makes hundreds, which nobody would read. */
+  const LISTED_MAX = 100;
+  const current = $derived(run.chapters.findLastIndex(({ from }) => from <= run.at));
+  const first = $derived(Math.max(0, current - LISTED_MAX / 2));
+
+  function goTo(at: number): void {
+    run.playing = false;
+    run.seek(at);
+  }
+</script>
+
+<!-- A part that scrolls must be reachable by keyboard. -->
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<section aria-label={words.story} tabindex="0">
+  {#if run.chapters.length === 0 && run.surveyed === 1}<p>{words.noChapters}</p>{/if}
+  <ol>
+    {#each run.chapters.slice(first, first + LISTED_MAX) as { phase, at, text }, i (first + i)}
+      <li>
+        <button aria-current={first + i === current ? 'step' : undefined} onclick={() => goTo(at)}>
+          <b>{PHASE_TITLES[phase]}</b>
+          <small class="tabular">{clockTime(at)}</small>
+          <span>{text}</span>
+        </button>
+      </li>
+    {/each}
+  </ol>
+</section>
+
+<style>
+  section {
+    overflow: auto;
+  }
+  ol {
+    display: grid;
+    gap: var(--space-2);
+    margin: 0;
+    padding: 0.2rem;
+    list-style: none;
+  }
+  button {
+    display: grid;
+    grid-template-columns: 1fr auto;
+    width: 100%;
+    padding: var(--space-2) var(--space-3);
+    border: 2px solid var(--line);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    color: var(--ink);
+    text-align: left;
+    cursor: pointer;
+  }
+  [aria-current] {
+    border-color: var(--accent);
+    background: var(--accent-tint);
+  }
+  small {
+    color: var(--ink-soft);
+  }
+  span {
+    grid-column: 1 / -1;
+    font-size: var(--text-s);
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,55 @@
+import { canonical } from '../../base/json.ts';
+import { outcomeOf } from '../../describe/outcome.ts';
+import type { Simulation } from '../../engine/api.ts';
+import { isAdministration, type NodeId, type OperationRecord, type Stored } from '../../sim/operation.ts';
+import { copiesOf } from '../copies.ts';
+import { NO_WRITES } from '../summary.ts';
+
+export function isWrite({ kind }: OperationRecord): boolean {
+  return !NO_WRITES.has(kind) && !isAdministration(kind);
+}
+
+export function isConfirmed(operation: OperationRecord): boolean {
+  return outcomeOf(operation).kind === 'ok';
+}
+
+/** The writes that were sent in a period, in order. */
+export function writesIn({ world }: Simulation, from: number, until: number | null): OperationRecord[] {
+  const first = world.operations.findLastIndex(({ invoked }) => invoked < from) + 1;
+  return world.operations.slice(first).filter((one) => isWrite(one) && one.invoked < (until ?? Infinity));
+}
+
+/** What most of these nodes hold under a key: nothing, one value, or conflicting versions. */
+export function valuesAt(simulation: Simulation, key: string, nodes: readonly NodeId[]): readonly Stored[] {
+  const views = new Map(nodes.map((node) => [node, simulation.world.view(node)]));
+  const tally = new Map<string, { readonly values: readonly Stored[]; readonly count: number }>();
+  for (const copy of copiesOf(key, simulation, views).values()) {
+    const values = inFixedOrder(simulation, key, copy.values);
+    const text = canonical(values);
+    if (values.length > 0) tally.set(text, { values, count: (tally.get(text)?.count ?? 0) + 1 });
+  }
+  return [...tally.values()].sort((a, b) => b.count - a.count)[0]?.values ?? [];
+}
+
+/** Versions, and the items of a set, come in any order. The items of a list do not. */
+function inFixedOrder({ plan }: Simulation, key: string, values: readonly Stored[]): Stored[] {
+  const isSet = plan.workload.offers.some(({ kind, keys }) => kind === 'add' && keys.includes(key));
+  return sorted(values.map((value) => (isSet && isCollection(value) ? sorted(value) : value)));
+}
+
+function sorted<T extends Stored>(values: readonly T[]): T[] {
+  return [...values].sort((a, b) => (canonical(a) < canonical(b) ? -1 : 1));
+}
+
+export function isCollection(value: Stored): value is Extract<Stored, readonly unknown[]> {
+  return typeof value === 'object' && value !== null;
+}
+
+/** The items of all sets and lists among these values, and the other values themselves, each once. */
+export function itemsOf(values: readonly Stored[]): Stored[] {
+  return [...new Set(values.flat())];
+}
+
+export function isSame(a: Stored | readonly Stored[], b: Stored | readonly Stored[]): boolean {
+  return canonical(a) === canonical(b);
+}

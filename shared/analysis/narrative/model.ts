@@ -1,0 +1,53 @@
+import type { NodeId, Stored } from '../../sim/operation.ts';
+import type { Ability } from '../sides.ts';
+
+/** The stage that a run is in. `refused` and `diverged` are the two ways in which a partition shows. */
+export type Phase = 'connected' | 'down' | 'cut' | 'refused' | 'diverged' | 'healed' | 'conflict' | 'merged';
+
+export const PHASE_TITLES: Readonly<Record<Phase, string>> = {
+  connected: 'Connected',
+  down: 'Nodes down',
+  cut: 'Cut',
+  refused: 'Unavailable',
+  diverged: 'Diverged',
+  healed: 'Healed',
+  conflict: 'Conflict',
+  merged: 'Merged',
+};
+
+/** One sentence, true from `at` (virtual milliseconds) until the next line. */
+export type Line = { readonly at: number; readonly phase: Phase; readonly text: string };
+
+/** One side of a partition. `values`: what most of its nodes hold under the partition's key. */
+export type PartitionSide = {
+  readonly name: string;
+  readonly nodes: readonly NodeId[];
+  readonly ability: Ability;
+  readonly lacksQuorum: boolean;
+  readonly values: readonly Stored[];
+};
+
+/** A network partition, as it last stood. Times are virtual milliseconds. */
+export type Partition = {
+  readonly from: number;
+  /** Null while it lasts. */
+  readonly until: number | null;
+  readonly sides: readonly PartitionSide[];
+  /** The key whose writes tell most about it; null until somebody writes. */
+  readonly key: string | null;
+  /** When the copies of that key first agreed again, even if on conflicting versions. */
+  readonly convergedAt: number | null;
+};
+
+/** A conflict that nobody has merged yet, with every version of its first key that was seen. */
+export type Conflict = { readonly key: string; readonly versions: readonly Stored[] };
+
+/** The story of a run so far, as plain data. */
+export type Narrative = {
+  readonly lines: readonly Line[];
+  /** The latest one. */
+  readonly partition: Partition | null;
+  readonly conflict: Conflict | null;
+};
+
+export const NO_NARRATIVE: Narrative = { lines: [], partition: null, conflict: null };

@@ -1,0 +1,105 @@
+import { keysOf, lookUp } from '../base/table.ts';
+import { listText } from '../describe/lists.ts';
+import type { Simulation, World } from '../engine/api.ts';
+import type { NodeId } from '../sim/operation.ts';
+import type { SideReport, Situation } from './situation.ts';
+
+/** Longer names are counted instead. */
+const NAME_MAX = 16;
+
+/** Nodes that are drawn together. Those in no group have the empty name. */
+export type NamedGroup = { readonly name: string; readonly nodes: readonly NodeId[] };
+
+/** What a side can do about writes. */
+export type Ability = 'can' | 'partly' | 'not yet' | 'cannot';
+
+/** A side, or the part of one whose nodes cannot hear its leader. */
+export type SideView = SideReport & { readonly isStranded?: true };
+export type SituationView = Omit<Situation, 'sides'> & { readonly sides: readonly SideView[] };
+
+/**
+ * Nodes that hear each other by way of others are one side, and where nobody passes writes on, some of them may still
+ * be cut off from the leader: these are a part of their own, that cannot write.
+ */
+export function withStranded(
+  situation: Situation,
+  { world, plan }: Pick<Simulation, 'world' | 'plan'>,
+): SituationView {
+  const { system } = plan;
+  // Where keys have owners, a leader only says who owns which.
+  if (!system.hasLeader || system.judgeKey !== undefined) return situation;
+  const sides = situation.sides.flatMap((side): SideView[] => {
+    const { leader, nodes } = side;
+    if (leader === null) return [side];
+    const far = nodes.filter(
+      (node) => node !== leader && (world.isCut(node, leader) || world.isCut(leader, node)),
+    );
+    if (far.length === 0) return [side];
+    const groupsOf = (some: readonly string[]): readonly string[] =>
+      side.groups.filter((group) => world.groups[group]?.some((node) => some.includes(node)));
+    const near = nodes.filter((node) => !far.includes(node));
+    const stranded = {
+      state: 'electing',
+      leader: null,
+      text: `cannot reach the leader, ${leader}.`,
+      isStranded: true,
+    } as const;
+    return [
+      { ...side, nodes: near, groups: groupsOf(near) },
+      { ...side, ...stranded, nodes: far, groups: groupsOf(far) },
+    ];
+  });
+  return { ...situation, sides };
+}
+
+export function abilityOf({ state, isStranded }: Pick<SideView, 'state' | 'isStranded'>): Ability {
+  if (isStranded) return 'cannot';
+  switch (state) {
+    case 'quorum':
+    case 'serving':
+      return 'can';
+    case 'partly':
+      return 'partly';
+    case 'electing':
+      return 'not yet';
+    case 'no-quorum':
+    case 'down':
+      return 'cannot';
+  }
+}
+
+/** Every node in exactly one group: the first by name, since groups may overlap. Nodes in none come last. */
+export function disjointGroups(groups: World['groups'], nodes: readonly NodeId[]): NamedGroup[] {
+  const left = new Set(nodes);
+  const named = keysOf(groups).map((name) => {
+    const members = new Set(lookUp(groups, name));
+    return { name, nodes: nodes.filter((node) => members.has(node) && left.delete(node)) };
+  });
+  return [...named, { name: '', nodes: [...left] }].filter((group) => group.nodes.length > 0);
+}
+
+/** Sides in the order of the picture: they come by size, which changes. */
+export function inOrder(sides: readonly SideView[], groups: readonly NamedGroup[]): readonly SideView[] {
+  const placeOf = ({ nodes }: SideView): number =>
+    groups.findIndex((group) => group.nodes.some((node) => nodes.includes(node)));
+  return [...sides].sort((a, b) => placeOf(a) - placeOf(b));
+}
+
+/** A side by its groups where it has them whole, by its nodes where they are few: `A`, `n1`, `A and n4`, `7 nodes`. */
+export function sideName(
+  { nodes }: Pick<SideView, 'nodes'>,
+  groups: readonly NamedGroup[],
+  sides: readonly Pick<SideView, 'nodes'>[],
+): string {
+  const names = groups.flatMap((group): readonly string[] => {
+    const own = group.nodes.filter((node) => nodes.includes(node));
+    if (own.length === 0) return [];
+    // Nodes that are down are on no side: a group is whole without them.
+    const isElsewhere = group.nodes.some(
+      (node) => !own.includes(node) && sides.some((side) => side.nodes.includes(node)),
+    );
+    return isElsewhere || group.name === '' ? own : [group.name];
+  });
+  const text = listText(names);
+  return text.length <= NAME_MAX ? text : `${nodes.length} ${nodes.length === 1 ? 'node' : 'nodes'}`;
+}

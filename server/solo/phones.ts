@@ -1,11 +1,15 @@
 import { rolesOf, type LessonPlan } from '../../shared/teaching/plan.ts';
 
-/** Each phone is a frame with a page of its own. Bots play any further roles. */
+/** Each phone of a rehearsal is a frame with a page of its own. Bots play any further roles. */
 const PHONES_MAX = 5;
+/** One on each side of a partition. */
+const PHONES_MIN = 2;
 
-/** How many phones one person needs to play every card of a lesson. The class seats the lesson's roles first. */
-export function phonesFor(plan: LessonPlan, nodes: number): number {
-  // Any node may have a decision to make, or lie on the way to a goal.
-  const needsAll = plan.isByHand || plan.lesson.goal !== undefined;
-  return Math.min(PHONES_MAX, needsAll ? nodes : rolesOf(plan).length);
+/** How many seats one person takes. The class seats the lesson's roles first. `plan`: null in free play. */
+export function phonesFor(plan: LessonPlan | null, nodes: number, isSinglePlayer: boolean): number {
+  // Any node may lie on the way to a goal.
+  if (plan?.lesson.goal !== undefined) return Math.min(nodes, PHONES_MAX);
+  if (isSinglePlayer) return 1;
+  const roles = plan === null ? 0 : plan.isByHand ? nodes : rolesOf(plan).length;
+  return Math.min(nodes, PHONES_MAX, Math.max(PHONES_MIN, roles));
 }

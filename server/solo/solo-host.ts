@@ -1,5 +1,10 @@
 import { parseRoomCode } from '../../shared/classroom/room-code.ts';
+import { validateLesson } from '../../shared/teaching/check-lesson.ts';
+import { LessonError } from '../../shared/teaching/lesson-error.ts';
+import { DEFAULT_MAX_NODES } from '../../shared/teaching/limits.ts';
 import { planOf } from '../../shared/teaching/plan.ts';
+import { isByHand } from '../../shared/teaching/scripts.ts';
+import type { Casting } from '../../shared/teaching/single-player.ts';
 import { contentVersion } from '../../shared/teaching/student-copy.ts';
 import { WIRE_VERSION } from '../../shared/wire/event.ts';
 import type { ClientEventName, ClientPayload, ClientReply } from '../../shared/wire/events.ts';
@@ -15,6 +20,7 @@ import type {
 import type { Clock } from '../clock.ts';
 import { readConfig } from '../config.ts';
 import { createApi, type Api } from '../http/api.ts';
+import { JobAborted } from '../jobs/errors.ts';
 import type { StartThread } from '../jobs/thread.ts';
 import type { Log } from '../log.ts';
 import { newSecret } from '../secrets.ts';
@@ -107,26 +113,34 @@ export class SoloHost {
     return keys;
   }
 
-  async #open({ opening, phonesMin }: StartRequest): Promise<ClassKeys> {
-    const request = { method: 'POST', url: '/api/classrooms', authorization: undefined };
-    const reply = await this.#fetch({ ...request, body: JSON.stringify(opening) });
+  async #open({ opening, isSinglePlayer }: StartRequest): Promise<ClassKeys> {
+    const casting = isSinglePlayer ? await this.#cast(opening) : null;
+    const adapted = casting?.lesson ? await this.#create({ lesson: casting.lesson }) : null;
+    // The lesson's own facts may not hold with rivals, and it is then played without them.
+    const reply = adapted?.status === 201 ? adapted : await this.#create(opening);
     const body: unknown = JSON.parse(reply.parts.join(''));
     if (reply.status !== 201) throw new Refused((body as { error: { message: string } }).error.message);
     const opened = body as { readonly code: string; readonly secret: string };
     const code = parseRoomCode(opened.code);
     const classroom = code === null ? null : await this.#service.registry.find(code);
     if (code === null || classroom === null) throw new Error('the class was not opened');
-    const nodes = classroom.act.first.cluster.sequencer.simulation.header.nodes.length;
+    const { cluster, seating } = classroom.act.first;
+    const { nodes } = cluster.sequencer.simulation.header;
     const lesson = classroom.stored.lesson.position?.lesson;
-    const wanted = Math.max(phonesMin, lesson === undefined ? 0 : phonesFor(planOf(lesson), nodes));
+    const plan = lesson === undefined ? null : planOf(lesson);
+    // A join takes the first node that is not reserved.
+    const own = casting?.node ?? null;
+    const others = own === null ? [] : nodes.filter((node) => node !== own);
+    for (const node of others) seating.reserveOwn(node);
     const tokens: string[] = [];
-    while (tokens.length < Math.min(nodes, wanted)) {
+    while (tokens.length < phonesFor(plan, nodes.length, isSinglePlayer)) {
       // Stays connected until its phone takes over.
       const phone = new LocalClient();
       await phone.connect(this.#gateway, code, NEWCOMER);
       const name = `Phone ${tokens.length + 1}`;
       tokens.push((await demand(phone, 'join', { ref: newSecret(16), name })).token);
       await demand(phone, 'confirm', {});
+      for (const node of others.splice(0)) seating.release(node);
     }
     const keys = { code, secret: opened.secret, tokens };
     // One person works at their own pace: no bot may take over a card or a decision.
@@ -147,6 +161,29 @@ export class SoloHost {
     const classroom = code === null ? null : await this.#service.registry.find(code).catch(() => null);
     const lesson = classroom?.stored.lesson.position?.lesson;
     return lesson === undefined ? null : contentVersion(lesson);
+  }
+
+  /** Null unless the lesson has decisions by hand. */
+  async #cast(opening: { readonly lesson?: unknown }): Promise<Casting | null> {
+    const { library, pool } = this.#service;
+    const jobs = pool.jobsFor({ kind: 'upload', id: LOCAL_ADDRESS });
+    try {
+      const { lesson: given } = opening;
+      const lesson =
+        typeof given === 'string'
+          ? await library.load(given, jobs)
+          : validateLesson(given, DEFAULT_MAX_NODES);
+      return isByHand(lesson.script) ? await jobs.run('castSinglePlayer', lesson) : null;
+    } catch (error) {
+      // Opening the class reports what is wrong with the lesson.
+      if (error instanceof LessonError || error instanceof JobAborted) return null;
+      throw error;
+    }
+  }
+
+  #create(opening: object): Promise<FetchReply> {
+    const body = JSON.stringify(opening);
+    return this.#fetch({ method: 'POST', url: '/api/classrooms', authorization: undefined, body });
   }
 
   async #fetch({ method, url, authorization, body }: Omit<FetchRequest, 'kind'>): Promise<FetchReply> {

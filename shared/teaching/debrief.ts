@@ -126,7 +126,10 @@ function momentOf(
   const { spec } = later.find((slide) => slide.spec.kind === 'moment' || slide.spec.kind === 'debrief') ?? {};
   if (debrief === undefined || spec?.kind !== 'moment') return null;
   const ofKind = moves.filter(({ kind }) => kind === spec.decision);
-  const candidates = ofKind.length > 0 ? ofKind : moves;
+  // A move that somebody made says more than one of a bot.
+  const candidates = [...(ofKind.length > 0 ? ofKind : moves)].sort(
+    (a, b) => Number(a.by === 'rule') - Number(b.by === 'rule'),
+  );
   const first = damage.find(({ moment }) => candidates.some(({ kind }) => kind === moment?.kind));
   const cautious = candidates.filter(({ option }) => option === spec.otherwise);
   // Caution has a visible price only where nobody else got the thing either.

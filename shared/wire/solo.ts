@@ -11,7 +11,8 @@ export type StartRequest = {
   readonly chunks: readonly Chunk[];
   /** The body of `POST /api/classrooms`. */
   readonly opening: object;
-  readonly phonesMin: number;
+  /** One person plays one node of the lesson. Otherwise a teacher holds a phone for each role. */
+  readonly isSinglePlayer: boolean;
 };
 
 export type StartMessage =

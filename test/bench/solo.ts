@@ -8,8 +8,18 @@ const LESSON = '05-both-said-yes';
 const RUNS = 5;
 
 const VIEWS = [
-  { name: 'Try it alone', query: `lesson=${LESSON}`, viewport: { width: 1366, height: 768 }, phones: 2 },
-  { name: 'homework', query: `homework&lesson=${LESSON}`, viewport: { width: 390, height: 844 }, phones: 1 },
+  {
+    name: 'rehearsal',
+    address: `#rehearse&lesson=${LESSON}`,
+    viewport: { width: 1366, height: 768 },
+    isReady: `document.querySelector('[data-kind=scene]') && document.querySelectorAll('nav button bdi').length >= 2`,
+  },
+  {
+    name: 'homework',
+    address: `?homework#open=${LESSON}`,
+    viewport: { width: 390, height: 664 },
+    isReady: `document.querySelector('[data-kind=lobby]')`,
+  },
 ];
 
 /** A lesson from the exported site, in a browser that has never seen it. */
@@ -51,16 +61,15 @@ export const solo: Bench = {
 async function visit(
   browser: Browser,
   site: StaticHost,
-  { query, viewport, phones }: (typeof VIEWS)[number],
+  { address, viewport, isReady }: (typeof VIEWS)[number],
 ) {
   const context = await browser.newContext({ viewport });
   const page = await context.newPage();
   site.sent.length = 0;
-  await page.goto(`${site.url}solo.html?${query}`, { waitUntil: 'commit' });
+  await page.goto(`${site.url}solo.html${address}`, { waitUntil: 'commit' });
   // As text: this file is compiled without the names of a browser.
   const ms = await page.evaluate<number>(`new Promise((resolve) => setInterval(() => {
-    const joined = document.querySelectorAll('nav button bdi').length;
-    if (document.querySelector('[data-kind=scene]') && joined >= ${phones}) resolve(performance.now());
+    if (${isReady}) resolve(performance.now());
   }, 20))`);
   await page.waitForLoadState('networkidle');
   await context.close();

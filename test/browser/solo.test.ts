@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import type { BrowserContextOptions, FrameLocator, Page } from 'playwright-core';
+import type { BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { fileFragment } from '../../client/src/features/lesson-picker/links.ts';
 import { PHONE } from '../support/browser.ts';
@@ -8,6 +8,7 @@ import { expectNow } from '../support/browser-now.ts';
 import { HEAVY } from '../support/heavy-lessons.ts';
 import { hostExportedSite, type StaticHost } from '../support/static-host.ts';
 import { cutNetwork, fromMenu } from '../support/dashboard.ts';
+import { HomeworkPage } from '../upgrade/homework-page.ts';
 
 const LESSON = '05-both-said-yes';
 const LAPTOP: BrowserContextOptions = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' };
@@ -30,25 +31,22 @@ async function newPage(options: BrowserContextOptions): Promise<Page> {
   return context.newPage();
 }
 
-type Shell = Page | FrameLocator;
-const wall = (shell: Shell) => shell.getByRole('region', { name: 'Wall' });
-const waitedFor = (shell: Shell) => shell.locator('iframe.waited-for:visible').first();
-const primary = (shell: Shell) => shell.locator('footer button').last();
-const turn = (shell: Shell) => waitedFor(shell).contentFrame().getByRole('region', { name: 'Your turn' });
+const wall = (page: Page) => page.getByRole('region', { name: 'Wall' });
+const waitedFor = (page: Page) => page.locator('iframe.waited-for:visible').first();
+const primary = (page: Page) => page.locator('footer button').last();
+const turn = (page: Page) => waitedFor(page).contentFrame().getByRole('region', { name: 'Your turn' });
 
-/** Does what the page asks for, choosing the first answer, until `isDone`. */
-async function play(shell: Shell, isDone: () => Promise<boolean>): Promise<void> {
+/** Does what a rehearsal asks for, choosing the first answer, until `isDone`. */
+async function play(page: Page, isDone: () => Promise<boolean>): Promise<void> {
   const step = async (): Promise<boolean> => {
-    await primary(shell).waitFor();
+    await primary(page).waitFor();
     // Read before `isDone`, so that a card which arrives between the two is not tapped.
-    const isWaiting = (await waitedFor(shell).count()) > 0;
+    const isWaiting = (await waitedFor(page).count()) > 0;
     if (await isDone()) return true;
     // A click on a disabled button would wait for it, and press it whatever its label has become.
     const target = isWaiting
-      ? waitedFor(shell).contentFrame().locator('main section button, main li button').first()
-      : primary(shell)
-          .and(shell.locator('[aria-disabled=false]'))
-          .filter({ hasNotText: /without|Finish/ });
+      ? waitedFor(page).contentFrame().locator('main section button, main li button').first()
+      : primary(page).and(page.locator('[aria-disabled=false]')).filter({ hasNotText: 'without' });
     // The page may move on between looking and pressing.
     await target.click({ timeout: 1000 }).catch(() => undefined);
     return false;
@@ -68,21 +66,17 @@ test('homework embedded from the exported site survives a reload in mid-step, an
   await page.goto(course);
   const shell = page.frameLocator('iframe');
 
-  await play(
-    shell,
-    async () =>
-      (await shell.getByText('Run', { exact: true }).count()) > 0 && (await waitedFor(shell).count()) > 0,
-  );
-  const card = await turn(shell).innerText();
-  const slide = await shell.locator('[data-slide]').getAttribute('data-slide');
+  const homework = new HomeworkPage(page, shell);
+
+  await homework.playUntil(() => homework.task.isVisible());
+  const card = await homework.task.innerText();
+  const slide = await homework.slide.getAttribute('data-slide');
   await page.reload();
-  await shell.getByRole('button', { name: 'Take your turn' }).click();
-  await expect.poll(() => turn(shell).innerText()).toBe(card);
-  await shell.locator(`[data-slide="${slide}"]`).waitFor({ state: 'attached' });
+  await expect.poll(() => homework.task.innerText()).toBe(card);
+  await shell.locator(`[data-slide="${slide}"]`).waitFor();
   await expectNow(shell.getByRole('region', { name: 'Teaching notes', includeHidden: true }).count()).toBe(0);
 
-  await play(shell, async () => (await primary(shell).innerText()) === 'Finish');
-  await primary(shell).click();
+  await homework.finish();
   await shell.getByText('1 of 1 lesson finished').waitFor();
   await shell.getByRole('button', { name: 'Save result file' }).click();
   await shell.getByText('Enter your name').waitFor();
@@ -128,8 +122,9 @@ test.each([
   await page.addInitScript(script);
   await page.goto(`${site.url}solo.html?homework&lesson=${LESSON}`);
   await page.getByRole('alert').filter({ hasText: message }).waitFor();
-  await play(page, async () => (await waitedFor(page).count()) > 0);
-  await expect.poll(() => turn(page).innerText()).toContain('Write red');
+  const homework = new HomeworkPage(page);
+  await homework.playUntil(() => homework.task.isVisible());
+  await expect.poll(() => homework.task.innerText()).toContain('Write green');
 });
 
 test('free play on the product’s server shows a split brain and its replay, and leaves nothing there', async () => {

@@ -31,7 +31,7 @@ describe('homework begun with version 0.3.2', () => {
   /** Waits until the student is back at this slide and task. */
   async function waitForTask(page: Page, slide: string, task: string | RegExp): Promise<HomeworkPage> {
     const homework = new HomeworkPage(page);
-    await homework.wall.and(page.locator(`[data-slide="${slide}"]`)).waitFor();
+    await homework.slide.and(page.locator(`[data-slide="${slide}"]`)).waitFor();
     await homework.task.filter({ hasText: task }).waitFor();
     return homework;
   }
@@ -60,8 +60,11 @@ describe('homework begun with version 0.3.2', () => {
     const page = await open(saved.link, saved.storage);
     await page.getByText('Finished: 1 of 2 right').waitFor();
     await page.getByRole('button', { name: /^Continue: / }).click();
-    // All five phones have their first customer of round 3, and any of them may be in front.
-    const homework = await waitForTask(page, saved.slide, /wants seat 6[A-D]/);
+    // It was begun with a phone for each node, and the student keeps them all.
+    const homework = await waitForTask(page, saved.slide, 'Ada wants seat 6A.');
+    await homework.task.getByRole('button', { name: 'Refuse' }).click();
+    await homework.task.filter({ hasText: 'Ben wants seat 6B.' }).waitFor();
+    await page.getByText('You are n2').waitFor();
     await page.getByRole('button', { name: 'My results' }).click();
     expect(readJson(await homework.saveResultFile())).toMatchObject({
       name: earlier.name,

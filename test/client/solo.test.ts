@@ -64,8 +64,8 @@ describe('saving a class', () => {
 });
 
 describe('the phones in view', () => {
-  function rackOf(places: number, hasOneVoter: boolean) {
-    const rack = new PhoneRack(4, hasOneVoter);
+  function rackOf(places: number) {
+    const rack = new PhoneRack(4);
     const set = (task, ...phones: number[]) =>
       phones.forEach((phone) => rack.report(phone, { label: '', task }));
     rack.setPlaces(places);
@@ -74,22 +74,19 @@ describe('the phones in view', () => {
   }
 
   test('a phone with a turn comes forward, but never in place of another that has one', () => {
-    const { rack, set } = rackOf(2, false);
+    const { rack, set } = rackOf(2);
     set('turn', 1, 2, 3);
     expect(rack.shown).toEqual([2, 1]);
     set(null, 1);
     expect(rack.shown).toEqual([2, 3]);
   });
 
-  test('one vote is enough, and in homework it is the first phone’s', () => {
-    const [trial, homework] = [rackOf(1, false), rackOf(1, true)];
-    for (const { rack, set } of [trial, homework]) {
-      rack.show(2);
-      set('vote', 0, 1, 2, 3);
-      expect(rack.task).toBe('vote');
-      set(null, 2);
-    }
-    expect([trial.rack.task, homework.rack.task]).toEqual([null, 'vote']);
-    expect(homework.rack.shown).toEqual([0]);
+  test('one vote is enough', () => {
+    const { rack, set } = rackOf(1);
+    rack.show(2);
+    set('vote', 0, 1, 2, 3);
+    expect(rack.task).toBe('vote');
+    set(null, 2);
+    expect(rack.task).toBeNull();
   });
 });

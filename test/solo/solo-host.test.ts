@@ -25,7 +25,7 @@ test('a reload in the middle of a scene resumes at the same card, with the vote'
 
 test('no bot decides for a student who returns the next day, even with slow storage', async () => {
   const boxOffice = { lesson: '31-box-office' };
-  const first = await SoloTab.open(boxOffice);
+  const first = await SoloTab.open(boxOffice, [], { isRehearsal: true });
   await first.play(0, () => first.decisions.every((id) => id !== undefined));
   await first.clock.pass(5000);
 

@@ -18,7 +18,7 @@ function channel() {
 }
 
 /** `date`: when the tab is opened. `writeMs`: how long its storage takes for each write. */
-type Browser = { date?: number; writeMs?: number };
+type Browser = { date?: number; writeMs?: number; isRehearsal?: boolean };
 
 /** What solo.html does, without a browser: it starts the worker's host, stores its writes and connects the screens. */
 export class SoloTab {
@@ -32,7 +32,7 @@ export class SoloTab {
   phones;
   readonly #host: SoloHost;
 
-  private constructor(opening: object, chunks, { date, writeMs }: Browser) {
+  private constructor(opening: object, chunks, { date, writeMs, isRehearsal = false }: Browser) {
     this.clock = new FakeClock(date);
     this.chunks = chunks;
     const [near, far] = channel();
@@ -48,7 +48,7 @@ export class SoloTab {
     };
     const log = createLog('warn', { write: (line) => void this.errors.push(line) });
     this.#host = new SoloHost(
-      { kind: 'start', chunks, opening, phonesMin: 1 },
+      { kind: 'start', chunks, opening, isSinglePlayer: !isRehearsal },
       far,
       this.clock,
       log,
@@ -92,15 +92,18 @@ export class SoloTab {
   }
 
   /** Plays as one person would, until `isDone`: taps each card, answers on the first phone and presses Next. */
-  async play(answer: number, isDone = () => this.notes.next.does === 'end'): Promise<void> {
+  async play(
+    answer: number,
+    isDone = () => this.notes.next.does === 'end',
+    choose = (open) => open.options[0],
+  ): Promise<void> {
     for (let turns = 0; !isDone(); turns++) {
       if (turns > 5000) throw new Error(`stuck at slide ${this.slide.index}`);
       for (const { latest, request } of this.phones) {
         const { card } = latest.activity.activity;
         if (card !== null) request('operate', { ref: card.ref, request: card.request });
         const open = latest.turn?.turn.open;
-        if (open)
-          request('decide', { ref: `reference${refs++}`, decision: open.id, option: open.options[0] });
+        if (open) request('decide', { ref: `reference${refs++}`, decision: open.id, option: choose(open) });
       }
       const { question } = this.phones[0].latest.question;
       if (question?.is === 'open' && question.kind !== 'goal' && question.mine === null) {

@@ -1,59 +1,78 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Page } from 'playwright-core';
+import type { FrameLocator, Page } from 'playwright-core';
 
-const TIMEOUT_MS = 150_000;
+const TIMEOUT_MS = 240_000;
 
-/** Just wide enough to show the wall and a phone side by side. */
+/** Just wide enough to show the picture beside the text. */
 export const SMALL_LAPTOP = { viewport: { width: 900, height: 640 }, reducedMotion: 'reduce' } as const;
 
-/** A student's homework in a browser. */
+/** A lesson that one person plays in a browser, such as homework. `frame`: where it is embedded. */
 export class HomeworkPage {
-  constructor(readonly page: Page) {}
+  constructor(
+    readonly page: Page,
+    readonly frame: Page | FrameLocator = page,
+  ) {}
 
-  get wall() {
-    return this.page.getByRole('region', { name: 'Wall' });
+  get slide() {
+    return this.frame.locator('main[data-slide]');
   }
 
-  /** The card, decision or question that the lesson is waiting for. */
+  /** The card or decision that the lesson is waiting for. */
   get task() {
-    const phone = this.page.locator('iframe.waited-for:visible').first().contentFrame();
-    return phone
-      .getByRole('region', { name: 'Your turn' })
-      .or(phone.getByRole('main', { name: 'Your decision' }))
-      .or(phone.locator('section[aria-labelledby=question]'));
+    return this.frame.getByRole('region', { name: /^Your (turn|decision)$/ });
   }
 
-  /** Plays until a phone has a task on the slide with this caption. */
+  /** Plays until there is a task on the slide with this caption. */
   playUntilTask(caption: string): Promise<void> {
-    const slide = this.wall.filter({ hasText: caption });
-    return this.#playUntil(async () => (await slide.isVisible()) && this.task.isVisible());
+    const slide = this.slide.filter({ hasText: caption });
+    return this.playUntil(async () => (await slide.isVisible()) && this.task.isVisible());
   }
 
   /** Plays to the end, and leaves the lesson for the list of results. */
   async finish(): Promise<void> {
-    const finish = this.page.getByRole('button', { name: 'Finish', exact: true });
-    await this.#playUntil(() => finish.isVisible());
+    const finish = this.frame.getByRole('button', { name: 'Finish', exact: true });
+    await this.playUntil(() => finish.isVisible());
     await finish.click();
   }
 
   async saveResultFile(): Promise<string> {
     const download = this.page.waitForEvent('download');
-    await this.page.getByRole('button', { name: 'Save result file' }).click();
+    await this.frame.getByRole('button', { name: 'Save result file' }).click();
     return (await download).path();
   }
 
-  /** Takes the first option of every task, and presses Next between them. */
-  async #playUntil(isDone: () => Promise<boolean>): Promise<void> {
-    const next = this.page.locator('footer').getByRole('button', { name: 'Next', disabled: false });
+  /** Takes the first option of every task and question, and presses Next between them. Returns before a tap. */
+  async playUntil(isDone: () => Promise<boolean>): Promise<void> {
     const deadline = performance.now() + TIMEOUT_MS;
     for (;;) {
       // Looked up before `isDone`, so that a task which arrives between the two is left open.
-      const target = (await this.task.isVisible()) ? this.task.getByRole('button').first() : next;
+      const target = await this.#nextTarget();
       if (await isDone()) return;
-      if (performance.now() > deadline) throw new Error(`stuck at: ${await this.page.innerText('body')}`);
+      if (performance.now() > deadline)
+        throw new Error(`stuck at: ${await this.frame.locator('body').innerText()}`);
       // The page may move on between looking and clicking.
-      if (await target.isVisible()) await target.click({ timeout: 1000 }).catch(() => undefined);
-      await sleep(200);
+      await target?.click({ timeout: 2000 }).catch(() => undefined);
+      await target?.dispose();
+      await sleep(100);
     }
+  }
+
+  /** A handle, because a locator would wait and then press whichever button comes next. */
+  async #nextTarget() {
+    const { frame } = this;
+    const name = /^(Start|Next|See what happened|Confirm answer|Show the result)$/;
+    const answers = frame.getByRole('group', { name: 'Your answer' });
+    const candidates = [
+      this.task.getByRole('button', { disabled: false }),
+      frame.getByRole('group', { name: 'Lesson controls' }).getByRole('button', { name, disabled: false }),
+      answers
+        .filter({ hasNot: frame.getByRole('button', { pressed: true }) })
+        .getByRole('button', { pressed: false, disabled: false }),
+    ];
+    for (const candidate of candidates) {
+      const [first] = await candidate.first().elementHandles();
+      if (first !== undefined) return first;
+    }
+    return null;
   }
 }

@@ -1,4 +1,5 @@
 import { countLostAt, summarizeRecording } from './act-summary.ts';
+import { castSinglePlayer } from './cast.ts';
 import { debrief, picture } from './debrief.ts';
 import { gradeClusters } from './grade.ts';
 import { checkFile, rehearseLesson } from './rehearse.ts';
@@ -7,6 +8,7 @@ import { checkFile, rehearseLesson } from './rehearse.ts';
 export const TASKS = {
   checkFile,
   rehearseLesson,
+  castSinglePlayer,
   gradeClusters,
   debrief,
   picture,

@@ -79,11 +79,11 @@ export const boxOffice: LessonWords = {
       say: 'Somebody loses a ticket they paid for. The copies agree again only if every node picks the same customer, so conflict resolution needs a common rule too.',
     },
     agree: {
-      caption: 'That was instinct. Now agree on one rule: when does a node sell, and when does it refuse?',
+      caption: 'That was instinct. Now choose one rule: when does a node sell, and when does it refuse?',
       say: 'Take two minutes. Your phone shows your cluster’s number; if you don’t sit together, we agree on a rule as a class. Also agree who keeps a seat that was sold twice. The next step starts the round.',
     },
     'round-2': {
-      caption: 'Round 2: follow the rule you agreed on. Can you serve every customer without a double sale?',
+      caption: 'Round 2: follow the rule you chose. Can you serve every customer without a double sale?',
       say: 'No more talking. Stick to your rule, even when it hurts.',
     },
     'debrief-2': {

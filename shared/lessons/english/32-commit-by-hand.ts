@@ -78,7 +78,7 @@ export const commitByHand: LessonWords = {
       say: 'Nodes that waited now finish correctly. A wrong guess stays wrong: databases call it a heuristic outcome, and somebody must repair it by hand.',
     },
     'round-3': {
-      caption: 'Round 3: new roles. Agree on a rule for waiting or guessing, then follow it.',
+      caption: 'Round 3: new roles. Choose a rule for waiting or guessing, then follow it.',
       say: 'Give each cluster a minute to agree before you start this round. Then no more talking.',
     },
     'debrief-3': {

@@ -60,7 +60,7 @@ async function interrupt(release: Release, name: string, link: string, homework:
   const { pathname, search, hash } = new URL(link);
   release.save(`browser/${name}.json`, {
     link: pathname + search + hash,
-    slide: await homework.wall.getAttribute('data-slide'),
+    slide: await homework.slide.getAttribute('data-slide'),
     task: await homework.task.innerText(),
     storage: await closeAndReadStorage(homework.page.context()),
   });

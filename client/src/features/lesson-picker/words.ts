@@ -56,6 +56,7 @@ export const lessonsWords = {
   concepts: 'Concepts',
   teach: 'Teach',
   tryAlone: 'Try it alone',
+  rehearse: 'Rehearse',
   preview: 'Preview',
   action: (lesson: string, action: string): string => `${lesson}: ${action}`,
   share: {

@@ -5,7 +5,7 @@
   import { CATALOGUE } from '../../features/lesson-picker/catalogue.ts';
   import HomeworkLink from '../../features/lesson-picker/HomeworkLink.svelte';
   import { lessonFileText } from '../../features/lesson-picker/lesson-file.ts';
-  import { homeworkLink, soloLink } from '../../features/lesson-picker/links.ts';
+  import { homeworkLink, rehearsalLink, soloLink } from '../../features/lesson-picker/links.ts';
   import { numberOf } from '../../features/lesson-picker/sections.ts';
   import TeachButton from '../../features/lesson-picker/TeachButton.svelte';
   import { lessonsWords } from '../../features/lesson-picker/words.ts';
@@ -66,6 +66,7 @@
       <div class="actions card screen">
         <div class="buttons">
           {#if !isStaticSite}<TeachButton label={t.teach} lesson={id} title={words.title} />{/if}
+          <Button href={rehearsalLink(id)}>{lessonsWords.rehearse}</Button>
           <Button href={soloLink(id)}>{lessonsWords.tryAlone}</Button>
           <Button href={pathOf({ name: 'editor', id })}>{t.edit}</Button>
           <Button onclick={() => print()}>{t.print}</Button>

@@ -1,9 +1,10 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
+  import { common } from '../../text/common.ts';
   import Button from '../../ui/Button.svelte';
   import Problem from './Problem.svelte';
-  import Room from './Room.svelte';
   import type { HomeworkHooks } from './homework-hooks.ts';
+  import Player from './player/Player.svelte';
   import { SoloClass, type ClassSpec } from './solo-class.svelte.ts';
   import { soloWords as t } from './words.ts';
 
@@ -12,6 +13,8 @@
   let { spec, homework = null }: Props = $props();
 
   const solo = new SoloClass(untrack(() => spec));
+  /** It brings the console's code, which a single player does not need. */
+  const room = untrack(() => spec.isSinglePlayer) ? null : import('./Room.svelte').catch(() => null);
   const { state } = $derived(solo);
   onDestroy(() => solo.close());
 
@@ -25,13 +28,27 @@
 
 {#if state.kind === 'running'}
   {#key state}
-    <Room
-      keys={state.keys}
-      post={state.post}
-      storage={solo.storage}
-      homework={homework && withVersion(homework, state.lessonVersion)}
-      onstartover={() => solo.startOver()}
-    />
+    {#if room === null}
+      <Player
+        keys={state.keys}
+        storage={solo.storage}
+        homework={homework && withVersion(homework, state.lessonVersion)}
+        onstartover={() => solo.startOver()}
+      />
+    {:else}
+      {#await room then loaded}
+        {#if loaded === null}
+          <Problem title={t.problem.failed} text={common.loadFailed} />
+        {:else}
+          <loaded.default
+            keys={state.keys}
+            post={state.post}
+            storage={solo.storage}
+            onstartover={() => solo.startOver()}
+          />
+        {/if}
+      {/await}
+    {/if}
   {/key}
 {:else if state.kind === 'elsewhere'}
   <Problem title={t.problem.elsewhere} text={t.problem.elsewhereText}>

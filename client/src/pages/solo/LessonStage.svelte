@@ -5,7 +5,7 @@
   import { soloWords as t } from './words.ts';
 
   /** The wall, and below it the teacher's notes. */
-  let { classroom, slide, notes, hasNotes }: LessonProps & { readonly hasNotes: boolean } = $props();
+  let { classroom, slide, notes }: LessonProps = $props();
 
   const index = $derived(slide.index);
   let stage = $state<HTMLElement>();
@@ -17,7 +17,7 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class={['stage', { 'has-notes': hasNotes }]} bind:this={stage} tabindex="0" data-scrolls>
+<div class="stage" bind:this={stage} tabindex="0" data-scrolls>
   <section class="wall" aria-label={t.wall} data-slide={slide.index} data-kind={slide.content.kind}>
     {#if slide.content.kind === 'lobby'}
       <div class="cover">
@@ -28,7 +28,7 @@
       <WallView {classroom} {slide} joinUrl="" />
     {/if}
   </section>
-  {#if hasNotes && slide.content.kind !== 'lobby'}
+  {#if slide.content.kind !== 'lobby'}
     <section class="notes" aria-label={t.notes}><Notes {classroom} {slide} {notes} /></section>
   {/if}
 </div>
@@ -42,15 +42,13 @@
   }
   .wall {
     height: 100cqh;
-    /* On a small phone the slide scrolls rather than shrinks. */
-    min-height: min(34rem, 150cqw);
+    /* On a very low screen the slide scrolls rather than shrinks. */
+    min-height: min(24rem, 110cqw);
     background: var(--ground);
   }
   @container (orientation: landscape) or (min-width: 32rem) {
     .wall {
       min-height: 16rem;
-    }
-    .has-notes .wall {
       height: min(62cqw, 76cqh);
       border-bottom: 1px solid var(--line);
     }

@@ -4,9 +4,8 @@
   import type { ClassKeys } from '../../../../shared/wire/solo.ts';
   import { pressSlideKey } from '../console/presenter/slide-keys.ts';
   import StorageNotice from './homework/StorageNotice.svelte';
-  import { lessonResultOf } from './homework/lesson-result.ts';
   import type { PostToWorker } from '../../net/port-transport.ts';
-  import { fetchQuestions } from '../../net/questions.ts';
+  import Button from '../../ui/Button.svelte';
   import { parseRoute, pathOf, routePathIn } from '../../ui/router.ts';
   import { common } from '../../text/common.ts';
   import LessonStage from './LessonStage.svelte';
@@ -14,29 +13,27 @@
   import RoomHeader from './RoomHeader.svelte';
   import Steps from './Steps.svelte';
   import Switcher from './Switcher.svelte';
-  import type { HomeworkHooks } from './homework-hooks.ts';
   import { offerPaneHost, paneUrl } from './pane-host.ts';
   import { PhoneRack } from './phone-rack.svelte.ts';
   import { connectPresenter } from './presenter.ts';
   import type { StorageState } from './storage/class-storage.svelte.ts';
   import { soloWords as t } from './words.ts';
 
-  /** All screens of a running class, side by side, or one at a time where there is no room. */
+  /** A teacher's rehearsal or free play: all screens of a class side by side, or one at a time where there is no room. */
   type Props = {
     readonly keys: ClassKeys;
     readonly post: PostToWorker;
     readonly storage: StorageState;
-    readonly homework: HomeworkHooks | null;
     readonly onstartover: () => void;
   };
   const props: Props = $props();
-  const { keys, post, homework } = untrack(() => ({ ...props }));
+  const { keys, post } = untrack(() => ({ ...props }));
   const { code } = keys;
 
-  const presenter = connectPresenter(keys, homework !== null);
+  const presenter = connectPresenter(keys);
   const { classroom } = presenter;
   const { lesson, lessonControls: controls } = $derived(classroom);
-  const rack = new PhoneRack(keys.tokens.length, homework !== null);
+  const rack = new PhoneRack(keys.tokens.length);
   const narrow = new MediaQuery('max-width: 50rem');
   const wide = new MediaQuery('min-width: 80rem');
 
@@ -47,7 +44,6 @@
   const consoleUrl = new URL(pathOf({ name: 'console', code }), location.href);
   const isKnown = $derived(classroom.summary !== null || classroom.connection.status.kind === 'refused');
   const page = $derived(opened ?? (isKnown && lesson === null ? consoleUrl : null));
-  const storage = $derived(props.storage === 'saved' && homework?.isUnstored() ? 'unstored' : props.storage);
   const title = $derived(lesson?.slide.lesson.title ?? (isKnown ? t.freePlay : ''));
 
   offerPaneHost({
@@ -71,7 +67,7 @@
     wantsPhone = false;
   }
 
-  const places = $derived(wide.current && homework === null ? 2 : 1);
+  const places = $derived(wide.current ? 2 : 1);
   $effect(() => {
     const count = places;
     untrack(() => rack.setPlaces(count));
@@ -86,12 +82,6 @@
   const position = $derived(lesson === null ? null : `${lesson.notes.act} ${lesson.slide.index}`);
   const isSceneOver = $derived(rack.task === null && controls.nextAction === 'slide');
   const kind = $derived(lesson?.slide.content.kind);
-  /** A homework's questions and their answers are on the first phone alone. */
-  const isFirstPhoneOnly = $derived(
-    homework !== null &&
-      rack.task !== 'goal' &&
-      (kind === 'question' || kind === 'result' || kind === 'summary'),
-  );
 
   // The wall comes back for each new slide, and to show how a scene ended.
   $effect(() => {
@@ -101,20 +91,6 @@
   $effect(() => {
     if (isSceneOver && kind !== 'question') wantsPhone = false;
   });
-  $effect(() => {
-    if (isFirstPhoneOnly && rack.task !== 'turn') untrack(() => rack.show(0));
-  });
-
-  $effect(() => {
-    if (homework !== null && position !== null) void untrack(() => reportResult(homework));
-  });
-
-  async function reportResult({ onresult }: HomeworkHooks): Promise<void> {
-    const slide = lesson?.slide;
-    if (slide === undefined) return;
-    const questions = await fetchQuestions(code, keys.tokens[0]);
-    onresult(lessonResultOf(slide, questions));
-  }
 
   // The presenter's button for another lesson.
   $effect(() => {
@@ -124,9 +100,7 @@
   });
 
   function onkeydown(event: KeyboardEvent): void {
-    if (lesson === null || page !== null) return;
-    // Homework must not skip a turn or a question, so its keys do not move through the lesson.
-    if (homework === null || event.key.toLowerCase() === 'r') pressSlideKey(event, controls, false);
+    if (lesson !== null && page === null) pressSlideKey(event, controls, false);
   }
 </script>
 
@@ -134,16 +108,19 @@
 <svelte:window {onkeydown} />
 
 <div class={['room', { narrow: narrow.current, 'phone-view': isPhoneView }]}>
-  <RoomHeader
-    {title}
-    {homework}
-    back={opened === null ? null : lesson === null ? t.backToConsole : t.backToLesson}
-    onback={() => (opened = null)}
-    oncontrols={lesson === null || page !== null ? null : () => (opened = consoleUrl)}
-    onstartover={props.onstartover}
-  />
+  <RoomHeader {title} onstartover={props.onstartover}>
+    {#if opened !== null}
+      <Button size="s" tone="primary" onclick={() => (opened = null)}
+        >{lesson === null ? t.backToConsole : t.backToLesson}</Button
+      >
+    {:else if lesson !== null}
+      <span class="wide"
+        ><Button size="s" tone="quiet" onclick={() => (opened = consoleUrl)}>{t.allControls}</Button></span
+      >
+    {/if}
+  </RoomHeader>
   <div class="notice">
-    <StorageNotice {storage} isHomework={homework !== null} />
+    <StorageNotice storage={props.storage} isHomework={false} />
     {#if lesson === null && classroom.summary?.act === 1 && !classroom.summary.ended && opened === null}<p
         class="hint"
       >
@@ -151,12 +128,7 @@
       </p>{/if}
   </div>
   <div class="switcher">
-    <Switcher
-      {rack}
-      stage={narrow.current ? (page === null ? t.wall : t.console) : null}
-      {isFirstPhoneOnly}
-      bind:wantsPhone
-    />
+    <Switcher {rack} stage={narrow.current ? (page === null ? t.wall : t.console) : null} bind:wantsPhone />
   </div>
   <main>
     {#if page !== null}
@@ -167,7 +139,7 @@
         ></iframe>
       {/key}
     {:else if lesson !== null}
-      <LessonStage {classroom} {...lesson} hasNotes={homework === null} />
+      <LessonStage {classroom} {...lesson} />
     {/if}
   </main>
   <aside aria-label={t.phones}><Phones {rack} /></aside>
@@ -176,7 +148,6 @@
       <Steps
         {classroom}
         {...lesson}
-        {homework}
         task={rack.task}
         onphone={narrow.current && !wantsPhone ? () => (wantsPhone = true) : null}
       />
@@ -262,5 +233,10 @@
   }
   .phone-view main {
     visibility: hidden;
+  }
+  @media (max-width: 40rem) {
+    .wide {
+      display: none;
+    }
   }
 </style>

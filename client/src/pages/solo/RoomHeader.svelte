@@ -1,22 +1,20 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import Logo from '../../ui/Logo.svelte';
   import { pathOf } from '../../ui/router.ts';
   import { common } from '../../text/common.ts';
-  import type { HomeworkHooks } from './homework-hooks.ts';
   import { soloWords as t } from './words.ts';
 
   type Props = {
     readonly title: string;
-    readonly homework: HomeworkHooks | null;
-    /** The label of the button that closes a screen on top; null without one. */
-    readonly back: string | null;
-    readonly onback: () => void;
-    readonly oncontrols: (() => void) | null;
+    /** Homework leads to its results, and cannot be started over. */
+    readonly onresults?: (() => void) | null;
     readonly onstartover: () => void;
+    readonly children: Snippet;
   };
-  let { title, homework, back, onback, oncontrols, onstartover }: Props = $props();
+  let { title, onresults = null, onstartover, children }: Props = $props();
 
   let isConfirming = $state(false);
 </script>
@@ -24,13 +22,10 @@
 <header>
   <a class="home" href={pathOf({ name: 'home' })} aria-label={common.product}><Logo /></a>
   <h1 dir="auto">{title}</h1>
-  {#if back !== null}<Button size="s" tone="primary" onclick={onback}>{back}</Button>{/if}
-  {#if homework !== null}
-    <Button size="s" onclick={homework.onleave}>{t.myResults}</Button>
+  {@render children()}
+  {#if onresults !== null}
+    <Button size="s" onclick={onresults}>{t.myResults}</Button>
   {:else}
-    {#if oncontrols !== null}<span class="wide"
-        ><Button size="s" tone="quiet" onclick={oncontrols}>{t.allControls}</Button></span
-      >{/if}
     <Button size="s" onclick={() => (isConfirming = true)}>{t.startOver}</Button>
   {/if}
 </header>
@@ -49,6 +44,7 @@
     gap: var(--space-2);
     padding: calc(var(--space-1) + env(safe-area-inset-top)) var(--space-3) var(--space-1);
     border-bottom: 1px solid var(--line);
+    background: var(--surface);
     white-space: nowrap;
   }
   .home {
@@ -67,8 +63,7 @@
     text-wrap: nowrap;
   }
   @media (max-width: 40rem) {
-    .home,
-    .wide {
+    .home {
       display: none;
     }
     h1 {

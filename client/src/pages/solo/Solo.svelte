@@ -8,7 +8,7 @@
   import Homework from './Homework.svelte';
   import Problem from './Problem.svelte';
   import { parseAddress, type SoloAddress } from './address.ts';
-  import { FREE_PLAY_CLASS, trialClass } from './class-specs.ts';
+  import { FREE_PLAY_CLASS, rehearsalClass, singlePlayerClass } from './class-specs.ts';
   import { soloWords as t } from './words.ts';
 
   /** solo.html: a class without a server, homework, or the teacher's table of results. */
@@ -53,8 +53,10 @@
   <ClassPage spec={FREE_PLAY_CLASS} />
 {:else if address.kind === 'course' || address.kind === 'homework'}
   <Homework {address} />
+{:else if address.kind === 'play'}
+  <ClassPage spec={singlePlayerClass(address.lesson)} />
 {:else}
-  <ClassPage spec={trialClass(address.lesson)} />
+  <ClassPage spec={rehearsalClass(address.lesson)} />
 {/if}
 
 <Toasts />

@@ -3,37 +3,23 @@
   import StepButtons from '../console/presenter/StepButtons.svelte';
   import type { LessonProps } from '../console/presenter/props.ts';
   import Button from '../../ui/Button.svelte';
-  import type { HomeworkHooks } from './homework-hooks.ts';
   import type { PhoneTask } from './pane-host.ts';
   import { soloWords } from './words.ts';
 
-  /** Back and Next. When the lesson waits for a phone, it points there; homework cannot skip a turn or a question. */
+  /** Back and Next in a rehearsal. When the lesson waits for a phone, it points there. */
   type Props = LessonProps & {
-    readonly homework: HomeworkHooks | null;
     readonly task: PhoneTask | null;
     /** Brings the phone into view; null if it is. */
     readonly onphone: (() => void) | null;
   };
-  let { classroom, slide, notes, homework, task, onphone }: Props = $props();
+  let { classroom, slide, notes, task, onphone }: Props = $props();
 
   const t = soloWords.steps;
   const { lessonControls: controls } = $derived(classroom);
   const due = $derived(slide.isReview ? null : task);
-
-  /** The phones may not have reported yet what the slide already shows. */
-  const isUnanswered = $derived(notes.next.does === 'slide' && notes.next.closesSparseVote);
-  const primary = $derived.by((): { label: string; press: (() => void) | null } => {
-    if (due !== null && onphone !== null) return { label: t.open[due], press: onphone };
-    if (due === 'turn' || controls.nextAction === 'skip-cards') return { label: t.hint.turn, press: null };
-    if (due === 'vote' || isUnanswered) return { label: t.hint.vote, press: null };
-    if (controls.nextAction === 'wait') return { label: t.running, press: null };
-    if (controls.nextAction !== 'end')
-      return { label: due === 'goal' ? t.endGoal : t.next, press: () => controls.next() };
-    return { label: t.finish, press: () => controls.canGoNext && homework?.onleave() };
-  });
 </script>
 
-{#if homework === null && (due === null || onphone === null)}
+{#if due === null || onphone === null}
   {#if due !== null}<p class="hint" role="status">{t.hint[due]}</p>{/if}
   <section><StepButtons {classroom} {slide} {notes} variant="bar" /></section>
 {:else}
@@ -45,14 +31,7 @@
       {t.back}
     </Button>
     <PlayAgainButton {controls} />
-    <Button
-      tone={primary.press === null ? 'plain' : 'primary'}
-      wide
-      aria-disabled={primary.press === null || controls.isBusy}
-      onclick={() => primary.press?.()}
-    >
-      {primary.label}
-    </Button>
+    <Button tone="primary" wide onclick={onphone}>{t.open[due]}</Button>
   </div>
 {/if}
 

@@ -7,10 +7,9 @@
     readonly rack: PhoneRack;
     /** The name of the stage; null where it is always in view. */
     readonly stage: string | null;
-    readonly isFirstPhoneOnly: boolean;
     wantsPhone: boolean;
   };
-  let { rack, stage, isFirstPhoneOnly, wantsPhone = $bindable() }: Props = $props();
+  let { rack, stage, wantsPhone = $bindable() }: Props = $props();
 
   const phones = $derived(
     rack.statuses
@@ -31,16 +30,14 @@
     <button type="button" aria-pressed={!wantsPhone} onclick={() => (wantsPhone = false)}>{stage}</button>
   {/if}
   {#each phones as { phone, label } (phone)}
-    {#if phone === 0 || !isFirstPhoneOnly}
-      <button
-        type="button"
-        aria-pressed={(stage === null || wantsPhone) && rack.shown.includes(phone)}
-        onclick={() => show(phone)}
-      >
-        {#if rack.isWaitedFor(phone)}<i role="img" aria-label={t.waitedFor}></i>{/if}
-        <bdi>{label}</bdi>
-      </button>
-    {/if}
+    <button
+      type="button"
+      aria-pressed={(stage === null || wantsPhone) && rack.shown.includes(phone)}
+      onclick={() => show(phone)}
+    >
+      {#if rack.isWaitedFor(phone)}<i role="img" aria-label={t.waitedFor}></i>{/if}
+      <bdi>{label}</bdi>
+    </button>
   {/each}
 </nav>
 

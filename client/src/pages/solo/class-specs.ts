@@ -13,16 +13,25 @@ export function lessonKey(lesson: LessonSource): string {
 export const FREE_PLAY_CLASS: ClassSpec = {
   key: 'free',
   opening: FREE_PLAY,
-  phonesMin: 2,
+  isSinglePlayer: false,
   isDisposable: false,
 };
 
-export function trialClass(lesson: LessonSource): ClassSpec {
-  return { key: `try:${lessonKey(lesson)}`, opening: { lesson }, phonesMin: 2, isDisposable: true };
+export function rehearsalClass(lesson: LessonSource): ClassSpec {
+  return { key: `try:${lessonKey(lesson)}`, opening: { lesson }, isSinglePlayer: false, isDisposable: true };
+}
+
+export function singlePlayerClass(lesson: LessonSource): ClassSpec {
+  return { key: `play:${lessonKey(lesson)}`, opening: { lesson }, isSinglePlayer: true, isDisposable: true };
 }
 
 export const HOMEWORK_KEYS = 'homework:';
 
 export function homeworkClass(lesson: LessonSource): ClassSpec {
-  return { key: HOMEWORK_KEYS + lessonKey(lesson), opening: { lesson }, phonesMin: 1, isDisposable: false };
+  return {
+    key: HOMEWORK_KEYS + lessonKey(lesson),
+    opening: { lesson },
+    isSinglePlayer: true,
+    isDisposable: false,
+  };
 }

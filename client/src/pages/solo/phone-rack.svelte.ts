@@ -6,13 +6,10 @@ export class PhoneRack {
   statuses: readonly (PhoneStatus | null)[] = $state.raw([]);
   /** The phone in each place, from left to right. */
   shown: readonly number[] = $state.raw([0]);
-  readonly #hasOneVoter: boolean;
   /** All phones, the one that was needed longest ago first. */
   #byUse: number[];
 
-  /** `hasOneVoter`: only the first phone is asked to vote. */
-  constructor(count: number, hasOneVoter: boolean) {
-    this.#hasOneVoter = hasOneVoter;
+  constructor(count: number) {
     this.statuses = Array.from({ length: count }, () => null);
     this.#byUse = this.statuses.map((_, phone) => phone).reverse();
   }
@@ -31,16 +28,14 @@ export class PhoneRack {
   get task(): PhoneTask | null {
     const tasks = this.statuses.map((status) => status?.task);
     if (tasks.includes('turn')) return 'turn';
-    const voters = this.#hasOneVoter ? tasks.slice(0, 1) : tasks.filter((task) => task !== undefined);
+    const voters = tasks.filter((task) => task !== undefined);
     if (voters.length > 0 && voters.every((task) => task === 'vote')) return 'vote';
     return tasks.includes('goal') ? 'goal' : null;
   }
 
   isWaitedFor(phone: number): boolean {
     const task = this.statuses[phone]?.task;
-    return (
-      task === this.task && (task === 'turn' || (task === 'vote' && (phone === 0 || !this.#hasOneVoter)))
-    );
+    return task === this.task && (task === 'turn' || task === 'vote');
   }
 
   report(phone: number, status: PhoneStatus): void {

@@ -8,10 +8,10 @@ import { openConnection, type Connection } from '../../net/connection.ts';
 type SlideEvent = ServerPayload<'slide'>;
 
 /** Connects as the instructor, to show slides and press Next. Unlike a console it replays no recording. */
-export function connectPresenter(
-  { code, secret }: ClassKeys,
-  isHomework: boolean,
-): { readonly classroom: ConsoleClassroom; close(): void } {
+export function connectPresenter({ code, secret }: ClassKeys): {
+  readonly classroom: ConsoleClassroom;
+  close(): void;
+} {
   const plain = openConnection(code, WATCHER_EVENTS, () => ({
     wire: WIRE_VERSION,
     role: 'instructor',
@@ -19,7 +19,7 @@ export function connectPresenter(
   }));
   const on: Connection['on'] = (event, handler) =>
     plain.on(event, (payload) => {
-      handler(event === 'slide' ? forOnePerson(payload as SlideEvent, isHomework) : payload);
+      handler(event === 'slide' ? forOnePerson(payload as SlideEvent) : payload);
     });
   const connection = Object.create(plain, { on: { value: on } }) as Connection;
   const classroom = new ConsoleClassroom(code, connection);
@@ -34,16 +34,8 @@ export function connectPresenter(
 }
 
 /** The class counts a student for each phone, but one person holds them all: a single vote is a full turnout. */
-function forOnePerson({ slide, notes }: SlideEvent, isHomework: boolean): SlideEvent {
-  if (slide?.content.kind !== 'question' || notes === null) return { slide, notes };
-  const { content } = slide;
-  const question = isHomework ? { ...content.question, students: 1 } : content.question;
-  const { next } = notes;
-  return {
-    slide: { ...slide, content: { ...content, question } },
-    notes:
-      next.does === 'slide' && question.answered > 0
-        ? { ...notes, next: { ...next, closesSparseVote: false } }
-        : notes,
-  };
+function forOnePerson({ slide, notes }: SlideEvent): SlideEvent {
+  const hasVote = slide?.content.kind === 'question' && slide.content.question.answered > 0;
+  if (!hasVote || notes?.next.does !== 'slide') return { slide, notes };
+  return { slide, notes: { ...notes, next: { ...notes.next, closesSparseVote: false } } };
 }

@@ -10,7 +10,8 @@ export type ClassSpec = {
   readonly key: string;
   /** The body of `POST /api/classrooms`. */
   readonly opening: object;
-  readonly phonesMin: number;
+  /** One person plays one node. Otherwise the wall and the phones are side by side. */
+  readonly isSinglePlayer: boolean;
   /** It may be deleted to make room for newer classes. */
   readonly isDisposable: boolean;
 };
@@ -95,8 +96,8 @@ export class SoloClass {
       useLocalTransport(portTransport(post));
       this.state = { kind: 'running', keys: data.keys, post, lessonVersion: data.lessonVersion };
     };
-    const { opening, phonesMin } = this.#spec;
-    post({ kind: 'start', chunks, opening, phonesMin }, port2);
+    const { opening, isSinglePlayer } = this.#spec;
+    post({ kind: 'start', chunks, opening, isSinglePlayer }, port2);
   }
 
   #stop(state: ClassState): void {

@@ -2,7 +2,7 @@ import { counted } from '../../text/format.ts';
 
 /** Words of the page that runs a class in one tab. */
 export const soloWords = {
-  starting: 'Starting the class in this tab…',
+  starting: 'Starting…',
   freePlay: 'Free play',
   freePlayHint:
     'Press Cut the network, write a different colour on each phone, and then press Heal the network.',
@@ -26,10 +26,6 @@ export const soloWords = {
   steps: {
     label: 'Lesson controls',
     back: 'Back',
-    next: 'Next',
-    running: 'Running…',
-    endGoal: 'I’m done: show the result',
-    finish: 'Finish',
     open: { turn: 'Take your turn', vote: 'Answer the question', goal: 'Try it at your nodes' },
     hint: {
       turn: 'Tap a button on the phone',

@@ -34,7 +34,7 @@ export class StudentState {
   readonly lesson: LessonActivity;
   readonly turns: Turns;
   readonly #connection: Connection;
-  readonly #token: SeatToken;
+  readonly #token: Pick<SeatToken, 'value' | 'isShared'>;
   readonly #tab: SeatTab | null;
   /** Names what this page asks for when it joins: after a lost answer it is given the same seat. */
   readonly #ref = newRequestId();
@@ -57,7 +57,7 @@ export class StudentState {
   });
 
   /** `open` makes the connection; tests give one of their own. */
-  constructor(code: string, token: SeatToken, open = openConnection) {
+  constructor(code: string, token: Pick<SeatToken, 'value' | 'isShared'>, open = openConnection) {
     this.code = code;
     this.#token = token;
     this.#isJoining = token.value === null;

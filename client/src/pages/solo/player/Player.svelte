@@ -1,0 +1,109 @@
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import type { ClassKeys } from '../../../../../shared/wire/solo.ts';
+  import { fetchQuestions } from '../../../net/questions.ts';
+  import { common } from '../../../text/common.ts';
+  import type { HomeworkHooks } from '../homework-hooks.ts';
+  import { lessonResultOf } from '../homework/lesson-result.ts';
+  import StorageNotice from '../homework/StorageNotice.svelte';
+  import RoomHeader from '../RoomHeader.svelte';
+  import type { StorageState } from '../storage/class-storage.svelte.ts';
+  import { soloWords } from '../words.ts';
+  import Actions from './Actions.svelte';
+  import { nameOf, Playthrough } from './playthrough.svelte.ts';
+  import Screen from './Screen.svelte';
+  import StepView from './StepView.svelte';
+  import { playerWords as t } from './words.ts';
+
+  /** A lesson for one person, one screen at a time. */
+  type Props = {
+    readonly keys: ClassKeys;
+    readonly storage: StorageState;
+    readonly homework: HomeworkHooks | null;
+    readonly onstartover: () => void;
+  };
+  const props: Props = $props();
+  const { keys, homework } = untrack(() => ({ ...props }));
+
+  const play = new Playthrough(keys);
+  onDestroy(() => play.close());
+
+  const { slide } = $derived(play);
+  const index = $derived(slide?.index);
+  const title = $derived(slide?.lesson.title ?? '');
+  const isSeated = $derived(play.seats.every(({ seat }) => seat.nodeView !== null));
+  const storage = $derived(props.storage === 'saved' && homework?.isUnstored() ? 'unstored' : props.storage);
+
+  $effect(() => {
+    if (index !== undefined) void untrack(reportResult);
+  });
+
+  async function reportResult(): Promise<void> {
+    const shown = slide;
+    if (homework === null || shown === null) return;
+    homework.onresult(lessonResultOf(shown, await fetchQuestions(keys.code, keys.tokens[0])));
+  }
+
+  async function finish(): Promise<void> {
+    await reportResult();
+    homework?.onleave();
+  }
+</script>
+
+<svelte:head><title>{title === '' ? common.product : `${title} · ${common.product}`}</title></svelte:head>
+
+<div class="player">
+  <RoomHeader {title} onresults={homework?.onleave ?? null} onstartover={props.onstartover}>
+    {#if isSeated && index !== 0}<b class="seat" dir="auto">{t.youAre(nameOf(play.active))}</b>{/if}
+  </RoomHeader>
+  <div class="notice">
+    {#if slide !== null}
+      <div
+        class="progress"
+        role="img"
+        aria-label={t.step(slide.index, slide.count - 1)}
+        style:width="{(100 * slide.index) / (slide.count - 1)}%"
+      ></div>
+    {/if}
+    <StorageNotice {storage} isHomework={homework !== null} />
+  </div>
+  {#if slide !== null && isSeated}
+    <Screen {slide}>
+      {#key `${slide.index} ${slide.repeats}`}<StepView {play} {slide} />{/key}
+      <Actions {play} {slide} onfinish={homework === null ? null : finish} />
+    </Screen>
+  {:else}
+    <p class="starting" role="status">{soloWords.starting}</p>
+  {/if}
+</div>
+
+<style>
+  .player {
+    display: grid;
+    grid-template: 'header' auto 'notice' auto 'main' minmax(0, 1fr) / minmax(0, 1fr);
+    height: 100vh;
+    height: 100dvh;
+    overflow: hidden;
+    background: var(--ground);
+  }
+  .seat {
+    max-width: 45%;
+    padding: 0.1em 0.6em;
+    overflow: hidden;
+    border-radius: var(--radius-pill);
+    background: var(--accent-tint);
+    color: var(--accent);
+    font-size: var(--text-s);
+    text-overflow: ellipsis;
+  }
+  .progress {
+    height: 3px;
+    background: var(--accent);
+    transition: width var(--gentle);
+  }
+  .starting {
+    padding: var(--space-8) var(--space-4);
+    color: var(--ink-faint);
+    text-align: center;
+  }
+</style>

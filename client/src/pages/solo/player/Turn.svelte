@@ -1,0 +1,87 @@
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import DecisionFacts from '../../../features/decisions/DecisionFacts.svelte';
+  import { wordDecision } from '../../../text/decisions.ts';
+  import { announce } from '../../../ui/announce.svelte.ts';
+  import { DecisionSender } from '../../student/decision/decision-sender.svelte.ts';
+  import { lessonWords } from '../../student/lesson/words.ts';
+  import type { StudentState } from '../../student/student-state.svelte.ts';
+  import { playerWords as t } from './words.ts';
+
+  /** One decision or card of the player's node. */
+  const props: { readonly student: StudentState; readonly isArmed: boolean } = $props();
+  const { lesson, turns, seat } = untrack(() => props.student);
+
+  const { card } = lesson;
+  const open = turns.turn?.open ?? null;
+  const decision = open && wordDecision(open, seat.nodeView?.id ?? '');
+  const prompt = card?.prompt ?? lessonWords.defaultPrompt;
+  const sender = new DecisionSender(turns);
+  const isReady = $derived(props.isArmed && sender.tap === null && lesson.progress === null);
+
+  onDestroy(() => sender.stop());
+  $effect(() => {
+    const facts = decision?.facts.map(({ lead, text }) => `${lead} ${text}`) ?? [];
+    untrack(() => announce([decision?.title ?? `${t.yourTurn}. ${prompt}`, ...facts].join(' ')));
+  });
+</script>
+
+{#if open !== null && decision !== null}
+  <section aria-label={t.yourDecision}>
+    <h3>{decision.title}</h3>
+    <DecisionFacts facts={decision.facts} />
+    <div class="options">
+      {#each open.options as option (option)}
+        <button type="button" disabled={!isReady} onclick={() => sender.choose(option)}>
+          {decision.option(option).button}
+        </button>
+      {/each}
+    </div>
+  </section>
+{:else if card !== null}
+  <section aria-label={t.yourTurn}>
+    <p><b>{t.yourTurn}.</b> <bdi>{prompt}</bdi></p>
+    <button type="button" class="send" dir="auto" disabled={!isReady} onclick={() => lesson.playCard()}>
+      {card.button}
+    </button>
+  </section>
+{/if}
+
+<style>
+  section {
+    display: grid;
+    grid-template: auto 1fr / minmax(0, 1fr);
+    align-items: start;
+    gap: 0.5em;
+  }
+  h3 {
+    font-size: 1.2em;
+    font-weight: 800;
+    line-height: 1.15;
+  }
+  .options {
+    display: grid;
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+    gap: var(--space-2);
+  }
+  /* All options look alike: none is the suggested one. */
+  button {
+    min-height: 3.25rem;
+    padding: var(--space-1);
+    border: 2px solid transparent;
+    border-radius: var(--radius-m);
+    background: var(--ink);
+    color: var(--on-ink);
+    font-size: min(1em, 1.0625rem);
+    font-weight: 720;
+    line-height: 1.15;
+  }
+  .send {
+    background: var(--accent);
+    font-size: 1.125em;
+  }
+  button:active:enabled {
+    transform: translateY(1px);
+  }
+</style>

@@ -1,0 +1,40 @@
+<script lang="ts">
+  import type { Slide } from '../../../../../../shared/teaching/slide.ts';
+  import { nameOf, type Playthrough } from '../playthrough.svelte.ts';
+  import { playerWords as t } from '../words.ts';
+
+  const { play, slide }: { readonly play: Playthrough; readonly slide: Slide } = $props();
+
+  const nodes = $derived((play.voter.seat.nodeView?.peers.length ?? 0) + 1);
+</script>
+
+<div class="cover">
+  <h2 dir="auto">{slide.lesson.title}</h2>
+  <div class="card">
+    <p class="seat" dir="auto">{t.youAre(nameOf(play.voter))}</p>
+    <p>{t.company(nodes, play.seats.length)}</p>
+  </div>
+  <p>{t.pace(slide.count - 1)}</p>
+</div>
+
+<style>
+  .cover {
+    display: grid;
+    flex: 1;
+    align-content: center;
+    gap: var(--space-4);
+    color: var(--ink-soft);
+    text-align: center;
+  }
+  .cover h2 {
+    color: var(--ink);
+    font-size: 1.9em;
+    font-weight: 800;
+    text-wrap: balance;
+  }
+  .seat {
+    color: var(--accent);
+    font-size: 1.5em;
+    font-weight: 800;
+  }
+</style>

@@ -1,0 +1,44 @@
+<script lang="ts">
+  import type { GoalProgress } from '../../../../../../shared/teaching/slide.ts';
+  import GoalBar from '../../../../features/slides/GoalBar.svelte';
+  import Button from '../../../../ui/Button.svelte';
+  import Dock from '../../../student/Dock.svelte';
+  import { nameOf, type Playthrough } from '../playthrough.svelte.ts';
+  import { playerWords as t } from '../words.ts';
+
+  /** Free requests towards a lesson's goal, from whichever node the player picks. */
+  const { play, goal }: { readonly play: Playthrough; readonly goal: GoalProgress } = $props();
+
+  const { seat, canOperate } = $derived(play.chosen);
+  const seats = $derived(play.seats.toSorted((a, b) => nameOf(a).localeCompare(nameOf(b))));
+</script>
+
+<div data-area="form">
+  <GoalBar {goal} showsText />
+  <div class="nodes" role="group" aria-label={t.sendFrom}>
+    <span aria-hidden="true">{t.sendFrom}</span>
+    {#each seats as student (student)}
+      {@const isChosen = student === play.chosen}
+      <Button
+        size="s"
+        tone={isChosen ? 'primary' : 'plain'}
+        aria-pressed={isChosen}
+        onclick={() => (play.chosen = student)}>{nameOf(student)}</Button
+      >
+    {/each}
+  </div>
+  {#if seat.nodeView !== null}{#key seat}<Dock
+        {seat}
+        nodeView={seat.nodeView}
+        enabled={canOperate}
+      />{/key}{/if}
+</div>
+
+<style>
+  .nodes {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1);
+  }
+</style>

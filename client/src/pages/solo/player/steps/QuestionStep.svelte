@@ -1,0 +1,52 @@
+<script lang="ts">
+  import type { ContentOf } from '../../../../features/slides/content.ts';
+  import Picture from '../../../../features/slides/Picture.svelte';
+  import { slideWords } from '../../../../features/slides/words.ts';
+  import { questionWords } from '../../../../text/questions.ts';
+  import Choices from '../../../student/question/Choices.svelte';
+  import NumberAnswer from '../../../student/question/NumberAnswer.svelte';
+  import type { Voting } from '../../../student/question/voting.svelte.ts';
+  import { voteWords } from '../../../student/question/words.ts';
+  import Lead from './Lead.svelte';
+
+  const { voting, content }: { readonly voting: Voting; readonly content: ContentOf<'question'> } = $props();
+
+  const { question, given, scene } = $derived(content);
+  /** Null when looking back at an earlier question. */
+  const current = $derived(voting.question?.text === question.text ? voting.question : null);
+  const mine = $derived(current === null ? null : voting.mine);
+  const isOpen = $derived(current?.is === 'open');
+</script>
+
+<Lead text={question.text}>
+  {#if given !== null}<p class="given"><b>{slideWords.given}</b> <bdi>{given}</bdi></p>{/if}
+</Lead>
+{#if scene !== null}<div data-area="picture"><Picture {scene} /></div>{/if}
+{#if question.kind !== 'goal'}
+  <div data-area="detail" role="group" aria-label={voteWords.yourAnswer}>
+    {#if question.kind === 'choice'}
+      <Choices choices={question.choices} {mine} {isOpen} onanswer={(choice) => voting.answer(choice)} />
+    {:else if current?.span}
+      {#if isOpen}<NumberAnswer
+          span={current.span}
+          {mine}
+          onanswer={(answer) => voting.answer(answer)}
+        />{/if}
+      {#if mine !== null}
+        <p role="status">{voteWords.yourAnswer}: <b>{questionWords.number(mine, current.span.unit)}</b></p>
+      {/if}
+    {/if}
+  </div>
+{/if}
+
+<style>
+  .given {
+    color: var(--accent);
+  }
+  [data-area='picture'] {
+    --picture-min: 12rem;
+  }
+  [data-area='detail'] {
+    padding: var(--space-1);
+  }
+</style>

@@ -1,0 +1,101 @@
+<script lang="ts">
+  import type { ContentOf } from '../../../../features/slides/content.ts';
+  import Evidence from '../../../../features/slides/Evidence.svelte';
+  import Picture from '../../../../features/slides/Picture.svelte';
+  import { slideWords } from '../../../../features/slides/words.ts';
+  import { voteWords } from '../../../student/question/words.ts';
+  import type { Playthrough } from '../playthrough.svelte.ts';
+  import Lead from './Lead.svelte';
+  import Term from './Term.svelte';
+
+  /** The player's own verdict in place of a class's votes, or the term that names it. */
+  type Props = {
+    readonly play: Playthrough;
+    readonly content: ContentOf<'result'>;
+    readonly namesTerm: boolean;
+  };
+  const { play, content, namesTerm }: Props = $props();
+
+  const { beat, question, goal, term, evidence } = $derived(content);
+  const vote = $derived(content.votes.at(-1));
+  const verdict = $derived.by(() => {
+    if (goal !== null) return goal.reached > 0 ? 'right' : 'wrong';
+    if (vote === undefined || vote.voters === 0 || content.rightChoice === null) return 'neutral';
+    return vote.right > 0 ? 'right' : 'wrong';
+  });
+  const mine = $derived.by(() => {
+    const latest = play.voter.lesson.activity?.result;
+    // Of an earlier question, the slide knows only the choice, or the range in which a number was counted.
+    if (latest?.question === question.text) return latest.mine;
+    return question.choices[vote?.counts.findIndex((count) => count > 0) ?? -1] ?? null;
+  });
+  /** The picture is of one run, so it is left out where the answer rests on several. */
+  const scene = $derived(
+    beat !== null || new Set(evidence.map(({ run }) => run)).size > 1 ? null : content.scene,
+  );
+</script>
+
+{#if beat === 'term' && term !== null}
+  <div class="term">
+    <Lead text={content.explanation} />
+    <Term {term} />
+  </div>
+{:else}
+  <Lead
+    text={goal === null || verdict === 'neutral'
+      ? voteWords.verdict[verdict]
+      : voteWords.goalVerdict[verdict]}
+  >
+    <p class="question" dir="auto">{question.text}</p>
+    {#if mine !== null}<p class={['answer', verdict]}>{voteWords.yourAnswer}: <bdi>{mine}</bdi></p>{/if}
+    {#if content.headline !== mine}
+      <p class="answer">
+        {#if verdict === 'wrong' && goal === null}{slideWords.rightAnswer}:{/if} <bdi>{content.headline}</bdi>
+      </p>
+    {/if}
+  </Lead>
+  {#if scene !== null}<div data-area="picture"><Picture {scene} /></div>{/if}
+  <div data-area="detail">
+    {#if beat === null && evidence.length > 0}<Evidence lines={evidence} />{/if}
+    {#if content.explanation !== ''}
+      <section class="card">
+        <h3 class="eyebrow">{slideWords.why}</h3>
+        <p dir="auto">{content.explanation}</p>
+      </section>
+    {/if}
+    {#if beat === null && namesTerm && term !== null}<Term {term} />{/if}
+  </div>
+{/if}
+
+<style>
+  .term {
+    display: grid;
+    flex: 1;
+    align-content: center;
+    gap: var(--space-5);
+    font-size: 1.15em;
+  }
+  .answer {
+    padding: 0.5em 0.8em;
+    border-radius: var(--radius-m);
+    background: var(--accent-tint);
+  }
+  bdi {
+    font-weight: 700;
+  }
+  .right {
+    background: var(--ok-tint);
+    color: var(--ok);
+  }
+  .wrong {
+    background: var(--fail-tint);
+    color: var(--fail);
+  }
+  .question {
+    color: var(--ink-soft);
+    font-size: 0.9375em;
+  }
+  .card {
+    padding: 0.6em 0.8em;
+  }
+</style>

@@ -1,0 +1,53 @@
+<script lang="ts">
+  import type { ContentOf } from '../../../../features/slides/content.ts';
+  import Picture from '../../../../features/slides/Picture.svelte';
+  import { slideWords } from '../../../../features/slides/words.ts';
+  import type { Playthrough } from '../playthrough.svelte.ts';
+  import { withOwnNode } from '../scenes.ts';
+  import { playerWords as t } from '../words.ts';
+  import Lead from './Lead.svelte';
+
+  type Props = {
+    readonly play: Playthrough;
+    readonly content: ContentOf<'scene'>;
+    readonly isReview: boolean;
+  };
+  const { play, content, isReview }: Props = $props();
+
+  /** The player has no part in a run that bots play. */
+  const isOwnRun = $derived(
+    content.deciding !== undefined || (!isReview && play.voter.lesson.activity?.task === 'watch'),
+  );
+  const node = $derived(isOwnRun ? play.node : undefined);
+  const given = $derived(content.scene);
+  const scene = $derived(given && withOwnNode(given, node));
+  let isMoving = $state(true);
+</script>
+
+<Lead text={content.caption}>
+  {#if content.run !== null}<p class="run">{slideWords.run} <b dir="auto">{t.run(content.run)}</b></p>{/if}
+</Lead>
+<div data-area="picture"><Picture {scene} onmotion={(moves) => (isMoving = moves)} /></div>
+{#if content.hasOutcome}
+  <div data-area="detail">
+    <p class="outcome" dir="auto" aria-live="polite">{isMoving ? '' : content.outcome}</p>
+  </div>
+{/if}
+
+<style>
+  .run {
+    justify-self: start;
+    padding: 0.1em 0.6em;
+    border-radius: var(--radius-s);
+    background: var(--sunken);
+    font-size: 0.875em;
+  }
+  /* Its room is kept, so that the picture does not move when it arrives. */
+  .outcome {
+    min-height: 2.4em;
+    color: var(--accent);
+    font-size: 1.125em;
+    font-weight: 720;
+    line-height: 1.2;
+  }
+</style>

@@ -1,0 +1,87 @@
+<script lang="ts">
+  import type { ContentOf } from '../../../../features/slides/content.ts';
+  import { playerWords as t } from '../words.ts';
+  import Lead from './Lead.svelte';
+
+  /** The trade-off in each round. One cluster makes no scatter plot, so it is a table with bars. */
+  const { content }: { readonly content: ContentOf<'plot'> } = $props();
+
+  const COUNTS = ['ok', 'damage'] as const;
+  const rounds = $derived(
+    content.panels.map(({ label, clusters, bots }) => ({
+      label,
+      rows: [
+        ...clusters.map((score) => ({ ...score, label: t.yourCluster, isOwn: true })),
+        ...bots.map((score) => ({ ...score, isOwn: false })),
+      ],
+    })),
+  );
+  const max = $derived(
+    Math.max(1, ...rounds.flatMap(({ rows }) => rows.flatMap(({ ok, damage }) => [ok, damage]))),
+  );
+</script>
+
+<Lead text={content.caption} />
+<div data-area="detail">
+  <table>
+    <thead>
+      <tr>
+        <td></td>
+        {#each COUNTS as count (count)}<th scope="col" dir="auto">{content.labels[count]}</th>{/each}
+      </tr>
+    </thead>
+    {#each rounds as { label, rows }, i (i)}
+      <tbody>
+        <tr><th scope="rowgroup" colspan="3" dir="auto">{label}</th></tr>
+        {#each rows as row, j (j)}
+          <tr class={{ own: row.isOwn }}>
+            <th scope="row" dir="auto">{row.label}</th>
+            {#each COUNTS as count (count)}
+              <td class={['tabular', count]} style:--share="{(100 * row[count]) / max}%">{row[count]}</td>
+            {/each}
+          </tr>
+        {/each}
+      </tbody>
+    {/each}
+  </table>
+</div>
+
+<style>
+  table {
+    width: 100%;
+    border-collapse: collapse;
+    font-size: 0.875em;
+    line-height: 1.15;
+  }
+  th,
+  td {
+    padding: 0.3em;
+    font-weight: inherit;
+    text-align: start;
+  }
+  thead th {
+    width: 22%;
+    color: var(--ink-soft);
+    vertical-align: bottom;
+  }
+  [scope='rowgroup'] {
+    padding-top: 0.6em;
+    border-top: 1px solid var(--line);
+    font-weight: 750;
+  }
+  .own {
+    color: var(--accent);
+    font-weight: 750;
+  }
+  tbody td {
+    background: linear-gradient(to right, var(--bar) var(--share), transparent 0) 0 50% / 95% 1.4em no-repeat;
+  }
+  .ok {
+    --bar: var(--group-c-tint);
+    color: var(--ok);
+  }
+  .damage {
+    --bar: var(--fail-tint);
+    color: var(--fail);
+  }
+</style>

@@ -1,0 +1,20 @@
+<script lang="ts">
+  import type { ContentOf } from '../../../../features/slides/content.ts';
+  import Picture from '../../../../features/slides/Picture.svelte';
+  import type { Playthrough } from '../playthrough.svelte.ts';
+  import { playerWords as t } from '../words.ts';
+  import Lead from './Lead.svelte';
+  import Term from './Term.svelte';
+
+  const { play, content }: { readonly play: Playthrough; readonly content: ContentOf<'summary'> } = $props();
+
+  const { takeaway, scene, term } = $derived(content);
+  const score = $derived(play.voter.lesson.activity?.score);
+</script>
+
+<Lead text={takeaway ?? content.headline} />
+{#if scene !== null}<div data-area="picture"><Picture {scene} /></div>{/if}
+<div data-area="detail">
+  {#if term !== null}<Term {term} />{/if}
+  {#if score !== undefined && score.of > 0}<p><b>{t.score(score.right, score.of)}</b></p>{/if}
+</div>

@@ -1,0 +1,50 @@
+import type { SeenMove } from '../../../../../shared/teaching/decision-view.ts';
+import { defaultWords } from '../../../../../shared/teaching/words.ts';
+import { wordDecision } from '../../../text/decisions.ts';
+import { counted } from '../../../text/format.ts';
+
+const actor = (node: string, isOwn: boolean): string => (isOwn ? 'You' : `The bot at ${node}`);
+
+/** Text of a lesson that one person plays. */
+export const playerWords = {
+  step: (step: number, steps: number): string => `Step ${step} of ${steps}`,
+  youAre: (name: string): string => `You are ${name}`,
+  company: (nodes: number, seats: number): string => {
+    if (seats > 1) return 'You can send requests from several nodes.';
+    if (nodes === 1) return 'It is the only node.';
+    return `Bots play the other ${nodes === 2 ? 'node' : `${nodes - 1} nodes`}.`;
+  },
+  pace: (steps: number): string =>
+    `There is no time limit. The lesson has ${counted(steps, { one: 'step', other: 'steps' })}.`,
+
+  controls: 'Lesson controls',
+  start: 'Start',
+  back: 'Back',
+  again: 'Play the animation again',
+  next: 'Next',
+  reveal: 'See what happened',
+  choose: 'Choose an answer',
+  confirm: 'Confirm answer',
+  running: 'Running…',
+  endGoal: 'Show the result',
+  finish: 'Finish',
+  moreLessons: 'More lessons',
+
+  yourTurn: 'Your turn',
+  yourDecision: 'Your decision',
+  sendFrom: 'Send from',
+  ownView: 'You see only what reaches your node.',
+  roundOver: 'The round is over.',
+  run: (label: string): string => (label === defaultWords.mainRun ? 'Your run' : label),
+
+  did: (node: string, isOwn: boolean, deed: string): string => `${actor(node, isOwn)} ${deed}.`,
+  move: (move: SeenMove, isOwn: boolean): string => {
+    const { option, knowing } = wordDecision(move, move.node);
+    return `${actor(move.node, isOwn)} ${option(move.option).deed} ${knowing}.`;
+  },
+  inevitable: 'It would have happened without your moves too.',
+  saw: (node: string, isOwn: boolean): string => (isOwn ? 'What you saw' : `What the bot at ${node} saw`),
+  yourCluster: 'Your cluster',
+  score: (right: number, of: number): string =>
+    `You answered ${right} of ${counted(of, { one: 'question', other: 'questions' })} right.`,
+} as const;

@@ -13,6 +13,7 @@ const integration = [
   'test/teaching/every-*.test.ts',
 ];
 const browser = ['test/browser/**/*.test.ts'];
+const webkit = ['test/webkit/**/*.test.ts'];
 const ui = ['test/client/**/*.test.ts'];
 const uiIntegration = ['test/client/**/*.integration.test.ts'];
 const superseded = ['test/engines/superseded/**/*.test.ts'];
@@ -65,7 +66,7 @@ export default defineConfig({
         test: {
           name: 'node',
           include: ['test/**/*.test.ts'],
-          exclude: [...integration, ...browser, ...ui, ...superseded],
+          exclude: [...integration, ...browser, ...webkit, ...ui, ...superseded],
           setupFiles: nodeSetup,
         },
       },
@@ -112,6 +113,10 @@ export default defineConfig({
           // Browsers would slow down the other projects' tests, some of which measure time.
           sequence: { groupOrder: 1 },
         },
+      },
+      {
+        extends: true,
+        test: { name: 'webkit', include: webkit, testTimeout: 300_000, sequence: { groupOrder: 1 } },
       },
       {
         extends: true,

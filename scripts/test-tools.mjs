@@ -46,6 +46,23 @@ export const HAPROXY = {
   packages: { apt: 'haproxy', brew: 'haproxy' },
 };
 
+export const WEBKIT_DRIVER = {
+  title: 'WebKitGTK with its WebDriver (Linux only)',
+  variable: 'WEBKIT_DRIVER',
+  commands: ['WebKitWebDriver'],
+  applications: {},
+  packages: { apt: 'webkit2gtk-driver' },
+};
+
+/** WebKitGTK has no headless mode. */
+export const XVFB = {
+  title: 'Xvfb (Linux only)',
+  variable: 'XVFB',
+  commands: ['Xvfb'],
+  applications: {},
+  packages: { apt: 'xvfb' },
+};
+
 /** The path of a tool. If there is none, says what is missing and how to get it, and returns undefined. */
 export function locate(tool, install) {
   const named = process.env[tool.variable];
@@ -111,7 +128,7 @@ function installCommands({ packages }) {
       [...apt, 'install', '-y', '--no-install-recommends', packages.apt],
     ];
   }
-  return process.platform === 'darwin' && onPath(['brew'], process)
+  return process.platform === 'darwin' && packages.brew !== undefined && onPath(['brew'], process)
     ? [['brew', 'install', packages.brew]]
     : [];
 }

@@ -6,16 +6,22 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { ensureBuilt, ensureInstalled, fail, root } from './prepare.mjs';
-import { BROWSER, HAPROXY, locate, REDIS } from './test-tools.mjs';
+import { BROWSER, HAPROXY, locate, REDIS, WEBKIT_DRIVER, XVFB } from './test-tools.mjs';
 
 /** The projects of vitest.config.ts that make up each suite. */
 const SUITES = {
   quick: ['node', 'ui'],
-  integration: ['integration', 'ui-integration', 'superseded', 'browser'],
+  integration: ['integration', 'ui-integration', 'superseded', 'browser', 'webkit'],
   fuzz: ['sweeps', 'fuzz'],
 };
 /** The programs that a project needs besides Node. These projects also need a build. */
-const TOOLS = { integration: [REDIS, HAPROXY], browser: BROWSER, sweeps: REDIS, fuzz: REDIS };
+const TOOLS = {
+  integration: [REDIS, HAPROXY],
+  browser: BROWSER,
+  webkit: [WEBKIT_DRIVER, XVFB],
+  sweeps: REDIS,
+  fuzz: REDIS,
+};
 
 const couldNotRun = '0 passed, 1 failed, 0 skipped\n';
 

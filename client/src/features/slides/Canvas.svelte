@@ -3,9 +3,20 @@
 
   /** Fills its box and sets the font size from it: 1em, or `--unit`, is 24 px at 1280×720. */
   const { children }: { readonly children: Snippet } = $props();
+
+  /** With page zoom, WebKit scales container units in a font size twice, so the box is measured. */
+  let box = $state<DOMRectReadOnly>();
 </script>
 
-<div class="box"><div class="canvas">{@render children()}</div></div>
+<div class="box" bind:contentRect={box}>
+  <div
+    class="canvas"
+    style:--box-width={box && `${box.width}px`}
+    style:--box-height={box && `${box.height}px`}
+  >
+    {@render children()}
+  </div>
+</div>
 
 <style>
   .box {
@@ -14,7 +25,9 @@
     container-type: size;
   }
   .canvas {
-    --unit: min(3.334cqh, 2.15cqw);
+    --box-width: 100cqw;
+    --box-height: 100cqh;
+    --unit: min(0.03334 * var(--box-height), 0.0215 * var(--box-width));
     position: relative;
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
@@ -27,10 +40,10 @@
     line-height: 1.25;
     text-align: start;
   }
-  /* Homework on a phone. Slides stack their columns under the same condition. */
+  /* A rehearsal on a phone. Slides stack their columns under the same condition. */
   @container (orientation: portrait) and (max-width: 32rem) {
     .canvas {
-      --unit: min(2.8cqh, 4.11cqw);
+      --unit: min(0.028 * var(--box-height), 0.0411 * var(--box-width));
       --headline-room: 1.4;
       padding-inline: 0.6em;
     }

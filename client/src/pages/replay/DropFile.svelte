@@ -30,12 +30,8 @@
 <div class={['drop', { over }]}>
   <p>{words.dropText}</p>
   <label>
-    <input
-      class="unseen"
-      type="file"
-      accept=".jsonl,.ndjson,application/x-ndjson"
-      onchange={(event) => take(event.currentTarget.files)}
-    />
+    <!-- No `accept`: iOS greys out files whose extension it does not know, such as .jsonl. -->
+    <input class="unseen" type="file" onchange={(event) => take(event.currentTarget.files)} />
     <span>{words.choose}</span>
   </label>
 </div>

@@ -1,0 +1,63 @@
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, test } from 'vitest';
+import type { Command } from '../../shared/engine/command.ts';
+import { expectAccessible } from '../support/axe.ts';
+import { connectInstructor, newRef } from '../support/browser-line.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
+import { CUT, HEAL, request } from '../support/guided-run.ts';
+
+const stage = new SteppedStage();
+
+const STORY = [
+  'The network is partitioned: A and B can write independently.',
+  'Split brain: cart holds “bread” on A and “cheese” on B, and each side has confirmed a write.',
+  'The network has healed, but the copies of cart still differ.',
+  'The copies of cart hold 2 conflicting versions, “bread” and “cheese”, which somebody must merge.',
+  'The merge left “bread” in cart, and dropped “cheese”.',
+];
+
+test('the closing wall, the replay and the report tell the same story', async () => {
+  const lesson = await stage.open({ system: 'vector-clock', workload: 'cart', nodes: 5 });
+  const line = await connectInstructor(lesson.origin, lesson.room.code, lesson.room.secret);
+  const give = async (command: Command, ms: number): Promise<void> => {
+    expect(await line.request('command', { ref: newRef(), command })).toMatchObject({ ok: true });
+    if (ms > 0) await stage.clock.during(`${ms} ms in the cluster`, line.timePasses(ms));
+  };
+  await give(CUT, 2000);
+  await give(request('n1', 'add', 'cart', 'bread'), 300);
+  await give(request('n5', 'add', 'cart', 'cheese'), 11_000);
+  await give(HEAL, 15_000);
+  await give(request('n2', 'remove', 'cart', 'cheese'), 2000);
+  const wall = await lesson.wall();
+  await wall.locator('[data-stage]').waitFor();
+  await give({ kind: 'end' }, 0);
+  for (const sentence of STORY) await wall.getByText(sentence).waitFor();
+  await expectAccessible(wall);
+
+  const replay = await lesson.page(`/replay/${lesson.room.id}`, { viewport: { width: 1366, height: 768 } });
+  const chapters = replay.getByRole('region', { name: 'Story' }).getByRole('button');
+  await chapters.filter({ hasText: 'Merged' }).waitFor();
+  expect(await chapters.locator('span').allInnerTexts()).toEqual(STORY);
+  await chapters.filter({ hasText: 'Diverged' }).click();
+  await replay.getByRole('img', { name: /bread.*cheese/s }).waitFor();
+  await expectAccessible(replay);
+
+  await replay.getByRole('radio', { name: 'What if…' }).check();
+  await replay.getByRole('combobox', { name: /^System/ }).selectOption('etcd');
+  await replay.getByRole('button', { name: 'Run it again' }).click();
+  await replay.getByText('On etcd (Raft), “bread” would not have been saved.').waitFor();
+  await replay.waitForTimeout(500);
+
+  await replay.getByRole('radio', { name: 'Report' }).check();
+  const save = replay.getByRole('button', { name: 'Report (HTML)' });
+  const [download] = await Promise.all([replay.waitForEvent('download'), save.click()]);
+  const file = path.join(tmpdir(), `quorum-call-story-${process.pid}.html`);
+  await download.saveAs(file);
+  expect(lesson.errors).toEqual([]);
+  await replay.goto(pathToFileURL(file).href);
+  const captions = await replay.locator('figcaption').allInnerTexts();
+  expect(captions.map((caption) => caption.replace(/^\S+ \w+\. /, ''))).toEqual(STORY);
+  expect(await replay.locator('figure img').nth(1).getAttribute('alt')).toMatch(/bread.*cheese/s);
+});

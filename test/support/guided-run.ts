@@ -1,0 +1,91 @@
+import { narrate } from '../../shared/analysis/narrative/narrate.ts';
+import { NO_NARRATIVE, type Line, type Narrative } from '../../shared/analysis/narrative/model.ts';
+import { assess } from '../../shared/analysis/situation.ts';
+import type { Simulation } from '../../shared/engine/api.ts';
+import type { Command, Entry } from '../../shared/engine/command.ts';
+import { createSimulation } from '../../shared/engine/engines.ts';
+import type { OperationKind } from '../../shared/sim/operation.ts';
+import { compileScript } from '../../shared/simulate/compile.ts';
+import { nextMove, type NextMove } from './guided/next-move.ts';
+
+const LOOK_MS = 250;
+
+export const CUT: Command = { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false };
+export const HEAL: Command = { kind: 'heal', between: null };
+
+export function request(node: string, kind: OperationKind, key: string, value: string): Command {
+  return { kind: 'operate', node, operation: { kind, key, value } };
+}
+
+/** A cluster with groups A (n1, n2) and B (n3 to n5) that is narrated as it runs, like a live class. */
+export class GuidedRun {
+  readonly simulation: Simulation;
+  readonly entries: Entry[] = [];
+  narrative: Narrative = NO_NARRATIVE;
+  /** Called with each new line, while the simulation is at its moment. */
+  onLine: (line: Line) => void = () => undefined;
+
+  constructor(system: string, workload: string) {
+    const groups = { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] };
+    const { header } = compileScript({ system, workload, groups, seed: 1, nodes: 5, until: 1, steps: [] });
+    this.simulation = createSimulation(header);
+    this.#look();
+  }
+
+  get text(): string {
+    return this.narrative.lines.at(-1)?.text ?? '';
+  }
+
+  get move(): NextMove | null {
+    return nextMove(this.narrative, this.simulation, assess(this.simulation));
+  }
+
+  get script() {
+    return { header: this.simulation.header, entries: this.entries, until: this.simulation.now };
+  }
+
+  give(...commands: readonly Command[]): this {
+    for (const command of commands) {
+      const refusal = this.simulation.refuse(command);
+      if (refusal !== null) throw new Error(refusal);
+      const entry = { seq: this.simulation.seq + 1, at: this.simulation.now, command, ref: null };
+      this.entries.push(entry);
+      this.simulation.apply(entry);
+      this.#look();
+    }
+    return this;
+  }
+
+  wait(ms: number): this {
+    for (let waited = 0; waited < ms; waited += LOOK_MS) {
+      this.simulation.advance(this.simulation.now + LOOK_MS);
+      this.#look();
+    }
+    return this;
+  }
+
+  /** Presses the suggested move, if it has a button, and lets a second pass. */
+  step(): void {
+    const { move } = this;
+    if (this.simulation.now > 240_000) throw new Error(`stuck at: ${move?.hint}`);
+    if (move !== null && 'commands' in move) this.give(...move.commands);
+    this.wait(1000);
+  }
+
+  /** Presses the suggested move until one of these kinds comes up, and returns the kinds that it pressed. */
+  followUntil(...kinds: readonly NextMove['kind'][]): string[] {
+    const pressed: string[] = [];
+    for (let move = this.move; move !== null && !kinds.includes(move.kind); move = this.move) {
+      if ('commands' in move) pressed.push(move.kind);
+      this.step();
+    }
+    return pressed;
+  }
+
+  #look(): void {
+    const last = this.narrative.lines.at(-1);
+    this.narrative = narrate(this.narrative, this.simulation, assess(this.simulation));
+    const line = this.narrative.lines.at(-1);
+    if (line !== undefined && line !== last) this.onLine(line);
+  }
+}

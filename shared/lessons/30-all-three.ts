@@ -1,3 +1,4 @@
+import { keysOf, type Table } from '../base/table.ts';
 import type { View } from '../scene/view.ts';
 import type { Script, Step } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
@@ -21,7 +22,7 @@ const cassandra = (consistency: string): Variation => ({
 });
 
 /** Each with its default settings, unless it names others. */
-const SYSTEMS = {
+const SYSTEMS: Table<Variation> = {
   main: {},
   zookeeper: { system: 'zookeeper' },
   mongodb: { system: 'mongodb' },
@@ -30,10 +31,10 @@ const SYSTEMS = {
   one: cassandra('ONE'),
   quorum: cassandra('QUORUM'),
   single: { system: 'single-copy' },
-} satisfies Record<string, Variation>;
+};
 
 /** The tests besides the class's own, whose partition every node has had time to notice. */
-const TESTS = {
+const TESTS: Table<Variation> = {
   sudden: { until: 40000, steps: [...healthy, cut, write(20100, 'n4', 'green'), read(21000, 'n2')] },
   // In Redis Cluster, n1 is the master for this key.
   alone: {
@@ -57,14 +58,14 @@ const TESTS = {
       read(53000, 'n5'),
     ],
   },
-} satisfies Record<string, Variation>;
+};
 
-const scenariosOf = (system: string): string[] => Object.keys(TESTS).map((test) => `${system}-${test}`);
-const testRuns = Object.entries(SYSTEMS).flatMap(([name, system]): [string, Variation][] => [
-  [name, system],
-  ...Object.entries(TESTS).map(([test, script]): [string, Variation] => [
+const scenariosOf = (system: string): string[] => keysOf(TESTS).map((test) => `${system}-${test}`);
+const testRuns = keysOf(SYSTEMS).flatMap((name): [string, Variation][] => [
+  [name, { ...SYSTEMS[name] }],
+  ...keysOf(TESTS).map((test): [string, Variation] => [
     `${name}-${test}`,
-    { ...system, ...script },
+    { ...SYSTEMS[name], ...TESTS[test] },
   ]),
 ]);
 
@@ -73,7 +74,7 @@ const consistent = (run = 'main'): Fact => ({ verdict: 'linearizable', run });
 const passes = (system: string): Fact => ({
   all: [system, ...scenariosOf(system)].flatMap((run) => [available(run), consistent(run)]),
 });
-const nonePasses: Fact = { not: { any: Object.keys(SYSTEMS).map(passes) } };
+const nonePasses: Fact = { not: { any: keysOf(SYSTEMS).map(passes) } };
 const inGroup = (at: string, kind: 'read' | 'write', count: number): Fact => ({
   ops: { phase: 'during', at, kind, class: 'ok' },
   count,
@@ -161,8 +162,8 @@ export const allThree: LessonFacts = {
     {
       kind: 'compare',
       id: 'all',
-      runs: Object.keys(SYSTEMS),
-      scenarios: Object.fromEntries(Object.keys(SYSTEMS).map((system) => [system, scenariosOf(system)])),
+      runs: keysOf(SYSTEMS),
+      scenarios: Object.fromEntries(keysOf(SYSTEMS).map((system) => [system, scenariosOf(system)])),
       checks: [
         { id: 'available', when: available() },
         { id: 'consistent', when: consistent() },

@@ -21,7 +21,7 @@ test('an uncommitted write has a question mark, beside the value and in the log'
   });
   expect(textsOf(draw(nodeIn(etcd.at(9500), 'n2')), '.chip')).toEqual(['red', 'blue?']);
   const cells = textsOf(draw(nodeIn(etcd.at(9500, { view: { kind: 'log' } }), 'n2')), '.log > *');
-  expect(cells.join(', ')).toMatch(/^\d red, \d blue\?$/);
+  expect(cells.join(', ')).toMatch(/^#\d red, #\d blue\?$/);
 });
 
 test('chat messages are bubbles with their senders, and stay text', () => {

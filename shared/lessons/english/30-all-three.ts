@@ -1,15 +1,19 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
-const SYSTEMS = {
-  main: 'etcd',
-  zookeeper: 'ZooKeeper, no sync',
-  mongodb: 'MongoDB, local reads',
-  redis: 'Redis Cluster',
-  one: 'Cassandra, ONE',
-  quorum: 'Cassandra, QUORUM',
-  single: 'Single copy',
-};
-const TESTS = { sudden: 'sudden partition', alone: 'n1 cut off', clock: 'wrong clock' };
+const SYSTEMS = [
+  ['main', 'etcd'],
+  ['zookeeper', 'ZooKeeper, no sync'],
+  ['mongodb', 'MongoDB, local reads'],
+  ['redis', 'Redis Cluster'],
+  ['one', 'Cassandra, ONE'],
+  ['quorum', 'Cassandra, QUORUM'],
+  ['single', 'Single copy'],
+] as const;
+const TESTS = [
+  ['sudden', 'sudden partition'],
+  ['alone', 'n1 cut off'],
+  ['clock', 'wrong clock'],
+] as const;
 
 export const allThree: LessonWords = {
   title: 'Real databases in a partition',
@@ -21,12 +25,9 @@ export const allThree: LessonWords = {
     definition: 'During a network partition, a system cannot guarantee both consistency and availability.',
   },
   runs: Object.fromEntries(
-    Object.entries(SYSTEMS).flatMap(([run, system]): [string, string][] => [
+    SYSTEMS.flatMap(([run, system]): [string, string][] => [
       [run, system],
-      ...Object.entries(TESTS).map(([test, name]): [string, string] => [
-        `${run}-${test}`,
-        `${system}: ${name}`,
-      ]),
+      ...TESTS.map(([test, name]): [string, string] => [`${run}-${test}`, `${system}: ${name}`]),
     ]),
   ),
   decides:

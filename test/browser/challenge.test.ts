@@ -6,6 +6,7 @@ import { TASKS } from '../../shared/challenges/tasks.ts';
 import { solution, testHere } from '../challenges/solutions.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { Stage, type BrowserClass } from '../support/browser.ts';
+import { expectNow } from '../support/browser-now.ts';
 import { editorOf, paste, pressTest, resultOf, testProgram } from '../support/challenge-page.ts';
 import { hostExportedSite } from '../support/static-host.ts';
 
@@ -28,7 +29,7 @@ describe('the challenge page', () => {
   test('plays a failure, and saves the recording that Node.js makes, which replays without the program', async () => {
     const page = await open('/challenge/counter');
     await page.getByRole('button', { name: 'Show hint 1 of 3' }).click();
-    expect(await page.getByRole('list', { name: 'Hints' }).getByRole('listitem').count()).toBe(1);
+    await expect.poll(() => page.getByRole('list', { name: 'Hints' }).getByRole('listitem').count()).toBe(1);
     const report = await testHere({ challenge: 'counter', source: TASKS.counter.starter });
     expect(await pressTest(page)).toBe(`Inconsistent: ${report.summary}`);
 
@@ -39,7 +40,9 @@ describe('the challenge page', () => {
       .first()
       .waitFor();
     await result.getByRole('button', { name: /^Step 2 of/ }).click();
-    expect(await result.locator('[data-stage] [role=img]').getAttribute('aria-label')).toMatch(/added/);
+    await expect
+      .poll(() => result.locator('[data-stage] [role=img]').getAttribute('aria-label'))
+      .toMatch(/added/);
     await result
       .getByRole('img', { name: /Increment count by/ })
       .last()
@@ -66,8 +69,8 @@ describe('the challenge page', () => {
     expect(await testProgram(page, `console.error('${markup}');\n\nthrow new Error('${markup}');`)).toContain(
       `On line 3, n1 threw Error: ${markup}`,
     );
-    expect(await resultOf(page).getByRole('listitem').textContent()).toContain(markup);
-    expect(await resultOf(page).locator('img').count()).toBe(0);
+    await expect.poll(() => resultOf(page).getByRole('listitem').textContent()).toContain(markup);
+    await expectNow(resultOf(page).locator('img').count()).toBe(0);
     expect(await testProgram(page, '\nwhile (true) {}')).toMatch(/^Crashed: .+loop/);
     expect(await testProgram(page, 'const all = [];\nfor (;;) all.push(new Array(1e5).fill(1));')).toMatch(
       /^Crashed: .+memory/,
@@ -100,8 +103,8 @@ describe('the challenge page', () => {
     await page.getByRole('button', { name: 'Cancel' }).click();
     await closed;
     await page.getByRole('button', { name: 'Test', exact: true }).waitFor();
-    expect(await resultOf(page).count()).toBe(0);
-    expect(await page.getByRole('alert').filter({ hasText: /./ }).count()).toBe(0);
+    await expectNow(resultOf(page).count()).toBe(0);
+    await expectNow(page.getByRole('alert').filter({ hasText: /./ }).count()).toBe(0);
   });
 
   test('only the test’s worker may compile WebAssembly', async () => {
@@ -130,10 +133,9 @@ describe('the challenge page', () => {
     await resultOf(page).getByText('No failure here').waitFor();
     await resultOf(page).getByRole('button', { name: 'Step 2 of 3' }).click();
     const runs = resultOf(page).getByRole('figure');
-    expect(await runs.locator('figcaption').allTextContents()).toEqual([
-      expect.stringContaining('a write of x = 1'),
-      expect.stringContaining('a write of x = 2'),
-    ]);
+    await expect
+      .poll(() => runs.locator('figcaption').allTextContents())
+      .toEqual([expect.stringContaining('a write of x = 1'), expect.stringContaining('a write of x = 2')]);
     const [left, right] = [await runs.first().boundingBox(), await runs.last().boundingBox()];
     expect(right!.y).toBe(left!.y);
     expect(host.missing).toEqual([]);

@@ -1,6 +1,7 @@
 import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { nextButton } from '../support/browser-next.ts';
+import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 
 const stage = new SteppedStage();
@@ -34,7 +35,7 @@ test('a clicker moves the lesson whatever has the focus', async () => {
   await limit.dispatchEvent('pointerdown');
   await limit.focus();
   await press(consolePage, 'PageDown', 1);
-  expect(await limit.inputValue()).toBe(seconds);
+  await expectNow(limit.inputValue()).toBe(seconds);
 
   await isReady();
   await button('Back').click();

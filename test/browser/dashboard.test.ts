@@ -7,7 +7,6 @@ import { join, newRef, type Seated } from '../support/browser-line.ts';
 import { nextButton, pressNextUnless } from '../support/browser-next.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
-import { openTab } from '../support/dashboard.ts';
 import { Teacher } from '../support/teacher.ts';
 
 const stage = new SteppedStage();

@@ -125,7 +125,7 @@ describe('the judge', () => {
     await panel(page).getByRole('checkbox', { name: /^Cut / }).first().check();
     await again.click();
     await page.getByText(/^With this change, (?!the same)/).waitFor();
-    expect(await page.getByRole('figure').locator('[data-stage]').count()).toBe(2);
+    await expect.poll(() => page.getByRole('figure').locator('[data-stage]').count()).toBe(2);
     await expectAccessible(page);
     await panel(page).getByText('Figures and verdicts').click();
     await page.getByText(/The runs diverge at 0:03\.0/).waitFor();

@@ -39,7 +39,7 @@ test('the closing wall, the replay and the report tell the same story', async ()
   const replay = await lesson.page(`/replay/${lesson.room.id}`, { viewport: { width: 1366, height: 768 } });
   const chapters = replay.getByRole('region', { name: 'Story' }).getByRole('button');
   await chapters.filter({ hasText: 'Merged' }).waitFor();
-  expect(await chapters.locator('span').allInnerTexts()).toEqual(STORY);
+  await expect.poll(() => chapters.locator('span').allInnerTexts()).toEqual(STORY);
   await chapters.filter({ hasText: 'Diverged' }).click();
   await replay.getByRole('img', { name: /bread.*cheese/s }).waitFor();
   await expectAccessible(replay);
@@ -48,7 +48,6 @@ test('the closing wall, the replay and the report tell the same story', async ()
   await replay.getByRole('combobox', { name: /^System/ }).selectOption('etcd');
   await replay.getByRole('button', { name: 'Run it again' }).click();
   await replay.getByText('On etcd (Raft), “bread” would not have been saved.').waitFor();
-  await replay.waitForTimeout(500);
 
   await replay.getByRole('radio', { name: 'Report' }).check();
   const save = replay.getByRole('button', { name: 'Report (HTML)' });
@@ -59,5 +58,5 @@ test('the closing wall, the replay and the report tell the same story', async ()
   await replay.goto(pathToFileURL(file).href);
   const captions = await replay.locator('figcaption').allInnerTexts();
   expect(captions.map((caption) => caption.replace(/^\S+ \w+\. /, ''))).toEqual(STORY);
-  expect(await replay.locator('figure img').nth(1).getAttribute('alt')).toMatch(/bread.*cheese/s);
+  await expect.poll(() => replay.locator('figure img').nth(1).getAttribute('alt')).toMatch(/bread.*cheese/s);
 });

@@ -4,7 +4,8 @@
  */
 export function parseDecimal(text: string): number | null {
   const typed = text.normalize('NFKC').trim().replace('−', '-');
-  if (!/^[-+]?(?:\d+[.,]?\d*|[.,]\d+)$/.test(typed) || /^[-+]?[1-9]\d{0,2},\d{3}$/.test(typed)) return null;
+  if (!/^[-+]?(?:\d+(?:[.,]\d*)?|[.,]\d+)$/.test(typed) || /^[-+]?[1-9]\d{0,2},\d{3}$/.test(typed))
+    return null;
   const number = Number(typed.replace(',', '.'));
   return Number.isFinite(number) ? number : null;
 }

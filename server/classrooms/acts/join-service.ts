@@ -204,7 +204,7 @@ export class JoinService {
 /** A name is shortened, so an email address that was typed as one is also kept whole, as the student ID. */
 function identityOf({ name, studentId = '' }: Applicant): Identity {
   const cleaned = cleanName(name ?? '');
-  const address = /^[^\s@]+@[^\s@]+\.[^\s@]+$/.exec(name?.trim() ?? '')?.[0] ?? '';
+  const address = /^[^\s@]+@[^\s@.]+\.[^\s@]+$/.exec(name?.trim() ?? '')?.[0] ?? '';
   return {
     name: cleaned === '' ? offerName(drawBelow(2 ** 32 - 1)) : cleaned,
     studentId: cleanStudentId(studentId) ?? cleanStudentId(address),

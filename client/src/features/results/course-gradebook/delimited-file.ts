@@ -135,6 +135,6 @@ function isUnclosed({ text }: Cell): boolean {
 }
 
 function unquote(text: string): string {
-  const trimmed = text.replace(/^ +| +$/g, '');
+  const trimmed = text.trim();
   return QUOTED.test(trimmed) ? trimmed.slice(1, -1).replaceAll('""', '"') : text;
 }

@@ -1,3 +1,4 @@
+import { clone } from '../../../../../shared/base/json.ts';
 import type { Lesson } from '../../../../../shared/teaching/lesson.ts';
 import { answersOf, defaultAnswers, questionKindOf, setAnswers, type QuestionKind } from '../answers.ts';
 import {
@@ -62,7 +63,7 @@ export class Draft {
     if (kind === previous) return;
     this.#shelved = { ...this.#shelved, [previous]: answersOf(JSON.parse(this.json) as Lesson) };
     saveShelved(this.id, this.#shelved);
-    setAnswers(this.lesson, structuredClone(this.#shelved[kind]) ?? defaultAnswers(kind));
+    setAnswers(this.lesson, clone(this.#shelved[kind]) ?? defaultAnswers(kind));
   }
 
   /** Stores the changes since the last call. Successive changes in one `field` are undone together. */

@@ -203,16 +203,18 @@ test('ordinary gestures change nothing else without a word', async () => {
   await button(page, 'Redo').click();
   await status(page, 'Explanation for students: this is empty');
 
-  await page
+  // The single copy has no settings.
+  const etcd = await opened.page('/editor/01-who-may-write', LAPTOP);
+  await etcd
     .getByText(/^Settings: /)
     .first()
     .click();
-  const setting = page.getByRole('spinbutton').first();
+  const setting = etcd.getByRole('spinbutton').first();
   const firstSetting = await setting.inputValue();
   await setting.click({ position: { x: 10, y: 10 } });
-  const top = await page.evaluate(() => scrollY);
-  await page.mouse.wheel(0, 100);
-  await page.waitForFunction((before) => scrollY > before, top);
+  const top = await etcd.evaluate(() => scrollY);
+  await etcd.mouse.wheel(0, 100);
+  await etcd.waitForFunction((before) => scrollY > before, top);
   await expectNow(setting.inputValue()).toBe(firstSetting);
   expect(opened.errors).toEqual([]);
 });

@@ -176,7 +176,7 @@ test('[I10] whatever is said by whom, the process lives, every answer is one of 
         if ((answer as { ok: boolean }).ok) taken++;
       }
     }),
-    { seed: 20_260_901, numRuns: 260 },
+    { seed: 20_260_901, numRuns: 400 },
   );
   expect(journal.filter((text) => text.includes('a handler failed'))).toEqual([]);
   expect(classroom.act.first.cluster.sequencer.health).toEqual({ kind: 'well' });

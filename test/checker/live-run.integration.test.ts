@@ -81,8 +81,10 @@ test('where a store names its versions, students who write the same four words a
   }
 });
 
-test('what is more than a register is said to need the whole history', () => {
-  expect(follow(runOf('etcd', 3, 'feed')).said.at(-1)).toBe('unknown');
+test('what is more than a register is checked whole while it is short, and then said to need the whole history', () => {
+  const short = runOf('etcd', 3, 'feed');
+  expect([follow(short).said.at(-1), judge(short, NONE).verdicts[0]?.verdict]).toEqual(['ok', 'ok']);
+  expect(follow(runOf('etcd', 3, 'feed', 100)).said.at(-1)).toBe('unknown');
 });
 
 test('in a long class what went wrong is looked for when enough is new, and at last when nothing more comes', () => {

@@ -177,7 +177,11 @@ export class School {
     const { promises } = this.#world;
     const classrooms = this.#lives.server?.service.registry.classrooms ?? [];
     const all = classrooms.flatMap(({ id, act, stored }) =>
-      act.clusters.map((cluster, i) => ({ id, cluster, number: i + 1, act: stored.history.number })),
+      // A cluster that has ended may not be loaded, and the others keep their numbers.
+      act.clusters.map((cluster) => {
+        const { number, current } = stored.history;
+        return { id, cluster, number: current.clusters.indexOf(cluster.id) + 1, act: number };
+      }),
     );
     for (const { id, cluster, number, act } of all) {
       // Everybody has gone home.

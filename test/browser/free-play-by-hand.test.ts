@@ -1,7 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { operate } from '../support/browser.ts';
+import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { cutNetwork } from '../support/dashboard.ts';
+import { request } from '../support/guided-run.ts';
 
 const stage = new SteppedStage();
 
@@ -27,5 +29,27 @@ test('in free play the wall and the console say whose decision the time is pause
   await phone.getByRole('button', { name: 'Sell it' }).click();
   await pause.waitFor({ state: 'detached' });
   await consolePage.getByText('Nobody is deciding at the moment.').waitFor();
+  expect(room.errors).toEqual([]);
+});
+
+test('a tap anywhere brings back a student who missed two decisions', async () => {
+  const room = await stage.open({
+    system: 'box-office',
+    workload: 'seats',
+    nodes: 3,
+    knobs: { byHand: true },
+  });
+  onTestFinished(() => room.close());
+  const phone = await room.student('Zoe');
+  const line = await connectInstructor(room.origin, room.room.code, room.room.secret);
+  for (const seat of ['1A', '1B']) {
+    await line.request('command', { ref: newRef(), command: request('n1', 'reserve', seat, 'Ada') });
+    await phone.getByRole('heading', { name: `Ada wants seat ${seat}.` }).waitFor();
+    await stage.clock.pass(16_000);
+  }
+  const back = phone.getByRole('button', { name: 'I’m back' });
+  await back.waitFor();
+  await phone.mouse.click(2, 200);
+  await back.waitFor({ state: 'detached' });
   expect(room.errors).toEqual([]);
 });

@@ -29,6 +29,15 @@ test('time is paused for a card, and a bot plays it after the timeout', async ()
   expect(room.commands()).toMatchObject([[{ at: 500, command: { operation: write('red') } }]]);
 });
 
+test('a student with extra time keeps their card four times as long', async () => {
+  const { room, student } = await withFirstCard(1);
+  await room.cue({ kind: 'extra-time', person: student.person, isGiven: true });
+  await room.pass(4 * CARD_TIMEOUT_MS - 2000);
+  expect(student.activity.card).not.toBeNull();
+  await room.pass(2100);
+  expect(student.activity.card).toBeNull();
+});
+
 test('another request is accepted, but does not complete the card', async () => {
   const { room, student } = await withFirstCard();
   expect(await student.send('operate', { ref: newRef(), request: write('blue') })).toMatchObject({

@@ -10,7 +10,7 @@
   import { Tester } from './tester.svelte.ts';
   import { challengeWords as words } from './words.ts';
 
-  /** One challenge: its task, the editor and the latest result. Create it anew for another challenge. */
+  /** One challenge: its task, the editor and the latest result. Create a new one for another challenge. */
   type Props = {
     readonly challenge: ChallengeId;
     readonly draft: Draft;

@@ -9,7 +9,7 @@
   import RunPlayer from '../challenges/run/RunPlayer.svelte';
   import { plotWords as words } from './words.ts';
 
-  /** Replays the messages behind a point of the plot. Create it anew for another point. */
+  /** Replays the messages behind a point of the plot. Create a new one for another point. */
   type Props = {
     readonly code: string;
     readonly round: Round;

@@ -16,7 +16,7 @@
   import { PlotEntry } from './plot-entry.svelte.ts';
   import { entryWords as words } from './words.ts';
 
-  /** A student's page during a challenge in class. Create it anew for another challenge. */
+  /** A student's page during a challenge in class. Create a new one for another challenge. */
   const { student, result }: { readonly student: StudentState; readonly result: OwnResult } = $props();
 
   const { challenge } = untrack(() => result.round);

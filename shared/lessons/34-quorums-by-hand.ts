@@ -15,6 +15,8 @@ const SIZES = [
 
 const copies: View = { kind: 'copies', keys: ['colour'] };
 const sets: View = { ...copies, sets: true };
+/** Leaves out the round in which a writer asks for the latest version. */
+const writing: View = { ...copies, messages: { hide: ['read', 'value', 'nothing'] } };
 const quorum: View = { kind: 'quorum', keys: ['colour'] };
 const reads = (at: string, got: string): Fact => ({ ops: { at, kind: 'read' }, are: { got } });
 const succeeds = (at: string): Fact => ({ ops: { at }, last: { class: 'ok' } });
@@ -43,14 +45,13 @@ export const quorumsByHand: LessonFacts = {
   script: {
     seed: 1,
     system: 'quorum',
-    // Saves the writer a round of messages. Both ways of numbering versions allow the anomaly.
-    knobs: { versions: 'node' },
     nodes: 3,
     until: 14000,
     steps: [
       { at: 2000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
-      { at: 4000, do: 'isolate', node: 'n1' },
       { at: 4500, do: 'write', node: 'n1', key: 'colour', value: 'green' },
+      // The writer has learnt the latest version from a majority, and has not yet sent green.
+      { at: 4540, do: 'isolate', node: 'n1' },
       { at: 8000, do: 'heal' },
       { at: 8000, do: 'isolate', node: 'n3' },
       { at: 8100, do: 'read', node: 'n2', key: 'colour' },
@@ -88,7 +89,7 @@ export const quorumsByHand: LessonFacts = {
       id: 'copies',
       run: 'w2-attack',
       until: 190,
-      view: { ...quorum, messages: { hide: ['read', 'nothing'] } },
+      view: { ...writing, kind: 'quorum' },
     },
     {
       kind: 'exercise',
@@ -137,11 +138,12 @@ export const quorumsByHand: LessonFacts = {
       view: quorum,
       when: { ops: { at: 'n5' }, are: { class: 'fail' } },
     },
-    { kind: 'scene', id: 'red', until: 4000 },
+    { kind: 'scene', id: 'red', until: 4000, view: writing },
     {
       kind: 'scene',
       id: 'green',
       until: 8000,
+      view: writing,
       when: {
         all: [
           { ops: { value: 'green' }, are: { class: 'info' } },

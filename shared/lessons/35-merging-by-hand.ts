@@ -71,8 +71,8 @@ function runOf({ id, ...store }: (typeof RULES)[number], steps: readonly Step[])
     steps: [
       add(1000, 'n1', 'apples'),
       add(2000, 'n1', 'milk'),
-      // Riak needs over a minute to notice a partition and accept removes.
-      { at: id === 'tags' ? CUT_AT : 84000, do: 'cut', between: ['A', 'B'] },
+      // Riak's remove begins with a quorum read, which needs stand-in replicas. These take over a minute to start.
+      { at: CUT_AT, do: 'cut', between: ['A', 'B'] },
       ...steps,
       { at: HEAL_AT, do: 'heal' },
       // This store takes the union at the next change. Both carts have milk, so this one does nothing else.
@@ -143,7 +143,7 @@ export const mergingByHand: LessonFacts = {
       steps: [
         add(1000, 'n1', 'apples #1'),
         add(2000, 'n1', 'milk #2'),
-        { at: 84000, do: 'cut', between: ['A', 'B'] },
+        { at: CUT_AT, do: 'cut', between: ['A', 'B'] },
         remove(84000, 'n1', 'apples #1'),
         remove(85000, 'n2', 'apples #1'),
         add(86000, 'n2', 'apples #3'),

@@ -11,7 +11,7 @@ export const quorumsByHand: LessonWords = {
   term: {
     name: 'Quorum overlap: R + W > N',
     definition:
-      'Any R copies then include one of any W, so a read meets every write that was confirmed before it.',
+      'With N fixed copies, every read shares a copy with every write that was confirmed before it began.',
   },
   runs: {
     main: 'Three copies, W = 2, R = 2',
@@ -26,7 +26,7 @@ export const quorumsByHand: LessonWords = {
   },
   decides: 'The two reads after the unfinished write: green at n2, and then red at n3.',
   explains:
-    'R + W > N only covers writes that reached W copies. Green reached one. The first read happened to include that copy, and the second did not. A single copy could never go from green back to red, so this is not linearizable.',
+    'R + W > N only covers writes that reached W copies. Green reached one. The first read happened to include that copy, and the second did not. One copy cannot return to red without a new write, so this is not linearizable.',
   hint: 'Do not give the rule away: let the class find the diagonal in the table of attacks. An attack that fails against a safe design is the point, so attacks earn no marks.',
   interview: 'Does R + W > N make a store linearizable?',
   answer:
@@ -41,7 +41,7 @@ export const quorumsByHand: LessonWords = {
       say: 'There is no leader. Here the writer waits for two copies. On a healthy network, the others get the value anyway. Values carry versions, so a reader can tell which is newest.',
     },
     design: {
-      caption: 'You write green. Choose W and R, as small as you dare, so that no read returns red.',
+      caption: 'Choose W and R, as small as you dare. Once green is confirmed, no read may return red.',
       given: 'A partition may keep green from all but your W copies.',
       say: 'Tap the copies that must have green before the write is confirmed. Then choose how many a read must ask. Five and five is safe, but slow. Take half a minute.',
     },
@@ -75,7 +75,7 @@ export const quorumsByHand: LessonWords = {
     },
     rule: {
       caption: 'The best attack on every design. If R + W > N, the read and the write must share a copy.',
-      say: 'Six picks among five copies must hit one twice. It does not matter which copies you chose, only how many. A set that is large enough is called a quorum.',
+      say: 'Six picks among five copies must hit one twice. It does not matter which copies you chose, only how many. W and R are the write quorum and the read quorum.',
     },
     sizes: {
       caption: 'Which design survives every attack, and still lets group A write and read?',
@@ -98,18 +98,18 @@ export const quorumsByHand: LessonWords = {
       say: 'This is the CAP theorem again. If A can write and B can read, W and R fit side by side into N, so the read can be stale.',
     },
     red: {
-      caption: 'Is R + W > N linearizable? Try three copies, with W = R = 2.',
-      say: 'Linearizable means that a single copy could have given the same answers. Two plus two is more than three, so the quorums overlap.',
+      caption: 'Is overlap enough to act as one copy? Try N = 3, with W = R = 2.',
+      say: 'Linearizable means that a single copy could have given the same answers at the same times. Two plus two is more than three, so the quorums overlap. A writer first asks two copies for the latest version; that round is not drawn.',
       cards: { n1: { button: 'Write red', prompt: 'Store the first value.' } },
     },
     green: {
-      caption: 'A partition isolates n1, whose client writes green.',
+      caption: 'n1’s client writes green. Halfway, a partition isolates n1.',
       outcome: 'One copy is too few to confirm it, but n1 keeps green.',
       say: 'The writer gets an error, and nothing undoes the write. A write that is merely slow looks the same to readers.',
       cards: { n1: { button: 'Write green', prompt: 'Two copies must confirm it.' } },
     },
     question: {
-      given: 'A read returns the newest value that it finds, and changes nothing.',
+      given: 'A read returns the newest value it finds. Nothing is resent or repaired.',
       say: 'The partition will move, so that each read reaches two copies. The second begins after the first has ended.',
     },
     first: {

@@ -20,7 +20,7 @@ export const mergingByHand: LessonWords = {
   title: 'Merging by hand',
   question: 'During a partition, n1 adds bread. n3 reads before and after the heal. When does it see bread?',
   choices: ['Both times', 'Only the second time', 'Never'],
-  headline: 'Only the second time: a CRDT still gives stale reads.',
+  headline: 'Only the second time: a CRDT read can still be stale.',
   term: {
     name: 'Eventual consistency',
     definition:
@@ -40,7 +40,7 @@ export const mergingByHand: LessonWords = {
   hint: 'A team is a cluster, and plays the rule that most of its members tap; a tie goes to the lowest number. The rounds earn no marks. If a team picks tags at once, ask it to say which other rule each case will break.',
   interview: 'What does a CRDT guarantee, and what does it not?',
   answer:
-    'Copies that have received the same updates are equal, in whatever order they arrived, and no write waits for another node. It does not make reads fresh, and merging cannot enforce a rule such as “one buyer per seat”.',
+    'Copies that have received the same updates are equal, in whatever order they arrived, so a write need not wait for another node. It does not make reads fresh, and merging cannot enforce a rule such as “one buyer per seat”.',
   slides: {
     lobby: {
       say: 'If both sides of a partition accept writes, somebody has to merge them. Today your team picks the rule, and I try to break it.',
@@ -51,11 +51,11 @@ export const mergingByHand: LessonWords = {
       say: 'Nobody will be there to ask. Each node must apply the same rule by itself.',
     },
     first: {
-      caption: 'Pick your team’s merge rule: the simplest that works.',
+      caption: 'Pick your team’s merge rule. A tag is a unique ID.',
       given: 'n1 added bread. Then n2 added eggs.',
       options,
       checks: { add },
-      say: 'Rule 1 keeps the cart that was changed last. Rule 2 keeps whatever is in either. In rule 3, every add gets a unique tag, and a remove cancels only the tags that its node has seen. In rule 4, each node repeats the other’s adds and removes. Your team plays the rule with the most taps.',
+      say: 'Rule 1 keeps the cart that was changed last. Rule 2 keeps whatever is in either. In rule 3, every add gets a unique tag, and a remove cancels only the tags that its node has seen. In rule 4, each node repeats the other’s adds and removes. Pick the simplest that works: your team plays the rule with the most taps.',
     },
     'first-results': {
       caption: 'The partition heals. Does your rule keep both new items?',
@@ -87,7 +87,7 @@ export const mergingByHand: LessonWords = {
       given: 'Both copies must end up the same.',
       options,
       checks: { add, remove, undo },
-      say: 'With or without apples: either result is defensible, as long as both copies have the same one.',
+      say: 'This case tests only whether both copies end up with the same cart.',
     },
     'third-results': {
       caption: 'Do the copies agree now?',
@@ -108,10 +108,22 @@ export const mergingByHand: LessonWords = {
     'last-results': {
       caption: 'Of these four rules, only tags pass all three.',
       say: 'A remove names exactly the adds that it cancels, so it means the same whenever it arrives.',
+      faq: [
+        {
+          question: 'Where do these results come from?',
+          answer:
+            'Each rule is a simulated store, and all meet the same partition. Tags are Riak’s sets. Riak hides its tags, so the pictures with #1 and #3 replay changes to numbered items instead.',
+        },
+        {
+          question: 'Can Riak always remove during a partition?',
+          answer:
+            'No. Its client first reads the tags from a quorum, which fails until Riak has noticed the partition. These changes come over a minute after it began.',
+        },
+      ],
     },
     crdt: {
       caption: 'Both removes name #1, so #3 survives in any order.',
-      outcome: 'This is a CRDT: a conflict-free replicated data type.',
+      outcome: 'A CRDT (conflict-free replicated data type) converges.',
       say: 'This one is an observed-remove set, as in Riak. Its merge gives the same result in any order, any grouping, and any number of times.',
       faq: [
         {
@@ -137,7 +149,7 @@ export const mergingByHand: LessonWords = {
     stale: {
       caption: 'During a partition, n1 adds bread. Then n3 reads.',
       outcome: 'Both get an answer, but n3’s has no bread.',
-      say: 'The cart is available and not linearizable, as the theorem says.',
+      say: 'The cart is available and not linearizable, as the theorem says. If reads needed a majority, n3 would get an error instead.',
       cards: { n1: { button: 'Add bread' }, n3: { button: 'Read the cart' } },
     },
     converged: {
@@ -147,7 +159,7 @@ export const mergingByHand: LessonWords = {
       cards: { n3: { button: 'Read the cart' } },
     },
     eventual: {
-      caption: 'A CRDT gets there by design: the same updates, in any order, give the same value.',
+      caption: 'A CRDT gets there by design: it does not matter which update arrives first.',
       say: 'Eventual consistency does not say when, or on which value. Keeping the later cart was eventually consistent, and lost the bread. Replaying changes was not.',
     },
     'two-buyers': {

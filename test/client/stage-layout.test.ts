@@ -39,6 +39,26 @@ const minorityWrite = () =>
     ],
   });
 
+test('a message stops at the partition, and not where one used to be', () => {
+  const scene = run({
+    ...{ system: 'last-write-wins', nodes: 3, groups: {} },
+    steps: [
+      { at: 1000, do: 'isolate', node: 'n1' },
+      { at: 2000, do: 'heal' },
+      { at: 2000, do: 'isolate', node: 'n3' },
+      { at: 2100, do: 'write', node: 'n1', key: 'colour', value: 'red' },
+    ],
+  }).at(2500, {
+    since: 1500,
+    view: { kind: 'copies', places: { n1: [10, 30], n2: [50, 60], n3: [90, 30] } },
+  });
+  const { elements, layout } = layOut(scene);
+  const { path, stop } = layout.routes.get(elements.trails.find(({ isStopped }) => isStopped)!.key)!;
+  const [before, now] = [0, -1].map((i) => crossing(path, layout.borders.at(i)![0].segments));
+  expect(before).toBeLessThan(now);
+  expect(stop).toBe(now);
+});
+
 describe.each([
   ['wall', WALL],
   ['phone', PHONE],

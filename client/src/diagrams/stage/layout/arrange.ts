@@ -7,7 +7,6 @@ import {
   centreOf,
   cheapest,
   contains,
-  crossing,
   distance,
   fitInto,
   grown,
@@ -23,7 +22,7 @@ import {
   type Size,
 } from './geometry.ts';
 import { positionsOf, REGION_GAP, type Positions } from './positions.ts';
-import { routeBetween } from './routes.ts';
+import { routeBetween, stopOn } from './routes.ts';
 
 /** Text shrinks in these steps until nothing overlaps. */
 const SCALES = [1, 0.92, 0.84, 0.76, 0.68, 0.6, 0.5, 0.4];
@@ -213,12 +212,7 @@ class Arrangement {
       obstacles,
       grown(this.#bounds, -0.3),
     );
-    const cuts = this.layout.borders.flat().filter(({ link }) => link.cut !== 'none');
-    const stop =
-      crossing(
-        path,
-        cuts.flatMap(({ segments }) => segments),
-      ) ?? 0.5;
+    const stop = stopOn(path, this.layout.borders);
     this.#routes.set(trail.key, { path, stop });
     const drawn = pathUpTo(path, lengthOf(trail, stop));
     const cost = (0.5 * distance(pointAt(path, 0), pointAt(path, 1))) / path.length;

@@ -7,7 +7,6 @@ import {
   between,
   centreOf,
   cheapest,
-  crossing,
   distance,
   fitInto,
   grown,
@@ -19,7 +18,7 @@ import {
   type Size,
 } from './geometry.ts';
 import { marginsOf, positionsOf, REGION_GAP, split, type Positions } from './positions.ts';
-import { routeBetween } from './routes.ts';
+import { routeBetween, stopOn } from './routes.ts';
 
 /** The width that a client needs, if it has two lines and if it has one. */
 const CLIENT_WIDTH = { tall: 9, flat: 14 };
@@ -122,7 +121,7 @@ export function arrangeCrowd(
 
   for (const { key, link } of elements.linkLabels)
     putIfClear(key, linkLabelSpots(link, borders.at(-1) ?? [], bounds, sizeOf(key)));
-  const routes = routesOf(elements, boxes, borders.flat(), bounds);
+  const routes = routesOf(elements, boxes, borders, bounds);
   const named = new Set<string>();
   for (const { key, labels, isStopped } of elements.trails.filter((trail) => !isAcknowledgement(trail))) {
     const route = routes.get(key);
@@ -211,16 +210,15 @@ function stripsOf(
 function routesOf(
   { trails }: Elements,
   boxes: ReadonlyMap<string, Box>,
-  borders: readonly Border[],
+  borders: readonly (readonly Border[])[],
   bounds: Box,
 ): Map<string, { path: Path; stop: number }> {
-  const cuts = borders.filter(({ link }) => link.cut !== 'none').flatMap(({ segments }) => segments);
   return new Map(
     trails.flatMap(({ key, from, to, lane }) => {
       const [start, end] = [boxes.get(from), boxes.get(to)];
       if (start === undefined || end === undefined) return [];
       const path = routeBetween(start, end, lane * 0.6, [], grown(bounds, 1));
-      return [[key, { path, stop: crossing(path, cuts) ?? 0.5 }] as const];
+      return [[key, { path, stop: stopOn(path, borders) }] as const];
     }),
   );
 }

@@ -1,8 +1,10 @@
+import type { Border } from './borders.ts';
 import {
   between,
   cheapest,
   clamp,
   contains,
+  crossing,
   distance,
   grown,
   heading,
@@ -56,4 +58,13 @@ export function routeBetween(from: Box, to: Box, lane: number, obstacles: readon
     cheapest(bends, (bend) => hits(bend) + 6 * Math.abs(bend)),
     offset,
   );
+}
+
+/** The share of a path at which a stopped message ends: on the latest of the story's partitions that it meets. */
+export function stopOn(path: Path, bordersOverTime: readonly (readonly Border[])[]): number {
+  const stops = bordersOverTime.map((borders) => {
+    const cuts = borders.filter(({ link }) => link.cut !== 'none').flatMap(({ segments }) => segments);
+    return crossing(path, cuts);
+  });
+  return stops.findLast((stop) => stop !== null) ?? 0.5;
 }

@@ -96,6 +96,30 @@ describe('the messages of a story', () => {
     );
   });
 
+  test('a copy changes only after the answer that it gave before', () => {
+    const scene = cassandra([
+      { at: 5000, do: 'link', from: 'n1', to: 'n3', delay: 600 },
+      { at: 6000, do: 'write', node: 'n1', key: 'colour', value: 'green' },
+      { at: 6300, do: 'read', node: 'n3', key: 'colour', options: { consistency: 'ONE' } },
+    ]).at(7000, { since: 6000 });
+    const answer = scene.story!.steps.find((step) => step.kind === 'outcome' && step.node === 'n3')!;
+    expect([heldAt(scene, 'n3', answer.end), heldAt(scene, 'n3', answer.end + 1)]).toEqual(['red', 'green']);
+  });
+
+  test('updates that share a link travel one after the other', () => {
+    const scene = run({
+      ...{ system: 'outbox', workload: 'cart', nodes: 2, groups: {} },
+      steps: [
+        { at: 1000, do: 'isolate', node: 'n1' },
+        { at: 2000, do: 'add', node: 'n1', key: 'cart', value: 'milk' },
+        { at: 3000, do: 'remove', node: 'n1', key: 'cart', value: 'milk' },
+        { at: 4000, do: 'heal' },
+      ],
+    }).at(20_000, { since: 4000 });
+    const [first, second] = messagesIn(scene).filter(({ to, fate }) => to === 'n2' && fate === 'delivered');
+    expect([first.word, second.word, second.start]).toEqual(['add', 'remove', first.end]);
+  });
+
   test('hiding a word hides its acknowledgements too', () => {
     const view = { kind: 'copies', messages: { hide: ['write'] } };
     expect(told(minorityWrite().at(8700, { since: 8200, view }))).toEqual([]);

@@ -1,3 +1,4 @@
+import { equal } from '../../base/json.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { StoryMessage, StoryStep } from './model.ts';
 import type { Moment } from './trace.ts';
@@ -48,6 +49,8 @@ export function assignBeats(
   const moments = [start];
   const departures = new Map<Leg, number>();
   const open = new Set(waiting);
+  /** The beat at which each node's latest answer reaches its client. */
+  const answeredAt = new Map<NodeId, number>();
   /** The beat at which everything so far is over. */
   let settled = 0;
   let previous: (Happening & { readonly start: number }) | null = null;
@@ -64,6 +67,14 @@ export function assignBeats(
     steps.push({ kind: 'wait', id: `wait ${last.at}`, start: settled, end: settled + 1 });
     reach(settled + 1, { order: order - 1, at });
   };
+  /** Updates on one link leave one after the other, because their order can decide the result. */
+  const departureOf = ({ message }: Leg): number => {
+    const ahead = [...departures].filter(([leg]) => followsOnLink(message, leg.message));
+    return Math.max(clock(), ...ahead.map(([, beat]) => beat + 1));
+  };
+  /** An update that came too late for an answer must not seem to have been there first. */
+  const earliestArrival = (message: StoryMessage): number =>
+    isDeliveredUpdate(message) ? (answeredAt.get(message.to) ?? 0) + 1 : 0;
 
   for (const entry of entries) {
     waitUntil(entry);
@@ -71,8 +82,9 @@ export function assignBeats(
       reach(settled, entry);
     if ('leg' in entry) {
       const { message } = entry.leg;
-      const departure = entry.kind === 'departure' ? clock() : (departures.get(entry.leg) ?? 0);
-      const arrival = Math.max(clock(), departure + 1);
+      const departure =
+        entry.kind === 'departure' ? departureOf(entry.leg) : (departures.get(entry.leg) ?? 0);
+      const arrival = Math.max(clock(), departure + 1, earliestArrival(message));
       departures.set(entry.leg, departure);
       // A message that is stopped causes nothing, so nothing has to wait for it.
       reach(entry.kind === 'arrival' && message.fate === 'delivered' ? arrival : clock(), entry);
@@ -82,6 +94,7 @@ export function assignBeats(
     } else if (entry.kind === 'outcome') {
       const { kind, node, request } = entry;
       open.delete(request);
+      answeredAt.set(node, clock() + 1);
       reach(clock(), entry);
       steps.push({ kind, node, request, id: `${kind} ${request}`, start: clock(), end: clock() + 1 });
       settled = Math.max(settled, clock() + 1);
@@ -115,4 +128,14 @@ export function assignBeats(
   }
   reach(settled, end);
   return { steps: steps.sort((a, b) => a.start - b.start), moments };
+}
+
+function isDeliveredUpdate({ fate, role, values }: StoryMessage): boolean {
+  return fate === 'delivered' && role === 'data' && values.length > 0;
+}
+
+function followsOnLink(message: StoryMessage, earlier: StoryMessage): boolean {
+  if (message.from !== earlier.from || message.to !== earlier.to) return false;
+  const isRetry = message.word === earlier.word && equal(message.values, earlier.values);
+  return !isRetry && isDeliveredUpdate(message) && isDeliveredUpdate(earlier);
 }

@@ -47,7 +47,7 @@ export const sceneWords = {
     cut: 'partition',
     oneWay: 'one\u2011way partition',
     clientsOnly: 'clients blocked',
-    replicasOnly: 'replicas cut off',
+    replicasOnly: 'copies cannot sync',
     connected: 'connected',
     plannedCut: 'partition next',
     plannedCutAndHeal: 'partition, then heal',
@@ -154,6 +154,7 @@ export const sceneWords = {
     denied: (name: string): string => `denied ${name}`,
     ballot: (name: string): string => `for ${name}`,
     declined: 'chose not to lead',
+    tooLate: 'too late to lead',
     noLeader: 'No leader',
     leaders: (names: readonly string[], term: number): string =>
       `${names.join(' and ')} ${names.length === 1 ? 'leads' : 'both lead'} term ${term}`,

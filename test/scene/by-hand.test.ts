@@ -75,3 +75,17 @@ test('votes: a denial and a declined majority are shown', () => {
     ['voted for itself', 'chose not to lead'],
   ]);
 });
+
+test('votes: a majority that came after another node had won is marked', () => {
+  const scene = run({
+    ...{ system: 'etcd', nodes: 3, groups: {}, until: 2000 },
+    knobs: { byHand: true, preVote: false, checkQuorum: false, electionMs: 20_000 },
+    steps: [
+      { at: 0, do: 'link', from: 'n3', to: ['n1', 'n2'], delay: 400 },
+      { at: 0, do: 'decide', node: 'n2', decision: 'vote/1/n3', option: 'grant' },
+      { at: 100, do: 'timeout', node: 'n1' },
+      { at: 100, do: 'timeout', node: 'n3' },
+    ],
+  }).at(2000, { view: { kind: 'votes' } });
+  expect(texts(nodeIn(scene, 'n3').notes)).toEqual(['voted for itself', 'too late to lead']);
+});

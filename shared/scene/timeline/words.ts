@@ -5,7 +5,7 @@ export const timelineWords = {
   partial: 'partial partition',
   flapping: (label: string): string => `flapping ${label}`,
   clientsOnly: 'clients blocked',
-  replicasOnly: 'replicas cut off',
+  replicasOnly: 'copies cannot sync',
   blocked: (from: string, to: string): string => `blocked: ${from} → ${to}`,
   between: (label: string, sides: readonly string[]): string => `${label}: ${sides.join(' | ')}`,
   slow: (delay: number): string => `slow link, ${duration(delay)}`,

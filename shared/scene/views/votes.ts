@@ -21,7 +21,7 @@ export function votes(subject: Subject): Overlay {
   );
 
   const detailOf = (node: NodeId): NodeDetail => {
-    const { role, term } = subject.view(node);
+    const { role, term, leader } = subject.view(node);
     const inTerm = ballots.filter((ballot) => ballot.term === term);
     const chosen = inTerm.filter(({ voter }) => voter === node).map(({ candidate }) => candidate);
     const have = inTerm.filter(({ candidate }) => candidate === node).length;
@@ -43,8 +43,11 @@ export function votes(subject: Subject): Overlay {
     });
     if (chosen.length === 0)
       notes.push(...[...new Set(denied)].map((name) => slip(words.denied(name), 'refused', 'plain')));
-    if (role !== 'leader' && have >= need && own.some(({ option }) => option === 'decline'))
-      notes.push({ text: words.declined, tone: 'warning' });
+    if (role !== 'leader' && have >= need) {
+      if (own.some(({ option }) => option === 'decline'))
+        notes.push({ text: words.declined, tone: 'warning' });
+      else if (leader !== null) notes.push({ text: words.tooLate, tone: 'warning' });
+    }
     return {
       ...(role === 'candidate' ? { role: words.candidate } : {}),
       ...(hasData ? {} : { holdings: [] }),

@@ -31,10 +31,14 @@ test('a release runs the uncached lint and the fuzz run at its own size, whateve
   const env = { PATH: '/bin', FIRST_SEED: '1', FUZZ_SEEDS: '600', ROUNDS: '5' };
   expect(run.mock.calls).toEqual([
     ['npm run lint:uncached', env],
-    ['npm run fuzz', env],
+    ['npm run fuzz -- --project sweeps', env],
+    ['npm run fuzz -- --project fuzz', env],
   ]);
 });
 
-test.each(['npm run lint:uncached', 'npm run fuzz'])('a release stops if %s fails', (failing) => {
-  expect(() => runReleaseChecks((command) => command !== failing, {})).toThrow(`"${failing}" failed`);
-});
+test.each(['npm run lint:uncached', 'npm run fuzz -- --project sweeps', 'npm run fuzz -- --project fuzz'])(
+  'a release stops if %s fails',
+  (failing) => {
+    expect(() => runReleaseChecks((command) => command !== failing, {})).toThrow(`"${failing}" failed`);
+  },
+);

@@ -79,7 +79,7 @@ export const whoMayWrite: LessonFacts = {
       kind: 'scene',
       id: 'reads',
       until: 33000,
-      view: without(copies, 'leader?'),
+      view: copies,
       when: {
         all: [
           { ops: { kind: 'read', at: 'B' }, are: { got: 'green' } },

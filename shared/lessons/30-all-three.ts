@@ -83,7 +83,7 @@ const inGroup = (at: string, kind: 'read' | 'write', count: number): Fact => ({
 const copies = (...hide: string[]): View => ({
   kind: 'copies',
   keys: ['colour'],
-  messages: { hide: ['ok', 'commit', 'vote?', 'vote', 'leader', 'heartbeat', ...hide] },
+  messages: { hide: ['commit', 'vote?', 'vote', 'leader', 'heartbeat', ...hide] },
 });
 const inOrder = (from: number, ...nodes: string[]): View => ({ kind: 'timeline', from, nodes });
 
@@ -127,6 +127,7 @@ export const allThree: LessonFacts = {
       kind: 'scene',
       id: 'available',
       until: 20000,
+      view: copies('leader?'),
       when: { all: [{ ops: { kind: 'read' }, are: { got: 'red' } }, consistent()] },
     },
     { kind: 'question', preview: [20000] },
@@ -189,5 +190,5 @@ export const allThree: LessonFacts = {
       },
     },
   },
-  summary: { from: 41000, until: 56000 },
+  summary: { from: 41000, until: 56000, view: copies('leader?') },
 };

@@ -187,8 +187,7 @@ export const quorumsByHand: LessonFacts = {
     from: READ_AT,
     view: {
       ...sets,
-      messages: { hide: ['read'] },
-      places: { n1: [12, 25], n2: [12, 75], n3: [46, 50], n4: [74, 80], n5: [74, 20] },
+      places: { n1: [12, 25], n2: [12, 75], n3: [42, 70], n4: [76, 85], n5: [72, 12] },
     },
   },
 };

@@ -152,6 +152,7 @@ export const mergingByHand: LessonFacts = {
     },
     seat: {
       ...runOf({ id: 'tags', system: 'riak', knobs: { allowMult: true, n: 2 } }, []),
+      workload: 'key-value',
       steps: withOneCopy([
         { at: CUT_AT, do: 'cut', between: ['A', 'B'] },
         { at: 4000, do: 'add', node: 'n1', key: 'buyers', value: 'Ada' },

@@ -77,7 +77,7 @@ export const nobodyHasBoth: LessonFacts = {
       id: 'minority',
       run: 'majority',
       from: 8100,
-      view: { ...copies, messages: { hide: ['vote?', 'heartbeat', 'leader?', 'ok'] } },
+      view: { ...copies, messages: { hide: ['vote?', 'heartbeat', 'leader?'] } },
       when: { all: [onlyConsistent(), { ops: { at: 'A' }, are: { class: 'ok' } }] },
     },
   },

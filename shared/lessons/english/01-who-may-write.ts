@@ -2,7 +2,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const whoMayWrite: LessonWords = {
   title: 'Leaders and network partitions',
-  question: 'During a partition, n1 writes blue. Later, n4 writes green. Which write succeeds?',
+  question: 'During a partition, n1 writes blue. Much later, n4 writes green. Which write succeeds?',
   choices: ['Neither', 'Only green (larger side)', 'Only blue (leader’s side)', 'Both'],
   headline: 'Only green succeeds: B has three of the five nodes.',
   term: {
@@ -37,7 +37,7 @@ export const whoMayWrite: LessonWords = {
     },
     partition: {
       caption: 'A network partition: every node is running, but no message crosses between A and B.',
-      say: 'Think of a failed switch between two server rooms. Nobody tells the nodes: all they notice is silence. The hourglass marks a message that waits to be sent again.',
+      say: 'Think of a failed switch between two server rooms. Nobody tells the nodes: all they notice is silence. A no-entry sign marks a message that the partition stops.',
       faq: [
         {
           question: 'Can a node tell a partition from a crash?',
@@ -73,7 +73,7 @@ export const whoMayWrite: LessonWords = {
     reads: {
       caption: 'Both sides read.',
       outcome: 'B answers green. A fails rather than risk an old value.',
-      say: 'n5 asks its leader whether its copy is the latest. n2 still holds red, but has no leader and cannot check whether that is current. This is the choice in the CAP theorem: etcd gives up availability in A to stay consistent.',
+      say: 'n5 asks its leader whether its copy is the latest. Before it answers, the leader checks that a majority still follows it. n2 still holds red, but has no leader and cannot check whether that is current. This is the choice in the CAP theorem: etcd gives up availability in A to stay consistent.',
       cards: {
         n2: { button: 'Read', prompt: 'Does side A still answer?' },
         n5: { button: 'Read', prompt: 'Does side B still answer?' },

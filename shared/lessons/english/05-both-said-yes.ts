@@ -11,7 +11,7 @@ export const bothSaidYes: LessonWords = {
     definition: 'When copies conflict, keep the value with the latest timestamp and discard the others.',
   },
   labels: { laptop: 'Laptop', server: 'Server', phone: 'Phone' },
-  runs: { main: 'Last write wins', majority: 'Majority quorum' },
+  runs: { main: 'Last write wins', majority: 'Leader and majority' },
   decides:
     'The value on every node after the partition healed: blue. Every request during the partition had succeeded.',
   explains:
@@ -36,7 +36,7 @@ export const bothSaidYes: LessonWords = {
       say: 'Every value carries a timestamp, which says when it was written. All clocks are correct in this lesson.',
     },
     question: {
-      given: 'Clocks are right. Later timestamps win.',
+      given: 'Clocks are right. Nodes keep resending.',
       say: 'B has three nodes and writes first. A has two nodes and writes second. Then the network is repaired, and the nodes exchange what they have.',
     },
     green: {
@@ -102,14 +102,14 @@ export const bothSaidYes: LessonWords = {
       say: 'Eventual consistency promises that the copies will agree once they can talk. It does not promise to keep every write.',
     },
     majority: {
-      caption: 'The same requests, but now each needs a majority.',
+      caption: 'The same requests, but now each needs a leader’s majority.',
       outcome: 'Green reaches three of five, and succeeds.',
       say: 'This is etcd from “Leaders and network partitions”.',
     },
     minority: {
       caption: 'n1 writes blue, and both sides read.',
       outcome: 'A times out, so no conflict arises.',
-      say: 'A majority system prevents the conflict by not serving the smaller side.',
+      say: 'A majority system prevents the conflict by not serving the smaller side. In B, the leader checks with a majority before it answers the read; that round is not drawn.',
     },
     'trade-off': {
       caption: 'The CAP theorem: one partition, two designs.',

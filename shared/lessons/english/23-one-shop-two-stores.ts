@@ -17,7 +17,11 @@ export const oneShopTwoStores: LessonWords = {
     'cart/reviews': 'reviews',
     'cart/wishes': 'wish list',
   },
-  runs: { main: 'AP carts, CP stock', strict: 'Everything CP', loose: 'Everything AP' },
+  runs: {
+    main: 'AP carts, CP stock',
+    strict: 'Everything CP',
+    loose: 'Everything AP',
+  },
   decides:
     'The four requests during the partition. Both additions succeeded, and only the purchase in group B did.',
   explains:
@@ -46,7 +50,7 @@ export const oneShopTwoStores: LessonWords = {
       say: 'There are four requests. For each one, ask which store it goes to, and how many nodes that store needs.',
     },
     'add-in-a': {
-      caption: 'During a partition, a customer in A adds a rug.',
+      caption: 'During a partition, A puts a rug in another cart.',
       outcome: 'Two nodes are enough, so it succeeds.',
       say: 'Both databases suffer the same partition. The cart store needs no majority.',
       cards: { n1: { button: 'Add a rug', prompt: 'You are shopping on the small side.' } },
@@ -73,13 +77,13 @@ export const oneShopTwoStores: LessonWords = {
     'buy-in-b': {
       caption: 'A customer in B orders the same lamp.',
       outcome: 'Three nodes are a majority, so B sells it.',
-      say: 'Only one side can have a majority, so the lamp can be sold only once.',
+      say: 'Only one side can have a majority, and its write succeeds only if the stock is unchanged. So the lamp can be sold only once.',
       cards: { n5: { button: 'Buy lamp', prompt: 'There is only one left.' } },
     },
     heal: {
-      caption: 'The partition heals, and a customer opens the cart.',
+      caption: 'After the heal, stand-ins hand off their copies. n3 reads.',
       outcome: 'Both versions survive, ready to be merged.',
-      say: 'This partition cost one order, and for a while each side saw only half the cart.',
+      say: 'In a handoff, a stand-in delivers its copy. n3 keeps none, and asks the others; that is not drawn. This partition left one order unanswered, and for a while each side saw only half the cart.',
       cards: { n3: { button: 'Open the cart', prompt: 'Did both items survive?' } },
     },
     result: {
@@ -109,7 +113,7 @@ export const oneShopTwoStores: LessonWords = {
     },
     compare: {
       caption: 'Every design gives something up.',
-      outcome: 'The mix loses one order, and its carts need merging.',
+      outcome: 'The mix leaves one order unanswered, and carts need merging.',
       say: 'This does not beat the CAP theorem. Each store still gives something up, but where it hurts least.',
       checks: {
         carts: { label: 'Cart in A', yes: 'Works', no: 'Times out' },
@@ -127,7 +131,7 @@ export const oneShopTwoStores: LessonWords = {
       say: 'Two lists of reviews or wishes can be combined. Two people cannot have the same ticket.',
       cards: { n1: { button: 'Buy a ticket' }, n2: { button: 'Buy a ticket' } },
     },
-    summary: { takeaway: 'Choose AP where a conflict costs less than a refusal, and CP elsewhere.' },
+    summary: { takeaway: 'Choose AP where conflicts cost less overall than refusals, and CP elsewhere.' },
   },
   apply: {
     question: 'A ticket site must never oversell. Which data needs a CP store?',

@@ -166,7 +166,7 @@ export const boxOffice: LessonWords = {
       'A cash machine loses its link to the bank, but still pays out up to €100. What has the bank chosen?',
     choices: [
       'Consistency: no account can be overdrawn',
-      'Availability, with a limit on the damage',
+      'Availability for small sums, risking an overdraft',
       'Both, because the amount is small',
     ],
     explains:

@@ -36,8 +36,7 @@ export const quorumsByHand: LessonWords = {
       say: 'Waiting for every copy is slow, and fails if one is missing. You will decide how few are enough, and a classmate will try to prove you wrong.',
     },
     copies: {
-      caption:
-        'Five copies (N = 5). A write waits for W of them. A read asks R, and returns the newest value.',
+      caption: 'Five copies (N = 5). A write waits for W of them. A read returns the newest of R replies.',
       say: 'There is no leader. Here the writer waits for two copies. On a healthy network, the others get the value anyway. Values carry versions, so a reader can tell which is newest.',
     },
     design: {
@@ -99,7 +98,7 @@ export const quorumsByHand: LessonWords = {
     },
     red: {
       caption: 'Is overlap enough to act as one copy? Try N = 3, with W = R = 2.',
-      say: 'Linearizable means that a single copy could have given the same answers at the same times. Two plus two is more than three, so the quorums overlap. A writer first asks two copies for the latest version; that round is not drawn.',
+      say: 'Linearizable means that a single copy could have given the same answers at the same times. Two plus two is more than three, so the quorums overlap. A writer first asks two copies for the latest version; that round is not drawn. This simple store tries every copy in turn, and then counts the replies.',
       cards: { n1: { button: 'Write red', prompt: 'Store the first value.' } },
     },
     green: {
@@ -150,7 +149,8 @@ export const quorumsByHand: LessonWords = {
     },
   },
   apply: {
-    question: 'A read finds green on n1 and red on n2. How can it stop later reads from going back?',
+    question:
+      'A read finds green and red. n3 may restart any moment. What stops later reads from going back?',
     choices: ['Copy green to n2, then answer', 'Answer, then copy green to n2', 'Wait a second, then answer'],
     explains:
       'Once green is on two copies, every later read meets it. If the reader answers first, another read can slip in before the copy arrives. Waiting copies nothing.',

@@ -4,7 +4,7 @@ const options = {
   latest: 'Keep the later cart',
   union: 'Keep all items of both',
   tags: 'Tag each added item; remove by tag',
-  replay: 'Replay each other’s changes',
+  replay: 'Replay changes on arrival',
 };
 const add = { label: 'Both add', yes: 'Kept', no: 'Item lost' };
 const remove = { label: 'One removes', yes: 'Gone', no: 'Item back' };
@@ -18,7 +18,8 @@ const runsOf = (rule: string, name: string): Record<string, string> => ({
 
 export const mergingByHand: LessonWords = {
   title: 'Merging by hand',
-  question: 'During a partition, n1 adds bread. n3 reads before and after the heal. When does it see bread?',
+  question:
+    'During a partition, n1 adds bread. n3 reads now, and well after the heal. When does it see bread?',
   choices: ['Both times', 'Only the second time', 'Never'],
   headline: 'Only the second time: a CRDT read can still be stale.',
   term: {
@@ -27,7 +28,7 @@ export const mergingByHand: LessonWords = {
       'If updates stop and messages get through, all copies end up equal. Until then, reads can be stale.',
   },
   runs: {
-    main: 'A cart with tags',
+    main: 'A cart with hidden tags',
     'visible-tags': 'Items with tags',
     ...runsOf('latest', 'Later cart'),
     ...runsOf('union', 'All items'),
@@ -106,7 +107,7 @@ export const mergingByHand: LessonWords = {
       say: 'Before you tap, explain to a neighbour what your rule does with the apples in this picture.',
     },
     'last-results': {
-      caption: 'Of these four rules, only tags pass all three.',
+      caption: 'Here, only tags pass all three cases.',
       say: 'A remove names exactly the adds that it cancels, so it means the same whenever it arrives.',
       faq: [
         {
@@ -159,7 +160,7 @@ export const mergingByHand: LessonWords = {
       cards: { n3: { button: 'Read the cart' } },
     },
     eventual: {
-      caption: 'A CRDT gets there by design: it does not matter which update arrives first.',
+      caption: 'A CRDT gets there by design: either side’s updates may arrive first.',
       say: 'Eventual consistency does not say when, or on which value. Keeping the later cart was eventually consistent, and lost the bread. Replaying changes was not.',
     },
     'two-buyers': {

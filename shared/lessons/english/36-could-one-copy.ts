@@ -79,9 +79,14 @@ export const couldOneCopy: LessonWords = {
     },
     'second-read': {
       caption: 'Cleo reads her own copy.',
-      outcome: 'She gets red. Then green arrives, and Ada’s write is confirmed.',
-      say: 'Every request succeeded, and the copies agree again. Did anything go wrong?',
+      outcome: 'She gets red: green is still on its way.',
+      say: 'Ben had his answer before Cleo asked. Ada is still waiting.',
       cards: { n3: { button: 'Read', prompt: 'What does your copy hold?' } },
+    },
+    confirmed: {
+      caption: 'Green reaches Cleo at last.',
+      outcome: 'All copies have it, so Ada’s write is confirmed.',
+      say: 'Every request succeeded, and the copies agree again. Did anything go wrong?',
     },
     result: {
       say: 'Cleo read red during a write in both puzzles too, and that was fine. Is it fine this time?',

@@ -118,7 +118,7 @@ export const nobodyHasBoth: LessonWords = {
       },
     },
     careful: {
-      caption: 'The careful n1 asks n2 first, hears nothing, and refuses green.',
+      caption: 'n1 asks n2 to prepare, hears nothing, and refuses green.',
       outcome: 'Red is now correct, but a running node failed a request.',
       say: 'n1 is the primary, which handles all writes. It asks n2 to prepare each one, and commits it, or makes it final, only after a yes. World 2 can only be prevented by never confirming the write. We have moved the refusal from the reader to the writer.',
       faq: [
@@ -149,14 +149,14 @@ export const nobodyHasBoth: LessonWords = {
       ],
     },
     healthy: {
-      caption: 'The careful n1 again, without the partition.',
+      caption: 'Without the partition, n1 can commit: make green final.',
       outcome: 'This run keeps both. With partitions, nobody can guarantee that.',
       say: 'While messages arrive, nodes can wait for each other, and consistency costs only time. The theorem says that every design has some run in which a promise breaks, not that one breaks in every run.',
       faq: [
         {
           question: 'Can a store always answer, and be consistent whenever no message is lost?',
           answer:
-            'Only with timers and a known limit on message delay. Without them, a node cannot tell a lost message from a slow one, so it must sometimes answer too early (Corollary 1.1 in the paper).',
+            'Only with timers and a known limit on message delay and processing time. Without them, a node cannot tell a lost message from a slow one, so it must sometimes answer too early (Corollary 1.1 in the paper).',
         },
       ],
     },
@@ -172,7 +172,7 @@ export const nobodyHasBoth: LessonWords = {
     },
   },
   apply: {
-    question: 'Reads and writes need a majority, which keeps working. Does that beat the theorem?',
+    question: 'Reads and writes need the leader’s majority. Does this run keep both promises?',
     choices: ['Yes, it keeps both promises', 'No, it is not available', 'No, it is not consistent'],
     explains:
       'Availability is about every running node. n3 cannot know whether the majority has written, so it fails the read.',

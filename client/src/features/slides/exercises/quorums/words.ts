@@ -4,8 +4,8 @@ import { formatList } from '../../../../text/lists.ts';
 const copies = (count: number): string => counted(count, { one: 'copy', other: 'copies' });
 
 export const quorumWords = {
-  writeAxis: 'Copies written (W)',
-  readAxis: 'Copies read (R)',
+  writeAxis: 'Write waits for (W)',
+  readAxis: 'Read waits for (R)',
   votes: (count: number): string => counted(count, { one: 'vote', other: 'votes' }),
   stale: 'stale',
   fresh: 'fresh',

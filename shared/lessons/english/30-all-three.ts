@@ -48,7 +48,7 @@ export const allThree: LessonWords = {
     available: {
       caption: 'Available: every running node answers, and not with an error.',
       outcome: 'Without a partition, etcd is both.',
-      say: 'This availability is all or nothing: one refused request breaks it. It is not the percentage in a service level objective.',
+      say: 'This availability is all or nothing: one refused request breaks it. It is not the percentage in a service level objective. Before it answers, the leader checks with a majority; that round is not drawn here.',
       cards: {
         n2: { button: 'Read', prompt: 'What is the latest value?' },
         n5: { button: 'Read', prompt: 'What is the latest value?' },

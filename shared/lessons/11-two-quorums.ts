@@ -57,7 +57,7 @@ export const twoQuorums: LessonFacts = {
   },
   view: {
     ...quorum,
-    places: { n1: [68, 16], n2: [40, 52], n3: [68, 86], n4: [60, 52], n5: [32, 16], n6: [32, 86] },
+    places: { n1: [50, 12], n2: [62, 50], n3: [50, 90], n4: [60, 52], n5: [32, 16], n6: [32, 86] },
   },
   slides: [
     { kind: 'scene', id: 'red', until: 5000, view: writes(quorum), when: succeeds('red') },

@@ -2,9 +2,10 @@
 import type { Engine as Engine5 } from './5.d.ts';
 import type { Engine as Engine6 } from './6.d.ts';
 import type { Engine as Engine7 } from './7.d.ts';
+import type { Engine as Engine8 } from './8.d.ts';
 
 /** The released engines. Each is frozen as `client/public/engines/NUMBER.js`. */
-export const RELEASED: readonly number[] = [5, 6, 7];
+export const RELEASED: readonly number[] = [5, 6, 7, 8];
 
 /** A released engine, as its file exports it. */
-export type Released = Engine5 | Engine6 | Engine7;
+export type Released = Engine5 | Engine6 | Engine7 | Engine8;

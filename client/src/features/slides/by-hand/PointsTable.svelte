@@ -81,4 +81,10 @@
     background: var(--accent);
     color: var(--surface);
   }
+  /* Equal columns would be narrower than their headings. */
+  @container (orientation: portrait) and (max-width: 32rem) {
+    table {
+      table-layout: auto;
+    }
+  }
 </style>

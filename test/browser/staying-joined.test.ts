@@ -74,6 +74,20 @@ describe('staying joined through reloads, other tabs and restricted networks', (
     await second.getByText(/in another tab or device/).waitFor();
   });
 
+  test('a stylesheet that was lost on the way is requested again', async () => {
+    const page = await lesson.page(lesson.room.joinUrl);
+    await page.route(/\/Stage-.*\.css$/, (route) => route.abort(), { times: 2 });
+    const loaded: string[] = [];
+    page.on('requestfinished', (request) => loaded.push(request.url()));
+    await join(page, 'Ada');
+    await operate(page, 'Write', 'red');
+    const label = page.locator('[data-message]').first();
+    await label.waitFor({ state: 'attached' });
+    expect(loaded).toContainEqual(expect.stringMatching(/\/Stage-.*\.css$/));
+    await operate(page, 'Write', 'green');
+    await latestOperation(page, /green.*OK/s);
+  });
+
   test('where WebSocket is blocked everything goes by polling', async () => {
     const context = await stage.browser.newContext({ viewport: { width: 390, height: 844 } });
     await context.routeWebSocket(/.*/, (socket) => socket.close({ code: 1008 }));

@@ -4,6 +4,7 @@ import '../ui/styles/tokens.css';
 import '../ui/styles/base.css';
 import { mount, type Component } from 'svelte';
 import { reloadWhenOutdated } from '../net/outdated.ts';
+import { trackFailedStylesheets } from '../net/stylesheets.ts';
 import { router } from '../ui/router.svelte.ts';
 import { theme } from '../ui/theme.svelte.ts';
 
@@ -16,6 +17,7 @@ export function startPage<Props extends object>(component: Component<Props>, pro
   target.textContent = '';
   router.start();
   reloadWhenOutdated();
+  trackFailedStylesheets();
   addEventListener('wheel', releaseNumberField, { passive: true, capture: true });
   mount(component, { target, props });
 }

@@ -1,3 +1,5 @@
+import { reloadFailedStylesheets } from './stylesheets.ts';
+
 const MAX_ATTEMPTS = 5;
 const RETRY_DELAY_MS = 1500;
 
@@ -5,7 +7,9 @@ const RETRY_DELAY_MS = 1500;
 export async function retryLoad<T>(load: () => Promise<T>): Promise<T> {
   for (let attempt = 1; ; attempt += 1) {
     try {
-      return await load();
+      const part = await load();
+      await reloadFailedStylesheets();
+      return part;
     } catch (error) {
       if (attempt === MAX_ATTEMPTS) throw error;
       await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));

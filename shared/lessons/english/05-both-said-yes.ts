@@ -36,7 +36,7 @@ export const bothSaidYes: LessonWords = {
       say: 'Every value carries a timestamp, which says when it was written. All clocks are correct in this lesson.',
     },
     question: {
-      given: 'Clocks are right. Nodes keep resending.',
+      given: 'Clocks are right. Nodes resend. Later timestamps win.',
       say: 'B has three nodes and writes first. A has two nodes and writes second. Then the network is repaired, and the nodes exchange what they have.',
     },
     green: {

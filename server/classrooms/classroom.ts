@@ -8,6 +8,7 @@ import { InstructorActions } from './actions/instructor-actions.ts';
 import { ScreenSessions } from './actions/screen-sessions.ts';
 import { StudentActions } from './actions/student-actions.ts';
 import { StudentSessions } from './actions/student-sessions.ts';
+import { Activities } from './activities/activities.ts';
 import { Acts } from './acts/acts.ts';
 import { Attendance } from './acts/attendance.ts';
 import { CurrentAct } from './acts/current-act.ts';
@@ -27,7 +28,6 @@ import { ScreenConnections } from './views/screen-connections.ts';
 import { Screens } from './views/screens.ts';
 import type { ViewSources } from './views/snapshot.ts';
 import { Merges } from './teaching/merges.ts';
-import { describeError } from '../log.ts';
 
 /** Commands that students should notice at once. A lesson's own go out with the rest of its step. */
 const URGENT: ReadonlySet<Command['kind']> = new Set(['hold', 'pace', 'end', 'group', 'move', 'heal']);
@@ -54,7 +54,7 @@ export class Classroom {
   readonly #joinService: JoinService;
   readonly #attendance: Attendance;
   readonly #lessons: LessonControl;
-  readonly #goals: Goals;
+  readonly #activities: Activities;
   readonly #tallies: Tallies;
   readonly #screens: Screens;
 
@@ -91,7 +91,7 @@ export class Classroom {
     const polls = new Polls({ questions, history, clusters, grader, lesson: () => lessons.driver });
     const legacyLessons = new LegacyLessonAdapter(lessons, roster);
     this.#lessons = lessons;
-    this.#goals = new Goals({ questions, history, clusters, grader, clock });
+    const goals = new Goals({ questions, history, clusters, grader, clock });
     this.legacyLessons = legacyLessons;
 
     const screenConnections = this.#screenConnections;
@@ -99,7 +99,7 @@ export class Classroom {
     this.#screens = screens;
     const onChange = (): void => screens.classChanged();
     stored.onChange(onChange);
-    const challenge = new ClassChallenge({ stored, polls, jobs: this.#jobs, clock, onChange });
+    const challenge = new ClassChallenge({ stored, jobs: this.#jobs, clock, onChange });
     this.challenge = challenge;
     this.#tallies = new Tallies(roster, clock, { store, jobs: this.#jobs });
     this.consoles = new Consoles(stored.keys, screenConnections, clock);
@@ -120,9 +120,14 @@ export class Classroom {
     const screenSessions = new ScreenSessions({ act, screenConnections, consoles: this.consoles, screens });
     this.act = act;
     this.screenSessions = screenSessions;
-    lessons.start();
     const merges = new Merges(stored, act);
-    merges.sendWrites().catch((error: unknown) => log.warn(describeError(error), 'failed to resume a merge'));
+    const wallClusters = (): readonly string[] => screenSessions.wallClusters;
+    const activities = new Activities(
+      { stored, act, polls, goals, merges, challenge, lessons, legacyLessons, wallClusters },
+      log,
+    );
+    this.#activities = activities;
+    activities.resume();
 
     const attendance = new Attendance({ roster, acts, act, joinService, clock, log });
     this.#attendance = attendance;
@@ -137,18 +142,7 @@ export class Classroom {
       merges,
       roster: stored.roster,
     });
-    this.cues = new Cues({
-      merges,
-      stored,
-      act,
-      acts,
-      lessons,
-      legacyLessons,
-      polls,
-      challenge,
-      screenSessions,
-      screens,
-    });
+    this.cues = new Cues({ stored, act, acts, activities, screenSessions, screens });
     this.instructorActions = new InstructorActions({
       ...{ stored, act, lessons, polls, screenSessions, screens, killServer },
       joinUrls: () => this.#joinUrls(),
@@ -175,18 +169,17 @@ export class Classroom {
   /** Called once the new act is stored. */
   #onActStarted(opened: readonly ResumedRecording[]): void {
     this.act.replace(opened);
-    this.#lessons.start();
+    this.#activities.resume();
     this.screenSessions.setWallClusters([]);
     this.#screens.publishAll();
   }
 
   #onClusterAdded(opened: ResumedRecording): void {
-    const cluster = this.act.add(opened);
-    this.#lessons.driver?.add(cluster);
+    this.#activities.clusterAdded(this.act.add(opened));
   }
 
   #onApplied(seated: SeatedCluster, entries: readonly Entry[]): void {
-    this.#lessons.driver?.applied(seated.cluster, entries);
+    this.#activities.applied(seated.cluster, entries);
     if (entries.some(({ command }) => command.kind !== 'horizon')) this.#screens.clusterChanged(seated);
     const urgent = entries.filter(({ command }) => URGENT.has(command.kind));
     if (urgent.some(({ ref }) => !isLessonRef(ref))) this.#screens.publishCluster(seated);
@@ -200,10 +193,9 @@ export class Classroom {
 
   #onTick(seated: SeatedCluster, now: number): void {
     const { cluster } = seated;
-    this.#lessons.driver?.tick(cluster);
+    this.#activities.tick(cluster, now);
     if (cluster.decisions?.takeUpdate() === true) this.#screens.publishSoon(seated);
     this.#screens.tick(seated, now);
-    this.#goals.tick(now);
   }
 
   /** The class ends with its last cluster. Until then, students of an ended cluster still see their node. */
@@ -220,7 +212,7 @@ export class Classroom {
     this.#closed.abort();
     this.#jobs.cancel();
     this.#attendance.stop();
-    this.#lessons.stop();
+    this.#activities.stop();
   }
 
   /** The addresses at which students can join. The instructor's choice comes first if it is still one of them. */
@@ -235,8 +227,7 @@ export class Classroom {
     return {
       stored: this.stored,
       act: this.act,
-      driver: this.#lessons.driver,
-      challenge: this.challenge,
+      activities: this.#activities,
       tallies: this.#tallies,
       onWall: this.screenSessions.wallClusters,
       isPodiumShown: this.screenSessions.isPodiumShown,

@@ -1,16 +1,12 @@
 import type { Cue } from '../../../shared/wire/classroom.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import { Cancelled, QueueFull } from '../../jobs/errors.ts';
+import type { Activities } from '../activities/activities.ts';
 import type { Acts } from '../acts/acts.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
-import type { LegacyLessonAdapter } from '../legacy/lesson-adapter.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
-import type { ClassChallenge } from '../teaching/class-challenge.ts';
-import type { LessonControl } from '../teaching/lesson-control.ts';
-import type { Polls } from '../teaching/polls.ts';
 import type { Screens } from '../views/screens.ts';
 import type { ScreenSessions } from './screen-sessions.ts';
-import type { Merges } from '../teaching/merges.ts';
 
 export const CLASS_ENDED = refusal('ended', 'the classroom has ended');
 
@@ -18,11 +14,7 @@ export interface CuesDeps {
   readonly stored: Pick<StoredClassroom, 'history' | 'roster' | 'decisionLimit'>;
   readonly act: CurrentAct;
   readonly acts: Acts;
-  readonly lessons: LessonControl;
-  readonly legacyLessons: LegacyLessonAdapter;
-  readonly polls: Polls;
-  readonly merges: Merges;
-  readonly challenge: ClassChallenge;
+  readonly activities: Activities;
   readonly screenSessions: ScreenSessions;
   readonly screens: Screens;
 }
@@ -51,7 +43,7 @@ export class Cues {
   }
 
   async #dispatch(cue: Cue, ref: string): Promise<RequestResult<object>> {
-    const { stored, act, acts, lessons, legacyLessons, polls, challenge, screenSessions } = this.#deps;
+    const { stored, act, acts, activities, screenSessions } = this.#deps;
     switch (cue.kind) {
       case 'act':
         return acts.start(cue, ref);
@@ -75,24 +67,8 @@ export class Cues {
       case 'skip-decisions':
         for (const { decisions } of act.clusters) decisions?.skip();
         return { ok: true };
-      case 'challenge':
-        return challenge.set(cue.setup, ref);
-      case 'challenge-run':
-        return challenge.play(cue.run, cue.step, ref);
-      case 'start-merge':
-        return this.#deps.merges.start(cue, ref);
-      case 'end-merge':
-        return this.#deps.merges.end(cue);
-      case 'ask':
-        return polls.ask(cue.question, ref);
-      case 'slide':
-        return lessons.press(cue, ref);
-      case 'what-if':
-        return lessons.whatIf(cue);
-      case 'point':
-        return legacyLessons.goToPoint(cue.point);
       default:
-        return polls[cue.kind]();
+        return activities.run(cue, ref);
     }
   }
 }

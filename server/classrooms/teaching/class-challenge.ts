@@ -8,7 +8,6 @@ import type { Jobs } from '../../jobs/pool.ts';
 import { KeyedBuckets } from '../../limits.ts';
 import { hashSecret } from '../../secrets.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
-import type { Polls } from './polls.ts';
 
 /** For each student. */
 const RATE = { perSecond: 0.5, burst: 5 };
@@ -29,8 +28,7 @@ type RoundResults = {
 };
 
 export interface ClassChallengeDeps {
-  readonly stored: Pick<StoredClassroom, 'history' | 'roster' | 'questions'>;
-  readonly polls: Polls;
+  readonly stored: Pick<StoredClassroom, 'history' | 'roster'>;
   readonly jobs: Jobs;
   readonly clock: Clock;
   readonly onChange: () => void;
@@ -75,15 +73,19 @@ export class ClassChallenge {
 
   /** Starts a round with an empty plot, unless it is the current one. Null ends the challenge. Throws StoreError. */
   async set(setup: RoundSetup | null, ref: string): Promise<RequestResult<object>> {
-    const { stored, polls } = this.#deps;
+    const { stored } = this.#deps;
     if (stored.history.current.lesson !== null)
       return refusal('refused', 'a challenge needs free play: leave the lesson first');
-    if (setup !== null && stored.questions.shown !== null) await polls.dismiss();
     await stored.history.changeCurrent(({ lesson, challenge = null }) => {
       if (lesson !== null || keyOf(challenge) === keyOf(setup)) return {};
       return { challenge: setup && { ...setup, seed: streamSeed(0, ref) } };
     });
     return { ok: true };
+  }
+
+  /** Throws StoreError. */
+  async end(): Promise<void> {
+    if (this.#current !== null) await this.#deps.stored.history.changeCurrent(() => ({ challenge: null }));
   }
 
   /** Shows a run instead of the plot. Null returns to the plot. */

@@ -88,6 +88,13 @@ export class Merges {
     return result.ok ? this.sendWrites() : result;
   }
 
+  /** Takes a finished merge off the screens. One that is still open, or being written, stays. */
+  async dismissResult(): Promise<void> {
+    const round = this.#stored.history.current.merge;
+    if (round?.phase !== 'written' && round?.phase !== 'discarded') return;
+    await this.#change((now) => (now?.ref === round.ref ? { ...now, phase: 'closed' } : OVER));
+  }
+
   /** Sends the requests of a stored decision, if any are due. Their IDs are fixed, so none is applied twice. */
   async sendWrites(): Promise<Result> {
     const round = this.#stored.history.current.merge;

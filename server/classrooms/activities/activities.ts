@@ -1,0 +1,86 @@
+import { impossible } from '../../../shared/base/assert.ts';
+import type { Entry } from '../../../shared/engine/command.ts';
+import type { Cluster } from '../../clusters/cluster.ts';
+import type { RequestResult } from '../../clusters/recording/request-result.ts';
+import { describeError, type Log } from '../../log.ts';
+import type { CurrentAct } from '../acts/current-act.ts';
+import type { ActivityView } from '../views/viewer.ts';
+import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
+import { challengeActivity } from './challenge.ts';
+import { lessonActivity } from './lesson.ts';
+import { mergeActivity } from './merge.ts';
+import { pollActivity } from './poll.ts';
+
+/** Their events are sent in this order. A slide refers to the question, so it comes after it. */
+const MODULES = [challengeActivity, mergeActivity, pollActivity, lessonActivity] as const;
+
+type ActivityCue = CueOf<ReturnType<(typeof MODULES)[number]>['cues'][number]>;
+
+/** Passes cues and the classroom's events to its activities, which do not know of each other. */
+export class Activities {
+  readonly #all: readonly ClassActivity[];
+  readonly #act: CurrentAct;
+  readonly #log: Log;
+  readonly #cuts = new WeakMap<Cluster, string>();
+
+  constructor(deps: ActivityDeps, log: Log) {
+    this.#all = MODULES.map((create) => create(deps));
+    this.#act = deps.act;
+    this.#log = log;
+  }
+
+  /** A refused cue disturbs no other activity. Throws StoreError, QueueFull and Cancelled. */
+  async run(cue: ActivityCue, ref: string): Promise<RequestResult<object>> {
+    const owner =
+      this.#all.find(({ cues }) => cues.includes(cue.kind)) ?? impossible('a cue has an activity');
+    const result = await owner.run(cue, ref);
+    const claim = owner.claimOf?.(cue) ?? null;
+    if (!result.ok || claim === null) return result;
+    for (const other of this.#all) if (other !== owner) await other.giveWay?.(claim);
+    return result;
+  }
+
+  view(): ActivityView {
+    const views = this.#all.map((activity) => activity.view());
+    return (viewer) => views.flatMap((view) => view(viewer));
+  }
+
+  resume(): void {
+    for (const cluster of this.#act.clusters) this.#cuts.set(cluster, cutsOf(cluster));
+    for (const activity of this.#all) this.#logFailure(activity.resume?.(), 'failed to resume an activity');
+  }
+
+  clusterAdded(cluster: Cluster): void {
+    this.#cuts.set(cluster, cutsOf(cluster));
+    for (const activity of this.#all) activity.clusterAdded?.(cluster);
+  }
+
+  applied(cluster: Cluster, entries: readonly Entry[]): void {
+    for (const activity of this.#all) activity.applied?.(cluster, entries);
+    const cuts = cutsOf(cluster);
+    if (cuts === this.#cuts.get(cluster)) return;
+    this.#cuts.set(cluster, cuts);
+    for (const activity of this.#all)
+      this.#logFailure(
+        activity.partitionChanged?.(cluster),
+        'failed to update an activity after a cut or heal',
+      );
+  }
+
+  tick(cluster: Cluster, now: number): void {
+    for (const activity of this.#all) activity.tick?.(cluster, now);
+  }
+
+  stop(): void {
+    for (const activity of this.#all) activity.stop?.();
+  }
+
+  #logFailure(work: Promise<unknown> | undefined, text: string): void {
+    work?.catch((error: unknown) => this.#log.warn(describeError(error), text));
+  }
+}
+
+/** Identifies the active cuts. A slow or lossy link is not one. */
+function cutsOf({ sequencer }: Cluster): string {
+  return sequencer.simulation.world.faults.flatMap(({ kind, id }) => (kind === 'link' ? [] : id)).join();
+}

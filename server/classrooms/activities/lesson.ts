@@ -1,0 +1,56 @@
+import { activityView } from '../views/activity-view.ts';
+import { once } from '../views/once.ts';
+import { presenterNotes } from '../views/presenter-view.ts';
+import { message, type Message } from '../views/publisher.ts';
+import { slideView } from '../views/slide-view.ts';
+import { decidingMessages, turnMessages } from '../views/turn-view.ts';
+import type { ActivityView, StudentViewer } from '../views/viewer.ts';
+import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
+
+const CUES = ['slide', 'what-if', 'point'] as const;
+type OwnCue = CueOf<(typeof CUES)[number]>;
+
+/** A lesson has an act to itself, so it starts with a clear screen and never gives way: a poll only covers it. */
+export function lessonActivity(deps: ActivityDeps): ClassActivity<OwnCue> {
+  const { lessons, legacyLessons } = deps;
+  return {
+    cues: CUES,
+    run(cue, ref) {
+      if (cue.kind === 'point') return legacyLessons.goToPoint(cue.point);
+      return cue.kind === 'slide' ? lessons.press(cue, ref) : lessons.whatIf(cue);
+    },
+    resume() {
+      lessons.start();
+      return Promise.resolve();
+    },
+    clusterAdded: (cluster) => lessons.driver?.add(cluster),
+    applied: (cluster, entries) => lessons.driver?.applied(cluster, entries),
+    tick: (cluster) => lessons.driver?.tick(cluster),
+    stop: () => lessons.stop(),
+    view: () => lessonView(deps),
+  };
+}
+
+function lessonView({ stored, act, lessons, wallClusters }: ActivityDeps): ActivityView {
+  const { roster, questions } = stored;
+  const driver = act.ended ? null : lessons.driver;
+  const hasPoll = questions.shown?.asked.role === null;
+  const slide = once(
+    () => driver && slideView({ driver, roster, hasPoll, chosen: wallClusters()[0] ?? null }),
+  );
+
+  function studentMessages({ cluster, person, node }: StudentViewer): Message[] {
+    const player = driver?.playerOf(cluster.id) ?? null;
+    const student = player && { person, node, player, clusters: roster.clustersOf(person) };
+    const activity =
+      driver && student && activityView(driver, roster, questions.current.asked, student, hasPoll);
+    return [message('activity', { activity }), ...turnMessages(stored, lessons.driver, cluster, node)];
+  }
+
+  return (viewer) => {
+    if (viewer.role === 'student') return studentMessages(viewer);
+    if (viewer.role === 'screen') return [message('slide', { slide: slide(), notes: null })];
+    const notes = driver === null || slide() === null ? null : presenterNotes(driver, roster);
+    return [...decidingMessages(stored, act.clusters), message('slide', { slide: slide(), notes })];
+  };
+}

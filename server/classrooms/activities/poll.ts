@@ -1,0 +1,46 @@
+import type { ServerPayload } from '../../../shared/wire/events.ts';
+import { message, type Message } from '../views/publisher.ts';
+import { studentQuestion, watcherQuestion } from '../views/question-view.ts';
+import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
+
+const CUES = ['ask', 'again', 'close', 'reveal', 'grade', 'dismiss'] as const;
+type OwnCue = CueOf<(typeof CUES)[number]>;
+const NO_QUESTION = message('question', { question: null });
+
+/** The question on the screens, whether the teacher's, the guide's or a lesson's. */
+export function pollActivity({ stored, act, polls, goals }: ActivityDeps): ClassActivity<OwnCue> {
+  const { questions, roster } = stored;
+  return {
+    cues: CUES,
+    run: (cue, ref) => (cue.kind === 'ask' ? polls.ask(cue.question, ref) : polls[cue.kind]()),
+    claimOf: ({ kind }) => (kind === 'ask' ? 'interrupt' : null),
+    tick: (_cluster, now) => goals.tick(now),
+
+    /** A question whose answers nobody has seen is only closed, because the cluster may still decide it. */
+    async giveWay(claim) {
+      const phase = questions.shown?.asked.is;
+      if (phase === undefined) return;
+      const isFinished = phase === 'revealed' || phase === 'graded';
+      await (isFinished || claim === 'exclusive' ? polls.dismiss() : polls.close());
+    },
+
+    view: () => (viewer) => {
+      const { shown } = questions;
+      if (shown === null) return [NO_QUESTION];
+      // When the class is over, phones list everything that was asked.
+      if (viewer.role === 'student')
+        return [act.ended ? NO_QUESTION : sharedMessage(studentQuestion(shown, viewer.person, roster))];
+      const question = watcherQuestion(shown, roster, act.clusters, viewer.role === 'instructor');
+      return [message('question', { question })];
+    },
+  };
+}
+
+/** Students share question views, so each is serialized once. */
+const sharedMessages = new WeakMap<object, Message>();
+
+function sharedMessage(question: NonNullable<ServerPayload<'question'>['question']>): Message {
+  const known = sharedMessages.get(question) ?? message('question', { question });
+  sharedMessages.set(question, known);
+  return known;
+}

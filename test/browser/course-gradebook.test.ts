@@ -57,6 +57,14 @@ test('a student’s ID takes their mark into the gradebook of a course site', as
     page.getByLabel('Exported gradebook').setInputFiles({ name, mimeType: 'text/csv', buffer });
   await choose('grades.xlsx', Buffer.from('PK\u0003\u0004'));
   await page.getByText('grades.xlsx is not a CSV file').waitFor();
+  await choose('moodle.csv', Buffer.from('First name;ID number;CAP (Real);Lab (Real)\nMaría;12345;-;-\n'));
+  await page.getByLabel('Column to fill').selectOption('CAP (Real)');
+  await page.getByText('The file doesn’t state this column’s maximum.').waitFor();
+  await expect.poll(() => button(page, 'Save the filled file').isDisabled()).toBe(true);
+  await page.getByLabel('Points for 1 question').fill('2,5');
+  await page.getByRole('table', { name: '1 student will get a grade out of 2.5' }).getByText('2.5').waitFor();
+  await page.getByLabel('Column to fill').selectOption('Lab (Real)');
+  await expect.poll(() => button(page, 'Save the filled file').isDisabled()).toBe(true);
   await choose('grades.xls', exported(''));
   await page.getByLabel('Column to fill').selectOption({ index: 1 });
   await page

@@ -72,7 +72,7 @@ but late",-
 Ben,Neil,,,ben@uni.example,«-|2.5»,,-
 Cleo,Park,77,,cleo@uni.example,-,,-
 `,
-  'Moodle in Polish, saved by a spreadsheet': `sep=;
+  'a spreadsheet in Polish': `sep=;
 Oceny, semestr zimowy
 
 Imie;Nazwisko;Numer albumu;Kontakt;CAP;Razem

@@ -3,12 +3,14 @@
   import { parseDecimal } from '../../../text/decimal.ts';
   import Button from '../../../ui/Button.svelte';
   import { saveBlob } from '../../../ui/download.ts';
-  import type { CourseGradebook, GradeColumn } from './course-gradebook.ts';
+  import type { CourseGradebook } from './course-gradebook.ts';
   import { countedQuestions, filledFile, planFill, type FillOptions, type FillPlan } from './fill.ts';
+  import type { GradeColumn } from './sites/layout.ts';
   import StudentList from './StudentList.svelte';
+  import { isBlank } from './table.ts';
   import { fillWords as t } from './words.ts';
 
-  /** Chooses the column and the points, previews who is matched, and saves the file. */
+  /** Chooses the column and the points, previews each student's grade, and saves the file. */
   type Props = { readonly course: CourseGradebook; readonly marks: Gradebook; readonly fileName: string };
   let { course, marks, fileName }: Props = $props();
 
@@ -22,8 +24,9 @@
 
   const lessons = $derived(new Set(marks.questions.flatMap((question) => question.lesson ?? [])));
   const questions = $derived(countedQuestions(marks, lesson).length);
-  const maximumText = $derived(typedMaximum ?? String(column?.maximum ?? questions));
+  const maximumText = $derived(typedMaximum ?? String(column?.maximum ?? ''));
   const maximum = $derived(parseDecimal(maximumText) ?? 0);
+  const isInvalid = $derived(maximum <= 0 && typedMaximum !== null);
   const plan = $derived(
     column === null || maximum <= 0
       ? null
@@ -46,6 +49,7 @@
 </script>
 
 {#if course.hasRoundedIds}<p role="alert">{t.roundedIds}</p>{/if}
+{#if course.advice !== undefined}<p>{fileName} {course.advice}.</p>{/if}
 <div class="fields">
   <label>
     {t.column}
@@ -74,12 +78,19 @@
     {t.maximum(questions)}
     <input
       inputmode="decimal"
-      aria-invalid={maximum <= 0}
+      disabled={column === null}
+      aria-invalid={isInvalid}
       bind:value={() => maximumText, (text: string) => (typedMaximum = text)}
     />
   </label>
 </div>
-{#if maximum <= 0}<p role="alert">{t.badMaximum}</p>{/if}
+{#if isInvalid}
+  <p role="alert">{t.badMaximum}</p>
+{:else if column?.maximum === null}
+  <p role="status">{t.unknownMaximum}</p>
+{:else if column !== null && column.maximum !== maximum}
+  <p role="status">{t.otherMaximum(column.maximum)}</p>
+{/if}
 {#if plan !== null}
   <div>
     {#if matchesNames || plan.onlyInClass.length > 0}
@@ -91,11 +102,12 @@
   </div>
   <div>
     <StudentList
-      title={t.filled(plan.filled.length)}
+      open
+      title={t.filled(plan.filled.length, maximum)}
       rows={plan.filled.map(({ student, names, points, existing }) => [
         student.name || student.ids.join(', '),
         t.joinedAs(names),
-        existing.replace('-', '') === '' ? points : t.replacing(points, existing),
+        isBlank(existing) ? points : t.replacing(points, existing),
       ])}
     />
     <StudentList
@@ -103,7 +115,7 @@
       rows={plan.kept.map(({ student, names, existing }) => [
         student.name || student.ids.join(', '),
         t.joinedAs(names),
-        existing,
+        student.isLocked ? t.locked : existing,
       ])}
     />
     <StudentList
@@ -148,9 +160,12 @@
     padding-block: var(--space-1);
     font-size: var(--text-s);
   }
+  p {
+    font-size: var(--text-s);
+    overflow-wrap: anywhere;
+  }
   [role='alert'] {
     color: var(--fail);
-    font-size: var(--text-s);
     font-weight: 600;
   }
   .save {

@@ -11,15 +11,18 @@
 {#if rows.length > 0}
   <details {open}>
     <summary>{title}</summary>
-    <table aria-label={title}>
-      <tbody>
-        {#each rows as cells, row (row)}
-          <tr>
-            {#each cells as text, column (column)}<td><bdi>{text}</bdi></td>{/each}
-          </tr>
-        {/each}
-      </tbody>
-    </table>
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex (a keyboard must be able to scroll it) -->
+    <div tabindex="0">
+      <table aria-label={title}>
+        <tbody>
+          {#each rows as cells, row (row)}
+            <tr>
+              {#each cells as text, column (column)}<td><bdi>{text}</bdi></td>{/each}
+            </tr>
+          {/each}
+        </tbody>
+      </table>
+    </div>
   </details>
 {/if}
 
@@ -27,6 +30,10 @@
   summary {
     padding-block: var(--space-1);
     font-weight: 650;
+  }
+  div {
+    max-height: 11rem;
+    overflow-y: auto;
   }
   table {
     width: 100%;

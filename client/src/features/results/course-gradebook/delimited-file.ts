@@ -18,7 +18,9 @@ export type CellChange = { readonly row: Row; readonly column: number; readonly 
 
 type Encoding = 'utf-8' | 'windows-1252' | 'utf-16le' | 'utf-16be';
 
-const DELIMITERS = ['\t', ';', ','];
+/** These also occur unquoted in times and titles. */
+const RARE_DELIMITERS = [':', '|'];
+const DELIMITERS = ['\t', ';', ',', ...RARE_DELIMITERS];
 const QUOTED = /^"[^"]*(?:""[^"]*)*"$/;
 /** Byte order marks as they appear in `raw`, and Excel's line that names the delimiter. */
 const PREAMBLE = /^(?:\uFEFF|\xEF\xBB\xBF)*(?:"?sep=.[^\r\n]*)?/i;
@@ -33,10 +35,13 @@ export function readDelimitedFile(bytes: Uint8Array): DelimitedFile {
     throw new FileTextError('is not a CSV file: export the gradebook as CSV or plain text');
   const [best] = DELIMITERS.map((delimiter) => {
     const rows = splitRows(raw, delimiter);
-    return { delimiter, rows, fit: tableFit(rows) };
+    const isPlausible = !RARE_DELIMITERS.includes(delimiter) || hasHeader(rows);
+    return { delimiter, rows, fit: isPlausible ? tableFit(rows) : 0 };
   }).sort((a, b) => b.fit - a.fit);
   if (best === undefined || best.fit === 0)
-    throw new FileTextError('has no columns: choose the CSV file that your course site exported');
+    throw new FileTextError(
+      'has no columns separated by commas, semicolons, colons or tabs: choose the CSV file that your course site exported',
+    );
   const unclosed = best.rows.flat().find(isUnclosed);
   if (unclosed !== undefined) {
     const line = raw.slice(0, unclosed.start).split(/\r\n?|\n/).length;
@@ -124,6 +129,13 @@ function tableFit(rows: readonly Row[]): number {
   const byWidth = new Map<number, number>();
   for (const { length } of rows) byWidth.set(length, (byWidth.get(length) ?? 0) + length - 1);
   return Math.max(0, ...byWidth.values());
+}
+
+/** Whether several rows are wide, and the first of them has titles, not the pieces of a time. */
+function hasHeader(rows: readonly Row[]): boolean {
+  const width = rows.reduce((most, { length }) => Math.max(most, length), 0);
+  const [header = [], ...body] = rows.filter(({ length }) => length > Math.max(2, width / 2));
+  return body.length > 0 && header.every(({ text }) => !/^\d\d(?:$|[,;\t"])/.test(text));
 }
 
 /** A quote that is never closed takes in the lines below, up to the next quote or the end of the file. */

@@ -1,7 +1,8 @@
 import type { Gradebook } from '../../../../../shared/wire/gradebook.ts';
-import { textAt, type CourseGradebook, type CourseStudent } from './course-gradebook.ts';
+import type { CourseGradebook, CourseStudent } from './course-gradebook.ts';
 import { writeCells } from './delimited-file.ts';
 import { CourseIndex, isOnePerson } from './match.ts';
+import { isBlank, textAt } from './table.ts';
 
 type ClassStudent = Gradebook['students'][number];
 
@@ -40,8 +41,6 @@ export type FillPlan = {
   readonly onlyInFile: readonly CourseStudent[];
 };
 
-/** Moodle writes a dash for no grade. */
-const NO_GRADE = /^-?$/;
 /** Canvas's marks for a student who is excused, or who was not given the assignment. */
 const EXEMPT = /^(?:EX|N\/A)$/i;
 
@@ -79,7 +78,8 @@ export function planFill(course: CourseGradebook, marks: Gradebook, options: Fil
       continue;
     }
     const existing = textAt(student.row, options.column);
-    const isWritable = NO_GRADE.test(existing) || (options.replacesGrades && !EXEMPT.test(existing));
+    const isWritable =
+      !student.isLocked && (isBlank(existing) || (options.replacesGrades && !EXEMPT.test(existing)));
     const names = joined.map(({ name }) => name);
     (isWritable ? filled : kept).push({ student, names, points: pointsOf(joined), existing });
   }

@@ -19,11 +19,15 @@ export const fillWords = {
   maximum: (questions: number): string =>
     `Points for ${counted(questions, { one: 'question', other: 'questions' })}`,
   badMaximum: 'Enter a number above 0, such as 10 or 2.5.',
+  unknownMaximum:
+    'The file doesn’t state this column’s maximum. Enter the points that it has in your course site.',
+  otherMaximum: (stated: number): string => `In the file, this column is out of ${stated}.`,
+  locked: 'locked',
   matchesNames: 'Match by name if a student’s ID is missing or not found',
   replacesGrades: 'Replace grades that are already in this column',
   roundedIds:
     'A spreadsheet has rounded some IDs in this file, such as 1.23457E+11. Export the gradebook again and choose it without opening it.',
-  filled: (count: number): string => `${students(count)} will get a grade`,
+  filled: (count: number, maximum: number): string => `${students(count)} will get a grade out of ${maximum}`,
   kept: (count: number): string => `${students(count)} will keep their existing entry`,
   onlyInClass: (count: number): string => `In the class, but not matched: ${students(count)}`,
   onlyInFile: (count: number): string => `In the file, but not matched: ${students(count)}`,

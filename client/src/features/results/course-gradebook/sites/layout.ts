@@ -1,0 +1,29 @@
+import type { Row } from '../delimited-file.ts';
+import type { Column } from '../table.ts';
+
+/** A column that takes points. `maximum`: null unless the file states it. */
+export type GradeColumn = { readonly index: number; readonly title: string; readonly maximum: number | null };
+
+/** What the columns of one course site's export mean. */
+export type Layout = {
+  /** Every column about grades, totals and feedback included. None of them identifies a student. */
+  readonly results: readonly Column[];
+  readonly grades: readonly GradeColumn[];
+  /** Set if some grade items do not take points: what is wrong and what to do, to follow the file's name. */
+  readonly advice?: string | undefined;
+  /** Set if the site's import needs this mark, whichever one the file uses. */
+  readonly decimalMark?: '.';
+  /** A row that holds each column's maximum instead of a student. */
+  readonly pointsRow?: Row;
+  /** Whether the site would ignore a new grade in this row. */
+  readonly isLocked?: (row: Row) => boolean;
+};
+
+export function gradeColumn({ index, title }: Column, maximum: number | null): GradeColumn {
+  return { index, title, maximum };
+}
+
+/** Moodle and Blackboard name a column's display type in the teacher's language. */
+export const PERCENTAGE =
+  /^%$|p[eo]u?r[cs]ent|pro[czs]ent|процент|відсот|százalék|yüzde|ποσοστ|phần trăm|パーセン|百分|백분율|مئوية/i;
+export const LETTER = /^(?:lett?er|lett?r|lletra|litera|buchstabe|noten|bokstav|betű|harf|букв|文字|字母)/i;

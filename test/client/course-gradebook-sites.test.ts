@@ -1,0 +1,178 @@
+import { expect, test } from 'vitest';
+import { readCourseGradebook } from '../../client/src/features/results/course-gradebook/course-gradebook.ts';
+import { filledFile, planFill } from '../../client/src/features/results/course-gradebook/fill.ts';
+
+/** Ada has three of four right. Where the file states no maximum, the teacher enters 10. */
+function fill(bytes: Buffer, studentId = '700101') {
+  const course = readCourseGradebook(bytes, [studentId]);
+  const [{ index, maximum }] = course.columns;
+  const marks = [true, true, true, false].map((final) => ({ first: null, final }));
+  const questions = marks.map((_, i) => ({ number: i + 1, lesson: null, text: '?' }));
+  const plan = planFill(
+    course,
+    { questions, students: [{ name: 'Ada', studentId, marks }] },
+    {
+      column: index,
+      lesson: null,
+      counts: 'right',
+      maximum: maximum ?? 10,
+      matchesNames: false,
+      replacesGrades: true,
+    },
+  );
+  return { course, plan, bytes: Buffer.from(filledFile(course, plan, index)) };
+}
+
+const MOODLE = `"First name","Last name","ID number","Email address","CAP class (Real)","Course total (Real)","Last downloaded from this course"
+Ada,Example,700101,ada@uni.example,«-|7.5»,56.50,1793610000`;
+const WORKSHEET =
+  'Identifier,Full name,ID number,Email address,Status,Grade,Maximum Grade,Grade can be changed,Last modified (grade),Feedback comments';
+
+/** Modelled on exports. Each has one column to offer, with this maximum; `«before|after»` is Ada's cell in it. */
+const EXPORTS: [name: string, maximum: number | null, template: string][] = [
+  [
+    'Blackboard in Spanish',
+    10,
+    `"Apellidos","Nombre","Nombre de usuario","ID de estudiante","Último acceso","Disponibilidad","Total [Puntos totales: hasta 30 Puntuación] |1","Clase CAP [Puntos totales: 10 Puntuación] |510001"
+"Ejemplo","Ada","ada","700101","2026-11-02 09:00:00","Sí","","«|7.5»"`,
+  ],
+  [
+    'Blackboard in French, with decimal commas only in its total',
+    2.4,
+    `Nom\tCode\tDernier accès\tTotal [Total des pts\u00A0: jusqu'à 30 Note] |1\tCAP [v2: 3] [Total des pts\u00A0: 2,4 Note] |2
+Ada\t700101\t02.11.26\t12,50\t«|1,8»`,
+  ],
+  ['Blackboard in Chinese', 20, '姓,学号,可用性,CAP [总分：20 分数] |2\nAda,700101,是,«|15»'],
+  [
+    'Blackboard with feedback columns',
+    1000,
+    'Username,"CAP [Total Pts: 1,000 Score] |2",Grading Notes,Notes Format\n700101,«|750»,,',
+  ],
+  [
+    'Blackboard with an ambiguous maximum',
+    null,
+    'Benutzername,CAP [Gesamtpunkte: 10.000 Ergebnis] |2\n700101,«|7.5»',
+  ],
+  [
+    'Blackboard with other displays',
+    100,
+    `Username,A [Total Pts: 10 Percentage] |1,B [Total Pts: 10 Letter] |2,C [Total Pts: 0 Text] |3,CAP [Total Pts: 100 Percentage] |4
+700101,,,,«|75»`,
+  ],
+  ['Moodle with an item named like a personal detail', null, MOODLE.replace('CAP class', 'Availability')],
+  ['Moodle with colons', null, MOODLE.replaceAll(',', ':')],
+  ['Moodle with semicolons', null, MOODLE.replaceAll(',', ';')],
+  ['Moodle with semicolons and no numbers', null, MOODLE.replaceAll(',', ';').replace('56.50', '-')],
+  ['Moodle with an item that sounds like a total', null, MOODLE.replace('CAP class', 'Total order')],
+  [
+    'Moodle in German, saved by a spreadsheet',
+    null,
+    `Vorname;ID-Nummer;Abteilung;CAP (Prozent);CAP (Punkte);CAP (Noten);CAP (Feedback);Kurs gesamt (Punkte);Zuletzt aus diesem Kurs geladen
+Ada;700101;;-;«-|7.5»;-;;56,5;1,79E+09`,
+  ],
+  [
+    'Moodle in Spanish',
+    null,
+    'Nombre;Apellido(s);Número de ID;Institución;Tarea:CAP (Real);Total del curso (Real)\nAda;Ejemplo;700101;;«-|7.5»;-',
+  ],
+  [
+    'Moodle in a language without known words',
+    null,
+    `Jina;Namba;Idara;CAP (Asilimia);CAP (Halisi);Ilipakuliwa
+Ada;700101;;-;«-|7.5»;1793610000
+Ben;700102;;50 %;5;1793610000`,
+  ],
+  [
+    'a Moodle worksheet',
+    20,
+    `${WORKSHEET}\nParticipant 9001,Ada Example,700101,ada@uni.example,No submission,«|15»,20.00,Yes,-,`,
+  ],
+  [
+    'a Moodle worksheet in German',
+    10,
+    `ID,Vollständiger Name,Matrikelnummer,Status,Bewertung,Bestwertung,Bewertung kann geändert werden,Feedback als Kommentar
+Teilnehmer/in9001,Ada,700101,Keine Abgabe,«|7.5»,"10,00",Ja,`,
+  ],
+  [
+    'a Moodle worksheet in Polish',
+    20,
+    `Identyfikator,Imię i nazwisko,Numer,Status,Ocena,Maksymalna ocena,Ocena może być zmieniona,Ostatnia modyfikacja (ocena),Komentarz
+Uczestnik 9001,Ada,700101,Brak,«|15»,"20,00",Tak,-,`,
+  ],
+  [
+    'Brightspace with every kind of value',
+    20,
+    `OrgDefinedId,Lab section,CAP Weighted Grade <Numeric MaxPoints:20 Weight:5>,CAP Points Grade <Numeric MaxPoints:20 Weight:5 Category:Labs CategoryWeight:10>,CAP Scheme Symbol,Note Text Grade <Text>,Sum Points Grade <Calculated>,Labs Subtotal Numerator,End-of-Line Indicator
+#700101,,,«|15»,,,,,#`,
+  ],
+  [
+    'Brightspace in French',
+    20,
+    `Code,CAP Note pondérée <Numérique Points max.:20>,CAP Note en points <Numérique Points max.:20>,CAP Symbole du barème,Fin de ligne
+#700101,,«|15»,,#`,
+  ],
+  [
+    'Canvas in Spanish',
+    10,
+    `Estudiante;ID;SIS User ID;Sección;Notas;CAP (12);Puntaje actual
+    Puntos posibles;;;;;10,00;(solo lectura)
+Ejemplo, Ada;501;700101;A;;«|7,5»;`,
+  ],
+  [
+    'Canvas with an assignment without points',
+    null,
+    'Student,ID,CAP (12)\nPoints Possible,,0.00\nAda,700101,«|7.5»',
+  ],
+  [
+    'a spreadsheet with more colons than commas',
+    null,
+    `ID,Seen,CAP\n700101,09:00:00-10:00:00,«|7.5»${'\n7,09:00:00-10:00:00,'.repeat(5)}`,
+  ],
+  ['a spreadsheet with vertical bars', null, 'Student name|ID|Degree|CAP|Total\nAda|700101|BSc|«|7.5»|'],
+];
+
+const before = (template: string): string => template.replace(/«(.*?)\|(.*?)»/, '$1');
+const after = (template: string): string => template.replace(/«(.*?)\|(.*?)»/, '$2');
+
+test.each(EXPORTS)('%s offers one column, whose maximum is %s', (_, maximum, template) => {
+  for (const encoding of ['utf8', 'utf16le'] as const) {
+    const { course, bytes } = fill(Buffer.from(`\uFEFF${before(template)}`, encoding));
+    expect(course.columns.map((column) => column.maximum)).toEqual([maximum]);
+    expect(bytes.toString(encoding)).toBe(`\uFEFF${after(template)}`);
+  }
+});
+
+test('a username is found under a title in an unknown language and encoding', () => {
+  const template =
+    '\xC8\xEC\xFF,\xCB\xEE\xE3\xE8\xED,CAP [\xC1\xE0\xEB\xEB\xFB: 20] |2\n\xC0\xE4\xE0,ada,«|15»';
+  expect(fill(Buffer.from(before(template), 'latin1'), 'Ada').bytes.toString('latin1')).toBe(after(template));
+});
+
+test('a grade that Moodle has locked is not reported as filled', () => {
+  const { plan } = fill(Buffer.from(`${WORKSHEET}\nParticipant 1,Ada,700101,,Graded,,20.00,No,-,`));
+  expect([plan.filled.length, plan.kept.length]).toEqual([0, 1]);
+});
+
+test.each([
+  [
+    'OrgDefinedId,CAP class Scheme Symbol,Lab 1 Scheme Symbol,End-of-Line Indicator\n#7,,80 %,#',
+    '“Points grade”',
+  ],
+  [
+    'Username,CAP Weighted Grade <Numeric MaxPoints:10 Weight:5>,End-of-Line Indicator\n#7,,#',
+    '“Points grade”',
+  ],
+  ['Username,Calculated Final Grade Scheme Symbol,End-of-Line Indicator\n#7,,#', 'add an item'],
+  [before(MOODLE).replaceAll('Real', 'Percentage'), '“Real”'],
+  [before(MOODLE).replaceAll('Real', 'Letter'), '“Real”'],
+  ['Prénom,Adresse de courriel,Département,CAP (Pourcentage)\nAda,ada@uni.example,,-', '“Real”'],
+  ['ID number,Course total (Real)\n7,-', 'add an item'],
+  [
+    `${WORKSHEET.replace('Maximum Grade', 'Scale')}\nParticipant 1,Ada,7,,,,"Fail\nPass",Yes,-,`,
+    'on a scale',
+  ],
+  ['Username,CAP [Total Pts: 10 Percentage] |2\nada,', 'set it to Score'],
+  ['Student ID CAP\nAda 7', 'separated by commas'],
+])('%j is refused with the advice: %s', (text, advice) => {
+  expect(() => readCourseGradebook(Buffer.from(text), [])).toThrow(advice);
+});

@@ -1,10 +1,17 @@
 import type { Plot } from '../../../shared/challenges/class/round.ts';
+import {
+  foregroundOf,
+  pollOf,
+  type ActivityViews,
+  type Foreground,
+} from '../../../shared/teaching/foreground.ts';
 import type { PresenterNotes, Slide } from '../../../shared/teaching/slide.ts';
 import type { ActClusterSummary } from '../../../shared/wire/classroom.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { Connection } from '../net/connection.ts';
 import type { QuestionView } from '../text/questions.ts';
 import type { MergeView } from '../../../shared/wire/merge.ts';
+import type { LiveCluster } from './live-cluster.svelte.ts';
 
 /** The server that owns the class, and the previous owner if it changed while this page was open. */
 type Owner = { readonly name: string; readonly killable: boolean; readonly before: string | null };
@@ -44,6 +51,25 @@ export class ClassroomState {
     const chosen = clusters.filter(({ id }) => wall.includes(id));
     return chosen.length > 0 ? chosen : clusters;
   });
+
+  /** A question of the teacher's own. The lesson's questions follow its slides instead. */
+  readonly poll: QuestionView | null = $derived(pollOf(this.question, this.slide));
+
+  protected get activities(): ActivityViews {
+    const { question, slide, merge, challengePlot, summary } = this;
+    return {
+      question,
+      lesson: summary?.ended === true ? null : slide,
+      merge,
+      hasChallenge: challengePlot !== null,
+    };
+  }
+
+  /** What the class sees on the wall, or on a console that stands in for it. */
+  wallForeground({ pastView, situation }: LiveCluster): Foreground {
+    const isPartitioned = (situation?.sides.length ?? 1) > 1;
+    return foregroundOf(this.activities, { role: 'screen', isLookingBack: pastView !== null, isPartitioned });
+  }
 
   /** Subscribes to the connection's classroom events. Returns a function that unsubscribes. */
   listen(connection: Pick<Connection, 'on'>): () => void {

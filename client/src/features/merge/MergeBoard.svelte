@@ -1,17 +1,20 @@
 <script lang="ts">
+  import type { MergeView } from '../../../../shared/wire/merge.ts';
   import { valuesText } from '../../../../shared/describe/values.ts';
   import { shorten } from '../../../../shared/scene/values.ts';
   import Fitted from '../slides/Fitted.svelte';
   import Frame from '../slides/Frame.svelte';
   import Headline from '../slides/Headline.svelte';
   import type { JoinDetails } from '../slides/join-details.ts';
-  import type { BoardView } from './covering-merge.ts';
   import MergeTally from './MergeTally.svelte';
   import { mergeWords as words } from './words.ts';
   import { namedColour } from '../../diagrams/stage/parts/value-colours.ts';
 
   /** A merge on the wall: the class's proposals, or what the system has discarded without asking. */
-  const { merge, join }: { readonly merge: BoardView; readonly join: JoinDetails } = $props();
+  const {
+    merge,
+    join,
+  }: { readonly merge: Exclude<MergeView, { phase: 'written' }>; readonly join: JoinDetails } = $props();
 
   const LOSSES_MAX = 3;
 </script>

@@ -28,7 +28,7 @@
     readonly code: string;
     readonly joinUrl: string;
     readonly isNewAddress?: boolean;
-    /** The class's current question. It covers the slide while `slide.hasPoll`. */
+    /** A poll to show in the slide's place. */
     readonly poll?: QuestionView | null;
   };
   const { slide, code, joinUrl, isNewAddress = false, poll = null }: Props = $props();
@@ -46,7 +46,7 @@
   const showing = $derived([lesson.id, slide.index, slide.repeats].join());
 </script>
 
-{#if slide.hasPoll && poll !== null}
+{#if poll !== null}
   <PollView {poll} title={lesson.title} {join} />
 {:else if content.kind === 'lobby'}
   <JoinPanel title={lesson.title} {join} students={content.students} />

@@ -10,7 +10,7 @@
   import CardButton from './lesson/CardButton.svelte';
   import type { OwnNodeView } from './own-node-view.ts';
   import OwnPicture from './picture/OwnPicture.svelte';
-  import QuestionCard from './question/QuestionCard.svelte';
+  import FreePlayQuestion from './question/FreePlayQuestion.svelte';
   import type { StudentState } from './student-state.svelte.ts';
 
   /** Everything that this node knows and, in free play, the form that sends it requests. */
@@ -31,9 +31,7 @@
 
 <main>
   <div class="now">
-    {#if voting.question !== null && !isInLesson}
-      <div class="card"><QuestionCard question={voting.question} {voting} /></div>
-    {/if}
+    {#if !isInLesson}<FreePlayQuestion {student} />{/if}
     <Notices
       {seat}
       {nodeView}

@@ -25,15 +25,12 @@
   /** A seated student's page: the lesson's current step or free play, with the node's internals one tap away. */
   let { student }: { readonly student: StudentState } = $props();
 
-  const { seat, voting, lesson } = $derived(student);
+  const { seat, voting, lesson, foreground } = $derived(student);
   /** A moment of the past, where the instructor has everybody look at one. */
   const moment = $derived(student.pastView.shown);
   const nodeView = $derived(moment?.nodeView ?? seat.nodeView);
-  const focus = $derived(student.ended ? null : focusOf(lesson.activity, voting.question));
-  /** A moment of the past is shown on the node's own screen, unless a question is open. */
-  const hasLessonScreen = $derived(
-    lesson.activity !== null && focus !== null && (moment === null || voting.openQuestion !== null),
-  );
+  const focus = $derived(student.ended ? null : focusOf(lesson.activity, voting.question, foreground));
+  const hasLessonScreen = $derived(lesson.activity !== null && foreground !== 'cluster');
   const isByHand = $derived(student.turns.turn !== null && !student.ended);
   /** A decision, or the list of one's moves, takes the page's place. */
   let isCovered = $state(false);
@@ -57,7 +54,7 @@
     });
   });
 
-  const mergeNumber = $derived(student.merging.open?.number);
+  const mergeNumber = $derived(foreground === 'merge' ? student.merging.open?.number : undefined);
   $effect(() => {
     if (mergeNumber === undefined) return;
     untrack(() => {

@@ -1,4 +1,5 @@
 import type { OwnResult } from '../../../../shared/challenges/class/round.ts';
+import { foregroundOf, type Foreground } from '../../../../shared/teaching/foreground.ts';
 import { WIRE_VERSION } from '../../../../shared/wire/event.ts';
 import { STUDENT_EVENTS } from '../../../../shared/wire/student.ts';
 import { openConnection, type RequestResult, type Connection } from '../../net/connection.ts';
@@ -110,6 +111,19 @@ export class StudentState {
     if (this.seat.summary?.ended === true) return true;
     if (status.kind === 'refused') return status.reason === 'ended' && !status.closed?.obstacle;
     return status.kind === 'gone' && status.reason === 'ended';
+  }
+
+  get foreground(): Foreground {
+    if (this.ended) return 'cluster';
+    return foregroundOf(
+      {
+        question: this.voting.question,
+        lesson: this.lesson.activity,
+        merge: this.merging.open && { phase: 'open' },
+        hasChallenge: this.challenge !== null,
+      },
+      { role: 'student', isLookingBack: this.pastView.shown !== null },
+    );
   }
 
   /** The student's group. A lesson's script also has groups that exist only for grading: those with more than a letter. */

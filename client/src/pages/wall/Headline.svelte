@@ -13,8 +13,9 @@
   };
   let { availability, over, pause = null }: Props = $props();
 
-  /** Longer ones are set smaller, so that they stay in one line. */
+  /** Characters that fit in one line, in the largest type and in the next. Longer headlines may take two. */
   const LONG = 40;
+  const TWO_LINES = 56;
   const length = $derived((availability?.parts ?? []).reduce((sum, { text }) => sum + text.length + 1, 0));
 </script>
 
@@ -31,7 +32,7 @@
     </div>
   {:else if availability !== null}
     <div>
-      <h1 class={{ long: length > LONG }}>
+      <h1 class={{ long: length > LONG, longer: length > TWO_LINES }}>
         {#each availability.parts as { text, tone }, index (index)}<span class={tone}><Live {text} /></span>
         {/each}
       </h1>
@@ -53,9 +54,10 @@
     display: flex;
     align-items: center;
     gap: 2vh;
-    height: 13.4vh;
-    padding: 0 2.4vh;
-    overflow: hidden;
+    /* Room for three lines, so that the picture rarely moves when the text changes. */
+    min-height: 16.4vh;
+    padding: 0.3vh 2.4vh;
+    overflow-wrap: anywhere;
     border-bottom: 0.9vh solid var(--tone);
     background: var(--surface);
   }
@@ -104,13 +106,15 @@
     font-weight: 850;
     letter-spacing: -0.015em;
     line-height: 1.1;
-    white-space: nowrap;
   }
   .long {
     font-size: min(5vh, 2.8vw);
   }
-  h1 > span:not(:first-child) {
-    margin-left: 0.35em;
+  .longer {
+    font-size: min(4.2vh, 2.4vw);
+  }
+  h1 > span:not(:last-child) {
+    margin-right: 0.35em;
   }
   h1 > span {
     color: var(--tone);
@@ -122,15 +126,14 @@
     gap: 3vh;
   }
   .over h1 {
+    flex: none;
+    max-width: 70%;
     font-size: 7.6vh;
   }
   p {
-    overflow: hidden;
     font-size: var(--wall-text);
     font-weight: 550;
-    line-height: 1.3;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    line-height: 1.15;
   }
   b {
     margin-right: 0.4em;

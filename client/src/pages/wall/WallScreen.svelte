@@ -30,7 +30,6 @@
   import { Wall as WallState } from './wall-state.svelte.ts';
   import Wall from './Wall.svelte';
   import WallClicker from './WallClicker.svelte';
-  import { coveringMerge } from '../../features/merge/covering-merge.ts';
   import MergeBoard from '../../features/merge/MergeBoard.svelte';
   import { mergeWords } from '../../features/merge/words.ts';
 
@@ -98,12 +97,9 @@
   });
   /** A question in free play. In a lesson the slide shows it. */
   const asked = $derived(slide === null ? (wall?.classroom.question ?? null) : null);
-  /** While the run decides it, or the teacher looks back, everybody looks at the cluster. */
-  const question = $derived(asked?.is === 'closed' || live?.pastView ? null : asked);
   /** A goal is read while the class tries: it stays in sight of the picture. */
   const goal = $derived(asked?.is === 'closed' && asked.kind === 'goal' ? asked.text : null);
   const merge = $derived(wall?.classroom.merge ?? null);
-  const board = $derived(live === null ? null : coveringMerge(merge, live));
   /** A merge that has ended the conflict takes the headline. Any other result goes below the picture. */
   const merged = $derived.by(() => {
     if (merge?.phase !== 'written' || merge.writes > 1 || merge.confirmed === 0) return null;
@@ -163,12 +159,12 @@
     {:catch}
       <LoadFailed />
     {/await}
-  {:else if wall?.view === 'slide' && slide?.whatIf !== undefined}
+  {:else if wall?.view === 'what-if' && slide?.whatIf !== undefined}
     <main>
       <h1 class="unseen">{slide.lesson.title}</h1>
       <WhatIfSlide live={wall.live} steps={slide.whatIf} title={slide.lesson.title} {join} />
     </main>
-  {:else if wall?.view === 'slide' && slide !== null}
+  {:else if (wall?.view === 'slide' || wall?.view === 'poll') && slide !== null}
     <!-- The storyboard script waits for these attributes. -->
     <main data-slide={slide.index} data-playing={'isPlaying' in slide.content && slide.content.isPlaying}>
       <h1 class="unseen">{slide.lesson.title}</h1>
@@ -177,7 +173,7 @@
         code={shown}
         joinUrl={url}
         isNewAddress={newAddress.isNew}
-        poll={wall.classroom.question}
+        poll={wall.view === 'poll' ? wall.classroom.poll : null}
       />
     </main>
   {:else if wall !== null && live !== null && live.simulation !== null}
@@ -187,20 +183,20 @@
       <Ending acts={wall.results} ending={classroom.ending} {origin} />
     {:else if view === 'act' && summary !== null}
       <NextAct clusters={summary.clusters} />
-    {:else if question !== null}
+    {:else if view === 'poll' && asked !== null}
       <main>
         <h1 class="unseen">{words.title(shown)}</h1>
-        <PollView poll={question} {join} />
+        <PollView poll={asked} {join} />
       </main>
     {:else if view === 'join'}
       <main>
         <h1 class="unseen">{words.title(shown)}</h1>
         <JoinCard {join} {joined} names={live.names} />
       </main>
-    {:else if board !== null}
+    {:else if view === 'merge' && merge !== null && merge.phase !== 'written'}
       <main>
         <h1 class="unseen">{words.title(shown)}</h1>
-        <MergeBoard merge={board} {join} />
+        <MergeBoard {merge} {join} />
       </main>
     {:else if view === 'many'}
       <Clusters
@@ -324,10 +320,12 @@
     font-weight: 700;
     text-align: center;
   }
-  /* Over the picture's own line of reasons: a row of its own would move every node. */
+  /* Over the footer's free corner: a row of its own would move every node. */
   .one > .strip {
     position: absolute;
-    inset: 8.6vh 0 auto;
+    grid-area: 1 / 1 / 2 / 2;
+    inset: auto 0 0 auto;
+    max-width: 50%;
     min-height: 4.8vh;
     padding-block: 0;
   }

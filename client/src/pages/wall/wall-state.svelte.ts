@@ -1,5 +1,6 @@
 import { untrack } from 'svelte';
 import { locationOf } from '../../../../shared/classroom/recording-id.ts';
+import type { Foreground } from '../../../../shared/teaching/foreground.ts';
 import type { ActResult } from '../../../../shared/wire/act-result.ts';
 import type { ServerPayload } from '../../../../shared/wire/events.ts';
 import { ClassroomState } from '../../live/classroom.svelte.ts';
@@ -15,8 +16,9 @@ const CURSOR_MS = 3000;
 /** How long the wall has nothing but the name of the system that is played from now on. */
 const ACT_MS = 4000;
 
-/** What the wall shows: a lesson's slide, how to join, the next act, one cluster, two side by side, many small ones, or how it all went. */
-type View = 'challenge' | 'slide' | 'join' | 'act' | 'one' | 'two' | 'many' | 'results';
+/** What the wall shows: an activity, how to join, the next act, one, two or many clusters, or the final results. */
+type View =
+  Exclude<Foreground, 'lesson' | 'cluster'> | 'slide' | 'join' | 'act' | 'one' | 'two' | 'many' | 'results';
 
 /** The wall: a watched classroom, and what its keys and the mouse do. */
 export class Wall {
@@ -51,17 +53,21 @@ export class Wall {
   readonly view: View = $derived.by(() => {
     const { summary, onWall, slide } = this.classroom;
     if (this.results !== null && !this.#turned && this.live.pastView === null) return 'results';
-    if (this.classroom.challengePlot !== null) return this.#turned ? 'join' : 'challenge';
+    const foreground = this.classroom.wallForeground(this.live);
+    if (foreground === 'challenge') return this.#turned ? 'join' : 'challenge';
     if (slide !== null && summary?.ended !== true) {
       if (this.#turned && !isSolo) return 'join';
-      // A moment of the past that the teacher shows needs the whole cluster.
-      return this.live.pastView === null ? 'slide' : 'one';
+      if (foreground === 'cluster') return 'one';
+      return foreground === 'lesson' ? 'slide' : foreground;
     }
     // The picture of the act before stays until the first one of the next has come: nobody may take it for that.
     const shown = this.live.simulation?.header.id;
     if (this.#isActStarting || (shown !== undefined && isEarlier(shown, summary?.clusters[0]?.id)))
       return 'act';
+    // A poll has its own join code, and can be asked in the lobby.
+    if (foreground === 'poll') return 'poll';
     if (summary?.ended !== true && this.#hasStarted === this.#turned && !isSolo) return 'join';
+    if (foreground !== 'cluster' && foreground !== 'lesson') return foreground;
     if (this.#large !== null && this.#first.shows === this.#large) return 'one';
     return onWall.length > 2 ? 'many' : onWall.length === 2 ? 'two' : 'one';
   });

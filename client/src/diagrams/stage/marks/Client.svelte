@@ -141,6 +141,19 @@
   .passing {
     position: absolute;
   }
+  /* Beside its request, it has only the answer's room. Text that does not fit wraps out of sight, leaving the icon. */
+  .wide .outcome {
+    position: relative;
+  }
+  .wide .passing {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 10em 0;
+    align-items: center;
+    width: 100%;
+    max-height: 100%;
+    overflow: hidden;
+  }
   .anomaly {
     margin-top: 0.1em;
     padding: 0.05em 0.3em;

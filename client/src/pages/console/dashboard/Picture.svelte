@@ -11,7 +11,6 @@
   import MomentBanner from '../shell/MomentBanner.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { consoleWords } from '../words.ts';
-  import { coveringMerge } from '../../../features/merge/covering-merge.ts';
   import MergeBoard from '../../../features/merge/MergeBoard.svelte';
   import { isSolo } from '../../../ui/site.ts';
 
@@ -31,11 +30,8 @@
   const names = $derived(isMirrored && !live.namesShown ? {} : clusterConsole.names);
   /** Names would hide a crowd of dots. */
   const labels = $derived(detailOf(clusterConsole.nodes.length) === 'dot' ? {} : names);
-  /** As on the wall, a question covers the cluster except while the run decides it. */
-  const poll = $derived(
-    isMirrored && pastView === null && classroom.poll?.is !== 'closed' ? classroom.poll : null,
-  );
-  const merge = $derived(isMirrored || isSolo ? coveringMerge(classroom.merge, live) : null);
+  const { poll, merge } = $derived(classroom);
+  const foreground = $derived(isMirrored || isSolo ? classroom.wallForeground(live) : 'cluster');
   const join = $derived({ code: formatRoomCode(classroom.code), url: joinUrl, isNewAddress: false });
 </script>
 
@@ -44,9 +40,9 @@
     {#if situation !== null}<SituationStrip {situation} />{/if}
   </div>
   <section aria-label={consoleWords.picture}>
-    {#if poll !== null}
+    {#if foreground === 'poll' && poll !== null && isMirrored}
       <PollView {poll} {join} />
-    {:else if merge !== null}
+    {:else if foreground === 'merge' && merge !== null && merge.phase !== 'written'}
       <MergeBoard {merge} {join} />
     {:else if networkView === null || simulation === null}
       <p>{consoleWords.notReady}</p>

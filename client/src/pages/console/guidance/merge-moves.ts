@@ -27,10 +27,9 @@ export function discardedValues({
   return lost.length === 0 ? null : { key: partition.key, lost: candidatesOf(lost) };
 }
 
-/** Puts a merge, or a loss, on the wall in place of whatever the class has finished with. */
+/** Puts a merge, or a loss, on the wall. */
 export function startMerge({ classroom, rewinder, recording }: ClusterConsole, subject: Subject): void {
   rewinder.show(null);
-  if (classroom.poll?.is === 'graded') void classroom.cues.question('dismiss');
   void classroom.cues.merge({ kind: 'start-merge', cluster: recording, ...subject });
 }
 

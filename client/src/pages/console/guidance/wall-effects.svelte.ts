@@ -2,7 +2,6 @@ import { untrack } from 'svelte';
 import { isCut } from '../../../moments/faults.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { askedIn, isDue } from './suggested-question.ts';
-import { endMerge } from './merge-moves.ts';
 
 /** The class sees the outcome on the stage before the votes cover it. Real milliseconds. */
 const GRADE_AFTER_MS = 3000;
@@ -25,7 +24,6 @@ export function keepWallCurrent(clusterConsole: ClusterConsole): void {
     () => (live.situation === null ? undefined : clusterConsole.faults.some(isCut)),
     () => {
       rewinder.show(null);
-      if (classroom.merge?.phase !== 'open') endMerge(clusterConsole, 'nothing');
       const state = askedIn(clusterConsole)?.is;
       if (state === 'open') void cues.question('close');
       if (state === 'graded') void cues.question('dismiss');

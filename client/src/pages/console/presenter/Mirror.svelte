@@ -25,7 +25,7 @@
       {#if document.fullscreenEnabled}
         <Button size="s" tone="quiet" onclick={() => void toggleFullScreen()}>{t.fullScreen}</Button>
       {/if}
-      {#if slide.fork !== undefined && !slide.hasPoll}
+      {#if slide.fork !== undefined && classroom.foreground !== 'poll'}
         <ForkOptions fork={slide.fork} controls={classroom.lessonControls} isCompact />
       {/if}
     </StepButtons>

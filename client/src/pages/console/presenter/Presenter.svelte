@@ -43,8 +43,10 @@
         {t.openWall}
       </Button>
       <Button size="s" tone="quiet" onclick={() => (classroom.view = 'mirror')}>{t.mirror}</Button>
-      {#if !slide.hasPoll}<Button size="s" tone="quiet" onclick={() => classroom.lessonControls.whatIf([])}
-          >{t.whatIf}</Button
+      {#if classroom.foreground !== 'poll'}<Button
+          size="s"
+          tone="quiet"
+          onclick={() => classroom.lessonControls.whatIf([])}>{t.whatIf}</Button
         >{/if}
     </span>
     <Button size="s" tone="quiet" onclick={() => (classroom.view = 'controls')}>{t.allControls}</Button>
@@ -60,7 +62,7 @@
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <section class="notes" bind:this={notesPane} aria-label={t.notes} tabindex="0" data-scrolls>
       <Notes {classroom} {slide} {notes} />
-      {#if !isLinkSaved && slide.section === 'lobby' && !slide.hasPoll}
+      {#if !isLinkSaved && slide.section === 'lobby' && classroom.foreground !== 'poll'}
         <div>
           <Button size="s" onclick={() => (classroom.overlay = 'private-link')}>{t.menu.privateLink}</Button>
         </div>
@@ -72,7 +74,7 @@
       <span class="wide leave">
         {#if notes.next.does === 'end'}
           <Button onclick={() => void classroom.lessonControls.leave('free-play')}>{t.menu.freePlay}</Button>
-        {:else if !slide.hasPoll}
+        {:else if classroom.foreground !== 'poll'}
           <Button onclick={() => void classroom.lessonControls.leave('restart')}>{t.menu.restart}</Button>
         {/if}
       </span>

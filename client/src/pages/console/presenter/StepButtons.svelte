@@ -54,7 +54,7 @@
   <div class="message">
     {#if message !== null}<p role="alert">{message}</p>{/if}
   </div>
-  {#if notes.canVoteAgain && !slide.hasPoll && !controls.isConfirmingClose}
+  {#if notes.canVoteAgain && classroom.foreground !== 'poll' && !controls.isConfirmingClose}
     <span class="again">
       <Button {size} {tone} aria-disabled={controls.isBusy} onclick={() => controls.voteAgain()}>
         {t.voteAgain}

@@ -9,4 +9,9 @@
   let { classroom, slide, joinUrl }: Props = $props();
 </script>
 
-<SlideView {slide} code={formatRoomCode(classroom.code)} {joinUrl} poll={classroom.poll} />
+<SlideView
+  {slide}
+  code={formatRoomCode(classroom.code)}
+  {joinUrl}
+  poll={classroom.foreground === 'poll' ? classroom.poll : null}
+/>

@@ -1,10 +1,13 @@
 import type { ClusterCommand } from '../../../../../shared/sim/command.ts';
+import type { Foreground } from '../../../../../shared/teaching/foreground.ts';
 import type { PresenterNotes, Slide } from '../../../../../shared/teaching/slide.ts';
 import type { SlideCue } from '../../../../../shared/wire/slides.ts';
 import { hasMotion } from '../../../features/slides/content.ts';
 import type { ClassroomState } from '../../../live/classroom.svelte.ts';
 import type { Connection } from '../../../net/connection.ts';
 import type { Cues } from '../state/cues.svelte.ts';
+
+type Classroom = ClassroomState & { readonly foreground: Foreground };
 
 /** A second press within this time is part of a double click. */
 const DOUBLE_PRESS_MS = 500;
@@ -21,7 +24,7 @@ export class LessonControls {
   discarding: { readonly kind: Discard; readonly resolve: (isConfirmed: boolean) => void } | null =
     $state.raw(null);
 
-  readonly #classroom: ClassroomState;
+  readonly #classroom: Classroom;
   readonly #cues: Cues;
   readonly #doublePress = new Cooldown();
   readonly #newCards = new Cooldown();
@@ -30,7 +33,7 @@ export class LessonControls {
   #hadCards = false;
   #isWarned = $state(false);
 
-  constructor(classroom: ClassroomState, cues: Cues, connection: Pick<Connection, 'on' | 'onStatus'>) {
+  constructor(classroom: Classroom, cues: Cues, connection: Pick<Connection, 'on' | 'onStatus'>) {
     this.#classroom = classroom;
     this.#cues = cues;
     connection.on('slide', ({ slide, notes }) => this.#observe(slide, notes));
@@ -40,8 +43,8 @@ export class LessonControls {
   }
 
   get nextAction(): NextAction {
-    const { slide, notes, question } = this.#classroom;
-    if (slide?.hasPoll !== true) return notes?.next.does ?? 'wait';
+    const { foreground, notes, question } = this.#classroom;
+    if (foreground !== 'poll') return notes?.next.does ?? 'wait';
     const isHidden = question?.is === 'open' || question?.is === 'closed';
     return isHidden && question.kind !== 'goal' ? 'reveal-poll' : 'dismiss-poll';
   }
@@ -71,7 +74,7 @@ export class LessonControls {
   }
 
   next(): void {
-    if (this.#classroom.slide?.whatIf !== undefined) return this.endWhatIf();
+    if (this.#classroom.foreground === 'what-if') return this.endWhatIf();
     const action = this.nextAction;
     if (!this.canGoNext || action === 'end') return;
     if (action === 'reveal-poll' || action === 'dismiss-poll') {
@@ -86,7 +89,7 @@ export class LessonControls {
   }
 
   back(): void {
-    if (this.#classroom.slide?.whatIf !== undefined) return this.endWhatIf();
+    if (this.#classroom.foreground === 'what-if') return this.endWhatIf();
     if (this.isConfirmingClose) {
       this.#isWarned = false;
       this.#doublePress.start(DOUBLE_PRESS_MS);
@@ -97,8 +100,8 @@ export class LessonControls {
 
   /** Whether the slide on the wall has a picture, whose motion can be played again. */
   get canPlayAgain(): boolean {
-    const { slide } = this.#classroom;
-    return slide !== null && !slide.hasPoll && hasMotion(slide.content);
+    const { slide, foreground } = this.#classroom;
+    return slide !== null && foreground !== 'poll' && hasMotion(slide.content);
   }
 
   playAgain(): void {

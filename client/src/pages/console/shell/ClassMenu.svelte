@@ -60,7 +60,7 @@
       <Button onclick={() => leave('restart')}>{t.menu.restart}</Button>
       {@render opens('lessons', t.menu.another)}
       <Button onclick={() => leave('free-play')}>{t.menu.freePlay}</Button>
-      {#if !lesson.slide.hasPoll}<Button onclick={whatIf}>{t.whatIf}</Button>{/if}
+      {#if classroom.foreground !== 'poll'}<Button onclick={whatIf}>{t.whatIf}</Button>{/if}
     {/if}
     {@render opens('ask', t.menu.ask)}
   </div>

@@ -34,7 +34,7 @@
   let { clusterConsole, key, secret, onrotated }: Props = $props();
 
   const { classroom } = $derived(clusterConsole);
-  const { lesson, shownView } = $derived(classroom);
+  const { lesson, shownView, foreground } = $derived(classroom);
   const joinUrl = $derived(
     clusterConsole.joinUrl ?? location.origin + pathOf({ name: 'join', code: classroom.code }),
   );
@@ -56,13 +56,13 @@
 
 {#if classroom.summary?.ended === true}
   <Ended {clusterConsole} />
-{:else if classroom.challengePlot !== null}
+{:else if foreground === 'challenge' && classroom.challengePlot !== null}
   {#await loadChallenge() then { default: ChallengeConsole }}
     <ChallengeConsole {clusterConsole} plot={classroom.challengePlot} />
   {:catch}
     <LoadFailed />
   {/await}
-{:else if lesson?.slide.whatIf !== undefined}
+{:else if foreground === 'what-if' && lesson?.slide.whatIf !== undefined}
   <WhatIfView {clusterConsole} steps={lesson.slide.whatIf} />
 {:else if lesson === null || shownView === 'controls'}
   <Dashboard {clusterConsole} {joinUrl} />

@@ -1,4 +1,5 @@
 import { nodesFor, type ReadySetup } from '../../../../../shared/classroom/ready-setups.ts';
+import { foregroundOf, type Foreground } from '../../../../../shared/teaching/foreground.ts';
 import { ClassroomState } from '../../../live/classroom.svelte.ts';
 import { ConnectionState } from '../../../live/connection.svelte.ts';
 import type { Connection } from '../../../net/connection.ts';
@@ -32,8 +33,7 @@ export class ConsoleClassroom extends ClassroomState {
       ? null
       : { slide: this.slide, notes: this.notes },
   );
-  /** A question of the teacher's own. The lesson's questions follow its slides instead. */
-  readonly poll = $derived(this.slide === null || this.slide.hasPoll ? this.question : null);
+  readonly foreground: Foreground = $derived(foregroundOf(this.activities, { role: 'instructor' }));
   #view: View = $state('presenter');
 
   constructor(code: string, connection: Connection) {

@@ -26,8 +26,8 @@
   const sender = new DecisionSender(student.turns);
   const { turn } = $derived(turns);
   const open = $derived(turn?.open ?? null);
-  const isAsking = $derived(student.voting.openQuestion !== null || lesson.activity?.hasPoll === true);
-  const stage = $derived(isAsking || student.pastView.shown !== null ? null : (turn?.stage ?? null));
+  const showsRound = $derived(student.foreground === 'lesson' && student.voting.openQuestion === null);
+  const stage = $derived(showsRound ? (turn?.stage ?? null) : null);
   const [latest, ...earlier] = $derived([...turns.rounds].reverse());
   let hasRejoinFailed = $state(false);
   let isRejoining = false;

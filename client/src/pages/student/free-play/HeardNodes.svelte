@@ -11,7 +11,8 @@
   const heard = $derived(peers.filter((peer) => isHeard(peer, now)));
   const leader = $derived(heard.find(({ id }) => id === view.leader));
   const silent = $derived(leader === undefined ? peers.filter((peer) => peer.silent) : []);
-  const listed = $derived([...silent, ...heard]);
+  /** The nodes that the sentence counts. */
+  const listed = $derived(silent.length > 0 ? silent : heard);
   const text = $derived.by(() => {
     if (leader !== undefined) return words.hearsLeader(leader.id);
     if (silent.length > 0) return words.silent(silent.length);

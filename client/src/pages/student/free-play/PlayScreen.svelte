@@ -12,7 +12,7 @@
   import OperationForm from '../OperationForm.svelte';
   import { outcomeSentence } from '../outcome-sentence.ts';
   import type { OwnNodeView } from '../own-node-view.ts';
-  import QuestionCard from '../question/QuestionCard.svelte';
+  import FreePlayQuestion from '../question/FreePlayQuestion.svelte';
   import Sending from '../Sending.svelte';
   import type { StudentState } from '../student-state.svelte.ts';
   import HeardNodes from './HeardNodes.svelte';
@@ -30,10 +30,10 @@
   let { student, nodeView, onnode }: Props = $props();
 
   const CATCH_UP_MS = 1000;
-  const { seat, voting, merging, canOperate, ended } = $derived(student);
+  const { seat, foreground, merging, canOperate, ended } = $derived(student);
   const { workload, system } = $derived(nodeView);
   const lookingAt = $derived(student.pastView.shown?.at ?? null);
-  const merge = $derived(voting.openQuestion === null ? merging.open : null);
+  const merge = $derived(foreground === 'merge' ? merging.open : null);
   const copies = $derived(keyValuesOf(nodeView));
   const hasConflict = $derived(copies.some(({ values }) => values.length > 1));
   const writes = $derived(quickWrites(nodeView));
@@ -51,15 +51,13 @@
         .includes(latest.value) === false
     );
   });
-  const takesRequests = $derived(!ended && lookingAt === null && voting.openQuestion === null);
+  const takesRequests = $derived(!ended && lookingAt === null && foreground === 'cluster');
 
   const send = (request: OperationRequest): void => seat.pendingRequests.press(request);
 </script>
 
 <main>
-  {#if voting.question !== null && merge === null}
-    <div class="card"><QuestionCard question={voting.question} {voting} /></div>
-  {/if}
+  {#if merge === null}<FreePlayQuestion {student} />{/if}
   <Notices {seat} {nodeView} code={student.code} {ended} {lookingAt} showsPace />
   {#if merge !== null}
     {#await proposalForm() then { default: ProposalForm }}

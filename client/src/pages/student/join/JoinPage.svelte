@@ -106,7 +106,7 @@
   </Page>
 {:else if student.phase === 'gone'}
   {#await loadGone() then Gone}<Gone {student} {codeError} />{/await}
-{:else if student.phase === 'seated' && student.challenge !== null && !student.ended}
+{:else if student.phase === 'seated' && student.foreground === 'challenge' && student.challenge !== null}
   {#await loadChallenge()}
     <div class="wait"><p>{pages.loading}</p></div>
   {:then { default: ChallengeScreen }}

@@ -1,3 +1,4 @@
+import { takesVotes, type Foreground } from '../../../../../shared/teaching/foreground.ts';
 import type { Activity, ExerciseActivity } from '../../../../../shared/teaching/slide.ts';
 import type { QuestionView } from '../../../text/questions.ts';
 import { resultOf, verdictOf, type QuestionResult } from '../question/result.ts';
@@ -17,16 +18,19 @@ export type Focus = { readonly id: string | null } & (
 );
 
 /** Null in free play without a question. */
-export function focusOf(activity: Activity | null, question: QuestionView | null): Focus | null {
-  if (activity?.exercise !== undefined && !activity.hasPoll && activity.card === null) {
+export function focusOf(
+  activity: Activity | null,
+  question: QuestionView | null,
+  foreground: Foreground,
+): Focus | null {
+  if (activity?.exercise !== undefined && foreground !== 'poll' && activity.card === null) {
     const { exercise } = activity;
     return { kind: 'exercise', id: `exercise ${exercise.question} ${exercise.isRevealed}`, exercise };
   }
-  const isOpen = question?.is === 'open' && question.kind !== 'goal';
-  if (isOpen || activity === null) return question === null ? null : questionFocus(question);
+  if (takesVotes(question) || activity === null) return question === null ? null : questionFocus(question);
   const { card, task, result, caption } = activity;
   if (card !== null) return { kind: 'turn', id: card.ref, card };
-  if ((task === 'vote' || activity.hasPoll) && question !== null) return questionFocus(question);
+  if ((task === 'vote' || foreground === 'poll') && question !== null) return questionFocus(question);
   if (task === 'goal') {
     return { kind: 'goal', id: 'goal', text: question?.kind === 'goal' ? question.text : (caption ?? '') };
   }

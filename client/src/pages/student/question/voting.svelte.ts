@@ -1,3 +1,4 @@
+import { takesVotes } from '../../../../../shared/teaching/foreground.ts';
 import type { QuestionView } from '../../../text/questions.ts';
 import type { RequestResult, Connection } from '../../../net/connection.ts';
 import { sendWithRetry } from '../../../net/send-with-retry.ts';
@@ -33,9 +34,9 @@ export class Voting {
     return this.#question;
   }
 
-  /** The question, while it takes answers. A goal takes none. */
+  /** The question, while it takes answers. */
   get openQuestion(): QuestionView | null {
-    return this.#question?.is === 'open' && this.#question.kind !== 'goal' ? this.#question : null;
+    return takesVotes(this.#question) ? this.#question : null;
   }
 
   get mine(): number | null {

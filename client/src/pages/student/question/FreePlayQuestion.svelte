@@ -1,0 +1,72 @@
+<script lang="ts">
+  import type { StudentState } from '../student-state.svelte.ts';
+  import QuestionCard from './QuestionCard.svelte';
+  import { resultOf, verdictOf } from './result.ts';
+  import { voteWords as t } from './words.ts';
+
+  /** The class's question above the node. Once voting is over it folds to one line, which a tap opens. */
+  let { student }: { readonly student: StudentState } = $props();
+
+  const { voting, foreground } = $derived(student);
+  const { question } = $derived(voting);
+</script>
+
+{#if question !== null && foreground === 'poll'}
+  <div class="card"><QuestionCard {question} {voting} /></div>
+{:else if question?.kind === 'goal' && question.is !== 'graded'}
+  <div class="card goal">
+    {t.goal}:
+    <h2 dir="auto">{question.text}</h2>
+  </div>
+{:else if question !== null}
+  {@const { headline, mine } = resultOf(question)}
+  {@const verdict = verdictOf(question)}
+  {#key `${question.number} ${question.is}`}
+    <details class="card">
+      <summary>
+        {#if question.is !== 'graded'}
+          {#if mine === null}{t.didNotVote}{:else}<b>{t.yourAnswer}:</b> <bdi>{mine}</bdi>{/if}
+        {:else if verdict === 'neutral'}
+          <b>{t.verdict.neutral}:</b> <bdi>{headline}</bdi>
+        {:else if question.kind === 'goal'}
+          <b class={verdict}>{t.goalVerdict[verdict]}</b>
+        {:else}
+          <b class={verdict}>{t.verdict[verdict]}</b> {t.answer}: <bdi>{headline}</bdi>
+        {/if}
+      </summary>
+      <QuestionCard {question} {voting} />
+    </details>
+  {/key}
+{/if}
+
+<style>
+  h2 {
+    display: inline;
+    font-size: inherit;
+  }
+  .goal {
+    padding: var(--space-2) var(--space-3);
+    font-size: var(--text-s);
+    overflow-wrap: anywhere;
+  }
+  details {
+    padding: 0 var(--space-3);
+  }
+  details[open] {
+    padding-bottom: var(--space-3);
+  }
+  summary {
+    overflow: hidden;
+    font-size: var(--text-s);
+    line-height: 2.75rem;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+    cursor: pointer;
+  }
+  .right {
+    color: var(--ok);
+  }
+  .wrong {
+    color: var(--fail);
+  }
+</style>

@@ -1,0 +1,53 @@
+import type { AskedQuestion } from './asked-question.ts';
+
+export type Foreground = 'poll' | 'challenge' | 'what-if' | 'lesson' | 'merge' | 'cluster';
+
+/** What a page knows of the class's activities. */
+export type ActivityViews = {
+  readonly question: { readonly is: AskedQuestion['is']; readonly kind: string } | null;
+  /** The slide, or a student's part in it. */
+  readonly lesson: { readonly hasPoll: boolean; readonly whatIf?: readonly unknown[] } | null;
+  readonly merge: { readonly phase: 'open' | 'discarded' | 'written' } | null;
+  readonly hasChallenge: boolean;
+};
+
+/** A phone is never told of a partition, and a console keeps its controls whatever the cluster shows. */
+export type Viewpoint =
+  | { readonly role: 'instructor' }
+  | { readonly role: 'student'; readonly isLookingBack: boolean }
+  | { readonly role: 'screen'; readonly isLookingBack: boolean; readonly isPartitioned: boolean };
+
+/** The current question, unless it is part of the lesson. */
+export function pollOf<Question>(
+  question: Question | null,
+  lesson: ActivityViews['lesson'],
+): Question | null {
+  return lesson === null || lesson.hasPoll ? question : null;
+}
+
+/** A goal is reached by sending requests, so it takes no votes. */
+export function takesVotes(question: ActivityViews['question']): boolean {
+  return question?.is === 'open' && question.kind !== 'goal';
+}
+
+/** The activity that a page shows. This is the only order of precedence among them. */
+export function foregroundOf(
+  { question, lesson, merge, hasChallenge }: ActivityViews,
+  viewpoint: Viewpoint,
+): Foreground {
+  const poll = pollOf(question, lesson);
+  const isPhone = viewpoint.role === 'student';
+  if (isPhone && takesVotes(question)) return poll === null ? 'lesson' : 'poll';
+  if (hasChallenge && poll === null) return 'challenge';
+  if (viewpoint.role !== 'instructor' && viewpoint.isLookingBack) return 'cluster';
+  if (lesson !== null) {
+    if (poll !== null) return 'poll';
+    return lesson.whatIf === undefined || isPhone ? 'lesson' : 'what-if';
+  }
+  // In free play, results are for the wall: students need their buttons.
+  if (isPhone) return merge?.phase === 'open' ? 'merge' : 'cluster';
+  // A closed poll waits for the cluster to decide it.
+  if (poll !== null && poll.is !== 'closed') return 'poll';
+  if (viewpoint.role === 'screen' && viewpoint.isPartitioned) return 'cluster';
+  return merge === null || merge.phase === 'written' ? 'cluster' : 'merge';
+}

@@ -1,19 +1,21 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Page } from 'playwright-core';
+import type { BrowserContext, Page } from 'playwright-core';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { exportScorm } from '../../server/cli/support/scorm-export.ts';
 import { Stage } from '../support/browser.ts';
+import { editorOf, pressTest } from '../support/challenge-page.ts';
 import { recordingsIn } from '../upgrade/class-export.ts';
+import { committedRecord, hostCourseSite } from '../upgrade/course-site.ts';
 import { fixturesOf, readJson } from '../upgrade/fixtures.ts';
 import { HomeworkPage, SMALL_LAPTOP } from '../upgrade/homework-page.ts';
 
-const FIXTURES = fixturesOf('0.3.2');
+const VERSIONS = ['0.3.2', '0.4.0'];
 
 const stage = new Stage();
 
-/** Opens a page in a browser profile that holds `storage`. The test fails if the page throws. */
-async function open(address: string, storage: object = { localStorage: [] }): Promise<Page> {
-  const origin = `http://127.0.0.1:${stage.server.port}`;
+/** A browser profile that holds `storage`. The test fails if one of its pages throws. */
+async function newProfile(origin: string, storage: object = { localStorage: [] }): Promise<BrowserContext> {
   const storageState = { cookies: [], origins: [{ origin, ...storage }] };
   const context = await stage.browser.newContext({ ...SMALL_LAPTOP, storageState });
   const errors: string[] = [];
@@ -22,12 +24,19 @@ async function open(address: string, storage: object = { localStorage: [] }): Pr
     await context.close();
     expect(errors).toEqual([]);
   });
-  const page = await context.newPage();
+  return context;
+}
+
+async function open(address: string, storage?: object): Promise<Page> {
+  const origin = `http://127.0.0.1:${stage.server.port}`;
+  const page = await (await newProfile(origin, storage)).newPage();
   await page.goto(origin + address);
   return page;
 }
 
 describe('homework begun with version 0.3.2', () => {
+  const FIXTURES = fixturesOf('0.3.2');
+
   /** Waits until the student is back at this slide and task. */
   async function waitForTask(page: Page, slide: string, task: string | RegExp): Promise<HomeworkPage> {
     const homework = new HomeworkPage(page);
@@ -74,33 +83,119 @@ describe('homework begun with version 0.3.2', () => {
   });
 });
 
-test('the editor lists the drafts of version 0.3.2, and opens each one whole', async () => {
-  const { storage } = readJson(FIXTURES, 'browser/drafts.json');
-  const drafts = storage.localStorage.map(({ value }) => JSON.parse(value));
-  const page = await open('/editor', storage);
-  for (const [title, status] of [
-    ['Zwei Wahrheiten: café edition', 'Ready to teach'],
-    ['One copy, unfinished', 'Step 1 (value)'],
-  ]) {
-    await page.getByRole('link', { name: title }).click();
-    await page.getByRole('status').filter({ hasText: status }).waitFor();
-    const download = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'Save as a file' }).click();
-    const file = readJson(await (await download).path());
-    expect(file).toMatchObject(drafts.find(({ words }) => words.title === title));
-    await page.getByRole('link', { name: 'All drafts' }).click();
-  }
+describe('homework begun with version 0.4.0', () => {
+  const FIXTURES = fixturesOf('0.4.0');
+
+  const waitForSlide = (homework: HomeworkPage, slide: string) =>
+    expect.poll(() => homework.slide.getAttribute('data-slide')).toBe(slide);
+
+  test.each([
+    ['a teacher’s own lesson', 'own-homework.json', 'teacher-lesson.json', 'The laptop’s name', true],
+    ['a fork’s branch', 'fork-homework.json', 'lessons/13-press-pay-again.json', 'is never paid', false],
+  ])('%s resumes at the same slide, and is finished', async (_, fixture, lessonFile, text, isRight) => {
+    const saved = readJson(FIXTURES, 'browser', fixture);
+    const { id, words } = readJson(FIXTURES, lessonFile);
+    const homework = new HomeworkPage(await open(saved.link, saved.storage));
+    await waitForSlide(homework, saved.slide);
+    await homework.slide.getByText(text).first().waitFor();
+    await homework.finish();
+    await homework.page.getByLabel('Your name').fill('Ada');
+    const [result] = readJson(await homework.saveResultFile()).lessons;
+    expect(result).toMatchObject({ id, title: words.title, isFinished: true });
+    expect(result.questions.filter((question) => question.isRight !== null)).toMatchObject([
+      { text: words.question, answer: words.choices[0], isRight: false },
+      { text: words.apply.question, answer: words.apply.choices[0], isRight },
+    ]);
+  });
+
+  test('a course keeps its finished lesson, and an exercise its design', async () => {
+    const saved = readJson(FIXTURES, 'browser/course-homework.json');
+    const { name, browser, lessons } = readJson(FIXTURES, 'result.json');
+    const page = await open(saved.link, saved.storage);
+    const homework = new HomeworkPage(page);
+    await page.getByText('Finished: 1 of 2 right').waitFor();
+    await page.getByRole('button', { name: /^Continue: / }).click();
+    await waitForSlide(homework, saved.slide);
+    for (const copy of [/^n3 red/, /^n5 red/]) await page.getByRole('button', { name: copy }).click();
+    // Only the stored design, which writes to n2 and n4 and reads four copies, has this outcome.
+    await homework.playUntil(() => page.getByText('Fresh: the read found green on n2.').isVisible());
+    await homework.finish();
+    expect(readJson(await homework.saveResultFile())).toMatchObject({
+      name,
+      browser,
+      lessons: [{ id: '34-quorums-by-hand', isFinished: true }, ...lessons],
+    });
+  });
+
+  test('a stored program is handed in with its verdict, and an untested one passes', async () => {
+    const { link, storage, sources } = readJson(FIXTURES, 'browser/programs.json');
+    const { name, browser, program } = readJson(FIXTURES, 'program-result.json');
+    const page = await open(link, storage);
+    await editorOf(page).filter({ hasText: 'Zoë’s node' }).waitFor();
+    await page.getByRole('button', { name: 'Hand it in' }).click();
+    expect(readJson(await new HomeworkPage(page).saveResultFile())).toMatchObject({ name, browser, program });
+
+    await page.goto(new URL('/challenge/available', page.url()).href);
+    await expect
+      .poll(() => editorOf(page).locator('.cm-line').allTextContents())
+      .toEqual(sources.available.split('\n'));
+    expect(await pressTest(page)).toMatch(/^Passes/);
+  });
+
+  test('the results page lists a program that was handed in', async () => {
+    const page = await open('/solo.html#results');
+    await page.getByLabel('Choose files').setInputFiles(path.join(FIXTURES, 'program-result.json'));
+    await page.getByRole('region', { name: 'Programs' }).locator('summary', { hasText: 'Passes' }).click();
+    await page.getByText('// Zoë’s node').waitFor();
+  });
+
+  test('a new SCORM package resumes from the suspend data, and keeps the marks in another browser', async () => {
+    const { halfway, finished, slide, storage } = readJson(FIXTURES, 'browser/scorm.json');
+    const site = await hostCourseSite((file) => exportScorm('dist/client', 'core', file));
+    onTestFinished(() => site.close());
+    const resumed = await site.launch(await newProfile(site.origin, storage), halfway);
+    await resumed.frame.getByRole('button', { name: /^Continue: / }).click();
+    await waitForSlide(resumed, slide);
+    await resumed.finish();
+
+    const elsewhere = await site.launch(await newProfile(site.origin), finished);
+    for (const homework of [resumed, elsewhere]) {
+      await homework.frame.getByText('Finished: 1 of 2 right').waitFor();
+      expect((await committedRecord(homework)).core).toEqual(finished.core);
+    }
+  });
 });
 
-test('the results page shows the marks in a result file of version 0.3.2', async () => {
+test.each(VERSIONS)(
+  'the editor lists the drafts of version %s, and opens each one whole',
+  async (version) => {
+    const { storage } = readJson(fixturesOf(version), 'browser/drafts.json');
+    const drafts = storage.localStorage.map(({ value }) => JSON.parse(value));
+    const page = await open('/editor', storage);
+    for (const [title, status] of [
+      ['Zwei Wahrheiten: café edition', 'Ready to teach'],
+      ['One copy, unfinished', 'Step 1 (value)'],
+    ]) {
+      await page.getByRole('link', { name: title }).click();
+      await page.getByRole('status').filter({ hasText: status }).waitFor();
+      const download = page.waitForEvent('download');
+      await page.getByRole('button', { name: 'Save as a file' }).click();
+      const file = readJson(await (await download).path());
+      expect(file).toMatchObject(drafts.find(({ words }) => words.title === title));
+      await page.getByRole('link', { name: 'All drafts' }).click();
+    }
+  },
+);
+
+test.each(VERSIONS)('the results page shows the marks in a result file of version %s', async (version) => {
   const page = await open('/solo.html?results');
-  await page.getByLabel('Choose files').setInputFiles(path.join(FIXTURES, 'result.json'));
+  await page.getByLabel('Choose files').setInputFiles(path.join(fixturesOf(version), 'result.json'));
   const name = /^Zoë 1 1 of 2 Wrong Green everywhere Right The laptop’s name/;
   await page.getByRole('row', { name }).waitFor();
 });
 
-test('a recording from a class export by version 0.3.2 plays in the replay', async () => {
-  const [[name, content]] = recordingsIn(readFileSync(path.join(FIXTURES, 'export/class.zip')));
+test.each(VERSIONS)('a recording from a class export by version %s plays in the replay', async (version) => {
+  const [[name, content]] = recordingsIn(readFileSync(path.join(fixturesOf(version), 'export/class.zip')));
   const page = await open('/recordings');
   const file = { name: path.basename(name), mimeType: 'application/x-ndjson', buffer: Buffer.from(content) };
   await page.locator('input[type=file]').setInputFiles(file);

@@ -9,6 +9,9 @@ import { io, type Socket } from 'socket.io-client';
 const WIRE = 4;
 const TIMEOUT_MS = 120_000;
 
+export const CUT = { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false };
+export const HEAL = { kind: 'heal', between: null };
+
 export type Room = { code: string; id: string; secret: string };
 
 export class Client {
@@ -94,6 +97,9 @@ export class Student extends Client {
   }
 }
 
+export const studentIn = (students: Student[], group: string): Student =>
+  students.find(({ latest }) => latest['seat'].class.group === group);
+
 export class Instructor extends Client {
   constructor(url: string, { code, secret }: Room) {
     super(url, code, { role: 'instructor', secret });
@@ -105,6 +111,12 @@ export class Instructor extends Client {
 
   commandAll(command: object) {
     return this.send('everywhere', { ref: randomUUID(), command });
+  }
+
+  /** Waits for this many virtual milliseconds. */
+  async letTimePass(ms: number): Promise<void> {
+    const { now } = await this.waitFor('clock');
+    await this.waitFor('clock', (clock) => clock.now >= now + ms);
   }
 
   /** Plays the lesson's remaining points, up to and including the one of this kind. */

@@ -5,10 +5,9 @@ import { expect, test } from 'vitest';
 import { startApp, temporaryFolder } from '../support/app.ts';
 import { clockSetTo } from '../support/set-date.ts';
 import { recordingsIn } from './class-export.ts';
-import { finishSecondLesson, NEXT_WEEK } from './classes-0.3.2.ts';
+import { finishSecondLesson, NEXT_WEEK as WEEK_AFTER_0_3_2 } from './classes-0.3.2.ts';
+import { finishMerge, NEXT_WEEK as WEEK_AFTER_0_4_0 } from './classes-0.4.0.ts';
 import { fixturesOf, readJson } from './fixtures.ts';
-
-const FIXTURES = fixturesOf('0.3.2');
 
 /** Runs a command as `npm run` does, and returns the JSON that it prints. Throws unless it succeeds. */
 function run(command: string, args: string[], input?: Uint8Array) {
@@ -24,11 +23,17 @@ async function restoreAndServe(fixture: string, date: number): Promise<string> {
 }
 
 test('a backup by version 0.3.2 is restored, and its class finishes the lesson', () =>
-  finishSecondLesson(path.join(FIXTURES, 'backup'), restoreAndServe, NEXT_WEEK));
+  finishSecondLesson(path.join(fixturesOf('0.3.2'), 'backup'), restoreAndServe, WEEK_AFTER_0_3_2));
 
-test('every recording in a class export by version 0.3.2 verifies as it did then', () => {
-  const recordings = recordingsIn(readFileSync(path.join(FIXTURES, 'export/class.zip')));
+test('a backup by version 0.4.0 is restored, and its class finishes the merge', () =>
+  finishMerge(path.join(fixturesOf('0.4.0'), 'backup'), restoreAndServe, WEEK_AFTER_0_4_0));
+
+test.each([
+  ['0.3.2', 4],
+  ['0.4.0', 1],
+])('every recording in a class export by version %s verifies as it did then', (version, count) => {
+  const recordings = recordingsIn(readFileSync(path.join(fixturesOf(version), 'export/class.zip')));
   const summaries = recordings.map(([name, content]) => [name, run('replay', ['-', '--verify'], content)]);
-  expect(summaries).toHaveLength(4);
-  expect(Object.fromEntries(summaries)).toMatchObject(readJson(FIXTURES, 'export/verified.json'));
+  expect(summaries).toHaveLength(count);
+  expect(Object.fromEntries(summaries)).toMatchObject(readJson(fixturesOf(version), 'export/verified.json'));
 });

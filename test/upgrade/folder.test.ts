@@ -5,6 +5,7 @@ import { startApp, temporaryFolder } from '../support/app.ts';
 import { clockSetTo } from '../support/set-date.ts';
 import { testClassesOf020 } from './classes-0.2.0.ts';
 import { testClassesOf032 } from './classes-0.3.2.ts';
+import { testClassesOf040 } from './classes-0.4.0.ts';
 
 async function serve(fixture: string, date: number): Promise<string> {
   const folder = await temporaryFolder();
@@ -14,3 +15,4 @@ async function serve(fixture: string, date: number): Promise<string> {
 
 describe('classes that version 0.2.0 left in a data folder', () => testClassesOf020('folder', serve));
 describe('classes that version 0.3.2 left in a data folder', () => testClassesOf032('folder', serve));
+describe('classes that version 0.4.0 left in a data folder', () => testClassesOf040('folder', serve));

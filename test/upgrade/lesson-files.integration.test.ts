@@ -20,6 +20,7 @@ async function open(url: string, lesson: object): Promise<Instructor> {
 test.each([
   ['0.2.0', 30],
   ['0.3.2', 33],
+  ['0.4.0', 37],
 ])('every lesson id of version %s still names a lesson', async (version, count) => {
   const downloads = downloadsOf(version);
   const { url } = await startApp();
@@ -47,6 +48,9 @@ test('a teacher’s lesson file for version 0.2.0 plays to its grade', async () 
 });
 
 // Opening a class rehearses its lesson, which is too slow to repeat for every release.
-test('every lesson file downloaded from version 0.3.2 is read without loss', () => {
-  for (const file of downloadsOf('0.3.2')) expect(parseLesson(file)).toMatchObject(file);
-});
+test.each(['0.3.2', '0.4.0'])(
+  'every lesson file downloaded from version %s is read without loss',
+  (version) => {
+    for (const file of downloadsOf(version)) expect(parseLesson(file)).toMatchObject(file);
+  },
+);

@@ -50,6 +50,8 @@ export async function resumeClass(fixture: string, serve: Serve, date: number) {
   if (saved.instructor.lesson !== null) {
     const { id, words, points, point } = saved.instructor.lesson;
     expect((await instructor.waitFor('lesson')).lesson).toMatchObject({ id, words, points, point });
+  }
+  if (saved.instructor.question?.is === 'open' || saved.instructor.lesson !== null) {
     const { text, choices, counts } = saved.instructor.question;
     expect((await instructor.waitFor('question')).question).toMatchObject({ text, choices, counts });
   }

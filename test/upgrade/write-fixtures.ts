@@ -1,11 +1,13 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { writeBrowserFixtures } from './writer/browser.ts';
+import { writeBrowserFixtures as writeBrowserFixtures032 } from './writer/browser-0.3.2.ts';
+import { writeBrowserFixtures as writeBrowserFixtures040 } from './writer/browser-0.4.0.ts';
 import { writeBackupAndExport, writeClasses } from './writer/classes.ts';
 import { writeLessons } from './writer/lessons.ts';
 import { Release } from './writer/release.ts';
 import { SCENARIOS as SCENARIOS_0_2_0 } from './writer/scenarios-0.2.0.ts';
 import { SCENARIOS as SCENARIOS_0_3_2 } from './writer/scenarios-0.3.2.ts';
+import { SCENARIOS as SCENARIOS_0_4_0 } from './writer/scenarios-0.4.0.ts';
 
 /*
  * node scripts/run.mjs test/upgrade/write-fixtures.ts CHECKOUT FOLDER
@@ -18,8 +20,13 @@ const WRITERS: Record<string, (release: Release) => Promise<unknown>> = {
     Promise.all([
       writeClasses(release, SCENARIOS_0_3_2),
       writeBackupAndExport(release, SCENARIOS_0_3_2['second-lesson']),
-      writeBrowserFixtures(release),
+      writeBrowserFixtures032(release),
     ]),
+  '0.4.0': async (release) => {
+    await writeClasses(release, SCENARIOS_0_4_0);
+    await writeBackupAndExport(release, SCENARIOS_0_4_0['mid-merge']);
+    await writeBrowserFixtures040(release);
+  },
 };
 
 const [checkout, folder] = process.argv.slice(2).map((argument) => path.resolve(argument));

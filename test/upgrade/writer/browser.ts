@@ -5,11 +5,11 @@ import { launchBrowser } from '../../support/chromium.ts';
 import { HomeworkPage, SMALL_LAPTOP } from '../homework-page.ts';
 import type { Release } from './release.ts';
 
-const field = (page: Page, label: string) => page.getByLabel(label, { exact: true });
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+export const field = (page: Page, label: string) => page.getByLabel(label, { exact: true });
+export const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 /** Opens a page in a browser profile of its own. */
-async function open(browser: Browser, url: string): Promise<Page> {
+export async function open(browser: Browser, url: string): Promise<Page> {
   const context = await browser.newContext(SMALL_LAPTOP);
   context.setDefaultTimeout(90_000);
   const page = await context.newPage();
@@ -18,7 +18,7 @@ async function open(browser: Browser, url: string): Promise<Page> {
 }
 
 /** Closes the profile's pages, and returns its localStorage and IndexedDB in Playwright's format. */
-async function closeAndReadStorage(context: BrowserContext) {
+export async function closeAndReadStorage(context: BrowserContext) {
   for (const page of context.pages()) await page.close();
   const [{ origin: _origin, ...storage }] = (await context.storageState({ indexedDB: true })).origins;
   await context.close();
@@ -26,7 +26,7 @@ async function closeAndReadStorage(context: BrowserContext) {
 }
 
 /** Leaves a finished and an unfinished draft, and returns the homework link of the finished one. */
-async function writeDrafts(release: Release, browser: Browser, url: string): Promise<string> {
+export async function writeDrafts(release: Release, browser: Browser, url: string): Promise<string> {
   const page = await open(browser, `${url}/editor/05-both-said-yes`);
   await field(page, 'Title').fill('Zwei Wahrheiten: café edition');
   await field(page, 'Question').fill('Both sides write during the partition. Which colour is left?');
@@ -45,7 +45,12 @@ async function writeDrafts(release: Release, browser: Browser, url: string): Pro
   return link;
 }
 
-async function copyLink(browser: Browser, url: string, label: string, course?: string): Promise<string> {
+export async function copyLink(
+  browser: Browser,
+  url: string,
+  label: string,
+  course?: string,
+): Promise<string> {
   const page = await open(browser, url);
   if (course !== undefined) await page.getByRole('radio', { name: course }).check({ force: true });
   const link = await field(page, label).inputValue();
@@ -53,51 +58,31 @@ async function copyLink(browser: Browser, url: string, label: string, course?: s
   return link;
 }
 
-/** Closes the tab at a task, and stores the link, the browser's storage and what the student saw last. */
-async function interrupt(release: Release, name: string, link: string, homework: HomeworkPage) {
+/** Closes the tab, and stores the link, the browser's storage and what the student saw last. */
+export async function interrupt(release: Release, name: string, link: string, homework: HomeworkPage) {
   // The page stores its progress in the background.
   await sleep(1000);
   const { pathname, search, hash } = new URL(link);
   release.save(`browser/${name}.json`, {
     link: pathname + search + hash,
     slide: await homework.slide.getAttribute('data-slide'),
-    task: await homework.task.innerText(),
+    task: (await homework.task.allInnerTexts())[0],
     storage: await closeAndReadStorage(homework.page.context()),
   });
 }
 
-async function writeLessonHomework(release: Release, browser: Browser, name: string, link: string) {
+export async function writeLessonHomework(release: Release, browser: Browser, name: string, link: string) {
   const homework = new HomeworkPage(await open(browser, link));
   await homework.playUntilTask('n4, which wrote green');
   await interrupt(release, name, link, homework);
 }
 
-/** One lesson of the course is finished and handed in, and Box office is in its last round. */
-async function writeCourseHomework(release: Release, browser: Browser, link: string) {
-  const page = await open(browser, link);
-  const homework = new HomeworkPage(page);
-  await button(page, 'Start: Writing on both sides of a partition').click();
-  await homework.finish();
-  await field(page, 'Your name').fill('Zoë');
-  release.save('result.json', readFileSync(await homework.saveResultFile()));
-  await button(page, 'Start: Box office: you are the node').click();
-  await homework.playUntilTask('Round 3: a different fault');
-  await interrupt(release, 'course-homework', link, homework);
-}
-
-/** Uses the release's pages as a teacher and as students: editor drafts, homework and a result file. */
-export async function writeBrowserFixtures(release: Release): Promise<void> {
+/** Starts the release's server and a browser for the duration of `use`. */
+export async function withBrowser(release: Release, use: (browser: Browser, url: string) => Promise<void>) {
   const { url, stop } = await release.startServer();
   const browser = await launchBrowser();
   try {
-    const ownLink = await writeDrafts(release, browser, url);
-    const lessonLink = await copyLink(browser, `${url}/lesson/05-both-said-yes`, 'Homework link');
-    const courseLink = await copyLink(browser, url, 'Homework link for this course', 'One evening');
-    await Promise.all([
-      writeLessonHomework(release, browser, 'own-homework', ownLink),
-      writeLessonHomework(release, browser, 'lesson-homework', lessonLink),
-      writeCourseHomework(release, browser, courseLink),
-    ]);
+    await use(browser, url);
   } finally {
     await browser.close();
     await stop('SIGTERM');

@@ -10,7 +10,8 @@ import type { Release } from './release.ts';
 export type Scenario = {
   form: object;
   signal: 'SIGTERM' | 'SIGKILL';
-  play(instructor: Instructor, students: Student[], url: string, room: Room): Promise<void>;
+  /** Whatever it returns is added to `class.json`. */
+  play(instructor: Instructor, students: Student[], url: string, room: Room): Promise<object | void>;
 };
 
 const NAMES = ['Ada', 'Grace', 'Zoë', 'Radia', 'Frances', 'Hedy', 'Lynn'];
@@ -27,16 +28,17 @@ async function interrupt(
   const instructor = new Instructor(url, room);
   const students: Student[] = [];
   for (const name of NAMES) students.push(await new Student(url, room.code).join(name));
-  await play(instructor, students, url, room);
+  const extras = await play(instructor, students, url, room);
   // The instructor's summary of the classroom arrives at most four times a second.
   await sleep(500);
   if ([instructor, ...students].some(({ socket }) => socket.disconnected))
     throw new Error('a client lost its connection, so what it saw last is out of date');
-  const { classroom, lesson, question, slide, deciding } = instructor.latest;
+  const { classroom, lesson, question, slide, deciding, merge } = instructor.latest;
   const read = async (route: string) =>
     (await get(`${url}/api/classrooms/${room.code}/${route}`, room.secret)).json();
   const saved = {
     ...room,
+    ...extras,
     stoppedBy: signal,
     instructor: {
       classroom,
@@ -44,13 +46,24 @@ async function interrupt(
       question: question?.question ?? null,
       slide: slide?.slide,
       deciding,
+      merge: merge?.merge,
+      plot: instructor.latest['challenge-plot']?.plot,
     },
     questions: (await read('questions')).questions,
     // Version 0.2.0 has neither slides nor a gradebook.
     gradebook: slide === undefined ? undefined : await read('gradebook'),
-    students: students.map(({ token, latest: { seat, part, question, turn, moves } }) => {
+    students: students.map(({ token, latest: { seat, part, question, turn, moves, merging, activity } }) => {
       const vote = question?.question?.mine ?? null;
-      return { token, name: seat.class.name, part, vote, decision: turn?.turn.open, rounds: moves?.rounds };
+      return {
+        token,
+        name: seat.class.name,
+        part,
+        vote,
+        decision: turn?.turn.open,
+        rounds: moves?.rounds,
+        merging: merging?.open,
+        exercise: activity?.activity?.exercise,
+      };
     }),
   };
   await beforeStop?.(url, room);

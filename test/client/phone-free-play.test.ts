@@ -1,6 +1,7 @@
-import { screen, within } from '@testing-library/svelte';
+import { render, screen, within } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { expect, test, vi } from 'vitest';
+import HeardNodes from '../../client/src/pages/student/free-play/HeardNodes.svelte';
 import { openPhone } from './phone-support.ts';
 
 const button = (name: string) => screen.queryByRole('button', { name });
@@ -65,4 +66,23 @@ test('a merge interrupts the internals, and a proposal whose reply is lost is se
     () => expect(phone.sent('propose')[1]?.payload).toEqual({ merge: 3, keep: ['red'] }),
     30_000,
   );
+});
+
+test.each([
+  [{ is: 'closed', mine: 1 }, /^Your answer: Blue$/],
+  [{ is: 'revealed' }, /^You did not vote\.$/],
+  [{ is: 'graded', mine: 1, right: [1, 0], isRight: false }, /^Not this time\.\s+Answer: .*Red/],
+] as const)('a vote that is over (%j) folds to one line above the buttons', async (changes, line) => {
+  const phone = await openPhone();
+  await phone.question({});
+  expect([document.querySelector('summary'), button('Write red')]).toEqual([null, null]);
+  await phone.question(changes);
+  expect(document.querySelector('details:not([open]) > summary').textContent.trim()).toMatch(line);
+  expect(button('Write red')).not.toBeNull();
+});
+
+test('the nodes listed under “No answer” are those that it counts', () => {
+  const peers = Array.from({ length: 28 }, (_, i) => ({ id: `n${i + 2}`, silent: i >= 13, heardAt: 1000 }));
+  const { container } = render(HeardNodes, { nodeView: { peers, view: { leader: null }, now: 1000 } });
+  expect(container.textContent).toMatch(/No answer from 15 nodes\s*n15.*n19[^+]*\+10/s);
 });

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { below, draw } from '../../shared/base/random.ts';
 import { nodesFor } from '../../shared/classroom/ready-setups.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
@@ -126,4 +126,58 @@ test.each([3, 300])('all %i students propose, and their own merges conflict agai
   expect(carts(room)).toEqual(['bread | bread,cheese | cheese']);
   await start(room);
   expect(board(room)).toMatchObject({ number: 2, phase: 'open', proposed: 0 });
+});
+
+describe('one activity after another', () => {
+  const ASK = { kind: 'ask', question: { text: 'Which?', choices: [{ text: 'This' }, { text: 'That' }] } };
+  const CHALLENGE = { kind: 'challenge', setup: { challenge: 'available', cutOff: [] } };
+  const WRITE = { kind: 'end-merge', merge: 1, write: 'class' };
+
+  test.each([
+    [[], 'closed'],
+    [['close'], 'closed'],
+    [['close', 'reveal'], undefined],
+  ])('a merge takes the screens from a poll after %j, unless it is refused', async (cues, phase) => {
+    const room = await openMerge(3);
+    await room.cue({ ...WRITE, write: 'nothing' });
+    for (const cue of [ASK, ...cues.map((kind) => ({ kind }))]) await room.cue(cue);
+    const before = room.wall.question;
+    await room.cue({ kind: 'start-merge', cluster: room.classroom.id, key: 'unused' });
+    expect(room.wall.question).toEqual(before);
+    await start(room);
+    for (const screen of [room.wall, room.teacher, ...room.students]) expect(screen.question?.is).toBe(phase);
+    expect(board(room)).toMatchObject({ number: 2, phase: 'open' });
+  });
+
+  test('a challenge dismisses a poll, and an open merge outlasts both', async () => {
+    const room = await openMerge(3);
+    await room.settle(propose(room.students[0], ['bread']));
+    await room.cue(ASK);
+    await room.cue(CHALLENGE);
+    expect(room.wall.question).toBeNull();
+    expect(room.classroom.challenge.plot).not.toBeNull();
+    await start(room);
+    expect(room.classroom.challenge.plot).toBeNull();
+    expect(board(room)).toMatchObject({ number: 1, phase: 'open', proposed: 1 });
+  });
+
+  test.each([
+    ['cut', HEAL, (room: VirtualClass) => command(room, CUT)],
+    ['heal', CUT, (room: VirtualClass) => command(room, HEAL)],
+    ['poll', HEAL, (room: VirtualClass) => room.cue(ASK)],
+  ])(
+    'the result of a merge outlasts a restart and a crash, until the next %s',
+    async (_name, first, next) => {
+      const room = await openMerge(3);
+      await command(room, first);
+      await room.cue(WRITE);
+      await room.restart('stop');
+      await command(room, { kind: 'crash', node: 'n2', disk: 'kept' });
+      await room.pass(500);
+      expect(board(room)).toMatchObject({ phase: 'written' });
+      await next(room);
+      await room.pass(500);
+      expect(board(room)).toBeNull();
+    },
+  );
 });

@@ -228,10 +228,16 @@ test('a finger drags, crashes and cuts off single nodes, and Undo takes each bac
   await teacher.press(teacher.node('n3'));
   await teacher.press(button(page, 'Crash, keep disk'));
   await button(page, /^n3, .*crashed/).waitFor();
+  await page.getByRole('region', { name: 'What is happening' }).waitFor();
   await expectAccessible(page);
   await undo();
   await button(page, /^n3, .*crashed/).waitFor({ state: 'detached' });
 
+  await cutNetwork(page);
+  await button(page, 'Crash, keep disk').waitFor({ state: 'detached' });
+  await teacher.press(teacher.node('n3'));
+  await teacher.press(button(page, 'Inspect'));
+  await page.getByRole('tabpanel', { name: 'Node' }).waitFor();
   await page.keyboard.press('Escape');
   await teacher.press(button(page, 'Menu'));
   await teacher.press(button(page, 'Present on this screen'));

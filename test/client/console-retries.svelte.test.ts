@@ -119,3 +119,21 @@ test('an unconfirmed cue keeps its ID when it is pressed again offline', async (
   const [first, ...retries] = payloads();
   expect(retries).toEqual([first]);
 });
+
+test.each(PRESSES)(
+  'a %s refused while offline stops saying so once the connection is back',
+  async (_, press) => {
+    const shown = () =>
+      instructor.clusterConsole?.commands.refusal('heal') ?? instructor.classroom.cues.refusal('question');
+    connection.become({ kind: 'lost', because: null });
+    expect(await press()).toBe(false);
+    await wait(60_000);
+    expect(shown()).toContain('not connected');
+    connection.become({ kind: 'online' });
+    await showAct(1);
+    expect(shown()).toMatch(/^Connected again.*not sent/);
+    await wait(10_000);
+    expect(shown()).toBeNull();
+    expect(payloads()).toEqual([]);
+  },
+);

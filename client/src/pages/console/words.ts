@@ -11,6 +11,7 @@ import { faultText, sideName } from '../../text/faults.ts';
 /** Text for the console, except for its panels. */
 export const consoleWords = {
   pageTitle: (code: string): string => `${code} · Console · Quorum Call`,
+  reconnected: 'Connected again. Your last action was not sent: try it again.',
   opening: 'Opening the classroom…',
   unreachable: 'Can’t reach the server. Retrying…',
   accessError: {

@@ -11,25 +11,28 @@
       readonly label?: string;
     }[];
     readonly disabled?: boolean;
+    /** Buttons only, with the sentences as tooltips. */
+    readonly isCompact?: boolean;
     readonly onpress: (id: T) => void;
   };
-  let { presets, disabled = false, onpress }: Props = $props();
+  let { presets, disabled = false, isCompact = false, onpress }: Props = $props();
   const id = $props.id();
 </script>
 
-<ul>
+<ul class:compact={isCompact}>
   {#each presets as preset (preset.id)}
     <li>
       <Button
         size="s"
         {disabled}
+        title={isCompact ? preset.models : undefined}
         aria-label={preset.label}
         aria-describedby="{id}-{preset.id}"
         onclick={() => onpress(preset.id)}
       >
         {preset.name}
       </Button>
-      <p id="{id}-{preset.id}">{preset.models}</p>
+      <p id="{id}-{preset.id}" hidden={isCompact}>{preset.models}</p>
     </li>
   {/each}
 </ul>
@@ -38,6 +41,11 @@
   ul {
     display: grid;
     gap: var(--space-3);
+  }
+  .compact {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-1);
   }
   li {
     display: grid;

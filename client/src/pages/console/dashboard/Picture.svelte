@@ -62,8 +62,10 @@
                   {layout}
                   {networkView}
                   {names}
-                  selected={classroom.drawer.panel === 'node' ? clusterConsole.selected : null}
-                  onselect={(node) => clusterConsole.select(node)}
+                  selected={classroom.drawer.panel === 'node' || clusterConsole.isNodeTapped
+                    ? clusterConsole.selected
+                    : null}
+                  onselect={(node) => clusterConsole.tap(node)}
                   oncommand={(command) => void clusterConsole.perform(CONTROL, command)}
                 />
               {/if}

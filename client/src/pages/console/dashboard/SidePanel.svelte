@@ -2,6 +2,7 @@
   import { isSolo } from '../../../ui/site.ts';
   import ClassQuestion from '../guidance/ClassQuestion.svelte';
   import Guidance from '../guidance/Guidance.svelte';
+  import TappedNode from '../node/TappedNode.svelte';
   import Decisions from '../presenter/Decisions.svelte';
   import GestureHints from '../shell/GestureHints.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
@@ -23,6 +24,9 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <section aria-label={words.guide} tabindex="0" data-scrolls>
+  {#if clusterConsole.isNodeTapped}
+    {#key clusterConsole.selected}<TappedNode {clusterConsole} />{/key}
+  {/if}
   {#if showsCode}<JoinCode code={classroom.code} url={joinUrl} />{/if}
   <Decisions {classroom} canSkip />
   <Guidance {clusterConsole} />

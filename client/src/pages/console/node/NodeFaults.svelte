@@ -8,9 +8,10 @@
   type Props = {
     readonly node: NodeId;
     readonly machine: 'up' | 'paused' | 'down';
+    readonly isCompact?: boolean;
     readonly oncommand: (command: ClusterCommand) => void;
   };
-  let { node, machine, oncommand }: Props = $props();
+  let { node, machine, isCompact = false, oncommand }: Props = $props();
 
   const commands = $derived({
     restart: { kind: 'restart', node },
@@ -31,4 +32,4 @@
   );
 </script>
 
-<Presets {presets} onpress={(action) => oncommand(commands[action])} />
+<Presets {presets} {isCompact} onpress={(action) => oncommand(commands[action])} />

@@ -33,6 +33,7 @@ export const nodeWords = {
   operate: 'Run an operation here',
   kind: 'Operation',
   run: (kind: string): string => kind,
+  inspect: 'Inspect',
   faults: 'Node faults',
 } as const;
 

@@ -52,6 +52,8 @@ export class ClusterConsole {
 
   /** The node whose inspector is open. */
   selected: NodeId | null = $state(null);
+  /** Whether the selected node's faults are offered above the guide. */
+  isNodeTapped = $state(false);
   /** The groups selected for the next cut, in selection order. */
   chosen: readonly string[] = $state.raw([]);
   /** Persists when another node is selected. */
@@ -164,6 +166,14 @@ export class ClusterConsole {
   select(node: NodeId | null): void {
     this.selected = node;
     this.classroom.drawer.panel = node === null ? null : 'node';
+    this.isNodeTapped = false;
+  }
+
+  /** Selects a node in the picture. That opens no drawer, which would hide the guide. */
+  tap(node: NodeId | null): void {
+    if (node === null || this.classroom.drawer.panel !== null) return this.select(node);
+    this.selected = node;
+    this.isNodeTapped = true;
   }
 
   /** Sends a command so that Undo can take it back, even if it is no fault. */

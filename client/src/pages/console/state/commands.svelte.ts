@@ -27,14 +27,15 @@ export class Commands extends ControlStatuses {
   #closed = false;
 
   constructor(connection: Pick<Connection, 'request' | 'on' | 'onStatus'>, reach: CommandScope) {
-    super();
+    super(connection);
     this.#connection = connection;
     this.#sync = new SyncState(connection, 'recording');
     this.#reach = reach;
   }
 
   /** Call when the view switches: commands meant for this cluster must not reach the next one. */
-  close(): void {
+  override close(): void {
+    super.close();
     this.#closed = true;
     this.#sync.stop();
   }

@@ -1,6 +1,8 @@
 import type { ClientEventName } from '../../../../../shared/wire/events.ts';
-import type { RequestResult } from '../../../net/connection.ts';
-import { refusalText } from '../words.ts';
+import type { Connection, RequestResult } from '../../../net/connection.ts';
+import { consoleWords, refusalText } from '../words.ts';
+
+const RECONNECTED_NOTICE_MS = 10_000;
 
 export type Refused = Extract<RequestResult<ClientEventName>, { ok: false }>;
 /** `note`: a warning for the instructor about a request that succeeded. */
@@ -8,7 +10,8 @@ export type Outcome = { readonly ok: true; readonly note?: string } | Refused;
 
 /** The status of a control's latest request: pending, or finished with a message. */
 type ControlStatus =
-  { readonly kind: 'asked'; readonly number: number } | { readonly kind: 'told'; readonly text: string };
+  | { readonly kind: 'asked'; readonly number: number }
+  | { readonly kind: 'told'; readonly text: string; readonly isOffline: boolean };
 
 /**
  * Tracks the latest request of each control, so that an error appears next to the control that caused it. Each control
@@ -17,6 +20,17 @@ type ControlStatus =
 export class ControlStatuses {
   #statuses: { readonly [control: string]: ControlStatus } = $state.raw({});
   #count = 0;
+  readonly #unsubscribe: () => void;
+
+  constructor(connection: Pick<Connection, 'onStatus'>) {
+    this.#unsubscribe = connection.onStatus(({ kind }) => {
+      if (kind === 'online') this.#onReconnected();
+    });
+  }
+
+  close(): void {
+    this.#unsubscribe();
+  }
 
   isPending(control: string): boolean {
     return this.#statuses[control]?.kind === 'asked';
@@ -39,10 +53,23 @@ export class ControlStatuses {
     const status = this.#statuses[control];
     // A late reply must not overwrite the status of a newer request from the same control.
     if (status?.kind === 'asked' && status.number === number) {
+      const isOffline = !reply.ok && reply.code === 'offline';
       const text = reply.ok ? reply.note : textOf(reply);
-      this.#set(control, text === undefined ? null : { kind: 'told', text });
+      this.#set(control, text === undefined ? null : { kind: 'told', text, isOffline });
     }
     return reply.ok;
+  }
+
+  /** After a short outage, the teacher may not have seen the refusal, so a notice takes its place for a while. */
+  #onReconnected(): void {
+    for (const [control, status] of Object.entries(this.#statuses)) {
+      if (status.kind !== 'told' || !status.isOffline) continue;
+      const notice = { ...status, text: consoleWords.reconnected, isOffline: false };
+      this.#set(control, notice);
+      setTimeout(() => {
+        if (this.#statuses[control] === notice) this.dismiss(control);
+      }, RECONNECTED_NOTICE_MS);
+    }
   }
 
   #set(control: string, status: ControlStatus | null): void {

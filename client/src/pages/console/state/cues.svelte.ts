@@ -19,7 +19,7 @@ export class Cues extends ControlStatuses {
   #currentAct: number | null = null;
 
   constructor(connection: Pick<Connection, 'request' | 'on' | 'onStatus'>) {
-    super();
+    super(connection);
     this.#connection = connection;
     this.#sync = new SyncState(connection, 'classroom');
     connection.on('classroom', ({ act }) => (this.#currentAct = act));

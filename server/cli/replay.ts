@@ -4,7 +4,7 @@ import { readImported } from '../../shared/recording/imported.ts';
 import { endOf, type Recording } from '../../shared/recording/recording.ts';
 import { Replay, ReplayError } from '../../shared/recording/replay.ts';
 import { verifyRecording } from '../../shared/recording/verify.ts';
-import { outcomeOf } from '../../shared/simulate/outcome.ts';
+import { reportOf } from './support/run-report.ts';
 import { loadEngine } from '../engines.ts';
 import { checkFormat, HISTORY_OPTIONS, historyWriter, type HistoryArguments } from './support/history.ts';
 import { readRecordingInput } from './support/input.ts';
@@ -103,7 +103,7 @@ function replay(
     const simulation = run.play(end);
     if (run.disagreement === null) {
       writeHistory();
-      return outcomeOf(simulation);
+      return reportOf(simulation);
     }
     const { at: when, message } = run.disagreement;
     throw new ProgramError(1, `${file}: at ${when} ms ${message}`);

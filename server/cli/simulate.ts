@@ -2,7 +2,7 @@ import { CHAIN_START, encodeLine, type Line } from '../../shared/recording/codec
 import { membersOf } from '../../shared/sim/members.ts';
 import { currentEngine, planOf } from '../../shared/engine/engines.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
-import { outcomeOf, type RunOutcome } from '../../shared/simulate/outcome.ts';
+import { reportOf, type RunReport } from './support/run-report.ts';
 import { runScript } from '../../shared/simulate/run.ts';
 import { parseScript, ScriptError, type Script } from '../../shared/simulate/script.ts';
 import { systemFor } from '../../shared/systems/system.ts';
@@ -62,7 +62,7 @@ function readArguments(args: string[]): Arguments {
   return { file, record, placement, history, format };
 }
 
-function simulate(script: Script, { record, ...history }: Outputs, onProgress: ProgressListener): RunOutcome {
+function simulate(script: Script, { record, ...history }: Outputs, onProgress: ProgressListener): RunReport {
   const lines: string[] = [];
   let chain = CHAIN_START;
   const note = (line: Line) => {
@@ -79,7 +79,7 @@ function simulate(script: Script, { record, ...history }: Outputs, onProgress: P
   );
   if (record !== undefined) writeOutput(record, lines);
   writeHistory();
-  return outcomeOf(simulation);
+  return reportOf(simulation);
 }
 
 /** Where the cluster of a script keeps a key, the node first that is asked first. */

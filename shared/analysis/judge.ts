@@ -5,7 +5,6 @@ import { ANOMALY_KINDS, type Anomaly } from '../checker/anomaly.ts';
 import { checkParts, CONSISTENCIES, type Consistency } from '../checker/check.ts';
 import type { Operation } from '../checker/history.ts';
 import { timeOf, type Judgement } from '../checker/judgement.ts';
-import { lostWrites } from '../checker/losses.ts';
 import {
   availabilityResult,
   score,
@@ -15,9 +14,12 @@ import {
   type StableInterval,
 } from '../checker/scorecard.ts';
 import { servedAs, type Served } from '../checker/served.ts';
-import { pastTense } from '../checker/story.ts';
 import { describeDamage, type Damage } from './damage.ts';
+import { coverageGapOf, type CoverageGap } from './coverage.ts';
+import { idsWith, type Fates } from './fates/model.ts';
+import { lossText } from './fates/words.ts';
 import { cutsOf } from './observation.ts';
+import { planOf } from '../engine/engines.ts';
 import type { Header } from '../engine/header.ts';
 import { judgeableOf, type Judgeable } from '../histories/judgeable.ts';
 import { dataOperations, type NodeId, type OperationKind, type OperationRecord } from '../sim/operation.ts';
@@ -28,8 +30,9 @@ export type AnalysedRun = {
   readonly operations: readonly OperationRecord[];
   readonly intervals: readonly StableInterval[];
   readonly groups: readonly { readonly name: string; readonly nodes: readonly NodeId[] }[];
-  /** The values that replicas hold of each key; null while the run goes on, when nothing is lost for good. */
+  /** The values that replicas hold of each key; null while the run goes on. */
   readonly held: Readonly<Table<readonly Json[]>> | null;
+  readonly fates: Fates;
   /** What decisions by hand have done to the replicas, which no history shows. */
   readonly damage?: readonly Damage[];
 };
@@ -69,6 +72,8 @@ export type RunJudgement = {
   readonly targets: { readonly availability: TargetResult | null; readonly window: TargetResult | null };
   /** Keys of which no rule says what is right, each with the reason. */
   readonly untested: Judgeable['untested'];
+  /** Set if no anomaly was found, but the run hardly tested for one. */
+  readonly gap: CoverageGap | null;
   readonly stale: readonly string[];
   readonly lost: readonly string[];
   /** Operations without an answer in time, and those at nodes that did not run: these count for nothing. */
@@ -142,6 +147,7 @@ export function count(
   const kept = availability === null ? null : availabilityResult(scorecard.everybody, availability);
   return {
     ...found,
+    gap: found.anomalies.length > 0 ? null : coverageGapOf(asked, intervals),
     scorecard,
     late: idsOf('late'),
     down: idsOf('down'),
@@ -150,22 +156,20 @@ export function count(
 }
 
 function find(run: AnalysedRun, judgeable: Judgeable, { window }: ServiceTargets): Findings {
-  const { held } = run;
+  const { held, fates } = run;
   const operations = dataOperations(run.operations);
   const idOf = ({ at }: Operation): string => operations[at]?.id ?? '';
   const ending = { held, since: settledSince(run.intervals) };
   const found = judgeable.parts.flatMap(({ history }) => anomaliesOf(history, EVERY, ending));
   const stale = found.filter(({ kind }) => kind === 'stale read' || kind === 'resurrected delete');
-  const losses = held === null ? null : judgeable.parts.flatMap(({ history }) => lostWrites(history, held));
-  const reported = found.filter(({ kind }) => losses === null || kind !== 'lost acknowledged write');
+  // Reads alone cannot tell a lost write from a late one, but nothing else is known about a student's program.
+  const { isExternal = false } = planOf(run.header).system;
+  const reported = found.filter(({ kind }) => isExternal || kind !== 'lost acknowledged write');
   const anomalies = [
     ...reported.map(({ kind, story, operations: shown }): RunAnomaly => {
       return { kind, at: knownAt(shown), story, operations: shown.map(idOf).filter((id) => id !== '') };
     }),
-    ...(losses ?? []).map((write): RunAnomaly => {
-      const story = `${pastTense(write)} and it was acknowledged, but by the end no replica had it or a newer value.`;
-      return { kind: 'lost acknowledged write', at: write.ret, story, operations: [idOf(write)] };
-    }),
+    ...lostWrites(operations, fates),
     ...concurrentValues(operations),
     ...(run.damage ?? [])
       .filter(({ kind }) => !reported.some((anomaly) => anomaly.kind === kind))
@@ -182,7 +186,7 @@ function find(run: AnalysedRun, judgeable: Judgeable, { window }: ServiceTargets
     anomalies: firstOfEach(anomalies),
     untested: judgeable.untested,
     stale: [...new Set(stale.flatMap((anomaly) => anomaly.operations.slice(-1).map(idOf)))],
-    lost: [...new Set((losses ?? unseenWrites(found)).map(idOf))],
+    lost: idsWith(fates, 'lost'),
     window: window === null ? null : windowResult(judgeable, window),
   };
 }
@@ -208,11 +212,18 @@ function settledSince(intervals: readonly StableInterval[]): number {
   return last === -1 ? -Infinity : (intervals[last + 1]?.from ?? Infinity);
 }
 
-/** Acknowledged writes that a later read should have shown: all that can be said while replicas still change. */
-function unseenWrites(found: readonly Anomaly[]): Operation[] {
-  return found.flatMap(({ kind, operations }) =>
-    kind === 'lost acknowledged write' ? operations.slice(-2, -1) : [],
-  );
+function lostWrites(operations: readonly OperationRecord[], fates: Fates): RunAnomaly[] {
+  const lost = operations.filter(({ id }) => fates.get(id)?.fate === 'lost');
+  const byId = new Map(operations.map((operation) => [operation.id, operation]));
+  return lost.map((write) => {
+    const cause = byId.get(fates.get(write.id)?.cause ?? '');
+    return {
+      kind: 'lost acknowledged write',
+      at: write.returned ?? write.invoked,
+      story: lossText(write, cause),
+      operations: [write.id],
+    };
+  });
 }
 
 /** When all of these had returned, as far as they did. */

@@ -6,7 +6,7 @@ import type { NodeId } from '../sim/operation.ts';
 import type { ReplicaView } from '../sim/protocol.ts';
 import type { KeyService, SideStatus } from '../systems/system.ts';
 import { keysOfWorkload } from '../workloads/workload.ts';
-import { expectedReplicas } from './replicas.ts';
+import { expectedReplicas } from '../engine/replicas.ts';
 
 /** Nodes that can talk to each other both ways, directly or through each other, and what they can do. */
 export type SideReport = SideStatus & {

@@ -1,15 +1,14 @@
 import type { Json } from '../base/json.ts';
 import { lookUp } from '../base/table.ts';
-import { lostWrites } from '../checker/losses.ts';
 import type { Simulation } from '../engine/api.ts';
-import { judgeableOf } from '../histories/judgeable.ts';
 import { dataOperations, type NodeId, type OperationKind } from '../sim/operation.ts';
 import type { SideStatus } from '../systems/system.ts';
 import { keysOfWorkload } from '../workloads/workload.ts';
-import { heldBy } from './observation.ts';
+import { fatesOf } from './fates/fates.ts';
+import { idsWith } from './fates/model.ts';
 import { assess, type Headline } from './situation.ts';
 
-/** How the writes of a run have ended. `lost`: of those that ended ok, how many no replica has kept, nor anything newer. */
+/** How the writes of a run have ended. `lost`: how many of the confirmed ones have that fate. */
 export type Writes = {
   readonly ok: number;
   readonly fail: number;
@@ -38,7 +37,7 @@ export const NO_WRITES: ReadonlySet<OperationKind> = new Set(['read', 'sync', 'w
 /** So much of a value as has room in a small picture, characters. */
 const SHOWN_MAX = 16;
 
-/** `lost`: the number of lost writes, where it is known. To find it takes forty times as long as all the rest. */
+/** `lost`: the number of lost writes, where it is known. Finding it takes far longer than the rest. */
 export function summarize(simulation: Simulation, lost = countLost(simulation)): ClusterSummary {
   const { headline, text, conflicts, sides } = assess(simulation);
   const key = keysOfWorkload(simulation.plan.workload)[0];
@@ -66,15 +65,8 @@ function endsOf({ world }: Simulation): Omit<Writes, 'lost'> {
   return writes;
 }
 
-/** How many writes that ended ok no replica has kept, nor anything newer. */
 export function countLost(simulation: Simulation): number {
-  if (simulation.plan.system.isExternal) return 0;
-  const held = heldBy(simulation);
-  const { parts } = judgeableOf({
-    header: simulation.header,
-    operations: dataOperations(simulation.world.operations),
-  });
-  return parts.reduce((sum, { history }) => sum + lostWrites(history, held).length, 0);
+  return idsWith(fatesOf(simulation), 'lost').length;
 }
 
 /** The value that most of these nodes hold under a key, as text; null when none holds any. */

@@ -5,7 +5,7 @@ import type { Fault, Quality } from '../sim/faults.ts';
 import type { Leadership } from '../sim/ledger.ts';
 import type { Body, NodeState } from '../sim/node.ts';
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
-import type { ReplicaView } from '../sim/protocol.ts';
+import type { DataView, ReplicaView } from '../sim/protocol.ts';
 import type { Flight, LossCause, MirrorEvent, SeatInput, TimelineEvent, Waiting } from '../sim/timeline.ts';
 import type { Knobs, System } from '../systems/system.ts';
 import type { Workload } from '../workloads/workload.ts';
@@ -75,6 +75,8 @@ export interface Simulation {
   /** Virtual time, milliseconds. */
   readonly now: number;
   readonly class: ClassState;
+  /** What the cluster held just before its writes, in order. Absent before engine 9. */
+  readonly writeSnapshots?: readonly WriteSnapshot[];
   /** The whole state, not copied: use it before the simulation advances. */
   readonly state: State;
   /** A copy of the whole state that shares no mutable data with the simulation. */
@@ -90,6 +92,26 @@ export interface Simulation {
   /** Equal exactly when two simulations of the same engine have the same state. */
   digest(): string;
 }
+
+/** Everything that a cluster stores under one key at one moment. */
+export type KeySnapshot = {
+  readonly key: string;
+  readonly at: number;
+  /** Each different copy once, including those on the disks of crashed nodes and in hints. */
+  readonly copies: readonly DataView[];
+  /** Some replica holds nothing under the key, or its replicas are not known. */
+  readonly mayBeAbsent: boolean;
+  /** False while a confirmed write could be in a log or a transaction that no copy shows yet. */
+  readonly isComplete: boolean;
+  readonly isPartitioned: boolean;
+};
+
+export type WriteSnapshot = KeySnapshot & {
+  /** The write's index in `World.operations`. */
+  readonly position: number;
+  /** During a partition: its ID, and the first node on the writer's side. */
+  readonly side: { readonly partition: string; readonly first: NodeId } | null;
+};
 
 /** The recorded state of the class, as opposed to its cluster. `held`: virtual time is paused. */
 export type ClassState = {

@@ -32,6 +32,7 @@ export function handOver(old: AnySimulation, header: Header): Replaced {
   const state: SimulationState = {
     seq: before.seq,
     class: before.class,
+    snapshots: fresh.state.snapshots,
     world: withOldNetwork(fresh.world.save(), before.world),
   };
   const simulation = new Simulation(header, state);

@@ -4,18 +4,23 @@ import { formatIssues } from '../base/format-issues.ts';
 import { digest, digestIncrementally } from '../base/digest.ts';
 import { clone } from '../base/json.ts';
 import { copyOf, type Table } from '../base/table.ts';
-import type { NodeId } from '../sim/operation.ts';
+import { isWrite, type NodeId } from '../sim/operation.ts';
 import type { Protocol } from '../sim/protocol.ts';
 import type { WorldState } from '../sim/state.ts';
 import { World } from '../sim/world.ts';
 import { refuseRequest } from '../workloads/request.ts';
 import { Command, type ClassCommand, type Entry } from './command.ts';
-import type { ClassState, Plan, SeatState, State } from './api.ts';
+import type { ClassState, Plan, SeatState, State, WriteSnapshot } from './api.ts';
 import type { Header } from './header.ts';
 import { planOf, setupOf } from './setup.ts';
+import { SnapshotLog, type SnapshotLogState } from './snapshot-log.ts';
 
 /** A simulation as plain data, as stored in a checkpoint. */
-export type SimulationState = State & { readonly world: WorldState; readonly class: ClassState };
+export type SimulationState = State & {
+  readonly world: WorldState;
+  readonly class: ClassState;
+  readonly snapshots: SnapshotLogState;
+};
 
 /**
  * A recording replayed up to some point: its commands applied in order to the cluster and the class. The server, every
@@ -25,6 +30,7 @@ export class Simulation {
   readonly header: Header;
   readonly plan: Plan;
   readonly world: World;
+  readonly #snapshots: SnapshotLog;
   #class: ClassState;
   #seq: number;
 
@@ -36,13 +42,15 @@ export class Simulation {
     if (state === null) {
       this.world = new World(setup);
       this.#class = initialClassState(header);
+      this.#snapshots = new SnapshotLog();
       this.#seq = 0;
       return;
     }
-    const { seq, world, class: classState } = state as SimulationState;
+    const { seq, world, class: classState, snapshots } = state as SimulationState;
     freezeShared(setup.protocol, world);
     this.world = World.load(setup, world);
     this.#class = clone(classState);
+    this.#snapshots = new SnapshotLog(snapshots);
     this.#seq = seq;
   }
 
@@ -53,6 +61,10 @@ export class Simulation {
 
   get class(): ClassState {
     return this.#class;
+  }
+
+  get writeSnapshots(): readonly WriteSnapshot[] {
+    return this.#snapshots.state.taken;
   }
 
   get now(): number {
@@ -110,17 +122,24 @@ export class Simulation {
         this.#class = changeClass(this.#class, command);
         return;
       default:
+        if (command.kind === 'operate' && isWrite(command.operation) && !this.plan.system.isExternal)
+          this.#snapshots.beforeWrite(this, command.node, command.operation.key);
         this.world.apply(command);
     }
   }
 
   save(): SimulationState {
-    return { seq: this.#seq, world: this.world.save(), class: this.#class };
+    return {
+      seq: this.#seq,
+      world: this.world.save(),
+      class: this.#class,
+      snapshots: clone(this.#snapshots.state),
+    };
   }
 
   /** The whole state, not copied: use it before the simulation advances. */
   get state(): SimulationState {
-    return { seq: this.#seq, world: this.world.state, class: this.#class };
+    return { seq: this.#seq, world: this.world.state, class: this.#class, snapshots: this.#snapshots.state };
   }
 
   /** Equal exactly when two simulations have the same state. */
@@ -130,8 +149,8 @@ export class Simulation {
 }
 
 /** The digest of the simulation that a state was saved from. */
-export function digestOf({ seq, world, class: classState }: SimulationState): string {
-  return digest([seq, digest(world), classState]);
+export function digestOf({ seq, world, class: classState, snapshots }: SimulationState): string {
+  return digest([seq, digest(world), classState, digest(snapshots)]);
 }
 
 /** Incremental `digestOf`. The state must not change until it finishes. */
@@ -139,8 +158,9 @@ export function* digestOfIncrementally({
   seq,
   world,
   class: classState,
+  snapshots,
 }: SimulationState): Generator<void, string> {
-  return digest([seq, yield* digestIncrementally(world), classState]);
+  return digest([seq, yield* digestIncrementally(world), classState, yield* digestIncrementally(snapshots)]);
 }
 
 /** Freezes the immutable parts of a state, so that simulations started from it share them instead of copying them. */

@@ -1,3 +1,4 @@
+import { fatesOf } from '../analysis/fates/fates.ts';
 import { openingValue } from '../analysis/copies.ts';
 import { outcomeOf } from '../describe/outcome.ts';
 import type { OperationRecord, Stored } from '../sim/operation.ts';
@@ -110,7 +111,9 @@ function itemAnomaly(
   return null;
 }
 
-/** An acknowledged write whose value no node holds any more. */
-export function isOverwritten(subject: Subject, write: OperationRecord): boolean {
-  return write.kind === 'write' && tookPlace(write) && !valuesHeld(subject, write.key).includes(write.value);
+/** A confirmed write of a whole value, in whose place another is stored. */
+export function isOverwritten({ simulation }: Subject, write: OperationRecord): boolean {
+  if (write.kind !== 'write' || !tookPlace(write)) return false;
+  const fate = fatesOf(simulation).get(write.id)?.fate;
+  return fate === 'replaced' || fate === 'lost';
 }

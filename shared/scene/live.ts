@@ -38,7 +38,7 @@ export function followedRequests(subject: Subject, lost: ReadonlySet<string>): O
   return history.filter((operation) => followed.get(operation.node) === operation);
 }
 
-/** True if a later write has taken its place on every node. */
+/** True if a later write has taken its place. */
 export function isReplaced(subject: Subject, operation: OperationRecord): boolean {
   return subject.options.isLive === true && isOverwritten(subject, operation);
 }

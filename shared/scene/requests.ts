@@ -1,4 +1,5 @@
-import { lostLately } from '../analysis/lost-writes.ts';
+import { fatesOf } from '../analysis/fates/fates.ts';
+import { idsWith } from '../analysis/fates/model.ts';
 import { equal } from '../base/json.ts';
 import type { FailureCause } from '../describe/failure.ts';
 import { outcomeOf, type RequestOutcome } from '../describe/outcome.ts';
@@ -85,7 +86,7 @@ export function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
   const hasUpdates = (isLive ? subject.history : current).some(
     ({ kind, class: outcome }) => kind !== 'read' && outcome === 'ok',
   );
-  const lost = hasUpdates ? lostLately(simulation) : new Set<string>();
+  const lost = new Set(hasUpdates ? idsWith(fatesOf(simulation), 'lost') : []);
   const operations = isLive ? followedRequests(subject, lost) : current;
   const drawnBefore = (options.earlier ?? []).flatMap(({ groups }) =>
     groups.flatMap(({ nodes }) => nodes.flatMap(({ requests }) => requests)),

@@ -75,6 +75,11 @@ export function isAdministration(kind: OperationKind): boolean {
   return isAboutNode(kind) || kind === 'reshard';
 }
 
+/** Whether the operation asks to change data. */
+export function isWrite({ kind }: { readonly kind: OperationKind }): boolean {
+  return kind !== 'read' && kind !== 'sync' && kind !== 'watch' && !isAdministration(kind);
+}
+
 type Field = 'value' | 'expected' | 'to';
 
 /** Each operation's required (`must`) and optional (`may`) fields, besides its key. */

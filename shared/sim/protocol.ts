@@ -204,6 +204,8 @@ export type DataView = {
   readonly timestamp?: number;
   /** The store's revision at the key's last change, where revisions order the keys. */
   readonly revision?: number;
+  /** The node that took the request, where `version` does not name it. */
+  readonly via?: NodeId;
   /** Readers can see it, but it may still be rolled back. */
   readonly isUncommitted?: boolean;
   /** A prepared transaction holds its lock. */

@@ -1,3 +1,4 @@
+import { fatesOf } from '../analysis/fates/fates.ts';
 import { damageByHand } from '../analysis/find-damage.ts';
 import { keysOf } from '../base/table.ts';
 import { score, type StableInterval } from '../checker/scorecard.ts';
@@ -75,7 +76,15 @@ export function evidenceOf(
   let examination: Examination | undefined;
   const examined = (): Examination =>
     (examination ??= examine(
-      { header, operations, intervals, groups, held, damage: damageByHand(simulation) },
+      {
+        header,
+        operations,
+        intervals,
+        groups,
+        held,
+        fates: fatesOf(simulation),
+        damage: damageByHand(simulation),
+      },
       { availability: null, window: null },
     ));
   return {

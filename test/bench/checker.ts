@@ -158,7 +158,15 @@ function measureLiveJudge(): Row[] {
         const until = Math.floor(((tick + 1) * operations.length) / TICKS);
         const news = operations.slice(from, until).map((operation, i) => ({ at: from + i, operation }));
         const intervals = { from: 0, of: [] };
-        live.take({ header, isResync: tick === 0, operations: news, intervals, groups: [], held: null });
+        live.take({
+          header,
+          isResync: tick === 0,
+          operations: news,
+          intervals,
+          groups: [],
+          held: null,
+          fates: new Map(),
+        });
         if (live.run !== null) live.judgeSoFar(live.run, none);
       }
     });

@@ -23,7 +23,7 @@ function runOf(system: string, seed: number, workload: string, every = 150): Ana
     until: 40_000,
   };
   const { header, world } = runScript(parseScript(JSON.stringify(script)));
-  return { header, operations: world.operations, intervals: [], groups: [], held: null };
+  return { header, operations: world.operations, intervals: [], groups: [], held: null, fates: new Map() };
 }
 
 /** An operation as it stood at a time; null when it had not been asked. */

@@ -1,3 +1,4 @@
+import { fatesOf } from '../../shared/analysis/fates/fates.ts';
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
@@ -44,7 +45,10 @@ function verdicts(script: Script) {
   const simulation = runScript(parseScript(JSON.stringify(script)));
   const { header, world } = simulation;
   const { operations } = world;
-  const judgement = judge({ header, operations, intervals: [], groups: [], held: heldBy(simulation) }, NONE);
+  const judgement = judge(
+    { header, operations, intervals: [], groups: [], held: heldBy(simulation), fates: fatesOf(simulation) },
+    NONE,
+  );
   const parts = partsOf(readHistory(historyText(historyOf({ header, operations }))).lines);
   const ofFile = CONSISTENCIES.map(
     (consistency) => `${consistency} ${checkParts(parts, consistency).verdict}`,

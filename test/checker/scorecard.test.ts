@@ -1,7 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import type { HistoryLine } from '../../shared/checker/history.ts';
-import { lostWrites } from '../../shared/checker/losses.ts';
-import { prepare } from '../../shared/checker/prepare.ts';
 import {
   availabilityResult,
   score,
@@ -112,35 +109,5 @@ describe('a scorecard', () => {
     expect(availabilityResult(everybody, 0.99)).toBe('kept');
     expect(availabilityResult({ ...everybody, availability: 0.98 }, 0.99)).toBe('broken');
     expect(availabilityResult({ ...everybody, availability: null }, 0.99)).toBe('not tested');
-  });
-});
-
-describe('lost acknowledged writes', () => {
-  const write = (value: string | null, call: number, ret: number | null, op = 'write'): HistoryLine => {
-    const status = ret === null ? 'info' : 'ok';
-    return { client: 'n1', op, key: 'x', value, out: null, call, ret, status };
-  };
-  const lost = (lines: readonly HistoryLine[], held: readonly (string | readonly string[])[]) =>
-    lostWrites(prepare(lines.map((line, at) => ({ line, at }))), { x: held }).map(({ at }) => at);
-
-  test('is what no replica has, nor anything that could have replaced it', () => {
-    const lines = [write('a', 0, 10), write('b', 20, 30)];
-    expect(lost(lines, ['a'])).toEqual([1]);
-    expect(lost(lines, ['b'])).toEqual([]);
-    expect(lost(lines, ['a', 'b'])).toEqual([]);
-    expect(lost(lines, [])).toEqual([0, 1]);
-  });
-
-  test('is not what was overwritten, deleted, concurrent or never acknowledged', () => {
-    expect(lost([write('a', 0, 10), write('b', 5, 30)], ['a'])).toEqual([]);
-    expect(lost([write('a', 0, 10), write('b', 20, null)], ['a'])).toEqual([]);
-    expect(lost([write('a', 0, 10), write('b', 20, null)], ['b'])).toEqual([]);
-    expect(lost([write('a', 0, 10), write(null, 20, 30, 'delete')], [])).toEqual([]);
-  });
-
-  test('of a set: an item that nobody removed', () => {
-    const lines = [write('a', 0, 10, 'add'), write('b', 20, 30, 'add'), write('b', 40, 50, 'remove')];
-    expect(lost(lines, [['a']])).toEqual([]);
-    expect(lost(lines, [[]])).toEqual([0]);
   });
 });

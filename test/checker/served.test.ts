@@ -1,3 +1,4 @@
+import { fatesOf } from '../../shared/analysis/fates/fates.ts';
 import { describe, expect, test } from 'vitest';
 import type { StableInterval } from '../../shared/checker/scorecard.ts';
 import { ANSWER_MAX, servedAs, type ServedRequest } from '../../shared/checker/served.ts';
@@ -72,7 +73,14 @@ function judged(system: string, until: number, steps: readonly object[]): RunJud
   const { simulation, observation } = observe(compileScript(parseScript(JSON.stringify(script))), until);
   const { header, world } = simulation;
   const { intervals } = observation;
-  const run = { header, operations: world.operations, intervals, groups: [], held: heldBy(simulation) };
+  const run = {
+    header,
+    operations: world.operations,
+    intervals,
+    groups: [],
+    held: heldBy(simulation),
+    fates: fatesOf(simulation),
+  };
   return judge(run, { availability: 0.9, window: null });
 }
 

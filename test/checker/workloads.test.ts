@@ -1,3 +1,4 @@
+import { fatesOf } from '../../shared/analysis/fates/fates.ts';
 import { describe, expect, test } from 'vitest';
 import { judge, type RunAnomaly, type RunJudgement, type Verdict } from '../../shared/analysis/judge.ts';
 import type { StableInterval } from '../../shared/checker/scorecard.ts';
@@ -31,7 +32,10 @@ const WHOLE: StableInterval = {
 /** A class of five that is cut in three and two from 5 s to 30 s, as the judge sees it. */
 function judged(workload: string, system: string, steps: readonly Step[], stores?: object): RunJudgement {
   const { simulation, run } = played(workload, system, steps, stores);
-  return judge({ ...run, intervals: [SPLIT, WHOLE], held: heldBy(simulation) }, NONE);
+  return judge(
+    { ...run, intervals: [SPLIT, WHOLE], held: heldBy(simulation), fates: fatesOf(simulation) },
+    NONE,
+  );
 }
 
 /** The same, not judged yet. */
@@ -253,7 +257,7 @@ describe('likes on both sides of a cut', () => {
   test('nobody is accused for what was read before the sides had met', () => {
     const { run } = played('feed', 'outbox', [...likes, readAt(20_000)]);
     for (const intervals of [[SPLIT], [SPLIT, WHOLE]]) {
-      expect(lostUpdates(judge({ ...run, intervals, held: null }, NONE))).toEqual([]);
+      expect(lostUpdates(judge({ ...run, intervals, held: null, fates: new Map() }, NONE))).toEqual([]);
     }
   });
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { valuesAt } from '../../shared/analysis/narrative/data.ts';
-import { lostLately } from '../../shared/analysis/lost-writes.ts';
+import { fatesOf } from '../../shared/analysis/fates/fates.ts';
+import { idsWith } from '../../shared/analysis/fates/model.ts';
 import { conflictOf, lossOf, nodesByVersions } from '../../shared/teaching/merge/conflict.ts';
 import { mergeRequest } from '../../shared/teaching/merge/request.ts';
 import type { MergeRound } from '../../shared/teaching/merge/round.ts';
@@ -68,7 +69,8 @@ test('a merge keeps an item that was added meanwhile, and the judge finds the on
   run.give(request('n4', 'add', 'cart', 'figs')).wait(1000);
   run.give({ kind: 'operate', node: 'n1', operation }).wait(1000);
   expect(held(run, 'cart')).toEqual([['bread', 'figs']]);
-  expect([...lostLately(run.simulation)]).toEqual(['n3-1']);
+  // Adding figs united both carts, which brought the removed apples back.
+  expect(idsWith(fatesOf(run.simulation), 'lost')).toEqual(['n1-2', 'n3-1']);
 });
 
 test('last write wins leaves nothing to merge, and only its real losses are shown', () => {

@@ -30,7 +30,10 @@ export function clocks(subject: Subject): Overlay {
       // Without a partition, replacing a value is what a later write is for.
       const wasPartitioned = operation.invoked < (world.wholeSince ?? Infinity);
       const anomaly =
-        wasPartitioned && stamp !== null && isOverwritten(subject, operation)
+        subject.options.isLive !== true &&
+        wasPartitioned &&
+        stamp !== null &&
+        isOverwritten(subject, operation)
           ? sceneWords.request.overwritten
           : null;
       return { notes: stamp === null ? [] : [stamp], anomaly };

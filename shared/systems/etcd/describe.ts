@@ -10,8 +10,10 @@ export function view(state: RaftState): ReplicaView {
   const data: Table<DataView> = {};
   for (const key of keysOf(state.store.keys)) {
     const found = state.store.keys[key];
-    if (found !== undefined)
-      data[key] = { values: [found.value], version: `rev ${found.modified}`, revision: found.modified };
+    if (found === undefined) continue;
+    const { value, modified, via } = found;
+    const sender = via === undefined ? {} : { via };
+    data[key] = { values: [value], version: `rev ${modified}`, revision: modified, ...sender };
   }
   return {
     role: roleOf(state),

@@ -50,6 +50,10 @@ export function proposalId({ self, incarnation }: RaftState, count: number): str
   return `${self}/${incarnation}/${count}`;
 }
 
+export function proposerOf(id: string): NodeId {
+  return id.split('/').slice(0, -2).join('/');
+}
+
 function lead(ctx: StepContext, from: NodeId, proposal: Proposal): void {
   const { id, command } = proposal;
   const verdict = isMemberChange(command) ? judgeChange(ctx, command) : 'take';

@@ -4,7 +4,7 @@ import { changeMembers, CONNECTION_REFUSED, isMemberChange } from './member-chan
 import { refuseChange } from './member-health.ts';
 import { afterChange } from './members.ts';
 import { ownPeer } from './peer.ts';
-import { nextProposalId, proposalId, propose, takePending } from './propose.ts';
+import { nextProposalId, proposalId, propose, proposerOf, takePending } from './propose.ts';
 import { advanceReads, failReadsOfOldLeader, retryRead, startRead } from './reads.ts';
 import { cancelTimer, reply, setTimer } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
@@ -139,10 +139,11 @@ export function advanceServer(ctx: StepContext): void {
 /** After a restart, applies the log up to the commit index without replying to anyone. */
 export function replay(state: RaftState): void {
   while (state.applied < state.commit) {
-    const command = state.log[state.applied++]?.proposal?.command;
-    if (command === undefined) continue;
+    const proposal = state.log[state.applied++]?.proposal ?? null;
+    if (proposal === null) continue;
+    const { id, command } = proposal;
     if (isMemberChange(command)) changeMembers(state, state.applied, command);
-    else applyCommand(state.store, command);
+    else applyCommand(state.store, command, proposerOf(id));
   }
 }
 
@@ -174,7 +175,7 @@ function applyNext(ctx: StepContext): void {
     if (error === null) afterChange(ctx, command);
     return;
   }
-  const answer = applyCommand(state.store, command);
+  const answer = applyCommand(state.store, command, proposerOf(id));
   if (command.kind === 'lease-grant') startLease(ctx, command.lease, command.ttl);
   const request = takePending(state, id);
   if (request === null) return;

@@ -1,7 +1,7 @@
 import { unreachable } from '../../base/assert.ts';
 import { equal } from '../../base/json.ts';
 import { lookUp, type Table } from '../../base/table.ts';
-import type { Stored } from '../../sim/operation.ts';
+import type { NodeId, Stored } from '../../sim/operation.ts';
 import { attach, grant, lockKey, revoke, type Lease } from './lease-store.ts';
 import type { Command, Reply } from './messages.ts';
 
@@ -11,6 +11,8 @@ export type KeyValue = {
   readonly created: number;
   readonly modified: number;
   readonly version: number;
+  /** The member that proposed its last plain put. Not part of etcd's API: it tells timed-out writes apart. */
+  readonly via?: NodeId;
 };
 
 /** etcd's key space. Every change of any key gets the next revision; an empty store is at revision 1. */
@@ -21,10 +23,10 @@ export function createStore(): Store {
 }
 
 /** Applies a committed command. Deterministic, so every member's store goes through the same states. */
-export function applyCommand(store: Store, command: Command): Reply {
+export function applyCommand(store: Store, command: Command, via?: NodeId): Reply {
   switch (command.kind) {
     case 'put':
-      return { kind: 'put', revision: put(store, command.key, command.value) };
+      return { kind: 'put', revision: put(store, command.key, command.value, via) };
     case 'delete': {
       // Deleting what is not there is no change and takes no revision.
       const deleted = lookUp(store.keys, command.key) === undefined ? 0 : 1;
@@ -80,7 +82,7 @@ export function range(store: Store, key: string): Reply {
   };
 }
 
-function put(store: Store, key: string, value: Stored): number {
+function put(store: Store, key: string, value: Stored, via?: NodeId): number {
   const old = lookUp(store.keys, key);
   store.revision++;
   store.keys[key] = {
@@ -88,6 +90,7 @@ function put(store: Store, key: string, value: Stored): number {
     created: old?.created ?? store.revision,
     modified: store.revision,
     version: (old?.version ?? 0) + 1,
+    ...(via === undefined ? {} : { via }),
   };
   return store.revision;
 }

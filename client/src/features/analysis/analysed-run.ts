@@ -1,3 +1,4 @@
+import { fatesOf } from '../../../../shared/analysis/fates/fates.ts';
 import { damageByHand } from '../../../../shared/analysis/find-damage.ts';
 import { traceDamage, type Finding } from '../../../../shared/analysis/trace-damage.ts';
 import { kindsByHand } from '../../../../shared/systems/system.ts';
@@ -46,6 +47,7 @@ export function runOf(simulation: Simulation, intervals: readonly StableInterval
     intervals,
     groups: groupsIn(simulation),
     held: simulation.plan.system.isExternal ? null : heldBy(simulation),
+    fates: fatesOf(simulation),
     damage,
   };
 }

@@ -1,3 +1,4 @@
+import { fatesOf } from '../../../../shared/analysis/fates/fates.ts';
 import { damageByHand } from '../../../../shared/analysis/find-damage.ts';
 import { heldBy, Observation } from '../../../../shared/analysis/observation.ts';
 import type { Situation } from '../../../../shared/analysis/situation.ts';
@@ -115,6 +116,7 @@ class ReportedState {
       intervals: { from, of: intervals.slice(from) },
       groups: groupsIn(simulation),
       held: simulation.class.ended ? heldBy(simulation) : null,
+      fates: fatesOf(simulation),
       damage: simulation.header.nodes.length <= DAMAGE_NODES_MAX ? damageByHand(simulation) : [],
     };
   }

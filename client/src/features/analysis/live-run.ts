@@ -1,3 +1,5 @@
+import { idsWith } from '../../../../shared/analysis/fates/model.ts';
+import { equal } from '../../../../shared/base/json.ts';
 import { cutsOf } from '../../../../shared/analysis/observation.ts';
 import type { ServiceTargets, StableInterval } from '../../../../shared/checker/scorecard.ts';
 import { describeWitness } from '../../../../shared/checker/describe-witness.ts';
@@ -98,7 +100,10 @@ export class LiveRun {
   #findings(run: AnalysedRun, targets: ServiceTargets): Findings {
     const { length } = this.#operations;
     const isMuch = length <= LOOKED_THROUGH_MAX || UPDATE_SHARE * this.#updates >= length || !this.#isGoingOn;
-    const isSame = this.#found?.by.window === targets.window && run.held === null;
+    const isSame =
+      this.#found?.by.window === targets.window &&
+      run.held === null &&
+      equal(this.#found.findings.lost, idsWith(run.fates, 'lost'));
     if (this.#found !== null && isSame && (this.#updates === 0 || !isMuch)) return this.#found.findings;
     const findings = findIn(run, targets);
     this.#found = { findings, by: targets };

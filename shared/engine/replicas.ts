@@ -1,4 +1,4 @@
-import type { Simulation } from '../engine/api.ts';
+import type { Simulation } from './api.ts';
 import { membersOf } from '../sim/members.ts';
 import { isAdministration, type NodeId } from '../sim/operation.ts';
 import { systemFor } from '../systems/system.ts';

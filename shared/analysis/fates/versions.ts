@@ -1,0 +1,127 @@
+import { equal } from '../../base/json.ts';
+import type { KeySnapshot } from '../../engine/api.ts';
+import type { Stored } from '../../sim/operation.ts';
+import type { DataView } from '../../sim/protocol.ts';
+import { isSameSide, precedes, setFate, type Account, type Entry } from './account.ts';
+
+/** A stored version, traced to the request that wrote it. */
+export type Version = {
+  readonly copy: DataView;
+  readonly value: Stored;
+  /** Undefined if the evidence fits no request, or several unconfirmed ones. */
+  readonly author: Entry | undefined;
+  /** Every request that the evidence fits. */
+  readonly candidates: readonly Entry[];
+};
+
+/**
+ * Traces each version in a snapshot. Many requests write the same value, so the store's own version labels decide:
+ * the one that it gave the client, the node that it names, and when it first appeared.
+ */
+export function versionsIn(account: Account, { copies }: KeySnapshot): Version[] {
+  return copies.flatMap((copy) => {
+    const labels = copy.version.split(' | ');
+    const siblingAuthors: Entry[] = [];
+    return copy.values.map((value, i) => {
+      const label = (labels.length === copy.values.length ? labels[i] : undefined) ?? copy.version;
+      const writers = account.entries.filter(
+        (entry) => equal(valueWritten(entry), value) && !siblingAuthors.includes(entry),
+      );
+      const candidates = narrowDown(account, writers, copy, label);
+      const author = likeliest(account, candidates);
+      if (author !== undefined) siblingAuthors.push(author);
+      return { copy, value, author, candidates };
+    });
+  });
+}
+
+/** Marks the authors of sibling versions as conflicting, each with another as its rival. */
+export function markSiblings(versions: readonly Version[]): void {
+  for (const { copy, author } of versions) {
+    if (copy.values.length < 2 || author === undefined || author.fate === 'lost') continue;
+    const rival = versions.find((other) => other.copy === copy && other.author !== author);
+    setFate(author, 'conflicting', rival?.author);
+  }
+}
+
+/** The whole value that a write stored, as far as its request or reply tells. */
+export function valueWritten({ action, operation: { value, result } }: Entry): Stored | undefined {
+  switch (action) {
+    case 'write':
+    case 'cas':
+    case 'create':
+      return value;
+    case 'reserve':
+    case 'hold':
+      return value ?? result?.value ?? 'somebody';
+    case 'delete':
+    case 'transfer':
+      return undefined;
+    default:
+      return result?.value;
+  }
+}
+
+function narrowDown(
+  account: Account,
+  writers: readonly Entry[],
+  copy: DataView,
+  label: string,
+): readonly Entry[] {
+  const issued = writers.filter((entry) => wasIssued(entry, copy, label) === true);
+  // A write that loses to a later timestamp is told the winner's label. Counters can start again after a delete.
+  if (issued.length > 0) return copy.timestamp === undefined ? issued.slice(-1) : issued.slice(0, 1);
+  const node = copy.via ?? / by ([^#]+)/.exec(label)?.[1];
+  const sentBefore = firstSeen(account, copy, label);
+  const clues: readonly ((entry: Entry) => boolean)[] = [
+    (entry) =>
+      entry.index < sentBefore || (copy.isUncommitted !== undefined && isRepeat(account, entry, sentBefore)),
+    (entry) => wasIssued(entry, copy, label) === null,
+    ({ operation }) => operation.node === node,
+    ({ fate }) => fate !== 'lost',
+  ];
+  return clues.reduce((left, fits) => (left.some(fits) ? left.filter(fits) : left), writers);
+}
+
+/** Whether the reply to a write named this version; null if it named none. */
+function wasIssued({ operation: { result } }: Entry, copy: DataView, label: string): boolean | null {
+  if (copy.revision !== undefined && result?.revision !== undefined) return copy.revision === result.revision;
+  const issued = result?.version;
+  if (issued === undefined || label === '') return null;
+  // HBase's label adds the region, and CouchDB's abbreviates the revision.
+  return (
+    label === issued || label.endsWith(`, ${issued}`) || (/^\d+-/.test(label) && issued.startsWith(label))
+  );
+}
+
+/** Whether its side has written no other value since an index. MongoDB gives such a write no new version. */
+function isRepeat({ entries }: Account, entry: Entry, since: number): boolean {
+  const isChange = (other: Entry): boolean =>
+    other.fate !== 'lost' &&
+    isSameSide(other, entry) &&
+    precedes(other, entry) &&
+    !equal(valueWritten(other), valueWritten(entry));
+  return !entries.slice(since, entry.index).some(isChange);
+}
+
+/** Infinite in stores whose labels do not change with every write. */
+function firstSeen(account: Account, copy: DataView, label: string): number {
+  if ((copy.revision ?? copy.timestamp ?? copy.isUncommitted) === undefined) return Infinity;
+  const [stamp = label] = label.split(',');
+  const sent = account.firstSeen.get(stamp) ?? account.entries.length;
+  account.firstSeen.set(stamp, sent);
+  return sent;
+}
+
+/** Prefers the author with which nothing was lost. */
+function likeliest({ entries }: Account, candidates: readonly Entry[]): Entry | undefined {
+  const isConfirmed = ({ operation }: Entry): boolean => operation.class === 'ok';
+  const latest = entries.findLast(isConfirmed);
+  const confirmed = candidates.filter(isConfirmed);
+  const current = confirmed.findLast((entry) => latest === undefined || !precedes(entry, latest));
+  const unconfirmed = candidates.filter((entry) => !isConfirmed(entry));
+  if (current !== undefined || unconfirmed.length === 0) return current ?? confirmed.at(-1);
+  // One node's requests arrive in order.
+  const last = unconfirmed.at(-1);
+  return unconfirmed.every(({ operation }) => operation.node === last?.operation.node) ? last : undefined;
+}

@@ -1,0 +1,63 @@
+import { canonical, clone, equal } from '../base/json.ts';
+import { lookUp } from '../base/table.ts';
+import type { NodeId } from '../sim/operation.ts';
+import type { DataView, ReplicaView } from '../sim/protocol.ts';
+import { systemFor } from '../systems/system.ts';
+import type { KeySnapshot, Simulation } from './api.ts';
+import { expectedReplicas } from './replicas.ts';
+
+export type Views = ReadonlyMap<NodeId, ReplicaView>;
+
+/** What each node stores. For a node that is down, that is what a restart would recover. */
+export function storageViews({ world }: Simulation): Views {
+  return new Map(world.nodes.map((id) => [id, world.node(id).up ? world.view(id) : world.diskView(id)]));
+}
+
+/** Returns a function that takes the snapshot of any key in these views. */
+export function keySnapshots(simulation: Simulation, views: Views): (key: string) => KeySnapshot {
+  const { world } = simulation;
+  const replicasOf = expectedReplicas(simulation);
+  // A former member's data is nobody's copy any more.
+  const members = [...views.values()].filter(({ role }) => role !== 'spare');
+  const hints = members.flatMap((view) => view.hints ?? []);
+  return (key) => {
+    const held = members.flatMap(({ data }) => lookUp(data, key) ?? []);
+    const copies = distinct(held.filter(({ values }) => values.length > 0));
+    const hinted = hints.filter((hint) => hint.key === key).map(({ values }) => ({ values, version: '' }));
+    const onlyHinted = hinted.filter(({ values }) => !copies.some((copy) => equal(copy.values, values)));
+    const replicas = replicasOf(key);
+    const lacksKey = (node: NodeId): boolean => {
+      const view = views.get(node);
+      return view?.role !== 'arbiter' && (lookUp(view?.data ?? {}, key)?.values.length ?? 0) === 0;
+    };
+    return {
+      key,
+      at: world.now,
+      copies: clone([...copies, ...distinct(onlyHinted).filter(({ values }) => values.length > 0)]),
+      mayBeAbsent:
+        replicas.length === 0 || replicas.some(lacksKey) || hinted.some(({ values }) => values.length === 0),
+      isComplete: !held.some(({ isLocked }) => isLocked === true) && !isRecovering(simulation, views, key),
+      isPartitioned: world.wholeSince === null,
+    };
+  };
+}
+
+/** Whether a store that rebuilds its data from a log may still have to apply a confirmed write. */
+function isRecovering({ world, plan }: Simulation, views: Views, key: string): boolean {
+  const { id } = systemFor(plan.system, key);
+  if (id === 'etcd' || id === 'zookeeper') {
+    return [...views.values()].some(({ log = [] }) => log.some(({ state }) => state === 'uncommitted'));
+  }
+  if (id !== 'hbase') return false;
+  const running = [...views].flatMap(([node, view]) =>
+    world.node(node).up && !world.node(node).paused ? [{ node, view }] : [],
+  );
+  return (
+    world.wholeSince === null ||
+    plan.system.judgeKey?.(key, running, world.nodes, plan.knobs) !== 'read-write'
+  );
+}
+
+function distinct(copies: readonly DataView[]): DataView[] {
+  return [...new Map(copies.map((copy) => [`${copy.version} ${canonical(copy.values)}`, copy])).values()];
+}

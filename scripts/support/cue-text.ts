@@ -23,7 +23,7 @@ const CUE_KINDS: Readonly<Record<Cue['kind'], string>> = {
   'decision-limit':
     'Sets the time for a decision by hand, for the rest of the class and for open decisions. Null removes the limit, for a lesson’s cards too.',
   'start-merge':
-    'Asks a cluster’s students to propose a merge of `key`. With `lost`, the wall shows instead which of those values the system confirmed and then discarded.',
+    'Asks a cluster’s students to propose a merge of `key`. With `lost`, the wall shows instead which of those values the system confirmed and then discarded. Closes an open poll, dismisses a revealed or graded one, and ends a challenge.',
   'end-merge': 'Writes the class’s choice, the students’ own proposals, or nothing.',
   'extra-time': 'Gives one student four times as long for each decision and card, or takes that back.',
   'skip-decisions': 'Lets the system’s own rule make the decisions that are open.',

@@ -1,23 +1,17 @@
 <script lang="ts">
-  import type { ChallengeId } from '../../../../shared/challenges/rules.ts';
   import { TASKS } from '../../../../shared/challenges/tasks.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { saveText } from '../../ui/download.ts';
-  import type { Draft } from './draft.svelte.ts';
   import CodeEditor from './editor/CodeEditor.svelte';
-  import type { Tester } from './tester.svelte.ts';
   import { challengeWords as words } from './words.ts';
+  import type { Workspace } from './workspace.svelte.ts';
 
   /** The editor and its buttons. */
-  type Props = {
-    readonly challenge: ChallengeId;
-    readonly draft: Draft;
-    readonly tester: Tester;
-    readonly ontest: () => void;
-  };
-  const { challenge, draft, tester, ontest }: Props = $props();
+  type Props = { readonly workspace: Workspace; readonly ontest: () => void };
+  const { workspace, ontest }: Props = $props();
 
+  const { challenge, draft, tester } = $derived(workspace);
   const { progress, result } = $derived(tester);
   let isResetting = $state(false);
 
@@ -30,10 +24,12 @@
 <div class="program">
   <CodeEditor
     source={draft.source}
+    snapshot={workspace.editor}
     label={words.editor}
     crashLine={result?.source === draft.source ? result.report.line : null}
     onchange={(source) => (draft.source = source)}
     onsubmit={ontest}
+    onclose={(snapshot) => (workspace.editor = snapshot)}
   />
   <div class="actions">
     <Button

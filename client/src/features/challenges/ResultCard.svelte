@@ -1,11 +1,12 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { Report } from '../../../../shared/challenges/report.ts';
   import { RULES } from '../../../../shared/challenges/rules.ts';
   import Evidence from './Evidence.svelte';
   import { challengeWords as words } from './words.ts';
 
-  type Props = { readonly report: Report; readonly isOutdated: boolean };
-  const { report, isOutdated }: Props = $props();
+  type Props = { readonly report: Report; readonly isOutdated: boolean; readonly afterPass?: Snippet };
+  const { report, isOutdated, afterPass }: Props = $props();
 
   const { verdict } = $derived(report);
   const isProof = $derived(
@@ -28,6 +29,7 @@
     <p>{report.summary}</p>
   </header>
   {#if isOutdated}<p class="soft">{words.outdated}</p>{/if}
+  {#if verdict === 'passes'}{@render afterPass?.()}{/if}
   {#if isProof}<p>{words.proof}</p>{/if}
   <Evidence {report} />
 </section>

@@ -5,13 +5,12 @@
   import { challengeWords as words } from './words.ts';
 
   /** A challenge's task, the API, and hints on request. */
-  const { task }: { readonly task: Task } = $props();
-
-  let hintsShown = $state(0);
+  let { task, hintsShown = $bindable() }: { readonly task: Task; hintsShown: number } = $props();
 </script>
 
 {#snippet marked(text: string)}
-  {#each text.split('`') as part, i (i)}{#if i % 2 === 1}<code>{part}</code>{:else}{part}{/if}{/each}
+  {#each text.split('`') as part, i (i)}{#if i % 2 === 1}<code translate="no">{part}</code
+      >{:else}{part}{/if}{/each}
 {/snippet}
 
 <div class="task">
@@ -20,7 +19,7 @@
     <summary>{words.api.title}</summary>
     <dl>
       {#each words.api.entries as [name, meaning] (name)}
-        <dt><code>{name}</code></dt>
+        <dt><code translate="no">{name}</code></dt>
         <dd>{meaning}</dd>
       {/each}
     </dl>

@@ -1,37 +1,37 @@
 <script lang="ts">
-  import { onDestroy, untrack, type Snippet } from 'svelte';
-  import { RULES, type ChallengeId } from '../../../../shared/challenges/rules.ts';
+  import { onMount, untrack, type Snippet } from 'svelte';
+  import { RULES } from '../../../../shared/challenges/rules.ts';
   import { TASKS } from '../../../../shared/challenges/tasks.ts';
   import { announce } from '../../ui/announce.svelte.ts';
-  import type { Draft } from './draft.svelte.ts';
   import ProgramPanel from './ProgramPanel.svelte';
   import ResultCard from './ResultCard.svelte';
   import TaskCard from './TaskCard.svelte';
-  import { Tester } from './tester.svelte.ts';
   import { challengeWords as words } from './words.ts';
+  import type { Workspace } from './workspace.svelte.ts';
 
   /** One challenge: its task, the editor and the latest result. Create a new one for another challenge. */
   type Props = {
-    readonly challenge: ChallengeId;
-    readonly draft: Draft;
+    readonly workspace: Workspace;
     readonly ontest?: (source: string) => void;
+    /** What to do after a pass. */
+    readonly afterPass?: Snippet;
     /** The page's header. */
     readonly children: Snippet;
   };
-  const { challenge, draft, ontest, children }: Props = $props();
+  const { workspace: given, ontest, afterPass, children }: Props = $props();
 
-  const tester = new Tester(untrack(() => challenge));
-  const task = $derived(TASKS[challenge]);
+  const workspace = untrack(() => given);
+  const { challenge, draft, tester } = workspace;
+  const task = TASKS[challenge];
   const { result } = $derived(tester);
-  let isTaskOpen = $state(true);
-  onDestroy(() => tester.cancel());
+  onMount(() => draft.reload());
 
   async function test(): Promise<void> {
     const { source } = draft;
     ontest?.(source);
     const report = await tester.test(source);
     if (report === null) return;
-    isTaskOpen = false;
+    workspace.isTaskOpen = false;
     announce(`${words.verdicts[report.verdict]}. ${report.summary}`);
     draft.recordTest(source, report.verdict);
   }
@@ -39,23 +39,24 @@
 
 <svelte:window
   onstorage={() => draft.reload()}
+  onpageshow={() => draft.reload()}
   onbeforeunload={(event) => draft.isUnstored && event.preventDefault()}
 />
 
 <div class="page">
   <header>{@render children()}</header>
   <main class={{ pair: RULES[challenge].test === 'proof' }}>
-    <details class="card" bind:open={isTaskOpen}>
+    <details class="card" bind:open={workspace.isTaskOpen}>
       <summary
         ><h1>{task.title}</h1>
         <span>{words.taskAndHints}</span></summary
       >
-      <TaskCard {task} />
+      <TaskCard {task} bind:hintsShown={workspace.hintsShown} />
     </details>
-    <div class="program"><ProgramPanel {challenge} {draft} {tester} ontest={() => void test()} /></div>
+    <div class="program"><ProgramPanel {workspace} ontest={() => void test()} /></div>
     {#if result !== null}
       {#key result}
-        <ResultCard report={result.report} isOutdated={result.source !== draft.source} />
+        <ResultCard report={result.report} isOutdated={result.source !== draft.source} {afterPass} />
       {/key}
     {/if}
   </main>

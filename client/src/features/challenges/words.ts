@@ -5,6 +5,7 @@ export const challengeWords = {
   name: 'Write the node',
   list: 'Challenges',
   passed: 'passed',
+  next: (title: string) => `Next challenge: ${title}`,
   setHomework: 'Set as homework',
   homeworkLink: 'Homework link',
   aboutHomework:
@@ -43,7 +44,7 @@ export const challengeWords = {
   reset: {
     action: 'Start over',
     title: 'Replace your program with the starter code?',
-    text: 'Undo in the editor brings it back, until you leave this challenge.',
+    text: 'Undo in the editor brings it back, until you close or reload this page.',
     confirm: 'Replace',
   },
   unstored: 'This browser isn’t saving your program. Download it before you leave the page.',

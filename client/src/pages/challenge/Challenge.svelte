@@ -1,9 +1,9 @@
 <script lang="ts">
   import { CHALLENGE_IDS } from '../../../../shared/challenges/rules.ts';
   import { TASKS } from '../../../../shared/challenges/tasks.ts';
-  import { Draft } from '../../features/challenges/draft.svelte.ts';
   import { challengeWords as words } from '../../features/challenges/words.ts';
   import Workbench from '../../features/challenges/Workbench.svelte';
+  import { workspaceOf } from '../../features/challenges/workspace.svelte.ts';
   import { challengeHomeworkLink } from '../../features/lesson-picker/links.ts';
   import HomeworkLink from '../../features/lesson-picker/HomeworkLink.svelte';
   import { common, pages } from '../../text/common.ts';
@@ -18,9 +18,10 @@
   /** The challenges. Without an `id`, the first that this browser has not passed. */
   const { id }: { readonly id: string | null } = $props();
 
-  const ladder = CHALLENGE_IDS.map((challenge) => ({ challenge, draft: new Draft(challenge) }));
+  const ladder = CHALLENGE_IDS.map(workspaceOf);
   const next = ladder.find(({ draft }) => !draft.hasPassed);
   const current = $derived(id === null ? next : ladder.find(({ challenge }) => challenge === id));
+  const following = $derived(current && ladder[ladder.indexOf(current) + 1]?.challenge);
   let isSharing = $state(false);
 </script>
 
@@ -35,7 +36,14 @@
     <Button href={pathOf({ name: 'challenge', id: null })} tone="primary">{words.list}</Button>
   </Page>
 {:else}
-  <Workbench {...current}>
+  <Workbench workspace={current}>
+    {#snippet afterPass()}
+      {#if following !== undefined}
+        <Button tone="primary" href={pathOf({ name: 'challenge', id: following })}>
+          {words.next(TASKS[following].title)}
+        </Button>
+      {/if}
+    {/snippet}
     <a href={pathOf({ name: 'home' })}><Logo /></a>
     <nav aria-label={words.list}>
       {#each ladder as { challenge, draft } (challenge)}

@@ -69,6 +69,7 @@
 
 <svelte:window
   onstorage={() => draft.refresh()}
+  onpageshow={() => draft.refresh()}
   onkeydown={scrollPastList}
   onfocusin={({ target }) => (visit = isTextField(target) ? {} : null)}
   onfocusout={() => (visit = null)}

@@ -1,23 +1,28 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { CodeView } from './code-view.ts';
+  import { CodeView, type EditorSnapshot } from './code-view.ts';
 
   type Props = {
     readonly source: string;
+    readonly snapshot: EditorSnapshot | null;
     readonly label: string;
     /** The line at which this source crashed. */
     readonly crashLine: number | null;
     readonly onchange: (source: string) => void;
     readonly onsubmit: () => void;
+    readonly onclose: (snapshot: EditorSnapshot) => void;
   };
-  const { source, label, crashLine, onchange, onsubmit }: Props = $props();
+  const { source, snapshot, label, crashLine, onchange, onsubmit, onclose }: Props = $props();
 
   let view = $state.raw<CodeView | null>(null);
 
   function mount(host: HTMLElement): () => void {
-    const created = untrack(() => new CodeView(host, { source, label, onchange, onsubmit }));
+    const created = untrack(() => new CodeView(host, { source, snapshot, label, onchange, onsubmit }));
     view = created;
-    return () => created.destroy();
+    return () => {
+      onclose(created.snapshot());
+      created.destroy();
+    };
   }
 
   $effect(() => {
@@ -29,7 +34,7 @@
   });
 </script>
 
-<div class="editor" {@attach mount}></div>
+<div class="editor" translate="no" {@attach mount}></div>
 
 <style>
   .editor {

@@ -1,16 +1,26 @@
-import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
+import { defaultKeymap, history, historyField, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { javascriptLanguage } from '@codemirror/lang-javascript';
 import { bracketMatching, HighlightStyle, indentOnInput, syntaxHighlighting } from '@codemirror/language';
-import { StateEffect, StateField } from '@codemirror/state';
+import { Annotation, EditorState, StateEffect, StateField } from '@codemirror/state';
 import { Decoration, EditorView, keymap, lineNumbers, type DecorationSet } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 
+/** The text, selection and undo history, as CodeMirror serialises them. */
+export type EditorSnapshot = { readonly state: unknown };
+
 export type CodeViewOptions = {
+  readonly snapshot: EditorSnapshot | null;
   readonly source: string;
   readonly label: string;
+  /** Called for the user's own edits, and not for `setSource`. */
   readonly onchange: (source: string) => void;
   readonly onsubmit: () => void;
 };
+
+const SNAPSHOT_FIELDS = { history: historyField };
+/** Edits from another tab are steps too, and must not push this tab's own out. */
+const UNDO_STEPS = 1000;
+const external = Annotation.define<true>();
 
 const COLOURS = HighlightStyle.define([
   { tag: tags.keyword, color: 'var(--accent)' },
@@ -44,41 +54,46 @@ const crashMark = StateField.define<DecorationSet>({
 export class CodeView {
   readonly #view: EditorView;
 
-  constructor(host: HTMLElement, { source, label, onchange, onsubmit }: CodeViewOptions) {
+  constructor(host: HTMLElement, { source, snapshot, label, onchange, onsubmit }: CodeViewOptions) {
     // In a shadow root CodeMirror uses constructed style sheets, which the content security policy allows.
     const root = host.attachShadow({ mode: 'open' });
     const submit = (): boolean => {
       onsubmit();
       return true;
     };
-    this.#view = new EditorView({
-      root,
-      parent: root,
-      doc: source,
-      extensions: [
-        lineNumbers(),
-        history(),
-        indentOnInput(),
-        bracketMatching(),
-        javascriptLanguage,
-        syntaxHighlighting(COLOURS),
-        THEME,
-        crashMark,
-        keymap.of([{ key: 'Mod-Enter', run: submit }, ...defaultKeymap, ...historyKeymap, indentWithTab]),
-        EditorView.lineWrapping,
-        EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
-        EditorView.updateListener.of(({ docChanged, state }) => {
-          if (docChanged) onchange(state.doc.toString());
-        }),
-      ],
-    });
+    const extensions = [
+      lineNumbers(),
+      history({ minDepth: UNDO_STEPS }),
+      indentOnInput(),
+      bracketMatching(),
+      javascriptLanguage,
+      syntaxHighlighting(COLOURS),
+      THEME,
+      crashMark,
+      keymap.of([{ key: 'Mod-Enter', run: submit }, ...defaultKeymap, ...historyKeymap, indentWithTab]),
+      EditorView.lineWrapping,
+      EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
+      EditorView.updateListener.of(({ transactions, state }) => {
+        if (transactions.some((edit) => edit.docChanged && !edit.annotation(external)))
+          onchange(state.doc.toString());
+      }),
+    ];
+    const state =
+      snapshot === null
+        ? EditorState.create({ doc: source, extensions })
+        : EditorState.fromJSON(snapshot.state, { extensions }, SNAPSHOT_FIELDS);
+    const scrollTo = snapshot === null ? undefined : EditorView.scrollIntoView(state.selection.main);
+    this.#view = new EditorView({ root, parent: root, state, scrollTo });
+    // Typing resumes where it was interrupted, unless that would open an on-screen keyboard.
+    const isFocusFree = document.activeElement === document.body;
+    if (snapshot !== null && isFocusFree && !matchMedia('(pointer: coarse)').matches) this.#view.focus();
   }
 
   /** Replaces the text in one step that can be undone. */
   setSource(source: string): void {
-    const { doc } = this.#view.state;
-    if (doc.toString() !== source)
-      this.#view.dispatch({ changes: { from: 0, to: doc.length, insert: source } });
+    const shown = this.#view.state.doc.toString();
+    if (shown !== source)
+      this.#view.dispatch({ changes: changedRange(shown, source), annotations: external.of(true) });
   }
 
   /** Marks a line, counted from 1, and moves the cursor there. */
@@ -88,7 +103,22 @@ export class CodeView {
     this.#view.dispatch({ effects: markCrash.of(from), selection: { anchor: from }, scrollIntoView: true });
   }
 
+  snapshot(): EditorSnapshot {
+    const { state } = this.#view;
+    return { state: state.toJSON(SNAPSHOT_FIELDS) };
+  }
+
   destroy(): void {
     this.#view.destroy();
   }
+}
+
+/** Leaves out the common start and end, so that the cursor stays where it is. */
+function changedRange(before: string, after: string): { from: number; to: number; insert: string } {
+  const shorter = Math.min(before.length, after.length);
+  let from = 0;
+  while (from < shorter && before[from] === after[from]) from += 1;
+  let tail = 0;
+  while (from + tail < shorter && before.at(-1 - tail) === after.at(-1 - tail)) tail += 1;
+  return { from, to: before.length - tail, insert: after.slice(from, after.length - tail) };
 }

@@ -13,6 +13,8 @@ import {
 import { loadShelved, saveShelved, type ShelvedAnswers } from './shelved-answers.ts';
 
 const UNDO_MAX = 100;
+/** Counts as one field, so that typing in another tab does not use up this tab's undo steps. */
+const OTHER_TAB = {};
 
 /** A lesson that is being edited: it has the shape of a lesson, and may break any other rule. */
 export class Draft {
@@ -105,8 +107,10 @@ export class Draft {
     this.#stored = stored;
     this.conflict = stored === null ? 'deleted' : null;
     if (stored === null) return;
-    this.#pushHistory();
+    if (this.#lastField !== OTHER_TAB) this.#pushHistory();
     this.#show(stored);
+    this.#lastField = OTHER_TAB;
+    this.#shelved = loadShelved(this.id);
   }
 
   #pushHistory(): void {

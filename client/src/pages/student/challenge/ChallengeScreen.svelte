@@ -1,27 +1,35 @@
 <script lang="ts" module>
-  import { Draft } from '../../../features/challenges/draft.svelte.ts';
+  import { PlotEntry } from './plot-entry.svelte.ts';
 
-  /** A poll replaces this screen, which must not lose a program that the browser has refused to store. */
-  const drafts: Partial<Record<string, Draft>> = {};
+  /** A poll replaces this screen, which must not stop a run on its way to the wall. */
+  let latest: { readonly key: string; readonly entry: PlotEntry } | null = null;
+
+  function entryOf(student: StudentState, { challenge }: OwnResult['round']): PlotEntry {
+    const key = `${student.token} ${challenge}`;
+    if (latest?.key !== key) {
+      latest?.entry.cancel();
+      latest = { key, entry: new PlotEntry(student.code, challenge, () => student.token ?? '') };
+    }
+    return latest.entry;
+  }
 </script>
 
 <script lang="ts">
-  import { onDestroy, untrack } from 'svelte';
+  import { untrack } from 'svelte';
   import type { OwnResult } from '../../../../../shared/challenges/class/round.ts';
   import Workbench from '../../../features/challenges/Workbench.svelte';
+  import { workspaceOf } from '../../../features/challenges/workspace.svelte.ts';
   import { plotWords } from '../../../features/class-challenge/words.ts';
   import SystemBanner from '../../../live/SystemBanner.svelte';
   import { common } from '../../../text/common.ts';
   import type { StudentState } from '../student-state.svelte.ts';
-  import { PlotEntry } from './plot-entry.svelte.ts';
   import { entryWords as words } from './words.ts';
 
   /** A student's page during a challenge in class. Create a new one for another challenge. */
   const { student, result }: { readonly student: StudentState; readonly result: OwnResult } = $props();
 
-  const { challenge } = untrack(() => result.round);
-  const draft = (drafts[challenge] ??= new Draft(challenge));
-  const entry = untrack(() => new PlotEntry(student.code, challenge, () => student.token ?? ''));
+  const workspace = untrack(() => workspaceOf(result.round.challenge));
+  const entry = untrack(() => entryOf(student, result.round));
   const { round, score } = $derived(result);
   const status = $derived.by(() => {
     if (entry.problem !== null) return words.notSent(entry.problem);
@@ -34,13 +42,12 @@
   $effect(() => {
     if (result.score === null) untrack(() => void entry.enter(round));
   });
-  onDestroy(() => entry.cancel());
 </script>
 
 <svelte:head><title>{plotWords.name} · {common.product}</title></svelte:head>
 
 <SystemBanner connection={student.connection} />
-<Workbench {challenge} {draft} ontest={(source) => void entry.enter(round, source)}>
+<Workbench {workspace} ontest={(source) => void entry.enter(round, source)}>
   <p role="status" class={{ problem: entry.problem !== null }}>
     <b>{words.classRun}</b>
     {plotWords.partition(round)}

@@ -2,8 +2,8 @@
   import { untrack } from 'svelte';
   import { SOURCE_LENGTH_MAX, type ChallengeId } from '../../../../../../shared/challenges/rules.ts';
   import { TASKS } from '../../../../../../shared/challenges/tasks.ts';
-  import { Draft } from '../../../../features/challenges/draft.svelte.ts';
   import Workbench from '../../../../features/challenges/Workbench.svelte';
+  import { Workspace } from '../../../../features/challenges/workspace.svelte.ts';
   import { common } from '../../../../text/common.ts';
   import Button from '../../../../ui/Button.svelte';
   import Dialog from '../../../../ui/Dialog.svelte';
@@ -20,18 +20,24 @@
   const t = homeworkWords.overview;
   const { title } = $derived(TASKS[challenge]);
   const progress = new BrowserProgress();
-  const openDraft = () => new Draft(challenge, homeworkStorageName('challenge'));
-  let draft = $state.raw(untrack(openDraft));
-  const { source, verdict } = $derived(draft);
+  const openWorkspace = () => new Workspace(challenge, homeworkStorageName('challenge'));
+  let workspace = $state.raw(untrack(openWorkspace));
+  const { source, verdict } = $derived(workspace.draft);
   let isHandingIn = $state(false);
+
+  // A test that finished later would store a deleted program again.
+  $effect(() => {
+    const { tester } = workspace;
+    return () => tester.cancel();
+  });
 </script>
 
 <svelte:head><title>{t.homework}: {title} · {common.product}</title></svelte:head>
 <svelte:window onstorage={(event) => progress.follow(event)} />
 
 <!-- A new editor, because Undo would bring a deleted program back. -->
-{#key draft}
-  <Workbench {challenge} {draft}>
+{#key workspace}
+  <Workbench {workspace}>
     <p class="how"><b>{t.homework}.</b> {words.how}</p>
     <Button
       size="s"
@@ -41,7 +47,7 @@
     >
   </Workbench>
 {/key}
-<footer><DeleteProgress {progress} ondelete={() => (draft = openDraft())} /></footer>
+<footer><DeleteProgress {progress} ondelete={() => (workspace = openWorkspace())} /></footer>
 
 <Dialog title={words.dialog} bind:open={isHandingIn}>
   {#if source.length > SOURCE_LENGTH_MAX}

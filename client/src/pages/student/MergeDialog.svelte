@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { valueText } from '../../../../shared/describe/values.ts';
   import type { Value } from '../../../../shared/sim/operation.ts';
   import { later as t } from './later-words.ts';
@@ -25,8 +26,9 @@
 
   $effect(() => {
     if (!open) return;
-    shown = keyValues;
-    kept = candidatesOf(keyValues.values);
+    const opened = untrack(() => keyValues);
+    shown = opened;
+    kept = candidatesOf(opened.values);
     chosen = '';
     failed = false;
   });
@@ -36,7 +38,7 @@
   }
 
   async function merge(keep: readonly Value[]): Promise<void> {
-    const { key, values } = keyValues;
+    const { key, values } = shown ?? keyValues;
     runs = true;
     failed = (await seat.perform(mergeRequest(key, values, keep)))?.class !== 'ok';
     runs = false;

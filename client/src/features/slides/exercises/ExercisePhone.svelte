@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Answer } from '../../../../../shared/teaching/exercises/answer.ts';
   import type { PhoneDisplay } from '../../../../../shared/teaching/exercises/kinds.ts';
+  import type { AnswerProps } from './answer-props.ts';
   import AttackPhone from './quorums/AttackPhone.svelte';
   import DesignPhone from './quorums/DesignPhone.svelte';
   import TrialOutcome from './trial/Outcome.svelte';
@@ -10,14 +10,12 @@
   import MomentsPhone from './moments/Phone.svelte';
 
   /** A student's input to an exercise, or their own outcome. */
-  type Props = {
+  type Props = AnswerProps & {
     readonly display: PhoneDisplay;
-    readonly answer: Answer | null;
-    readonly onanswer: (answer: Answer) => void;
     /** The buttons of an ordinary vote, for an answer without details. */
     readonly choiceButtons: Snippet;
   };
-  const { display, answer, onanswer, choiceButtons }: Props = $props();
+  const { display, answer, onanswer, ondraft, choiceButtons }: Props = $props();
 </script>
 
 {#if display.kind === 'trial' || display.kind === 'team-trial'}
@@ -27,11 +25,11 @@
   {:else}
     <TrialOutcome outcome={display.outcome} />{/if}
 {:else if display.kind === 'quorum-design'}
-  <DesignPhone {answer} {onanswer} outcome={display.outcome} />
+  <DesignPhone {answer} {onanswer} {ondraft} outcome={display.outcome} />
 {:else if display.kind === 'quorum-attack'}
-  <AttackPhone task={display.task} {answer} {onanswer} outcome={display.outcome} />
+  <AttackPhone task={display.task} {answer} {onanswer} {ondraft} outcome={display.outcome} />
 {:else if display.kind === 'moments'}
-  <MomentsPhone task={display.task} {answer} {onanswer} outcome={display.outcome} />
+  <MomentsPhone task={display.task} {answer} {onanswer} {ondraft} outcome={display.outcome} />
 {:else if display.kind === 'worlds'}
   <WorldsPhone task={display.task} outcome={display.outcome} {choiceButtons} />
 {/if}

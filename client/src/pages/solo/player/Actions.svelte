@@ -47,10 +47,12 @@
     if (content.kind === 'lobby') return next(t.start);
     if (content.kind === 'round') return next(t.reveal);
     if (content.kind === 'question' && content.question.isOpen && content.question.kind !== 'goal') {
+      const { progress } = voter.voting;
+      if (progress === 'unsent' || progress === 'changed') return { label: t.finishAnswer, press: null };
       const isAnswered = content.question.answered > 0 && voter.voting.mine !== null;
       const [choose, confirm] =
         slide.fork === undefined ? [t.choose, t.confirm] : [t.chooseOption, t.playOption];
-      return isAnswered && voter.voting.progress === null ? next(confirm) : { label: choose, press: null };
+      return isAnswered && progress === null ? next(confirm) : { label: choose, press: null };
     }
     return next(content.kind === 'scene' && content.goal !== null ? t.endGoal : t.next);
   });

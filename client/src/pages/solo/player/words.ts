@@ -24,6 +24,7 @@ export const playerWords = {
   next: 'Next',
   reveal: 'See what happened',
   choose: 'Choose an answer',
+  finishAnswer: 'Answer above first',
   confirm: 'Confirm answer',
   chooseOption: 'Choose an option',
   playOption: 'See what happens',

@@ -22,7 +22,7 @@
   {#if exercise.given !== null}<p dir="auto">{exercise.given}</p>{/if}
 {/if}
 <ExerciseForm {exercise} {voting} />
-{#if !exercise.isRevealed}<p class={{ offline: voting.progress === 'offline' }} role="status">
+{#if !exercise.isRevealed}<p class={{ warning: voting.needsAttention }} role="status">
     {status}
   </p>{/if}
 
@@ -40,7 +40,7 @@
     color: var(--accent);
     font-weight: 700;
   }
-  .offline {
+  .warning {
     color: var(--info);
     font-weight: 700;
   }

@@ -34,11 +34,13 @@
   {#if display === null}
     <p>{voteWords.loading}</p>
   {:else}
-    {#key exercise.question}
+    <!-- When voting closes, an unsent change gives way to the answer that counts. -->
+    {#key `${exercise.question} ${isOpen ? voting.question?.vote : 'closed'}`}
       <ExercisePhone
         {display}
         {answer}
         {choiceButtons}
+        ondraft={() => voting.markDraft()}
         onanswer={(given) => isOpen && voting.answer(encodeAnswer(given, sizes))}
       />
     {/key}

@@ -22,8 +22,15 @@
 
   const candidates = $derived(candidatesOf(versions));
   const isSet = $derived(areSets(versions));
-  const keep = $derived(draft ?? merge.mine ?? (isSet ? candidates : []));
+  const keep = $derived(
+    (draft ?? merge.mine ?? (isSet ? candidates : [])).filter((item) => candidates.includes(item)),
+  );
   const isProposed = $derived(draft === null && merge.mine !== null);
+  const statusText = $derived.by(() => {
+    if (isProposed) return words.proposed;
+    if (status === 'refused') return words.refused;
+    return status === 'idle' && merge.mine !== null ? words.changed : '';
+  });
 
   async function read(): Promise<void> {
     const { seat } = student;
@@ -82,7 +89,7 @@
     </fieldset>
     <footer>
       <p role="status" class={{ proposed: isProposed }}>
-        {isProposed ? words.proposed : status === 'refused' ? words.refused : ''}
+        {statusText}
       </p>
       {#if !isProposed}
         <Button

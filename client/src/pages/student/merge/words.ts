@@ -16,5 +16,6 @@ export const proposalWords = {
   change: 'Change my proposal',
   sending: 'Sending…',
   proposed: 'Proposed. Look at the wall.',
+  changed: 'Not sent yet. Your earlier proposal still counts.',
   refused: 'That value is not part of this merge. Choose another one.',
 } as const;

@@ -1,36 +1,39 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
   import { questionWords, type QuestionView } from '../../../text/questions.ts';
   import Button from '../../../ui/Button.svelte';
   import Field from '../../../ui/Field.svelte';
   import { parseWholeNumber } from './parse-number.ts';
+  import type { Voting } from './voting.svelte.ts';
   import { voteWords as t } from './words.ts';
 
   /** An answer that is a whole number within a span. */
   type Props = {
     readonly span: NonNullable<QuestionView['span']>;
-    readonly mine: number | null;
-    readonly onanswer: (answer: number) => void;
+    readonly voting: Voting;
   };
-  let { span, mine, onanswer }: Props = $props();
+  let { span, voting }: Props = $props();
 
-  let text = $state(untrack(() => (mine === null ? '' : String(mine))));
+  let typed = $state<string | null>(null);
   let error = $state<string | null>(null);
   const label = $derived(questionWords.numberLabel(span.min, span.max, span.unit));
+  const text = $derived(typed ?? String(voting.mine ?? ''));
+  const isDraft = $derived(parseWholeNumber(text) !== voting.mine);
+
+  $effect(() => (isDraft ? voting.markDraft() : undefined));
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
     const answer = parseWholeNumber(text);
     if (answer === null) error = t.notWhole;
     else if (answer < span.min || answer > span.max) error = t.outOfRange(span.min, span.max);
-    else onanswer(answer);
+    else voting.answer(answer);
   }
 </script>
 
 <form onsubmit={submit} novalidate>
   <Field
     {label}
-    bind:value={text}
+    bind:value={() => text, (value) => (typed = value)}
     {error}
     oninput={() => (error = null)}
     inputmode="numeric"

@@ -37,7 +37,7 @@
     {#if question.span !== null}
       {#if isOpen}
         {#key question.number}
-          <NumberAnswer span={question.span} {mine} onanswer={(answer) => voting.answer(answer)} />
+          <NumberAnswer span={question.span} {voting} />
         {/key}
       {/if}
       {#if mine !== null}
@@ -46,7 +46,7 @@
     {:else if question.kind === 'choice'}
       <Choices choices={question.choices} {mine} {isOpen} onanswer={(choice) => voting.answer(choice)} />
     {/if}
-    <p class={['status', { offline: voting.progress === 'offline' }]} role="status">{status}</p>
+    <p class={['status', { warning: voting.needsAttention }]} role="status">{status}</p>
   </section>
 {/if}
 
@@ -78,7 +78,7 @@
     color: var(--ink-soft);
     font-size: var(--text-s);
   }
-  .offline {
+  .warning {
     color: var(--info);
     font-weight: 700;
   }

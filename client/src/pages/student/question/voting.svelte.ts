@@ -20,6 +20,7 @@ export class Voting {
   #question: QuestionView | null = $state.raw(null);
   #pending: PendingVote | null = $state.raw(null);
   #lost: LostVote | null = $state(null);
+  #hasDraft = $state(false);
   readonly #sync: SyncState;
   readonly #connection: Connection;
   readonly #unsubscribe: () => void;
@@ -43,10 +44,16 @@ export class Voting {
     return this.#pending?.choice ?? this.#question?.mine ?? null;
   }
 
-  /** Null when no answer is on its way. */
-  get progress(): 'sending' | 'offline' | null {
+  /** Null when the server has the answer that the form shows. */
+  get progress(): 'unsent' | 'changed' | 'sending' | 'offline' | null {
+    if (this.#hasDraft) return this.mine === null ? 'unsent' : 'changed';
     if (this.#pending === null) return null;
     return this.#sync.isStale ? 'offline' : 'sending';
+  }
+
+  /** The answer on the screen would not count if voting closed now, and is not on its way either. */
+  get needsAttention(): boolean {
+    return this.progress !== null && this.progress !== 'sending';
   }
 
   /** Set when voting closed before the last answer got through. */
@@ -60,6 +67,12 @@ export class Voting {
     this.#lost = null;
     this.#pending = { question: question.number, round: question.vote, choice, delivery: 'not-sent' };
     void this.#deliver(this.#pending);
+  }
+
+  /** Notes that the form shows something other than `mine`, until the returned function is called. */
+  markDraft(): () => void {
+    this.#hasDraft = true;
+    return () => (this.#hasDraft = false);
   }
 
   dismissLost(): void {

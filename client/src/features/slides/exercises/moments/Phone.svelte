@@ -1,5 +1,4 @@
 <script lang="ts">
-  import type { Answer } from '../../../../../../shared/teaching/exercises/answer.ts';
   import type { MomentsOutcome, MomentsTask } from '../../../../../../shared/teaching/exercises/moments.ts';
   import {
     answerOf,
@@ -9,16 +8,15 @@
     type Placement,
   } from '../../../../../../shared/teaching/exercises/placement.ts';
   import Button from '../../../../ui/Button.svelte';
+  import type { AnswerProps } from '../answer-props.ts';
   import Board from './Board.svelte';
   import { momentWords as words } from './words.ts';
 
-  type Props = {
+  type Props = AnswerProps & {
     readonly task: MomentsTask;
-    readonly answer: Answer | null;
     readonly outcome: MomentsOutcome | null;
-    readonly onanswer: (answer: Answer) => void;
   };
-  const { task, answer, outcome, onanswer }: Props = $props();
+  const { task, answer, outcome, onanswer, ondraft }: Props = $props();
 
   let draft = $state.raw<Placement | null>(null);
 
@@ -27,6 +25,9 @@
   const placement = $derived(draft ?? sent ?? requests.map(({ from }) => from + 1));
   const isSent = $derived(sent?.join() === placement.join());
   const isImpossible = $derived(answer?.[0] === IMPOSSIBLE);
+  const isDraft = $derived(draft !== null && !isSent && !isImpossible);
+
+  $effect(() => (isDraft ? ondraft() : undefined));
 </script>
 
 <div class="moments">

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import type { Answer } from '../../../../../../shared/teaching/exercises/answer.ts';
   import {
     attackAnswer,
     attackOf,
@@ -12,20 +11,23 @@
     PlayedAttack,
   } from '../../../../../../shared/teaching/exercises/quorums.ts';
   import Mark from '../Mark.svelte';
+  import type { AnswerProps } from '../answer-props.ts';
   import Toggles from './Toggles.svelte';
   import { quorumWords as t } from './words.ts';
 
-  type Props = {
+  type Props = AnswerProps & {
     readonly task: AttackTask;
-    readonly answer: Answer | null;
     readonly outcome: AttackOutcome | null;
-    readonly onanswer: (answer: Answer) => void;
   };
-  const { task, answer, outcome, onanswer }: Props = $props();
+  const { task, answer, outcome, onanswer, ondraft }: Props = $props();
 
   /** In the order of the taps, so that one tap too many replaces the oldest. */
   let draft = $state.raw<readonly string[] | null>(null);
-  const read = $derived(draft ?? (answer === null || task === null ? [] : attackOf(answer, task).read));
+  const sent = $derived(answer === null || task === null ? [] : attackOf(answer, task).read);
+  const read = $derived(draft ?? sent);
+  const isDraft = $derived(COPIES.some((copy) => read.includes(copy) !== sent.includes(copy)));
+
+  $effect(() => (isDraft ? ondraft() : undefined));
 
   function toggle(copy: string, reads: number): void {
     draft = read.includes(copy) ? read.filter((one) => one !== copy) : [...read, copy].slice(-reads);

@@ -1,28 +1,32 @@
 <script lang="ts">
-  import type { Answer } from '../../../../../../shared/teaching/exercises/answer.ts';
   import {
     COPIES,
     designAnswer,
     designOf,
     type Design,
   } from '../../../../../../shared/teaching/exercises/quorum-sets.ts';
+  import type { AnswerProps } from '../answer-props.ts';
   import Toggles from './Toggles.svelte';
   import { quorumWords as t } from './words.ts';
 
-  type Props = {
-    readonly answer: Answer | null;
+  type Props = AnswerProps & {
     readonly outcome: { readonly design: Design | null } | null;
-    readonly onanswer: (answer: Answer) => void;
   };
-  const { answer, outcome, onanswer }: Props = $props();
+  const { answer, outcome, onanswer, ondraft }: Props = $props();
 
-  /** Until both parts are chosen. After that, every tap is sent. */
-  let draft = $state.raw<Design>({ written: [], reads: 0 });
-  const { written, reads } = $derived(answer === null ? draft : designOf(answer));
+  /** A design that lacks one of its parts. Every complete one is sent at once. */
+  let draft = $state.raw<Design | null>(null);
+  const { written, reads }: Design = $derived(
+    draft ?? (answer === null ? { written: [], reads: 0 } : designOf(answer)),
+  );
+  const isDraft = $derived(draft !== null);
+
+  $effect(() => (isDraft ? ondraft() : undefined));
 
   function change(design: Design): void {
-    draft = design;
-    if (design.written.length > 0 && design.reads > 0) onanswer(designAnswer(design));
+    const isComplete = design.written.length > 0 && design.reads > 0;
+    draft = isComplete ? null : design;
+    if (isComplete) onanswer(designAnswer(design));
   }
 
   function toggle(copy: string): void {
@@ -41,4 +45,4 @@
 {:else if outcome.design !== null}
   <p>{t.designed(outcome.design.written)}</p>
 {/if}
-{#if answer !== null}<p><b>{t.cost(written.length, reads)}</b></p>{/if}
+{#if answer !== null && !isDraft}<p><b>{t.cost(written.length, reads)}</b></p>{/if}

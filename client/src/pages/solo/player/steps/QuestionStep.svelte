@@ -35,11 +35,7 @@
     {:else if question.kind === 'choice'}
       <Choices choices={question.choices} {mine} {isOpen} onanswer={(choice) => voting.answer(choice)} />
     {:else if current?.span}
-      {#if isOpen}<NumberAnswer
-          span={current.span}
-          {mine}
-          onanswer={(answer) => voting.answer(answer)}
-        />{/if}
+      {#if isOpen}<NumberAnswer span={current.span} {voting} />{/if}
       {#if mine !== null}
         <p role="status">{voteWords.yourAnswer}: <b>{questionWords.number(mine, current.span.unit)}</b></p>
       {/if}

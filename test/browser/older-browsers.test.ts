@@ -94,6 +94,20 @@ describe('the oldest browsers that the build is for', () => {
     await lesson.close();
   });
 
+  test('the join page’s styles work without :has() and color-mix()', () => {
+    const assets = path.join(import.meta.dirname, '../../dist/client/assets');
+    const unreached = new Set(readdirSync(assets).filter((name) => /\.(?:js|css)$/.test(name)));
+    const files = ['../join.html'];
+    for (const file of files) {
+      const text = readFileSync(path.join(assets, file), 'utf8');
+      files.push(...text.split(/[^\w.-]+/).filter((name) => unreached.delete(name)));
+      if (!file.endsWith('.css')) continue;
+      // An earlier declaration is no fallback: one with var() replaces it, and turns out invalid only later.
+      expect(text.replace(/@supports.*?\}\}/g, '').match(/:has\(|color-mix\(/g), file).toBeNull();
+    }
+    expect(files).toContainEqual(expect.stringMatching(/^ExerciseCard-.*\.css$/));
+  });
+
   test('no file of the pages calls what they lack', () => {
     const assets = path.join(import.meta.dirname, '../../dist/client/assets');
     const named = Object.entries(NEWER).flatMap(([owner, names]) =>

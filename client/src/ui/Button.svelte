@@ -99,9 +99,6 @@
     background: var(--ink);
     color: var(--on-ink);
   }
-  .primary:hover:not(:disabled) {
-    background: color-mix(in srgb, var(--ink) 86%, var(--ground));
-  }
   .plain:not(:disabled) {
     background: var(--surface);
     border-color: var(--line-strong);
@@ -120,7 +117,12 @@
     border-color: var(--fail);
     color: var(--fail);
   }
-  .danger:hover:not(:disabled) {
-    background: color-mix(in srgb, var(--fail) 18%, var(--surface));
+  @supports (color: color-mix(in srgb, red, red)) {
+    .primary:hover:not(:disabled) {
+      background: color-mix(in srgb, var(--ink) 86%, var(--ground));
+    }
+    .danger:hover:not(:disabled) {
+      background: color-mix(in srgb, var(--fail) 18%, var(--surface));
+    }
   }
 </style>

@@ -194,7 +194,7 @@
   .held {
     justify-content: center;
     border-left: 0.1em solid var(--ink);
-    background: color-mix(in srgb, var(--value, var(--line-strong)) 30%, var(--surface));
+    background: var(--line);
   }
   .time {
     color: var(--ink-faint);
@@ -206,6 +206,11 @@
   @keyframes appear {
     from {
       opacity: 0;
+    }
+  }
+  @supports (color: color-mix(in srgb, red, red)) {
+    .held {
+      background: color-mix(in srgb, var(--value, var(--line-strong)) 30%, var(--surface));
     }
   }
 </style>

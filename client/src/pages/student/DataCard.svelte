@@ -70,7 +70,7 @@
     </p>{/if}
   <ul class="keys">
     {#each keyValues as one (one.key)}
-      <li>
+      <li class={{ conflict: one.values.length > 1 }}>
         <p class="head">
           <span class="key mono">{one.key}</span>
           <span class="version mono"
@@ -165,12 +165,12 @@
     border-radius: var(--radius-s);
     animation: fresh 900ms ease-out;
   }
-  .keys > li:has(.siblings) {
+  .keys > li.conflict {
     grid-column: 1 / -1;
     border: 2px solid var(--info);
     background: var(--info-tint);
   }
-  .keys > li:has(.siblings) .version {
+  .keys > li.conflict .version {
     color: var(--ink-soft);
   }
   .siblings {

@@ -46,6 +46,7 @@
       <div
         class="row"
         class:changed={isChanged}
+        class:iconless={pending !== undefined}
         class:ledger={holdings.length > 1 && label !== null && store === undefined}
       >
         {#if label !== null && values[0]?.thing !== 'cart' && values[0]?.thing !== 'chat'}<span class="key"
@@ -60,12 +61,14 @@
         {#if pending !== undefined}<ValueChip value={pending} />{/if}
         {#each removed ?? [] as item (item)}<s class="key">{item}</s>{/each}
       </div>
-      {#if hint?.tag}<div class="row hint"><ValueChip value={hint} /><NoteLine note={hint.tag} /></div>{/if}
+      {#if hint?.tag}<div class="row hint iconless">
+          <ValueChip value={hint} /><NoteLine note={hint.tag} />
+        </div>{/if}
     {/each}
     {#if node.log.length > 0}
       <div class="row log" class:column={!isStrip}>
         {#each node.log as { label, text, state, index }, i (i)}
-          <div class={isStrip ? 'value' : 'row'}>
+          <div class={isStrip ? 'value' : 'row iconless'}>
             <span class="key"
               >{#if state === 'rolled-back'}<SceneIcon name="refused" />{:else}{words.logCell(index)}{/if}
               {label}</span
@@ -232,7 +235,7 @@
     gap: 0.15em;
   }
   /* A second value needs the room of the icons. */
-  .row:has(> :global(.chip)) :global(.chip > svg) {
+  .iconless :global(.chip > svg) {
     display: none;
   }
 </style>

@@ -38,7 +38,13 @@
     margin-block: 0.04em;
     padding: 0 0.3em;
     border: 0.07em solid;
-    background: color-mix(in srgb, currentColor 9%, var(--surface));
+    background: var(--surface);
+  }
+  @supports (color: color-mix(in srgb, red, red)) {
+    .slip,
+    .seat {
+      background: color-mix(in srgb, currentColor 9%, var(--surface));
+    }
   }
   .seat {
     border-bottom-width: 0.25em;

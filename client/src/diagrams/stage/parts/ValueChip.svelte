@@ -151,9 +151,15 @@
   .chip.rolled-back {
     border: 0.09em dashed;
     background: var(--surface);
-    color: color-mix(in srgb, var(--named, var(--ink)) 65%, var(--ink));
+    color: var(--ink);
   }
   .rolled-back .text {
     text-decoration: line-through 0.12em;
+  }
+  @supports (color: color-mix(in srgb, red, red)) {
+    .chip.uncommitted,
+    .chip.rolled-back {
+      color: color-mix(in srgb, var(--named, var(--ink)) 65%, var(--ink));
+    }
   }
 </style>

@@ -162,7 +162,7 @@
     height: 1.5em;
     border: 2px solid var(--value);
     border-radius: 0.35em;
-    background: color-mix(in srgb, var(--value) 12%, var(--surface));
+    background: var(--sunken);
   }
   input:focus-visible + .bar {
     outline: 3px solid var(--focus);
@@ -198,7 +198,7 @@
     position: absolute;
     overflow: hidden;
     border-left: 2px solid var(--ink);
-    background: color-mix(in srgb, var(--value) 35%, var(--surface));
+    background: var(--line);
     line-height: 1.6;
     text-align: center;
     white-space: nowrap;
@@ -206,5 +206,13 @@
   .axis {
     justify-content: space-between;
     color: var(--ink-soft);
+  }
+  @supports (color: color-mix(in srgb, red, red)) {
+    .bar {
+      background: color-mix(in srgb, var(--value) 12%, var(--surface));
+    }
+    .copy b {
+      background: color-mix(in srgb, var(--value) 35%, var(--surface));
+    }
   }
 </style>

@@ -66,6 +66,7 @@ describe('the challenge page', () => {
       /^Crashed: On line 2, .+syntax error/,
     );
     expect(await marked()).toBe('const = 2;');
+    await expectNow(page.getByRole('link', { name: /^Next challenge/ }).count()).toBe(0);
     const markup = '<img src=x onerror=alert(1)>';
     expect(await testProgram(page, `console.error('${markup}');\n\nthrow new Error('${markup}');`)).toContain(
       `On line 3, n1 threw Error: ${markup}`,
@@ -82,6 +83,8 @@ describe('the challenge page', () => {
     expect(await testProgram(page, solution('single-map').source)).toBe(
       'Passes: No failure found in 300 runs, which is not a proof of correctness.',
     );
+    await page.getByRole('link', { name: 'Next challenge: Always available' }).click();
+    await page.getByRole('heading', { name: 'Always available' }).waitFor();
     await page.goto(`${site.origin}/challenge`);
     await page.getByRole('heading', { name: 'Always available' }).waitFor();
     await page.getByRole('link', { name: 'passed: One node' }).click();
@@ -89,6 +92,24 @@ describe('the challenge page', () => {
     await page.getByRole('button', { name: 'Start over' }).click();
     await page.getByRole('button', { name: 'Replace' }).click();
     await editorOf(page).filter({ hasText: 'return { value: null }' }).waitFor();
+  });
+
+  test('a second tab follows the typing, and stores only its own edits', async () => {
+    const first = await open('/challenge/single');
+    const second = await first.context().newPage();
+    await second.goto(first.url());
+    await paste(second, '// second');
+    await editorOf(first).filter({ hasText: '// second' }).waitFor();
+    const written = await second.evaluateHandle(() => {
+      const values: string[] = [];
+      Storage.prototype.setItem = (_name, value) => void values.push(value);
+      return values;
+    });
+    await editorOf(first).press('ControlOrMeta+End');
+    await first.keyboard.type(' and first');
+    await editorOf(second).filter({ hasText: '// second and first' }).waitFor();
+    await second.keyboard.type('!');
+    await expect.poll(() => written.jsonValue()).toEqual(['// second! and first']);
   });
 
   test('shows progress, and Cancel ends the worker', async () => {

@@ -2,8 +2,9 @@ import { expect, onTestFinished, test } from 'vitest';
 import { unpackJson } from '../../shared/packing/packed-json.ts';
 import { TASKS } from '../../shared/challenges/tasks.ts';
 import { expectAccessible } from '../support/axe.ts';
+import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { Stage } from '../support/browser.ts';
-import { editorOf, testProgram } from '../support/challenge-page.ts';
+import { editorOf, resultOf, testProgram } from '../support/challenge-page.ts';
 
 const stage = new Stage();
 
@@ -25,6 +26,18 @@ test('a program follows the teacher’s partition onto the wall, through a reloa
   expect(JSON.stringify(unpackJson(transcript, Infinity))).toMatch(/^(?!.*private).*read_ok/);
   const point = (stale: number) => ({ name: `1 program: 23 of 23 requests answered, ${stale} stale` });
   await wall.getByRole('button', point(0)).waitFor();
+
+  // A poll keeps the undo history, the focus and the result.
+  await editorOf(student).press('ControlOrMeta+a');
+  await student.keyboard.type('x');
+  const line = await connectInstructor(room.origin, room.room.code, room.room.secret);
+  const cue = (cue: object) => line.request('cue', { ref: newRef(), cue } as never);
+  await cue({ kind: 'ask', question: { text: 'Ready?', choices: [{ text: 'Yes' }, { text: 'No' }] } });
+  await student.getByRole('button', { name: '1 Yes' }).click();
+  await cue({ kind: 'dismiss' });
+  await resultOf(student).waitFor();
+  await student.keyboard.press('ControlOrMeta+z');
+  await editorOf(student).filter({ hasText: 'private' }).waitFor();
 
   // The last version that ran stays on the wall.
   await testProgram(student, 'const = broken');

@@ -75,3 +75,18 @@ test('a goal is reached with requests from two nodes', async () => {
   await player.finish();
   await page.getByText('Finished: 1 of 1 right').waitFor();
 });
+
+test('Confirm waits while an answer is half changed, and then plays what is shown', async () => {
+  const page = await open('/solo.html#homework&lesson=34-quorums-by-hand');
+  const player = new HomeworkPage(page);
+  async function tap(...names: RegExp[]) {
+    for (const name of names) await page.getByRole('button', { name }).click();
+  }
+  await player.playUntil(() => page.getByText('Write green to these copies').isVisible());
+  await tap(/^n1/, /^2$/, /^Confirm/);
+  await player.playUntil(() => page.getByText('A bot chose').isVisible());
+  await tap(/^n1/, /^n3/, /^n1/);
+  await page.getByRole('button', { name: 'Answer above first', disabled: true }).press('Enter');
+  await tap(/^n5/, /^Confirm/);
+  await page.getByText('Read (R = 2): n3, n5').first().waitFor();
+});

@@ -177,3 +177,17 @@ describe('a second tab', () => {
     expect([titles(), second.conflict]).toEqual([['Back'], null]);
   });
 });
+
+test('typing in another tab is one step for Undo, however long it lasts', () => {
+  const here = open(draftFromFile(builtIn(5)));
+  retitle(here, 'Mine');
+  const there = open(here.id);
+  for (let keys = 1; keys <= 120; keys++) {
+    retitle(there, 'x'.repeat(keys));
+    here.refresh();
+  }
+  here.undo();
+  expect(titles()).toEqual(['Mine']);
+  here.undo();
+  expect(titles()).toEqual([builtIn(5).words.title]);
+});

@@ -86,3 +86,14 @@ test('the nodes listed under “No answer” are those that it counts', () => {
   const { container } = render(HeardNodes, { nodeView: { peers, view: { leader: null }, now: 1000 } });
   expect(container.textContent).toMatch(/No answer from 15 nodes\s*n15.*n19[^+]*\+10/s);
 });
+
+test('a changed proposal says that the earlier one still counts', async () => {
+  const phone = await phoneWithConflict();
+  phone.connection.say('merging', {
+    act: 1,
+    isReserved: true,
+    open: { number: 3, key: 'colour', mine: ['red'] },
+  });
+  (await screen.findByRole('radio', { checked: false })).click();
+  await screen.findByText('Not sent yet. Your earlier proposal still counts.');
+});

@@ -1,9 +1,11 @@
 import path from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vite';
+import { chunkImports } from './scripts/support/chunk-imports.ts';
 import { loaders } from './scripts/support/loaders.ts';
 import { packageList } from './scripts/support/package-list.ts';
 import { manual } from './scripts/support/manual/plugin.ts';
+import { translationHook } from './scripts/support/translation-hook.ts';
 
 /** The pages. Their content security policy allows files of their own origin only, so nothing may be inlined. */
 export default defineConfig({
@@ -11,6 +13,8 @@ export default defineConfig({
   plugins: [
     svelte({ configFile: '../svelte.config.js' }),
     loaders(),
+    translationHook(),
+    chunkImports(),
     manual(path.join(import.meta.dirname, 'docs')),
     packageList(),
   ],

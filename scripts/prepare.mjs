@@ -87,8 +87,10 @@ const sourceFiles = [
   'package-lock.json',
   'svelte.config.js',
   'tsconfig.json',
+  'scripts/support/chunk-imports.ts',
   'scripts/support/loaders.ts',
   'scripts/support/package-list.ts',
+  'scripts/support/translation-hook.ts',
   ...builds,
 ];
 

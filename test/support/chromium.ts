@@ -2,7 +2,7 @@ import { chromium, type Browser, type BrowserContext } from 'playwright-core';
 import { BROWSER, find } from '../../scripts/test-tools.mjs';
 
 /** Chromium without a screen; `classroom.test` is this machine under a name that is not localhost. */
-export async function launchBrowser(): Promise<Browser> {
+export async function launchBrowser(extraArgs: readonly string[] = []): Promise<Browser> {
   const executablePath = process.env[BROWSER.variable] ?? find(BROWSER, process);
   if (executablePath === undefined) throw new Error(`Install ${BROWSER.title}, or set ${BROWSER.variable}.`);
   return chromium.launch({
@@ -16,6 +16,7 @@ export async function launchBrowser(): Promise<Browser> {
       '--disable-component-update',
       '--disable-sync',
       '--host-resolver-rules=MAP classroom.test 127.0.0.1',
+      ...extraArgs,
     ],
   });
 }

@@ -6,6 +6,7 @@ import * as v from 'valibot';
 import { RecordedLesson } from '../../../shared/wire/recorded-lesson.ts';
 import { openText } from '../pages/replay/open.ts';
 import { theme } from '../ui/theme.svelte.ts';
+import { supportTranslation } from '../ui/translation.ts';
 import Embedded from './Embedded.svelte';
 import { unpack } from '../features/report/packed.ts';
 
@@ -34,6 +35,7 @@ async function open(): Promise<void> {
   const packing = recording.dataset['packing'] === 'gzip' ? 'gzip' : 'plain';
   const { run, errorMessage } = await openText(await unpack({ packing, text: recording.textContent }));
   const lesson = v.parse(v.nullable(RecordedLesson), JSON.parse(recording.dataset['lesson'] ?? 'null'));
+  supportTranslation(replay);
   mount(Embedded, { target: replay, props: { run, errorMessage, lesson } });
 }
 

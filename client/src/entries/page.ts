@@ -3,10 +3,14 @@ import '../ui/styles/fonts.css';
 import '../ui/styles/tokens.css';
 import '../ui/styles/base.css';
 import { mount, type Component } from 'svelte';
+import { installChunkLoader } from '../net/import-chunk.ts';
 import { reloadWhenOutdated } from '../net/outdated.ts';
-import { trackFailedStylesheets } from '../net/stylesheets.ts';
 import { router } from '../ui/router.svelte.ts';
 import { theme } from '../ui/theme.svelte.ts';
+import { supportTranslation } from '../ui/translation.ts';
+
+// An entry may import its component lazily, before it starts the page.
+installChunkLoader();
 
 /** Starts a page: sets up its theme and address, and mounts its component. */
 export function startPage<Props extends object>(component: Component<Props>, props = {} as Props): void {
@@ -17,7 +21,7 @@ export function startPage<Props extends object>(component: Component<Props>, pro
   target.textContent = '';
   router.start();
   reloadWhenOutdated();
-  trackFailedStylesheets();
+  supportTranslation(target);
   addEventListener('wheel', releaseNumberField, { passive: true, capture: true });
   mount(component, { target, props });
 }

@@ -1,17 +1,18 @@
-import { reloadFailedStylesheets } from './stylesheets.ts';
+import { OfflineError } from './import-chunk.ts';
 
 const MAX_ATTEMPTS = 5;
 const RETRY_DELAY_MS = 1500;
 
-/** Loads a lazy part of the page, retrying because bad Wi-Fi drops requests. Rejects with the last error. */
+/**
+ * Loads something that appears without a tap, so that nobody could ask for it again. An import waits out a lost
+ * connection, however long. Otherwise it rejects with the last error.
+ */
 export async function retryLoad<T>(load: () => Promise<T>): Promise<T> {
-  for (let attempt = 1; ; attempt += 1) {
+  for (let failures = 0; ;) {
     try {
-      const part = await load();
-      await reloadFailedStylesheets();
-      return part;
+      return await load();
     } catch (error) {
-      if (attempt === MAX_ATTEMPTS) throw error;
+      if (!(error instanceof OfflineError) && ++failures === MAX_ATTEMPTS) throw error;
       await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
     }
   }

@@ -5,9 +5,15 @@ let reloading: Promise<unknown> | null = null;
 
 export function trackFailedStylesheets(): void {
   const onError = ({ target }: Event): void => {
-    if (target instanceof HTMLLinkElement && target.rel === 'stylesheet') failedLinks.add(target);
+    if (!(target instanceof HTMLLinkElement) || target.rel !== 'stylesheet') return;
+    // A translator or an extension may add its own, which the content security policy refuses for good.
+    if (target.href.startsWith(`${location.origin}/`)) failedLinks.add(target);
   };
   document.addEventListener('error', onError, { capture: true });
+  // Lets the import go ahead, which requests the stylesheet again.
+  addEventListener('vite:preloadError', (event) => {
+    if (String(event.payload).includes('preload CSS')) event.preventDefault();
+  });
 }
 
 /** Rejects if a stylesheet is still missing. */

@@ -1,0 +1,54 @@
+import path from 'node:path';
+import { parse, type AnyNode, type Node } from 'acorn';
+import { full } from 'acorn-walk';
+import { normalizePath, type Plugin } from 'vite';
+
+const SVELTE_RUNTIME = /\/svelte\/src\/internal\/client\/.+\.js$/;
+const HOOK = normalizePath(path.join(import.meta.dirname, '../../client/src/ui/translation.ts'));
+
+const METHODS = ['after', 'append', 'appendChild', 'before', 'remove', 'replaceWith'];
+const SETTERS = ['innerHTML', 'nodeValue', 'textContent'];
+const GETTERS = ['nextSibling', 'parentNode'];
+
+/**
+ * Wraps each place where Svelte's runtime changes the DOM or looks for a neighbour in `withOriginalNodes`. Svelte has no
+ * hook for this, and patched DOM prototypes could not tell it from a translator that runs as a script in the page.
+ */
+export function translationHook(): Plugin {
+  return {
+    name: 'translation-hook',
+    apply: 'build',
+    transform: { filter: { id: SVELTE_RUNTIME }, handler: wrapDomOperations },
+  };
+}
+
+function wrapDomOperations(source: string): string | null {
+  const insertions: { at: number; text: string }[] = [];
+  full(parse(source, { ecmaVersion: 'latest', sourceType: 'module' }), (expression) => {
+    const target = targetOf(expression);
+    if (target === null) return;
+    const text = `withOriginalNodes(${source.slice(target.start, target.end)}, () => `;
+    insertions.push({ at: expression.start, text }, { at: expression.end, text: ')' });
+  });
+  if (insertions.length === 0) return null;
+  const wrapped = insertions
+    .sort((a, b) => b.at - a.at)
+    .reduce((code, { at, text }) => code.slice(0, at) + text + code.slice(at), source);
+  return `import { withOriginalNodes } from ${JSON.stringify(HOOK)};${wrapped}`;
+}
+
+/** The expression for the DOM node that an operation works on, or null if this is no DOM operation. */
+function targetOf(expression: AnyNode): Node | null {
+  if (expression.type === 'AssignmentExpression') return objectOf(expression.left, SETTERS);
+  if (expression.type !== 'CallExpression') return objectOf(expression, GETTERS);
+  // Svelte caches this getter, and uses it to walk over the nodes that it moves or removes.
+  const called = objectOf(expression.callee, ['call']);
+  if (called?.type === 'Identifier' && called.name === 'next_sibling_getter')
+    return expression.arguments[0] ?? null;
+  return objectOf(expression.callee, METHODS);
+}
+
+function objectOf(member: AnyNode, properties: readonly string[]): AnyNode | null {
+  if (member.type !== 'MemberExpression' || member.property.type !== 'Identifier') return null;
+  return properties.includes(member.property.name) ? member.object : null;
+}

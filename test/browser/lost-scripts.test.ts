@@ -1,0 +1,83 @@
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { BrowserClass, join, WAIT_TIMEOUT_MS } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
+import { teach } from '../support/browser-teacher.ts';
+import { editorOf } from '../support/challenge-page.ts';
+import { launchBrowser } from '../support/chromium.ts';
+
+const stage = new SteppedStage();
+/** Remembers a failed import, as Safari does, and Chromium before version 156. */
+let browser: Browser;
+beforeAll(async () => {
+  browser = await launchBrowser(['--disable-features=ModuleMapDoNotCacheFailedFetch']);
+  browser.on('context', (context) => context.setDefaultTimeout(WAIT_TIMEOUT_MS));
+});
+afterAll(() => browser.close());
+
+async function open(lesson: string): Promise<{ room: BrowserClass; page: Page }> {
+  const room = await BrowserClass.open(browser, stage.server, { lesson });
+  onTestFinished(() => room.close());
+  return { room, page: await room.page('/icon.svg') };
+}
+
+/** Drops requests for a file, and counts them and the page's loads from now on. */
+async function drop(page: Page, file: RegExp, times?: number) {
+  const counts = { dropped: 0, loads: 0 };
+  page.on('request', (request) => void (counts.loads += Number(request.isNavigationRequest())));
+  await page.route(
+    file,
+    (route) => {
+      counts.dropped += 1;
+      return route.abort();
+    },
+    { times },
+  );
+  return counts;
+}
+
+test('a lost decision screen arrives without a reload', async () => {
+  const { room, page } = await open('31-box-office');
+  const counts = await drop(page, /DecisionScreen-.*\.js/, 2);
+  await page.goto(room.origin + room.room.joinUrl);
+  await join(page, 'Zoe');
+  const teacher = await teach(stage, room);
+  await teacher.cue({ kind: 'decision-limit', seconds: null });
+  await teacher.next();
+  await page.getByRole('button', { name: 'Sell it' }).waitFor();
+  expect(counts).toEqual({ dropped: 2, loads: 1 });
+});
+
+test('a page that lost a dependency of its script reloads itself', async () => {
+  const { room, page } = await open('31-box-office');
+  const counts = await drop(page, /Workbench-.*\.js/, 1);
+  await page.goto(`${room.origin}/challenge`);
+  await editorOf(page).waitFor();
+  expect(counts).toEqual({ dropped: 1, loads: 2 });
+});
+
+test('a dependency that never arrives is reported after one reload', async () => {
+  const { room, page } = await open('31-box-office');
+  const counts = await drop(page, /Workbench-.*\.js/);
+  await page.goto(`${room.origin}/challenge`);
+  await expect.poll(() => counts.dropped).toBe(2);
+  await page.getByRole('button', { name: 'Try again' }).waitFor();
+  expect(counts.loads).toBe(2);
+});
+
+test('a phone stays open while it cannot reach the server, and loads the part afterwards', async () => {
+  const { room } = await open('05-both-said-yes');
+  const phone = await room.student('Zoe');
+  const counts = await drop(phone, /SeatMenu-|\/j\//);
+  const menu = phone.getByRole('button', { name: 'Menu', exact: true });
+  await menu.click();
+  await phone.getByRole('alert').filter({ hasText: /load/ }).waitFor();
+  await phone.unrouteAll();
+  // As a translator's would be, this is refused by the content security policy.
+  await phone.evaluate(() =>
+    document.head.insertAdjacentHTML('beforeend', '<link rel="stylesheet" href="data:text/css,">'),
+  );
+  await menu.click();
+  await phone.getByRole('dialog').waitFor();
+  expect(counts.loads).toBe(0);
+});

@@ -55,7 +55,7 @@
       {#if notes.length > 0}
         <details open={witness === null}>
           <summary>{words.notes(notes.length)}</summary>
-          <ul class="mono">
+          <ul translate="no" class="mono">
             {#each notes as note, i (i)}<li>{note}</li>{/each}
           </ul>
         </details>

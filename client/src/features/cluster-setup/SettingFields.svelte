@@ -25,7 +25,7 @@
 <ul>
   {#each shown as knob (knob.name)}
     <li>
-      <label class="mono" for="{id}-{knob.name}">{knob.name}</label>
+      <label translate="no" class="mono" for="{id}-{knob.name}">{knob.name}</label>
       {#if knob.kind === 'integer'}
         <input
           id="{id}-{knob.name}"

@@ -35,8 +35,8 @@
             <span class={{ new: join.isNewAddress }}
               >{join.isNewAddress ? words.newAddress : words.joinAt}</span
             >
-            {typedAddress(join.url)}
-            <b>{join.code}</b>
+            <bdi translate="no">{typedAddress(join.url)}</bdi>
+            <b translate="no">{join.code}</b>
           </p>
         </Fitted>{/if}
     </div>

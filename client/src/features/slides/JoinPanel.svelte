@@ -26,9 +26,9 @@
           <p class={['label', { new: join.isNewAddress }]}>
             {join.isNewAddress ? words.newAddress : words.joinAt}
           </p>
-          <p class="address">{typedAddress(join.url)}</p>
+          <p translate="no" class="address">{typedAddress(join.url)}</p>
           <p class="label">{words.roomCode}</p>
-          <p class="code">{join.code}</p>
+          <p translate="no" class="code">{join.code}</p>
         </div>
       </Fitted>
       <div class="qr-cell">

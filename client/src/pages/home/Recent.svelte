@@ -23,7 +23,7 @@
       {#each list as { code, title, openedAt } (code)}
         <li>
           <a href={pathOf({ name: 'console', code })}>
-            <b class="mono">{code}</b>
+            <b translate="no" class="mono">{code}</b>
             <span>{title}, {t.recentOpened(dates.format(openedAt))}</span>
           </a>
           <button type="button" aria-label="{t.forget}: {code}" onclick={() => forget(code)}>

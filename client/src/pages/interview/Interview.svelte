@@ -12,6 +12,7 @@
   import { openClass } from '../../features/lesson-picker/open-class.ts';
   import { sectionsOf } from '../../features/lesson-picker/sections.ts';
   import { lessonsWords as t } from '../../features/lesson-picker/words.ts';
+  import Sentence from '../../ui/Sentence.svelte';
 
   /** `/interview` and `/interview/CODE`: a question for each lesson, with what the run of a class says to it. */
   let { code }: { readonly code: string | null } = $props();
@@ -44,7 +45,7 @@
 
 <Page title={t.interview}>
   <h1>{t.interview}</h1>
-  <p>{t.interviewLead} {room === null ? '' : t.interviewClass(formatRoomCode(room))}</p>
+  <p>{t.interviewLead} <Sentence text={room === null ? '' : t.interviewClass(formatRoomCode(room))} /></p>
   {#if failure !== null}<p class="failure" role="alert">{failure}</p>{/if}
   {#await found(room) then tried}
     {#each sectionsOf(CATALOGUE, 'topic') as section (section.title)}

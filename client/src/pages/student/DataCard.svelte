@@ -24,6 +24,7 @@
   let { seat, nodeView, canMerge, isReadOnly }: Props = $props();
 
   const keyValues = $derived(keyValuesOf(nodeView));
+  const translate = $derived(isTakenByNodes(nodeView.workload) ? 'no' : 'yes');
   /** A thing that belongs to this node is the student's, whose name only this page knows. */
   function shown(value: KeyValues['values'][number]): KeyValues['values'][number] {
     const isOwn = value === nodeView.id && isTakenByNodes(nodeView.workload);
@@ -84,7 +85,7 @@
         {#if one.values.length > 1}
           <div class="siblings">
             <p class="count">{t.siblings(one.values.length)}</p>
-            <ul>
+            <ul {translate}>
               {#each one.values as value, index (index)}<li><Stored value={shown(value)} large /></li>{/each}
             </ul>
             <p class="why">{t.siblingsText}</p>
@@ -99,7 +100,7 @@
           </div>
         {:else}
           {#each one.values as value, index (index)}
-            {#key JSON.stringify(value) + one.version}<div class="fresh">
+            {#key JSON.stringify(value) + one.version}<div class="fresh" {translate}>
                 <Stored value={shown(value)} large />
               </div>{/key}
           {/each}

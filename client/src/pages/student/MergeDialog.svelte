@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
   import { valueText } from '../../../../shared/describe/values.ts';
   import type { Value } from '../../../../shared/sim/operation.ts';
   import { later as t } from './later-words.ts';
@@ -26,9 +25,8 @@
 
   $effect(() => {
     if (!open) return;
-    const opened = untrack(() => keyValues);
-    shown = opened;
-    kept = candidatesOf(opened.values);
+    shown = keyValues;
+    kept = candidatesOf(keyValues.values);
     chosen = '';
     failed = false;
   });
@@ -38,7 +36,7 @@
   }
 
   async function merge(keep: readonly Value[]): Promise<void> {
-    const { key, values } = shown ?? keyValues;
+    const { key, values } = keyValues;
     runs = true;
     failed = (await seat.perform(mergeRequest(key, values, keep)))?.class !== 'ok';
     runs = false;

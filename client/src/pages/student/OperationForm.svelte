@@ -147,7 +147,9 @@
         disabled={!enabled}
         onclick={index === 0 ? undefined : () => perform(kind)}
       >
-        {requestWords[kind].verb}{#if noteFor(kind) !== ''}<small>{noteFor(kind)}</small>{/if}
+        {requestWords[kind].verb}{#if noteFor(kind) !== ''}<small
+            translate={isTakenByNodes(workload) ? 'no' : 'yes'}>{noteFor(kind)}</small
+          >{/if}
       </Button>
     {/each}
     {#if known.length > 0}

@@ -49,7 +49,7 @@
   }
 </script>
 
-<header translate="no">
+<header>
   {#if onback !== null}
     <button
       type="button"
@@ -65,7 +65,7 @@
   <div class="who">
     <h1>
       <span class="node">{student.seat.nodeView?.id ?? ''}{t.sharing(part?.sharing ?? 0)}</span>
-      <span class="name">{student.seat.summary?.name ?? ''}</span>
+      <span translate="no" class="name">{student.seat.summary?.name ?? ''}</span>
     </h1>
     <p class="group">
       {#each places as place, index (index)}<span>{index === 0 ? '' : '· '}{place}</span>{/each}

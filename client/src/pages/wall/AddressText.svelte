@@ -1,5 +1,4 @@
 <script lang="ts">
-  import Live from './Live.svelte';
   import { wallWords as words } from './words.ts';
 
   /** The address to type, and for a while after it has changed that it is a new one. */
@@ -7,9 +6,9 @@
   let { address, isNew }: Props = $props();
 </script>
 
-<p class={{ isNew }} translate="no">
-  {#if isNew}<b><Live text={words.newAddress} /></b>{/if}
-  {address}
+<p class={{ isNew }}>
+  {#if isNew}<b>{words.newAddress}</b>{/if}
+  <span translate="no">{address}</span>
 </p>
 
 <style>

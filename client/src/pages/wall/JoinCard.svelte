@@ -21,7 +21,7 @@
 <JoinPanel title={words.joinTitle} {join} students={joined}>
   {#if chips.length > 0}
     <ul class={{ many: chips.length > 14 }}>
-      {#each chips as name, index (index)}<li dir="auto">{name}</li>{/each}
+      {#each chips as name, index (index)}<li translate="no" dir="auto">{name}</li>{/each}
       {#if chips.length < list.length}<li>{words.more(list.length - chips.length)}</li>{/if}
     </ul>
   {/if}

@@ -17,7 +17,7 @@
   {#if url !== ''}<div class="qr"><QrCode text={url} label={words.qr(url)} /></div>{/if}
 </div>
 <div class="join">
-  <p class="code">{code}</p>
+  <p translate="no" class="code">{code}</p>
   <AddressText {address} {isNew} />
 </div>
 

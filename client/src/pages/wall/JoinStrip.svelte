@@ -13,10 +13,10 @@
   let { code, url, address, isNew }: Props = $props();
 </script>
 
-<div class="strip" translate="no">
+<div class="strip">
   {#if url !== ''}<div class="qr"><QrCode text={url} label={words.qr(url)} /></div>{/if}
   <div>
-    <p class="code">{code}</p>
+    <p translate="no" class="code">{code}</p>
     <AddressText {address} {isNew} />
   </div>
 </div>

@@ -28,7 +28,7 @@
         </span>
       {/each}
     </h1>
-    {#if aside !== ''}<p>{aside}</p>{/if}
+    {#if aside !== ''}<p translate="no">{aside}</p>{/if}
   </header>
 {/if}
 

@@ -30,7 +30,7 @@
   {#if node.isClient}<span class="person"><SceneIcon name="client" /></span>{/if}
   <div class="head" class:leader={node.isLeader}>
     <span>
-      <span class="name">{node.label}</span>
+      <span class="name" translate={node.ids.length > 1 ? 'yes' : 'no'}>{node.label}</span>
       {#if node.role !== null}
         <span class="role"
           >{#if node.status === 'crashed'}<SceneIcon

@@ -20,7 +20,9 @@
   <select {id} value={value ?? ''} onchange={(event) => onchange(event.currentTarget.value)}>
     {#if value === null}<option value="" disabled>{empty}</option>{/if}
     {#each nodes as node (node)}
-      <option value={node}>{names[node] === undefined ? node : `${node} · ${names[node]}`}</option>
+      <option translate="no" value={node}
+        >{names[node] === undefined ? node : `${node} · ${names[node]}`}</option
+      >
     {/each}
   </select>
 </div>

@@ -11,7 +11,10 @@
 
 <div>
   <QrCode text={url} label={consoleWords.joinCard.qr(url)} />
-  <p>{words.joinAt} <b>{typedAddress(url)}</b> <strong class="mono">{formatRoomCode(code)}</strong></p>
+  <p>
+    {words.joinAt} <b translate="no">{typedAddress(url)}</b>
+    <strong translate="no" class="mono">{formatRoomCode(code)}</strong>
+  </p>
 </div>
 
 <style>

@@ -44,7 +44,7 @@
   <label>
     {label}
     <select {value} onchange={(event) => onchange(event.currentTarget.value)}>
-      {#each among as { name } (name)}<option>{name}</option>{/each}
+      {#each among as { name } (name)}<option value={name}>{name}</option>{/each}
     </select>
   </label>
 {/snippet}

@@ -36,7 +36,7 @@
         >{found.machine === 'up' ? clusterWords.role(found.role) : nodeWords[found.machine]}</span
       >
       <GroupBadge group={row?.group ?? null} />
-      <span class="note">{row?.name ?? rosterWords.bot}</span>
+      <span class="note" translate={row?.name ? 'no' : 'yes'}>{row?.name ?? rosterWords.bot}</span>
     </p>
     {#key found.node}
       <section aria-labelledby="node-faults-title">

@@ -67,7 +67,7 @@
       />
     {:else}
       <select value={chosen} onchange={(event) => onchange(event.currentTarget.value)}>
-        {#each keys as each (each)}<option>{each}</option>{/each}
+        {#each keys as each (each)}<option value={each}>{each}</option>{/each}
       </select>
     {/if}
   </label>

@@ -50,7 +50,7 @@
         {#if row.leads}<Crown size={15} aria-hidden="true" /><span class="unseen">{rosterWords.leads}</span
           >{/if}
       </span>
-      <span class="name" class:all={isShared}>{row.name ?? ''}</span>
+      <span translate="no" class="name" class:all={isShared}>{row.name ?? ''}</span>
       <span class={['presence', row.presence, { slow: row.slow }]} title={presenceText}>
         <span class="dot" aria-hidden="true"></span><span class="tabular">{presence}</span>
       </span>

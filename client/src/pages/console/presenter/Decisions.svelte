@@ -43,12 +43,12 @@
     {#if deciding.seconds !== null}<ExtraTime {classroom} seconds={deciding.seconds} />{/if}
     <div>
       {#if deciding.waitingFor.length > 0}
-        <p><b>{t.waitingFor}</b> <bdi>{namesOf(deciding.waitingFor)}</bdi></p>
+        <p><b>{t.waitingFor}</b> <bdi translate="no">{namesOf(deciding.waitingFor)}</bdi></p>
       {:else}
         <p>{t.nobody}</p>
       {/if}
       {#if deciding.sittingOut.length > 0}<p>
-          <b>{t.sittingOut}</b> <bdi>{namesOf(deciding.sittingOut)}</bdi>
+          <b>{t.sittingOut}</b> <bdi translate="no">{namesOf(deciding.sittingOut)}</bdi>
         </p>{/if}
       {#if refusal !== null}<p role="alert">{refusal}</p>{/if}
     </div>

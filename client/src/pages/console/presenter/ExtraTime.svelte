@@ -21,15 +21,16 @@
   {t.extraTime}
   <select bind:value={chosen}>
     <option value="">{t.chooseStudent}</option>
-    {#each students.filter(({ isGiven }) => !isGiven) as { person, name } (person)}<option value={person}
-        >{name}</option
+    {#each students.filter(({ isGiven }) => !isGiven) as { person, name } (person)}<option
+        translate="no"
+        value={person}>{name}</option
       >{/each}
   </select>
 </label>
 {#if chosen !== ''}<Button size="s" tone="primary" onclick={give}>{t.give}</Button>{/if}
 {#each students.filter(({ isGiven }) => isGiven) as { person, name } (person)}
   <p>
-    <bdi>{t.extended(name, seconds * EXTRA_TIME_FACTOR)}</bdi>
+    <bdi translate="no">{t.extended(name, seconds * EXTRA_TIME_FACTOR)}</bdi>
     <Button size="s" tone="quiet" onclick={() => void classroom.cues.extraTime(person, false)}
       >{t.takeBack}</Button
     >

@@ -45,7 +45,7 @@
   {#if waiting.length > 0}
     <section class="waiting">
       <h2>{t.waitingFor}</h2>
-      {#each waiting as { card, names } (card)}<p><b>{card}:</b> <bdi>{names}</bdi></p>{/each}
+      {#each waiting as { card, names } (card)}<p><b>{card}:</b> <bdi translate="no">{names}</bdi></p>{/each}
     </section>
   {/if}
   <section>

@@ -13,6 +13,7 @@
   import Button from '../../../ui/Button.svelte';
   import Field from '../../../ui/Field.svelte';
   import Page from '../../../ui/Page.svelte';
+  import Sentence from '../../../ui/Sentence.svelte';
 
   /** Explains why the console cannot be opened, and what to do. */
   type Props = {
@@ -65,7 +66,7 @@
 
 <Page {title}>
   <div class="access-error card">
-    <h1>{title}</h1>
+    <h1><Sentence text={title} /></h1>
     <p>{text}</p>
     {#if resumeError !== null}<p>{words.comesBack}</p>{:else if why === 'ended'}<ClassSummary {code} />{/if}
     {#if asksKey && onkey !== undefined}

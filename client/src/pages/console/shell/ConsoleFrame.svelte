@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { presenterWords } from '../presenter/words.ts';
+  import Sentence from '../../../ui/Sentence.svelte';
 
   /** The header, alerts and footer around the presenter view and the dashboard. Sets `--gutter` for their `main`. */
   type Props = {
@@ -18,7 +19,7 @@
   <header>
     <div class="title">
       <h1 dir="auto">{title}</h1>
-      <p>{facts}</p>
+      <p><Sentence text={facts} /></p>
     </div>
     <nav aria-label={presenterWords.views}>{@render links?.()}</nav>
   </header>

@@ -31,13 +31,13 @@
     <p>{words.noAddress}</p>
   {:else}
     <div class="qr" data-clicker-closes><QrCode text={url} label={words.qr(url)} /></div>
-    <p class="address">{address}</p>
-    <p class="code mono">{formatRoomCode(clusterConsole.classroom.code)}</p>
+    <p translate="no" class="address">{address}</p>
+    <p translate="no" class="code mono">{formatRoomCode(clusterConsole.classroom.code)}</p>
     {#if isOnlyHere}<p class="only">{words.onlyHere}</p>{/if}
     {#if clusterConsole.live.joinUrls.length > 1}
       <label>
         {words.address}
-        <select value={url} onchange={(event) => void choose(event.currentTarget)}>
+        <select translate="no" value={url} onchange={(event) => void choose(event.currentTarget)}>
           {#each clusterConsole.live.joinUrls as each (each)}<option value={each}>{each}</option>{/each}
         </select>
         <span>{words.addressHelp}</span>

@@ -65,6 +65,7 @@
   <p role="status">{status === null ? '' : status + t.unfinished(unfinished)}</p>
   {#if uncopied !== null}
     <textarea
+      translate="no"
       readonly
       rows="4"
       aria-label={t.resultText}

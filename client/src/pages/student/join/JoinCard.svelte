@@ -10,6 +10,7 @@
   import Icon from '../../../ui/Icon.svelte';
   import { dices } from '../../../ui/icons.ts';
   import { pathOf } from '../../../ui/router.ts';
+  import Sentence from '../../../ui/Sentence.svelte';
 
   type Props = {
     /** The classroom that the address names; null: it is still to be typed. */
@@ -80,7 +81,7 @@
   {:else}
     <div class="code">
       <p class="label">{t.code}</p>
-      <p class="big mono">{formatRoomCode(code)}</p>
+      <p translate="no" class="big mono">{formatRoomCode(code)}</p>
       <Button tone="quiet" onclick={onchange}>{t.change}</Button>
     </div>
   {/if}
@@ -122,8 +123,7 @@
     </div>
   {/if}
   {#if codeError !== null || refused !== null}
-    <!-- Made anew for each text: a browser that translates would leave the old one. -->
-    {#key refused ?? codeError}<p class="error" role="alert">{refused ?? codeError}</p>{/key}
+    <p class="error" role="alert"><Sentence text={refused ?? codeError ?? ''} /></p>
   {/if}
   {#if closed && code !== null}
     {#await laterCards() then { AfterClass }}

@@ -43,8 +43,7 @@
 
 {#snippet node()}
   <Notices {seat} {nodeView} code={student.code} ended={false} lookingAt={null} showsPace={false} />
-  <!-- A translated text no longer changes with the node. -->
-  <div class="node" translate="no">
+  <div class="node">
     <!-- Also under the next card, which may follow at once. The request form shows outcomes itself. -->
     {#if focus.kind !== 'goal' && lesson.progress === null && lesson.latestRequest !== null}
       <RequestOutcome request={lesson.latestRequest} />
@@ -101,7 +100,7 @@
     {#if focus.kind === 'turn'}
       <CardButton card={focus.card} {lesson} />
     {:else if focus.kind === 'goal'}
-      <div translate="no"><Dock {seat} {nodeView} enabled={student.canOperate} /></div>
+      <div><Dock {seat} {nodeView} enabled={student.canOperate} /></div>
     {:else if offersFreePlay}
       <Button size="l" wide onclick={onnode}>{t.freePlay}</Button>
     {/if}

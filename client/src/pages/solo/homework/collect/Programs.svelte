@@ -21,11 +21,11 @@
   {#each rows as { name, verdict, savedAt, source, file } (file)}
     <details class="card">
       <summary>
-        <bdi>{name}</bdi>
+        <bdi translate="no">{name}</bdi>
         <b class={{ passes: verdict === 'passes' }}>{words.verdictText(verdict)}</b>
         <span class="soft"><bdi>{file}</bdi> · {dates.format(new Date(savedAt))}</span>
       </summary>
-      <pre class="mono">{source}</pre>
+      <pre translate="no" class="mono">{source}</pre>
     </details>
   {/each}
 </section>

@@ -77,7 +77,7 @@
       {#each rows as row, index (index)}
         <tr>
           <th scope="row">
-            <bdi>{row.name}</bdi>
+            <bdi translate="no">{row.name}</bdi>
             {#each row.notes as note, i (i)}<small class="note">{note}</small>{/each}
           </th>
           <td>{row.finished}</td>

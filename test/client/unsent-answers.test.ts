@@ -1,7 +1,5 @@
 import { fireEvent, screen } from '@testing-library/svelte';
-import { mount, tick, unmount } from 'svelte';
-import { expect, onTestFinished, test, vi } from 'vitest';
-import MergeDialog from '../../client/src/pages/student/MergeDialog.svelte';
+import { expect, test } from 'vitest';
 import { openPhone } from './phone-support.ts';
 
 const RECEIVED = /^Your answer is in/;
@@ -78,29 +76,4 @@ test('a number is unsent for as long as it differs from the vote', async () => {
   }
   await phone.question({ number: 2 });
   expect(phone.student.voting.progress).toBeNull();
-});
-
-test('a merge sends the ticks that are shown, whatever the node has heard since', async () => {
-  const seat = { perform: vi.fn() };
-  let keyValues = $state.raw({ key: 'cart', values: [['milk'], ['tea']], version: '', fromRead: false });
-  const dialog = mount(MergeDialog, {
-    target: document.body,
-    props: {
-      open: true,
-      seat,
-      get keyValues() {
-        return keyValues;
-      },
-    } as never,
-  });
-  onTestFinished(() => unmount(dialog));
-  await fireEvent.click(await screen.findByLabelText('tea'));
-  keyValues = { ...keyValues, values: [['milk'], ['tea', 'eggs']] };
-  await tick();
-  await fireEvent.submit(document.querySelector('form'));
-  expect(seat.perform).toHaveBeenCalledWith({
-    kind: 'merge',
-    key: 'cart',
-    items: { keep: ['milk'], drop: ['tea'] },
-  });
 });

@@ -48,7 +48,7 @@
     if (content.kind === 'round') return next(t.reveal);
     if (content.kind === 'question' && content.question.isOpen && content.question.kind !== 'goal') {
       const { progress } = voter.voting;
-      if (progress === 'unsent' || progress === 'changed') return { label: t.finishAnswer, press: null };
+      if (progress === 'unsent' || progress === 'edited') return { label: t.finishAnswer, press: null };
       const isAnswered = content.question.answered > 0 && voter.voting.mine !== null;
       const [choose, confirm] =
         slide.fork === undefined ? [t.choose, t.confirm] : [t.chooseOption, t.playOption];

@@ -45,8 +45,8 @@ export class Voting {
   }
 
   /** Null when the server has the answer that the form shows. */
-  get progress(): 'unsent' | 'changed' | 'sending' | 'offline' | null {
-    if (this.#hasDraft) return this.mine === null ? 'unsent' : 'changed';
+  get progress(): 'unsent' | 'edited' | 'sending' | 'offline' | null {
+    if (this.#hasDraft) return this.mine === null ? 'unsent' : 'edited';
     if (this.#pending === null) return null;
     return this.#sync.isStale ? 'offline' : 'sending';
   }

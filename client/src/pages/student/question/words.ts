@@ -6,7 +6,7 @@ export const voteWords = {
   closed: 'Voting is closed',
   choose: 'Tap an answer. You can change it until voting closes.',
   unsent: 'This answer is not sent yet.',
-  changed: 'This change is not sent yet. Your earlier answer still counts.',
+  edited: 'This change is not sent yet. Your earlier answer still counts.',
   sending: 'Sending your answer…',
   offline: 'You are offline. Your answer will be sent when you reconnect.',
   received: 'Your answer is in. You can change it until voting closes.',

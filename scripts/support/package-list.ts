@@ -4,7 +4,7 @@ import type { Plugin } from 'vite';
 import { PACKAGE_LIST, type PackageList } from '../../shared/site/scorm-package.ts';
 
 /** A package holds lessons, which never open a challenge's editor, or the sandbox that only it refers to. */
-const CHALLENGE_EDITOR = /^Workbench-/;
+const CHALLENGE_EDITOR = /^(?:Workbench|workspace)\b/;
 
 /** Lists what solo.html needs, for SCORM packages. */
 export function packageList(): Plugin {

@@ -3,8 +3,12 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { BrowserClass, join, WAIT_TIMEOUT_MS } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { teach } from '../support/browser-teacher.ts';
+import { stepWhileLocatorsWait } from '../support/browser-waits.ts';
 import { editorOf } from '../support/challenge-page.ts';
 import { launchBrowser } from '../support/chromium.ts';
+
+/** The challenge page's own script imports this one. */
+const EDITOR_CHUNK = /(?:Workbench|workspace\.svelte)-.*\.js/;
 
 const stage = new SteppedStage();
 /** Remembers a failed import, as Safari does, and Chromium before version 156. */
@@ -12,6 +16,7 @@ let browser: Browser;
 beforeAll(async () => {
   browser = await launchBrowser(['--disable-features=ModuleMapDoNotCacheFailedFetch']);
   browser.on('context', (context) => context.setDefaultTimeout(WAIT_TIMEOUT_MS));
+  return stepWhileLocatorsWait(browser, stage.clock);
 });
 afterAll(() => browser.close());
 
@@ -48,9 +53,22 @@ test('a lost decision screen arrives without a reload', async () => {
   expect(counts).toEqual({ dropped: 2, loads: 1 });
 });
 
+test('a phone without storage gets its lost system without a reload, which would cost its seat', async () => {
+  const { room, page } = await open('01-who-may-write');
+  await page.addInitScript(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('blocked', 'SecurityError');
+    };
+  });
+  const counts = await drop(page, /\/etcd-.*\.js/, 1);
+  await page.goto(room.origin + room.room.joinUrl);
+  await join(page, 'Zoe');
+  expect(counts).toEqual({ dropped: 1, loads: 1 });
+});
+
 test('a page that lost a dependency of its script reloads itself', async () => {
   const { room, page } = await open('31-box-office');
-  const counts = await drop(page, /Workbench-.*\.js/, 1);
+  const counts = await drop(page, EDITOR_CHUNK, 1);
   await page.goto(`${room.origin}/challenge`);
   await editorOf(page).waitFor();
   expect(counts).toEqual({ dropped: 1, loads: 2 });
@@ -58,7 +76,7 @@ test('a page that lost a dependency of its script reloads itself', async () => {
 
 test('a dependency that never arrives is reported after one reload', async () => {
   const { room, page } = await open('31-box-office');
-  const counts = await drop(page, /Workbench-.*\.js/);
+  const counts = await drop(page, EDITOR_CHUNK);
   await page.goto(`${room.origin}/challenge`);
   await expect.poll(() => counts.dropped).toBe(2);
   await page.getByRole('button', { name: 'Try again' }).waitFor();

@@ -11,7 +11,8 @@ let attempts = 0;
 export function importEngine(number: number): Promise<Engine> {
   const cached = loading.get(number);
   if (cached !== undefined) return cached;
-  const promise = load(number);
+  // The wall and the replay do not ask again, and one lost request must not stop them.
+  const promise = load(number).catch(() => load(number));
   loading.set(number, promise);
   promise.catch(() => loading.delete(number));
   return promise;

@@ -3,6 +3,7 @@ import { reloadFailedStylesheets, trackFailedStylesheets } from './stylesheets.t
 
 /** Few and short, because somebody may be waiting for a tap to take effect. */
 const RETRY_DELAYS_MS = [300, 1200];
+const RELOAD_INTERVAL_MS = 60_000;
 
 const chunks = new Map<string, Promise<unknown>>();
 let freshUrls = 0;
@@ -16,7 +17,7 @@ export function installChunkLoader(): void {
   Object.assign(globalThis, { quorumCallImport: importChunk });
 }
 
-/** `isShared`: other chunks import this one by its URL, so it must not get a second instance under another. */
+/** `isShared`: other chunks import this one by its URL, so another URL could give it a second instance. */
 async function importChunk(file: string, isShared: boolean): Promise<unknown> {
   const url = new URL(file, import.meta.url).href;
   const loading = chunks.get(url) ?? loadScript(url, isShared);
@@ -32,16 +33,17 @@ async function importChunk(file: string, isShared: boolean): Promise<unknown> {
  * but not for the chunks that it imports.
  */
 async function loadScript(url: string, isShared: boolean): Promise<unknown> {
+  const importFresh = (): Promise<unknown> => import(/* @vite-ignore */ `${url}?retry=${++freshUrls}`);
   const importOnce = (): Promise<unknown> =>
     import(/* @vite-ignore */ url).catch((error: unknown) => {
       if (isShared) throw error;
-      return import(/* @vite-ignore */ `${url}?retry=${++freshUrls}`);
+      return importFresh();
     });
   try {
     return await retryBriefly(importOnce);
   } catch (error) {
-    if (!(error instanceof OfflineError) && (await isServed(url))) reloadOnceFor(url);
-    throw error;
+    if (error instanceof OfflineError || !(await isServed(url)) || reloadFor(url)) throw error;
+    return importFresh();
   }
 }
 
@@ -63,15 +65,18 @@ async function isServed(url: string): Promise<boolean> {
   return response?.ok ?? false;
 }
 
-function reloadOnceFor(url: string): void {
+/** False if the page must stay, or has just been reloaded for this chunk. */
+function reloadFor(url: string): boolean {
   // Leaving the page would end the course site's session.
-  if (isScormPackage) return;
+  if (isScormPackage) return false;
   const name = `quorum-call:reloaded-for:${url}`;
   try {
-    if (sessionStorage.getItem(name) !== null) return;
-    sessionStorage.setItem(name, 'yes');
+    if (Date.now() - Number(sessionStorage.getItem(name)) < RELOAD_INTERVAL_MS) return false;
+    sessionStorage.setItem(name, String(Date.now()));
     location.reload();
+    return true;
   } catch {
     // Without storage a reload could repeat for ever, and would lose the student's seat.
+    return false;
   }
 }

@@ -32,6 +32,7 @@
   import WallClicker from './WallClicker.svelte';
   import MergeBoard from '../../features/merge/MergeBoard.svelte';
   import { mergeWords } from '../../features/merge/words.ts';
+  import { retryLoad } from '../../net/retry-load.ts';
 
   /** `/screen/CODE`: what the class sees. No controls, nothing private. Keys: J join card, F full screen. */
   let { code }: { readonly code: string } = $props();
@@ -129,7 +130,7 @@
   });
   const origin = $derived(url === '' ? location.origin : new URL(url).origin);
   const replay = $derived(status?.kind === 'refused' ? (status.closed?.recording ?? null) : null);
-  const loadChallenge = () => import('./challenge/ChallengeWall.svelte');
+  const loadChallenge = () => retryLoad(() => import('./challenge/ChallengeWall.svelte'));
 </script>
 
 <svelte:head><title>{words.title(shown)}</title></svelte:head>

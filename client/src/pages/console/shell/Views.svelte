@@ -23,6 +23,7 @@
   import SlideKeys from '../presenter/SlideKeys.svelte';
   import WhatIfView from '../presenter/WhatIfView.svelte';
   import { consoleWords } from '../words.ts';
+  import { retryLoad } from '../../../net/retry-load.ts';
 
   /** Shows the view that the teacher has chosen, and the dialogs that all views share. */
   type Props = {
@@ -41,7 +42,7 @@
   let savedSecret = $state<string | null>(null);
   const isLinkSaved = $derived(isSolo || savedSecret === secret || key.isSaved(secret));
 
-  const loadChallenge = () => import('../challenge/ChallengeConsole.svelte');
+  const loadChallenge = () => retryLoad(() => import('../challenge/ChallengeConsole.svelte'));
 
   function markLinkSaved(): void {
     key.markSaved(secret);

@@ -94,7 +94,7 @@ test('the presenter view, the wall and a phone follow a lesson, and keep codes a
   expect(room.errors).toEqual([]);
 });
 
-test('a phone in free play is translated, and shows what its node holds now', async () => {
+test('in free play, a phone shows what its node holds now, and the wall’s headline follows a cut', async () => {
   const room = await stage.open({ system: 'last-write-wins', nodes: 3 });
   onTestFinished(() => room.close());
   const phone = await room.student('Hope');
@@ -105,5 +105,13 @@ test('a phone in free play is translated, and shows what its node holds now', as
     await copy.getByText(new RegExp(colour)).waitFor();
   }
   await expectNow(copy.textContent()).not.toContain('RED');
+
+  const [teacher, wall] = [await room.console(), await room.wall()];
+  await translate(wall, 'replace');
+  await translate(teacher, 'reuse');
+  await teacher.getByRole('button', { name: /^cut/i }).first().click();
+  await wall.getByRole('heading', { name: /ACCEPT WRITES INDEPENDENTLY/ }).waitFor();
+  await teacher.getByRole('button', { name: /^heal/i }).first().click();
+  await wall.getByRole('heading', { name: /INDEPENDENTLY/ }).waitFor({ state: 'detached' });
   expect(room.errors).toEqual([]);
 });

@@ -252,23 +252,6 @@ test('people who hear the wall are told of a cut, what it does, and its end, eac
   expect(listen(20_000)).toEqual(['All running nodes can reach each other again.', 'Everybody can write.']);
 });
 
-test('a page that the browser has translated goes on telling the truth', async () => {
-  const played = new Played('etcd');
-  const { rerender, container } = render(Headline, { availability: standing(played), over: null });
-  // As translators do: the text moves into elements of theirs.
-  const walker = document.createTreeWalker(container, NodeFilter.SHOW_TEXT);
-  const texts: Text[] = [];
-  while (walker.nextNode()) texts.push(walker.currentNode as Text);
-  for (const text of texts.filter(({ data }) => data.trim() !== '')) {
-    const font = document.createElement('font');
-    font.textContent = 'übersetzt';
-    text.replaceWith(font);
-  }
-  await rerender({ availability: standing(played.cut()) });
-  expect(screen.getByRole('heading').textContent).toContain('A cannot.');
-  expect(screen.getByRole('heading').textContent).not.toContain('übersetzt');
-});
-
 test('a changed address is marked for a while, the first one is not', () => {
   vi.useFakeTimers();
   const address = new NewAddress();

@@ -40,25 +40,24 @@
       lookingAt={moment?.at ?? null}
       showsPace={!isInLesson}
     />
-    <!-- A translated text no longer changes with the node. Words that stay as they are may be translated. -->
-    <div class="node" translate="no">
+    <div class="node">
       <RoleCard {nodeView} {now} />
       <DataCard {seat} {nodeView} canMerge={student.canOperate && !student.merging.isReserved} {isReadOnly} />
       <OwnPicture {nodeView} />
       <Facts {nodeView} />
     </div>
   </div>
-  <div class="peers" translate="no">
+  <div class="peers">
     <Peers peers={nodeView.peers} leader={nodeView.view.leader} {now} />
   </div>
-  <div class="did" translate="no"><History {seat} {nodeView} /></div>
-  {#if moment === null}<div class="messages" translate="no"><Messages rows={nodeView.messages} /></div>{/if}
+  <div class="did"><History {seat} {nodeView} /></div>
+  {#if moment === null}<div class="messages"><Messages rows={nodeView.messages} /></div>{/if}
   {#if !student.ended}
     {#if lesson.card !== null}
       <div class="dock"><CardButton card={lesson.card} {lesson} showsPrompt onplay={onback} /></div>
     {:else if !isReadOnly}
       <!-- Out of sight it keeps what somebody has typed. -->
-      <div class="dock" translate="no" hidden={moment !== null || voting.openQuestion !== null}>
+      <div class="dock" hidden={moment !== null || voting.openQuestion !== null}>
         <Dock {seat} {nodeView} enabled={student.canOperate} />
       </div>
     {/if}

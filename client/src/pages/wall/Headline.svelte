@@ -1,5 +1,4 @@
 <script lang="ts">
-  import Live from './Live.svelte';
   import { SIGNS } from './headline-style.ts';
   import type { WriteAvailability } from './write-availability.ts';
 
@@ -27,21 +26,21 @@
   </svg>
   {#if over !== null}
     <div class="over">
-      <h1><Live text={over.word} /></h1>
-      <p><Live text={over.text} /></p>
+      <h1>{over.word}</h1>
+      <p>{over.text}</p>
     </div>
   {:else if availability !== null}
     <div>
       <h1 class={{ long: length > LONG, longer: length > TWO_LINES }}>
-        {#each availability.parts as { text, tone }, index (index)}<span class={tone}><Live {text} /></span>
+        {#each availability.parts as { text, tone }, index (index)}<span class={tone}>{text}</span>
         {/each}
       </h1>
       <p>
         {#if pause !== null}
-          <b class="pause"><Live text={pause} /></b>
+          <b class="pause">{pause}</b>
         {:else}
           {#if availability.term !== ''}<b translate="no">{availability.term}</b>{/if}
-          <Live text={availability.why} />
+          {availability.why}
         {/if}
       </p>
     </div>

@@ -3,7 +3,6 @@
   import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
   import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
-  import Live from './Live.svelte';
   import LivePicture from './LivePicture.svelte';
   import { pauseOf } from './pause.ts';
   import { writeAvailabilityOf } from './write-availability.ts';
@@ -38,14 +37,13 @@
     <button type="button" aria-label={words.openCluster(name)} onclick={onopen}>{name}</button>
     {#if availability !== null}
       <p>
-        {#each availability.parts as { text, tone }, index (index)}<span class={tone}><Live {text} /></span
-          >{/each}
+        {#each availability.parts as { text, tone }, index (index)}<span class={tone}>{text}</span>{/each}
       </p>
     {/if}
   </h2>
   <div class="picture">
     {#if live !== null}<LivePicture {live} />{/if}
-    {#if pause !== null}<p class="pause"><Live text={pause} /></p>{/if}
+    {#if pause !== null}<p class="pause">{pause}</p>{/if}
   </div>
   <ul aria-label={words.writes}>
     {#each ENDS as end (end)}

@@ -137,8 +137,7 @@
 <svelte:window onkeydown={(event) => wall?.onKey(event)} onpointermove={() => wall?.onPointer()} />
 {#if room !== null && !isSolo}<WallClicker code={room} hasLesson={slide !== null} />{/if}
 
-<!-- Live text would be left behind by a browser that translates the page; the parts that follow say so themselves. -->
-<div class={['screen', { still: wall?.cursorHidden, one: wall?.view === 'one' }]} translate="no">
+<div class={['screen', { still: wall?.cursorHidden, one: wall?.view === 'one' }]}>
   {#if stopped !== null}
     {#await replay === null || room === null ? null : Promise.all([fetchActs(room), fetchEnding(room)])}
       <main class="calm"><p>{stopped}</p></main>

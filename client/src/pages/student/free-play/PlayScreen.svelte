@@ -66,8 +66,7 @@
       <p role="alert">{common.loadFailed}</p>
     {/await}
   {:else}
-    <!-- A translated text no longer changes with the node. -->
-    <div class="node" translate="no">
+    <div class="node">
       <LargeCopy {copies} isElsewhere={isStoredElsewhere(nodeView)} />
       {#if nodeView.up && !nodeView.paused && nodeView.peers.length > 0}<HeardNodes {nodeView} />{/if}
       <div class="outcome">

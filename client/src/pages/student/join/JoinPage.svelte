@@ -14,6 +14,7 @@
   import Student from '../Student.svelte';
   import LoadFailed from '../../../ui/LoadFailed.svelte';
   import Page from '../../../ui/Page.svelte';
+  import Sentence from '../../../ui/Sentence.svelte';
   import JoinCard from './JoinCard.svelte';
 
   /** `/j` and `/j/CODE`: the join form, then the student's own node. */
@@ -119,7 +120,7 @@
 {:else}
   {@const text = codeError ?? (student.seat.changedAct ? t.nextAct : t.finding)}
   <div class="wait">
-    {#key text}<p>{text}</p>{/key}
+    <p><Sentence {text} /></p>
     <!-- Seen only by somebody who waits for long. -->
     <a href={pathOf({ name: 'check' })}>{common.connection.test}</a>
   </div>

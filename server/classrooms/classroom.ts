@@ -24,6 +24,7 @@ import { Grader } from './teaching/grader.ts';
 import { LessonControl } from './teaching/lesson-control.ts';
 import { Polls } from './teaching/polls.ts';
 import { Consoles } from './views/consoles.ts';
+import { FateNotices } from './views/fate-notices.ts';
 import { ScreenConnections } from './views/screen-connections.ts';
 import { Screens } from './views/screens.ts';
 import type { ViewSources } from './views/snapshot.ts';
@@ -55,6 +56,7 @@ export class Classroom {
   readonly #attendance: Attendance;
   readonly #lessons: LessonControl;
   readonly #activities: Activities;
+  readonly #fateNotices: FateNotices;
   readonly #tallies: Tallies;
   readonly #screens: Screens;
 
@@ -102,6 +104,7 @@ export class Classroom {
     const challenge = new ClassChallenge({ stored, jobs: this.#jobs, clock, onChange });
     this.challenge = challenge;
     this.#tallies = new Tallies(roster, clock, { store, jobs: this.#jobs });
+    this.#fateNotices = new FateNotices(clock);
     this.consoles = new Consoles(stored.keys, screenConnections, clock);
 
     const act = new CurrentAct(
@@ -195,6 +198,8 @@ export class Classroom {
     const { cluster } = seated;
     this.#activities.tick(cluster, now);
     if (cluster.decisions?.takeUpdate() === true) this.#screens.publishSoon(seated);
+    const isFreePlay = this.stored.history.current.lesson === null;
+    if (isFreePlay && this.#fateNotices.refresh(cluster, now)) this.#screens.clusterChanged(seated);
     this.#screens.tick(seated, now);
   }
 
@@ -229,6 +234,7 @@ export class Classroom {
       act: this.act,
       activities: this.#activities,
       tallies: this.#tallies,
+      fateNotices: this.#fateNotices,
       onWall: this.screenSessions.wallClusters,
       isPodiumShown: this.screenSessions.isPodiumShown,
       waiting: () => this.#joinService.waiting,

@@ -17,7 +17,7 @@ import { servedAs, type Served } from '../checker/served.ts';
 import { describeDamage, type Damage } from './damage.ts';
 import { coverageGapOf, type CoverageGap } from './coverage.ts';
 import { idsWith, type Fates } from './fates/model.ts';
-import { lossText } from './fates/words.ts';
+import { fateText } from './fates/words.ts';
 import { cutsOf } from './observation.ts';
 import { planOf } from '../engine/engines.ts';
 import type { Header } from '../engine/header.ts';
@@ -74,6 +74,7 @@ export type RunJudgement = {
   readonly untested: Judgeable['untested'];
   /** Set if no anomaly was found, but the run hardly tested for one. */
   readonly gap: CoverageGap | null;
+  readonly fates: Fates;
   readonly stale: readonly string[];
   readonly lost: readonly string[];
   /** Operations without an answer in time, and those at nodes that did not run: these count for nothing. */
@@ -121,7 +122,7 @@ export function findIn(run: AnalysedRun, targets: ServiceTargets): Findings {
 
 /** Counts a run, with what was found in it. */
 export function count(
-  { operations, intervals, groups }: AnalysedRun,
+  { operations, intervals, groups, fates }: AnalysedRun,
   { window, ...found }: Findings,
   { availability }: ServiceTargets,
 ): Omit<RunJudgement, 'verdicts'> {
@@ -147,6 +148,7 @@ export function count(
   const kept = availability === null ? null : availabilityResult(scorecard.everybody, availability);
   return {
     ...found,
+    fates,
     gap: found.anomalies.length > 0 ? null : coverageGapOf(asked, intervals),
     scorecard,
     late: idsOf('late'),
@@ -220,7 +222,7 @@ function lostWrites(operations: readonly OperationRecord[], fates: Fates): RunAn
     return {
       kind: 'lost acknowledged write',
       at: write.returned ?? write.invoked,
-      story: lossText(write, cause),
+      story: `On ${write.node}, ${fateText(write, 'lost', cause)}`,
       operations: [write.id],
     };
   });

@@ -18,7 +18,7 @@ export class Observation {
   look(at: number, { sides, isSplit, diverged, conflicts }: Situation): void {
     const seen: readonly ScoredSide[] = sides.map((side) => ({
       nodes: side.nodes,
-      groups: side.groups,
+      groups: side.parts,
       acceptsWrites: acceptsWrites(side),
     }));
     const text = canonical([seen, isSplit, diverged, conflicts]);
@@ -71,7 +71,7 @@ export function cutsOf(intervals: readonly StableInterval[]): Cut[] {
     const nodes = sides.map((side) => side.nodes);
     const text = canonical(nodes);
     const current = cuts.at(-1);
-    if (current !== undefined && text === last) current.until = until;
+    if (current !== undefined && text === last && nodes.length > 1) current.until = until;
     else if (nodes.length > 1) cuts.push({ from, until, sides: nodes });
     last = text;
   }

@@ -2,6 +2,7 @@ import { keysOf, lookUp } from '../base/table.ts';
 import { listText } from '../describe/lists.ts';
 import type { Simulation, World } from '../engine/api.ts';
 import type { NodeId } from '../sim/operation.ts';
+import { partName } from './part-name.ts';
 import type { SideReport, Situation } from './situation.ts';
 
 /** Longer names are counted instead. */
@@ -80,12 +81,12 @@ export function disjointGroups(groups: World['groups'], nodes: readonly NodeId[]
 
 /** Sides in the order of the picture: they come by size, which changes. */
 export function inOrder(sides: readonly SideView[], groups: readonly NamedGroup[]): readonly SideView[] {
-  const placeOf = ({ nodes }: SideView): number =>
-    groups.findIndex((group) => group.nodes.some((node) => nodes.includes(node)));
+  const drawn = groups.flatMap(({ nodes }) => nodes);
+  const placeOf = ({ nodes }: SideView): number => drawn.findIndex((node) => nodes.includes(node));
   return [...sides].sort((a, b) => placeOf(a) - placeOf(b));
 }
 
-/** A side by its groups where it has them whole, by its nodes where they are few: `A`, `n1`, `A and n4`, `7 nodes`. */
+/** A side by its groups, their parts or its nodes: `A`, `B2`, `n1`, `A and n4`; if that is too long, `7 nodes`. */
 export function sideName(
   { nodes }: Pick<SideView, 'nodes'>,
   groups: readonly NamedGroup[],
@@ -94,6 +95,12 @@ export function sideName(
   const names = groups.flatMap((group): readonly string[] => {
     const own = group.nodes.filter((node) => nodes.includes(node));
     if (own.length === 0) return [];
+    const part = partName(
+      group,
+      nodes,
+      sides.map((side) => side.nodes),
+    );
+    if (part !== null) return [part];
     // Nodes that are down are on no side: a group is whole without them.
     const isElsewhere = group.nodes.some(
       (node) => !own.includes(node) && sides.some((side) => side.nodes.includes(node)),

@@ -7,12 +7,15 @@ import type { ReplicaView } from '../sim/protocol.ts';
 import type { KeyService, SideStatus } from '../systems/system.ts';
 import { keysOfWorkload } from '../workloads/workload.ts';
 import { expectedReplicas } from '../engine/replicas.ts';
+import { partName } from './part-name.ts';
 
 /** Nodes that can talk to each other both ways, directly or through each other, and what they can do. */
 export type SideReport = SideStatus & {
   readonly nodes: readonly NodeId[];
   /** Groups with a node on this side. */
   readonly groups: readonly string[];
+  /** The same, with a number for each group that the partition divides: `B2`. */
+  readonly parts: readonly string[];
   /** Where availability is by key: what clients here can do with each key that is in use. Empty elsewhere. */
   readonly keys: Readonly<Table<KeyService>>;
 };
@@ -96,7 +99,11 @@ export function assess(simulation: Simulation): Situation {
     for (const key of judged) {
       service[key] = system.judgeKey?.(key, members, initial, knobs) ?? 'none';
     }
-    return { ...status, nodes, groups: groupsOf(world, nodes), keys: service };
+    const groups = groupsOf(world, nodes);
+    const parts = groups.map(
+      (name) => partName({ name, nodes: lookUp(world.groups, name) ?? [] }, nodes, found) ?? name,
+    );
+    return { ...status, nodes, groups, parts, keys: service };
   });
   const leaders = header.nodes.filter((node) => views.get(node)?.role === 'leader');
   const compared = compareData(views, expectedReplicas(simulation), isBoxOffice(simulation));

@@ -6,12 +6,13 @@ import { RecordingId } from './act-result.ts';
 import { Count, Deep, type ServerEvent } from './event.ts';
 
 export const MERGE_CUES = [
-  /** Asks a cluster's students to merge a key. With `lost`, shows that the system has discarded those values instead. */
+  /** Asks a cluster's students to merge a key. With `writes` (operation IDs) or `lost` (values), shows instead that those are gone. */
   v.strictObject({
     kind: v.literal('start-merge'),
     cluster: RecordingId,
     key: Name,
     lost: v.optional(Items),
+    writes: v.optional(Items),
   }),
   /** Writes the class's choice, the students' own proposals, or nothing. */
   v.strictObject({

@@ -10,6 +10,7 @@ import { QUESTION_EVENT } from './question.ts';
 import { Recorded, Reply } from './refusals.ts';
 import { ACTIVITY_EVENT } from './slides.ts';
 import type { PackedSeat } from '../engine/api.ts';
+import { FATES_EVENT } from './fates.ts';
 import { PROPOSAL_EVENTS } from './proposals.ts';
 
 const STUDENT: Limit = { perSecond: 10, burst: 30 };
@@ -154,6 +155,7 @@ export const STUDENT_EVENTS = {
     },
     activity: ACTIVITY_EVENT,
     ...DECISION_EVENTS.server,
+    fates: FATES_EVENT,
     ...PROPOSAL_EVENTS.server,
     challenge: {
       roles: ['student'],

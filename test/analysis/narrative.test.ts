@@ -3,6 +3,7 @@ import { chaptersOf, highlightsOf, mainChapters } from '../../shared/analysis/na
 import { NO_NARRATIVE, type Line } from '../../shared/analysis/narrative/model.ts';
 import { narrate } from '../../shared/analysis/narrative/narrate.ts';
 import { observe } from '../../shared/analysis/observation.ts';
+import { assess } from '../../shared/analysis/situation.ts';
 import { score } from '../../shared/checker/scorecard.ts';
 import type { Command } from '../../shared/engine/command.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
@@ -17,8 +18,8 @@ describe('the chapters of the three ready set-ups', () => {
     run.followUntil('again');
     expect(storyOf(run)).toEqual([
       'cut: The network is partitioned: A cannot write without a quorum, and B can write.',
-      'refused: Without a quorum on A, “Write red” got no confirmation, while B confirmed “Write green”.',
-      'healed: After the heal, the copies of colour agreed on “green”.',
+      'refused: A, without a quorum, confirmed 0 of 1 write; B confirmed 1 of 1 write.',
+      'healed: After the heal, the copies caught up, and no confirmed write was lost.',
     ]);
   });
 
@@ -32,8 +33,8 @@ describe('the chapters of the three ready set-ups', () => {
       .wait(8000);
     expect(storyOf(run)).toEqual([
       'cut: The network is partitioned: A and B can write independently.',
-      'diverged: Split brain: colour holds “gold” on A and “blue” on B, and each side has confirmed a write.',
-      'healed: After the heal, the copies of colour agreed on “gold”: “blue” was gone, although it had been confirmed.',
+      'diverged: Split brain: A confirmed 1 write to colour and B confirmed 1, each without asking the other.',
+      'healed: After the heal, “Write gold” from A replaced “Write blue” from B. Nothing was lost, but until then the sides could give different answers.',
     ]);
   });
 
@@ -42,10 +43,10 @@ describe('the chapters of the three ready set-ups', () => {
     run.followUntil('merge');
     run.give(request('n2', 'remove', 'cart', 'bread')).wait(3000);
     expect(storyOf(run).slice(1)).toEqual([
-      'diverged: Split brain: cart holds “apples” on A and “bread” on B, and each side has confirmed a write.',
+      'diverged: Split brain: A confirmed 1 write to cart and B confirmed 1, each without asking the other.',
       'healed: The network has healed, but the copies of cart still differ.',
       'conflict: The copies of cart hold 2 conflicting versions, “apples” and “bread”, which somebody must merge.',
-      'merged: The merge left “apples” in cart, and dropped “bread”.',
+      'merged: The versions of cart were merged, and no confirmed write was lost.',
     ]);
     const highlights = highlightsOf(mainChapters(chaptersOf(run.narrative.lines)));
     expect(highlights.map(({ phase }) => phase)).toEqual(['diverged', 'merged']);
@@ -54,46 +55,35 @@ describe('the chapters of the three ready set-ups', () => {
 
 /** Checks what a line claims against the replicas and the history, and returns how many claims it made. */
 function verify({ simulation: { world } }: GuidedRun, { text }: Line): number {
-  const holders = (key: string, value: string): string[] =>
-    world.nodes.filter((node) => {
-      const view = world.view(node);
-      const hinted = (view.hints ?? []).filter((hint) => hint.key === key).flatMap(({ values }) => values);
-      return [...(view.data[key]?.values ?? []), ...hinted].some(
-        (held) => [held].flat().sort().join(', ') === value,
-      );
-    });
-  const requests = (group: string, value: string) =>
+  const key = world.operations[0]?.key ?? '';
+  const copies = world.nodes
+    .map((node) => world.view(node).data[key]?.values ?? [])
+    .filter(({ length }) => length > 0);
+  const isHeld = (value) => copies.flat(2).includes(value);
+  const writes = (group: string) =>
     world.operations.filter(
-      (one) => one.value === value && (world.groups[group] ?? world.nodes).includes(one.node),
+      (one) => one.kind !== 'read' && (world.groups[group] ?? world.nodes).includes(one.node),
     );
   const isOk = ({ returned, class: outcome }: (typeof world.operations)[number]) =>
     returned !== null && outcome === 'ok';
-  const key = /(colour|cart)/.exec(text)?.[1] ?? '';
   const claims: [RegExp, (...parts: string[]) => boolean][] = [
     [
-      /“([^”]+)” on ([AB])\b/g,
-      (value = '', group = '') => holders(key, value).some((node) => world.groups[group]?.includes(node)),
+      /([AB])(?:, without a quorum,)? confirmed (\d+)/g,
+      (group, count) => writes(group).filter(isOk).length === Number(count),
     ],
-    [/([AB]) confirmed “\w+ (\w+)”/g, (group = '', value = '') => requests(group, value).some(isOk)],
+    [/([AB])[^;]* of (\d+) write/g, (group, count) => writes(group).length === Number(count)],
+    [/“\w+ (\w+)” from ([AB])/g, (value, group) => writes(group).some((one) => one.value === value)],
     [
-      /[Oo]n ([AB]), “\w+ (\w+)” failed/g,
-      (group = '', value = '') => requests(group, value).some((one) => one.class === 'fail'),
-    ],
-    [
-      /[Oo]n ([AB]), “\w+ (\w+)” (?:got no|is still)/g,
-      (group = '', value = '') => !requests(group, value).every(isOk),
+      /(?:replaced|lost:) “\w+ (\w+)”/g,
+      (value) => writes('').some((one) => isOk(one) && one.value === value) && !isHeld(value),
     ],
     [
-      /agreed on “([^”]+)”/g,
-      (value = '') =>
-        holders(key, value).length ===
-        world.nodes.filter((node) => world.view(node).data[key]?.values.length).length,
+      /(no confirmed write|Nothing) was lost/g,
+      () => writes('').every((one) => one.kind !== 'add' || !isOk(one) || isHeld(one.value)),
     ],
     [
-      /“(\w+)” was gone/g,
-      (value = '') =>
-        requests('', value).some(isOk) &&
-        !world.nodes.some((node) => world.view(node).data[key]?.values.flat().includes(value)),
+      /copies (agreed|caught up)/g,
+      () => new Set(copies.map((values) => values.flat().sort().join())).size <= 1,
     ],
     [
       /hold (\d) conflicting/g,
@@ -137,16 +127,87 @@ test.each(SYSTEMS.flatMap((system) => ['key-value', 'cart'].map((workload) => [s
   },
 );
 
-test('sides that write the same value have not diverged, and a new write is not blamed for a loss', () => {
+test('a split brain lasts although the sides write the same value, and its outcome outlasts later writes', () => {
   const run = new GuidedRun('last-write-wins', 'key-value').give(CUT);
-  run.give(request('n1', 'write', 'colour', 'red'), request('n3', 'write', 'colour', 'red')).wait(1000);
-  expect(run.text).toMatch(/^The network is partitioned/);
-  expect(run.followUntil('heal')).toEqual(['write']);
+  run
+    .give(request('n1', 'write', 'colour', 'red'))
+    .wait(1000)
+    .give(request('n3', 'write', 'colour', 'red'))
+    .wait(1000);
   expect(run.text).toMatch(/^Split brain/);
-  run.give(HEAL, request('n2', 'write', 'colour', 'gold')).wait(8000);
-  expect(run.text).toBe('After the heal, the copies of colour agreed on “gold”.');
-  run.give(request('n5', 'write', 'colour', 'blue')).wait(21_000);
-  expect(run.text).toBe('All 5 nodes are connected, and n5 has confirmed “Write blue”.');
+  const outcome = run.give(HEAL).wait(8000).narrative.lines.at(-1);
+  expect(outcome.verdict).toEqual({ text: 'B’s write replaced A’s.', tone: 'info' });
+  run.give(request('n5', 'write', 'colour', 'blue')).wait(60_000);
+  expect(run.narrative.lines.at(-1)).toBe(outcome);
+});
+
+test('on etcd, a timed-out write that arrives late is no loss', () => {
+  const run = new GuidedRun('etcd', 'key-value').wait(4000);
+  run.give({ kind: 'operate', node: 'n4', operation: { kind: 'lead', key: 'n4' } }).wait(2000);
+  run.give(CUT, request('n1', 'write', 'colour', 'red'), request('n4', 'write', 'colour', 'green'));
+  run.wait(10_000).give(HEAL).wait(30_000);
+  expect(run.text).toBe(
+    'After the heal, “Write red” from A arrived late and replaced “Write green” from B. Nothing was lost.',
+  );
+});
+
+test('a second partition is not blamed for what the first one lost', () => {
+  const run = new GuidedRun('last-write-wins', 'cart').give(CUT);
+  run
+    .give(request('n1', 'add', 'cart', 'figs'))
+    .wait(1000)
+    .give(request('n3', 'add', 'cart', 'eggs'))
+    .wait(1000);
+  expect(run.give(HEAL).wait(8000).narrative.lines.at(-1).verdict).toEqual({
+    text: '1 confirmed write was lost.',
+    tone: 'fail',
+  });
+  run
+    .give(CUT, request('n1', 'add', 'cart', 'dates'))
+    .wait(1000)
+    .give(HEAL)
+    .wait(8000);
+  expect(run.narrative.lines.at(-1).verdict.tone).toBe('ok');
+});
+
+test('a node that moves to the minority does not take its confirmed writes along, also after a reload', () => {
+  const run = new GuidedRun('etcd', 'key-value').wait(4000).give(CUT).wait(5000);
+  run
+    .give(
+      request('n3', 'write', 'colour', 'red'),
+      request('n4', 'write', 'colour', 'red'),
+      request('n1', 'write', 'colour', 'red'),
+    )
+    .wait(4000);
+  const reloaded = () => narrate(NO_NARRATIVE, run.simulation, assess(run.simulation)).lines[0].text;
+  expect([run.text, reloaded()]).toEqual(
+    Array(2).fill('A, without a quorum, confirmed 0 of 1 write; B confirmed 2 of 2 writes.'),
+  );
+  run.give({ kind: 'move', node: 'n3', group: 'A' }).wait(20_000);
+  expect([run.text, reloaded()]).toEqual(
+    Array(2).fill('The network is partitioned: A can write, and B cannot write without a quorum.'),
+  );
+});
+
+test('the parts of a divided group are B1 and B2, on the scorecard too', () => {
+  const nodes = Array.from({ length: 14 }, (_, i) => `n${i + 1}`);
+  const groups = { A: nodes.slice(0, 6), B: nodes.slice(6) };
+  const steps = [
+    ['A', 'B'],
+    [nodes.slice(6, 9), nodes.slice(9)],
+  ].map((between) => ({ at: 100, do: 'cut', between }));
+  const { narrative, intervals } = narrated(
+    compileScript({ system: 'last-write-wins', seed: 1, nodes, groups, steps, until: 1000 }),
+    1000,
+  );
+  expect(narrative.lines.at(-1).text).toBe(
+    'The network is partitioned: A, B1, and B2 can write independently.',
+  );
+  expect(
+    score({ operations: [], intervals, groups: [] })
+      .sides.map(({ name }) => name)
+      .sort(),
+  ).toEqual(['A', 'A + B', 'B1', 'B2']);
 });
 
 test('a quorum can be lost without a partition', () => {
@@ -181,7 +242,7 @@ test('a seat that students sell on both sides is a split brain and a conflict, o
   ).toEqual([
     'Split brain: 2A has been sold on both sides.',
     'The network has healed, but 2A has more than one buyer.',
-    'The conflict was resolved: no seat has more than one buyer any more.',
+    'The versions of 2A were merged, and 1 confirmed write was lost: “Reserve 2A”.',
   ]);
 });
 

@@ -104,7 +104,7 @@ test.each([
   await says(page, 'SPLIT BRAIN');
   await page.getByRole('img', { name: /blue[^]*green/ }).waitFor();
   await teacher.tapCut();
-  await teacher.press(button(page, 'Show what was lost'));
+  await teacher.press(button(page, 'Show what was replaced'));
   await wall.getByText(/blue\s+n\d+ wrote it and was told OK/).waitFor();
   await phone.getByRole('region', { name: 'Your copy' }).getByText('green').waitFor();
 
@@ -133,8 +133,16 @@ test.each([
   await expectNow(countControls(page)).toBeLessThanOrEqual(14);
   for (const screen of [phone, wall]) await expectAccessible(screen);
   await teacher.press(button(page, 'Write the class’s choice'));
-  await wall.getByText('The class’s merge kept bread. It lost “Add cheese”.').waitFor();
-  await page.getByText('The merge left “bread” in cart, and dropped “cheese”.').waitFor();
+  await wall.getByRole('heading', { name: 'Merged, but 1 confirmed write was lost.' }).waitFor();
+  await page.getByText('The class’s merge kept bread. It lost “Add cheese”.').waitFor();
+  await page
+    .getByText(/merged, and 1 confirmed write was lost: “Add cheese”/)
+    .first()
+    .waitFor();
+  if (await phone.getByRole('banner').getByText('Group B').isVisible()) {
+    await phone.getByText('“Add cheese” was confirmed, then lost. The merge undid it.').waitFor();
+    await button(phone, 'Back to your copy').tap();
+  } else await phone.getByText('“Add bread” was kept.').waitFor();
   await button(phone, 'Add cheese').waitFor();
   expect(teacher.presses).toBe(size > 12 ? 13 : 12);
   expect(opened.errors).toEqual([]);
@@ -167,14 +175,15 @@ test('the guide tells, asks, grades and leads on, and the wall looks back while 
   await wall.getByRole('heading', { name: 'Those on both sides' }).waitFor();
   await button(page, 'Back to the cluster').click();
 
-  const SPLIT = 'Split brain: colour holds “red” on A and “green” on B, and each side has confirmed a write.';
+  const SPLIT =
+    'Split brain: A confirmed 1 write to colour and B confirmed 1, each without asking the other.';
   await stage.clock.pass(8000);
   await page.reload();
   await guideSays(SPLIT);
   await vote(2, [1, 0, 0]);
   await healNetwork(page);
   await guideSays('“green” from B: 1 of 3 predicted it.');
-  await guideSays(/“red” was gone, although it had been confirmed/);
+  await guideSays(/“Write green” from B replaced “Write red” from A/);
 
   const slider = page.getByRole('slider', { name: 'Look back' });
   const diverged = await page.getByTitle('Diverged').boundingBox();
@@ -200,7 +209,7 @@ test('the guide tells, asks, grades and leads on, and the wall looks back while 
   await page.getByRole('heading', { name: 'Merging a conflict' }).waitFor();
   await cutNetwork(page);
   await button(page, 'Write on both sides').click();
-  await guideSays(/^Split brain: cart/);
+  await guideSays(/^Split brain: A confirmed 1 write to cart/);
   await healNetwork(page);
   await guideSays(/^Start a merge: /);
   expect(opened.errors).toEqual([]);

@@ -12,10 +12,10 @@ const stage = new SteppedStage();
 
 const STORY = [
   'The network is partitioned: A and B can write independently.',
-  'Split brain: cart holds “bread” on A and “cheese” on B, and each side has confirmed a write.',
+  'Split brain: A confirmed 1 write to cart and B confirmed 1, each without asking the other.',
   'The network has healed, but the copies of cart still differ.',
   'The copies of cart hold 2 conflicting versions, “bread” and “cheese”, which somebody must merge.',
-  'The merge left “bread” in cart, and dropped “cheese”.',
+  'The versions of cart were merged, and no confirmed write was lost.',
 ];
 
 test('the closing wall, the replay and the report tell the same story', async () => {

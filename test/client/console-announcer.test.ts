@@ -1,13 +1,12 @@
 import { expect, test } from 'vitest';
-import { Announcer, type Announcement } from '../../client/src/pages/console/state/announcer.ts';
+import { FaultAnnouncer, type Announcement } from '../../client/src/pages/console/state/fault-announcer.ts';
 import { FaultList } from '../../client/src/moments/faults.ts';
-import { assess } from '../../shared/analysis/situation.ts';
 import { CUT_AB, Run } from './console-support.ts';
 
 /** Everything that is told while a run goes on to a time, looked at ten times a virtual second. */
 class Listener {
   readonly run = new Run().advance(5000);
-  readonly #announcer = new Announcer();
+  readonly #announcer = new FaultAnnouncer();
   readonly #faults = new FaultList();
 
   constructor() {
@@ -29,7 +28,6 @@ class Listener {
     return this.#announcer.read(
       {
         faults,
-        situation: assess(simulation),
         leader: simulation.world.leader,
         paused: simulation.class.held,
       },
@@ -40,8 +38,6 @@ class Listener {
 
 function short(summary: Announcement): string {
   switch (summary.kind) {
-    case 'side':
-      return `${summary.side.groups.join('+')} ${summary.side.state}`;
     case 'leader':
       return `leader ${summary.node ?? '-'}`;
     case 'held':
@@ -51,18 +47,15 @@ function short(summary: Announcement): string {
   }
 }
 
-test('a cut, what it does to its sides, and its heal are each told once', () => {
+test('a cut and its heal are each told once', () => {
   const listener = new Listener();
   expect(listener.until(6000)).toEqual([]);
   listener.run.give(CUT_AB);
   const cut = listener.until(16_000);
   expect(cut.filter((summary) => summary === 'fault')).toHaveLength(1);
-  expect(cut.filter((summary) => summary === 'B no-quorum')).toHaveLength(1);
-  expect(cut.filter((summary) => summary.startsWith('A ') && summary !== 'A quorum')).toEqual([]);
   listener.run.give({ kind: 'heal', between: null });
   const healed = listener.until(30_000);
   expect(healed.filter((summary) => summary === 'whole')).toHaveLength(1);
-  expect(healed.filter((summary) => summary === 'A+B quorum')).toHaveLength(1);
 });
 
 test('a pause of everything and its end are told', () => {

@@ -1,5 +1,6 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, test } from 'vitest';
+import { momentsOf } from '../../client/src/moments/key-moments.ts';
 import { Analysis, type Bench } from '../../client/src/features/analysis/analysis.svelte.ts';
 import { LiveJudge } from '../../client/src/features/analysis/live-judge.svelte.ts';
 import { recordingText } from '../../shared/recording/recording-text.ts';
@@ -138,7 +139,7 @@ describe('the judge', () => {
     await fetched;
     benches[1]?.work();
     expect(backfill.share).toBeNull();
-    expect(backfill.recalled?.moments).toContainEqual({
+    expect(momentsOf(backfill.recalled.entries)).toContainEqual({
       at: 5000,
       sign: 'cut',
       node: null,

@@ -1,6 +1,7 @@
 import { cleanup, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
 import SituationStrip from '../../client/src/diagrams/status/SituationStrip.svelte';
+import { LiveNarrative } from '../../client/src/live/live-narrative.svelte.ts';
 import Wall from '../../client/src/pages/wall/Wall.svelte';
 import { networkViewOf } from '../../client/src/diagrams/status/network-view.ts';
 import { clusterWords } from '../../client/src/diagrams/status/words.ts';
@@ -54,6 +55,7 @@ test('what each side can do with which key is in words on the console and on the
     simulation,
     situation,
     networkView: networkViewOf(simulation),
+    narrative: new LiveNarrative(),
     pastView: null,
     trace: null,
     names: {},

@@ -33,12 +33,44 @@ test('the phone leads with the copy in its colour, and keeps the internals one t
     operation: { kind: 'write', key: 'colour', value: 'red' },
   });
   await phone.runUntil(5000);
-  expect(document.body.textContent).toMatch(/“blue” was saved.\s+But it is missing from your copy now/);
+  expect(copy().getByText('red')).not.toBeNull();
+  expect(document.querySelector('.outcome').textContent.trim()).toBe('“blue” was saved.');
   expect(screen.queryByText('Term')).toBeNull();
   button('Inside your node').click();
   await screen.findByText('Term');
   button('Back to your copy').click();
   await screen.findByRole('region', { name: 'Your copy' });
+});
+
+test('the phone follows only its student’s own requests, and a loss fills it until it is dismissed', async () => {
+  const phone = await openPhone('last-write-wins');
+  const write = (value) =>
+    phone.cluster.command({
+      kind: 'operate',
+      node: 'n2',
+      operation: { kind: 'write', key: 'colour', value },
+    });
+  await phone.runUntil(4000);
+  write('gold');
+  await phone.runUntil(4500);
+  expect(document.body.textContent).not.toContain('was saved');
+  button('Write blue').click();
+  write('blue');
+  phone.connection.say('operation', { ref: phone.sent('operate')[0].payload['ref'], id: 'n2-2' });
+  await phone.runUntil(5000);
+  const writes = [
+    { id: 'n2-1', invoked: 4000, fate: 'lost', text: 'Gold is gone.' },
+    { id: 'n2-2', invoked: 4500, fate: 'lost', text: 'Blue is gone.' },
+  ];
+  phone.connection.say('fates', { act: 1, writes });
+  await screen.findByRole('heading', { name: 'Your write was lost' });
+  expect(button('Write blue')).toBeNull();
+  button('Back to your copy').click();
+  write('blue');
+  await phone.runUntil(6000);
+  expect(button('Write blue')).not.toBeNull();
+  expect(document.body.textContent).toContain('Blue is gone.');
+  expect(document.body.textContent).not.toMatch(/was saved|Gold is gone/);
 });
 
 test('a conflict that is left for the class offers no write', async () => {

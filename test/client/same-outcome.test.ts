@@ -46,7 +46,7 @@ const EXPECTED: Record<OutcomeKind, { readonly text: RegExp; readonly mark: stri
 };
 const MARKS = ['open', 'ok', 'fail', 'info'];
 const SLIDE_TONES: Record<string, string> = { plain: 'open', good: 'ok', bad: 'fail', warning: 'info' };
-const NO_FINDINGS = { stale: [], lost: [], late: [], down: [], anomalies: [] } as never;
+const NO_FINDINGS = { stale: [], lost: [], late: [], down: [], anomalies: [], fates: new Map() } as never;
 const lessonPlan = planOf(BUILT_IN[0] as never);
 
 function expectedKind({ returned, class: outcomeClass, result }: OperationRecord): OutcomeKind {

@@ -1,52 +1,27 @@
 import { describe, expect, test } from 'vitest';
-import { momentOfRefusal } from '../../client/src/moments/key-moments.ts';
-import { TurningPoints } from '../../client/src/moments/turning-points.ts';
-import { Simulation } from '../../shared/engine/simulation.ts';
-import { headerFor } from '../support/recordings.ts';
+import { momentOfRefusal, momentsOfStory } from '../../client/src/moments/key-moments.ts';
+import { CUT, GuidedRun, HEAL, request } from '../support/guided-run.ts';
 
-/** A write on each side of a cut, and a heal. */
-function signsOf(system: string): { readonly at: number; readonly sign: string | null }[] {
-  const groups = { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] };
-  const simulation = new Simulation({ ...headerFor(system, 5), groups });
-  const turns = new TurningPoints();
-  const found: { at: number; sign: string | null }[] = [];
-  const goOn = (until: number): void => {
-    while (simulation.now < until) {
-      simulation.advance(simulation.now + 50);
-      found.push(...turns.observe(simulation));
-    }
-  };
-  const write = (node: string, value: string): void =>
-    simulation.world.apply({ kind: 'operate', node, operation: { kind: 'write', key: 'x', value } });
-  goOn(3000);
-  write('n1', 'first');
-  goOn(4000);
-  simulation.world.apply({ kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false });
-  goOn(8000);
-  write('n4', 'second');
-  write('n2', 'third');
-  goOn(14_000);
-  simulation.world.apply({ kind: 'heal', between: null });
-  goOn(60_000);
-  return found;
+/** A cut at 4 s, a write on each side at 8 s, and a heal at 14 s. */
+function momentsOn(system: string) {
+  const run = new GuidedRun(system, 'cart').wait(4000).give(CUT).wait(4000);
+  run.give(request('n4', 'add', 'cart', 'figs'), request('n2', 'add', 'cart', 'eggs'));
+  return momentsOfStory(run.wait(6000).give(HEAL).wait(30_000).narrative.lines);
 }
 
 describe('the turns of a run', () => {
-  test('etcd: the minority loses its quorum, lags behind, and catches up', () => {
-    const signs = signsOf('etcd');
-    expect(signs.map(({ sign }) => sign)).toEqual(['no-quorum', 'divergence', 'converged']);
-    const [lost, apart, together] = signs;
-    expect(lost?.at).toBeGreaterThan(4000);
-    expect(lost?.at).toBeLessThan(8000);
-    expect(apart?.at).toBeGreaterThanOrEqual(8000);
-    expect(apart?.at).toBeLessThan(9000);
-    expect(together?.at).toBeGreaterThan(14_000);
+  test('etcd: the minority loses its quorum, confirms nothing, and catches up', () => {
+    const moments = momentsOn('etcd');
+    expect(moments.map(({ sign }) => sign)).toEqual(['no-quorum', 'refusal', 'converged']);
+    const [lost, refused, together] = moments;
+    expect(lost.at).toBeGreaterThanOrEqual(4000);
+    expect(lost.at).toBeLessThan(8000);
+    expect(refused.at).toBeGreaterThan(8000);
+    expect(together.at).toBeGreaterThan(14_000);
   });
 
-  test('dynamo: both sides accept writes, and replicas go apart', () => {
-    const signs = signsOf('dynamo').map(({ sign }) => sign);
-    expect(signs).not.toContain('no-quorum');
-    expect(signs.filter((sign) => sign === 'divergence').length).toBeGreaterThanOrEqual(2);
+  test('last write wins: both sides accept writes, and one is lost', () => {
+    expect(momentsOn('last-write-wins').map(({ sign }) => sign)).toEqual(['divergence', 'loss']);
   });
 });
 

@@ -4,7 +4,7 @@ import LiveStage from '../../client/src/diagrams/stage/live/LiveStage.svelte';
 import { versionsOf } from '../../client/src/diagrams/stage/marks/crowd-values.ts';
 import { groupsOf } from '../../client/src/diagrams/status/groups.ts';
 import Headline from '../../client/src/pages/wall/Headline.svelte';
-import { Narrator } from '../../client/src/pages/wall/narrator.ts';
+import { LineReader } from '../../client/src/live/line-reader.ts';
 import { NewAddress } from '../../client/src/pages/wall/new-address.svelte.ts';
 import {
   writeAvailabilityOf,
@@ -16,6 +16,7 @@ import type { NodeId, OperationRequest } from '../../shared/sim/operation.ts';
 import { summarize } from '../../shared/analysis/summary.ts';
 import { nodesOf } from '../../shared/scene/contents.ts';
 import { sceneOf } from '../../shared/scene/scene.ts';
+import { CUT, GuidedRun, HEAL, request } from '../support/guided-run.ts';
 import { PLAIN } from '../support/scenes.ts';
 import { Played, SIDES } from './wall-support.ts';
 
@@ -230,26 +231,30 @@ describe('what became of what was asked', () => {
 });
 
 test('people who hear the wall are told of a cut, what it does, and its end, each once', () => {
-  const narrator = new Narrator();
-  const played = new Played('etcd');
-  const listen = (ms: number): string[] => {
-    const summary: string[] = [];
-    for (
-      const end = played.simulation.now + ms;
-      played.simulation.now < end;
-      played.simulation.advance(played.simulation.now + 250)
-    )
-      summary.push(...narrator.read(assess(played.simulation), groupsIn(played), played.simulation.now));
-    return summary;
-  };
-  expect(listen(3000)).toEqual([]);
-  played.cut(0);
-  expect(listen(20_000)).toEqual([
-    'Network partition: A and B cannot reach each other.',
-    'B can write. A cannot.',
+  const reader = new LineReader();
+  const run = new GuidedRun('etcd', 'key-value').wait(4000);
+  const listen = (seconds: number, ...taps): string[] =>
+    Array.from({ length: 2 * seconds }).flatMap(
+      () =>
+        reader.read(
+          run
+            .give(...taps)
+            .wait(500)
+            .narrative.lines.at(-1),
+          run.simulation.now,
+        ) ?? [],
+    );
+  const tap = request('n4', 'write', 'colour', 'red');
+  expect(listen(3, tap)).toEqual([]);
+  run.give(CUT);
+  expect(listen(20)).toEqual([
+    'The network is partitioned: A cannot write without a quorum, and B can write.',
   ]);
-  played.heal(0);
-  expect(listen(20_000)).toEqual(['All running nodes can reach each other again.', 'Everybody can write.']);
+  expect(listen(10, tap, request('n1', 'write', 'colour', 'red'))).toEqual([
+    expect.stringMatching(/^A, without a quorum, confirmed 0 of/),
+  ]);
+  run.wait(15_000).give(HEAL);
+  expect(listen(60).filter((text) => text.startsWith('After the heal'))).toHaveLength(1);
 });
 
 test('a changed address is marked for a while, the first one is not', () => {

@@ -46,7 +46,7 @@ test.each([
   run.give({ kind: 'operate', node: nodesByVersions(simulation, key)[0], operation }).wait(15_000);
   expect(simulation.world.operations.at(-1)).toMatchObject({ kind: 'merge', class: 'ok' });
   expect(held(run, key)).toEqual([result]);
-  expect(run.text).toMatch(/^The merge left/);
+  expect(run.text).toMatch(/^The versions of \w+ were merged/);
 });
 
 test('each way to merge names the acknowledged writes that it loses', () => {
@@ -76,7 +76,7 @@ test('a merge keeps an item that was added meanwhile, and the judge finds the on
 test('last write wins leaves nothing to merge, and only its real losses are shown', () => {
   const { simulation } = twoCarts('last-write-wins');
   expect(conflictOf(simulation, 'cart')).toBeNull();
-  expect(lossOf(simulation, 'cart', ['bread', 'cheese', 'figs']).stakes).toMatchObject([
+  expect(lossOf(simulation, 'cart', { lost: ['bread', 'cheese', 'figs'] }).stakes).toMatchObject([
     { label: 'Add bread', node: 'n2' },
   ]);
   expect(simulation.refuse(request('n1', 'merge', 'cart', 'bread'))).toMatch(/does not support merge/);
@@ -87,6 +87,17 @@ test('the story tells of a removed item that the merge brings back', () => {
   const operation = mergeRequest('cart', held(run, 'cart'), ['apples', 'bread']);
   run.give({ kind: 'operate', node: 'n1', operation }).wait(1000);
   expect(run.text).toBe(
-    'The merge left “apples, bread” in cart, and dropped “cheese” but brought back “apples”.',
+    'The versions of cart were merged, and 2 confirmed writes were lost: “Remove apples” and “Add cheese”.',
   );
+});
+
+test('a blind write that a heal has overwritten is shown as replaced, also after later writes', () => {
+  const run = new GuidedRun('last-write-wins', 'key-value');
+  const write = (node, value) => request(node, 'write', 'colour', value);
+  for (const step of [CUT, write('n1', 'red'), write('n3', 'green'), HEAL, write('n2', 'red')])
+    run.give(step).wait(3000);
+  expect(lossOf(run.simulation, 'colour', { writes: ['n1-1'] })).toMatchObject({
+    versions: ['green'],
+    stakes: [{ node: 'n1', item: 'red', isReplaced: true }],
+  });
 });

@@ -13,6 +13,7 @@ import type { Connection } from '../net/connection.ts';
 import { loadEngine } from '../net/load-engine.ts';
 import { everyFrame, UPDATE_EVERY_MS, WORK_MS } from '../ui/frames.ts';
 import { nextShownTime, lagOf, type PlaybackState } from './playback.ts';
+import { LiveNarrative } from './live-narrative.svelte.ts';
 import { LiveSimulation } from './live-simulation.ts';
 import { pastViewOf, type PastView } from './past-view.ts';
 
@@ -57,6 +58,7 @@ export class LiveCluster {
   now = $state(0);
   networkView: NetworkView | null = $state.raw(null);
   situation: Situation | null = $state.raw(null);
+  narrative = $state.raw(new LiveNarrative());
   /** Every entry since the state that this browser started from, oldest first. */
   entries: readonly Entry[] = $state.raw([]);
   /** True while the view is replaying what it missed. */
@@ -160,7 +162,10 @@ export class LiveCluster {
     this.failure = null;
     this.pastView = null;
     // A different cluster or act must not show the previous one's state.
-    if (this.simulation?.header.id !== payload.header.id) this.situation = null;
+    if (this.simulation?.header.id !== payload.header.id) {
+      this.situation = null;
+      this.narrative = new LiveNarrative();
+    }
     this.trace = null;
     this.simulation = this.#live.simulation;
     this.#shown = this.simulation.now;
@@ -244,6 +249,8 @@ export class LiveCluster {
   #setCatchingUp(live: LiveSimulation, catchingUp: boolean): void {
     if (catchingUp === this.catchingUp) return;
     this.catchingUp = catchingUp;
+    // What was said before catching up is out of date.
+    this.#lastUpdate = this.#lastSituation = -Infinity;
     const { world } = live.simulation;
     // Skip events while catching up: there may be an hour's worth of messages.
     world.observe = catchingUp ? null : this.#observe;
@@ -275,6 +282,7 @@ export class LiveCluster {
     if (hasChanged || realNow - this.#lastSituation >= SITUATION_EVERY_MS) {
       this.#lastSituation = realNow;
       this.situation = assess(simulation);
+      if (!this.catchingUp) this.narrative.observe(simulation, this.situation);
     }
     this.#publishedSeq = simulation.seq;
   }

@@ -1,3 +1,5 @@
+import { chaptersOf } from '../../../shared/analysis/narrative/chapters.ts';
+import type { Line } from '../../../shared/analysis/narrative/model.ts';
 import { unreachable } from '../../../shared/base/assert.ts';
 import type { Entry } from '../../../shared/engine/command.ts';
 import type { Leadership } from '../../../shared/sim/ledger.ts';
@@ -83,6 +85,22 @@ export function momentsOf(entries: readonly Entry[]): KeyMoment[] {
         return unreachable(command);
     }
   });
+}
+
+/** The turns of the narrator's story that no command marks already. */
+export function momentsOfStory(lines: readonly Line[]): KeyMoment[] {
+  return chaptersOf(lines).flatMap((chapter) => {
+    const sign = signOf(chapter);
+    return sign === null ? [] : [{ at: chapter.at, sign, node: null, text: chapter.text }];
+  });
+}
+
+function signOf({ phase, verdict, lacksQuorum }: Line): KeyMomentSign {
+  if (verdict !== undefined) return verdict.tone === 'fail' ? 'loss' : 'converged';
+  if (phase === 'diverged') return 'divergence';
+  if (phase === 'refused') return 'refusal';
+  if (phase === 'conflict') return 'conflict';
+  return lacksQuorum === true ? 'no-quorum' : null;
 }
 
 export function momentOfLeader({ at, node, term }: Leadership): KeyMoment {

@@ -23,9 +23,9 @@ function share(perMillion: number): string {
 }
 
 /** A side in few words: that of a command, or one that the cluster has fallen into. */
-export function sideName(side: Side | Pick<SideReport, 'nodes' | 'groups'>): string {
+export function sideName(side: Side | Pick<SideReport, 'nodes' | 'parts'>): string {
   if ('group' in side) return side.group;
-  if ('groups' in side && side.groups.length > 0 && side.nodes.length > 1) return side.groups.join(' + ');
+  if ('parts' in side && side.parts.length > 0 && side.nodes.length > 1) return side.parts.join(' + ');
   return side.nodes.length <= 4 ? side.nodes.join(' ') : `${side.nodes.length} nodes`;
 }
 

@@ -1,4 +1,4 @@
-import { clockTime, counted } from './format.ts';
+import { clockTime } from './format.ts';
 
 /** Words for showing everybody a moment. */
 export const momentWords = {
@@ -22,13 +22,6 @@ export const momentWords = {
 export const turningWords = {
   leader: (node: string, term: number | null): string =>
     `${node} leads${term === null ? '' : `, term ${term}`}`,
-  noQuorum: (who: string, why: string): string => `${who}: no quorum. ${why}`,
-  split: (why: string): string => `Split brain: ${why}`,
-  diverged: (keys: number): string =>
-    keys === 0
-      ? 'Some keys now hold conflicting values'
-      : `Replicas now differ on ${counted(keys, { one: 'key', other: 'keys' })}`,
-  converged: 'All replicas have converged',
   refused: (node: string, what: string, error: string): string =>
     `First failed operation: ${node}, ${what}: ${error}`,
 } as const;

@@ -27,7 +27,10 @@ export class Merges {
     this.#act = act;
   }
 
-  start({ cluster, key, lost }: Extract<MergeCue, { kind: 'start-merge' }>, ref: string): Promise<Result> {
+  start(
+    { cluster, key, lost, writes }: Extract<MergeCue, { kind: 'start-merge' }>,
+    ref: string,
+  ): Promise<Result> {
     return this.#change((round) => {
       if (round?.ref === ref) return round;
       if (round?.phase === 'open' || round?.phase === 'writing')
@@ -38,12 +41,10 @@ export class Merges {
       if (simulation === undefined) return refusal('refused', 'cluster: is not part of this act');
       if (this.#stored.history.current.lesson !== null)
         return refusal('refused', 'leave the lesson for free play first');
-      const conflict = lost === undefined ? conflictOf(simulation, key) : lossOf(simulation, key, lost);
+      const isMerge = lost === undefined && writes === undefined;
+      const conflict = isMerge ? conflictOf(simulation, key) : lossOf(simulation, key, { lost, writes });
       if (conflict === null)
-        return refusal(
-          'refused',
-          `${key} has no ${lost === undefined ? 'conflict to merge' : 'lost writes'}`,
-        );
+        return refusal('refused', `${key} has no ${isMerge ? 'conflict to merge' : 'lost writes'}`);
       return {
         ...conflict,
         number: (round?.number ?? 0) + 1,

@@ -1,7 +1,10 @@
+import { fatesOf } from '../../../shared/analysis/fates/fates.ts';
 import { isConfirmed, writesIn } from '../../../shared/analysis/narrative/data.ts';
 import { readySetupOf } from '../../../shared/classroom/ready-setups.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
-import type { MergeRound } from '../../../shared/teaching/merge/round.ts';
+import type { OperationRecord } from '../../../shared/sim/operation.ts';
+import { isMergeable, stakeOf } from '../../../shared/teaching/merge/conflict.ts';
+import type { MergeRound, Stake } from '../../../shared/teaching/merge/round.ts';
 import { lostBy, optionsOf, votesIn } from '../../../shared/teaching/merge/tally.ts';
 import type { MergeView } from '../../../shared/wire/merge.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
@@ -58,5 +61,19 @@ function viewOf(round: MergeRound, simulation: Simulation, students: number): Me
   );
   const confirmed = decision.writes.filter(({ node }) => merges.some((one) => one.node === node)).length;
   const keep = decision.writes[0]?.keep ?? [];
-  return { ...common, phase, writes: decision.writes.length, confirmed, keep, loses: lostBy(round, keep) };
+  // Until the merge has reached every node, its cost is a forecast.
+  const loses = isMergeable(simulation, key) ? lostBy(round, keep) : lostIn(round, simulation, merges);
+  return { ...common, phase, writes: decision.writes.length, confirmed, keep, loses };
+}
+
+function lostIn({ stakes }: MergeRound, simulation: Simulation, merges: readonly OperationRecord[]): Stake[] {
+  const fates = fatesOf(simulation);
+  const lost = simulation.world.operations.filter(({ id }) => {
+    const { fate, cause } = fates.get(id) ?? {};
+    return (
+      fate === 'lost' &&
+      (stakes.some((stake) => stake.id === id) || merges.some((merge) => merge.id === cause))
+    );
+  });
+  return lost.map(stakeOf);
 }

@@ -6,6 +6,7 @@ import type { SeatedCluster } from '../acts/seated-cluster.ts';
 import type { Tallies } from '../acts/tallies.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import { endingView } from './ending-view.ts';
+import type { FateNotices } from './fate-notices.ts';
 import { once } from './once.ts';
 import { message, type Message } from './publisher.ts';
 import type { ActivityView } from './viewer.ts';
@@ -16,6 +17,7 @@ export interface ViewSources {
   readonly act: CurrentAct;
   readonly activities: { view(): ActivityView };
   readonly tallies: Tallies;
+  readonly fateNotices: FateNotices;
   /** The clusters that the instructor has chosen for the wall. */
   readonly onWall: readonly string[];
   readonly isPodiumShown: boolean;
@@ -53,6 +55,7 @@ export class Snapshot {
         sharing: Math.max(0, roster.at(id, node).length - 1),
       }),
       ...this.#activities({ role: 'student', cluster, person, node }),
+      ...this.#sources.fateNotices.messages(cluster, node, history.number),
       message('class', seated.classSummary(person, node)),
     ];
   }

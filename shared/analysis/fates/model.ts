@@ -8,7 +8,8 @@
  * - `not-applied`: it certainly had no effect.
  * - `unknown`: nothing shows whether it has taken effect.
  */
-export type Fate = 'kept' | 'replaced' | 'conflicting' | 'lost' | 'not-applied' | 'unknown';
+export const FATES = ['kept', 'replaced', 'conflicting', 'lost', 'not-applied', 'unknown'] as const;
+export type Fate = (typeof FATES)[number];
 
 /** `cause`: the ID of the request that replaced it, rivals it or was kept in its place; null if none can be named. */
 export type WriteFate = { readonly fate: Fate; readonly cause: string | null };

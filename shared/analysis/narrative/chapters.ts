@@ -15,7 +15,7 @@ export function chaptersOf(lines: readonly Line[]): Chapter[] {
   const chapters: Chapter[] = [];
   let previous: Phase = 'connected';
   for (const line of lines) {
-    // If the sides happen to write the same value, it is still the same partition.
+    // If the sides change, it is still the same partition.
     if (line.phase === 'cut' && previous !== 'cut' && PARTITIONED.includes(previous)) continue;
     const from = line.phase === previous && previous !== 'connected' ? chapters.pop()?.from : undefined;
     if (line.phase !== 'connected') chapters.push({ ...line, from: from ?? line.at });

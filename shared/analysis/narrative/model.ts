@@ -16,7 +16,18 @@ export const PHASE_TITLES: Readonly<Record<Phase, string>> = {
 };
 
 /** One sentence, true from `at` (virtual milliseconds) until the next line. */
-export type Line = { readonly at: number; readonly phase: Phase; readonly text: string };
+export type Line = {
+  readonly at: number;
+  readonly phase: Phase;
+  readonly text: string;
+  /** Set once it is known what a fault did to the writes. */
+  readonly verdict?: Verdict;
+  /** Some running nodes have no quorum. */
+  readonly lacksQuorum?: boolean;
+};
+
+/** A line's conclusion, short enough for the wall's headline. */
+export type Verdict = { readonly text: string; readonly tone: 'ok' | 'info' | 'fail' };
 
 /** One side of a partition. `values`: what most of its nodes hold under the partition's key. */
 export type PartitionSide = {
@@ -35,19 +46,21 @@ export type Partition = {
   readonly sides: readonly PartitionSide[];
   /** The key whose writes tell most about it; null until somebody writes. */
   readonly key: string | null;
+  /** Several sides have confirmed writes of that key. */
+  readonly isSplitBrain: boolean;
   /** When the copies of that key first agreed again, even if on conflicting versions. */
   readonly convergedAt: number | null;
 };
-
-/** A conflict that nobody has merged yet, with every version of its first key that was seen. */
-export type Conflict = { readonly key: string; readonly versions: readonly Stored[] };
 
 /** The story of a run so far, as plain data. */
 export type Narrative = {
   readonly lines: readonly Line[];
   /** The latest one. */
   readonly partition: Partition | null;
-  readonly conflict: Conflict | null;
+  /** The key of the latest conflict since that partition, merged or not. */
+  readonly conflictKey: string | null;
+  /** The writes that were already lost when that partition began. */
+  readonly lostBefore: readonly string[];
 };
 
-export const NO_NARRATIVE: Narrative = { lines: [], partition: null, conflict: null };
+export const NO_NARRATIVE: Narrative = { lines: [], partition: null, conflictKey: null, lostBefore: [] };

@@ -2,11 +2,12 @@ import { outcomeOf } from '../../describe/outcome.ts';
 import type { FailureCause } from '../../describe/failure.ts';
 import { listText } from '../../describe/lists.ts';
 import type { Simulation } from '../../engine/api.ts';
-import type { OperationRecord, Stored } from '../../sim/operation.ts';
+import { partitionId } from '../../engine/snapshot-log.ts';
+import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import { abilityOf, disjointGroups, inOrder, sideName, type SituationView } from '../sides.ts';
-import { isCollection, isConfirmed, isSame, itemsOf, valuesAt, writesIn } from './data.ts';
+import { isConfirmed, valuesAt, writesIn } from './data.ts';
 import type { Line, Partition, PartitionSide } from './model.ts';
-import { abilityText, heldText, LISTED_MAX, quotedRequest, sidesText, someOf } from './words.ts';
+import { abilityText, LISTED_MAX, sidesText, someOf, writeCount } from './words.ts';
 
 /** Answers of the application, which say nothing about availability. */
 const ANSWERS: readonly FailureCause[] = ['taken', 'sold-out', 'insufficient-funds', 'conflict', 'locked'];
@@ -17,30 +18,44 @@ const STALLED_MS = 3000;
 type Side = Omit<PartitionSide, 'values'>;
 type Said = Omit<Line, 'at'>;
 
-/** A partition that began at `from` and still lasts, and the sentence about it. */
+/** A partition that still lasts, and the sentence about it. `knownFrom`: its start, if it was seen before. */
 export function describePartition(
   simulation: Simulation,
   situation: SituationView,
-  from: number,
+  knownFrom: number | null,
 ): Said & { readonly partition: Partition } {
   const named = namedSides(simulation, situation);
-  const writes = writesIn(simulation, from, null);
+  const { from, countedFrom } = periodOf(simulation, knownFrom);
+  const writes = writesIn(simulation, countedFrom, null);
   const confirmed = writes.filter(isConfirmed);
   const contested = contestedKeys(simulation, named, confirmed);
   const refused = writes.findLast(
     (write) => isUnserved(write, simulation.now) && !canWrite(sideOf(write, named)),
   );
-  const key = contested[0] ?? refused?.key ?? writes.at(-1)?.key ?? null;
+  const key = contested[0] ?? refused?.key ?? writesIn(simulation, from, null).at(-1)?.key ?? null;
   const sides = named.map((side) => ({
     ...side,
     values: key === null ? [] : valuesAt(simulation, key, side.nodes),
   }));
-  const partition = { from, until: null, sides, key, convergedAt: null };
-  if (contested.length > 0)
+  const partition = { from, until: null, sides, key, isSplitBrain: contested.length > 0, convergedAt: null };
+  if (partition.isSplitBrain)
     return { partition, phase: 'diverged', text: divergedText(sides, contested, confirmed) };
-  if (refused !== undefined)
-    return { partition, phase: 'refused', text: refusedText(sides, refused, confirmed) };
-  return { partition, phase: 'cut', text: cutText(simulation, sides, situation.isSplit) };
+  if (refused !== undefined) return { partition, phase: 'refused', text: refusedText(sides, writes) };
+  const lacksQuorum = sides.some((side) => side.lacksQuorum);
+  return { partition, phase: 'cut', text: cutText(simulation, sides, situation.isSplit), lacksQuorum };
+}
+
+/** Writes are counted by side only since the sides last changed. The snapshots tell that to a page that came late. */
+function periodOf(
+  { now, world, writeSnapshots = [] }: Simulation,
+  knownFrom: number | null,
+): { readonly from: number; readonly countedFrom: number } {
+  const current = partitionId(world);
+  const earlier = writeSnapshots.findLastIndex(({ side }) => side?.partition !== current);
+  const firstWrite = writeSnapshots[earlier + 1]?.at;
+  const from = knownFrom ?? firstWrite ?? now;
+  const haveSidesChanged = (writeSnapshots[earlier]?.at ?? -Infinity) >= from;
+  return { from, countedFrom: haveSidesChanged ? (firstWrite ?? Infinity) : from };
 }
 
 export function namedSides({ world }: Simulation, situation: SituationView): Side[] {
@@ -77,17 +92,18 @@ function writersOf<T extends Side>(
   return sides.filter((side) => side.nodes.some((node) => nodes.has(node)));
 }
 
-/** Keys that several sides have written and now hold different values of, in the order of their first writes. */
+/** Keys of which several sides have confirmed writes, in the order of their first writes. */
 function contestedKeys(
-  simulation: Simulation,
+  { world, plan }: Simulation,
   sides: readonly Side[],
   confirmed: readonly OperationRecord[],
 ): string[] {
   return [...new Set(confirmed.map(({ key }) => key))].filter((key) => {
-    const writers = writersOf(key, sides, confirmed);
-    if (writers.length < 2) return false;
-    const [first = [], ...others] = writers.map(({ nodes }) => valuesAt(simulation, key, nodes));
-    return others.some((values) => !isSame(values, first));
+    const [first = '', ...others] = writersOf(key, sides, confirmed).map(({ nodes }) => nodes[0] ?? '');
+    // Clients that can still cross the partition may all have written to the same leader.
+    const isApart = (other: NodeId): boolean =>
+      !plan.system.hasLeader || world.isCut(first, other, 'clients') || world.isCut(other, first, 'clients');
+    return others.some(isApart);
   });
 }
 
@@ -103,23 +119,28 @@ function divergedText(
   }
   const writers = writersOf(key, sides, confirmed);
   if (writers.length > LISTED_MAX)
-    return `Split brain: ${writers.length} sides have each confirmed a write, and they disagree about ${key}.`;
-  const held = listText(writers.map(({ name, values }) => `${heldText(values)} on ${name}`));
-  return `Split brain: ${key} holds ${held}, and each side has confirmed a write.`;
+    return `Split brain: ${writers.length} sides have each confirmed their own writes to ${key}.`;
+  const counts = writers.map(({ name, nodes }, i) => {
+    const { length } = confirmed.filter((write) => write.key === key && nodes.includes(write.node));
+    return `${name} confirmed ${i === 0 ? `${writeCount(length)} to ${key}` : length}`;
+  });
+  return `Split brain: ${listText(counts)}, each without asking the other${writers.length > 2 ? 's' : ''}.`;
 }
 
-function refusedText(
-  sides: readonly Side[],
-  refused: OperationRecord,
-  confirmed: readonly OperationRecord[],
-): string {
-  const side = sideOf(refused, sides);
-  const where = `${side?.lacksQuorum === true ? 'Without a quorum on' : 'On'} ${side?.name ?? refused.node}`;
-  const failure = refused.class === 'fail' ? 'failed' : 'got no confirmation';
-  const ended = refused.returned === null ? 'is still waiting for an answer' : failure;
-  const served = confirmed.findLast((write) => (sideOf(write, sides) ?? side) !== side);
-  const other = served && `, while ${sideOf(served, sides)?.name} confirmed ${quotedRequest(served)}`;
-  return `${where}, ${quotedRequest(refused)} ${ended}${other ?? ''}.`;
+function refusedText(sides: readonly Side[], writes: readonly OperationRecord[]): string {
+  // A write that found its seat taken, say, was served correctly, but is not confirmed.
+  const counted = writes.filter((write) => isConfirmed(write) || isUnserved(write, Infinity));
+  const parties =
+    sides.length <= LISTED_MAX
+      ? sides.map((side) => [side])
+      : [sides.filter((side) => !canWrite(side)), sides.filter(canWrite)];
+  const clauses = parties.flatMap((party) => {
+    const own = counted.filter((write) => sideOf(write, party) !== undefined);
+    const quorum = party.every(({ lacksQuorum }) => lacksQuorum) ? ', without a quorum,' : '';
+    const share = `${own.filter(isConfirmed).length} of ${writeCount(own.length)}`;
+    return own.length === 0 ? [] : [`${sidesText(party)}${quorum} confirmed ${share}`];
+  });
+  return `${clauses.join('; ')}.`;
 }
 
 function cutText({ plan }: Simulation, sides: readonly Side[], isSplit: boolean): string {
@@ -133,28 +154,4 @@ function cutText({ plan }: Simulation, sides: readonly Side[], isSplit: boolean)
     return `${sidesText(alike)} ${ability}${isRival ? ' independently' : ''}`;
   });
   return `The network is partitioned: ${clauses.join(clauses.length === 2 ? ', and ' : '; ')}.`;
-}
-
-/**
- * What a side confirmed and still held when the partition healed, and `kept` lacks: items of a set or list, or the
- * side's whole value. Whatever somebody has removed or may have overwritten since does not count.
- */
-export function goneSince(simulation: Simulation, partition: Partition, kept: readonly Stored[]): Stored[] {
-  const { from, until, sides, key } = partition;
-  const writes = writesIn(simulation, from, null).filter((write) => write.key === key);
-  const isDuring = ({ invoked }: OperationRecord): boolean => invoked < (until ?? Infinity);
-  const survives = sides.some(({ values }) => isSame(values, kept));
-  const isOverwritten = writes.some((write) => !isDuring(write) && write.class !== 'fail');
-  if (isOverwritten && !survives && !kept.some(isCollection)) return [];
-  const left = itemsOf(kept);
-  const gone = writes.filter((write) => {
-    const held = itemsOf(sideOf(write, sides)?.values ?? []);
-    const isRemoved = writes.some(
-      ({ kind, value, class: outcome }) =>
-        outcome !== 'fail' && (kind === 'delete' || (kind === 'remove' && value === write.value)),
-    );
-    const wasConfirmed = isConfirmed(write) && (write.returned ?? 0) <= (until ?? Infinity);
-    return wasConfirmed && held.includes(write.value) && !isRemoved;
-  });
-  return itemsOf(gone.map(({ value }) => value)).filter((value) => !left.includes(value));
 }

@@ -51,9 +51,10 @@ export function abilityText({
   return `${ABILITIES[ability]}${lacksQuorum ? ' without a quorum' : ''}`;
 }
 
-/** The end of a sentence about values that clients were told had been saved. */
-export function goneText(gone: readonly Stored[]): string {
-  if (gone.length === 0) return '';
-  const had = gone.length === 1 ? 'it had' : 'they had';
-  return `: ${someOf(gone.map(quotedValue))} ${gone.length === 1 ? 'was' : 'were'} gone, although ${had} been confirmed`;
+export function writeCount(count: number): string {
+  return `${count} ${count === 1 ? 'write' : 'writes'}`;
+}
+
+export function confirmedWritesWere(count: number): string {
+  return `${count} confirmed ${count === 1 ? 'write was' : 'writes were'}`;
 }

@@ -1,3 +1,4 @@
+import { fatesOf } from '../../analysis/fates/fates.ts';
 import { isConfirmed, isSame, isWrite, valuesAt } from '../../analysis/narrative/data.ts';
 import { canonical } from '../../base/json.ts';
 import { lookUp } from '../../base/table.ts';
@@ -41,18 +42,42 @@ export function conflictOf(simulation: Simulation, key: string): Conflict | null
   const latest = writes
     .map((write) => candidatesOf([writtenBy(write)]))
     .findLast((written) => contents.some((content) => isSame(content, written)));
-  const stakes = stakesIn(writes, candidatesOf(versions), areSets(versions));
+  const stakes = stakesIn(simulation, writes, versions);
   return { phase: 'open', versions, stakes, latest: latest ?? null };
 }
 
-/** What the system has kept, and the acknowledged writes of those `values` that it has not. Null if there are none. */
-export function lossOf(simulation: Simulation, key: string, values: readonly Value[]): Conflict | null {
+/**
+ * What the system kept in place of some writes: those that are lost or, if none is, those that were replaced. They are
+ * named by their operation IDs, or as the last write of each of some values. Null if all of them are still there.
+ */
+export function lossOf(
+  simulation: Simulation,
+  key: string,
+  named: { readonly writes?: readonly Value[] | undefined; readonly lost?: readonly Value[] | undefined },
+): Conflict | null {
+  const fates = fatesOf(simulation);
+  const all = confirmedWrites(simulation, key);
+  const writes =
+    named.writes === undefined
+      ? candidatesOf(named.lost ?? []).flatMap(
+          (value) => all.findLast((write) => write.value === value) ?? [],
+        )
+      : all.filter(({ id }) => named.writes?.includes(id));
+  const lost = writes.filter(({ id }) => fates.get(id)?.fate === 'lost');
   const versions = [...valuesAt(simulation, key, simulation.world.nodes)];
-  const gone = candidatesOf(values).filter((value) => !versions.flat().includes(value));
-  const stakes = stakesIn(confirmedWrites(simulation, key), gone, areSets(versions)).filter(
-    ({ isRemoval }) => !isRemoval,
+  if (lost.length > 0) return { phase: 'discarded', versions, stakes: lost.map(stakeOf), latest: null };
+  const replaced = writes.filter(({ id, kind }) => kind === 'write' && fates.get(id)?.fate === 'replaced');
+  if (replaced.length === 0) return null;
+  const cause = simulation.world.operations.find(
+    ({ id }) => id === fates.get(replaced.at(-1)?.id ?? '')?.cause,
   );
-  return stakes.length === 0 ? null : { phase: 'discarded', versions, stakes, latest: null };
+  const stakes = replaced.map((write): Stake => ({ ...stakeOf(write), isReplaced: true }));
+  return {
+    phase: 'discarded',
+    versions: cause === undefined ? versions : [cause.value],
+    stakes,
+    latest: null,
+  };
 }
 
 function confirmedWrites({ world }: Simulation, key: string): OperationRecord[] {
@@ -63,11 +88,29 @@ function writtenBy({ result, value }: OperationRecord): Stored {
   return result?.value ?? value;
 }
 
-/** For each candidate, the last write about it: a single copy would have obeyed that one. */
-function stakesIn(writes: readonly OperationRecord[], candidates: readonly Value[], isSet: boolean): Stake[] {
-  return candidates.flatMap((item) => {
-    const write = writes.findLast((one) => (isSet ? one.value : writtenBy(one)) === item);
-    if (write === undefined) return [];
-    return [{ label: requestLabel(write), node: write.node, item, isRemoval: write.kind === 'remove' }];
+/** The writes that a merge can lose. It can only replace a blind write, or one that somebody has since undone. */
+function stakesIn(
+  simulation: Simulation,
+  writes: readonly OperationRecord[],
+  versions: readonly Stored[],
+): Stake[] {
+  const fates = fatesOf(simulation);
+  const standing = writes.filter(({ id, kind }) => {
+    const fate = fates.get(id)?.fate;
+    return (fate === 'kept' || fate === 'conflicting') && kind !== 'write' && kind !== 'merge';
   });
+  const isSet = areSets(versions);
+  return candidatesOf(versions).flatMap((item) => {
+    const isAbout = (write: OperationRecord): boolean => (isSet ? write.value : writtenBy(write)) === item;
+    const about = writes.filter(isAbout);
+    const undoneUntil = about.findLast(({ kind }) => kind !== about.at(-1)?.kind)?.invoked ?? -Infinity;
+    return standing
+      .filter((write) => isAbout(write) && write.invoked > undoneUntil)
+      .map((write) => ({ ...stakeOf(write), item }));
+  });
+}
+
+export function stakeOf(write: OperationRecord): Stake {
+  const { id, node, value, kind } = write;
+  return { id, label: requestLabel(write), node, item: value, isRemoval: kind === 'remove' };
 }

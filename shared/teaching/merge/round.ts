@@ -4,7 +4,16 @@ import { Items, Name, Value } from '../../sim/operation.ts';
 const Version = v.union([Value, v.pipe(v.array(Value), v.readonly())]);
 
 /** An acknowledged write that is lost if the result lacks `item` or, for a removal, has it. */
-const Stake = v.strictObject({ label: v.string(), node: Name, item: Value, isRemoval: v.boolean() });
+const Stake = v.strictObject({
+  label: v.string(),
+  node: Name,
+  item: Value,
+  isRemoval: v.boolean(),
+  /** The operation's ID. Absent in merges that 0.4.0 stored. */
+  id: v.optional(v.string()),
+  /** Another write has replaced it, as it would on a single copy. */
+  isReplaced: v.optional(v.literal(true)),
+});
 export type Stake = v.InferOutput<typeof Stake>;
 
 /** A class's merge of one key, as it is stored. */

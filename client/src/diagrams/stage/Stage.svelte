@@ -127,11 +127,12 @@
           />
         </Placed>
       {/each}
-      {#each elements.sides as { key, nodes, meter, isPart } (key)}
+      {#each elements.sides as { key, nodes, meter, isPart, part } (key)}
         <Placed {key} {layout} isShown={showsVerdicts || !hasCards}>
           <SideLabel
             {meter}
             {isPart}
+            {part}
             {swatches}
             nodes={hasCards ? [] : nodes.flatMap((id) => cards.get(id) ?? [])}
           />

@@ -1,3 +1,4 @@
+import { partName } from '../../../../shared/analysis/part-name.ts';
 import { canonical } from '../../../../shared/base/json.ts';
 import type {
   Meter,
@@ -35,6 +36,8 @@ export type Elements = {
     readonly meter: Meter | null;
     /** It shares its region with another side. */
     readonly isPart: boolean;
+    /** Its name then, such as `B2`. */
+    readonly part: string | null;
   }[];
   readonly linkLabels: readonly { readonly key: string; readonly link: SceneLink }[];
   readonly summary: readonly Note[];
@@ -102,6 +105,14 @@ export function elementsOf(scene: Scene, hasCards: boolean): Elements {
         key: `#side ${i}`,
         nodes: network.sides[i] ?? [],
         meter,
+        part: partName(
+          {
+            name: name ?? '',
+            nodes: scene.groups.flatMap((group, j) => (group.name === name ? (network.sides[j] ?? []) : [])),
+          },
+          network.sides[i] ?? [],
+          network.sides,
+        ),
         isPart: !regions.some(
           (region) => region.name === name && region.nodes.length === network.sides[i]?.length,
         ),

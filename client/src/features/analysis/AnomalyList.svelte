@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { CoverageGap } from '../../../../shared/analysis/coverage.ts';
   import type { RunAnomaly } from '../../../../shared/analysis/judge.ts';
   import Timeline from '../../diagrams/timeline/Timeline.svelte';
   import { clockTime } from '../../text/format.ts';
@@ -8,14 +9,15 @@
   /** Anomalies by the names that people have for them, in the order of time. */
   type Props = {
     readonly anomalies: readonly RunAnomaly[];
+    readonly gap: CoverageGap | null;
     readonly drawWitness: DrawWitness;
     readonly onseek: ((at: number) => void) | null;
   };
-  let { anomalies, drawWitness, onseek }: Props = $props();
+  let { anomalies, gap, drawWitness, onseek }: Props = $props();
 </script>
 
 {#if anomalies.length === 0}
-  <p>{words.noAnomalies}</p>
+  <p>{words.noAnomalies(gap)}</p>
 {:else}
   <ul>
     {#each anomalies as anomaly, index (index)}

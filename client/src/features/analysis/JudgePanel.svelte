@@ -59,11 +59,11 @@
       <VerdictList verdicts={judgement.verdicts} {drawWitness} {at} {onseek} />
       {#if judgement.untested.length > 0}<p class="note">{words.untested(judgement.untested)}</p>{/if}
       <h3>{words.anomaliesTitle}</h3>
-      <AnomalyList anomalies={judgement.anomalies} {drawWitness} {onseek} />
+      <AnomalyList anomalies={judgement.anomalies} {drawWitness} {onseek} gap={judgement.gap} />
       <h3>{words.scorecard}</h3>
       <OutcomeBars rows={sides} />
-      <ScoreTable caption={words.bySide} parts={sides} />
-      <ScoreTable caption={words.byGroup} parts={groups} />
+      <ScoreTable caption={words.bySide} parts={sides} gap={judgement.gap} />
+      <ScoreTable caption={words.byGroup} parts={groups} gap={judgement.gap} />
       <p class="note">{words.available}</p>
       <DivergenceChart scorecard={card} {end} />
     {/if}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { CoverageGap } from '../../../../shared/analysis/coverage.ts';
   import type { Tally } from '../../../../shared/checker/scorecard.ts';
   import { duration } from '../../text/format.ts';
   import { judgeWords as words } from './words.ts';
@@ -10,8 +11,9 @@
     readonly caption: string;
     /** `lasted`: virtual milliseconds; null where it is not a side. */
     readonly parts: readonly Part[];
+    readonly gap: CoverageGap | null;
   };
-  let { caption, parts }: Props = $props();
+  let { caption, parts, gap }: Props = $props();
 
   type Measure = { readonly name: string; readonly cell: (part: Part) => string; readonly style?: CellStyle };
   type CellStyle = (tally: Tally) => 'untested' | 'bad' | null;
@@ -35,7 +37,11 @@
     },
     { name: columns.median, cell: ({ tally }) => words.latency(tally.median) },
     { name: columns.p99, cell: ({ tally }) => words.latency(tally.p99) },
-    { name: columns.stale, cell: ({ tally }) => `${tally.stale}`, style: badIf(({ stale }) => stale) },
+    {
+      name: columns.stale,
+      cell: ({ tally }) => words.staleCount(tally.stale, gap),
+      style: badIf(({ stale }) => stale),
+    },
     { name: columns.lost, cell: ({ tally }) => `${tally.lost}`, style: badIf(({ lost }) => lost) },
   ];
   const measures = $derived(parts.some((part) => part.lasted !== null) ? [lasted, ...counted] : counted);

@@ -17,7 +17,7 @@
     return (texts[0] ?? []).map(([name, was], index) => ({ name, was, now: texts[1]?.[index]?.[1] ?? '' }));
   });
 
-  function textsOf({ scorecard, verdicts, anomalies }: RunJudgement): [name: string, text: string][] {
+  function textsOf({ scorecard, verdicts, anomalies, gap }: RunJudgement): [name: string, text: string][] {
     const { everybody: tally, withoutQuorum, splitBrain, conflicts } = scorecard;
     const models = verdicts.map(({ consistency, verdict, at }): [string, string] => [
       words.consistencies[consistency],
@@ -33,7 +33,7 @@
       [columns.availability, words.share(tally.availability)],
       [columns.median, words.latency(tally.median)],
       [columns.p99, words.latency(tally.p99)],
-      [columns.stale, String(tally.stale)],
+      [columns.stale, words.staleCount(tally.stale, gap)],
       [columns.lost, String(tally.lost)],
       [words.withoutQuorum, words.times(timeOf(withoutQuorum), withoutQuorum.length)],
       [words.splitBrain, words.times(timeOf(splitBrain), splitBrain.length)],

@@ -52,7 +52,7 @@
             <td>{tally.info}</td>
             <td>{tally.late}</td>
             <td>{words.latency(tally.median)}</td>
-            <td class={{ bad: tally.stale > 0 }}>{tally.stale}</td>
+            <td class={{ bad: tally.stale > 0 }}>{words.staleCount(tally.stale, row.gap)}</td>
             <td class={{ bad: tally.lost > 0 }}>{tally.lost}</td>
             <td>{words.times(timeOf(splitBrain), splitBrain.length)}</td>
             <td>{words.times(timeOf(withoutQuorum), withoutQuorum.length)}</td>

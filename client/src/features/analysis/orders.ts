@@ -10,8 +10,6 @@ import { CHAIN_START, decodeLine } from '../../../../shared/recording/codec.ts';
 import { readRecording } from '../../../../shared/recording/read.ts';
 import { endOf } from '../../../../shared/recording/recording.ts';
 import type { Change } from '../../../../shared/recording/what-if.ts';
-import { inOrder, momentsOf, type KeyMoment } from '../../moments/key-moments.ts';
-import { TurningPoints } from '../../moments/turning-points.ts';
 import { judgeScript, type AnalysisResult, type Script } from './analysed-run.ts';
 import { LiveRun, type LiveUpdate } from './live-run.ts';
 import { compare, playOther, type OtherRun, type SystemRow } from './other-runs.ts';
@@ -34,13 +32,11 @@ export type Order =
   | { readonly kind: 'compare'; readonly script: Script; readonly targets: ServiceTargets }
   | { readonly kind: 'recollect'; readonly text: string };
 
-/** A class up to some time: what was done, how the cluster stood, and what turned. */
 export type Recalled = {
   /** Virtual milliseconds. */
   readonly until: number;
   readonly entries: readonly Entry[];
   readonly intervals: readonly StableInterval[];
-  readonly moments: readonly KeyMoment[];
   readonly narrative: Narrative;
 };
 
@@ -111,20 +107,16 @@ function judgeLive({ update, inFull, targets }: Order & { kind: 'live' }, live: 
 function backfill(text: string, progress: (share: number) => void): Recalled {
   const { recording, damage } = readRecording(text);
   if (recording === null) throw new Error(damage?.message ?? 'there is no recording');
-  const turns = new TurningPoints();
-  const turned: KeyMoment[] = [];
   let narrative = NO_NARRATIVE;
   const until = endOf(recording);
   const { observation } = observe(recording, until, progress, (simulation, situation) => {
     narrative = narrate(narrative, simulation, situation);
-    turned.push(...turns.observe(simulation));
   });
   const { entries } = recording;
   return {
     until,
     entries,
     intervals: observation.intervals,
-    moments: inOrder([...momentsOf(entries), ...turned]),
     narrative,
   };
 }

@@ -1,3 +1,4 @@
+import type { CoverageGap } from '../../../../shared/analysis/coverage.ts';
 import type { ServiceTargets, Scorecard, StableInterval } from '../../../../shared/checker/scorecard.ts';
 import { firstFault, withBots } from '../../../../shared/analysis/asking-bots.ts';
 import { judge, type RunJudgement, type Verdict } from '../../../../shared/analysis/judge.ts';
@@ -32,6 +33,7 @@ export type OtherRun = AnalysisResult & {
 export type SystemRow = { readonly id: string; readonly title: string } & (
   | {
       readonly scorecard: Scorecard;
+      readonly gap: CoverageGap | null;
       readonly linearizable: Verdict;
       readonly skipped: number;
       /** How many of the operations were asked by bots; null in a run without a fault. */
@@ -97,9 +99,9 @@ function rowOf(asked: BotRun, id: string, title: string, targets: ServiceTargets
     const { judgement, skipped } = play({ ...asked, change }, targets, () => undefined);
     const linearizable = judgement.verdicts.find(({ consistency }) => consistency === 'linearizable');
     if (linearizable === undefined) throw new Error('nobody asked whether it is linearizable');
-    const { scorecard } = judgement;
+    const { scorecard, gap } = judgement;
     const counts = { skipped: skipped.length, bots: asked.bots };
-    return { id, title, scorecard, linearizable, ...counts, error: null };
+    return { id, title, scorecard, gap, linearizable, ...counts, error: null };
   } catch (error) {
     return { id, title, error: error instanceof Error ? error.message : String(error) };
   }

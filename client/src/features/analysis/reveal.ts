@@ -1,3 +1,4 @@
+import { fateText } from '../../../../shared/analysis/fates/words.ts';
 import { findErrorEntry } from '../../../../shared/describe/error-entry.ts';
 import { outcomeOf, type OutcomeKind } from '../../../../shared/describe/outcome.ts';
 import { outcomeWords } from '../../../../shared/describe/outcome-words.ts';
@@ -30,6 +31,13 @@ export function revealFor(
     if (last !== undefined && (kind === 'stale read' || kind === 'resurrected delete'))
       stories.set(last, story);
   }
+  const byId = new Map(operations.map((operation) => [operation.id, operation]));
+  for (const [id, { fate, cause }] of judgement.fates) {
+    const write = byId.get(id);
+    // For these two, the client's error says more.
+    if (write?.node === node && fate !== 'unknown' && fate !== 'not-applied')
+      stories.set(id, fateText(write, fate, byId.get(cause ?? '')));
+  }
   return operations
     .filter((operation) => operation.node === node)
     .map((operation) => {
@@ -46,6 +54,7 @@ function truthOf(operation: OperationRecord, { stale, lost }: RunJudgement): Tru
 function whyOf(operation: OperationRecord, truth: Truth, system: System): string | null {
   switch (truth) {
     case 'ok':
+    case 'lost':
       return null;
     case 'not-applied':
       return outcomeWords[truth].meaning;

@@ -1,3 +1,4 @@
+import type { CoverageGap } from '../../../../shared/analysis/coverage.ts';
 import type { Consistency } from '../../../../shared/checker/check.ts';
 import type { TargetResult } from '../../../../shared/checker/scorecard.ts';
 import { ANSWER_MAX, type Served } from '../../../../shared/checker/served.ts';
@@ -28,6 +29,13 @@ const CONSISTENCY_NAMES: Readonly<Record<Consistency, string>> = {
 function modelsOf(verdicts: readonly Verdict[]): string {
   return formatCommaList(verdicts.map(({ consistency }) => CONSISTENCY_NAMES[consistency]));
 }
+
+const GAPS: Readonly<Record<CoverageGap, string>> = {
+  'no-reads':
+    'Not tested: no read succeeded, so a stale copy could not show. Read on each side of a partition.',
+  'no-reads-across-partition':
+    'Not tested: during the partition, nobody tried to read what another side had written. Write on one side, then read on the other.',
+};
 
 /** Words of the judge: verdicts, scorecard, what-if, report. */
 export const judgeWords = {
@@ -73,7 +81,10 @@ export const judgeWords = {
       : `Not checked: ${keys.map(({ why }) => why).join(' ')}`,
 
   anomaliesTitle: 'Anomalies',
-  noAnomalies: 'No known anomalies found.',
+  noAnomalies: (gap: CoverageGap | null): string => (gap === null ? 'No known anomalies found.' : GAPS[gap]),
+  /** No stale reads means nothing if nobody looked. */
+  staleCount: (count: number, gap: CoverageGap | null): string =>
+    gap === null ? String(count) : 'not tested',
   anomaly: {
     'stale read': 'Stale read',
     'lost acknowledged write': 'Acknowledged write lost',
@@ -223,7 +234,6 @@ export const judgeWords = {
   anomalies: { lost: 'lost', stale: 'stale' },
   asReported: 'as reported',
   truthReasons: {
-    lost: 'This write was acknowledged, but by the end no replica had it or a newer value.',
     stale: 'The value had been overwritten before you read it.',
     pending: 'The run ended before a response arrived.',
   },

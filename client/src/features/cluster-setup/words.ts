@@ -6,7 +6,7 @@ import type { Overflow } from '../../../../shared/wire/classroom.ts';
 export const setupWords = {
   ready: {
     'quorum-loss': { title: 'Losing the quorum', text: 'The minority side can no longer write.' },
-    'split-brain': { title: 'Split brain', text: 'Both sides keep writing, and one side’s writes are lost.' },
+    'split-brain': { title: 'Split brain', text: 'Both sides keep writing, and give different answers.' },
     merge: { title: 'Merging a conflict', text: 'Two shopping carts meet, and the class merges them.' },
   } satisfies Record<ReadySetup['id'], { title: string; text: string }>,
   advanced: 'Advanced',

@@ -35,16 +35,19 @@
       {#if merge.phase === 'open'}
         <MergeTally {merge} />
       {:else}
+        {@const areReplaced = merge.loses.some(({ isReplaced }) => isReplaced === true)}
         <div class="fates">
           <section>
             <h3>{words.discarded.kept}</h3>
             <p>{@render swatch(valuesText(merge.kept))}<bdi>{valuesText(merge.kept)}</bdi></p>
           </section>
-          <section class="lost">
-            <h3>{words.discarded.lost}</h3>
-            {#each merge.loses.slice(0, LOSSES_MAX) as { item, node } (item)}
+          <section class={{ lost: !areReplaced }}>
+            <h3>{areReplaced ? words.discarded.replaced : words.discarded.lost}</h3>
+            {#each merge.loses.slice(0, LOSSES_MAX) as { item, node, label, isRemoval }, i (i)}
               <p>
-                {@render swatch(String(item))}<bdi>{shorten(String(item))}</bdi>
+                {@render swatch(String(item))}<bdi
+                  >{shorten(isRemoval || item === null ? label : String(item))}</bdi
+                >
                 {words.discarded.told(node)}
               </p>
             {/each}

@@ -7,10 +7,10 @@ import type { MergeView } from '../../../../shared/wire/merge.ts';
 const LISTED_MAX = 3;
 
 function lossText(loses: readonly Stake[]): string {
-  return listText(
-    loses.map(({ label }) => `“${shorten(label)}”`),
-    LISTED_MAX,
-  );
+  const labels = [...new Set(loses.map(({ label }) => `“${shorten(label)}”`))];
+  const listed = listText(labels, LISTED_MAX);
+  // Several students may have sent the same request.
+  return labels.length === loses.length ? listed : `${loses.length} writes: ${listed}`;
 }
 
 /** Text of a merge on the wall and the dashboard. */
@@ -32,12 +32,9 @@ export const mergeWords = {
     headline: 'Nothing to merge: the system has already chosen.',
     kept: 'Kept',
     lost: 'Confirmed, then lost',
+    replaced: 'Confirmed, then replaced',
     told: (node: string): string => `${node} wrote it and was told OK`,
   },
-  merged: (lost: number): string =>
-    lost === 0
-      ? 'Merged, and no write was lost.'
-      : `Merged, but ${lost} confirmed ${lost === 1 ? 'write was' : 'writes were'} lost.`,
   result: ({ writes, confirmed, keep, loses }: Extract<MergeView, { phase: 'written' }>): string => {
     if (confirmed === 0) return 'The merge was sent, but has not been confirmed.';
     if (writes > 1)

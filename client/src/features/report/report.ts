@@ -48,7 +48,7 @@ ${lessonSteps(lesson, script)}
 ${figures.length === 0 ? '' : `<h2>${words.story}</h2>\n${figures.map(figure).join('\n')}`}
 ${questionSection(questions)}
 <h2>${words.scorecard}</h2>
-${scoreTables(judgement.scorecard)}
+${scoreTables(judgement.scorecard, judgement.gap)}
 <h2>${words.verdicts}</h2>
 ${verdictTable(analysed)}
 <h2>${words.anomaliesTitle}</h2>
@@ -56,7 +56,7 @@ ${list(
   judgement.anomalies.map(
     ({ kind, at, story }) => `<b>${clockTime(at)} ${escape(words.anomaly[kind])}</b> ${escape(story)}`,
   ),
-  words.noAnomalies,
+  words.noAnomalies(judgement.gap),
 )}
 ${damageSection(analysed)}
 <h2>${words.moments}</h2>

@@ -1,3 +1,4 @@
+import type { CoverageGap } from '../../../../shared/analysis/coverage.ts';
 import { timeOf, type GroupTally, type Scorecard, type Tally } from '../../../../shared/checker/scorecard.ts';
 import { duration } from '../../text/format.ts';
 import { outcomeText } from '../../text/operations.ts';
@@ -22,19 +23,28 @@ export function verdictTable({ judgement }: AnalysisResult): string {
   );
 }
 
-/** Every request with its outcome, in the words of the screens. */
+/** Every request with its outcome and a write's fate, in the words of the screens. */
 export function operationTable({ operations, judgement }: AnalysisResult, names: Names | null): string {
-  return table(operationRows(operations, judgement, names, outcomeText));
+  const fates = [
+    reportWords.fate,
+    ...operations.map(({ id }) => judgement.fates.get(id)?.fate.replace('-', ' ') ?? ''),
+  ];
+  return table(
+    operationRows(operations, judgement, names, outcomeText).map((row, i) => [...row, fates[i] ?? '']),
+  );
 }
 
 const SIGNS = { ok: '●', violated: '✖', unknown: '◆', vacuous: '○' } as const;
 
 /** The counts of everybody, of groups and of sides, and how the cluster stood. */
-export function scoreTables({ everybody, sides, groups, ...card }: Scorecard): string {
+export function scoreTables(
+  { everybody, sides, groups, ...card }: Scorecard,
+  gap: CoverageGap | null,
+): string {
   const { columns } = words;
   const heads = [columns.ok, columns.fail, columns.info, columns.late, columns.open, columns.down];
   const more = [columns.availability, columns.median, columns.p99, columns.stale, columns.lost];
-  const line = ({ name, tally }: GroupTally) => [name, ...cellsOf(tally)];
+  const line = ({ name, tally }: GroupTally) => [name, ...cellsOf(tally, gap)];
   const rows = [
     line({ name: words.everybody, nodes: [], tally: everybody }),
     ...groups.map(line),
@@ -49,10 +59,16 @@ export function scoreTables({ everybody, sides, groups, ...card }: Scorecard): s
   return `${table([[columns.who, ...heads, ...more], ...rows])}<p>${escape(words.available)}</p>${table([['', ''], ...facts])}`;
 }
 
-function cellsOf(tally: Tally): string[] {
+function cellsOf(tally: Tally, gap: CoverageGap | null): string[] {
   const counts = [tally.ok, tally.fail, tally.info, tally.late, tally.open, tally.down].map(String);
   const latencies = [words.latency(tally.median), words.latency(tally.p99)];
-  return [...counts, words.share(tally.availability), ...latencies, String(tally.stale), String(tally.lost)];
+  return [
+    ...counts,
+    words.share(tally.availability),
+    ...latencies,
+    words.staleCount(tally.stale, gap),
+    String(tally.lost),
+  ];
 }
 
 /** A table of texts. The first row is the head. */

@@ -3,6 +3,7 @@ export const reportWords = {
   title: (lesson: string | null): string => `What the class predicted${lesson === null ? '' : `: ${lesson}`}`,
   lessonTitle: (lesson: string, system: string): string => `${lesson} (${system})`,
   leftOut: (what: string): string => `Left out: ${what}.`,
+  fate: 'Fate',
   steps: 'The lesson, step by step',
   columns: {
     number: 'Number',

@@ -19,7 +19,7 @@ export const resultsWords = {
     ok: outcomeClassWords.ok.meaning,
     fail: outcomeClassWords.fail.meaning,
     info: outcomeClassWords.info.meaning,
-    lost: 'The write was acknowledged, but no node kept it or a newer value.',
+    lost: 'The write was confirmed, and is gone in a way that a single copy could not explain.',
   },
   conflicts: (count: number): string => counted(count, { one: 'conflict', other: 'conflicts' }),
   replay: 'Replay',

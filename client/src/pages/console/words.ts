@@ -2,11 +2,9 @@ import { unreachable } from '../../../../shared/base/assert.ts';
 import type { ResumeError } from '../../../../shared/wire/resume-error.ts';
 import type { LossPolicy } from '../../../../shared/engine/command.ts';
 import type { BotLoad } from '../../../../shared/wire/watch.ts';
-import type { Headline } from '../../../../shared/analysis/situation.ts';
-import type { Announcement } from './state/announcer.ts';
-import { clusterWords } from '../../diagrams/status/words.ts';
+import type { Announcement } from './state/fault-announcer.ts';
 import { common } from '../../text/common.ts';
-import { faultText, sideName } from '../../text/faults.ts';
+import { faultText } from '../../text/faults.ts';
 
 /** Text for the console, except for its panels. */
 export const consoleWords = {
@@ -188,12 +186,6 @@ export function refusalText(code: keyof typeof common.refusal, message: string):
   return `Couldn’t do that: ${reason}.`;
 }
 
-/** A headline in sentence case, because some screen readers spell out capitals. */
-function spoken(headline: Headline): string {
-  const word = clusterWords.headline[headline];
-  return word.charAt(0) + word.slice(1).toLowerCase();
-}
-
 /** The text of a screen-reader announcement. */
 export function announcementText(announcement: Announcement): string {
   switch (announcement.kind) {
@@ -209,10 +201,6 @@ export function announcementText(announcement: Announcement): string {
         : `${announcement.node} is now the leader.`;
     case 'held':
       return announcement.paused ? 'Time is paused.' : 'Time has resumed.';
-    case 'side':
-      return `${sideName(announcement.side)}: ${spoken(announcement.side.state).toLowerCase()}. ${announcement.side.text}`;
-    case 'headline':
-      return `${spoken(announcement.situation.headline)}. ${announcement.situation.text}`;
     default:
       return unreachable(announcement);
   }

@@ -70,7 +70,7 @@ export const demoWords = {
     healing: () => ['The link works again.', 'The nodes exchange their values and compare timestamps.'],
     overwritten: ({ left, overwritten }) => [
       `The later write wins: ${left}.`,
-      `The confirmed write of ${overwritten} is gone, and nobody was told. That was the price of staying available.`,
+      `It replaces ${overwritten}. Until now the sides gave different answers: that was the price of staying available.`,
     ],
   } satisfies Record<DemoPhase, (values: DemoValues) => readonly [headline: string, detail: string]>,
 } as const;

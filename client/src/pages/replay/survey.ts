@@ -4,8 +4,7 @@ import { assess } from '../../../../shared/analysis/situation.ts';
 import type { Recording } from '../../../../shared/recording/recording.ts';
 import { Replay, type Disagreement } from '../../../../shared/recording/replay.ts';
 import { sampleTimes } from '../../../../shared/recording/sample-times.ts';
-import { momentOfMark, type KeyMoment } from '../../moments/key-moments.ts';
-import { TurningPoints } from '../../moments/turning-points.ts';
+import { momentOfMark, momentsOfStory, type KeyMoment } from '../../moments/key-moments.ts';
 
 const SLICE = 50;
 /** A run of a bad hour has thousands of conflicts; a scrubber shows them long before. */
@@ -18,7 +17,6 @@ const FOUND_MAX = 2000;
 export class Survey {
   readonly #replay: Replay;
   readonly #end: number;
-  readonly #turns = new TurningPoints();
   /** The times still to be narrated, the next one last. The report and the closing wall use the same. */
   readonly #samples: number[];
   #narrative = NO_NARRATIVE;
@@ -56,9 +54,10 @@ export class Survey {
     do {
       const sample = this.#samples.at(-1) ?? this.#end;
       const simulation = this.#replay.play(Math.min(sample, this.#replay.simulation.now + SLICE));
-      this.#found.push(...this.#turns.observe(simulation));
-      if (simulation.now === sample && this.#samples.pop() !== undefined)
+      if (simulation.now === sample && this.#samples.pop() !== undefined) {
         this.#narrative = narrate(this.#narrative, simulation, assess(simulation));
+        if (this.#samples.length === 0) this.#found.push(...momentsOfStory(this.lines));
+      }
     } while (this.#replay.simulation.now < this.#end && !isOutOfTime());
     const found = this.#found;
     this.#found = [];

@@ -1,5 +1,6 @@
 import type { OperationRecord, OperationRequest } from '../../../../shared/sim/operation.ts';
 import type { RequestResult, Connection } from '../../net/connection.ts';
+import { OperationSet } from './operation-set.svelte.ts';
 import { storeRequests, readStoredRequests } from './stored-requests.ts';
 import { newRequestId } from '../../net/request-id.ts';
 import { sendWithRetry } from '../../net/send-with-retry.ts';
@@ -32,6 +33,8 @@ type Open = {
  * two students who send the same request each see their own outcome, however long the node takes.
  */
 export class PendingRequests {
+  /** The operations that these requests became. */
+  readonly sent = new OperationSet('sent');
   #list = $state.raw<readonly PendingRequest[]>([]);
   readonly #connection: Connection;
   readonly #sync: SyncState;
@@ -111,6 +114,7 @@ export class PendingRequests {
     for (const [ref, { operation }] of this.#open) {
       const record = operation === null ? undefined : operations.findLast(({ id }) => id === operation);
       if (record === undefined) continue;
+      this.sent.add(record);
       this.#hide(ref);
       if (record.returned !== null) this.#end(ref, { ...record });
     }

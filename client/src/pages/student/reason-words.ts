@@ -12,6 +12,5 @@ export const reasonWords = {
   noLeader: 'There is no leader yet.',
   maybeOld: 'This may be stale.',
 
-  isThere: (key: string, value: string) => `It was saved: your node now holds ${key} = ${value}.`,
-  isOther: (key: string, value: string) => `Your node now holds ${key} = ${value}.`,
+  holds: (key: string, value: string) => `Your node now holds ${key} = ${value}.`,
 } as const;

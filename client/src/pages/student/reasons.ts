@@ -79,9 +79,8 @@ function afterwards(record: OperationRecord, node: Node): string {
   const held = lookUp(node.view.data, record.key)?.values;
   if (held === undefined || held.length !== 1) return '';
   const [value = null] = held;
-  const isThere =
-    record.value !== null && (Array.isArray(value) ? value.includes(record.value) : value === record.value);
-  return (isThere ? t.isThere : t.isOther)(record.key, valueText(value));
+  // An equal value proves nothing: somebody else may have written it.
+  return t.holds(record.key, valueText(value));
 }
 
 /** Who has a lock for which people stand in line, each with an entry below it: the one with the lowest number. */

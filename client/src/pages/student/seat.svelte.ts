@@ -3,8 +3,10 @@ import type { Mirror } from '../../../../shared/engine/api.ts';
 import { ENGINE_NUMBER } from '../../../../shared/engine/number.ts';
 import type { NodeId, OperationRecord, OperationRequest } from '../../../../shared/sim/operation.ts';
 import { unflatten } from '../../../../shared/wire/frame.ts';
+import type { FateNotice } from '../../../../shared/wire/fates.ts';
 import type { Hello, ServerPayload } from '../../../../shared/wire/events.ts';
 import type { Connection } from '../../net/connection.ts';
+import { OperationSet } from './operation-set.svelte.ts';
 import { PendingRequests } from './pending-requests.svelte.ts';
 import { Contacts } from './contacts.ts';
 import { Reasons } from './reasons.ts';
@@ -40,6 +42,10 @@ type Arriving = {
 export class Seat {
   readonly clock = new VirtualClock();
   readonly pendingRequests: PendingRequests;
+  /** What became of the node's writes, oldest first. */
+  fates: readonly FateNotice[] = $state.raw([]);
+  /** The losses that the student has dismissed. */
+  readonly seenLosses = new OperationSet('seen-losses');
   #nodeView = $state.raw<OwnNodeView | null>(null);
   #summary = $state.raw<StudentClassSummary | null>(null);
   #part = $state.raw<Part | null>(null);
@@ -65,6 +71,7 @@ export class Seat {
       connection.on('part', (part) => this.#onPart(part)),
       connection.on('engine', ({ engine }) => (this.#engine = engine)),
       connection.on('seat', (seat) => this.#onSeat(seat)),
+      connection.on('fates', ({ writes }) => (this.fates = writes)),
       connection.on('frame', (frame) => this.#onFrame(frame)),
       connection.on('operation', ({ ref, id }) => {
         this.pendingRequests.becomes(ref, id);
@@ -123,6 +130,7 @@ export class Seat {
     if (before !== null && before.act !== part.act) {
       this.#running = this.#arriving = this.#sat = null;
       this.#nodeView = null;
+      this.fates = [];
       this.#changedAct = true;
       this.#isWaiting = false;
       this.pendingRequests.clear();

@@ -5,8 +5,7 @@
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import LivePicture from './LivePicture.svelte';
   import { pauseOf } from './pause.ts';
-  import { writeAvailabilityOf } from './write-availability.ts';
-  import { withStranded } from '../../../../shared/analysis/sides.ts';
+  import { headlineOf } from './headline.ts';
   import { wallWords as words } from './words.ts';
 
   /** One of two clusters side by side: its picture, and what became of its writes. */
@@ -20,14 +19,7 @@
   let { cluster, name, live, onopen }: Props = $props();
 
   const ENDS = ['ok', 'fail', 'info', 'lost'] as const;
-  const networkView = $derived(live?.pastView?.networkView ?? live?.networkView ?? null);
-  /** The simulation is mutated in place, so this is recomputed whenever the situation is. */
-  const availability = $derived.by(() => {
-    const situation = live?.pastView?.situation ?? live?.situation ?? null;
-    const simulation = live?.pastView?.simulation ?? live?.simulation ?? null;
-    if (situation === null || simulation === null || networkView === null) return null;
-    return writeAvailabilityOf(withStranded(situation, simulation), networkView.groups);
-  });
+  const availability = $derived(live === null ? null : headlineOf(live));
   const pause = $derived(live === null ? null : pauseOf(live));
   const writes = $derived(cluster.summary?.writes ?? { ok: 0, fail: 0, info: 0, lost: 0 });
 </script>

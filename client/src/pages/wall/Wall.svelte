@@ -11,7 +11,7 @@
   import LivePicture from './LivePicture.svelte';
   import { pauseOf } from './pause.ts';
   import { wallWords as words } from './words.ts';
-  import { writeAvailabilityOf, type WriteAvailability } from './write-availability.ts';
+  import { headlineOf } from './headline.ts';
 
   /** The running class on the wall: who can write, what each side holds, and what became of what was asked. */
   type Props = {
@@ -24,10 +24,8 @@
     readonly isNew: boolean;
     /** Which of several clusters this is; null where there is but one. */
     readonly place: string | null;
-    /** The headline after a merge. */
-    readonly merged?: WriteAvailability | null;
   };
-  let { live, simulation, code, url, address, isNew, place, merged = null }: Props = $props();
+  let { live, simulation, code, url, address, isNew, place }: Props = $props();
 
   /** More lines would take the picture's room. */
   const PARTLY_SERVED_MAX = 2;
@@ -41,9 +39,6 @@
     void live.now;
     return simulation.class;
   });
-  const availability = $derived(
-    situation === null || groups === null ? null : writeAvailabilityOf(situation, groups),
-  );
   const sides = $derived(inOrder(situation?.sides ?? [], groups ?? []));
   const partlyServed = $derived(
     sides
@@ -54,7 +49,7 @@
 
 <div class="wall">
   <Headline
-    availability={merged ?? availability}
+    availability={headlineOf(live)}
     pause={pauseOf(live)}
     over={lesson.ended
       ? { word: simulation.plan.system.title, text: words.ended }

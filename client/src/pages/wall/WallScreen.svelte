@@ -21,12 +21,11 @@
   import Clusters from './Clusters.svelte';
   import Ending from './Ending.svelte';
   import JoinCard from './JoinCard.svelte';
-  import { Narrator } from './narrator.ts';
+  import { LineReader } from '../../live/line-reader.ts';
   import { NewAddress } from './new-address.svelte.ts';
   import NewOwner from './NewOwner.svelte';
   import NextAct from './NextAct.svelte';
   import Pair from './Pair.svelte';
-  import { withStranded } from '../../../../shared/analysis/sides.ts';
   import { Wall as WallState } from './wall-state.svelte.ts';
   import Wall from './Wall.svelte';
   import WallClicker from './WallClicker.svelte';
@@ -68,19 +67,12 @@
   $effect(() => newAddress.see(live?.joinUrls[0] ?? null));
   /** Of the cluster that is shown alone: of many, nobody could follow all. */
   const narrated = $derived(wall?.view === 'one' ? (live?.simulation ?? null) : null);
-  const narrator = $derived(narrated === null ? null : new Narrator());
+  const lineReader = $derived(narrated === null ? null : new LineReader());
   $effect(() => {
-    const { situation = null, networkView = null, pastView: moment = null } = live ?? {};
-    if (
-      narrator === null ||
-      narrated === null ||
-      situation === null ||
-      networkView === null ||
-      moment !== null
-    )
-      return;
-    const announcements = narrator.read(withStranded(situation, narrated), networkView.groups, narrated.now);
-    if (announcements.length > 0) announce(announcements.join(' '));
+    const line = live?.narrative.current.lines.at(-1);
+    if (live === null || line === undefined || live.pastView !== null) return;
+    const text = lineReader?.read(line, live.now) ?? null;
+    if (text !== null) announce(text);
   });
 
   const url = $derived(
@@ -101,20 +93,6 @@
   /** A goal is read while the class tries: it stays in sight of the picture. */
   const goal = $derived(asked?.is === 'closed' && asked.kind === 'goal' ? asked.text : null);
   const merge = $derived(wall?.classroom.merge ?? null);
-  /** A merge that has ended the conflict takes the headline. Any other result goes below the picture. */
-  const merged = $derived.by(() => {
-    if (merge?.phase !== 'written' || merge.writes > 1 || merge.confirmed === 0) return null;
-    if (wall?.view !== 'one' || live?.situation?.headline !== 'serving') return null;
-    const tone = merge.loses.length === 0 ? 'ok' : 'fail';
-    const text = mergeWords.merged(merge.loses.length);
-    return {
-      parts: [{ text, tone }],
-      sign: 'conflicts',
-      tone,
-      term: '',
-      why: mergeWords.result(merge),
-    } as const;
-  });
   const status = $derived(wall?.connection.status ?? null);
   const stopped = $derived.by(() => {
     if (room === null) return words.notFound;
@@ -226,7 +204,6 @@
         {address}
         isNew={newAddress.isNew}
         {place}
-        {merged}
       />
       {#if wall.isLarge}
         <button type="button" class="back" onclick={() => wall?.enlarge(null)}
@@ -242,7 +219,7 @@
   {/if}
   {#if goal !== null && stopped === null}
     <p class="goal" role="status"><b>{questionWords.goal}:</b> <bdi>{goal}</bdi></p>
-  {:else if merge?.phase === 'written' && merged === null && stopped === null && live?.pastView === null}
+  {:else if merge?.phase === 'written' && (merge.writes > 1 || merge.confirmed === 0 || wall?.view !== 'one') && stopped === null && live?.pastView === null}
     <p class="goal" role="status"><b>{mergeWords.result(merge)}</b></p>
   {/if}
   {#if status !== null && stopped === null && status.kind !== 'online' && live?.simulation}

@@ -50,9 +50,6 @@ export const wallWords = {
       other: 'Conflicts: choose which values to keep.',
     }),
 
-  healed: 'All running nodes can reach each other again.',
-  cutInto: (sides: string): string => `Network partition: ${sides} cannot reach each other.`,
-
   newAddress: 'New address',
   nodes: (count: number): string => counted(count, { one: 'node', other: 'nodes' }),
 

@@ -12,9 +12,10 @@
     readonly nodes: readonly SceneNode[];
     /** It shares its region with another side. */
     readonly isPart: boolean;
+    readonly part: string | null;
     readonly swatches: Swatches;
   };
-  const { meter, nodes, isPart, swatches }: Props = $props();
+  const { meter, nodes, isPart, part, swatches }: Props = $props();
 
   const VERSIONS_MAX = 2;
   const NOTES_MAX = 2;
@@ -42,7 +43,7 @@
 </script>
 
 <div class="side" class:crowd={nodes.length > 0} data-side>
-  {#if isPart && holders.length > 0}<b
+  {#if part !== null && nodes.length > 0}<b><bdi>{part}</bdi>:</b>{:else if isPart && holders.length > 0}<b
       ><bdi>{holders.length > 1 ? words.nodes(holders.length) : holders[0]?.label}</bdi>:</b
     >{/if}
   {#each keys as { holding: { key, label }, versions } (key)}

@@ -15,7 +15,7 @@
   const { classroom, live, narrative, commands, rewinder } = $derived(clusterConsole);
   const step = $derived(nextStepOf(clusterConsole));
   const pastAt = $derived(live.pastView?.at ?? null);
-  const line = $derived(lineAt(narrative.current.lines, pastAt ?? Infinity));
+  const line = $derived(live.catchingUp ? null : lineAt(narrative.current.lines, pastAt ?? Infinity));
   const isBusy = $derived(commands.isPending(MOVE_CONTROL) || classroom.cues.isPending('act'));
 
   /** The wall returns to the live cluster, so that the class sees the move. */

@@ -4,7 +4,7 @@
   import Button from '../../../ui/Button.svelte';
   import SideSection from '../shell/SideSection.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
-  import { discardedValues, endMerge, startMerge } from './merge-moves.ts';
+  import { discardedWrites, endMerge, startMerge } from './merge-moves.ts';
   import { guideWords } from './words.ts';
 
   /** The state of the class's merge, and the ways to end it that the large button does not offer. */
@@ -12,12 +12,12 @@
 
   const words = guideWords.merge;
   const { merge } = $derived(clusterConsole.classroom);
-  const discarded = $derived(discardedValues(clusterConsole));
+  const discarded = $derived(discardedWrites(clusterConsole));
 
   function toggleLoss({ detail }: MouseEvent): void {
     if (detail > 1) return;
     if (merge?.phase === 'discarded') endMerge(clusterConsole, 'nothing');
-    else if (discarded !== null) startMerge(clusterConsole, discarded);
+    else if (discarded !== null) startMerge(clusterConsole, discarded.subject);
   }
 </script>
 
@@ -39,7 +39,9 @@
     <p>{mergeWords.result(merge)}</p>
   </SideSection>
 {:else if merge !== null || discarded !== null}
-  <Button wide onclick={toggleLoss}>{merge === null ? words.showLoss : words.hideLoss}</Button>
+  <Button wide onclick={toggleLoss}
+    >{merge === null ? words.showLoss(discarded?.areLost === true) : words.hideLoss}</Button
+  >
 {/if}
 
 <style>

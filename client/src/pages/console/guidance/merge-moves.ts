@@ -1,11 +1,9 @@
-import { valuesAt } from '../../../../../shared/analysis/narrative/data.ts';
-import { goneSince } from '../../../../../shared/analysis/narrative/partition.ts';
-import type { Value } from '../../../../../shared/sim/operation.ts';
+import { lostSince, replacementsIn } from '../../../../../shared/analysis/narrative/outcome.ts';
+import { MERGE_ITEMS_MAX } from '../../../../../shared/sim/operation.ts';
 import { isMergeable } from '../../../../../shared/teaching/merge/conflict.ts';
-import { candidatesOf } from '../../../../../shared/teaching/merge/request.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 
-type Subject = { readonly key: string; readonly lost?: Value[] };
+type Subject = { readonly key: string; readonly writes?: string[] };
 
 /** The key that the class could merge, now that a partition has healed. */
 export function mergeableKey({ live: { simulation, situation }, classroom }: ClusterConsole): string | null {
@@ -14,17 +12,22 @@ export function mergeableKey({ live: { simulation, situation }, classroom }: Clu
   return situation.conflictingKeys.find((key) => isMergeable(simulation, key)) ?? null;
 }
 
-/** The confirmed values that the system discarded in the last heal, if any. */
-export function discardedValues({
+/** The confirmed writes that the last heal lost or, after a split brain, replaced, if any. */
+export function discardedWrites({
   live: { simulation },
   narrative,
   classroom,
-}: ClusterConsole): Subject | null {
-  const { partition, lines } = narrative.current;
+}: ClusterConsole): { readonly subject: Subject; readonly areLost: boolean } | null {
+  const { partition, lines, lostBefore } = narrative.current;
   if (simulation === null || classroom.lesson !== null || lines.at(-1)?.phase !== 'healed') return null;
   if (partition === null || partition.key === null || partition.convergedAt === null) return null;
-  const lost = goneSince(simulation, partition, valuesAt(simulation, partition.key, simulation.world.nodes));
-  return lost.length === 0 ? null : { key: partition.key, lost: candidatesOf(lost) };
+  const lost = lostSince(simulation, lostBefore).filter(({ key }) => key === partition.key);
+  const replaced = partition.isSplitBrain
+    ? replacementsIn(simulation, partition).map(({ write }) => write)
+    : [];
+  const shown = lost.length > 0 ? lost : replaced.filter(({ kind }) => kind === 'write');
+  const writes = shown.slice(-MERGE_ITEMS_MAX).map(({ id }) => id);
+  return writes.length === 0 ? null : { subject: { key: partition.key, writes }, areLost: lost.length > 0 };
 }
 
 /** Puts a merge, or a loss, on the wall. */

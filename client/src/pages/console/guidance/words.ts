@@ -28,7 +28,7 @@ export const guideWords = {
     hint: 'Ask: could a rule have known what each writer wanted?',
     own: 'Let everybody write their own',
     cancel: 'Cancel the merge',
-    showLoss: 'Show what was lost',
+    showLoss: (areLost: boolean): string => `Show what was ${areLost ? 'lost' : 'replaced'}`,
     hideLoss: 'Show the cluster again',
   },
 

@@ -18,7 +18,7 @@ import { sharersOf, type Sharer } from '../people/sharers.ts';
 import { stableResult } from './stable-result.ts';
 import { inverseOf, UndoHistory, type UndoAction } from './undo.svelte.ts';
 import type { Draft } from '../../../features/request-form/request-draft.ts';
-import { LiveNarrative } from './live-narrative.svelte.ts';
+import type { LiveNarrative } from '../../../live/live-narrative.svelte.ts';
 import { Rewinder } from './rewinder.svelte.ts';
 import { LiveMoments } from './live-moments.svelte.ts';
 import { LiveCluster } from '../../../live/live-cluster.svelte.ts';
@@ -47,7 +47,6 @@ export class ClusterConsole {
   /** Recent history, for the space-time diagram. */
   readonly past = new LivePast();
   readonly moments = new LiveMoments();
-  readonly narrative = new LiveNarrative();
   readonly rewinder = new Rewinder(this);
 
   /** The node whose inspector is open. */
@@ -153,6 +152,10 @@ export class ClusterConsole {
         this.live.simulation === null ? [command] : forEveryCluster(command, this.live.simulation),
     });
     this.#stops = [this.live.follow(connection), this.live.start()];
+  }
+
+  get narrative(): LiveNarrative {
+    return this.live.narrative;
   }
 
   /** Call when the console switches to another cluster. */

@@ -1,6 +1,7 @@
 import { untrack } from 'svelte';
 import { announce } from '../../../ui/announce.svelte.ts';
-import { Announcer } from './announcer.ts';
+import { LineReader } from '../../../live/line-reader.ts';
+import { FaultAnnouncer } from './fault-announcer.ts';
 import type { ClusterConsole } from './cluster-console.svelte.ts';
 import { announcementText } from '../words.ts';
 
@@ -9,15 +10,19 @@ import { announcementText } from '../words.ts';
  * an effect; they stop when that effect is destroyed.
  */
 export function startConsoleEffects(clusterConsole: ClusterConsole): void {
-  const announcer = new Announcer();
+  const announcer = new FaultAnnouncer();
+  const lineReader = new LineReader();
 
   $effect(() => {
     const { situation, simulation } = clusterConsole.live;
     if (situation === null || simulation === null) return;
     untrack(() => {
       clusterConsole.judge.observe(simulation, situation, clusterConsole.live.catchingUp);
-      clusterConsole.moments.observe(simulation, clusterConsole.live.entries);
-      if (!clusterConsole.live.catchingUp) clusterConsole.narrative.observe(simulation, situation);
+      clusterConsole.moments.observe(
+        simulation,
+        clusterConsole.live.entries,
+        clusterConsole.narrative.current.lines,
+      );
     });
   });
   $effect(() => {
@@ -26,7 +31,7 @@ export function startConsoleEffects(clusterConsole: ClusterConsole): void {
     if (since === null || recalled === null) return;
     const until = Math.min(since, recalled.until);
     untrack(() => {
-      clusterConsole.moments.backfill(recalled.moments, until);
+      clusterConsole.moments.backfill(recalled.entries, until);
       clusterConsole.narrative.backfill(recalled);
     });
   });
@@ -40,7 +45,10 @@ export function startConsoleEffects(clusterConsole: ClusterConsole): void {
     const { faults, leader } = clusterConsole;
     const paused = clusterConsole.class?.held ?? false;
     if (situation === null) return;
-    const announcements = announcer.read({ faults, situation, leader, paused }, now);
-    if (announcements.length > 0) announce(announcements.map(announcementText).join(' '));
+    const texts = announcer.read({ faults, leader, paused }, now).map(announcementText);
+    const line = clusterConsole.narrative.current.lines.at(-1);
+    const narration = line === undefined ? null : lineReader.read(line, now);
+    if (narration !== null) texts.push(narration);
+    if (texts.length > 0) announce(texts.join(' '));
   });
 }

@@ -1,3 +1,4 @@
+import type { Line } from '../../../../../shared/analysis/narrative/model.ts';
 import type { Entry } from '../../../../../shared/engine/command.ts';
 import type { Simulation } from '../../../../../shared/engine/api.ts';
 import {
@@ -5,43 +6,45 @@ import {
   momentOfLeader,
   momentOfRefusal,
   momentsOf,
+  momentsOfStory,
   type KeyMoment,
 } from '../../../moments/key-moments.ts';
-import { TurningPoints } from '../../../moments/turning-points.ts';
 
 /** More than anybody scrolls through during a class. */
 const MOMENTS_MAX = 300;
 
 /**
- * The key moments of a running cluster: commands, leader changes, and the turning points that this page observed. They
+ * The key moments of a running cluster: commands, leader changes, and the turns of its story. They
  * survive a resync, which starts the recording at a later point.
  */
 export class LiveMoments {
   /** In chronological order. */
   list: readonly KeyMoment[] = $state.raw([]);
-  readonly #turningPoints = new TurningPoints();
   #found: KeyMoment[] = [];
   /** The sequence number of the last entry processed. */
   #seq = 0;
   #signature = '';
 
   /** Replaces the moments up to `until` with those from the full recording. */
-  backfill(moments: readonly KeyMoment[], until: number): void {
-    this.#found = [...moments.filter(({ at }) => at <= until), ...this.#found.filter(({ at }) => at > until)];
+  backfill(entries: readonly Entry[], until: number): void {
+    this.#found = [
+      ...momentsOf(entries).filter(({ at }) => at <= until),
+      ...this.#found.filter(({ at }) => at > until),
+    ];
     this.#signature = '';
   }
 
   /** Collects new moments. `entries` must be in order and without gaps. */
-  observe(simulation: Simulation, entries: readonly Entry[]): void {
+  observe(simulation: Simulation, entries: readonly Entry[], lines: readonly Line[]): void {
     const newEntries = entries.filter(({ seq }) => seq > this.#seq);
     this.#seq = newEntries.at(-1)?.seq ?? this.#seq;
-    this.#found.push(...momentsOf(newEntries), ...this.#turningPoints.observe(simulation));
+    this.#found.push(...momentsOf(newEntries));
     const { leaders, operations } = simulation.world;
     const refusal = momentOfRefusal(operations);
-    const signature = `${this.#found.length} ${leaders.length} ${refusal.length}`;
+    const signature = `${this.#found.length} ${leaders.length} ${refusal.length} ${lines.at(-1)?.at}`;
     if (signature === this.#signature) return;
     this.#signature = signature;
-    const all = [...this.#found, ...leaders.map(momentOfLeader), ...refusal];
+    const all = [...this.#found, ...leaders.map(momentOfLeader), ...refusal, ...momentsOfStory(lines)];
     this.list = inOrder(all.filter(({ sign }) => sign !== null)).slice(-MOMENTS_MAX);
   }
 }

@@ -14,7 +14,9 @@ export const playWords = {
   silent: (count: number): string => `No answer from ${count} ${count === 1 ? 'node' : 'nodes'}`,
   quiet: 'No recent messages from other nodes',
   noAnswer: 'no answer',
-  gone: 'But it is missing from your copy now.',
+  earlier: 'Earlier: ',
+  lost: (count: number): string =>
+    count === 1 ? 'Your write was lost' : `${count} of your writes were lost`,
   hint: 'Send a request, then compare phones with your neighbours.',
   reserved: 'Conflict! The class will merge it together.',
   mergeStarted: 'Propose how to merge the conflict.',

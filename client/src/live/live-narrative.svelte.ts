@@ -1,8 +1,7 @@
-import { NO_NARRATIVE, type Narrative } from '../../../../../shared/analysis/narrative/model.ts';
-import { narrate } from '../../../../../shared/analysis/narrative/narrate.ts';
-import type { Situation } from '../../../../../shared/analysis/situation.ts';
-import type { Simulation } from '../../../../../shared/engine/api.ts';
-import type { Recalled } from '../../../features/analysis/orders.ts';
+import { NO_NARRATIVE, type Narrative } from '../../../shared/analysis/narrative/model.ts';
+import { narrate } from '../../../shared/analysis/narrative/narrate.ts';
+import type { Situation } from '../../../shared/analysis/situation.ts';
+import type { Simulation } from '../../../shared/engine/api.ts';
 
 /** A longer gap between two looks means that the page was not watching. Virtual milliseconds. */
 const GAP_MS = 1000;
@@ -26,7 +25,7 @@ export class LiveNarrative {
   }
 
   /** Continues from the story of the whole recording. */
-  backfill({ narrative, until }: Pick<Recalled, 'narrative' | 'until'>): void {
+  backfill({ narrative, until }: { readonly narrative: Narrative; readonly until: number }): void {
     this.current = narrative;
     this.#until = until;
     this.hasGap = false;

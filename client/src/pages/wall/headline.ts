@@ -1,0 +1,20 @@
+import { lineAt } from '../../../../shared/analysis/narrative/chapters.ts';
+import { withStranded } from '../../../../shared/analysis/sides.ts';
+import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
+import { writeAvailabilityOf, type WriteAvailability } from './write-availability.ts';
+
+const VERDICT_SIGNS = { ok: 'serving', info: 'healing', fail: 'no-quorum' } as const;
+
+/** The narrator's verdict if it has one, or else who can write. Null until the cluster has been drawn. */
+export function headlineOf(live: LiveCluster): WriteAvailability | null {
+  const { situation, simulation, networkView } = live.pastView ?? live;
+  if (situation === null || simulation === null || networkView === null) return null;
+  const availability = writeAvailabilityOf(withStranded(situation, simulation), networkView.groups);
+  const line = live.catchingUp ? null : lineAt(live.narrative.current.lines, live.pastView?.at ?? Infinity);
+  if (line?.verdict !== undefined) {
+    const { tone } = line.verdict;
+    return { parts: [line.verdict], sign: VERDICT_SIGNS[tone], tone, term: '', why: line.text };
+  }
+  if (line?.phase === 'diverged') return { ...availability, term: '', why: line.text };
+  return line?.phase === 'refused' ? { ...availability, why: line.text } : availability;
+}

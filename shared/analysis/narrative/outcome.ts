@@ -1,0 +1,112 @@
+import type { Simulation } from '../../engine/api.ts';
+import type { OperationRecord } from '../../sim/operation.ts';
+import { fatesOf } from '../fates/fates.ts';
+import { isConfirmed, writesIn } from './data.ts';
+import type { Line, Partition, Verdict } from './model.ts';
+import { confirmedWritesWere, quotedRequest, someOf } from './words.ts';
+
+/* What a heal or a merge did to the class's writes. Every claim comes from their fates. */
+
+type Outcome = Required<Pick<Line, 'text' | 'verdict'>>;
+
+/** The lost writes, apart from those that were known before. */
+export function lostSince(simulation: Simulation, known: readonly string[]): OperationRecord[] {
+  const fates = fatesOf(simulation);
+  const old = new Set(known);
+  return simulation.world.operations.filter(({ id }) => fates.get(id)?.fate === 'lost' && !old.has(id));
+}
+
+export function lossVerdict(lost: readonly OperationRecord[]): Verdict {
+  return { text: `${confirmedWritesWere(lost.length)} lost.`, tone: 'fail' };
+}
+
+function lossList(lost: readonly OperationRecord[]): string {
+  return someOf([...new Set(lost.map(quotedRequest))]);
+}
+
+export function healOutcome(
+  simulation: Simulation,
+  partition: Partition,
+  lost: readonly OperationRecord[],
+): Outcome {
+  if (lost.length > 0) {
+    const text = `After the heal, ${confirmedWritesWere(lost.length)} lost: ${lossList(lost)}.`;
+    return { verdict: lossVerdict(lost), text };
+  }
+  if (partition.key === null) {
+    const text = 'The network has healed, and nobody wrote during the partition.';
+    return { verdict: { text: 'Healed. Nothing was tested.', tone: 'info' }, text };
+  }
+  const [replacement] = replacementsIn(simulation, partition);
+  if (partition.isSplitBrain) return splitBrainOutcome(replacement, partition);
+  const verdict = { text: 'Healed. No confirmed write was lost.', tone: 'ok' } as const;
+  if (replacement === undefined)
+    return { verdict, text: 'After the heal, the copies caught up, and no confirmed write was lost.' };
+  const { write, cause } = replacement;
+  const late = cause === undefined ? 'a delayed write' : signed(cause, partition);
+  return {
+    verdict,
+    text: `After the heal, ${late} arrived late and replaced ${signed(write, partition)}. Nothing was lost.`,
+  };
+}
+
+function splitBrainOutcome(replacement: Replacement | undefined, partition: Partition): Outcome {
+  const harm = 'Nothing was lost, but until then the sides could give different answers.';
+  if (replacement?.cause === undefined)
+    return {
+      verdict: { text: 'The split brain is over.', tone: 'info' },
+      text: `After the heal, the copies agreed. ${harm}`,
+    };
+  const { write, cause } = replacement;
+  return {
+    verdict: {
+      text: `${senderOf(cause, partition)}’s write replaced ${senderOf(write, partition)}’s.`,
+      tone: 'info',
+    },
+    text: `After the heal, ${signed(cause, partition)} replaced ${signed(write, partition)}. ${harm}`,
+  };
+}
+
+/** `cause`: undefined if it was one of several writes that had timed out. */
+type Replacement = { readonly write: OperationRecord; readonly cause: OperationRecord | undefined };
+
+/** Each side's last confirmed write, if a write that the partition had held back has replaced it. */
+export function replacementsIn(
+  simulation: Simulation,
+  { from, until, key, sides, isSplitBrain }: Partition,
+): Replacement[] {
+  const fates = fatesOf(simulation);
+  const writes = writesIn(simulation, from, until).filter((write) => write.key === key);
+  const wasConfirmed = (write: OperationRecord): boolean =>
+    isConfirmed(write) && (write.returned ?? 0) <= (until ?? Infinity);
+  return sides.flatMap(({ nodes }): Replacement[] => {
+    const write = writes.findLast((one) => wasConfirmed(one) && nodes.includes(one.node));
+    const { fate, cause: id } = fates.get(write?.id ?? '') ?? {};
+    if (write === undefined || fate !== 'replaced') return [];
+    const cause = writes.find((one) => one.id === id && !nodes.includes(one.node));
+    const wasHeldBack = cause === undefined ? id === null : isSplitBrain || !wasConfirmed(cause);
+    return wasHeldBack ? [{ write, cause }] : [];
+  });
+}
+
+export function mergeOutcome(key: string, lost: readonly OperationRecord[]): Outcome {
+  const merged = `The versions of ${key} were merged`;
+  if (lost.length === 0)
+    return {
+      verdict: { text: 'Merged, and no write was lost.', tone: 'ok' },
+      text: `${merged}, and no confirmed write was lost.`,
+    };
+  const loss = `${confirmedWritesWere(lost.length)} lost`;
+  return {
+    verdict: { text: `Merged, but ${loss}.`, tone: 'fail' },
+    text: `${merged}, and ${loss}: ${lossList(lost)}.`,
+  };
+}
+
+function senderOf({ node }: OperationRecord, { sides }: Partition): string {
+  return sides.find(({ nodes }) => nodes.includes(node))?.name ?? node;
+}
+
+function signed(write: OperationRecord, partition: Partition): string {
+  return `${quotedRequest(write)} from ${senderOf(write, partition)}`;
+}

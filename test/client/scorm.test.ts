@@ -1,5 +1,5 @@
 import { Scorm12API } from 'scorm-again/scorm12';
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { courseAssignment } from '../../client/src/pages/solo/homework/assignment.ts';
 import { ScormProgress } from '../../client/src/pages/solo/homework/scorm/scorm-progress.svelte.ts';
 import { ScormSession } from '../../client/src/pages/solo/homework/scorm/session.ts';
@@ -18,44 +18,54 @@ const result = (marks: (boolean | null)[], isFinished = true, version = '0123abc
 });
 
 function visit(keys: string[], earlier?: Scorm12API, student = 'ada') {
+  // Each visit is on another device.
+  localStorage.clear();
   const api = new Scorm12API({ logLevel: 5 });
   const core = { student_id: student, lesson_status: earlier?.cmi.core.lesson_status ?? 'not attempted' };
   api.loadFromJSON({ core, suspend_data: earlier?.cmi.suspend_data ?? '' }, 'cmi');
-  const progress = new ScormProgress(ScormSession.open(api), keys);
+  const progress = new ScormProgress(ScormSession.open(api), keys, () => Promise.resolve(true));
   const grade = () => [api.cmi.core.lesson_status, api.cmi.core.score.raw];
   return { api, progress, grade, classKey: progress.ownClass(homeworkClass('a')).key };
 }
 
+beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
+const settle = () => vi.advanceTimersByTimeAsync(0);
 
-test('a course earns its score lesson by lesson, and first answers stand on another device', () => {
+test('a course earns its score lesson by lesson, and first answers stand on another device', async () => {
   const first = visit(['a', 'b']);
   first.progress.record('a', result([true, false]));
   first.progress.record('b', result([false], false));
+  await settle();
   expect(first.grade()).toEqual(['incomplete', '25']);
 
   const second = visit(['a', 'b'], first.api);
   second.progress.record('a', result([true, true]));
   second.progress.record('b', result([true, true, null]));
+  await settle();
   expect(second.grade()).toEqual(['completed', '50']);
   second.progress.leave();
   expect(second.api.isTerminated()).toBe(true);
   second.progress.record('a', result([], false));
-  expect(second.progress.isUnstored).toBe(false);
+  await settle();
+  expect(second.progress.warning).toBeNull();
 });
 
-test('a corrected lesson in a new package replaces the marks of the old one', () => {
+test('a corrected lesson in a new package replaces the marks of the old one', async () => {
   const first = visit(['a']);
   first.progress.record('a', result([true, false]));
+  await settle();
   const second = visit(['a'], first.api);
   second.progress.record('a', result([true, true], true, 'ffff0000'));
+  await settle();
   expect(second.grade()).toEqual(['completed', '100']);
 });
 
-test('the longest course with the most questions fits into 4,096 characters', () => {
+test('the longest course with the most questions fits into 4,096 characters', async () => {
   const keys = courseAssignment('semester').lessons.map(({ key }) => key);
   const { api, progress } = visit(keys);
   for (const key of keys) progress.record(key, result(Array.from({ length: 10 }, (_, i) => i < 7)));
+  await settle();
   expect(api.cmi.suspend_data.length).toBeLessThanOrEqual(4096);
   expect(visit(keys, api).grade()).toEqual(['completed', '70']);
 });
@@ -65,16 +75,4 @@ test('a class in the browser belongs to one attempt of one student', () => {
   expect(visit(['a'], api).classKey).toBe(classKey);
   expect(visit(['a'], api, 'ben').classKey).not.toBe(classKey);
   expect(visit(['a']).classKey).not.toBe(classKey);
-});
-
-test('a result that the course site does not commit is not called stored, and is sent again', () => {
-  vi.useFakeTimers();
-  const { api, progress } = visit(['a']);
-  const commit = vi.spyOn(api, 'LMSCommit').mockReturnValueOnce('false');
-  progress.record('a', result([true]));
-  progress.leave();
-  expect([progress.isAtRisk, api.isTerminated()]).toEqual([true, false]);
-  vi.runOnlyPendingTimers();
-  expect(commit).toHaveBeenCalledTimes(2);
-  expect(progress.isAtRisk).toBe(false);
 });

@@ -62,7 +62,7 @@ export const lessonsWords = {
     scormText: 'Upload it to your course site, and scores arrive in its gradebook.',
     scormBusy: 'Packing…',
     scormSaved: (file: string): string =>
-      `Check your downloads for ${file}, and upload it without unpacking it.`,
+      `Check your downloads for ${file}, and upload it without unpacking it. Allow one attempt and no preview, so that first answers count.`,
     scormFailed:
       'Couldn’t fetch the files for the package. Check your connection, reload the page and try again.',
     local:

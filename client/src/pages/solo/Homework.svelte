@@ -58,7 +58,7 @@
         play(null);
         progress.leave();
       },
-      isUnstored: () => progress.isUnstored,
+      warning: () => progress.warning,
     };
   }
 

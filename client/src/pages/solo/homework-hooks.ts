@@ -1,3 +1,4 @@
+import type { ProgressWarning } from './homework/progress.ts';
 import type { LessonResult } from './homework/result-file.ts';
 
 /** What a class reports when it is somebody's homework. */
@@ -5,6 +6,5 @@ export interface HomeworkHooks {
   readonly onresult: (result: LessonResult) => void;
   /** The student wants to see or hand in their results. */
   readonly onleave: () => void;
-  /** The browser has refused to store the results. */
-  readonly isUnstored: () => boolean;
+  readonly warning: () => ProgressWarning | null;
 }

@@ -1,7 +1,6 @@
 <script lang="ts">
   import Button from '../../../ui/Button.svelte';
   import Page from '../../../ui/Page.svelte';
-  import { isScormPackage } from '../../../ui/site.ts';
   import { common } from '../../../text/common.ts';
   import DeleteProgress from './DeleteProgress.svelte';
   import HandIn from './HandIn.svelte';
@@ -33,7 +32,7 @@
       <h1 dir="auto">{assignment.title}</h1>
       <p class="soft">{t.finished(lessons.length - unfinished.length, lessons.length)}</p>
     </div>
-    <StorageNotice storage={progress.isUnstored ? 'unstored' : 'saved'} isHomework />
+    <StorageNotice storage="saved" warning={progress.warning} isHomework />
     <ol>
       {#each lessons as lesson (lesson.key)}
         {@const result = progress.results[lesson.key]}
@@ -56,7 +55,6 @@
       {/each}
     </ol>
     {#if progress instanceof BrowserProgress}
-      {#if isScormPackage}<p class="soft">{t.noCourseSite}</p>{/if}
       {#if hasStarted}
         <HandIn {assignment} {progress} unfinished={unfinished.length} />
       {:else}
@@ -64,10 +62,12 @@
       {/if}
       <DeleteProgress {progress} />
     {:else}
-      {#if progress.score !== null && !progress.isUnstored}
-        <p role="status" class="done">{t.reported(progress.score)}{t.unfinished(unfinished.length)}</p>
+      {#if progress.storedScore !== null}
+        <p role="status" class="done">{t.reported(progress.storedScore)}{t.unfinished(unfinished.length)}</p>
+      {:else if progress.reporter?.delivery === 'sending'}
+        <p role="status" class="soft">{t.sending}</p>
       {/if}
-      <p class="soft">{t.howInPackage}</p>
+      {#if progress.reporter !== null}<p class="soft">{t.howInPackage}</p>{/if}
     {/if}
   </div>
 </Page>

@@ -3,25 +3,35 @@
   import Button from '../../../ui/Button.svelte';
   import { isScormPackage } from '../../../ui/site.ts';
   import type { StorageState } from '../storage/class-storage.svelte.ts';
+  import type { ProgressWarning } from './progress.ts';
   import { homeworkWords } from './words.ts';
 
-  /** Says that the browser is not saving progress, and what that means. */
-  type Props = { readonly storage: StorageState | 'unstored'; readonly isHomework: boolean };
-  let { storage, isHomework }: Props = $props();
+  /** Says that the browser or the course site is not saving progress, and what that means. */
+  type Props = {
+    readonly storage: StorageState;
+    readonly warning?: ProgressWarning | null;
+    readonly isHomework: boolean;
+  };
+  let { storage, warning = null, isHomework }: Props = $props();
 
   const t = homeworkWords.storage;
 </script>
 
-{#if isScormPackage && storage !== 'saved'}
-  <p role="alert">{storage === 'unstored' ? t.unreported : t.unresumable}</p>
+{#if warning !== null && warning !== 'unstored'}
+  <p role="alert">{t[warning]}</p>
+{:else if isScormPackage && storage !== 'saved'}
+  <p role="alert">{t.unresumable}</p>
 {:else if storage === 'lost'}
   <p role="alert">
     <b>{t.lost}</b>
     {t.reload}
     <Button size="s" onclick={() => location.reload()}>{common.reload}</Button>
   </p>
-{:else if storage !== 'saved'}
-  <p role="alert"><b>{t[storage]}</b> {isHomework ? t.homework : t.trial}</p>
+{:else if storage !== 'saved' || warning !== null}
+  <p role="alert">
+    <b>{t[storage === 'saved' ? 'unstored' : storage]}</b>
+    {isHomework ? t.homework : t.trial}
+  </p>
 {/if}
 
 <style>

@@ -1,9 +1,10 @@
 import * as v from 'valibot';
 import { newRequestId } from '../../../net/request-id.ts';
+import { isScormPackage } from '../../../ui/site.ts';
 import { listStorage, readStorage, writeStorage } from '../../../ui/storage.ts';
 import type { ClassSpec } from '../solo-class.svelte.ts';
 import { deleteAllHomework, homeworkStorageName, storeText } from './progress-storage.ts';
-import type { Progress } from './progress.ts';
+import type { Progress, ProgressWarning } from './progress.ts';
 import { LessonResult, RESULT_FORMAT, RESULT_VERSION, updateResult, type ResultFile } from './result-file.ts';
 
 /** One entry for each lesson, so that tabs with different lessons do not overwrite each other. */
@@ -36,6 +37,11 @@ export class BrowserProgress implements Progress {
   set name(name: string) {
     this.#name = name;
     writeStorage(NAME, name);
+  }
+
+  get warning(): ProgressWarning | null {
+    if (isScormPackage) return 'noCourseSite';
+    return this.isUnstored ? 'unstored' : null;
   }
 
   get isAtRisk(): boolean {

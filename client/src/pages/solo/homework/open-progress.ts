@@ -2,6 +2,7 @@ import { isScormPackage } from '../../../ui/site.ts';
 import type { Assignment } from './assignment.ts';
 import { BrowserProgress } from './browser-progress.svelte.ts';
 import { migrateSharedResults } from './progress-storage.ts';
+import { reachabilityCheck } from './scorm/reachability.ts';
 import { ScormProgress } from './scorm/scorm-progress.svelte.ts';
 import { findScormApi, ScormSession } from './scorm/session.ts';
 
@@ -19,7 +20,14 @@ export async function openProgress(
   const progress = new ScormProgress(
     session,
     lessons.map(({ key }) => key),
+    reachabilityCheck(),
   );
-  addEventListener('pagehide', () => progress.close());
+  addEventListener('pagehide', ({ persisted }) =>
+    persisted ? progress.reporter?.pause() : progress.close(),
+  );
+  addEventListener('pageshow', ({ persisted }) => {
+    if (persisted) progress.resume();
+  });
+  addEventListener('online', () => void progress.reporter?.retry());
   return progress;
 }

@@ -1,12 +1,15 @@
 import type { ClassSpec } from '../solo-class.svelte.ts';
 import type { LessonResult } from './result-file.ts';
 
+/** Why results are not where they should be. All but `unstored` occur only in a SCORM package. */
+export type ProgressWarning =
+  'unstored' | 'noCourseSite' | 'noCredit' | 'offline' | 'reopen' | 'reopenWithoutBackup';
+
 /** Where a student's results are kept: in this browser, or in the course site that launched a SCORM package. */
 export interface Progress {
   /** By lesson key. */
   readonly results: Readonly<Record<string, LessonResult | undefined>>;
-  /** Some results exist only in this page. */
-  readonly isUnstored: boolean;
+  readonly warning: ProgressWarning | null;
   /** Leaving the page now would lose answers. */
   readonly isAtRisk: boolean;
   record(key: string, result: LessonResult): void;

@@ -13,8 +13,15 @@ export const homeworkWords = {
     full: 'This browser’s storage is full, so your latest progress isn’t saved. Free some space to resume saving.',
     lost: 'This browser has lost the connection to its storage.',
     reload: 'Reload the page to resume saving from this step.',
-    unreported:
-      'The course site hasn’t accepted your latest result. Check your connection, and keep this page open until this message goes.',
+    noCourseSite:
+      'This page isn’t connected to a course site, so no score is sent. Open it again from your course, or hand in a result file.',
+    noCredit: 'This is a preview or a review, so answers that you give now aren’t recorded.',
+    offline:
+      'The course site can’t be reached. Keep this page open: your result will be sent when the connection is back.',
+    reopen:
+      'The course site may not have your latest result. Reopen this activity from your course, in this browser, to send it again.',
+    reopenWithoutBackup:
+      'The course site may not have your latest result, and this browser can’t save it. Reopen this activity from your course, and repeat any lesson that isn’t shown as finished.',
     unresumable: 'This browser isn’t saving your place. Finish this lesson before you close the page.',
     unstored: 'This browser’s storage is blocked or full, so your results aren’t saved.',
     homework: 'You can continue. Save your result file before you reload or close this tab.',
@@ -64,8 +71,7 @@ export const homeworkWords = {
     reported: (score: number): string => `The course site has your score: ${score} out of 100.`,
     howInPackage:
       'Your first answer to each question counts, and your score goes to the course site after each lesson. On another device, an unfinished lesson starts again.',
-    noCourseSite:
-      'This page isn’t connected to a course site, so no score is sent. Open it again from your course, or hand in a result file.',
+    sending: 'Sending your result to the course site…',
     aboutFile:
       'The file has your name and your first answer to each question. Nothing is sent automatically, and the file doesn’t prove who did the work.',
     clear: 'Shared computer? Delete my progress',

@@ -33,7 +33,6 @@
   const index = $derived(slide?.index);
   const title = $derived(slide?.lesson.title ?? '');
   const isSeated = $derived(play.seats.every(({ seat }) => seat.nodeView !== null));
-  const storage = $derived(props.storage === 'saved' && homework?.isUnstored() ? 'unstored' : props.storage);
 
   $effect(() => {
     if (index !== undefined) void untrack(reportResult);
@@ -67,7 +66,11 @@
         style:width="{(100 * step) / steps}%"
       ></div>
     {/if}
-    <StorageNotice {storage} isHomework={homework !== null} />
+    <StorageNotice
+      storage={props.storage}
+      warning={homework?.warning() ?? null}
+      isHomework={homework !== null}
+    />
   </div>
   {#if slide !== null && isSeated}
     <Screen {slide}>

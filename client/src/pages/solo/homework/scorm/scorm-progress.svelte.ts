@@ -1,96 +1,128 @@
 import { digest } from '../../../../../../shared/base/digest.ts';
 import { newRequestId } from '../../../../net/request-id.ts';
 import type { ClassSpec } from '../../solo-class.svelte.ts';
-import type { Progress } from '../progress.ts';
-import { scoreOf, updateResult, type LessonResult } from '../result-file.ts';
+import type { Progress, ProgressWarning } from '../progress.ts';
+import { mergeResults, scoreOf, updateResult, type LessonResult } from '../result-file.ts';
+import { MarksBackup } from './marks-backup.ts';
+import { ScormReporter, type Report } from './reporter.svelte.ts';
 import type { ScormSession } from './session.ts';
 import { decodeSuspended, encodeSuspended, marksOnly } from './suspend-data.ts';
 
-const RETRY_MS = 10_000;
-
-/** A student's results in the course site. The browser keeps only their place in a lesson. */
+/** A student's results in the course site. The browser keeps a copy, and their place in a lesson. */
 export class ScormProgress implements Progress {
   results: Progress['results'] = $state.raw({});
-  isUnstored = $state(false);
+  /** Null in a visit without credit, which records nothing. */
+  readonly reporter: ScormReporter | null = null;
   readonly #session: ScormSession;
   readonly #keys: readonly string[];
   readonly #attempt: string;
   /** Tells students and their attempts apart in one browser. */
   readonly #owner: string;
-  #reported: string | null = null;
-  #retry: ReturnType<typeof setTimeout> | undefined;
+  readonly #backup: MarksBackup;
+  #isBackedUp = $state(false);
+  #isKnownToSite: boolean;
 
   /** `keys`: of the assigned lessons. */
-  constructor(session: ScormSession, keys: readonly string[]) {
+  constructor(session: ScormSession, keys: readonly string[], isReachable: () => Promise<boolean>) {
+    const student = session.read('cmi.core.student_id');
     const suspended = decodeSuspended(session.read('cmi.suspend_data'));
     this.#session = session;
     this.#keys = keys;
-    this.#attempt = suspended?.attempt ?? newRequestId();
-    this.#owner = digest([session.read('cmi.core.student_id'), this.#attempt]);
+    this.#backup = new MarksBackup(student, keys);
+    this.#isKnownToSite = suspended !== null;
+    this.#attempt = (suspended ?? this.#backup.readUnsent())?.attempt ?? newRequestId();
     this.results = Object.fromEntries(keys.map((key) => [key, suspended?.results[key]]));
-    this.#report();
+    // The attempt's own class would report a preview's answers at the next launch.
+    this.#owner = digest([student, session.hasCredit || this.#report.isComplete ? this.#attempt : 'preview']);
+    if (!session.hasCredit) return;
+    this.#mergeBackup();
+    this.#writeBackup();
+    this.reporter = new ScormReporter(session, this.#report, isReachable, () => {
+      if (this.#isKnownToSite) return;
+      this.#isKnownToSite = true;
+      this.#writeBackup();
+    });
+  }
+
+  get warning(): ProgressWarning | null {
+    if (this.reporter === null) return 'noCredit';
+    const { delivery } = this.reporter;
+    if (delivery === 'failed') return this.#isBackedUp ? 'reopen' : 'reopenWithoutBackup';
+    return delivery === 'offline' ? 'offline' : null;
   }
 
   get isAtRisk(): boolean {
-    return this.isUnstored;
+    return this.warning === 'offline' || this.warning === 'reopenWithoutBackup';
   }
 
-  /** Out of 100, or null before the first lesson is finished. Lessons weigh the same, and an unfinished one earns nothing. */
-  get score(): number | null {
-    const shares = this.#finished.map((result) => {
-      const { right, of } = scoreOf([result]);
-      return of === 0 ? 1 : right / of;
-    });
-    if (shares.length === 0) return null;
-    return Math.round((100 * shares.reduce((sum, share) => sum + share, 0)) / this.#keys.length);
+  /** The score that the course site has, unless a newer one is still to be delivered. */
+  get storedScore(): number | null {
+    if (this.reporter !== null) return this.reporter.delivery === 'stored' ? this.#report.score : null;
+    const score = Number.parseFloat(this.#session.read('cmi.core.score.raw'));
+    return Number.isNaN(score) ? null : score;
   }
 
   record(key: string, result: LessonResult): void {
+    // Another tab may have had the first answers.
+    if (this.reporter !== null) this.#mergeBackup();
     this.results = { ...this.results, [key]: updateResult(this.results[key], marksOnly(result)) };
-    this.#report();
+    if (this.reporter === null) return;
+    this.#writeBackup();
+    this.reporter.send(this.#report);
   }
 
-  /** Some course sites record a grade only at the end of a session. */
   leave(): void {
-    if (this.#isComplete && !this.isUnstored) this.close();
+    this.reporter?.finishIfComplete();
+  }
+
+  /** The browser has restored the page, and the student may have continued in another one meanwhile. */
+  resume(): void {
+    if (this.reporter === null) return;
+    this.#mergeBackup();
+    this.reporter.resume(this.#report);
   }
 
   close(): void {
-    this.#report();
-    clearTimeout(this.#retry);
-    this.#session.finish();
+    if (this.reporter === null) this.#session.finish();
+    else this.reporter.close();
   }
 
   ownClass(spec: ClassSpec): ClassSpec {
     return { ...spec, key: `${spec.key}@${this.#owner}`, isDisposable: true };
   }
 
-  get #finished(): LessonResult[] {
-    return Object.values(this.results).flatMap((result) => (result?.isFinished === true ? result : []));
-  }
-
-  get #isComplete(): boolean {
-    return this.#finished.length === this.#keys.length;
-  }
-
-  #report(): void {
-    const data = encodeSuspended({ attempt: this.#attempt, results: this.results });
-    if (data === this.#reported) return;
-    const { score } = this;
-    const hasEnded = ['completed', 'passed', 'failed'].includes(this.#session.read('cmi.core.lesson_status'));
-    this.isUnstored = !this.#session.write({
-      'cmi.suspend_data': data,
-      // Any other exit lets the course site begin a new attempt, in which first answers would not count.
-      'cmi.core.exit': 'suspend',
-      ...(score !== null && {
-        'cmi.core.score.min': '0',
-        'cmi.core.score.max': '100',
-        'cmi.core.score.raw': String(score),
-      }),
-      ...(!hasEnded && { 'cmi.core.lesson_status': this.#isComplete ? 'completed' : 'incomplete' }),
+  /** The score is out of 100. Lessons weigh the same, and an unfinished one earns nothing. */
+  get #report(): Report {
+    const shares = Object.values(this.results).flatMap((result) => {
+      if (result?.isFinished !== true) return [];
+      const { right, of } = scoreOf([result]);
+      return of === 0 ? 1 : right / of;
     });
-    clearTimeout(this.#retry);
-    if (this.isUnstored) this.#retry = setTimeout(() => this.#report(), RETRY_MS);
-    else this.#reported = data;
+    const total = shares.reduce((sum, share) => sum + share, 0);
+    return {
+      suspendData: encodeSuspended({ attempt: this.#attempt, results: this.results }),
+      score: shares.length === 0 ? null : Math.round((100 * total) / this.#keys.length),
+      isComplete: shares.length === this.#keys.length,
+    };
   }
+
+  #mergeBackup(): void {
+    const copies = this.#backup.read(this.#attempt)?.results ?? {};
+    this.results = Object.fromEntries(
+      this.#keys.map((key) => [key, withCopy(this.results[key], copies[key])]),
+    );
+  }
+
+  #writeBackup(): void {
+    this.#isBackedUp = this.#backup.write(this.#attempt, this.#report.suspendData, this.#isKnownToSite);
+  }
+}
+
+/** A copy only adds what is missing, because it may be older than what the student did on another device. */
+function withCopy(
+  result: LessonResult | undefined,
+  copy: LessonResult | undefined,
+): LessonResult | undefined {
+  if (result === undefined || copy === undefined) return result ?? copy;
+  return result.version === copy.version ? mergeResults(result, copy) : updateResult(copy, result);
 }

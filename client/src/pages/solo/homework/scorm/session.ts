@@ -28,22 +28,43 @@ function withAncestors(frame: Window): Window[] {
   return parent === null || parent === frame ? [frame] : [frame, ...withAncestors(parent)];
 }
 
+/** Each element's last value, and whether the commit that first carried it succeeded. */
+type WriteLog = Record<string, { readonly value: string; readonly isCommitted: boolean } | undefined>;
+/** The log is kept on the API object, because the API's own cache of values outlives a reload of this frame too. */
+const WRITE_LOG = Symbol.for('quorum-call.scorm-writes');
+
+const READABLE = /suspend_data|score|status/;
+
 /** One visit of a student, from `LMSInitialize` to `LMSFinish`. */
 export class ScormSession {
+  /** False in a preview or a review. Moodle would store a preview's values in the real attempt. */
+  readonly hasCredit: boolean;
   readonly #api: ScormApi;
+  readonly #log: WriteLog;
   readonly #startedAt = performance.now();
   #isFinished = false;
 
   private constructor(api: ScormApi) {
     this.#api = api;
+    this.#log = (Reflect.get(api, WRITE_LOG) as WriteLog | undefined) ?? {};
+    Reflect.set(api, WRITE_LOG, this.#log);
+    // A site that has reloaded its values from the server has forgotten the failed commits too.
+    for (const [element, last] of Object.entries(this.#log))
+      if (READABLE.test(element) && last?.value !== this.read(element)) this.#log[element] = undefined;
+    const mode = this.read('cmi.core.lesson_mode');
+    const credit = this.read('cmi.core.credit');
+    this.hasCredit = mode === 'review' ? credit === 'credit' : mode !== 'browse' && credit !== 'no-credit';
   }
 
   /** Null if the course site refuses. */
   static open(api: ScormApi): ScormSession | null {
-    const session = new ScormSession(api);
     // A session that an earlier load of this page left open refuses to start again, but works.
-    const isOpen = succeeds(() => api.LMSInitialize('')) || session.write({ 'cmi.core.exit': 'suspend' });
-    return isOpen ? session : null;
+    const isOpen = succeeds(() => api.LMSInitialize('')) || succeeds(() => api.LMSCommit(''));
+    return isOpen ? new ScormSession(api) : null;
+  }
+
+  get isFinished(): boolean {
+    return this.#isFinished;
   }
 
   read(element: string): string {
@@ -55,18 +76,33 @@ export class ScormSession {
     }
   }
 
-  /** True if the course site has accepted and committed every value. */
-  write(values: Readonly<Record<string, string>>): boolean {
+  /** True if the course site has accepted and committed every value. Its answer is not trusted while offline. */
+  write(values: Readonly<Record<string, string>>, isOnline = true): boolean {
     if (this.#isFinished) return false;
     const accepted = Object.entries(values).map(([element, value]) =>
       succeeds(() => this.#api.LMSSetValue(element, value)),
     );
-    return succeeds(() => this.#api.LMSCommit('')) && accepted.every(Boolean);
+    const isCommitted = succeeds(() => this.#api.LMSCommit('')) && accepted.every(Boolean) && isOnline;
+    for (const [element, value] of Object.entries(values))
+      if (this.#log[element]?.value !== value) this.#log[element] = { value, isCommitted };
+    return isCommitted;
+  }
+
+  /** Moodle sends only values that have changed, so repeating one from a failed commit may not deliver it. */
+  mayHaveLost(element: string, value: string): boolean {
+    const last = this.#log[element];
+    return last?.value === value && !last.isCommitted;
+  }
+
+  writeDuration(): void {
+    this.write({ 'cmi.core.session_time': timespan(performance.now() - this.#startedAt) });
   }
 
   finish(): void {
     if (this.#isFinished) return;
-    this.write({ 'cmi.core.session_time': timespan(performance.now() - this.#startedAt) });
+    // Moodle marks an attempt without a status as completed when its session ends, even in a preview.
+    if (!this.hasCredit && ['', 'not attempted'].includes(this.read('cmi.core.lesson_status'))) return;
+    if (this.hasCredit) this.writeDuration();
     this.#isFinished = true;
     succeeds(() => this.#api.LMSFinish(''));
   }

@@ -65,6 +65,10 @@ test('a student’s ID takes their mark into the gradebook of a course site', as
   await page.getByRole('table', { name: '1 student will get a grade out of 2.5' }).getByText('2.5').waitFor();
   await page.getByLabel('Column to fill').selectOption('Lab (Real)');
   await expect.poll(() => button(page, 'Save the filled file').isDisabled()).toBe(true);
+  await choose('saved.csv', Buffer.from('Username;CAP [Total Pts: 1.5 Score] |2\n12345;\n'));
+  await page.getByLabel('decimal mark').selectOption('.');
+  await page.getByLabel('Column to fill').selectOption({ index: 1 });
+  await page.getByRole('cell', { name: '1.5' }).waitFor();
   await choose('grades.xls', exported(''));
   await page.getByLabel('Column to fill').selectOption({ index: 1 });
   await page

@@ -20,6 +20,7 @@
   let matchesNames = $state(false);
   let replacesGrades = $state(false);
   let typedMaximum = $state<string | null>(null);
+  let decimalMark = $derived(course.decimalMark);
   let savedPlan = $state.raw<FillPlan | null>(null);
 
   const lessons = $derived(new Set(marks.questions.flatMap((question) => question.lesson ?? [])));
@@ -30,7 +31,7 @@
   const plan = $derived(
     column === null || maximum <= 0
       ? null
-      : planFill(course, marks, {
+      : planFill({ ...course, decimalMark }, marks, {
           column: column.index,
           lesson,
           counts,
@@ -83,6 +84,15 @@
       bind:value={() => maximumText, (text: string) => (typedMaximum = text)}
     />
   </label>
+  {#if course.isDecimalMarkAssumed}
+    <label>
+      {t.decimalMark}
+      <select bind:value={decimalMark}>
+        <option value=",">{t.decimalComma}</option>
+        <option value=".">{t.decimalPoint}</option>
+      </select>
+    </label>
+  {/if}
 </div>
 {#if isInvalid}
   <p role="alert">{t.badMaximum}</p>

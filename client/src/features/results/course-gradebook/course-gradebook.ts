@@ -26,6 +26,8 @@ export type CourseGradebook = {
   readonly advice: string | undefined;
   readonly students: readonly CourseStudent[];
   readonly decimalMark: '.' | ',';
+  /** The file has semicolons, which suggest a decimal comma, but no number that confirms it. */
+  readonly isDecimalMarkAssumed: boolean;
   /** A spreadsheet has rounded some IDs to the form `1.23457E+11`. */
   readonly hasRoundedIds: boolean;
 };
@@ -65,12 +67,14 @@ export function readCourseGradebook(bytes: Uint8Array, knownIds: readonly string
     );
 
   const cells = table.columns.flatMap(({ index, values }) => (identities.has(index) ? [] : values));
+  const decimalMark = layout.decimalMark ?? decimalMarkOf(cells) ?? (file.delimiter === ';' ? null : '.');
   return {
     file,
     columns,
     advice: layout.advice,
     students,
-    decimalMark: layout.decimalMark ?? decimalMarkOf(cells, file.delimiter),
+    decimalMark: decimalMark ?? ',',
+    isDecimalMarkAssumed: decimalMark === null,
     hasRoundedIds: students.some(({ ids }) => ids.some((id) => /^\d[.,]\d+E\+\d+$/i.test(id))),
   };
 }
@@ -113,9 +117,9 @@ function identityColumns(columns: readonly Column[], knownIds: readonly string[]
   return { idColumns, nameColumns: named.length > 0 ? named : leading };
 }
 
-/** The mark that the file's numbers use. Without any, semicolons imply a decimal comma. */
-function decimalMarkOf(cells: readonly string[], delimiter: string): '.' | ',' {
+/** The mark that the file's numbers use, if any has decimals. */
+function decimalMarkOf(cells: readonly string[]): '.' | ',' | null {
   const example = cells.find((text) => /^\d+(?:[.,]\d{3})*[.,](?:\d{1,2}|\d{4,})\s?%?$/.test(text));
-  const isComma = example === undefined ? delimiter === ';' : /,\d+\s?%?$/.test(example);
-  return isComma ? ',' : '.';
+  if (example === undefined) return null;
+  return /,\d+\s?%?$/.test(example) ? ',' : '.';
 }

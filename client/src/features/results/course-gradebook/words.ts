@@ -22,6 +22,9 @@ export const fillWords = {
   unknownMaximum:
     'The file doesn’t state this column’s maximum. Enter the points that it has in your course site.',
   otherMaximum: (stated: number): string => `In the file, this column is out of ${stated}.`,
+  decimalMark: 'Your site’s decimal mark',
+  decimalComma: 'Comma (7,5)',
+  decimalPoint: 'Point (7.5)',
   locked: 'locked',
   matchesNames: 'Match by name if a student’s ID is missing or not found',
   replacesGrades: 'Replace grades that are already in this column',

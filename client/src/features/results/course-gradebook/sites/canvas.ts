@@ -19,7 +19,7 @@ export function canvasLayout({ columns, rows }: Table): Layout | null {
   if (pointsRow === undefined) return null;
   // Under a total, Canvas writes "(read only)". A new column with points becomes an assignment on import.
   const results = columns.filter(
-    ({ title, index }) => ASSIGNMENT.test(title) || /^[\d(]/.test(textAt(pointsRow, index)),
+    ({ title, index }) => ASSIGNMENT.test(title) || /^\d[\d.,\s]*$|^\(/.test(textAt(pointsRow, index)),
   );
   const grades = results
     .filter(({ index }) => !textAt(pointsRow, index).startsWith('('))

@@ -104,6 +104,7 @@ test('a package from the editor reports each student’s own score from one brow
   await first.playUntil(() => first.frame.getByText(SHORT_LESSON.words.apply.question).first().isVisible());
   const slide = await first.slide.getAttribute('data-slide');
   await expectNow(first.frame.getByRole('link').count()).toBe(0);
+  await expect.poll(async () => (await committed(first)).suspend_data).toMatch(/,U,\w+/);
   const halfway = await committed(first);
   expect(halfway.core).toMatchObject({ lesson_status: 'incomplete', score: { raw: '' } });
   await first.page.evaluate(() => document.querySelector('iframe').setAttribute('src', 'about:blank'));
@@ -146,4 +147,42 @@ test('a course from the command line lists its lessons, and says when no course 
   await expectNow(frame.getByText('isn’t connected').count()).toBe(0);
   await page.goto(host.origin + launch);
   await page.getByText('This page isn’t connected to a course site').waitFor();
+});
+
+test('a score arrives after Back and a dropped connection, and a preview sends nothing', async () => {
+  const context = await newBrowser();
+  const preview = await context.newPage();
+  const lesson = path.join(host.folder, 'short.json');
+  writeFileSync(lesson, JSON.stringify(SHORT_LESSON));
+  const { launch } = await upload(preview, exportScorm('dist/client', lesson, host.folder).package, 'short');
+
+  const record = { core: { student_id: 'ada', lesson_mode: 'browse', credit: 'no-credit' } };
+  await preview.goto(`${host.origin}/course.html#${encodeURIComponent(JSON.stringify({ record, launch }))}`);
+  await preview.frameLocator('iframe').getByRole('button', { name: 'Start', exact: true }).click();
+  await preview.frameLocator('iframe').getByText('This is a preview').waitFor();
+  await expectNow(preview.evaluate(() => 'committed' in window)).toBe(false);
+  await preview.close();
+
+  const homework = await visit(context, launch, 'ada');
+  const { page, frame } = homework;
+  await frame.getByRole('button', { name: 'Start', exact: true }).click();
+  // Playwright cannot drive a frame that Back has restored, so the test sends the browser's events itself.
+  await page.evaluate(() => {
+    for (const type of ['pagehide', 'pageshow'])
+      frames[0].dispatchEvent(new PageTransitionEvent(type, { persisted: true }));
+  });
+  await homework.playUntil(() => frame.getByText(SHORT_LESSON.words.apply.question).first().isVisible());
+  // As on bad Wi-Fi, requests fail while the browser calls itself online.
+  await page.route('**', (route) => route.abort());
+  await homework.finish();
+  await frame.getByText('Finished: 1 of 2 right').waitFor();
+  await frame.getByText('The course site can’t be reached.').waitFor();
+  expect((await committed(homework)).core.score.raw).toBe('');
+  await page.unrouteAll();
+  await page.evaluate(() => frames[0].dispatchEvent(new Event('online')));
+  await frame.getByText('The course site has your score: 50 out of 100.').waitFor();
+  expect((await committed(homework)).core).toMatchObject({
+    lesson_status: 'completed',
+    score: { raw: '50' },
+  });
 });

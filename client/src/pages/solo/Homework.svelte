@@ -28,6 +28,8 @@
   async function open() {
     const progress = await openProgress(loadAssignment);
     opened = progress;
+    // A student who finishes offline needs the overview, which says to keep the page open.
+    if (isScormPackage) loadOverview().catch(() => undefined);
     // On another device, the course site has a finished lesson's marks but not its class.
     if (isScormPackage && playing !== null && progress.results[lessonKey(playing)]?.isFinished === true)
       playing = null;

@@ -161,6 +161,7 @@ describe('homework begun with version 0.4.0', () => {
     const elsewhere = await site.launch(await newProfile(site.origin), finished);
     for (const homework of [resumed, elsewhere]) {
       await homework.frame.getByText('Finished: 1 of 2 right').waitFor();
+      await homework.frame.getByText('The course site has your score').waitFor();
       expect((await committedRecord(homework)).core).toEqual(finished.core);
     }
   });

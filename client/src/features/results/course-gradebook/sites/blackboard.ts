@@ -3,7 +3,7 @@ import { gradeColumn, LETTER, PERCENTAGE, type Layout } from './layout.ts';
 
 /** A title is `NAME [Total Pts: 10 Score] |ID`, with the words in the teacher's language. */
 const ITEM = /\| ?\d+$|\[Total Pts/i;
-const DETAILS = /\[[^[\]:]*:([^[\]\d]*)(\d(?:[\d.,' ]*\d)?)([^[\]]*)\][^[\]]*$/;
+const DETAILS = /\[[^[\]:]*:([^[\]\d]*)(\d[\d.,' ]*)([^[\]\d.,' ][^[\]]*)?\][^[\]]*$/;
 /** Text, or a pair such as Complete/Incomplete. */
 const WORDS = /^(?:text|tekst|testo)|\//i;
 
@@ -21,8 +21,7 @@ export function blackboardLayout({ columns }: Table): Layout | null {
 }
 
 function readItem(column: Column) {
-  const [, qualifier = '', points = '', rest = ''] = DETAILS.exec(column.title) ?? [];
-  const display = rest.trim();
+  const [, qualifier = '', points = '', display = ''] = DETAILS.exec(column.title) ?? [];
   // Only in English is a comma known to separate thousands.
   const maximum = parseMaximum(/Total Pts/i.test(column.title) ? points.replace(/,(?=\d{3})/g, '') : points);
   return {

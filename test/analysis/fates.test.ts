@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { fatesOf } from '../../shared/analysis/fates/fates.ts';
+import { withBudget } from '../../shared/base/work-budget.ts';
 import { createSimulation } from '../../shared/engine/engines.ts';
 import { runScript } from '../../shared/simulate/run.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';
@@ -104,6 +105,23 @@ describe('a single value', () => {
     const isolate = { at: 25_000, do: 'isolate', node: primary };
     const steps = [write(20, 'red'), isolate, write(26, 'blue'), write(27, 'red'), heal(60)];
     expect(fates('mongodb', steps)).toEqual(['kept', `lost ${primary}-1`, `lost ${primary}-1`]);
+  });
+
+  test('a long history costs work in proportion to its length, and a loss still reaches far back', () => {
+    const taps = (from, count) =>
+      Array.from({ length: count }, (_, i) => send(from + i, 'n4', 'write', i % 3));
+    const skew = { at: 1_000_000, do: 'skew', node: 'n1', offset: 100_000 };
+    const steps = [
+      ...taps(0, 1000),
+      skew,
+      cut(1000),
+      send(1001, 'n1', 'write', 0),
+      ...taps(1002, 40),
+      heal(1050),
+    ];
+    const simulation = run('last-write-wins', steps);
+    const all = [...withBudget(20_000, () => fatesOf(simulation)).values()].map(({ fate }) => fate);
+    expect(all).toEqual([...Array(1000).fill('replaced'), 'kept', ...Array(40).fill('lost')]);
   });
 
   test('a wiped disk loses all that was written to it', () => {

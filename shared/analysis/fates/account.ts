@@ -22,7 +22,11 @@ export type Entry = Write & {
 
 /** The fates of one key's writes, as of the latest snapshot that was applied. */
 export type Account = {
-  readonly entries: Entry[];
+  readonly all: Entry[];
+  /** Those that the rules look at, in order. Long-replaced writes are left out, which keeps a snapshot cheap. */
+  entries: Entry[];
+  /** The indexes of the writes whose versions the latest snapshot held. */
+  held: readonly number[];
   /** For each stored version, how many writes had been sent when it first appeared. */
   readonly firstSeen: Map<string, number>;
 };
@@ -45,8 +49,8 @@ export function precedes({ operation: first }: Write, { operation: second }: Wri
 }
 
 /** A loss is final. So is a replacement, unless the replacing write is itself lost. */
-export function isFinal({ fate, cause }: Entry, { entries }: Account): boolean {
-  return fate === 'lost' || (fate === 'replaced' && (cause === null || entries[cause]?.fate !== 'lost'));
+export function isFinal({ fate, cause }: Entry, { all }: Account): boolean {
+  return fate === 'lost' || (fate === 'replaced' && (cause === null || all[cause]?.fate !== 'lost'));
 }
 
 export function isSameSide({ side: a }: Write, { side: b }: Write): boolean {
@@ -74,6 +78,6 @@ export function replaceInOrder(entries: readonly Entry[], at: number): void {
   confirmed.sort((a, b) => (a.operation.returned ?? 0) - (b.operation.returned ?? 0));
   for (const [i, entry] of confirmed.entries()) {
     const next = confirmed[i + 1];
-    setFate(entry, next === undefined ? 'kept' : 'replaced', next);
+    if (entry.fate !== 'replaced') setFate(entry, next === undefined ? 'kept' : 'replaced', next);
   }
 }

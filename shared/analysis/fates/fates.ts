@@ -1,4 +1,5 @@
-import type { Simulation } from '../../engine/api.ts';
+import { equal } from '../../base/json.ts';
+import type { KeySnapshot, Simulation } from '../../engine/api.ts';
 import { keySnapshots, storageViews } from '../../engine/key-snapshot.ts';
 import { wordFor } from '../../histories/roles.ts';
 import { isWrite, type OperationRecord } from '../../sim/operation.ts';
@@ -10,7 +11,10 @@ import type { Fate, Fates, WriteFate } from './model.ts';
 /** A transfer changes two keys, and has the worse of its two fates. */
 const WORST_FIRST: readonly Fate[] = ['lost', 'conflicting', 'unknown', 'replaced', 'kept'];
 
-type Cache = { readonly keys: Map<string, KeyHistory>; moment: string; fates: Fates };
+type SnapshotOf = (key: string) => KeySnapshot;
+
+/** `basis`: all that the fates were computed from. Most events, such as heartbeats, leave it as it is. */
+type Cache = { readonly keys: Map<string, KeyHistory>; moment: string; basis: unknown; fates: Fates };
 const caches = new WeakMap<Simulation, Cache>();
 
 /**
@@ -18,19 +22,40 @@ const caches = new WeakMap<Simulation, Cache>();
  * simulation's state alone, so a screen that started from a checkpoint agrees with one that saw everything.
  */
 export function fatesOf(simulation: Simulation): Fates {
-  const cache: Cache = caches.get(simulation) ?? { keys: new Map(), moment: '', fates: new Map() };
+  const cache: Cache = caches.get(simulation) ?? {
+    keys: new Map(),
+    moment: '',
+    basis: null,
+    fates: new Map(),
+  };
   caches.set(simulation, cache);
   const moment = `${simulation.seq} ${simulation.world.counts.events}`;
-  if (cache.moment !== moment) {
-    cache.fates = computeFates(simulation, cache.keys);
-    cache.moment = moment;
+  if (cache.moment === moment) return cache.fates;
+  const views = [...storageViews(simulation)].map(
+    ([node, view]) => [node, upgradeView(view, node, simulation)] as const,
+  );
+  const snapshotOf = keySnapshots(simulation, new Map(views));
+  const writes = simulation.world.operations.filter(isWrite);
+  const basis = (): unknown => [
+    writes.length,
+    writes.filter(({ returned }) => returned === null).length,
+    [...cache.keys.keys()].map((key) => ({ ...snapshotOf(key), at: 0 })),
+  ];
+  if (!equal(cache.basis, basis())) {
+    cache.fates = computeFates(simulation, cache.keys, snapshotOf);
+    cache.basis = basis();
   }
+  cache.moment = moment;
   return cache.fates;
 }
 
-function computeFates(simulation: Simulation, histories: Map<string, KeyHistory>): Fates {
+function computeFates(
+  simulation: Simulation,
+  histories: Map<string, KeyHistory>,
+  snapshotOf: SnapshotOf,
+): Fates {
   // Nobody knows what a student's program stores.
-  const judged = simulation.plan.system.isExternal ? null : judgeKeys(simulation, histories);
+  const judged = simulation.plan.system.isExternal ? null : judgeKeys(simulation, histories, snapshotOf);
   const fates = new Map<string, WriteFate>();
   for (const write of simulation.world.operations.filter(isWrite)) {
     const fate = hadNoEffect(write) ? 'not-applied' : 'unknown';
@@ -39,11 +64,11 @@ function computeFates(simulation: Simulation, histories: Map<string, KeyHistory>
   return fates;
 }
 
-function judgeKeys(simulation: Simulation, histories: Map<string, KeyHistory>): Fates {
-  const views = [...storageViews(simulation)].map(
-    ([node, view]) => [node, upgradeView(view, node, simulation)] as const,
-  );
-  const snapshotOf = keySnapshots(simulation, new Map(views));
+function judgeKeys(
+  simulation: Simulation,
+  histories: Map<string, KeyHistory>,
+  snapshotOf: SnapshotOf,
+): Fates {
   const past = groupBy(simulation.writeSnapshots ?? [], ({ key }) => key);
   const fates = new Map<string, WriteFate>();
   for (const [key, writes] of writesByKey(simulation)) {

@@ -1,9 +1,15 @@
 import { spend } from '../../base/work-budget.ts';
 import type { KeySnapshot, WriteSnapshot } from '../../engine/api.ts';
-import { replaceInOrder, type Account, type Entry, type Rule, type Write } from './account.ts';
+import { isFinal, replaceInOrder, type Account, type Entry, type Rule, type Write } from './account.ts';
 import { registerRule } from './register.ts';
 import { setRule } from './set.ts';
 import { counterRule, listRule } from './totals.ts';
+
+/** The latest writes are always looked at. A loss also reopens older ones, since it may undo what replaced them. */
+const RECENT = 8;
+const REOPENED_MAX = 500;
+/** Snapshots are skipped to stay within this many entries looked at per write, as a counter's never retire. */
+const WORK_PER_WRITE = 64;
 
 /** Locks and ephemeral keys also end with their lease, so their absence is no loss. */
 const sequenceRule: Rule = ({ entries }, { at }) => replaceInOrder(entries, at);
@@ -13,32 +19,87 @@ const noRule: Rule = () => undefined;
 /** Applies a key's snapshots in order, and caches the result as far as no pending request can change it. */
 export class KeyHistory {
   #rule: Rule = noRule;
-  #account: Account = { entries: [], firstSeen: new Map() };
+  #account: Account = emptyAccount();
   #applied = 0;
 
   judge(writes: readonly Write[], past: readonly WriteSnapshot[], present: KeySnapshot): readonly Entry[] {
     const rule = ruleFor(writes);
     if (rule !== this.#rule) {
       this.#rule = rule;
-      this.#account = { entries: [], firstSeen: new Map() };
+      this.#account = emptyAccount();
       this.#applied = 0;
     }
-    const apply = (account: Account, snapshot: KeySnapshot, position: number): void => {
-      const { entries } = account;
-      for (let next = writes[entries.length]; next && next.position < position; next = writes[entries.length])
-        entries.push({ ...next, fate: 'unknown', cause: null });
-      spend(1 + (entries.length >> 3));
-      rule(account, snapshot);
+    const applyPast = (account: Account, snapshot: WriteSnapshot): void => {
+      const needed = Math.floor(account.entries.length / WORK_PER_WRITE);
+      if ((writes[account.all.length + needed - 1]?.position ?? Infinity) >= snapshot.position && needed > 0)
+        return;
+      addWrites(account, writes, snapshot.position);
+      applySnapshot(account, snapshot, rule);
     };
     const firstPending = writes.find(({ operation }) => operation.returned === null)?.position ?? Infinity;
     for (let next = past[this.#applied]; next && next.position <= firstPending; next = past[++this.#applied])
-      apply(this.#account, next, next.position);
-    const { entries, firstSeen } = this.#account;
-    const draft = { entries: entries.map((entry) => ({ ...entry })), firstSeen: new Map(firstSeen) };
-    for (const snapshot of past.slice(this.#applied)) apply(draft, snapshot, snapshot.position);
-    apply(draft, present, Infinity);
-    return draft.entries;
+      applyPast(this.#account, next);
+    const draft = copyOf(this.#account);
+    for (const snapshot of past.slice(this.#applied)) applyPast(draft, snapshot);
+    addWrites(draft, writes, Infinity);
+    applySnapshot(draft, present, rule);
+    return draft.all;
   }
+}
+
+function emptyAccount(): Account {
+  return { all: [], entries: [], held: [], firstSeen: new Map() };
+}
+
+function copyOf({ all, entries, held, firstSeen }: Account): Account {
+  const copies = all.map((entry) => entryFor(entry, entry.fate, entry.cause));
+  return {
+    all: copies,
+    entries: entries.flatMap(({ index }) => copies[index] ?? []),
+    held,
+    firstSeen: new Map(firstSeen),
+  };
+}
+
+function entryFor(
+  { operation, action, index, position, side }: Write,
+  fate: Entry['fate'],
+  cause: Entry['cause'],
+): Entry {
+  return { operation, action, index, position, side, fate, cause };
+}
+
+function addWrites({ all, entries }: Account, writes: readonly Write[], before: number): void {
+  for (let next = writes[all.length]; next && next.position < before; next = writes[all.length]) {
+    const entry = entryFor(next, 'unknown', null);
+    all.push(entry);
+    entries.push(entry);
+  }
+}
+
+function applySnapshot(account: Account, snapshot: KeySnapshot, rule: Rule): void {
+  const { all, entries } = account;
+  const before = entries.map(({ fate, cause }) => ({ fate, cause }));
+  spend(entries.length);
+  rule(account, snapshot);
+  if (
+    entries.length < all.length &&
+    entries.some(({ fate }, i) => fate === 'lost' && before[i]?.fate !== 'lost')
+  ) {
+    for (const [i, entry] of entries.entries()) Object.assign(entry, before[i]);
+    account.entries = [
+      ...entries.filter(({ index }) => index < all.length - REOPENED_MAX),
+      ...all.slice(-REOPENED_MAX),
+    ];
+    spend(account.entries.length);
+    rule(account, snapshot);
+  }
+  const isRetired = (entry: Entry): boolean =>
+    entry.fate === 'replaced' &&
+    isFinal(entry, account) &&
+    entry.index < all.length - RECENT &&
+    !account.held.includes(entry.index);
+  account.entries = account.entries.filter((entry) => !isRetired(entry));
 }
 
 function ruleFor(writes: readonly Write[]): Rule {

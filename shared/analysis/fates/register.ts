@@ -29,7 +29,12 @@ export function registerRule(account: Account, snapshot: KeySnapshot): void {
   const survivors = [...versions.flatMap(survivorOf), ...survivingDelete(deletes, snapshot)];
   const candidates = [...versions.flatMap((version) => version.candidates), ...deletes];
   const context = { account, snapshot, survivors, candidates };
-  const isTraced = snapshot.isComplete && versions.every((version) => version.candidates.length > 0);
+  const isTraced =
+    snapshot.isComplete &&
+    versions.every(
+      ({ value, candidates: { length } }) =>
+        length > 0 || account.all.some((entry) => valueWritten(entry) === value),
+    );
   // Newest first, so that losing a write reopens the ones that it had replaced.
   for (const entry of account.entries.toReversed()) {
     const survivor = survivors.find((one) => one.entry === entry);
@@ -113,8 +118,8 @@ function replacementsOf(entry: Entry, results: readonly Entry[], context: Contex
     !precedes(other, entry) &&
     canOverwrite(other, entry) &&
     reachable.some((result) => !precedes(result, other));
-  for (let i = entry.index + 1; i < account.entries.length; i++) {
-    const next = account.entries[i];
+  for (let i = entry.index + 1; i < account.all.length; i++) {
+    const next = account.all[i];
     if (next === undefined || !isConfirmedAt(next, snapshot.at) || !precedes(entry, next)) continue;
     if (isSameSide(next, entry) && fits(next)) return [next];
   }

@@ -19,7 +19,7 @@ export type Version = {
  * the one that it gave the client, the node that it names, and when it first appeared.
  */
 export function versionsIn(account: Account, { copies }: KeySnapshot): Version[] {
-  return copies.flatMap((copy) => {
+  const versions = copies.flatMap((copy) => {
     const labels = copy.version.split(' | ');
     const siblingAuthors: Entry[] = [];
     return copy.values.map((value, i) => {
@@ -33,6 +33,8 @@ export function versionsIn(account: Account, { copies }: KeySnapshot): Version[]
       return { copy, value, author, candidates };
     });
   });
+  account.held = versions.flatMap(({ author }) => author?.index ?? []);
+  return versions;
 }
 
 /** Marks the authors of sibling versions as conflicting, each with another as its rival. */
@@ -95,20 +97,20 @@ function wasIssued({ operation: { result } }: Entry, copy: DataView, label: stri
 }
 
 /** Whether its side has written no other value since an index. MongoDB gives such a write no new version. */
-function isRepeat({ entries }: Account, entry: Entry, since: number): boolean {
+function isRepeat({ all }: Account, entry: Entry, since: number): boolean {
   const isChange = (other: Entry): boolean =>
     other.fate !== 'lost' &&
     isSameSide(other, entry) &&
     precedes(other, entry) &&
     !equal(valueWritten(other), valueWritten(entry));
-  return !entries.slice(since, entry.index).some(isChange);
+  return !all.slice(since, entry.index).some(isChange);
 }
 
 /** Infinite in stores whose labels do not change with every write. */
 function firstSeen(account: Account, copy: DataView, label: string): number {
   if ((copy.revision ?? copy.timestamp ?? copy.isUncommitted) === undefined) return Infinity;
   const [stamp = label] = label.split(',');
-  const sent = account.firstSeen.get(stamp) ?? account.entries.length;
+  const sent = account.firstSeen.get(stamp) ?? account.all.length;
   account.firstSeen.set(stamp, sent);
   return sent;
 }

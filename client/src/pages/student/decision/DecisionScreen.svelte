@@ -138,7 +138,7 @@
       </section>
     {/if}
   </main>
-{:else if !isAsking}
+{:else if showsRound}
   <aside aria-label={t.yourMoves}>
     {@render status()}
     {#if lesson.activity?.allowsFreePlay !== false}

@@ -120,7 +120,7 @@ export class Retention {
   async #setAside(id: string, isLast: boolean, now: number): Promise<void> {
     const { store } = this.#deps.registry;
     const people = await ClassroomFile.load(store, id);
-    // The class can still resume if restored, but names are not kept any longer.
+    // The class can still resume if restored, but names and IDs are not kept any longer.
     await people?.change(withoutNames);
     await store.aside.put(id, isLast ? (people === null ? 'deleted' : 'with it') : 'stays', now);
   }
@@ -145,8 +145,10 @@ export class Retention {
 }
 
 function withoutNames(list: ClassroomState): ClassroomState {
-  const students = [...list.students].map(([person, student]) => [person, { ...student, name: '' }] as const);
-  return { ...list, students: new Map(students) };
+  const students = [...list.students].map(
+    ([person, student]) => [person, { ...student, name: '', studentId: undefined }] as const,
+  );
+  return { ...list, students: new Map(students), former: new Map() };
 }
 
 /** The day a recording was opened, in wall-clock milliseconds. Null if its ID has no date. */

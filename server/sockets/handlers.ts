@@ -56,8 +56,8 @@ export const HANDLERS: Handlers = {
     classroom.studentActions.identify(seat, studentId),
   ),
 
-  leave: asStudent(async (visitor, seat) => {
-    const answer = await visitor.classroom.studentActions.leave(seat);
+  leave: asStudent(async (visitor, seat, { keepMarks = false }) => {
+    const answer = await visitor.classroom.studentActions.leave(seat, keepMarks);
     if (answer.ok) visitor.person = null;
     return answer;
   }),

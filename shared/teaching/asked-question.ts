@@ -41,6 +41,8 @@ export const AskedQuestion = v.strictObject({
   is: v.picklist(['open', 'closed', 'revealed', 'graded']),
   /** Each person's answer: alone, and then after discussion. */
   votes: v.pipe(v.array(v.record(v.string(), Whole)), v.minLength(1), v.maxLength(2)),
+  /** Like `votes`, for those who left before the vote closed. They earn marks, but are in no total. */
+  untallied: v.optional(v.array(v.record(v.string(), Whole))),
   askedAt: v.record(v.string(), ClusterMoment),
   grades: v.record(v.string(), ClusterGrade),
   /** Clusters in which extra requests or faults led to another outcome than the one that was graded. */

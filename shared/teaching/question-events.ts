@@ -180,7 +180,11 @@ function change(
 }
 
 function close(asked: AskedQuestion, isPresent: IsPresent): AskedQuestion {
-  return asked.is === 'open' ? { ...asked, is: 'closed', votes: countedVotes(asked, isPresent) } : asked;
+  if (asked.is !== 'open') return asked;
+  const closed: AskedQuestion = { ...asked, is: 'closed', votes: countedVotes(asked, isPresent) };
+  const departed = countedVotes(asked, (person) => !isPresent(person));
+  if (departed.every((round) => keysOf(round).length === 0)) return closed;
+  return { ...closed, untallied: departed.map((round, i) => ({ ...asked.untallied?.[i], ...round })) };
 }
 
 function replace(questions: Questions, index: number, asked: AskedQuestion): Questions {

@@ -6,7 +6,7 @@ import { isGradable, type Question } from './question.ts';
 import type { VoteResult } from './slide.ts';
 import { defaultWords } from './words.ts';
 
-/** The clusters in which a person has sat. Empty once they have left. */
+/** The clusters in which a person has sat. Empty once they are erased. */
 export type ClustersOf = (person: string) => readonly string[];
 
 /** What the clusters have said to a question. */
@@ -56,9 +56,19 @@ export function gradeFor(asked: AskedQuestion, clusters: readonly string[]): Clu
   return others.every(({ right }) => right === first?.right) ? first : undefined;
 }
 
+/** A person's answer in each round, if they gave one. */
+export function answersOf({ votes, untallied }: AskedQuestion, person: string): (number | undefined)[] {
+  return votes.map((round, i) => lookUp(round, person) ?? lookUp(untallied?.[i] ?? {}, person));
+}
+
 /** A person's latest answer; null if they gave none. */
-export function answerOf({ votes }: AskedQuestion, person: string): number | null {
-  return votes.map((round) => lookUp(round, person)).findLast((answer) => answer !== undefined) ?? null;
+export function answerOf(asked: AskedQuestion, person: string): number | null {
+  return answersOf(asked, person).findLast((answer) => answer !== undefined) ?? null;
+}
+
+/** Everybody's answers in all rounds. */
+export function allAnswers({ votes, untallied = [] }: AskedQuestion): number[] {
+  return [...votes, ...untallied].flatMap((round) => keysOf(round).flatMap((person) => round[person] ?? []));
 }
 
 /** Null where nothing has said what is right. */

@@ -76,10 +76,10 @@ export const STUDENT_EVENTS = {
     },
     leave: {
       roles: ['student'],
-      schema: v.strictObject({}),
+      schema: v.strictObject({ keepMarks: v.optional(v.boolean()) }),
       reply: Reply({}),
       limit: { perSecond: 1, burst: 5 },
-      text: "Gives up the student's seat permanently. A bot takes over.",
+      text: "Gives up the student's seat permanently. A bot takes over. The name, student ID and marks of this seat are erased, unless `keepMarks` is true.",
     },
     digest: {
       roles: ['student'],

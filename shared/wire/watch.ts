@@ -33,9 +33,9 @@ const WHO = { node: Name, person: v.optional(PersonId) };
 export const PeopleAction = v.variant('kind', [
   v.strictObject({ kind: v.literal('rename'), ...WHO, name: PersonName }),
   /** The student loses the seat, a bot takes it; the student may join again. */
-  v.strictObject({ kind: v.literal('remove'), ...WHO }),
+  v.strictObject({ kind: v.literal('remove'), ...WHO, keepMarks: v.optional(v.boolean()) }),
   /** As remove, and that browser cannot join again. */
-  v.strictObject({ kind: v.literal('block'), ...WHO }),
+  v.strictObject({ kind: v.literal('block'), ...WHO, keepMarks: v.optional(v.boolean()) }),
   /** Unblocks all blocked browsers. */
   v.strictObject({ kind: v.literal('admit') }),
   /** The wall shows names. */
@@ -87,7 +87,7 @@ export const WATCH_EVENTS = {
       schema: PeopleAction,
       reply: Reply({}),
       limit: INSTRUCTOR,
-      text: 'Renames, removes or blocks a student; lets blocked browsers join again; shows or hides names on the wall; chooses the address at which students join.',
+      text: 'Renames, removes or blocks a student; lets blocked browsers join again; shows or hides names on the wall; chooses the address at which students join. `remove` and `block` erase the name, student ID and marks, unless `keepMarks` is true.',
     },
     bots: {
       roles: ['instructor'],

@@ -50,9 +50,9 @@ async function actOnStudent(
       return renamed.ok ? { ok: true } : renamed;
     }
     case 'remove':
-      return clusterRoster.vacate(person, false, 'removed');
+      return clusterRoster.vacate(person, { keepsMarks: action.keepMarks === true }, 'removed');
     case 'block':
-      return clusterRoster.vacate(person, true, 'blocked');
+      return clusterRoster.vacate(person, { keepsMarks: action.keepMarks === true, blocks: true }, 'blocked');
     default:
       return unreachable(action);
   }

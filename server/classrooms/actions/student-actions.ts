@@ -72,8 +72,8 @@ export class StudentActions {
     return { ok: true, studentId: roster.studentIdOf(person) ?? '' };
   }
 
-  leave({ seated, person }: Seat): Promise<RequestResult<object>> {
-    return seated.clusterRoster.leave(person);
+  leave({ seated, person }: Seat, keepsMarks: boolean): Promise<RequestResult<object>> {
+    return seated.clusterRoster.vacate(person, { keepsMarks }, null);
   }
 
   /** Any action shows that the student is back. They get their new view before the acknowledgement. */

@@ -66,7 +66,7 @@ export class JoinService {
         if ((this.#partOf(person)?.grants.nodeOf(person) ?? null) !== null) return true;
         const going = this.#seated().filter(({ cluster }) => !cluster.ended);
         const last = this.#roster.placesOf(person).at(-1);
-        if (going.length === 0 || last === undefined) return false;
+        if (going.length === 0 || last === undefined || !this.#roster.has(person)) return false;
         // Their marks in this act depend on what happened in their cluster, so they stay in it.
         const own = going.find(({ cluster }) => cluster.id === last.cluster);
         const free = own === undefined ? findFree(going) : findOwn(own, last.node);

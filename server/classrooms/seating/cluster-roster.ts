@@ -7,7 +7,7 @@ import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Connection, GoneReason, PersonId } from '../../clusters/seats/connection.ts';
 import type { Resume } from '../../clusters/seats/seats.ts';
-import type { Roster } from '../state/roster.ts';
+import type { Departure, Roster } from '../state/roster.ts';
 import type { SeatGrants } from './seat-grants.ts';
 import { Unconfirmed } from './unconfirmed.ts';
 
@@ -83,10 +83,6 @@ export class ClusterRoster {
     if (!seats.isAttended(node)) presence.departed(node);
   }
 
-  leave(person: PersonId): Promise<RequestResult<object>> {
-    return this.vacate(person, false, null);
-  }
-
   async rename(person: PersonId, asked: string): Promise<RequestResult<{ name: string }>> {
     const wanted = cleanName(asked);
     if (wanted === '') return refusal('refused', 'name: enter a name with at least one visible character');
@@ -100,12 +96,12 @@ export class ClusterRoster {
   /** Takes somebody's seat. `reason`: told to their browser; null when it knows. */
   async vacate(
     person: PersonId,
-    blocked: boolean,
+    departure: Departure,
     reason: GoneReason | null,
   ): Promise<RequestResult<object>> {
     const node = this.#roster.placeOf(person)?.node;
     if (node === undefined) return refusal('refused', 'node: that student is no longer at this node');
-    const taken = await this.#grants.take(person, blocked);
+    const taken = await this.#grants.take(person, departure);
     if (!taken.ok) return taken;
     this.#clear(person, node, reason);
     await this.#grants.free(node);

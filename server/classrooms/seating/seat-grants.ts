@@ -4,7 +4,7 @@ import { Reconciler } from '../../clusters/reconciler.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Sequencer } from '../../clusters/recording/sequencer.ts';
-import type { Identity, Roster } from '../state/roster.ts';
+import type { Departure, Identity, Roster } from '../state/roster.ts';
 
 /**
  * Whose seat is whose in one cluster. The recording says which seats are students', the list of people says whose they
@@ -59,10 +59,10 @@ export class SeatGrants {
   }
 
   /** Takes a seat from its student. The caller lets go of the browser, and frees the seat. Throws StoreError. */
-  async take(person: PersonId, blocked: boolean): Promise<RequestResult<object>> {
+  async take(person: PersonId, departure: Departure): Promise<RequestResult<object>> {
     const { refused } = this.#sequencer;
     if (refused !== null) return refused;
-    const stood = await this.#roster.remove(person, blocked);
+    const stood = await this.#roster.remove(person, departure);
     return stood ? { ok: true } : refusal('refused', 'node: that student is no longer at this node');
   }
 

@@ -29,6 +29,12 @@ export type Student = {
   readonly extraTime?: true | undefined;
 };
 
+/** Someone who has left, and whose marks are kept. They have no token, so no browser can see or change those marks. */
+export type FormerStudent = Pick<Student, 'name' | 'studentId' | 'places'> & {
+  /** How many questions had been asked when they left. */
+  readonly questionsAsked: number;
+};
+
 /** The lesson of an act. `roles`: the nodes that get cards, the leading role first. */
 export type ActLesson = {
   readonly id: string;
@@ -76,5 +82,6 @@ export type ClassroomState = {
   readonly questions: Questions;
   readonly lesson: LessonPosition | null;
   readonly students: ReadonlyMap<PersonId, Student>;
+  readonly former: ReadonlyMap<PersonId, FormerStudent>;
   readonly blocked: ReadonlySet<string>;
 };

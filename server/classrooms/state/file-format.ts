@@ -27,6 +27,7 @@ export function parseClassroomFile(text: string, id: string): ClassroomState | n
     ...detailsOf(file),
     questions: { asked, shown },
     students: new Map(students),
+    former: new Map(file.former?.map(({ id: person, ...student }) => [person, student])),
     blocked: new Set(file.blocked),
   };
 }
@@ -38,7 +39,10 @@ export function serializeClassroomFile(state: ClassroomState): string {
 /** The line that turns a file with the state `before` into one with the state `after`. */
 export function serializeChange(before: ClassroomState, after: ClassroomState): string {
   // A vote should not cost a comparison of every student.
-  const skipped = before.students === after.students ? { students: new Map() } : {};
+  const skipped = {
+    ...(before.students === after.students ? { students: new Map() } : {}),
+    ...(before.former === after.former ? { former: new Map() } : {}),
+  };
   return JSON.stringify(
     difference(contentOf({ ...before, ...skipped }), contentOf({ ...after, ...skipped })),
   );
@@ -78,6 +82,11 @@ function contentOf(state: ClassroomState): Version3 {
       ...(absent === undefined ? {} : { absent }),
       ...(extraTime === undefined ? {} : { extraTime }),
     })),
+    ...(state.former.size === 0
+      ? {}
+      : {
+          former: [...state.former].map(([id, student]) => ({ id, ...student, places: [...student.places] })),
+        }),
     blocked: [...blocked],
   };
 }

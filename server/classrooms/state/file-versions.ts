@@ -104,6 +104,15 @@ const Version3 = v.strictObject({
       extraTime: v.optional(v.literal(true)),
     }),
   ),
+  former: v.optional(
+    v.array(
+      v.strictObject({
+        ...v.pick(Person, ['id', 'name', 'places']).entries,
+        studentId: v.optional(v.string()),
+        questionsAsked: Count,
+      }),
+    ),
+  ),
 });
 export type Version3 = v.InferOutput<typeof Version3>;
 

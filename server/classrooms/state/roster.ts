@@ -4,7 +4,8 @@ import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import { hashSecret, newSecret } from '../../secrets.ts';
 import type { ClassroomFile } from './classroom-file.ts';
-import type { ClassroomState, Place, Student } from './classroom-state.ts';
+import type { ClassroomState, FormerStudent, Place, Student } from './classroom-state.ts';
+import { eraseStudent, withdrawStudent } from './departures.ts';
 
 /** How many browsers can be blocked. A class that needs more should be locked. */
 const BLOCKED_MAX = 1000;
@@ -13,6 +14,9 @@ const ANYWHERE = '';
 
 /** What a student says about themselves when they join. */
 export type Identity = Pick<Student, 'name' | 'studentId'>;
+
+/** `blocks`: their browser cannot join again. */
+export type Departure = { readonly keepsMarks: boolean; readonly blocks?: boolean };
 
 type Students = ClassroomState['students'];
 
@@ -25,13 +29,21 @@ export class Roster {
 
   constructor(file: ClassroomFile) {
     this.#file = file;
-    const { students, questions } = file.state;
+    const { students, former, questions } = file.state;
     const voters = questions.asked.flatMap(({ votes }) => votes.flatMap((round) => Object.keys(round)));
-    this.#count = [...students.keys(), ...voters].reduce((max, id) => Math.max(max, Number(id.slice(1))), 0);
+    this.#count = [...students.keys(), ...former.keys(), ...voters].reduce(
+      (max, id) => Math.max(max, numberOf(id)),
+      0,
+    );
   }
 
   get all(): PersonId[] {
     return [...this.#students.keys()];
+  }
+
+  /** Everyone in the class and those who left marks behind, in the order in which they joined. */
+  get withFormer(): PersonId[] {
+    return [...this.all, ...this.#file.state.former.keys()].sort((a, b) => numberOf(a) - numberOf(b));
   }
 
   /** Everyone who is not absent. */
@@ -53,14 +65,19 @@ export class Roster {
     return this.#students.has(person);
   }
 
+  /** Whether someone had left when the question with this index was asked. */
+  leftBefore(person: PersonId, question: number): boolean {
+    return question >= (this.#file.state.former.get(person)?.questionsAsked ?? Infinity);
+  }
+
   /** Everybody who sits in a cluster, or at one of its nodes, in the order in which they joined. */
   at(cluster: string, node?: NodeId): readonly PersonId[] {
     return this.#byPlace.get(node === undefined ? cluster : `${cluster} ${node}`) ?? [];
   }
 
-  /** Where someone has sat, act by act; empty once they have left. */
+  /** Where someone has sat, act by act; empty once they are erased. */
   placesOf(person: PersonId): readonly Place[] {
-    return this.#students.get(person)?.places ?? [];
+    return this.#recordOf(person)?.places ?? [];
   }
 
   clustersOf(person: PersonId): string[] {
@@ -69,7 +86,8 @@ export class Roster {
 
   /** Null for someone who is absent or has left. */
   placeOf(person: PersonId): Place | null {
-    return this.#students.get(person)?.absent === true ? null : (this.placesOf(person).at(-1) ?? null);
+    const student = this.#students.get(person);
+    return student?.absent === true ? null : (student?.places.at(-1) ?? null);
   }
 
   seenAt(person: PersonId): number | null {
@@ -77,11 +95,11 @@ export class Roster {
   }
 
   nameOf(person: PersonId): string | null {
-    return this.#students.get(person)?.name ?? null;
+    return this.#recordOf(person)?.name ?? null;
   }
 
   studentIdOf(person: PersonId): string | undefined {
-    return this.#students.get(person)?.studentId;
+    return this.#recordOf(person)?.studentId;
   }
 
   isBlocked(token: string): boolean {
@@ -115,13 +133,14 @@ export class Roster {
     const person = `p${++this.#count}`;
     const token = newSecret(16);
     const hashes = { token: hashSecret(token), ref: hashSecret(ref) };
-    await this.#file.append((state) => {
-      const students = this.#draftOf(state);
+    await this.#file.append((before) => {
+      let state = before;
       // A crash before the recording had the seat may have left a student behind, with this request ID or at this node.
-      students.forEach((other, id) => {
+      before.students.forEach((other, id) => {
         if (other.ref === hashes.ref || (!shares && other.ref !== null && isAt(other, place)))
-          students.delete(id);
+          state = withdrawStudent(state, id);
       });
+      const students = this.#draftOf(state);
       students.set(person, { ...freeName(name, students), studentId, ...hashes, places: [place] });
       return { ...state, students };
     });
@@ -185,26 +204,32 @@ export class Roster {
     await this.#edit(person, (student) => ({ ...student, extraTime: isGiven ? true : undefined }));
   }
 
-  /** False if they had left already. */
-  async remove(person: PersonId, isBlocked = false): Promise<boolean> {
+  /** False if there was nothing left to remove. */
+  async remove(
+    person: PersonId,
+    { keepsMarks, blocks = false }: Departure = { keepsMarks: true },
+  ): Promise<boolean> {
     let removed = false;
     await this.#file.change((state) => {
-      const student = state.students.get(person);
-      removed = student !== undefined;
-      if (student === undefined) return state;
-      const students = new Map(state.students);
-      students.delete(person);
-      const tokens = isBlocked ? [...state.blocked, student.token].slice(-BLOCKED_MAX) : state.blocked;
-      return { ...state, students, blocked: new Set(tokens) };
+      const token = state.students.get(person)?.token;
+      const next = keepsMarks ? withdrawStudent(state, person) : eraseStudent(state, person);
+      removed = next !== state;
+      if (!blocks || token === undefined) return next;
+      return { ...next, blocked: new Set([...state.blocked, token].slice(-BLOCKED_MAX)) };
     });
     return removed;
   }
 
-  /** Removes someone whose browser never confirmed its seat. False if it has, or they had left. */
-  removeUnconfirmed(person: PersonId): Promise<boolean> {
+  /** Removes someone whose browser never confirmed its seat, and keeps their marks. False if it has, or they had left. */
+  async removeUnconfirmed(person: PersonId): Promise<boolean> {
     const absent = this.#students.get(person);
-    // Someone who has just asked for the seat again is no longer absent.
-    return this.#edit(person, (student) => (student === absent && student.ref !== null ? null : student));
+    let removed = false;
+    await this.#file.change((state) => {
+      // Someone who has just asked for the seat again is no longer absent.
+      removed = typeof absent?.ref === 'string' && state.students.get(person) === absent;
+      return removed ? withdrawStudent(state, person) : state;
+    });
+    return removed;
   }
 
   async unblockAll(): Promise<void> {
@@ -219,6 +244,10 @@ export class Roster {
     if (this.#index?.of !== this.#students)
       this.#index = { of: this.#students, byPlace: indexOf(this.#students) };
     return this.#index.byPlace;
+  }
+
+  #recordOf(person: PersonId): Student | FormerStudent | undefined {
+    return this.#students.get(person) ?? this.#file.state.former.get(person);
   }
 
   async #update(people: readonly PersonId[], update: (student: Student) => Student): Promise<void> {
@@ -243,11 +272,8 @@ export class Roster {
     return null;
   }
 
-  /** Replaces a student, or removes them if `edit` returns null. False if that changes nothing. */
-  async #edit(
-    person: PersonId,
-    edit: (student: Student, others: Students) => Student | null,
-  ): Promise<boolean> {
+  /** Replaces a student. False if that changes nothing. */
+  async #edit(person: PersonId, edit: (student: Student, others: Students) => Student): Promise<boolean> {
     let changed = false;
     await this.#file.change((state) => {
       const student = state.students.get(person);
@@ -255,11 +281,15 @@ export class Roster {
       others.delete(person);
       const edited = student === undefined ? undefined : edit(student, others);
       changed = edited !== student;
-      if (!changed) return state;
-      return { ...state, students: edited ? new Map(state.students).set(person, edited) : others };
+      if (edited === undefined || !changed) return state;
+      return { ...state, students: new Map(state.students).set(person, edited) };
     });
     return changed;
   }
+}
+
+function numberOf(person: PersonId): number {
+  return Number(person.slice(1));
 }
 
 function indexOf(students: Students): Map<string, PersonId[]> {

@@ -56,6 +56,7 @@ export class StoredClassroom {
       questions: { asked: [], shown: null },
       lesson: position,
       students: new Map(),
+      former: new Map(),
       blocked: new Set(),
     });
     return { stored: new StoredClassroom(file), secret };

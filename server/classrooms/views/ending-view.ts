@@ -1,10 +1,11 @@
 import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
-import { answerOf, isAnswerRight, voteResults } from '../../../shared/teaching/question-results.ts';
+import { voteResults } from '../../../shared/teaching/question-results.ts';
 import { headlineOf } from '../../../shared/teaching/slide-text.ts';
 import type { Ending, LearnedLesson, PodiumPlace } from '../../../shared/wire/ending.ts';
 import type { Roster } from '../state/roster.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import { finishedLessons, type FinishedLesson } from './finished-lessons.ts';
+import { attemptsByQuestion, countedAttempt } from './marks.ts';
 
 const PODIUM_PLACES = 3;
 
@@ -13,12 +14,9 @@ type Sections = Pick<StoredClassroom, 'roster' | 'history' | 'questions'>;
 /** What a class learned. It names nobody unless `withPodium`. */
 export function endingView(stored: Sections, withPodium: boolean): Ending {
   const finished = finishedLessons(stored);
-  const graded = finished.flatMap(({ prediction, apply }) =>
-    apply === undefined ? [prediction] : [prediction, apply],
-  );
   return {
     lessons: finished.map((one) => learnedFrom(one, stored.roster)),
-    podium: withPodium ? podiumOf(graded, stored.roster) : null,
+    podium: withPodium ? podiumOf(stored) : null,
   };
 }
 
@@ -35,13 +33,17 @@ function learnedFrom({ lesson, prediction, apply }: FinishedLesson, roster: Rost
 }
 
 /** Students with equal scores share a place. Nobody is on the podium without a right answer. */
-function podiumOf(graded: readonly AskedQuestion[], roster: Roster): PodiumPlace[] {
+function podiumOf(stored: Sections): PodiumPlace[] {
+  const { roster } = stored;
+  const questions = attemptsByQuestion(stored).map((attempts) =>
+    attempts.filter(
+      ({ asked: { role, question } }) =>
+        question.goal === undefined && (role?.kind === 'prediction' || role?.kind === 'apply'),
+    ),
+  );
   const namesByScore = new Map<number, string[]>();
   for (const person of roster.all) {
-    const clusters = roster.clustersOf(person);
-    const right = graded.filter(
-      (asked) => isAnswerRight(asked, answerOf(asked, person), clusters) === true,
-    ).length;
+    const right = questions.filter((attempts) => countedAttempt(attempts, person, roster)?.mark.final).length;
     if (right > 0) namesByScore.set(right, [...(namesByScore.get(right) ?? []), roster.nameOf(person) ?? '']);
   }
   return [...namesByScore]

@@ -20,23 +20,12 @@ export function finishedLessons({ history, questions }: Sections): FinishedLesso
     const prediction = graded.find(({ role }) => role?.kind === 'prediction');
     const apply = graded.find(({ role }) => role?.kind === 'apply');
     if (lesson !== null && prediction !== undefined)
-      byLesson.set(keyOf(lesson), { act, lesson, prediction, apply });
+      byLesson.set(lessonKey(lesson), { act, lesson, prediction, apply });
   }
   return [...byLesson.values()];
 }
 
-/** The questions of a lesson's earlier attempts, which no score counts. */
-export function supersededQuestions(stored: Sections): ReadonlySet<AskedQuestion> {
-  const lastActs = new Map(finishedLessons(stored).map(({ lesson, act }) => [keyOf(lesson), act]));
-  return new Set(
-    stored.questions.current.asked.filter(({ role }) => {
-      const lesson = stored.history.lessonOf(role?.act);
-      return role !== null && lesson !== null && role.act < (lastActs.get(keyOf(lesson)) ?? 0);
-    }),
-  );
-}
-
 /** A teacher's own file often keeps the ID of the lesson that it was copied from. */
-function keyOf({ id, title }: ActLesson): string {
+export function lessonKey({ id, title }: ActLesson): string {
   return `${id} ${title}`;
 }

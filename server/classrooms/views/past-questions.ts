@@ -14,7 +14,7 @@ import type { PastQuestion } from '../../../shared/wire/past-question.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Roster } from '../state/roster.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
-import { supersededQuestions } from './finished-lessons.ts';
+import { supersededQuestions } from './marks.ts';
 
 /** Who is requesting a class's past questions: anyone with the code, one of its students, or the instructor. */
 export type Requester =
@@ -34,7 +34,7 @@ export function pastQuestions(
 ): PastQuestion[] {
   const person = requester.is === 'student' ? requester.person : null;
   const clusters = person === null ? [] : roster.clustersOf(person);
-  const superseded = supersededQuestions({ questions, history });
+  const superseded = supersededQuestions({ questions, history, roster }, person);
   return questions.current.asked.flatMap((asked, i): PastQuestion[] => {
     const last = person === null ? null : answerOf(asked, person);
     const isDecided = Object.keys(asked.grades).length > 0;

@@ -7,6 +7,7 @@ import { MONITORING_ROUTES } from './monitoring.ts';
 import { RECORDING_ROUTES } from './recordings.ts';
 import { RESULT_ROUTES } from './results.ts';
 import { SIGN_IN_ROUTES } from './sign-in.ts';
+import { STUDENT_ROUTES } from './students.ts';
 
 /** The routes as docs/reference/http.md groups them. */
 export const ROUTE_SECTIONS: readonly {
@@ -16,7 +17,10 @@ export const ROUTE_SECTIONS: readonly {
 }[] = [
   { title: 'Signing in', routes: SIGN_IN_ROUTES },
   { title: 'Catalogue', routes: CATALOGUE_ROUTES },
-  { title: 'Classrooms', routes: [...CLASSROOM_ROUTES, ...RESULT_ROUTES, ...CHALLENGE_ROUTES] },
+  {
+    title: 'Classrooms',
+    routes: [...CLASSROOM_ROUTES, ...RESULT_ROUTES, ...STUDENT_ROUTES, ...CHALLENGE_ROUTES],
+  },
   {
     title: 'Stored classes',
     intro:

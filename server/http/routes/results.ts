@@ -40,7 +40,7 @@ export const RESULT_ROUTES: readonly ApiRoute[] = [
     doc: {
       request: "Returns each student's marks.",
       response:
-        'The reply is `{questions: [{number, lesson, text}], students: [{name, marks}]}`. `marks` has an entry for each graded question: `null` if the student did not answer, otherwise `{first, final}`, which say whether the first and the final vote were right. `first` is `null` if there was no first vote. A student who gave one also has a `studentId`. A question from an earlier attempt at a repeated lesson has `isSuperseded: true`, and counts towards no score.',
+        'The reply is `{questions: [{number, lesson, text}], students: [{name, marks}]}`. `marks` has an entry for each graded question: `null` if the student did not answer, otherwise `{first, final}`, which say whether the first and the final vote were right. `first` is `null` if there was no first vote. A student who gave one also has a `studentId`. A question that was graded again in a repeated lesson has `isSuperseded: true`, and counts towards no score. Its last attempt has the mark that counts for each student, with `carriedFrom`, a question number, if they earned it earlier. If there are answers without a mark, `polls: [{number, text}]` lists the ungraded polls, and `unmarked` the numbers of the polls and questions that a student answered. See [which marks count](../teaching/results.md#which-marks-count).',
       errors: '403 `not-allowed`, 404 `no-room`',
     },
     async handle(context, request) {

@@ -1,8 +1,8 @@
-import { keysOf } from '../../base/table.ts';
 import type { AskedQuestion } from '../asked-question.ts';
 import type { GivenLesson } from '../forks.ts';
 import type { LessonPlan } from '../plan.ts';
 import type { QuestionEvent } from '../question-events.ts';
+import { allAnswers } from '../question-results.ts';
 import type { SlideWords } from '../slide-spec.ts';
 import { decodeAnswer } from './answer.ts';
 import { kindOf } from './kinds.ts';
@@ -64,9 +64,7 @@ export function revealExercise(
 ): QuestionEvent {
   const { marking } = kindOf(task);
   if (marking === undefined || prepared === undefined) return { kind: 'reveal', index };
-  const votes = new Set(
-    asked.votes.flatMap((round) => keysOf(round).flatMap((person) => round[person] ?? [])),
-  );
+  const votes = new Set(allAnswers(asked));
   const grade = { right: marking.rightChoice(prepared), by: null };
   return {
     kind: 'mark',

@@ -21,11 +21,22 @@ export const later = {
   renameDo: 'Rename',
   renamed: (name: string) => `Your name is ${name}.`,
   studentId: {
+    hint: 'Only your instructor sees it. If you change it, your marks move to the new ID.',
     save: 'Save',
     saved: (id: string) => (id === '' ? 'Your ID was deleted.' : `Saved ${id}.`),
   },
   leave: 'Leave the classroom',
-  leaveText: 'A bot takes over your node. You can join again, but may get a different node.',
+  leaveText:
+    'A bot takes over your node, and your instructor keeps your marks. To add to them, join again with the same name and student ID.',
+  switchStudent: 'Join as somebody else',
+  switchText: (name: string) => `Not ${name}? Their marks will be kept.`,
+  erase: {
+    open: 'Erase my marks and leave',
+    title: 'Erase your marks?',
+    text: 'This permanently erases your name, your student ID and the marks that you have earned since you last joined. To erase earlier marks too, ask your instructor.',
+    cancel: 'Keep my marks',
+    confirm: 'Erase and leave',
+  },
   keepAwake: 'This browser can’t keep the screen on. Set it to stay on, or touch it now and then.',
   watchReplay: 'Watch the replay',
 } as const;

@@ -18,6 +18,8 @@ import { Merging } from './merge/merging.svelte.ts';
 /** A student's page is resuming its seat, showing the join form, seated, or disconnected for good. */
 type StudentPhase = 'resuming' | 'joining' | 'seated' | 'gone';
 
+type Token = Pick<SeatToken, 'value' | 'isShared'> & Partial<Pick<SeatToken, 'isVolatile'>>;
+
 /** A server that knows the token answers with the seat at once; silence means that the seat is no more. */
 const SEAT_MS = 4000;
 const TIMEOUT_MS = 8000;
@@ -39,8 +41,10 @@ export class StudentState {
   readonly merging: Merging;
   /** Null unless the class is doing a programming challenge. */
   challenge: OwnResult | null = $state.raw(null);
+  /** The student gave up the seat, so the page should start afresh. */
+  hasLeft = $state(false);
   readonly #connection: Connection;
-  readonly #token: Pick<SeatToken, 'value' | 'isShared'>;
+  readonly #token: Token;
   readonly #tab: SeatTab | null;
   /** Names what this page asks for when it joins: after a lost answer it is given the same seat. */
   readonly #ref = newRequestId();
@@ -63,7 +67,7 @@ export class StudentState {
   });
 
   /** `open` makes the connection; tests give one of their own. */
-  constructor(code: string, token: Pick<SeatToken, 'value' | 'isShared'>, open = openConnection) {
+  constructor(code: string, token: Token, open = openConnection) {
     this.code = code;
     this.#token = token;
     this.#isJoining = token.value === null;
@@ -178,7 +182,7 @@ export class StudentState {
     this.#token.value = answer.token;
     this.#tab?.take();
     // A browser that may not store anything will not find its seat again, and does not say that it will.
-    if (this.#token.value === answer.token) void this.#connection.request('confirm', {});
+    if (this.#token.isVolatile !== true) void this.#connection.request('confirm', {});
     return answer;
   }
 
@@ -192,9 +196,11 @@ export class StudentState {
   }
 
   /** Gives the seat up for good. */
-  async leave(): Promise<RequestResult<'leave'>> {
-    const answer = await this.#connection.request('leave', {});
-    if (answer.ok) this.forget();
+  async leave(options: { keepMarks: boolean }): Promise<RequestResult<'leave'>> {
+    const answer = await this.#connection.request('leave', options);
+    if (!answer.ok) return answer;
+    this.forget();
+    this.hasLeft = true;
     return answer;
   }
 

@@ -1,5 +1,8 @@
 import { readStorage, writeStorage } from '../../ui/storage.ts';
 
+/** Tokens that the browser refused to store. They still let this page reconnect. */
+const unstored = new Map<string, string>();
+
 /** Where the token that keeps a seat is remembered: for each classroom, in the browser or in this tab alone. */
 export class SeatToken {
   readonly #name: string;
@@ -16,11 +19,18 @@ export class SeatToken {
     return this.#scope === 'browser';
   }
 
+  /** True if the token will be lost with this page. */
+  get isVolatile(): boolean {
+    return unstored.has(this.#name);
+  }
+
   get value(): string | null {
-    return readStorage(this.#name, this.#scope);
+    return unstored.get(this.#name) ?? readStorage(this.#name, this.#scope);
   }
 
   set value(token: string | null) {
     writeStorage(this.#name, token, this.#scope);
+    unstored.delete(this.#name);
+    if (token !== null && this.value !== token) unstored.set(this.#name, token);
   }
 }

@@ -3,10 +3,12 @@
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import type { RosterRow } from './roster.ts';
   import Button from '../../../ui/Button.svelte';
+  import ConfirmButton from '../../../ui/ConfirmButton.svelte';
+  import { eraseStudentWords } from '../../../text/erase-student.ts';
   import { toasts } from '../../../ui/toast-list.svelte.ts';
   import MoveTo from '../groups/MoveTo.svelte';
 
-  /** Actions on a seat's student. They explain how to undo instead of asking for confirmation. */
+  /** Actions on a seat's student. Only erasing cannot be undone, so only it asks for confirmation. */
   type Props = {
     readonly clusterConsole: ClusterConsole;
     readonly row: RosterRow;
@@ -23,6 +25,7 @@
   const who = $derived({ node: row.node, ...(sharer === null ? {} : { person: sharer.person }) });
   const ownName = $derived(sharer?.name ?? row.name);
   const removeText = $derived(sharer === null ? rosterWords.removeText : rosterWords.removeOneText);
+  const eraseWords = $derived(eraseStudentWords(ownName ?? row.node));
   let renaming = $state(false);
   let name = $state('');
 
@@ -50,9 +53,16 @@
 
   async function send(kind: 'remove' | 'block'): Promise<void> {
     const [called, isShared] = [ownName ?? row.node, sharer !== null];
-    if (!(await clusterConsole.commands.people(control, { kind, ...who }))) return;
+    if (!(await clusterConsole.commands.people(control, { kind, ...who, keepMarks: true }))) return;
     const removed = isShared ? rosterWords.removedOne : rosterWords.removed;
     toasts.show(kind === 'remove' ? removed(called) : rosterWords.blocked(called));
+    onclose();
+  }
+
+  async function erase(): Promise<void> {
+    const { done } = eraseWords;
+    if (!(await clusterConsole.commands.people(control, { kind: 'remove', ...who }))) return;
+    toasts.show(done);
     onclose();
   }
 </script>
@@ -85,6 +95,8 @@
         <Button size="s" tone="danger" title={rosterWords.blockText} onclick={() => send('block')}>
           {rosterWords.block}
         </Button>
+        <!-- A confirmation must not pass to the next student who takes this seat. -->
+        {#key ownName}<ConfirmButton size="s" words={eraseWords} onconfirm={() => void erase()} />{/key}
       {/if}
     </div>
     {#if isPerson}

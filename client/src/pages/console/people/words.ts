@@ -39,10 +39,10 @@ export const rosterWords = {
   renameLabel: 'New name',
   renameButton: 'Save',
   remove: 'Remove',
-  removeText: 'A bot takes over the node. The student can join again.',
-  removeOneText: 'The other students keep the node. The student can join again.',
+  removeText: 'A bot takes over the node. The student keeps their marks and can join again.',
+  removeOneText: 'The other students keep the node. The student keeps their marks and can join again.',
   block: 'Block',
-  blockText: 'Removes the student and keeps this browser out until you unblock it.',
+  blockText: 'Removes the student and keeps this browser out until you unblock it. Their marks are kept.',
   removed: (who: string): string => `${who} was removed and can join again. A bot has taken over the node.`,
   removedOne: (who: string): string =>
     `${who} was removed and can join again. The other students keep the node.`,

@@ -10,6 +10,7 @@
   import CopyText from '../../../ui/CopyText.svelte';
   import { pathOf } from '../../../ui/router.ts';
   import { toasts } from '../../../ui/toast-list.svelte.ts';
+  import EraseStudent from './EraseStudent.svelte';
   import { listWords as words } from './words.ts';
 
   /** What only a class's instructor can download and do. */
@@ -62,6 +63,7 @@
   {/if}
   <div class="buttons last">
     <Button href={pathOf({ name: 'console', code })}>{words.console}</Button>
+    <EraseStudent {code} {secret} />
     <Button tone="danger" onclick={ondelete}>{words.removeClass}</Button>
   </div>
 </section>

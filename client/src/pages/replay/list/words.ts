@@ -1,3 +1,4 @@
+import type { StudentRecord } from '../../../../../shared/wire/gradebook.ts';
 import type { ClassSummary } from '../../../../../shared/wire/class-list.ts';
 import { counted, LOCALE } from '../../../text/format.ts';
 
@@ -60,6 +61,14 @@ export const listWords = {
   console: 'Open the console',
   privateLink: 'Private link',
   newLink: 'This is the new private link. Keep it somewhere safe.',
+  eraseStudent: {
+    title: 'Erase a student',
+    label: 'Student',
+    choose: 'Choose a student',
+    nobody: 'This class has no students.',
+    entry: ({ name, studentId, answers, hasLeft }: StudentRecord): string =>
+      `${name} (${studentId ?? 'no ID'}), ${counted(answers, { one: 'answer', other: 'answers' })}${hasLeft ? ', has left' : ''}`,
+  },
   removeClass: 'Delete class',
   removeClassAsk: 'Delete this class?',
   removeClassText: ({ recordings, live }: ClassSummary): string =>

@@ -23,14 +23,17 @@
   const loadGone = () => retryLoad(async () => (await import('./Gone.svelte')).default);
   const room = $derived(code === null ? null : parseRoomCode(code));
   let student = $state.raw<StudentState | null>(null);
+  const hasLeft = $derived(student?.hasLeft === true);
   let joining = $state(false);
   let refused = $state<string | null>(null);
 
   // A classroom is entered when its code is known: the connection is up before the name is typed.
   $effect(() => {
     const entered = room;
+    // Whoever joins next must not inherit a vote or request that is still being retried.
+    const startsAfresh = hasLeft;
     untrack(() => {
-      if (student?.code === entered) return;
+      if (student?.code === entered && !startsAfresh) return;
       student?.stop();
       student = entered === null ? null : new StudentState(entered, new SeatToken(entered, location.search));
     });

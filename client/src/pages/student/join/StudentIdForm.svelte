@@ -35,7 +35,7 @@
 <form onsubmit={save}>
   <Field
     label={join.studentId}
-    hint={join.studentIdHint}
+    hint={later.studentId.hint}
     bind:value={studentId}
     {error}
     autocomplete="off"

@@ -1,0 +1,62 @@
+<script lang="ts">
+  import type { StudentRecord } from '../../../../../shared/wire/gradebook.ts';
+  import { problemOf } from '../../../features/sign-in/problem.ts';
+  import { eraseStudent, fetchStudents } from '../../../net/students.ts';
+  import { eraseStudentWords } from '../../../text/erase-student.ts';
+  import Button from '../../../ui/Button.svelte';
+  import ConfirmButton from '../../../ui/ConfirmButton.svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import { toasts } from '../../../ui/toast-list.svelte.ts';
+  import { listWords } from './words.ts';
+
+  /** Erases one student, whether or not they are still in the class. */
+  let { code, secret }: { readonly code: string; readonly secret: string } = $props();
+
+  const words = listWords.eraseStudent;
+  let isOpen = $state(false);
+  let students = $state.raw<readonly StudentRecord[]>([]);
+  let chosen = $state.raw<StudentRecord | null>(null);
+  const showError = (error: unknown): void => toasts.show(problemOf(error), 'fail');
+
+  async function open(): Promise<void> {
+    students = (await fetchStudents(code, secret)).sort((a, b) => a.name.localeCompare(b.name));
+    chosen = null;
+    if (students.length === 0) toasts.show(words.nobody);
+    else isOpen = true;
+  }
+
+  async function erase({ person, name }: StudentRecord): Promise<void> {
+    isOpen = false;
+    await eraseStudent(code, secret, person);
+    toasts.show(eraseStudentWords(name).done);
+  }
+</script>
+
+<Button aria-haspopup="dialog" onclick={() => void open().catch(showError)}>{words.title}</Button>
+<Dialog title={words.title} bind:open={isOpen}>
+  <label>
+    {words.label}
+    <select bind:value={chosen}>
+      <option value={null} disabled>{words.choose}</option>
+      {#each students as student (student.person)}
+        <option value={student} translate="no">{words.entry(student)}</option>
+      {/each}
+    </select>
+  </label>
+  {#if chosen !== null}
+    {@const student = chosen}
+    <ConfirmButton
+      words={eraseStudentWords(student.name)}
+      onconfirm={() => void erase(student).catch(showError)}
+    />
+  {/if}
+</Dialog>
+
+<style>
+  label {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-1);
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,61 @@
+import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
+import type { PersonId } from '../../clusters/seats/connection.ts';
+import type { ClassroomState, Student } from './classroom-state.ts';
+
+/** At the limit, further departures are not recorded, so joining over and over cannot push out anybody's marks. */
+export const FORMER_MAX = 10_000;
+
+/** Takes a student out of the class. Their name and ID are kept only if they took part in a question. */
+export function withdrawStudent(state: ClassroomState, person: PersonId): ClassroomState {
+  const student = state.students.get(person);
+  if (student === undefined) return state;
+  const { asked } = state.questions;
+  if (state.former.size >= FORMER_MAX || !asked.some((one) => tookPart(one, person, student)))
+    return eraseStudent(state, person);
+  const { name, studentId, places } = student;
+  const record = {
+    name,
+    ...(studentId === undefined ? {} : { studentId }),
+    places,
+    questionsAsked: asked.length,
+  };
+  return {
+    ...state,
+    students: without(state.students, person),
+    former: new Map(state.former).set(person, record),
+  };
+}
+
+/** Erases a current or former student. Only the totals of closed votes still include them. */
+export function eraseStudent(state: ClassroomState, person: PersonId): ClassroomState {
+  if (!state.students.has(person) && !state.former.has(person)) return state;
+  return {
+    ...state,
+    students: without(state.students, person),
+    former: without(state.former, person),
+    questions: { ...state.questions, asked: state.questions.asked.map((one) => eraseVotes(one, person)) },
+  };
+}
+
+function tookPart(
+  { question, votes, askedAt, grades }: AskedQuestion,
+  person: PersonId,
+  { places }: Student,
+): boolean {
+  return question.goal === undefined
+    ? votes.some((round) => person in round)
+    : places.some(({ cluster }) => cluster in askedAt || cluster in grades);
+}
+
+function eraseVotes(asked: AskedQuestion, person: PersonId): AskedQuestion {
+  const erase = (rounds: AskedQuestion['votes']): AskedQuestion['votes'] =>
+    rounds.map((round) => Object.fromEntries(Object.entries(round).filter(([voter]) => voter !== person)));
+  const rest = asked.is === 'open' ? { ...asked, votes: erase(asked.votes) } : asked;
+  return rest.untallied === undefined ? rest : { ...rest, untallied: erase(rest.untallied) };
+}
+
+function without<T>(people: ReadonlyMap<PersonId, T>, person: PersonId): Map<PersonId, T> {
+  const rest = new Map(people);
+  rest.delete(person);
+  return rest;
+}

@@ -1,0 +1,86 @@
+import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
+import {
+  allGrades,
+  answerOf,
+  answersOf,
+  gradeFor,
+  isAnswerRight,
+} from '../../../shared/teaching/question-results.ts';
+import type { Mark } from '../../../shared/wire/gradebook.ts';
+import type { PersonId } from '../../clusters/seats/connection.ts';
+import type { Roster } from '../state/roster.ts';
+import type { StoredClassroom } from '../state/stored-classroom.ts';
+import { lessonKey } from './finished-lessons.ts';
+
+/** One time that a question was asked. `number`: among all of the class's questions, from 1. */
+export type Attempt = { readonly number: number; readonly asked: AskedQuestion };
+
+/** For each distinct question, its attempts in order. There are several if its lesson was repeated. */
+export function attemptsByQuestion({
+  history,
+  questions,
+}: Pick<StoredClassroom, 'history' | 'questions'>): Attempt[][] {
+  const attempts = new Map<string, Attempt[]>();
+  const counts = new Map<string, number>();
+  // Not by text or slide, which change when a lesson is edited between attempts.
+  const keyOf = ({ role }: AskedQuestion, index: number): string => {
+    const lesson = history.lessonOf(role?.act);
+    if (role === null || lesson === null) return `poll ${index}`;
+    const ordinal = counts.get(`${role.act} ${role.kind}`) ?? 0;
+    counts.set(`${role.act} ${role.kind}`, ordinal + 1);
+    return `${role.kind} ${ordinal} ${lessonKey(lesson)}`;
+  };
+  for (const [index, asked] of questions.current.asked.entries()) {
+    const key = keyOf(asked, index);
+    attempts.set(key, [...(attempts.get(key) ?? []), { number: index + 1, asked }]);
+  }
+  return [...attempts.values()];
+}
+
+/** A goal that nobody reached is graded too; a question that nothing decided is not. */
+export function isGraded({ asked }: Attempt): boolean {
+  if (asked.question.goal !== undefined) return asked.is === 'graded';
+  return asked.is !== 'open' && allGrades(asked).some(({ right }) => right !== null);
+}
+
+export function markOf({ number, asked }: Attempt, person: PersonId, roster: Roster): Mark | null {
+  const clusters = roster.clustersOf(person);
+  if (asked.question.goal !== undefined) {
+    const grade = roster.leftBefore(person, number - 1) ? undefined : gradeFor(asked, clusters);
+    return grade === undefined ? null : { first: null, final: grade.right !== null };
+  }
+  const final = isAnswerRight(asked, answerOf(asked, person), clusters);
+  if (final === null) return null;
+  return { first: isAnswerRight(asked, answersOf(asked, person)[0] ?? null, clusters), final };
+}
+
+/**
+ * The last attempt in which a student got a mark. A goal stays reached, because it marks everybody who has a seat,
+ * even with a closed page.
+ */
+export function countedAttempt(
+  attempts: readonly Attempt[],
+  person: PersonId,
+  roster: Roster,
+): (Attempt & { readonly mark: Mark }) | undefined {
+  const marked = attempts.flatMap((attempt) => {
+    const mark = markOf(attempt, person, roster);
+    return mark === null ? [] : [{ ...attempt, mark }];
+  });
+  return (
+    marked.findLast(({ asked, mark }) => asked.question.goal !== undefined && mark.final) ?? marked.at(-1)
+  );
+}
+
+/** The attempts before the one that counts for a student or, with null, for the class. */
+export function supersededQuestions(
+  stored: Pick<StoredClassroom, 'history' | 'questions' | 'roster'>,
+  person: PersonId | null,
+): ReadonlySet<AskedQuestion> {
+  const earlier = attemptsByQuestion(stored).flatMap((attempts) => {
+    const own = person === null ? undefined : countedAttempt(attempts, person, stored.roster);
+    const counted = own ?? attempts.findLast(isGraded) ?? attempts.at(-1);
+    return attempts.filter(({ number }) => number < (counted?.number ?? 0));
+  });
+  return new Set(earlier.map(({ asked }) => asked));
+}

@@ -26,6 +26,8 @@ const CUE_KINDS: Readonly<Record<Cue['kind'], string>> = {
     'Asks a cluster’s students to propose a merge of `key`. With `lost`, the wall shows instead which of those values the system confirmed and then discarded. Closes an open poll, dismisses a revealed or graded one, and ends a challenge.',
   'end-merge': 'Writes the class’s choice, the students’ own proposals, or nothing.',
   'extra-time': 'Gives one student four times as long for each decision and card, or takes that back.',
+  'mark-answers':
+    'Closes and grades these questions of the `unmarked` event, by number, without moving the lesson. Other numbers are ignored.',
   'skip-decisions': 'Lets the system’s own rule make the decisions that are open.',
   challenge:
     'Sets a [programming challenge](challenges.md#in-class) and the nodes that its partition cuts off, and dismisses any poll. A change empties the plot. Null ends it, as does the next act. Refused in a lesson.',

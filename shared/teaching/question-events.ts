@@ -71,6 +71,11 @@ export function checkVote(asked: AskedQuestion | undefined, answer: number): Ref
   return isValid ? null : { refusal: 'choice: there is no such choice' };
 }
 
+/** Whether a question on the screens stays there when free play begins: a poll that still waits for its outcome. */
+export function outlastsAct({ role, is }: AskedQuestion): boolean {
+  return role === null && (is === 'open' || is === 'closed');
+}
+
 /** The index of one of a lesson's questions; null if it has not been asked. */
 export function indexOfRole({ asked }: Questions, { act, kind }: QuestionRole): number | null {
   const index = asked.findLastIndex(({ role }) => role?.act === act && role.kind === kind);

@@ -8,6 +8,7 @@ import { Name } from '../sim/operation.ts';
 import type { SideStatus } from '../systems/system.ts';
 import { ActResult, RecordingId, Writes } from './act-result.ts';
 import { CHALLENGE_CUES, CHALLENGE_PLOT_EVENT } from './challenge.ts';
+import { MarkAnswersCue, UNMARKED_EVENT } from './marking.ts';
 import { DECIDING_EVENT, DECISION_CUES, EXTRA_TIME_EVENT } from './deciding.ts';
 import { ENDING_EVENT } from './ending.ts';
 import { Count, Deep, type Contract } from './event.ts';
@@ -52,6 +53,7 @@ export const Cue = v.variant('kind', [
   v.strictObject({ kind: v.literal('point'), point: Count }),
   SlideCue,
   WhatIfCue,
+  MarkAnswersCue,
   ...DECISION_CUES,
   ...MERGE_CUES,
   ...CHALLENGE_CUES,
@@ -136,6 +138,7 @@ const CLASSROOM_EVENTS = {
     question: QUESTION_EVENT,
     lesson: LESSON_EVENT,
     slide: SLIDE_EVENT,
+    unmarked: UNMARKED_EVENT,
     deciding: DECIDING_EVENT,
     'extra-time': EXTRA_TIME_EVENT,
     'challenge-plot': CHALLENGE_PLOT_EVENT,

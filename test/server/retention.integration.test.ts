@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { realClock } from '../../server/clock.ts';
 import { openClass, startApp, temporaryFolder, until, type OpenedClass } from '../support/app.ts';
-import { connectInstructor, connectStudent, join } from '../support/browser-line.ts';
+import { connectInstructor, connectStudent, join, newRef } from '../support/browser-line.ts';
 import { FakeClock } from '../support/clock.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -30,7 +30,14 @@ async function folderOf(ages: readonly number[]) {
   for (const _ of ages) {
     const room = await openClass(first.url);
     const { line, token } = await join(first.url, room.code, 'Canary');
-    line.close();
+    await line.request('identify', { studentId: 'Canary-1' });
+    const teacher = await connectInstructor(first.url, room.code, room.secret);
+    const question = { text: 'Coffee?', choices: [{ text: 'Yes' }, { text: 'No' }] };
+    await teacher.request('cue', { ref: newRef(), cue: { kind: 'ask', question } });
+    const former = await join(first.url, room.code, 'Former Canary');
+    await former.line.request('answer', { question: 1, choice: 0 });
+    await former.line.request('leave', { keepMarks: true });
+    for (const connection of [line, teacher, former.line]) connection.close();
     rooms.push({ ...room, token });
   }
   await first.stop();
@@ -56,7 +63,7 @@ async function folderOf(ages: readonly number[]) {
   return { folder, rooms, age, recordingsIn, run };
 }
 
-test('an old recording is set aside without names, can be moved back, and is deleted a week later', async () => {
+test('an old recording is set aside without names or IDs, can be moved back, and is deleted a week later', async () => {
   const { folder, rooms, age, recordingsIn, run } = await folderOf([31, 1]);
   const old = rooms[0]!;
   const first = await run(dated(0));

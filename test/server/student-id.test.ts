@@ -62,3 +62,34 @@ test('an email address that is typed as a name is kept whole, as the ID', async 
   await join(url, room.code, ID);
   expect(await idsIn(url, room)).toEqual([ID]);
 });
+
+test('the instructor erases a student who is seated, has left, or was in a class that has ended', async () => {
+  const { url, folder, stop } = await startApp();
+  const room = await openClass(url, { nodes: 3, system: 'last-write-wins' });
+  const teacher = await connectInstructor(url, room.code, room.secret);
+  const question = { text: 'Coffee?', choices: [{ text: 'Yes' }, { text: 'No' }] };
+  await teacher.request('cue', { ref: newRef(), cue: { kind: 'ask', question } });
+  const students = [];
+  for (const name of ['Ana', 'Ben', 'Cleo']) {
+    const student = await join(url, room.code, name);
+    await student.line.request('identify', { studentId: `old-id-${name}` });
+    await student.line.request('answer', { question: 1, choice: 0 });
+    students.push(student);
+  }
+  const [ana, ben] = students;
+  await ben.line.request('leave', { keepMarks: true });
+  const erase = async (origin: string, person: string, proof = room.secret): Promise<number> => {
+    const request = { method: 'DELETE', headers: { Authorization: `Bearer ${proof}` } };
+    return (await fetch(`${origin}/api/classrooms/${room.code}/students?person=${person}`, request)).status;
+  };
+  expect([await erase(url, 'p2', ana.token), await erase(url, '')]).toEqual([403, 400]);
+  expect(await idsIn(url, room)).toHaveLength(3);
+  for (const person of ['p1', 'p2', 'p2']) expect(await erase(url, person)).toBe(204);
+  await expect.poll(() => ana.line.all('gone')).toMatchObject([{ reason: 'removed' }]);
+  expect(await idsIn(url, room)).toEqual(['old-id-Cleo']);
+  await teacher.request('command', { ref: newRef(), command: { kind: 'end' } });
+  await stop();
+
+  expect(await erase((await startApp({ folder })).url, 'p3')).toBe(204);
+  expect(filesWith(folder, 'old-id')).toEqual([]);
+});

@@ -23,6 +23,7 @@ const VIEWS = [
   'turn',
   'moves',
   'deciding',
+  'unmarked',
   'merge',
   'merging',
 ];

@@ -34,6 +34,8 @@ export class ClassroomState {
   owner: Owner | null = $state.raw(null);
   /** Who has been given extra time, and who could be. Only consoles are told. */
   extraTime: ServerPayload<'extra-time'>['students'] = $state.raw([]);
+  /** Answered questions that have no marks yet. Only consoles are told. */
+  unmarked: ServerPayload<'unmarked'>['questions'] = $state.raw([]);
   #deciding: ServerPayload<'deciding'> | null = $state.raw(null);
   /** Sent to consoles only; null unless this act has decisions by hand. */
   readonly deciding: ServerPayload<'deciding'> | null = $derived(
@@ -79,6 +81,7 @@ export class ClassroomState {
         if (name !== this.owner?.name) this.owner = { name, killable, before: this.owner?.name ?? null };
       }),
       connection.on('extra-time', ({ students }) => (this.extraTime = students)),
+      connection.on('unmarked', ({ questions }) => (this.unmarked = questions)),
       connection.on('deciding', (deciding) => (this.#deciding = deciding)),
       connection.on('challenge-plot', ({ plot }) => (this.challengePlot = plot)),
       connection.on('merge', (merge) => (this.#merge = merge)),

@@ -60,7 +60,7 @@ export class Cues {
         await stored.decisionLimit.set(cue.seconds);
         return { ok: true };
       case 'extra-time':
-        if (stored.roster.nameOf(cue.person) === null)
+        if (!stored.roster.has(cue.person))
           return refusal('refused', 'person: this student has left the class');
         await stored.roster.setExtraTime(cue.person, cue.isGiven);
         return { ok: true };

@@ -8,11 +8,12 @@ import type { ActivityView } from '../views/viewer.ts';
 import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
 import { challengeActivity } from './challenge.ts';
 import { lessonActivity } from './lesson.ts';
+import { markingActivity } from './marking.ts';
 import { mergeActivity } from './merge.ts';
 import { pollActivity } from './poll.ts';
 
 /** Their events are sent in this order. A slide refers to the question, so it comes after it. */
-const MODULES = [challengeActivity, mergeActivity, pollActivity, lessonActivity] as const;
+const MODULES = [challengeActivity, mergeActivity, pollActivity, lessonActivity, markingActivity] as const;
 
 type ActivityCue = CueOf<ReturnType<(typeof MODULES)[number]>['cues'][number]>;
 

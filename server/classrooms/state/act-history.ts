@@ -3,7 +3,7 @@ import { captionsOf, type Captions } from '../../../shared/teaching/captions.ts'
 import { startOf, type LessonPosition } from '../../../shared/teaching/lesson-progress.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import { planOf, rolesOf } from '../../../shared/teaching/plan.ts';
-import { showQuestion } from '../../../shared/teaching/question-events.ts';
+import { outlastsAct, showQuestion } from '../../../shared/teaching/question-events.ts';
 import type { ActResult } from '../../../shared/wire/act-result.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { ClassroomFile } from './classroom-file.ts';
@@ -63,7 +63,7 @@ export class ActHistory {
       });
       const isPresent = (person: PersonId): boolean => state.students.has(person);
       const shown = state.questions.asked[state.questions.shown ?? -1];
-      const stays = lesson === null && shown?.role === null && (shown.is === 'open' || shown.is === 'closed');
+      const stays = lesson === null && shown !== undefined && outlastsAct(shown);
       return {
         ...state,
         acts: [...withCaptions(state), { ...act, results: null, lesson: label }],

@@ -3,7 +3,11 @@ import type { Entry } from '../../../shared/engine/command.ts';
 import { Trace } from '../../../shared/scene/story/trace.ts';
 import type { ClusterCommand } from '../../../shared/sim/command.ts';
 import type { AskedQuestion, QuestionRole } from '../../../shared/teaching/asked-question.ts';
-import { askedExercise, type AskedExercise } from '../../../shared/teaching/exercises/exercise.ts';
+import {
+  askedExercise,
+  revealExercise,
+  type AskedExercise,
+} from '../../../shared/teaching/exercises/exercise.ts';
 import {
   forkAround,
   forkQuestionIndex,
@@ -28,6 +32,7 @@ import { MAIN } from '../../../shared/teaching/scripts.ts';
 import type { Clock } from '../../clock.ts';
 import { engineOf, entriesOf } from '../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
+import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Jobs } from '../../jobs/pool.ts';
 import { Retries } from '../../jobs/retries.ts';
 import type { OtherRuns } from '../../jobs/tasks/grade.ts';
@@ -284,6 +289,28 @@ export class LessonDriver {
       rehearsal: this.#rehearsal,
       grader: this.#grader,
     });
+  }
+
+  /** Grades one of the lesson's questions without moving to its result. */
+  async markEarly(index: number): Promise<RequestResult<object>> {
+    const { questions } = this.#deps;
+    const { role, exercise } = questions.current.asked[index] ?? {};
+    if (role?.act !== this.act) return refusal('refused', 'questions: that lesson is already over');
+    // An unfinished run cannot stand in for the rehearsal.
+    const rehearsal = await this.#rehearsal.latest;
+    if (rehearsal === null && role.kind !== 'apply')
+      return refusal(
+        'refused',
+        'the right answer is not known yet: try again, or play the lesson to its result',
+      );
+    if (role.kind === 'prediction' || role.kind === 'apply')
+      return questions.apply({ kind: 'grade', index, ...(await this.gradesFor(role.kind)) });
+    // Closed first, so that no answer arrives after the right ones have been listed.
+    const closed = await questions.apply({ kind: 'close', index });
+    const answered = exercise === undefined ? null : this.exerciseAt(exercise.slide);
+    if (answered === null) return closed;
+    const prepared = rehearsal?.stills[answered.slide]?.exercise;
+    return questions.apply(revealExercise(answered, prepared, [...this.#players.keys()]));
   }
 
   stop(): void {

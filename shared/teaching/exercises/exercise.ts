@@ -61,7 +61,7 @@ export function revealExercise(
   { task, index, asked }: AskedExercise,
   prepared: unknown,
   clusters: readonly string[],
-): QuestionEvent {
+): Exclude<QuestionEvent, { kind: 'votes' }> {
   const { marking } = kindOf(task);
   if (marking === undefined || prepared === undefined) return { kind: 'reveal', index };
   const votes = new Set(allAnswers(asked));

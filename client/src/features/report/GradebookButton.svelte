@@ -20,12 +20,14 @@
   async function withGradebook(use: (gradebook: Gradebook) => void): Promise<void> {
     const gradebook = await fetchGradebook(code, secret).catch(() => null);
     if (gradebook === null) toasts.show(reportWords.questionsFailed, 'fail');
-    else if (gradebook.questions.length === 0) toasts.show(words.empty, 'fail');
+    else if (gradebook.questions.length === 0 && gradebook.polls === undefined)
+      toasts.show(words.empty, 'fail');
     else use(gradebook);
   }
 
   function save(gradebook: Gradebook): void {
-    saveText(`${code}-gradebook.csv`, 'text/csv', gradebookCsv(gradebook));
+    if (gradebook.questions.length === 0) toasts.show(words.onlyPolls, 'fail');
+    else saveText(`${code}-gradebook.csv`, 'text/csv', gradebookCsv(gradebook));
   }
 </script>
 

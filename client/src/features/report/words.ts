@@ -30,6 +30,8 @@ export const reportWords = {
     fill: 'Fill a course gradebook',
     studentId: 'Student ID',
     empty: 'No question has been graded yet.',
+    onlyPolls:
+      'This class has only ungraded polls. To give points for answering them, press Fill a course gradebook.',
     columns: ['Student', 'Questions', 'Answered', 'Right at first', 'Right in the end'],
     question: (number: number, lesson: string | null, text: string, isSuperseded: boolean): string =>
       `Question ${number}${lesson === null ? '' : ` (${lesson}${isSuperseded ? ', earlier attempt, not counted' : ''})`}: ${text}`,

@@ -119,6 +119,12 @@ export const consoleWords = {
     confirm: 'End the class',
     cancel: 'Cancel',
   },
+  marking: {
+    unmarked: 'Answered, but not marked yet:',
+    mark: 'Mark these answers',
+    ifMarked: 'They will count in the gradebook, and students can see the right answer.',
+    ifNotMarked: 'They will get no marks, and you cannot mark them later.',
+  },
   podium: {
     title: 'Podium',
     hidden: 'The wall shows what the class learned, without names.',

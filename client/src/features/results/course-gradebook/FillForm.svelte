@@ -4,7 +4,8 @@
   import Button from '../../../ui/Button.svelte';
   import { saveBlob } from '../../../ui/download.ts';
   import type { CourseGradebook } from './course-gradebook.ts';
-  import { countedQuestions, filledFile, planFill, type FillOptions, type FillPlan } from './fill.ts';
+  import { filledFile, planFill, type FillOptions, type FillPlan } from './fill.ts';
+  import { countedQuestions } from './score.ts';
   import type { GradeColumn } from './sites/layout.ts';
   import StudentList from './StudentList.svelte';
   import { isBlank } from './table.ts';
@@ -16,7 +17,8 @@
 
   let column = $state.raw<GradeColumn | null>(null);
   let lesson = $state<string | null>(null);
-  let counts = $state<FillOptions['counts']>('right');
+  const hasGraded = $derived(marks.questions.length > 0);
+  let counts = $derived<FillOptions['counts']>(hasGraded ? 'right' : 'answered');
   let matchesNames = $state(false);
   let replacesGrades = $state(false);
   let typedMaximum = $state<string | null>(null);
@@ -24,7 +26,10 @@
   let savedPlan = $state.raw<FillPlan | null>(null);
 
   const lessons = $derived(new Set(marks.questions.flatMap((question) => question.lesson ?? [])));
-  const questions = $derived(countedQuestions(marks, lesson).length);
+  const hasOwnQuestions = $derived(
+    marks.polls !== undefined || marks.questions.some((question) => question.lesson === null),
+  );
+  const questions = $derived(countedQuestions(marks, { lesson, counts }).length);
   const maximumText = $derived(typedMaximum ?? String(column?.maximum ?? ''));
   const maximum = $derived(parseDecimal(maximumText) ?? 0);
   const isInvalid = $derived(maximum <= 0 && typedMaximum !== null);
@@ -59,7 +64,7 @@
       {#each course.columns as each (each.index)}<option value={each}>{each.title}</option>{/each}
     </select>
   </label>
-  {#if lessons.size > 1}
+  {#if lessons.size > (hasOwnQuestions ? 0 : 1)}
     <label>
       {t.lesson}
       <select bind:value={lesson}>
@@ -71,7 +76,7 @@
   <label>
     {t.counts}
     <select bind:value={counts}>
-      <option value="right">{t.right}</option>
+      <option value="right" disabled={!hasGraded}>{t.right}</option>
       <option value="answered">{t.answered}</option>
     </select>
   </label>

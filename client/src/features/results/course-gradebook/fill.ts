@@ -2,15 +2,13 @@ import type { Gradebook } from '../../../../../shared/wire/gradebook.ts';
 import type { CourseGradebook, CourseStudent } from './course-gradebook.ts';
 import { writeCells } from './delimited-file.ts';
 import { CourseIndex, isOnePerson } from './match.ts';
+import { scoreOf, type Scoring } from './score.ts';
 import { isBlank, textAt } from './table.ts';
 
 type ClassStudent = Gradebook['students'][number];
 
-export type FillOptions = {
+export type FillOptions = Scoring & {
   readonly column: number;
-  /** A lesson's title, or null for the whole class. */
-  readonly lesson: string | null;
-  readonly counts: 'right' | 'answered';
   /** The points for a full score. */
   readonly maximum: number;
   readonly matchesNames: boolean;
@@ -44,24 +42,9 @@ export type FillPlan = {
 /** Canvas's marks for a student who is excused, or who was not given the assignment. */
 const EXEMPT = /^(?:EX|N\/A)$/i;
 
-/** The positions of the questions that count towards a grade. */
-export function countedQuestions({ questions }: Gradebook, lesson: string | null): number[] {
-  return [...questions.entries()]
-    .filter(
-      ([, question]) => question.isSuperseded !== true && (lesson === null || question.lesson === lesson),
-    )
-    .map(([position]) => position);
-}
-
 export function planFill(course: CourseGradebook, marks: Gradebook, options: FillOptions): FillPlan {
-  const questions = countedQuestions(marks, options.lesson);
-  const answersOf = (students: readonly ClassStudent[]): Set<boolean>[] =>
-    questions.map((position) => new Set(students.flatMap((each) => each.marks[position]?.final ?? [])));
   const pointsOf = (students: readonly ClassStudent[]): string => {
-    const score = answersOf(students).filter((given) =>
-      options.counts === 'right' ? given.has(true) : given.size > 0,
-    ).length;
-    const points = Math.round((100 * options.maximum * score) / Math.max(1, questions.length)) / 100;
+    const points = Math.round(100 * options.maximum * scoreOf(marks, students, options).share) / 100;
     return String(points).replace('.', course.decimalMark);
   };
 
@@ -71,7 +54,7 @@ export function planFill(course: CourseGradebook, marks: Gradebook, options: Fil
   const onlyInFile: CourseStudent[] = [];
   for (const student of course.students) {
     const joined = matches.get(student) ?? [];
-    const hasConflict = answersOf(joined).some((given) => given.size > 1);
+    const { hasConflict } = scoreOf(marks, joined, options);
     if (hasConflict) for (const each of joined) reasons.set(each, 'conflict');
     if (hasConflict || joined.length === 0) {
       onlyInFile.push(student);

@@ -2,7 +2,7 @@
   import { consoleWords } from '../words.ts';
   import Refused from '../shell/Refused.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
-  import Button from '../../../ui/Button.svelte';
+  import ConfirmEnding from './ConfirmEnding.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
 
   /** Ending the class cannot be undone, so it needs confirmation. */
@@ -24,17 +24,11 @@
 >
   <p>{words.text}</p>
   <Refused commands={clusterConsole.commands} control="end" />
-  <div class="row">
-    <Button onclick={() => (clusterConsole.classroom.overlay = null)}>{words.cancel}</Button>
-    <Button tone="danger" onclick={end}>{words.confirm}</Button>
-  </div>
+  <ConfirmEnding
+    cues={clusterConsole.classroom.cues}
+    unmarked={clusterConsole.classroom.unmarked}
+    labels={words}
+    oncancel={() => (clusterConsole.classroom.overlay = null)}
+    onconfirm={() => void end()}
+  />
 </Dialog>
-
-<style>
-  .row {
-    display: flex;
-    flex-wrap: wrap;
-    justify-content: flex-end;
-    gap: var(--space-2);
-  }
-</style>

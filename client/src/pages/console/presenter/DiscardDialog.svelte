@@ -1,38 +1,30 @@
 <script lang="ts">
-  import Button from '../../../ui/Button.svelte';
+  import ConfirmEnding from '../dialogs/ConfirmEnding.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
   import { presenterWords } from './words.ts';
 
-  /** Asks before a lesson in progress is abandoned. */
+  /** Asks before a lesson in progress or an unmarked poll is abandoned. */
   let { classroom }: { readonly classroom: ConsoleClassroom } = $props();
 
   const t = presenterWords.discard;
   const controls = $derived(classroom.lessonControls);
   const kind = $derived(controls.discarding?.kind ?? 'restart');
-
-  /** The second half of a double click on whatever opened this dialog is not an answer. */
-  function confirm({ detail }: MouseEvent): void {
-    if (detail < 2) controls.answerDiscard(true);
-  }
+  const labels = $derived(
+    controls.isInProgress ? { title: t.title[kind], cancel: t.cancel, confirm: t.confirm[kind] } : t.poll,
+  );
 </script>
 
 <Dialog
-  title={t.title[kind]}
+  title={labels.title}
   bind:open={() => controls.discarding !== null, () => controls.answerDiscard(false)}
 >
-  <p>{t.text(classroom.slide?.lesson.title ?? '')}</p>
-  <div>
-    <Button onclick={() => controls.answerDiscard(false)}>{t.cancel}</Button>
-    <Button tone="danger" onclick={confirm}>{t.confirm[kind]}</Button>
-  </div>
+  {#if controls.isInProgress}<p>{t.text(classroom.slide?.lesson.title ?? '')}</p>{/if}
+  <ConfirmEnding
+    cues={classroom.cues}
+    unmarked={controls.unmarkedBefore(kind)}
+    {labels}
+    oncancel={() => controls.answerDiscard(false)}
+    onconfirm={() => controls.answerDiscard(true)}
+  />
 </Dialog>
-
-<style>
-  div {
-    display: flex;
-    flex-wrap: wrap;
-    justify-content: flex-end;
-    gap: var(--space-2);
-  }
-</style>

@@ -155,5 +155,6 @@ export const presenterWords = {
       `“${title}” is not finished, and you can’t return to this step. Students stay in the class and keep the grades they already have.`,
     confirm: { restart: 'Restart', another: 'Switch lesson', 'free-play': 'Start free play' },
     cancel: 'Continue the lesson',
+    poll: { title: 'Leave this question?', cancel: 'Cancel', confirm: 'Continue' },
   },
 } as const;

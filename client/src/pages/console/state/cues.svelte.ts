@@ -67,6 +67,11 @@ export class Cues extends ControlStatuses {
     return this.#send('merge', cue);
   }
 
+  /** `questions`: their numbers. */
+  markAnswers(questions: number[]): Promise<boolean> {
+    return this.#send('mark', { kind: 'mark-answers', questions });
+  }
+
   podium(shown: boolean): Promise<boolean> {
     return this.#send('podium', { kind: 'podium', shown });
   }

@@ -1,0 +1,80 @@
+<script lang="ts">
+  import { onDestroy } from 'svelte';
+  import type { UnmarkedQuestion } from '../../../../../shared/wire/marking.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Refused from '../shell/Refused.svelte';
+  import type { Cues } from '../state/cues.svelte.ts';
+  import { consoleWords } from '../words.ts';
+
+  /** The buttons that end a class or an act, with an offer to mark what was answered first. */
+  type Props = {
+    readonly cues: Cues;
+    readonly unmarked: readonly UnmarkedQuestion[];
+    readonly labels: { readonly cancel: string; readonly confirm: string };
+    readonly oncancel: () => void;
+    readonly onconfirm: () => void;
+  };
+  let { cues, unmarked, labels, oncancel, onconfirm }: Props = $props();
+
+  const words = consoleWords.marking;
+  let shouldMark = $state(true);
+  let isClosed = false;
+
+  onDestroy(() => {
+    isClosed = true;
+    cues.dismiss('mark');
+  });
+
+  async function confirm({ detail }: MouseEvent): Promise<void> {
+    // The second half of a double click on whatever opened the dialog is not an answer.
+    if (detail > 1) return;
+    const numbers = shouldMark ? unmarked.map(({ number }) => number) : [];
+    if (numbers.length > 0 && !(await cues.markAnswers(numbers))) return;
+    if (!isClosed) onconfirm();
+  }
+</script>
+
+{#if unmarked.length > 0}
+  <div class="offer">
+    <p>{words.unmarked}</p>
+    <ul>
+      {#each unmarked as { number, text } (number)}<li dir="auto">{text}</li>{/each}
+    </ul>
+    <label><input type="checkbox" bind:checked={shouldMark} /> {words.mark}</label>
+    <p aria-live="polite">{shouldMark ? words.ifMarked : words.ifNotMarked}</p>
+  </div>
+{/if}
+<Refused commands={cues} control="mark" />
+<div class="buttons">
+  <Button onclick={oncancel}>{labels.cancel}</Button>
+  <Button tone="danger" disabled={cues.isPending('mark')} onclick={confirm}>{labels.confirm}</Button>
+</div>
+
+<style>
+  .offer {
+    display: grid;
+    gap: var(--space-2);
+    padding: var(--space-3);
+    border-radius: var(--radius-s);
+    background: var(--sunken);
+    font-size: var(--text-s);
+    overflow-wrap: anywhere;
+  }
+  ul {
+    margin: 0;
+    padding-inline-start: var(--space-5);
+    list-style: disc;
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    font-weight: 600;
+  }
+  .buttons {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: flex-end;
+    gap: var(--space-2);
+  }
+</style>

@@ -1,0 +1,115 @@
+import type { Locator, Page } from 'playwright-core';
+import { expect, onTestFinished, test } from 'vitest';
+import type { Gradebook } from '../../shared/wire/gradebook.ts';
+import { expectAccessible } from '../support/axe.ts';
+import { connectInstructor, newRef } from '../support/browser-line.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
+import { join, PHONE, type BrowserClass } from '../support/browser.ts';
+import { fromMenu } from '../support/dashboard.ts';
+
+const stage = new SteppedStage();
+const button = (root: Page | Locator, name: string | RegExp) =>
+  root.getByRole('button', { name, exact: true });
+
+async function openWithQuestion(choices: object[]) {
+  const opened = await stage.open({ system: 'last-write-wins', nodes: 3 });
+  onTestFinished(() => opened.close());
+  const teacher = await connectInstructor(opened.origin, opened.room.code, opened.room.secret);
+  await teacher.request('cue', {
+    ref: newRef(),
+    cue: { kind: 'ask', question: { text: 'Will there be two leaders?', choices } },
+  } as never);
+  return { opened, teacher };
+}
+
+async function rowsOf({ origin, room }: BrowserClass): Promise<Gradebook['students']> {
+  const headers = { Authorization: `Bearer ${room.secret}` };
+  const response = await fetch(`${origin}/api/classrooms/${room.code}/gradebook`, { headers });
+  return ((await response.json()) as Gradebook).students;
+}
+
+async function joinAndAnswer(opened: BrowserClass, phone: Page, name: string, answer: RegExp): Promise<void> {
+  await phone.getByText('Add a student ID').click();
+  await expect.poll(() => phone.getByLabel('Student ID or email').inputValue()).toBe('');
+  await phone.getByLabel('Student ID or email').fill(name.toLowerCase());
+  await join(phone, name);
+  await button(phone, answer).click();
+  await expect.poll(async () => (await rowsOf(opened)).at(-1)).toMatchObject({ name, unmarked: [1] });
+}
+
+test('students share a computer, the class ends early, and only a confirmation erases marks', async () => {
+  const { opened } = await openWithQuestion([
+    { text: 'Never', when: { split: false } },
+    { text: 'Certainly', when: { split: true } },
+  ]);
+  const phone = await opened.page(opened.room.joinUrl);
+  await joinAndAnswer(opened, phone, 'Ada', /Never/);
+  await phone.reload();
+  await button(phone, 'Menu').click();
+  await button(phone, 'Join as somebody else').click();
+  await joinAndAnswer(opened, phone, 'Cleo', /Never/);
+  await button(phone, 'Menu').click();
+  await button(phone, 'Erase my marks and leave').click();
+  await button(phone, 'Keep my marks').click();
+  await button(phone, 'Erase my marks and leave').click();
+  await button(phone, 'Erase and leave').click();
+  await joinAndAnswer(opened, phone, 'Ben', /Certainly/);
+  await button(phone, 'Menu').click();
+  await button(phone, 'Leave the classroom').click();
+  await button(phone, 'Join').click();
+  await button(phone, 'Menu').waitFor();
+
+  const page = await opened.console();
+  await fromMenu(page, 'Give a lesson');
+  await page.getByRole('button', { name: 'Writing on both sides of a partition' }).click();
+  await button(page.getByRole('dialog', { name: 'Leave this question?' }), 'Cancel').click();
+  await page.keyboard.press('Escape');
+  await fromMenu(page, 'End class');
+  await page.getByLabel('Mark these answers').waitFor();
+  await expectAccessible(page);
+  await button(page, 'End the class').click();
+  await page.getByRole('dialog').waitFor({ state: 'hidden' });
+  await expect
+    .poll(() => rowsOf(opened))
+    .toMatchObject([
+      { studentId: 'ada', marks: [{ final: true }] },
+      { studentId: 'ben', marks: [{ final: false }] },
+    ]);
+
+  await page.goto(`${opened.origin}/recordings`);
+  await page.getByRole('link', { name: 'Details' }).first().click();
+  await button(page, 'Erase a student').click();
+  await page.getByRole('dialog').getByRole('combobox').selectOption('Ada (ada), 1 answer, has left');
+  await button(page, 'Erase').click();
+  await button(page, 'Erase the student').click();
+  await expect.poll(() => rowsOf(opened)).toMatchObject([{ studentId: 'ben' }]);
+  expect(opened.errors).toEqual([]);
+});
+
+test('a poll answered in a browser that blocks site data fills a course gradebook after its tab is closed', async () => {
+  const { opened, teacher } = await openWithQuestion([{ text: 'Never' }, { text: 'Certainly' }]);
+  const phone = await opened.page(opened.room.joinUrl, PHONE, async (context) => {
+    await context.addInitScript(
+      `for (const name of ['localStorage', 'sessionStorage']) Object.defineProperty(window, name, { get() { throw new DOMException('', 'SecurityError'); } })`,
+    );
+  });
+  await joinAndAnswer(opened, phone, 'Ada', /Never/);
+  await teacher.request('cue', { ref: newRef(), cue: { kind: 'reveal' } });
+  await button(phone, 'Menu').click();
+  await button(phone.getByRole('dialog'), /predictions/).click();
+  await phone.getByRole('listitem').filter({ hasText: 'Your answer: Never' }).waitFor();
+  await phone.close();
+  await stage.until('the seat to be freed', () => teacher.all('classroom').at(-1)?.students === 0);
+
+  const page = await opened.console();
+  await page.goto(`${opened.origin}/recordings`);
+  await page.getByRole('link', { name: 'Details' }).first().click();
+  await button(page, 'Fill a course gradebook').click();
+  const buffer = Buffer.from('Last Name,First Name,Username,CAP [Total Pts: 5 Score] |2\nKing,Ada,ada,\n');
+  await page
+    .getByLabel('Exported gradebook')
+    .setInputFiles({ name: 'grades.csv', mimeType: 'text/csv', buffer });
+  await page.getByLabel('Column to fill').selectOption({ index: 1 });
+  await page.getByRole('row', { name: /joined as Ada 5$/ }).waitFor();
+  expect(opened.errors).toEqual([]);
+});

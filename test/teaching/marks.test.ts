@@ -1,0 +1,227 @@
+import { describe, expect, test } from 'vitest';
+import { scoreOf, type Scoring } from '../../client/src/features/results/course-gradebook/score.ts';
+import { endingView } from '../../server/classrooms/views/ending-view.ts';
+import { gradebookOf } from '../../server/classrooms/views/gradebook.ts';
+import { EXAMPLE, POLL, STAGED, write } from './example.ts';
+import { newRef, Screen, VirtualClass } from './virtual-class.ts';
+
+/** Choices of the example lesson's prediction and of its closing question. */
+const [WRONG, RIGHT, APPLY_RIGHT] = [0, 1, 0];
+
+async function join(room: VirtualClass, name: string, studentId: string, confirms = true): Promise<Screen> {
+  const student = new Screen('student').connect(room.classroom);
+  student.obeys = true;
+  await room.settle(student.send('join', { ref: newRef(), name, studentId }));
+  if (confirms) await student.send('confirm', {});
+  return student;
+}
+
+async function adaPredicts(confirms = true) {
+  const room = await VirtualClass.open(STAGED);
+  const ada = await join(room, 'Ada', 'ada', confirms);
+  await room.playTo('predict');
+  await room.vote(ada, RIGHT);
+  return { room, ada };
+}
+
+/** Each row as its name, and 1, 0 or a dot for each column. */
+const rowsOf = (room: VirtualClass): string[] =>
+  gradebookOf(room.classroom.stored).students.map(
+    ({ name, marks }) =>
+      `${name} ${marks.map((mark) => (mark === null ? '.' : Number(mark.final))).join('')}`,
+  );
+
+function scoreFor(room: VirtualClass, id: string, scoring: Partial<Scoring> = {}) {
+  const gradebook = gradebookOf(room.classroom.stored);
+  const rows = gradebook.students.filter(({ studentId }) => studentId === id);
+  const { share, hasConflict } = scoreOf(gradebook, rows, { lesson: null, counts: 'right', ...scoring });
+  return hasConflict ? 'conflict' : share;
+}
+
+async function depart(
+  room: VirtualClass,
+  student: Screen,
+  how = 'leave',
+  options: object = { keepMarks: true },
+) {
+  const { node } = room.classroom.stored.roster.placeOf(student.person);
+  if (how === 'time-out') {
+    student.disconnect();
+    await room.pass(31_000);
+  } else if (how === 'leave') await room.settle(student.send('leave', options));
+  else await room.settle(room.teacher.send('people', { kind: how, node, ...options }));
+}
+
+async function acceptOffer(room: VirtualClass): Promise<void> {
+  await room.pass(500);
+  const questions = room.teacher.latest['unmarked'].questions.map(({ number }) => number);
+  const replies = await Promise.all([1, 2].map(() => room.cue({ kind: 'mark-answers', questions })));
+  expect(replies).toEqual([{ ok: true }, { ok: true }]);
+  expect(room.teacher.latest['unmarked'].questions).toEqual([]);
+}
+
+describe('when a seat goes', () => {
+  test.each(
+    ['leave', 'remove', 'block', 'time-out'].flatMap((how) => [
+      [how, 'predict'],
+      [how, 'result'],
+    ]),
+  )('%s at "%s" frees it, and the mark outlasts a crash and a new device', async (how, section) => {
+    const { room, ada } = await adaPredicts(how !== 'time-out');
+    await room.playTo(section);
+    await depart(room, ada, how);
+    expect(room.classroom.stored.roster).toMatchObject({ size: 0, blocked: how === 'block' ? 1 : 0 });
+    await room.playTo('result');
+    await room.restart('kill');
+    const laptop = await join(room, 'Ada', 'ADA');
+    expect(room.pastQuestions(laptop)).toMatchObject([{ mine: [null], isRight: null }]);
+    await room.playTo('apply', 'question');
+    await room.vote(laptop, APPLY_RIGHT);
+    await room.playTo('summary');
+    await room.press('free-play');
+    expect(rowsOf(room)).toEqual(['Ada 11']);
+    expect(room.errors).toEqual([]);
+  });
+
+  test.each(['leave', 'remove', 'block'])('%s without keepMarks erases', async (how) => {
+    const { room, ada } = await adaPredicts();
+    await depart(room, ada, how, {});
+    await room.playTo('result');
+    expect(rowsOf(room)).toEqual([]);
+    expect(JSON.stringify(room.classroom.stored.questions.current)).not.toContain('"p1"');
+  });
+
+  test('someone who answered nothing leaves no row, and someone who votes again is tallied once', async () => {
+    const { room, ada } = await adaPredicts();
+    await depart(room, await join(room, 'Ben', 'ben'));
+    await depart(room, ada);
+    await room.press('vote-again');
+    await room.vote(await join(room, 'Ada', 'ada'), RIGHT);
+    await room.playTo('result');
+    expect(room.wall.slide.content.votes.at(-1)).toMatchObject({ voters: 1 });
+    expect(gradebookOf(room.classroom.stored).students).toEqual([
+      { name: 'Ada', studentId: 'ada', marks: [{ first: true, final: true }] },
+    ]);
+  });
+
+  test('a dead phone that still has its seat shares a row with the laptop', async () => {
+    const { room, ada } = await adaPredicts();
+    ada.disconnect();
+    await join(room, 'Ada', 'ada');
+    await room.playTo('result');
+    expect(rowsOf(room)).toEqual(['Ada 1']);
+  });
+
+  test('typing her name and ID neither replaces nor erases her marks', async () => {
+    const { room, ada } = await adaPredicts();
+    await room.playTo('result');
+    await depart(room, ada);
+    const other = await join(room, 'Ada', 'ada');
+    await room.press('restart');
+    await room.playTo('predict');
+    await room.vote(other, WRONG);
+    await room.playTo('result');
+    expect(rowsOf(room)).toEqual(['Ada 11', 'Ada .0']);
+    expect([scoreFor(room, 'ada'), scoreFor(room, 'ada', { counts: 'answered' })]).toEqual(['conflict', 1]);
+    expect(endingView(room.classroom.stored, true).podium).toEqual([]);
+    await depart(room, other, 'leave', {});
+    expect(scoreFor(room, 'ada')).toBe(1);
+  });
+});
+
+describe('in a repeated lesson', () => {
+  test('each student’s own last answer counts, also to a question that is not reached again', async () => {
+    const { room, ada } = await adaPredicts();
+    const ben = await join(room, 'Ben', 'ben');
+    await room.vote(ben, RIGHT);
+    await room.playTo('apply', 'question');
+    for (const student of [ada, ben]) await room.vote(student, APPLY_RIGHT);
+    await room.playTo('summary');
+    ada.disconnect();
+    await room.press('restart');
+    await room.playTo('predict');
+    await room.vote(ben, WRONG);
+    await room.playTo('result');
+    expect([scoreFor(room, 'ada'), scoreFor(room, 'ben')]).toEqual([1, 0.5]);
+    expect(endingView(room.classroom.stored, true).podium).toEqual([
+      { right: 2, names: ['Ada'] },
+      { right: 1, names: ['Ben'] },
+    ]);
+    expect([ada, ben].map((student) => room.pastQuestions(student)[0].isSuperseded)).toEqual([
+      undefined,
+      true,
+    ]);
+  });
+
+  test('a goal stays reached, also if it was marked early', async () => {
+    const { choices: _, expected: __, ...rest } = EXAMPLE;
+    const room = await VirtualClass.open(
+      { ...rest, goal: { mishap: 'stale read' }, words: { ...EXAMPLE.words, choices: [] } },
+      4,
+    );
+    await room.playTo('predict');
+    await room.pass(5000);
+    await room.playTo('run');
+    await room.settle(room.at('n2').send('operate', { ref: newRef(), request: write('green') }));
+    await room.pass(1000);
+    await room.settle(
+      room.at('n1').send('operate', { ref: newRef(), request: { kind: 'read', key: 'colour' } }),
+    );
+    await room.until(() => room.wall.slide.content.goal.reached === 1, 5000);
+    await depart(room, room.students[0]);
+    await acceptOffer(room);
+    await room.press('restart');
+    await room.playTo('result');
+    expect(rowsOf(room)).toEqual(['Student 1 11', 'Student 2 11', 'Student 3 11', 'Student 4 00']);
+  });
+});
+
+describe('ending early offers to mark', () => {
+  test.each(['predict', 'run'])('a prediction at "%s"', async (section) => {
+    const { room } = await adaPredicts();
+    await room.playTo(section);
+    await room.restart('kill');
+    await acceptOffer(room);
+    await room.settle(room.teacher.send('everywhere', { ref: newRef(), command: { kind: 'end' } }));
+    expect(rowsOf(room)).toEqual(['Ada 1']);
+  });
+
+  test('the closing question and a gradable poll that covers it, once they have answers', async () => {
+    const { room, ada } = await adaPredicts();
+    await room.playTo('apply', 'question');
+    expect(room.teacher.latest['unmarked'].questions).toEqual([]);
+    await room.vote(ada, APPLY_RIGHT);
+    const choices = [false, true].map((split) => ({ text: String(split), when: { split } }));
+    await room.cue({ kind: 'ask', question: { text: 'Was there a split brain?', choices } });
+    await room.vote(ada, 0);
+    await acceptOffer(room);
+    await room.give(EXAMPLE);
+    expect(rowsOf(room)).toEqual(['Ada 110']);
+  });
+
+  test('an exercise, even if its only right answer is from someone who has left', async () => {
+    const room = await VirtualClass.open('34-quorums-by-hand', 2);
+    const [first, second] = room.students;
+    while (!(first.activity.exercise && first.question?.gradable)) await room.press('next');
+    await room.vote(first, 2);
+    await room.vote(second, 0);
+    await depart(room, first);
+    await acceptOffer(room);
+    expect(rowsOf(room)).toEqual(['Student 1 1', 'Student 2 0']);
+  });
+});
+
+test('a poll that somebody answered counts only under “Any answer”, for the whole class', async () => {
+  const { room } = await adaPredicts();
+  const ben = await join(room, 'Ben', 'ben');
+  await room.playTo('result');
+  await room.cue({ kind: 'ask', question: POLL });
+  await room.cue({ kind: 'ask', question: POLL });
+  await room.vote(ben, 1);
+  await room.cue({ kind: 'reveal' });
+  const scores = (scoring: Partial<Scoring>) => ['ada', 'ben'].map((id) => scoreFor(room, id, scoring));
+  expect(scores({})).toEqual([1, 0]);
+  expect(scores({ counts: 'answered' })).toEqual([0.5, 0.5]);
+  expect(scores({ counts: 'answered', lesson: STAGED.words.title })).toEqual([1, 0]);
+  expect(room.teacher.latest['unmarked'].questions).toEqual([]);
+});

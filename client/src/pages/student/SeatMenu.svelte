@@ -22,17 +22,15 @@
   };
   let { open = $bindable(), student, awake, onpredictions }: Props = $props();
 
-  type Exit = 'leave' | 'switch' | 'erase';
-
   let name = $state('');
   let error = $state<string | null>(null);
-  let failure = $state.raw<{ readonly exit: Exit; readonly text: string } | null>(null);
+  let leaveError = $state<string | null>(null);
 
   $effect(() => {
     if (!open) return;
     name = student.seat.summary?.name ?? '';
     error = null;
-    failure = null;
+    leaveError = null;
   });
 
   async function rename(event: SubmitEvent): Promise<void> {
@@ -51,22 +49,15 @@
     onpredictions();
   }
 
-  async function leave(exit: Exit): Promise<void> {
+  async function leave(exit: 'leave' | 'switch' | 'erase'): Promise<void> {
     // The join form must not offer this name and ID to the next person.
     if (exit !== 'leave') for (const key of ['name', 'student-id']) writeStorage(key, null);
     const answer = await student.leave({ keepMarks: exit !== 'erase' });
-    if (!answer.ok) failure = { exit, text: common.refusal[answer.code] };
+    if (!answer.ok) leaveError = common.refusal[answer.code];
   }
 </script>
 
 <Dialog bind:open title={t.menuTitle}>
-  {#if !isSolo}
-    <div class="switch">
-      <p class="hint">{t.switchText(student.seat.summary?.name ?? '')}</p>
-      <Button onclick={() => leave('switch')}>{t.switchStudent}</Button>
-      {#if failure?.exit === 'switch'}<p role="alert">{failure.text}</p>{/if}
-    </div>
-  {/if}
   <Button onclick={showPredictions}>{voteWords.predictions}</Button>
   <form onsubmit={rename}>
     <Field label={t.rename} bind:value={name} {error} autocomplete="nickname" maxlength={100}>
@@ -74,14 +65,18 @@
     </Field>
   </form>
   {#if !isSolo}<StudentIdForm {student} />{/if}
-  <ThemeSwitch />
-  {#if !awake}<p class="hint">{t.keepAwake}</p>{/if}
   <div class="leave">
-    <p class="hint">{t.leaveText}</p>
+    {#if !isSolo}
+      <p class="hint">{t.switchText(student.seat.summary?.name ?? '')}</p>
+      <Button onclick={() => leave('switch')}>{t.switchStudent}</Button>
+    {/if}
+    {#if leaveError !== null}<p role="alert">{leaveError}</p>{/if}
+    <p class="hint">{t.leaveText} {isSolo ? '' : t.marksKept}</p>
     <Button onclick={() => leave('leave')}>{t.leave}</Button>
-    {#if failure !== null && failure.exit !== 'switch'}<p role="alert">{failure.text}</p>{/if}
     {#if !isSolo}<ConfirmButton words={t.erase} onconfirm={() => void leave('erase')} />{/if}
   </div>
+  <ThemeSwitch />
+  {#if !awake}<p class="hint">{t.keepAwake}</p>{/if}
 </Dialog>
 
 <style>
@@ -93,13 +88,10 @@
     color: var(--fail);
     font-weight: 600;
   }
-  .switch,
   .leave {
     display: grid;
     gap: var(--space-2);
-  }
-  .leave {
-    padding-top: var(--space-4);
-    border-top: 1px solid var(--line);
+    padding-block: var(--space-4);
+    border-block: 1px solid var(--line);
   }
 </style>

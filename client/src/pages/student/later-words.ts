@@ -26,8 +26,9 @@ export const later = {
     saved: (id: string) => (id === '' ? 'Your ID was deleted.' : `Saved ${id}.`),
   },
   leave: 'Leave the classroom',
-  leaveText:
-    'A bot takes over your node, and your instructor keeps your marks. To add to them, join again with the same name and student ID.',
+  leaveText: 'A bot takes over your node.',
+  marksKept:
+    'Your instructor keeps your marks. To add to them, join again with the same name and student ID.',
   switchStudent: 'Join as somebody else',
   switchText: (name: string) => `Not ${name}? Their marks will be kept.`,
   erase: {

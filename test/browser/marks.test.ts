@@ -5,7 +5,7 @@ import { expectAccessible } from '../support/axe.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { join, PHONE, type BrowserClass } from '../support/browser.ts';
-import { fromMenu } from '../support/dashboard.ts';
+import { fromMenu, openTab } from '../support/dashboard.ts';
 
 const stage = new SteppedStage();
 const button = (root: Page | Locator, name: string | RegExp) =>
@@ -60,6 +60,11 @@ test('students share a computer, the class ends early, and only a confirmation e
   await button(phone, 'Menu').waitFor();
 
   const page = await opened.console();
+  // Erasing Ben's second seat leaves the answer from his first.
+  await button(await openTab(page, 'Students'), /Actions for.*Ben/).click();
+  await button(page, 'Erase').click();
+  await button(page, 'Erase the student').click();
+  await button(phone, 'Join again').waitFor();
   await fromMenu(page, 'Give a lesson');
   await page.getByRole('button', { name: 'Writing on both sides of a partition' }).click();
   await button(page.getByRole('dialog', { name: 'Leave this question?' }), 'Cancel').click();

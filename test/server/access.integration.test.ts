@@ -70,6 +70,7 @@ describe('who can do what', () => {
       if (!isLocked && route === 'POST /api/sign-in') continue;
       const path = route
         .replace('lessons/:id', 'lessons/01-who-may-write')
+        .replace(/^DELETE .+\/students$/, '$&?person=p1')
         .replace(':code', room.code)
         .replace(':id', room.id);
       const [visitor, student, instructor, signedIn] = verdicts;

@@ -122,7 +122,7 @@ export const consoleWords = {
   marking: {
     unmarked: 'Answered, but not marked yet:',
     mark: 'Mark these answers',
-    ifMarked: 'They will count in the gradebook, and students can see the right answer.',
+    ifMarked: 'If the right answer is known, they count in the gradebook and students can see it.',
     ifNotMarked: 'They will get no marks, and you cannot mark them later.',
   },
   podium: {

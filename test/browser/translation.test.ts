@@ -111,7 +111,7 @@ test('in free play, a phone shows what its node holds now, and the wall’s head
   await translate(teacher, 'reuse');
   await teacher.getByRole('button', { name: /^cut/i }).first().click();
   await wall.getByRole('heading', { name: /ACCEPT WRITES INDEPENDENTLY/ }).waitFor();
-  await teacher.getByRole('button', { name: /^heal/i }).first().click();
+  await teacher.getByRole('button', { name: /^HEAL/ }).first().click();
   await wall.getByRole('heading', { name: /INDEPENDENTLY/ }).waitFor({ state: 'detached' });
   expect(room.errors).toEqual([]);
 });

@@ -1,9 +1,8 @@
-import { cleanup, render, screen } from '@testing-library/svelte';
+import { cleanup, render } from '@testing-library/svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import LiveStage from '../../client/src/diagrams/stage/live/LiveStage.svelte';
 import { versionsOf } from '../../client/src/diagrams/stage/marks/crowd-values.ts';
 import { groupsOf } from '../../client/src/diagrams/status/groups.ts';
-import Headline from '../../client/src/pages/wall/Headline.svelte';
 import { LineReader } from '../../client/src/live/line-reader.ts';
 import { NewAddress } from '../../client/src/pages/wall/new-address.svelte.ts';
 import {

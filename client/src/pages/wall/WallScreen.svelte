@@ -163,17 +163,17 @@
       <NextAct clusters={summary.clusters} />
     {:else if view === 'poll' && asked !== null}
       <main>
-        <h1 class="unseen">{words.title(shown)}</h1>
+        <h1 class="unseen" translate="no">{words.title(shown)}</h1>
         <PollView poll={asked} {join} />
       </main>
     {:else if view === 'join'}
       <main>
-        <h1 class="unseen">{words.title(shown)}</h1>
+        <h1 class="unseen" translate="no">{words.title(shown)}</h1>
         <JoinCard {join} {joined} names={live.names} />
       </main>
     {:else if view === 'merge' && merge !== null && merge.phase !== 'written'}
       <main>
-        <h1 class="unseen">{words.title(shown)}</h1>
+        <h1 class="unseen" translate="no">{words.title(shown)}</h1>
         <MergeBoard {merge} {join} />
       </main>
     {:else if view === 'many'}

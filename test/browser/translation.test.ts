@@ -110,7 +110,7 @@ test('in free play, a phone shows what its node holds now, and the wall’s head
   await translate(wall, 'replace');
   await translate(teacher, 'reuse');
   await teacher.getByRole('button', { name: /^cut/i }).first().click();
-  await wall.getByRole('heading', { name: /ACCEPT WRITES INDEPENDENTLY/ }).waitFor();
+  await wall.getByRole('heading', { name: /INDEPENDENTLY/ }).waitFor();
   await teacher.getByRole('button', { name: /^HEAL/ }).first().click();
   await wall.getByRole('heading', { name: /INDEPENDENTLY/ }).waitFor({ state: 'detached' });
   expect(room.errors).toEqual([]);

@@ -1,10 +1,13 @@
 <script lang="ts">
   import Button from './Button.svelte';
   import Dialog from './Dialog.svelte';
+  import Sentence from './Sentence.svelte';
 
   /** A button for something that cannot be undone. It asks first. */
   type Props = {
-    readonly words: Readonly<Record<'open' | 'title' | 'text' | 'cancel' | 'confirm', string>>;
+    readonly words: Readonly<Record<'open' | 'title' | 'text' | 'cancel' | 'confirm', string>> & {
+      readonly name?: string;
+    };
     readonly size?: 's' | 'm';
     readonly onconfirm: () => void;
   };
@@ -30,7 +33,7 @@
 
 <Button {size} tone="danger" aria-haspopup="dialog" onclick={() => (isOpen = true)}>{words.open}</Button>
 <Dialog title={words.title} bind:open={isOpen}>
-  <p>{words.text}</p>
+  <p><Sentence text={words.text} name={words.name} /></p>
   <div>
     <Button onclick={() => (isOpen = false)}>{words.cancel}</Button>
     <Button tone="danger" disabled={!canConfirm} onclick={confirm}>{words.confirm}</Button>

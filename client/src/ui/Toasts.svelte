@@ -1,5 +1,6 @@
 <script lang="ts">
   import { common } from '../text/common.ts';
+  import Sentence from './Sentence.svelte';
   import Button from './Button.svelte';
   import { toasts } from './toast-list.svelte.ts';
   import Icon from './Icon.svelte';
@@ -11,7 +12,7 @@
 <section class="toasts" aria-label={common.notifications}>
   {#each toasts.list as toast (toast.number)}
     <div class="toast {toast.tone}">
-      <p>{toast.text}</p>
+      <p><Sentence text={toast.text} name={toast.name} /></p>
       {#if toast.action}
         {@const action = toast.action}
         <Button

@@ -4,6 +4,8 @@ type Toast = {
   readonly number: number;
   readonly tone: 'plain' | 'ok' | 'fail' | 'info';
   readonly text: string;
+  /** A person's name in the text, which a browser must not translate. */
+  readonly name: string;
   readonly action: { readonly label: string; run(): void } | null;
 };
 
@@ -21,8 +23,8 @@ class Toasts {
     return this.#list;
   }
 
-  show(text: string, tone: Toast['tone'] = 'plain', action: Toast['action'] = null): void {
-    const toast: Toast = { number: ++this.#count, tone, text, action };
+  show(text: string, tone: Toast['tone'] = 'plain', action: Toast['action'] = null, name = ''): void {
+    const toast: Toast = { number: ++this.#count, tone, text, name, action };
     this.#list = [...this.#list.slice(1 - MANY), toast];
     announce(text);
     setTimeout(() => this.dismiss(toast.number), action === null ? SHOWN_MS : ACTION_MS);

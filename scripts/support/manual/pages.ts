@@ -41,7 +41,10 @@ function pageOf(file: string, markdown: string): string {
     },
   });
   // A wide table or listing scrolls, so a keyboard must be able to reach it.
-  const body = marked.parse(markdown, { async: false }).replace(/<(pre|table)>/g, '<$1 tabindex="0">');
+  const body = marked
+    .parse(markdown, { async: false })
+    .replace(/<(pre|table)>/g, '<$1 tabindex="0">')
+    .replace(/<code\b/g, '<code translate="no"');
   return `<!doctype html>
 <html lang="en">
 <head>

@@ -12,6 +12,7 @@
   import { isSolo } from '../../ui/site.ts';
   import ThemeSwitch from '../../ui/ThemeSwitch.svelte';
   import { announce } from '../../ui/announce.svelte.ts';
+  import Sentence from '../../ui/Sentence.svelte';
 
   /** Settings of the person rather than of the node. */
   type Props = {
@@ -67,7 +68,9 @@
   {#if !isSolo}<StudentIdForm {student} />{/if}
   <div class="leave">
     {#if !isSolo}
-      <p class="hint">{t.switchText(student.seat.summary?.name ?? '')}</p>
+      <p class="hint">
+        <Sentence text={t.switchText(student.seat.summary?.name ?? '')} name={student.seat.summary?.name} />
+      </p>
       <Button onclick={() => leave('switch')}>{t.switchStudent}</Button>
     {/if}
     {#if leaveError !== null}<p role="alert">{leaveError}</p>{/if}

@@ -47,7 +47,7 @@
             run: () =>
               void clusterConsole.commands.people(control, { kind: 'rename', ...person, name: before }),
           };
-    toasts.show(rosterWords.renamed(name), 'plain', back);
+    toasts.show(rosterWords.renamed(name), 'plain', back, name);
     onclose();
   }
 
@@ -55,14 +55,14 @@
     const [called, isShared] = [ownName ?? row.node, sharer !== null];
     if (!(await clusterConsole.commands.people(control, { kind, ...who, keepMarks: true }))) return;
     const removed = isShared ? rosterWords.removedOne : rosterWords.removed;
-    toasts.show(kind === 'remove' ? removed(called) : rosterWords.blocked(called));
+    toasts.show(kind === 'remove' ? removed(called) : rosterWords.blocked(called), 'plain', null, called);
     onclose();
   }
 
   async function erase(): Promise<void> {
-    const { done } = eraseWords;
+    const { done, name: erased } = eraseWords;
     if (!(await clusterConsole.commands.people(control, { kind: 'remove', ...who }))) return;
-    toasts.show(done);
+    toasts.show(done, 'plain', null, erased);
     onclose();
   }
 </script>
@@ -83,7 +83,9 @@
       <label class="who">
         {rosterWords.who}
         <select bind:value={() => sharer.person, (person: string) => (chosen = person)}>
-          {#each sharers as { person, name: each } (person)}<option value={person}>{each}</option>{/each}
+          {#each sharers as { person, name: each } (person)}<option value={person} translate="no"
+              >{each}</option
+            >{/each}
         </select>
       </label>
     {/if}

@@ -28,7 +28,7 @@
   async function erase({ person, name }: StudentRecord): Promise<void> {
     isOpen = false;
     await eraseStudent(code, secret, person);
-    toasts.show(eraseStudentWords(name).done);
+    toasts.show(eraseStudentWords(name).done, 'plain', null, name);
   }
 </script>
 

@@ -26,8 +26,8 @@
   const sender = new DecisionSender(student.turns);
   const { turn } = $derived(turns);
   const open = $derived(turn?.open ?? null);
-  const showsRound = $derived(student.foreground === 'lesson' && student.voting.openQuestion === null);
-  const stage = $derived(showsRound ? (turn?.stage ?? null) : null);
+  const isAsking = $derived(student.foreground === 'poll' || student.voting.openQuestion !== null);
+  const stage = $derived(student.foreground === 'lesson' && !isAsking ? (turn?.stage ?? null) : null);
   const [latest, ...earlier] = $derived([...turns.rounds].reverse());
   let hasRejoinFailed = $state(false);
   let isRejoining = false;
@@ -138,7 +138,7 @@
       </section>
     {/if}
   </main>
-{:else if showsRound}
+{:else if !isAsking}
   <aside aria-label={t.yourMoves}>
     {@render status()}
     {#if lesson.activity?.allowsFreePlay !== false}

@@ -33,6 +33,7 @@ describe('simulate and replay', { timeout: 240_000 }, () => {
   test('the same bytes every time; the recording replays to them, stops where it is told to, and verifies', () => {
     const first = run('simulate', file('good.json'), '--record', file('run.jsonl'));
     expect([first.status, first.stderr]).toEqual([0, '']);
+    expect(JSON.parse(first.stdout).fates).toEqual({ 'n1-1': 'kept' });
     expect(run('simulate', file('good.json')).stdout).toBe(first.stdout);
     expect(run('replay', file('run.jsonl'))).toMatchObject({ status: 0, stdout: first.stdout });
     const part = JSON.parse(run('replay', file('run.jsonl'), '--at', '2400').stdout) as {

@@ -136,7 +136,7 @@ test('a split brain lasts although the sides write the same value, and its outco
     .wait(1000);
   expect(run.text).toMatch(/^Split brain/);
   const outcome = run.give(HEAL).wait(8000).narrative.lines.at(-1);
-  expect(outcome.verdict).toEqual({ text: 'B’s write replaced A’s.', tone: 'info' });
+  expect(outcome.verdict).toEqual({ text: 'At the heal, B’s write replaced A’s.', tone: 'info' });
   run.give(request('n5', 'write', 'colour', 'blue')).wait(60_000);
   expect(run.narrative.lines.at(-1)).toBe(outcome);
 });

@@ -13,13 +13,13 @@ export function fateText(write: OperationRecord, fate: Fate, cause: OperationRec
     case 'replaced':
       return `${subject} was replaced by ${other}${cause?.class === 'info' && cause.returned !== null ? ', which had got no confirmation' : ''}.`;
     case 'conflicting':
-      return `${subject} conflicts with ${other}.`;
+      return `${subject} is stored, but so is a conflicting version${cause === undefined ? '' : ` from ${cause.node}`}.`;
     case 'lost':
       return `${request} was confirmed, then lost. ${lossCause(cause, other)}`;
     case 'not-applied':
       return `${request} was not applied.`;
     case 'unknown':
-      return `Nothing shows whether ${request} ${write.class === 'ok' ? 'is still stored' : 'took effect'}.`;
+      return `We can’t tell whether ${request} ${write.class === 'ok' ? 'is still stored' : 'took effect'}.`;
   }
 }
 

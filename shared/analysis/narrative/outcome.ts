@@ -1,9 +1,10 @@
+import { sampleText } from '../../describe/lists.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
 import { fatesOf } from '../fates/fates.ts';
 import { isConfirmed, writesIn } from './data.ts';
 import type { Line, Partition, Verdict } from './model.ts';
-import { confirmedWritesWere, quotedRequest, someOf } from './words.ts';
+import { confirmedWritesWere, LISTED_MAX, quotedRequest } from './words.ts';
 
 /* What a heal or a merge did to the class's writes. Every claim comes from their fates. */
 
@@ -21,7 +22,7 @@ export function lossVerdict(lost: readonly OperationRecord[]): Verdict {
 }
 
 function lossList(lost: readonly OperationRecord[]): string {
-  return someOf([...new Set(lost.map(quotedRequest))]);
+  return sampleText(lost.map(quotedRequest), LISTED_MAX);
 }
 
 export function healOutcome(
@@ -60,7 +61,7 @@ function splitBrainOutcome(replacement: Replacement | undefined, partition: Part
   const { write, cause } = replacement;
   return {
     verdict: {
-      text: `${senderOf(cause, partition)}’s write replaced ${senderOf(write, partition)}’s.`,
+      text: `At the heal, ${senderOf(cause, partition)}’s write replaced ${senderOf(write, partition)}’s.`,
       tone: 'info',
     },
     text: `After the heal, ${signed(cause, partition)} replaced ${signed(write, partition)}. ${harm}`,

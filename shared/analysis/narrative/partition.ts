@@ -40,7 +40,8 @@ export function describePartition(
   const partition = { from, until: null, sides, key, isSplitBrain: contested.length > 0, convergedAt: null };
   if (partition.isSplitBrain)
     return { partition, phase: 'diverged', text: divergedText(sides, contested, confirmed) };
-  if (refused !== undefined) return { partition, phase: 'refused', text: refusedText(sides, writes) };
+  if (refused !== undefined)
+    return { partition, phase: 'refused', text: refusedText(sides, writes, simulation.now) };
   const lacksQuorum = sides.some((side) => side.lacksQuorum);
   return { partition, phase: 'cut', text: cutText(simulation, sides, situation.isSplit), lacksQuorum };
 }
@@ -127,9 +128,11 @@ function divergedText(
   return `Split brain: ${listText(counts)}, each without asking the other${writers.length > 2 ? 's' : ''}.`;
 }
 
-function refusedText(sides: readonly Side[], writes: readonly OperationRecord[]): string {
-  // A write that found its seat taken, say, was served correctly, but is not confirmed.
-  const counted = writes.filter((write) => isConfirmed(write) || isUnserved(write, Infinity));
+function refusedText(sides: readonly Side[], writes: readonly OperationRecord[], now: number): string {
+  // Left out: correct refusals, such as a seat that is taken, and writes that are about to be confirmed.
+  const counted = writes.filter(
+    (write) => isConfirmed(write) || isUnserved(write, canWrite(sideOf(write, sides)) ? now : Infinity),
+  );
   const parties =
     sides.length <= LISTED_MAX
       ? sides.map((side) => [side])

@@ -1,4 +1,4 @@
-import { listText } from '../../../../shared/describe/lists.ts';
+import { listText, sampleText } from '../../../../shared/describe/lists.ts';
 import { valueText } from '../../../../shared/describe/values.ts';
 import { shorten } from '../../../../shared/scene/values.ts';
 import type { Stake } from '../../../../shared/teaching/merge/round.ts';
@@ -7,10 +7,10 @@ import type { MergeView } from '../../../../shared/wire/merge.ts';
 const LISTED_MAX = 3;
 
 function lossText(loses: readonly Stake[]): string {
-  const labels = [...new Set(loses.map(({ label }) => `“${shorten(label)}”`))];
-  const listed = listText(labels, LISTED_MAX);
-  // Several students may have sent the same request.
-  return labels.length === loses.length ? listed : `${loses.length} writes: ${listed}`;
+  return sampleText(
+    loses.map(({ label }) => `“${shorten(label)}”`),
+    LISTED_MAX - 1,
+  );
 }
 
 /** Text of a merge on the wall and the dashboard. */

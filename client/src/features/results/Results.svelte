@@ -86,6 +86,7 @@
         </div>
       {/each}
     </dl>
+    <p class="legend">{words.writesOnly}</p>
   {/if}
 </section>
 

@@ -7,6 +7,7 @@ export const resultsWords = {
   act: (number: number): string => `Act ${number}`,
   clusters: (count: number): string => counted(count, { one: 'cluster', other: 'clusters' }),
   inFirstCluster: (sentence: string): string => `Cluster 1: ${sentence}`,
+  writesOnly: 'These counts cover writes only. The replay’s judge checks for stale reads.',
   none: 'Nobody wrote anything.',
   ends: {
     ok: outcomeClassWords.ok.short,

@@ -42,7 +42,11 @@ export function announceNode(student: StudentState): void {
     announced.node = node;
     announced.ended = new Set(ended.map(({ id }) => id));
     if (isServing) return;
-    for (const record of announcements.toReversed()) announce(outcomeText(record));
+    // In free play, bots, the teacher and other students send requests to this node too.
+    const own = announcements.filter(
+      (record) => student.lesson.activity !== null || seat.pendingRequests.sent.has(record),
+    );
+    for (const record of own.toReversed()) announce(outcomeText(record));
   });
 
   // Pictures come many times a second: only another text may begin the wait anew.

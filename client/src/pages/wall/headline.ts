@@ -16,5 +16,7 @@ export function headlineOf(live: LiveCluster): WriteAvailability | null {
     return { parts: [line.verdict], sign: VERDICT_SIGNS[tone], tone, term: '', why: line.text };
   }
   if (line?.phase === 'diverged') return { ...availability, term: '', why: line.text };
-  return line?.phase === 'refused' ? { ...availability, why: line.text } : availability;
+  return line?.phase === 'refused' || line?.phase === 'conflict'
+    ? { ...availability, why: line.text }
+    : availability;
 }

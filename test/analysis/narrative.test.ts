@@ -34,7 +34,7 @@ describe('the chapters of the three ready set-ups', () => {
     expect(storyOf(run)).toEqual([
       'cut: The network is partitioned: A and B can write independently.',
       'diverged: Split brain: A confirmed 1 write to colour and B confirmed 1, each without asking the other.',
-      'healed: After the heal, “Write gold” from A replaced “Write blue” from B. Nothing was lost, but until then the sides could give different answers.',
+      'healed: After the heal, “Write gold” from A replaced “Write blue” from B, as it would on one copy. The harm came earlier: the sides could give different answers.',
     ]);
   });
 

@@ -84,6 +84,8 @@ test('an unknown outcome has its word, the literal error and what it means', asy
   const cluster = await show('etcd', 'n2');
   cluster.command({ kind: 'isolate', node: 'n2' });
   const operation = { kind: 'write', key: 'colour', value: 'red' } as const;
+  screen.getByRole('button', { name: 'Write' }).click();
+  connection.say('operation', { ref: connection.asked.at(-1).payload.ref, id: 'n2-1' });
   cluster.command({ kind: 'operate', node: 'n2', operation });
   connection.say('frame', cluster.frame(20_000));
   await tick();

@@ -52,11 +52,10 @@ export function healOutcome(
 }
 
 function splitBrainOutcome(replacement: Replacement | undefined, partition: Partition): Outcome {
-  const harm = 'Nothing was lost, but until then the sides could give different answers.';
   if (replacement?.cause === undefined)
     return {
       verdict: { text: 'The split brain is over.', tone: 'info' },
-      text: `After the heal, the copies agreed. ${harm}`,
+      text: 'After the heal, the copies agreed. Until then, the sides could give different answers.',
     };
   const { write, cause } = replacement;
   return {
@@ -64,7 +63,7 @@ function splitBrainOutcome(replacement: Replacement | undefined, partition: Part
       text: `At the heal, ${senderOf(cause, partition)}’s write replaced ${senderOf(write, partition)}’s.`,
       tone: 'info',
     },
-    text: `After the heal, ${signed(cause, partition)} replaced ${signed(write, partition)}. ${harm}`,
+    text: `After the heal, ${signed(cause, partition)} replaced ${signed(write, partition)}, as it would on one copy. The harm came earlier: the sides could give different answers.`,
   };
 }
 

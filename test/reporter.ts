@@ -1,15 +1,19 @@
 import { writeFileSync } from 'node:fs';
 import type { Reporter, SerializedError, TestModule } from 'vitest/node';
 
+const SLOWEST_FILES = 20;
+
 /**
- * Counts the run in one line, `N passed, N failed, N skipped`. What fails outside a test (a file that does not
- * load, a hook, an unhandled rejection) counts as failed: a run that is red must never read "0 failed".
+ * Lists the slowest files of a large run, and counts the run in one line, `N passed, N failed, N skipped`. What fails
+ * outside a test (a file that does not load, a hook, an unhandled rejection) counts as failed: a run that is red
+ * must never read "0 failed".
  *
  * With TEST_SUMMARY_FILE set the line goes to that file, and `npm test` prints it when everything else has been
  * printed; without it the reporter prints the line itself.
  */
 export default class SummaryLine implements Reporter {
   onTestRunEnd(modules: readonly TestModule[], unhandledErrors: readonly SerializedError[]): void {
+    if (modules.length > SLOWEST_FILES) printSlowest(modules);
     const counts = { passed: 0, failed: unhandledErrors.length, skipped: 0 };
     for (const module of modules) countModule(module, counts);
     const line = `${counts.passed} passed, ${counts.failed} failed, ${counts.skipped} skipped`;
@@ -17,6 +21,18 @@ export default class SummaryLine implements Reporter {
     if (file === undefined) console.log(line);
     else writeFileSync(file, `${line}\n`);
   }
+}
+
+/** Elapsed time, including imports. `.ci/run` merges these lines of all suites. */
+function printSlowest(modules: readonly TestModule[]): void {
+  const times = modules.map((module) => {
+    const { setupDuration, collectDuration, duration } = module.diagnostic();
+    return { file: module.relativeModuleId, seconds: (setupDuration + collectDuration + duration) / 1000 };
+  });
+  console.log(`The ${SLOWEST_FILES} slowest files:`);
+  for (const { file, seconds } of times.sort((a, b) => b.seconds - a.seconds).slice(0, SLOWEST_FILES))
+    console.log(`${seconds.toFixed(1).padStart(7)} s  ${file}`);
+  console.log();
 }
 
 function countModule(module: TestModule, counts: { passed: number; failed: number; skipped: number }): void {

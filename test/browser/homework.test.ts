@@ -6,7 +6,7 @@ import { homeworkLink } from '../../client/src/features/lesson-picker/links.ts';
 import { exportSite } from '../../server/cli/support/static-site.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { expectNow } from '../support/browser-now.ts';
-import { launchBrowser } from '../support/chromium.ts';
+import { launchBrowser, limitFrameRate } from '../support/chromium.ts';
 import { hostFolder, type FolderHost } from '../support/folder-host.ts';
 import { SHORT_LESSON } from '../support/short-lesson.ts';
 import { HomeworkPage, SMALL_LAPTOP } from '../upgrade/homework-page.ts';
@@ -28,6 +28,7 @@ afterAll(async () => {
 async function newPage(options: BrowserContextOptions = {}): Promise<Page> {
   const context = await browser.newContext({ ...SMALL_LAPTOP, ...options });
   const errors: string[] = [];
+  await limitFrameRate(context);
   context.setDefaultTimeout(90_000);
   context.on('weberror', (error) => errors.push(error.error().message));
   onTestFinished(async () => {

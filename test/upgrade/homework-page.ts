@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { FrameLocator, Page } from 'playwright-core';
+import { stepSoloClock } from '../support/solo-clock.ts';
 
 const TIMEOUT_MS = 240_000;
 
@@ -53,8 +54,15 @@ export class HomeworkPage {
       // The page may move on between looking and clicking.
       await target?.click({ timeout: 2000 }).catch(() => undefined);
       await target?.dispose();
-      await sleep(100);
+      await this.#passTime();
     }
+  }
+
+  /** Gives the page time to react, and a scene that is running up to 1.5 seconds of its own. */
+  async #passTime(): Promise<void> {
+    const isRunning = await this.frame.getByText('Running…', { exact: true }).isVisible();
+    if (!isRunning) return sleep(100);
+    for (let step = 0; step < 3; step++) await Promise.all([stepSoloClock(this.page), sleep(50)]);
   }
 
   /** A handle, because a locator would wait and then press whichever button comes next. */

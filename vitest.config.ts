@@ -30,11 +30,13 @@ const sweeps = readdirSync(path.join(import.meta.dirname, 'test'), { encoding: '
 const nodeSetup = ['./test/support/property-seed.ts'];
 
 const uiOptions = {
-  environment: 'happy-dom',
+  environment: './test/support/ui-environment.ts',
   setupFiles: ['./test/support/ui-timeouts.ts', './test/support/ui-broadcast-channel.ts'],
   // Pages leave storage, timers and animation frames behind, so each file gets a window of its own. A new
   // context costs much less than a new process.
   pool: 'vmForks' as const,
+  // The Svelte plugin can serve a component's styles only after it has compiled the component itself.
+  experimental: { fsModuleCache: false },
 };
 /** With `--maxWorkers=1`, Vitest would run all files of a `vmForks` project in one context. */
 const isolateSingleWorker: Plugin = {
@@ -56,6 +58,8 @@ export default defineConfig({
     execArgv: ['--max-semi-space-size=64'],
     // Otherwise every access to a CommonJS package, such as the TypeScript compiler, goes through a proxy.
     deps: { interopDefault: false },
+    // Projects and suites share transformed modules, which are stored by content.
+    experimental: { fsModuleCache: true },
     setupFiles: ['./test/support/audit.ts'],
     // A limit that only a hang meets: machines that run tests are shared and slow.
     testTimeout: 180_000,

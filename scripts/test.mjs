@@ -77,6 +77,7 @@ async function prepareAndRun() {
     const code = await runVitest([...defaults, ...withoutOption('--project')], {
       ...process.env,
       ...found,
+      TEST_RUN_FOLDER: folder,
       TEST_SUMMARY_FILE: file,
     });
     return judge(code, readSummary(file));

@@ -6,6 +6,7 @@ import { realClock } from '../../server/clock.ts';
 import { platform } from '../../server/platform/node.ts';
 import { BaseStage, SEED, type TestServer } from './browser.ts';
 import { stepUntil, stepWhileLocatorsWait } from './browser-waits.ts';
+import './shared-rehearsals.ts';
 
 /** The bound with which the server draws a simulation's seed. Codes and ids have other bounds, and stay random. */
 const SEED_BOUND = 2 ** 32 - 1;

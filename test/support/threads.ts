@@ -1,5 +1,6 @@
 import { startInlineThread } from '../../server/jobs/inline-thread.ts';
 import type { StartThread } from '../../server/jobs/thread.ts';
+import './shared-rehearsals.ts';
 
 /**
  * Runs the real jobs inline, and copies what goes in and out as between threads. A real thread takes seconds to start from

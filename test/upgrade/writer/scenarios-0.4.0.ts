@@ -36,7 +36,7 @@ async function withPage<T>(address: string, use: (page: Page) => Promise<T>): Pr
   const browser = await launchBrowser();
   try {
     const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
-    page.setDefaultTimeout(90_000);
+    page.context().setDefaultTimeout(90_000);
     await page.goto(address);
     return await use(page);
   } finally {

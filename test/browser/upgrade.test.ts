@@ -195,10 +195,18 @@ test.each(VERSIONS)('the results page shows the marks in a result file of versio
   await page.getByRole('row', { name }).waitFor();
 });
 
-test.each(VERSIONS)('a recording from a class export by version %s plays in the replay', async (version) => {
-  const [[name, content]] = recordingsIn(readFileSync(path.join(fixturesOf(version), 'export/class.zip')));
+test('a recording from a class export by version 0.3.2 plays in the replay', async () => {
+  const [[name, content]] = recordingsIn(readFileSync(path.join(fixturesOf('0.3.2'), 'export/class.zip')));
   const page = await open('/recordings');
   const file = { name: path.basename(name), mimeType: 'application/x-ndjson', buffer: Buffer.from(content) };
+  await page.locator('input[type=file]').setInputFiles(file);
+  await page.getByText('All recorded digests match.').waitFor();
+});
+
+// The recording in this version's export ends before its first digest.
+test('a recording from a data folder of version 0.4.0 plays in the replay', async () => {
+  const page = await open('/recordings');
+  const file = path.join(fixturesOf('0.4.0'), 'folder/what-remains/data/2026-12-28-nxc8mr2k.jsonl');
   await page.locator('input[type=file]').setInputFiles(file);
   await page.getByText('All recorded digests match.').waitFor();
 });

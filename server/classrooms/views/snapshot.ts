@@ -97,7 +97,7 @@ export class Snapshot {
   }
 
   #watcherView(seated: SeatedCluster, role: 'screen' | 'instructor'): Message[] {
-    const { stored, act, owner } = this.#sources;
+    const { act, owner } = this.#sources;
     const own = { looksAt: seated.cluster.id, sharing: role === 'instructor' ? this.#sharing() : [] };
     return [
       ...(owner === null ? [] : [message('owner', owner)]),

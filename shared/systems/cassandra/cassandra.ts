@@ -68,7 +68,7 @@ export const cassandra: RunnableSystem = {
     },
     {
       name: 'speculativeRetry',
-      text: 'How long a read waits before querying one extra replica. 0 disables this.',
+      text: 'How long a read or its read repair waits for a replica before turning to another. 0 disables this.',
       source: 'CREATE TABLE … speculative_retry: 99p of recent reads; here a fixed time, as in `50ms`',
       kind: 'integer',
       default: 50,

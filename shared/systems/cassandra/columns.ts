@@ -1,6 +1,6 @@
 import { unreachable } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
-import { lookUp, type Table } from '../../base/table.ts';
+import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { type Cell, type Cells, liveNames } from '../../data/cells.ts';
 import type { NodeId, Stored, Value } from '../../sim/operation.ts';
 import type { Change, Condition } from './requests.ts';
@@ -57,6 +57,16 @@ export function read(cells: Cells, column: string | null): Stored {
   const shards = below(COUNT);
   if (shards.length > 0) return shards.reduce<number>((sum, shard) => sum + Number(shard), 0);
   return valueOf(cells, VALUE);
+}
+
+/** The cells that `read` selects, with the row's tombstone. */
+export function selectCells(cells: Cells, column: string | null): Cells {
+  const selected: Table<Cell> = { ...cells };
+  for (const name of keysOf(cells)) {
+    const isSelected = column === null ? !name.startsWith(COLUMN) : name === columnName(column);
+    if (!isSelected && name !== ROW) delete selected[name];
+  }
+  return selected;
 }
 
 /** Columns that people named, with their values: `phone=12`. */

@@ -1,32 +1,51 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { Cells } from '../../data/cells.ts';
 import type { NodeId } from '../../sim/operation.ts';
+import { selectCells } from './columns.ts';
 import { digestOf } from './storage.ts';
 import { mark } from '../common/step-context.ts';
-import { send, type StepContext } from './step-context.ts';
+import { isAlive, send, type StepContext } from './step-context.ts';
 import type { ReadWork } from './work.ts';
 
 /**
  * Blocking read repair (service/reads/repair/BlockingReadRepair.java): before the reader is told of a value that
- * some of the contacted replicas lack, they get it. So a later read at a quorum never sees an older one. Replicas
- * that were not asked learn nothing, and at level ONE nobody is compared with anybody.
+ * some of the contacted replicas lack, they get it. So a later read at a quorum never sees an older one. At level
+ * ONE there is nothing to compare.
  */
 export function startReadRepair(ctx: StepContext, work: ReadWork, result: Cells): void {
-  const { key, rows } = work;
-  const stale = keysOf(rows).filter((node) => digestOf(lookUp(rows, node) ?? {}) !== digestOf(result));
+  const digest = digestOf(cellsToRepair(work, result));
+  const sources = keysOf(work.rows);
+  const stale = sources.filter(
+    (node) => digestOf(cellsToRepair(work, lookUp(work.rows, node) ?? {})) !== digest,
+  );
   if (stale.length === 0) return;
   work.stage = 'repair';
   work.result = result;
-  work.repairing = stale;
-  for (const node of stale) {
-    mark(ctx, 'repair', `${ctx.state.self} repairs ${key} at ${node}`);
-    send(ctx, node, { kind: 'mutate', id: work.id, key, cells: result });
+  work.upToDate = sources.filter((node) => !stale.includes(node));
+  for (const node of stale) sendRepair(ctx, work, node);
+}
+
+/** Sends a slow repair to the remaining replicas too (BlockingPartitionRepair.java, maybeSendAdditionalWrites). */
+export function sendAdditionalRepairs(ctx: StepContext, work: ReadWork): void {
+  for (const node of work.replicas) {
+    if (lookUp(work.rows, node) === undefined && isAlive(ctx.state, node)) sendRepair(ctx, work, node);
   }
 }
 
-/** A replica has taken the repair. True when all have. */
+/** Counts a replica's acknowledgement. True when enough replicas are up to date for the read's level. */
 export function onRepaired(from: NodeId, work: ReadWork): boolean {
-  if (work.stage !== 'repair') return false;
-  work.repairing = work.repairing.filter((node) => node !== from);
-  return work.repairing.length === 0;
+  if (work.stage !== 'repair' || work.upToDate.includes(from)) return false;
+  work.upToDate.push(from);
+  return work.upToDate.length >= work.required;
+}
+
+function sendRepair(ctx: StepContext, work: ReadWork, node: NodeId): void {
+  const { id, key, result } = work;
+  mark(ctx, 'repair', `${ctx.state.self} repairs ${key} at ${node}`);
+  send(ctx, node, { kind: 'mutate', id, key, cells: cellsToRepair(work, result) });
+}
+
+/** Only the columns that were read are repaired (RowIteratorMergeListener.java, isQueried). */
+function cellsToRepair({ readsWholeRow, column }: ReadWork, row: Cells): Cells {
+  return readsWholeRow ? row : selectCells(row, column);
 }

@@ -2,8 +2,8 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import { type Cells, mergeCells, newestTimestamp } from '../../data/cells.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { read } from './columns.ts';
-import { blockFor, type Consistency } from './consistency.ts';
-import { startReadRepair } from './read-repair.ts';
+import { blockFor, quorumOf } from './consistency.ts';
+import { sendAdditionalRepairs, startReadRepair } from './read-repair.ts';
 import { digestOf } from './storage.ts';
 import { cancelTimer, setTimer } from '../common/step-context.ts';
 import {
@@ -20,17 +20,16 @@ import type { ReadWork, Requester } from './work.ts';
 
 /**
  * Coordinates a read (service/reads/AbstractReadExecutor.java): asks as many replicas as the level demands, one
- * for the row and the others for a digest of it. One more is asked when they are slow. If all agree that is the
- * answer; if not, all send their rows, and the newer cell of each wins.
+ * for the row and the others for a digest of it. If all agree that is the answer; if not, all send their rows,
+ * and the newer cell of each wins. Whenever replicas are slow, the coordinator turns to others.
  */
 export function startRead(
   ctx: StepContext,
   requester: Requester,
-  key: string,
-  column: string | null,
-  consistency: Consistency,
+  query: Pick<ReadWork, 'key' | 'column' | 'readsWholeRow' | 'consistency'>,
 ): void {
   const { state } = ctx;
+  const { key, consistency } = query;
   if (consistency === 'ANY') {
     respond(ctx, requester, { kind: 'invalid', error: 'ANY ConsistencyLevel is only supported for writes' });
     return;
@@ -45,9 +44,7 @@ export function startRead(
     kind: 'read',
     id: nextId(state),
     asker: requester,
-    key,
-    column,
-    consistency,
+    ...query,
     required,
     replicas,
     contacted: required,
@@ -55,15 +52,15 @@ export function startRead(
     rows: {},
     digests: {},
     result: {},
-    repairing: [],
+    upToDate: [],
   });
   setTimer(ctx, `wait-${work.id}`, state.knobs.readTimeout);
-  const { speculativeRetry } = state.knobs;
-  if (speculativeRetry > 0 && replicas.length > required) setTimer(ctx, `more-${work.id}`, speculativeRetry);
+  restartSpeculationTimer(ctx, work);
   replicas.slice(0, required).forEach((node, index) => sendRequest(ctx, work, node, index > 0));
 }
 
 export function onData(ctx: StepContext, from: NodeId, work: ReadWork, cells: Cells): void {
+  if (work.stage === 'repair') return;
   work.rows[from] = cells;
   proceed(ctx, work);
 }
@@ -74,17 +71,32 @@ export function onDigest(ctx: StepContext, from: NodeId, work: ReadWork, digest:
   proceed(ctx, work);
 }
 
-/** The replicas asked are slow: one more may be quicker than the slowest of them. */
+/** The current stage is slow: another replica may be quicker. */
 export function onSpeculation(ctx: StepContext, work: ReadWork): void {
+  if (work.stage === 'repair') sendAdditionalRepairs(ctx, work);
+  else if (work.stage === 'digests' || speculatesAfterMismatch(ctx, work)) sendAdditionalRead(ctx, work);
+}
+
+/** AbstractReadRepair.java, shouldSpeculate. */
+function speculatesAfterMismatch({ state }: StepContext, { consistency, required }: ReadWork): boolean {
+  return consistency !== 'EACH_QUORUM' && required >= quorumOf(state.knobs.replicationFactor);
+}
+
+function restartSpeculationTimer(ctx: StepContext, { id, replicas, required }: ReadWork): void {
+  const { speculativeRetry } = ctx.state.knobs;
+  if (speculativeRetry > 0 && replicas.length > required) setTimer(ctx, `more-${id}`, speculativeRetry);
+}
+
+function sendAdditionalRead(ctx: StepContext, work: ReadWork): void {
   const extra = work.replicas[work.contacted];
-  if (work.stage !== 'digests' || extra === undefined) return;
+  if (extra === undefined) return;
   work.contacted++;
   sendRequest(ctx, work, extra, false);
 }
 
 export function onReadTimeout(ctx: StepContext, work: ReadWork): void {
   const { consistency, required, rows } = work;
-  const received = work.stage === 'digests' ? answersTo(work).length : required;
+  const received = work.stage === 'digests' ? answersTo(work).length : keysOf(rows).length;
   const hasData = keysOf(rows).length > 0;
   respond(ctx, work.asker, { kind: 'read-timeout', consistency, required, received, hasData });
   end(ctx, work);
@@ -106,7 +118,7 @@ function sendRequest(ctx: StepContext, work: ReadWork, node: NodeId, digest: boo
 
 function proceed(ctx: StepContext, work: ReadWork): void {
   if (work.stage === 'digests') compareDigests(ctx, work);
-  else if (work.stage === 'rows') resolveRows(ctx, work);
+  else resolveRows(ctx, work);
 }
 
 function compareDigests(ctx: StepContext, work: ReadWork): void {
@@ -120,19 +132,28 @@ function compareDigests(ctx: StepContext, work: ReadWork): void {
     return;
   }
   work.stage = 'rows';
-  for (const node of keysOf(work.digests)) sendRequest(ctx, work, node, false);
-  resolveRows(ctx, work);
+  if (keysOf(work.rows).length < work.required) requestMissingRows(ctx, work);
+  else resolveRows(ctx, work);
 }
 
-/** All who answered first have sent their rows now. */
+/** Also asks a replica that sent no digest (AbstractReadRepair.java, startRepair). */
+function requestMissingRows(ctx: StepContext, work: ReadWork): void {
+  restartSpeculationTimer(ctx, work);
+  for (const node of work.replicas.slice(0, work.contacted)) {
+    if (lookUp(work.rows, node) === undefined) sendRequest(ctx, work, node, false);
+  }
+}
+
+/** Merges the rows once there are enough for the level, whichever replicas sent them. */
 function resolveRows(ctx: StepContext, work: ReadWork): void {
-  if (answersTo(work).some((node) => lookUp(work.rows, node) === undefined)) return;
+  if (keysOf(work.rows).length < work.required) return;
   const result = keysOf(work.rows).reduce<Cells>(
     (row, node) => mergeCells(row, lookUp(work.rows, node) ?? {}),
     {},
   );
   if (ctx.state.knobs.readRepair === 'BLOCKING') startReadRepair(ctx, work, result);
-  if (work.repairing.length === 0) answer(ctx, work, result);
+  if (work.stage === 'repair') restartSpeculationTimer(ctx, work);
+  else answer(ctx, work, result);
 }
 
 function answersTo(work: ReadWork): NodeId[] {

@@ -141,7 +141,7 @@ function onStatement(ctx: StepContext, requester: Requester, request: Exclude<Re
       const { key, column, consistency } = request;
       if (isSerial(consistency)) {
         startTransaction(ctx, requester, { key, write: null, column, serial: consistency, commit: 'QUORUM' });
-      } else startRead(ctx, requester, key, column, consistency);
+      } else startRead(ctx, requester, { key, column, readsWholeRow: false, consistency });
       return;
     }
     case 'write': {

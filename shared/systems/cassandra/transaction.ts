@@ -169,7 +169,9 @@ function onPromises(ctx: StepContext, work: TransactionWork): void {
     return;
   }
   work.stage = 'read';
-  startRead(ctx, { kind: 'transaction', id: work.id }, work.key, work.column, 'QUORUM');
+  const { id, key, column, write } = work;
+  const readsWholeRow = write !== null && write.condition.kind !== 'equals';
+  startRead(ctx, { kind: 'transaction', id }, { key, column, readsWholeRow, consistency: 'QUORUM' });
 }
 
 function onRow(ctx: StepContext, work: TransactionWork, cells: Cells): void {

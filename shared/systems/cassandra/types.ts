@@ -27,7 +27,7 @@ export type CassandraKnobs = {
   readonly phiConvictThreshold: number;
   readonly maxHintWindow: number;
   readonly readRepair: 'BLOCKING' | 'NONE';
-  /** After how long a read asks one replica more; 0: never. */
+  /** After how long each stage of a read turns to other replicas; 0: never. */
   readonly speculativeRetry: number;
   readonly gcGrace: number;
   readonly writeTimeout: number;

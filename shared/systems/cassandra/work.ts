@@ -50,6 +50,8 @@ export type ReadWork = {
   readonly asker: Requester;
   readonly key: string;
   readonly column: string | null;
+  /** For `IF EXISTS` and `IF NOT EXISTS`, which depend on every column. */
+  readonly readsWholeRow: boolean;
   readonly consistency: Consistency;
   readonly required: number;
   /** Live replicas, the nearest first; those from `contacted` on have not been asked. */
@@ -59,9 +61,9 @@ export type ReadWork = {
   stage: 'digests' | 'rows' | 'repair';
   readonly rows: Table<Cells>;
   readonly digests: Table<number>;
-  /** For a read that repairs: the row as it is to be, and replicas that have not confirmed it. */
+  /** For a read that repairs: the merged row, and the replicas known to have the columns that were read. */
   result: Cells;
-  repairing: NodeId[];
+  upToDate: NodeId[];
 };
 
 /** A conditional write or a serial read, in single-decree Paxos on the key (service/StorageProxy.java, v1). */

@@ -25,13 +25,14 @@ export function callOf({ id, kind, key, value, expected, options }: Operation): 
   }
 }
 
-/** The answer to the application. The version of a secondary's answer says that it may be old. */
+/** The answer to the application. The version marks a secondary's answer as stale, even if it found no row. */
 export function resultOf(
   operation: Operation,
   { cell, stale, applied }: HBaseReply & { kind: 'result' },
 ): Result {
   const { kind } = operation;
-  const version = cell === null ? {} : { version: `change ${cell.sequence}${stale ? ', stale' : ''}` };
+  const labels = [...(cell === null ? [] : [`change ${cell.sequence}`]), ...(stale ? ['stale'] : [])];
+  const version = labels.length === 0 ? {} : { version: labels.join(', ') };
   const revision = cell === null ? {} : { revision: cell.sequence };
   const value = cell?.value ?? null;
   if (kind === 'write' || kind === 'delete') return { ...version, ...revision };

@@ -146,6 +146,15 @@ describe('faults', () => {
       result: { value: 'red', version: 'change 1, stale' },
     });
   });
+
+  test('an empty answer is marked as stale if it comes from a secondary', () => {
+    const cluster = onStart();
+    const ask = { kind: 'read', key: 'missing', options: { timeline: true } } as const;
+    expect(cluster.request('n5', ask).result).toEqual({ value: null });
+    cluster.request('n1', ask);
+    cluster.world.apply({ kind: 'isolate', node: 'n5' });
+    expect(cluster.request('n1', ask).result).toEqual({ value: null, version: 'stale' });
+  });
 });
 
 describe('operations', () => {

@@ -1,28 +1,67 @@
 import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-emscripten-core';
+import * as v from 'valibot';
 import { LIBRARY } from '../../shared/challenges/library.ts';
-import type { Crash, Reaction, Streams } from '../../shared/challenges/sandbox.ts';
+import {
+  SLIP_KINDS,
+  type Crash,
+  type Reaction,
+  type Slip,
+  type Streams,
+} from '../../shared/challenges/sandbox.ts';
 import { OUT_OF_MEMORY, type FixedMemory } from './fixed-memory.ts';
 import { BYTES } from './guest/bytes.ts';
+import { DIAGNOSTICS } from './guest/diagnostics.ts';
+import { EVENTS } from './guest/events.ts';
+import { FILES } from './guest/files.ts';
 import { NODE_API } from './guest/node-api.ts';
 import { FILE_NAME, RUNTIME } from './guest/runtime.ts';
+import { STREAMS } from './guest/streams.ts';
+import { VALUES } from './guest/values.ts';
 import { hashHex } from './hash.ts';
-import type { PreparedSource } from './prepare-source.ts';
+import { explainError } from './source/explain-error.ts';
+import { moduleSource } from './source/imports.ts';
+import type { PreparedSource } from './source/prepare.ts';
 
-const STACK_BYTES = 200 * 1024;
+/** About 550 calls. It must run out before the host's own stack, which ends near 850 in a Chromium worker. */
+const STACK_BYTES = 96 * 1024;
 /** QuickJS polls for an interrupt every 10,000 calls and jumps. This is a count, so the same on every machine. */
 const POLLS_PER_INPUT = 200;
 const WORK_PER_POLL = 40;
 const SOURCE_CHARACTERS_PER_WORK_UNIT = 100;
 const JOBS_PER_SLICE = 100;
+const SLIP_LENGTH_MAX = 300;
 
-const LINE_IN_STACK = /program\.js:(\d+)/;
+const INSTALLERS = [BYTES, VALUES, EVENTS, STREAMS, FILES, NODE_API];
 
-const GUEST_FUNCTIONS = ['report', 'exportNames', 'start', 'introduce', 'watch', 'take', 'settle'] as const;
+const Findings = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.array(v.object({ kind: v.picklist(SLIP_KINDS), text: v.string(), stack: v.string() })),
+);
+
+const GUEST_FUNCTIONS = [
+  'report',
+  'exportNames',
+  'start',
+  'introduce',
+  'watch',
+  'take',
+  'settle',
+  'diagnose',
+  'findings',
+] as const;
 type GuestFunction = (typeof GUEST_FUNCTIONS)[number];
 type CallResult = ReturnType<QuickJSContext['evalCode']>;
 
 /** The state of the process that an interpreter is running. */
-type ProcessState = { readonly streams: Streams; polls: number; reason: string | null; line: number | null };
+type ProcessState = {
+  readonly source: PreparedSource;
+  readonly streams: Streams;
+  isLoaded: boolean;
+  polls: number;
+  reason: string | null;
+  line: number | null;
+};
 
 /** One node's QuickJS runtime. Nodes share nothing, not even a global that somebody forgot to declare. */
 export class Interpreter {
@@ -44,8 +83,7 @@ export class Interpreter {
         evaluate(RUNTIME),
         context.undefined,
         this.#createHost(),
-        evaluate(NODE_API),
-        evaluate(BYTES),
+        evaluate(`[${INSTALLERS.join()}]`),
       ),
     );
     this.#guest = Object.fromEntries(
@@ -57,20 +95,39 @@ export class Interpreter {
       context.unwrapResult(context.callFunction(this.#guest.exportNames, context.undefined)),
     );
     const modules = new Map(JSON.parse(names) as [string, string[]][]);
-    runtime.setModuleLoader((name) => moduleSource(name, modules.get(name.replace(/^node:/, ''))));
+    runtime.setModuleLoader((name) => moduleSource(name, modules, this.#running.source.program));
     runtime.setMaxStackSize(STACK_BYTES);
     runtime.setInterruptHandler(() => this.#shouldInterrupt());
   }
 
   /** Begins a new process. The memory must have been restored since the previous one. */
-  start(seed: number, clockOffset: number, streams: Streams): void {
-    this.#process = { streams, polls: 0, reason: null, line: null };
+  start(source: PreparedSource, seed: number, clockOffset: number, streams: Streams): void {
+    this.#process = { source, streams, isLoaded: false, polls: 0, reason: null, line: null };
     this.#call('start', seed, clockOffset);
+    if (!source.hasProbes) return;
+    const context = this.#context;
+    const install = context.unwrapResult(context.evalCode(DIAGNOSTICS, 'sandbox', { type: 'global' }));
+    context.unwrapResult(context.callFunction(this.#guest.diagnose, context.undefined, install));
   }
 
-  /** Handles one input. `source` is given with the first, which is `init`. Throws if the interpreter itself fails. */
-  take(now: number, line: string | null, source: PreparedSource | null): Reaction {
+  /** Ends a process that ran with probes, and returns what they found. */
+  collectSlips(): Omit<Slip, 'node'>[] {
+    const context = this.#context;
+    this.#process = { ...this.#running, polls: 0, reason: null };
+    const json = this.#valueOf(context.callFunction(this.#guest.findings, context.undefined));
+    const findings = v.safeParse(Findings, json && context.getString(json));
+    if (!findings.success) return [];
+    return findings.output.map(({ kind, text, stack }) => ({
+      kind,
+      ...explainError(this.#running.source, text.slice(0, SLIP_LENGTH_MAX), stack),
+    }));
+  }
+
+  /** Handles one input. The first, which is `init`, loads the program. Throws if the interpreter itself fails. */
+  take(now: number, line: string | null): Reaction {
     const process = this.#running;
+    const source = process.isLoaded ? null : process.source;
+    process.isLoaded = true;
     process.polls = 0;
     if (source !== null) {
       this.#call('introduce', line);
@@ -174,23 +231,11 @@ export class Interpreter {
     define('hash', hashHex);
     define('note', (text) => this.#running.streams.note(text));
     define('show', (json) => this.#running.streams.show(json));
-    define('crash', (reason, stack) => {
+    define('crash', (text, stack) => {
+      const { reason, line } = explainError(this.#running.source, text, stack);
       this.#stop(reason);
-      const line = LINE_IN_STACK.exec(stack)?.[1];
-      if (line !== undefined) this.#running.line ??= Number(line);
+      this.#running.line ??= line;
     });
     return host;
   }
-}
-
-/** An ES module with the exports of a built-in module. */
-function moduleSource(name: string, exportNames: readonly string[] | undefined): string | { error: Error } {
-  if (exportNames === undefined) {
-    return {
-      error: new Error(`cannot load ${name}: a program is one file, and has only a few built-in modules`),
-    };
-  }
-  return `const builtIn = require(${JSON.stringify(name)});
-export default builtIn;
-export const { ${exportNames.join(', ')} } = builtIn;`;
 }

@@ -1,9 +1,11 @@
 import variant from '@jitl/quickjs-wasmfile-release-sync';
 import { newQuickJSWASMModuleFromVariant, newVariant } from 'quickjs-emscripten-core';
-import type { Crash, Process, Reaction, Sandbox, Streams } from '../../shared/challenges/sandbox.ts';
+import type { Crash, Process, Reaction, Sandbox, Slip, Streams } from '../../shared/challenges/sandbox.ts';
+import { nodeNames } from '../../shared/challenges/schedule.ts';
 import { FixedMemory, OUT_OF_MEMORY } from './fixed-memory.ts';
 import { Interpreter } from './interpreter.ts';
-import { prepareSource, type PreparedSource } from './prepare-source.ts';
+import { prepareSource, withProbes, type PreparedSource } from './source/prepare.ts';
+import { findTextSlips } from './source/text-slips.ts';
 
 const NODES_MAX = 5;
 
@@ -22,7 +24,7 @@ export async function createSandbox(source: string, onInput: () => void = () => 
  */
 class QuickJsSandbox implements Sandbox {
   isUsable = true;
-  readonly #source: PreparedSource | Crash;
+  #source: PreparedSource | Crash;
   readonly #memory: FixedMemory;
   readonly #interpreters: readonly Interpreter[];
   readonly #onInput: () => void;
@@ -50,15 +52,14 @@ class QuickJsSandbox implements Sandbox {
     if (interpreter === undefined) throw new RangeError(`a sandbox has at most ${NODES_MAX} nodes`);
     const source = this.#source;
     if ('reason' in source) return { take: () => crashed(source) };
-    let isLoaded = false;
+    let isStarted = false;
     return {
       take: (now, line) => {
         this.#onInput();
         try {
-          if (isLoaded) return interpreter.take(now, line, null);
-          isLoaded = true;
-          interpreter.start(seed, clockOffset, streams);
-          return interpreter.take(now, line, source);
+          if (!isStarted) interpreter.start(source, seed, clockOffset, streams);
+          isStarted = true;
+          return inUtc(() => interpreter.take(now, line));
         } catch (error) {
           // The exception has unwound WebAssembly frames, and a snapshot does not include the stack pointer.
           this.isUsable = false;
@@ -68,9 +69,47 @@ class QuickJsSandbox implements Sandbox {
     };
   }
 
+  findSlips(play: () => void): Slip[] {
+    const source = this.#source;
+    if ('reason' in source || !this.#isIntact()) return [];
+    try {
+      this.#source = withProbes(source);
+      play();
+      return [...findTextSlips(source), ...this.#collectSlips()];
+    } catch {
+      // A program that breaks the interpreter only under the probes keeps its verdict.
+      this.isUsable = false;
+      return [];
+    } finally {
+      this.#source = source;
+    }
+  }
+
+  #collectSlips(): Slip[] {
+    if (!this.#isIntact()) return [];
+    return nodeNames(this.#spawned).flatMap(
+      (node, index) => this.#interpreters[index]?.collectSlips().map((slip) => ({ ...slip, node })) ?? [],
+    );
+  }
+
+  #isIntact(): boolean {
+    return this.isUsable && !this.#memory.isExhausted;
+  }
+
   #describeFailure(error: unknown): string {
     if (this.#memory.isExhausted) return OUT_OF_MEMORY;
     return `broke the interpreter, probably by nesting calls or data too deeply (${String(error).slice(0, 100)})`;
+  }
+}
+
+/** QuickJS has no setting for its time zone: it asks the host's `Date` for the offset. */
+function inUtc<T>(action: () => T): T {
+  const original = Reflect.get(Date.prototype, 'getTimezoneOffset');
+  Date.prototype.getTimezoneOffset = () => 0;
+  try {
+    return action();
+  } finally {
+    Date.prototype.getTimezoneOffset = original;
   }
 }
 

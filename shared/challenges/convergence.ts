@@ -114,8 +114,12 @@ function checkSet({ updates, reads, finalReads }: KeyHistory): Violation | null 
     for (const [index, element] of elements.entries()) {
       const add = adds.find(({ value }) => value === element);
       if (add === undefined) {
+        const isNumberAsText = adds.some(({ value }) => String(value) === element);
+        const why = isNumberAsText
+          ? "which was added as a number; an object's keys are always strings"
+          : 'which nobody had added';
         return {
-          summary: `${read.node} read a set with ${show(element)}, which nobody had added.`,
+          summary: `${read.node} read a set with ${show(element)}, ${why}.`,
           requests: [read],
         };
       }

@@ -20,14 +20,13 @@ export function judge(rules: Rules, run: Run): Failure | null {
 
 function findCrash({ crash }: Run): Failure | null {
   if (crash === null) return null;
-  const { node, reason, line } = crash;
+  return { verdict: 'crashed', summary: describeAtLine(crash), line: crash.line, requests: [] };
+}
+
+/** A crash or a slip as a sentence. */
+export function describeAtLine({ node, reason, line }: NonNullable<Run['crash']>): string {
   const sentence = `${line === null ? '' : `On line ${line}, `}${node} ${reason}`;
-  return {
-    verdict: 'crashed',
-    summary: /[.?!]$/.test(sentence) ? sentence : `${sentence}.`,
-    line,
-    requests: [],
-  };
+  return /[.?!]$/.test(sentence) ? sentence : `${sentence}.`;
 }
 
 function findMalformedReply({ operations }: Run): Failure | null {

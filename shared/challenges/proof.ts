@@ -1,5 +1,6 @@
 import { impossible } from '../base/assert.ts';
 import { CLIENT_TIMEOUT_MS } from '../systems/program/driver.ts';
+import { diagnose } from './diagnose.ts';
 import { judge } from './judge.ts';
 import type { Example, Report } from './report.ts';
 import { GRACE_MS, type Rules } from './rules.ts';
@@ -19,8 +20,11 @@ export function proveImpossible(rules: Rules, sandbox: Sandbox): Omit<Report, 'c
     const run = new Run(sandbox, rules.service, scheduleFor(value));
     examples.push({ schedule: run.schedule, failure: judge(rules, run), recording: run.finishRecording() });
   }
-  const failures = examples.flatMap(({ failure }) => failure ?? []);
-  const { verdict, summary, line } = failures[0] ?? impossible('a program told two identical runs apart');
+  const [first] = examples.flatMap(({ schedule, failure }) =>
+    failure === null ? [] : { schedule, failure },
+  );
+  const { schedule, failure } = first ?? impossible('a program told two identical runs apart');
+  const { verdict, summary, line } = diagnose(sandbox, rules, schedule, failure);
   return { verdict, summary, line, runs: examples.length, examples };
 }
 

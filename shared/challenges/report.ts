@@ -16,9 +16,9 @@ export type Verdict = (typeof VERDICTS)[number];
 /** What went wrong in one run. */
 export type Failure = {
   readonly verdict: Exclude<Verdict, 'passes'>;
-  /** One sentence. It may quote the program's output, so show it as text. */
+  /** One sentence, or more with a JavaScript slip. It may quote the program's output, so show it as text. */
   readonly summary: string;
-  /** The line of the program, from 1, for a crash that has one. */
+  /** The line of the program, from 1, for a crash or slip that has one. */
   readonly line: number | null;
   /** The requests that prove the failure, in the order in which they were sent. */
   readonly requests: readonly OperationRecord[];

@@ -6,6 +6,8 @@ export interface Sandbox {
   reset(): void;
   /** Creates a process, which loads the program with its first input. `clockOffset` is in milliseconds. */
   spawn(seed: number, clockOffset: number, streams: Streams): Process;
+  /** Calls `play`, which must play one run, and watches the program for JavaScript slips meanwhile. */
+  findSlips(play: () => void): Slip[];
 }
 
 export interface Process {
@@ -37,3 +39,12 @@ export type Crash = {
   /** The line of the program, from 1, if it is known. */
   readonly line: number | null;
 };
+
+/**
+ * From the most to the least certain. `message`: JSON lost data of a message. `code`: almost always a mistake. `hint`:
+ * also found in correct programs.
+ */
+export const SLIP_KINDS = ['message', 'code', 'hint'] as const;
+
+/** A JavaScript mistake that did not crash the program. */
+export type Slip = Crash & { readonly kind: (typeof SLIP_KINDS)[number]; readonly node: string };

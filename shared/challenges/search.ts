@@ -1,3 +1,4 @@
+import { diagnose } from './diagnose.ts';
 import { judge } from './judge.ts';
 import { proveImpossible } from './proof.ts';
 import { randomSchedule } from './random-schedule.ts';
@@ -70,7 +71,9 @@ export function testProgram(
 
 function playOnce(rules: Rules, sandbox: Sandbox, schedule: Schedule): Omit<Report, 'challenge'> {
   const run = new Run(sandbox, rules.service, schedule);
-  const failure = judge(rules, run);
+  const found = judge(rules, run);
+  // In class, any other failure is shown only as a point on the wall.
+  const failure = found?.verdict === 'crashed' ? diagnose(sandbox, rules, schedule, found) : found;
   return {
     verdict: failure?.verdict ?? 'passes',
     summary: failure?.summary ?? 'No failure found in this run.',
@@ -98,7 +101,8 @@ function explain(
     best = { run, failure };
     return true;
   });
-  const { run, failure } = best;
+  const { run } = best;
+  const failure = diagnose(sandbox, rules, run.schedule, best.failure);
   const { verdict, summary, line } = failure;
   return {
     verdict,

@@ -112,6 +112,24 @@ describe('the challenge page', () => {
     await expect.poll(() => written.jsonValue()).toEqual(['// second! and first']);
   });
 
+  test('lets calls nest exactly as deep as the command does', async () => {
+    const page = await open('/challenge/single');
+    const source = `let depth;
+const plain = () => { depth++; plain(); };
+const mapped = () => { depth++; [1].map(mapped); };
+const spread = (...args) => { depth++; spread(...args); };
+class Tree { constructor() { depth++; new Tree(); } }
+function* walk() { depth++; yield* walk(); }
+const chain = { get next() { depth++; return this.next; } };
+throw [plain, mapped, spread, () => new Tree(), () => [...walk()], () => chain.next].map((recurse) => {
+  depth = 0;
+  try { recurse(); } catch { return depth; }
+});`;
+    const { summary } = await testHere({ challenge: 'single', source });
+    expect(summary).toMatch(/threw \[5\d\d,/);
+    expect(await testProgram(page, source)).toBe(`Crashed: ${summary}`);
+  });
+
   test('shows progress, and Cancel ends the worker', async () => {
     const page = await open('/challenge/single');
     // It never hears from its interpreter, so the test cannot end by itself.

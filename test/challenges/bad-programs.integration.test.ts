@@ -46,7 +46,7 @@ describe('a bad program crashes, with its line where there is one', () => {
       null,
     ],
     ['an unknown module', atStart("require('child_process');"), /cannot load child_process/, 2],
-    ['an unknown import', "import net from 'node:net';", /cannot load node:net/, null],
+    ['an unknown import', "import net from 'node:net';\nnet.createServer();", /cannot load node:net/, 2],
     ['a handler that is no function', atStart("node.on('read', {});"), /needs a type and a function/, 2],
     ['a blocking read', atStart("require('fs').readFileSync(0);"), /use readline/, 2],
     ['an exit', atStart('process.exit(0);'), /process\.exit/, 2],

@@ -45,6 +45,7 @@ test.each(sweepCases(MISTAKES, ({ name }, index) => index % 2 === 1 && !name.inc
   async (mistake) => {
     const { verdict, summary, examples } = await testHere(mistake);
     expect([verdict, summary]).toEqual([mistake.verdict, expect.stringMatching(mistake.summary)]);
+    expect(summary).not.toMatch(/JavaScript mistake|Also check/);
     const [example] = examples;
     expect(example!.schedule.steps.length).toBeLessThanOrEqual(8);
     expect(example!.failure!.requests).not.toEqual([]);

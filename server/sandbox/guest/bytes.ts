@@ -2,7 +2,7 @@
  * `Buffer`, text encoding and hashes in the sandbox, as source text. Standard input always arrives as strings, so
  * whatever takes bytes takes a string too. `hash` is the host's `hashHex`.
  */
-export const BYTES = String.raw`(hash) => {
+export const BYTES = String.raw`({ hash }) => {
   const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
   const toDigits = (numbers, radix, width) => Array.from(numbers, (number) => number.toString(radix).padStart(width, '0')).join('');
   const parseAll = (groups, radix) => (groups ?? []).map((group) => parseInt(group, radix));
@@ -16,19 +16,29 @@ export const BYTES = String.raw`(hash) => {
     encode: (text) => Array.from(unescape(encodeURIComponent(text)), (character) => character.charCodeAt(0)),
     decode: (bytes) => decodeURIComponent(escape(String.fromCharCode.apply(null, bytes))),
   };
+  const latin1 = { encode: (text) => Array.from(text, (character) => character.charCodeAt(0)), decode: (bytes) => String.fromCharCode(...bytes) };
+  const base64url = {
+    encode: (text) => base64.encode(text.replaceAll('-', '+').replaceAll('_', '/')),
+    decode: (bytes) => base64.decode(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', ''),
+  };
   function codec(name = 'utf8') {
-    const found = { base64, hex, utf8, 'utf-8': utf8, ascii: utf8 }[name.toLowerCase()];
+    const found = { base64, base64url, latin1, binary: latin1, hex, utf8, 'utf-8': utf8, ascii: utf8 }[name.toLowerCase()];
     if (found === undefined) throw new TypeError('the encoding ' + name + ' is not available; use utf8, hex or base64');
     return found;
   }
 
   class Buffer extends Uint8Array {
-    static from(data, encoding) { return new Buffer(typeof data === 'string' ? codec(encoding).encode(data) : data); }
+    static from(data, encoding) { return new Buffer(typeof data === 'string' ? codec(encoding).encode(data) : (data.data ?? data)); }
     static alloc(size) { return new Buffer(size); }
     static concat(parts) { return new Buffer(parts.flatMap((part) => [...Buffer.from(part)])); }
     static byteLength(data) { return Buffer.from(data).length; }
     static isBuffer(value) { return value instanceof Buffer; }
     toString(encoding, start, end) { return codec(encoding).decode(this.subarray(start, end)); }
+    static compare(a, b) { return hex.decode(a).localeCompare(hex.decode(b)); }
+    equals(other) { return Buffer.compare(this, other) === 0; }
+    readUInt32BE(offset = 0) { return new DataView(this.buffer, this.byteOffset).getUint32(offset); }
+    readUInt32LE(offset = 0) { return new DataView(this.buffer, this.byteOffset).getUint32(offset, true); }
+    toJSON() { return { type: 'Buffer', data: [...this] }; }
     includes(value, start) { return this.indexOf(value, start) >= 0; }
     indexOf(value, start) {
       if (typeof value === 'number') return super.indexOf(value, start);
@@ -39,6 +49,8 @@ export const BYTES = String.raw`(hash) => {
   const textOf = (data) => (data instanceof Uint8Array ? utf8.decode(data) : String(data));
   Object.assign(globalThis, {
     Buffer,
+    atob: (text) => latin1.decode(base64.encode(text)),
+    btoa: (text) => base64.decode(latin1.encode(String(text))),
     TextEncoder: class { encode(text) { return new Uint8Array(utf8.encode(text)); } },
     TextDecoder: class { decode(data = '') { return textOf(data); } },
   });

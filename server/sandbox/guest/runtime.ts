@@ -5,14 +5,15 @@ export const FILE_NAME = 'program.js';
 
 /**
  * The event loop inside the sandbox, as source text: virtual time, timers, seeded randomness and error reporting. It is
- * a function of the host's callbacks and of two installers, and returns the functions that the host calls. The host
- * enforces all limits itself, because a program can change anything here.
+ * a function of the host's callbacks and of a list of installers, each of which builds on what the earlier ones
+ * returned. It returns the functions that the host calls. The host enforces all limits itself, because a program can
+ * change anything here.
  */
-export const RUNTIME = String.raw`(host, installNodeApi, installBytes) => {
+export const RUNTIME = String.raw`(host, installers) => {
   const EPOCH = Date.UTC(2025, 0, 1);
   const DELAY_MAX = 2 ** 31 - 1;
   const timers = new Map();
-  let now = 0, clockOffset = 0, randomState = 0, lastTimerId = 0, acceptsNotes = true;
+  let now = 0, clockOffset = 0, randomState = 0, lastTimerId = 0, acceptsNotes = true, diagnostics = null;
 
   Math.random = () => {
     let x = (randomState = (randomState + 0x9e3779b9) | 0);
@@ -46,6 +47,8 @@ export const RUNTIME = String.raw`(host, installNodeApi, installBytes) => {
     }
     ref() { return this; }
     unref() { return this; }
+    hasRef() { return true; }
+    close() { return (timers.delete(this.id), this); }
     [Symbol.toPrimitive]() { return this.id; }
   }
   globalThis.setTimeout = (callback, delay, ...args) => new Timeout(callback, delay, args, false);
@@ -64,8 +67,9 @@ export const RUNTIME = String.raw`(host, installNodeApi, installBytes) => {
   // a promise callback until a catch clause or a rejection handler receives it.
   const unhandled = new Set();
   const escaped = (error) => (unhandled.add(error), error);
+  const caught = (error) => (unhandled.delete(error), diagnostics?.caught(error));
   const tracked = (callback, isRejection) => typeof callback !== 'function' ? callback : (value) => {
-    if (isRejection) unhandled.delete(value);
+    if (isRejection) caught(value);
     try {
       return callback(value);
     } catch (error) {
@@ -80,9 +84,10 @@ export const RUNTIME = String.raw`(host, installNodeApi, installBytes) => {
     return reject.call(this, escaped(error));
   };
 
-  const api = installNodeApi({
-    ...installBytes(host.hash),
+  const api = {
+    hash: host.hash,
     write(text) {
+      diagnostics?.printed(text);
       if (!host.write(text)) stop();
     },
     note(makeText) {
@@ -91,7 +96,8 @@ export const RUNTIME = String.raw`(host, installNodeApi, installBytes) => {
     exit() {
       stop('called process.exit, but a node must keep running');
     },
-  });
+  };
+  for (const install of installers) Object.assign(api, install(api));
 
   function stop(reason = '') {
     const error = new Error('the program was stopped');
@@ -100,6 +106,7 @@ export const RUNTIME = String.raw`(host, installNodeApi, installBytes) => {
   }
 
   function report(error) {
+    diagnostics?.reported(error);
     const isError = error instanceof Error;
     const text = isError ? error.name + ': ' + error.message : api.inspect(error);
     const stack = isError ? String(error.stack).slice(0, 5000) : '';
@@ -108,7 +115,7 @@ export const RUNTIME = String.raw`(host, installNodeApi, installBytes) => {
   }
 
   function raise(error, event = 'uncaughtException') {
-    if (api.process.emit(event, error)) return;
+    if (api.process.emit(event, error)) return diagnostics?.caught(error);
     if (event === 'uncaughtException') report(error);
     else raise(error);
   }
@@ -117,8 +124,17 @@ export const RUNTIME = String.raw`(host, installNodeApi, installBytes) => {
   const hooks = {
     loopLine: 0,
     escaped,
-    caught: (error) => unhandled.delete(error),
+    caught,
     caughtUnknown: () => unhandled.clear(),
+    require: api.importModule,
+    importMember: api.importMember,
+    initImportMeta: (meta) => Object.assign(meta, api.importMeta),
+    // QuickJS reports a failed destructuring at the previous statement.
+    destructure(value, code, isArrayPattern) {
+      if (value === undefined || value === null) throw new TypeError('cannot destructure ' + code + ', which is ' + value);
+      if (isArrayPattern && !value[Symbol.iterator]) throw new TypeError(code + ' is not iterable');
+      return value;
+    },
     // The picture must not affect the verdict.
     show(table) {
       try {
@@ -133,6 +149,11 @@ export const RUNTIME = String.raw`(host, installNodeApi, installBytes) => {
   return {
     report,
     exportNames: () => JSON.stringify(api.exportNames()),
+    diagnose(install) {
+      diagnostics = install(api);
+      hooks.probes = diagnostics.probes;
+    },
+    findings: () => diagnostics.findings(),
     start(seed, offset) {
       randomState = seed;
       clockOffset = offset;
@@ -152,7 +173,10 @@ export const RUNTIME = String.raw`(host, installNodeApi, installBytes) => {
       acceptsNotes = true;
       hooks.loopLine = 0;
       try {
-        if (line !== null) return void api.receive(line + '\n');
+        if (line !== null) {
+          diagnostics?.received(line);
+          return void api.stdin.push(line + '\n');
+        }
         const timer = earliestTimer();
         if (timer === undefined || timer.due > now) return;
         timers.delete(timer.id);

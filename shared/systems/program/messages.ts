@@ -43,6 +43,7 @@ export function routeOf(text: string, self: NodeId, nodes: readonly NodeId[]): R
   if (nodes.includes(dest)) return { kind: 'peer', to: dest };
   if (dest === INIT_CLIENT) return { kind: 'ignored' };
   const at = nodes.find((node) => clientAt(node, nodes) === dest);
+  if (dest === 'n0') return invalid('there is no node or client named n0; nodes are numbered from n1');
   if (at === undefined) return invalid(`there is no node or client named ${dest.slice(0, 40)}`);
   const id = body['in_reply_to'];
   return typeof id === 'number' && Number.isSafeInteger(id)

@@ -25,7 +25,7 @@ export function diagnose(sandbox: Sandbox, rules: Rules, schedule: Schedule, fai
   return {
     ...failure,
     verdict: slip.kind === 'message' ? 'malformed' : verdict,
-    summary: `${sentences} Fix that JavaScript mistake first. ${summary}`,
+    summary: `${sentences} Fix that JavaScript mistake first, since it probably caused this: ${summary}`,
     line: slip.line,
   };
 }

@@ -86,6 +86,13 @@ test.each([
   ['kept[key];', 'which is a Map; use get'],
   ['kept.length;', 'use size'],
   ['table[table] = 1;', 'as a property name'],
+  ['table[key] += 1;', 'computed NaN in “table[key] += 1”'],
+  ['table[key]++;', 'computed NaN'],
+  ['Math.max(list);', 'computed NaN'],
+  ['later;', 'without calling it'],
+  ['setTimeout(() => later); await new Promise(setImmediate);', 'without calling it'],
+  ['table[key] == 1;', 'assign with ='],
+  ['list.map((item) => { value: item });', 'its braces are a block'],
   ['list.size;', 'use length'],
   ['table.length;', 'has no length'],
   ['Object.entries(kept);', 'treated “kept” as a plain object'],
@@ -106,7 +113,7 @@ test.each([
   ["if (key = 'x');", 'compare with ==='],
   ['node.nodeId;', 'which has only id'],
   ["node.id === 'n0';", 'the first node here is n1'],
-  ['[0][Number(node.id.slice(1))];', 'numbered from n1'],
+  ['[0][node.id.slice(1)];', 'numbered from n1'],
   ["node.on('write', () => {});", 'second handler'],
   ["key === 'x\u200B';", "invisible character in 'x<U+200B>'"],
   ['table.value\u200D;', 'invisible character in value<U+200D>'],
@@ -175,6 +182,8 @@ class Store extends types.a.Map { #count = 0; get(key) { this.#count++; return#c
 const kept = new Store(new types.a.Map()), pair = [];[pair[0], pair[0, 1]] = [1, 2]
 for (pair[0] of[1].values()) delete none?.a.b[1].sort().c
 if (typeof missing > '') for (const i in pair) while(pair[i]>0)pair[i]--
+pair[0]++
+[1].at(0)
 node.on('write', async ({ key, value }) => kept.set(key, value))
 node.on('read', ({ key }) => { try{return{ ...Object.assign(...[{}]), value: kept.get(key) ?? null }}catch{}finally{} })`,
 };

@@ -45,7 +45,9 @@ test.each(sweepCases(MISTAKES, ({ name }, index) => index % 2 === 1 && !name.inc
   async (mistake) => {
     const { verdict, summary, examples } = await testHere(mistake);
     expect([verdict, summary]).toEqual([mistake.verdict, expect.stringMatching(mistake.summary)]);
-    expect(summary).not.toMatch(/JavaScript mistake|Also check/);
+    // The others are mistakes in the algorithm.
+    const isSlip = /no line break|reads a Set/.test(mistake.name);
+    expect(/JavaScript mistake|Also check/.test(summary)).toBe(isSlip);
     const [example] = examples;
     expect(example!.schedule.steps.length).toBeLessThanOrEqual(8);
     expect(example!.failure!.requests).not.toEqual([]);

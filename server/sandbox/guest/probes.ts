@@ -20,7 +20,7 @@ export const PROBES = String.raw`({ warn, typeName, isCollection, caught, lossIn
       warn('hint', access + ', which has only ' + Object.keys(node).join(', '));
     } else if (Array.isArray(object)) {
       if (/^(size|count|len\w*)$/.test(key)) warn('code', access + ', which is an array; use length');
-      if (!isAssigned && key === object.length && node.id === 'n' + key && node.id === node.all.at(-1) && object.every(Number.isFinite)) {
+      if (!isAssigned && Number(key) === object.length && node.id === 'n' + key && node.id === node.all.at(-1) && object.every(Number.isFinite)) {
         warn('code', 'used index ' + key + ' of ' + code + ', which is past its end; nodes are numbered from n1, not n0');
       }
     } else if (key === 'length' || key === 'size') {
@@ -66,6 +66,14 @@ export const PROBES = String.raw`({ warn, typeName, isCollection, caught, lossIn
       const loss = lossIn(value);
       if (loss !== undefined) warn('hint', 'compared ' + code + ', the JSON of ' + loss.text);
     },
+    computed(value, code) {
+      if (Number.isNaN(value)) warn('code', 'computed NaN in ' + code + ', so one of its values is undefined or not a number');
+    },
+    uncalled(value, code) {
+      if (typeof value === 'function') warn('code', 'named the function ' + code + ' without calling it; add ()');
+    },
+    unusedComparison: (_, code) => warn('hint', 'discarded the comparison ' + code + '; assign with ='),
+    labelled: (_, code) => warn('code', 'discarded ' + code + ', because its braces are a block; an arrow function returns an object with => ({ … })'),
     assigned: (_, code) => warn('hint', 'used the assignment ' + code + ' as a condition; compare with ==='),
     discarded(value, code) {
       if (Array.isArray(value) || value instanceof Set) warn('code', 'discarded the result of ' + code + ', which makes a copy and changes nothing');

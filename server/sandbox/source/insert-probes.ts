@@ -13,7 +13,7 @@ const COPYING_METHODS = ['concat', 'union', 'filter', 'slice', 'toSorted'];
 /** Wraps the expressions in which slips are common. The program computes the same values as before. */
 export function insertProbes(source: ParsedSource): Wrapper[] {
   const probes: Probe[] = [];
-  const tryBlocks: Wrapper[] = [];
+  const statements: Wrapper[] = [];
   const probeCondition = ({ test }: { test: AnyNode }): void => {
     if (test.type === 'AssignmentExpression') probes.push(['assigned', test]);
     const value = test.type === 'UnaryExpression' ? test.argument : test;
@@ -23,6 +23,18 @@ export function insertProbes(source: ParsedSource): Wrapper[] {
     MemberExpression: (node, _, path) => probes.push(...memberProbes(source, node, path)),
     BinaryExpression: (node, _, path) => probes.push(...operandProbes(node, path)),
     CallExpression: (node, _, path) => probes.push(...callProbes(node, path)),
+    AssignmentExpression(node) {
+      if (node.operator !== '=') probes.push(['computed', node]);
+    },
+    UpdateExpression: (node, _, path) => probes.push(...arithmeticProbes(node, path)),
+    ExpressionStatement({ expression, end }, _, path) {
+      // A wrapped `i++` would run on into a next line that starts with a bracket.
+      if (end === expression.end) statements.push([expression, '', ';']);
+      if (path.at(-2)?.type === 'LabeledStatement') probes.push(['labelled', expression]);
+      else if (isReference(expression)) probes.push(['uncalled', expression]);
+      else if (expression.type === 'BinaryExpression' && expression.operator.startsWith('=='))
+        probes.push(['unusedComparison', expression]);
+    },
     IfStatement: probeCondition,
     ConditionalExpression: probeCondition,
     AwaitExpression: ({ argument }) => probes.push(['awaited', argument, methodOf(argument) === 'forEach']),
@@ -41,7 +53,7 @@ export function insertProbes(source: ParsedSource): Wrapper[] {
       if (isNamed(callee, 'Promise') && executor) probes.push(['executor', executor]);
     },
     TryStatement({ block, handler }) {
-      if (handler) tryBlocks.push([block, '{try', `catch(error){throw ${HOOKS}.probes.caught(error)}}`]);
+      if (handler) statements.push([block, '{try', `catch(error){throw ${HOOKS}.probes.caught(error)}}`]);
     },
   });
   const calls = probes
@@ -51,7 +63,7 @@ export function insertProbes(source: ParsedSource): Wrapper[] {
       ` ${HOOKS}.probes.${name}((`,
       `),${JSON.stringify([quoteCode(source, node), ...args]).slice(1, -1)})`,
     ]);
-  return [...tryBlocks, ...calls];
+  return [...statements, ...calls];
 }
 
 function memberProbes(source: ParsedSource, node: MemberExpression, path: readonly AnyNode[]): Probe[] {
@@ -69,13 +81,22 @@ function memberProbes(source: ParsedSource, node: MemberExpression, path: readon
   return property.type === 'Identifier' && !isAssigned ? [['member', object, property.name]] : [];
 }
 
-function operandProbes({ operator, left, right }: BinaryExpression, path: readonly AnyNode[]): Probe[] {
+function operandProbes(node: BinaryExpression, path: readonly AnyNode[]): Probe[] {
+  const { operator, left, right } = node;
+  if (/^[-+*/%]$/.test(operator)) return arithmeticProbes(node, path);
   if (operator === 'in' && left.type !== 'PrivateIdentifier') return [['searched', right]];
   if (/^[!=]=/.test(operator)) return [['equated', left]];
   if (!/^[<>]=?$/.test(operator)) return [];
   // `!(a >= b)` is a deliberate way to treat a missing value as smaller.
   const isNegated = path.some((outer) => outer.type === 'UnaryExpression' && outer.operator === '!');
   return [left, right].map((operand) => ['ordered', operand, isNegated]);
+}
+
+/** `count + 1 || 1` expects NaN. */
+function arithmeticProbes(node: AnyNode, path: readonly AnyNode[]): Probe[] {
+  return path.some((outer) => outer.type === 'LogicalExpression' && outer.operator === '||')
+    ? []
+    : [['computed', node]];
 }
 
 function callProbes(node: CallExpression, path: readonly AnyNode[]): Probe[] {
@@ -88,6 +109,12 @@ function callProbes(node: CallExpression, path: readonly AnyNode[]): Probe[] {
   ) {
     return args.map((arg) => ['enumerated', arg]);
   }
+  if (callee.type === 'MemberExpression' && isNamed(callee.object, 'Math'))
+    return arithmeticProbes(node, path);
+  const [callback] = args;
+  const isTimer = isNamed(callee, 'setInterval') || isNamed(callee, 'setTimeout');
+  if (isTimer && callback?.type === 'ArrowFunctionExpression' && isReference(callback.body))
+    return [['uncalled', callback.body]];
   if (COPYING_METHODS.includes(method) && path.at(-2)?.type === 'ExpressionStatement')
     return [['discarded', node]];
   if (method === 'sort' && args.length === 0) return [['sorted', node]];
@@ -111,6 +138,10 @@ function methodOf(node: AnyNode): string {
   if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return '';
   const { property } = node.callee;
   return property.type === 'Identifier' ? property.name : '';
+}
+
+function isReference({ type }: AnyNode): boolean {
+  return type === 'Identifier' || type === 'MemberExpression';
 }
 
 function isNamed(node: AnyNode, name: string): boolean {

@@ -4,7 +4,7 @@ export const verdictWords: Readonly<Record<Verdict, string>> = {
   passes: 'Passes',
   inconsistent: 'Inconsistent',
   unavailable: 'Unavailable',
-  malformed: 'Malformed reply',
+  malformed: 'Malformed message',
   crashed: 'Crashed',
   undecided: 'Undecided',
 };

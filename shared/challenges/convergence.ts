@@ -115,11 +115,11 @@ function checkSet({ updates, reads, finalReads }: KeyHistory): Violation | null 
       const add = adds.find(({ value }) => value === element);
       if (add === undefined) {
         const isNumberAsText = adds.some(({ value }) => String(value) === element);
-        const why = isNumberAsText
-          ? "which was added as a number; an object's keys are always strings"
-          : 'which nobody had added';
+        const hint = isNumberAsText
+          ? ": it was added as a number, and an object's keys are always strings"
+          : '';
         return {
-          summary: `${read.node} read a set with ${show(element)}, ${why}.`,
+          summary: `${read.node} read a set with ${show(element)}, which nobody had added${hint}.`,
           requests: [read],
         };
       }

@@ -71,7 +71,7 @@ export const DIAGNOSTICS = String.raw`({ isListening }) => {
     handlerStacks.set(type, stack);
     if (typeof handler !== 'function') return on(type, handler);
     // A short arrow function returns the result of its update by accident, and harmlessly.
-    const isUpdate = !/\breturn\b/.test(handler) && /\.(set|add|push)\(|[^=!<>]=[^=>]/.test(handler);
+    const isUpdate = !/(?<!\{try\{)\breturn\b/.test(handler) && /\.(set|add|push)\(|[^=!<>]=[^=>]/.test(handler);
     function checkResult(result) {
       if (result === undefined || result === null || (typeof result === 'object' && !result[Symbol.iterator])) return;
       warn('hint', 'returned ' + typeName(result) + ' from the handler for “' + type + '”, but a reply must be a plain object such as { value }', stack);

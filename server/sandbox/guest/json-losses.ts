@@ -24,7 +24,7 @@ export const JSON_LOSSES = String.raw`({ typeName }) => {
     if (Array.isArray(value)) {
       if (/\D/.test(keys.at(-1) ?? '')) return ['message', 'an array with the property “' + keys.at(-1) + '”', 'reduces to its numbered elements; use {} instead of []'];
     } else if (name !== 'an object') {
-      const hasHiddenState = /this\.#|\bget \w+\(|\[native code\]/.test(value.constructor);
+      const hasHiddenState = /#[a-zA-Z_]|\bget \w+\(|\[native code\]/.test(value.constructor);
       if (hasHiddenState) return keys.length === 0 ? ['message', name, emptied + '; use plain data'] : ['hint', name, 'strips of its private fields and getters'];
     }
   }

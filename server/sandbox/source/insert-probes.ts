@@ -72,7 +72,8 @@ function memberProbes(source: ParsedSource, node: MemberExpression, path: readon
   if (path.some((outer) => outer.type === 'NewExpression' && outer.callee.start === node.start)) return [];
   const parent = path.at(-2);
   const isAssigned =
-    parent?.type === 'AssignmentExpression' && parent.operator === '=' && parent.left === node;
+    parent?.type === 'ArrayPattern' ||
+    (parent?.type === 'AssignmentExpression' && parent.operator === '=' && parent.left === node);
   if (computed)
     return [
       ['indexed', object, node.end],

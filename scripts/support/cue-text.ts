@@ -12,7 +12,8 @@ const CUE_KINDS: Readonly<Record<Cue['kind'], string>> = {
   close:
     'Stops accepting answers to the current question. A fault from the instructor also closes polls and predictions.',
   reveal: 'Closes the current question and shows everybody the counts.',
-  grade: 'Reveals the current question and marks the answers. A poll is graded by each cluster’s own run.',
+  grade:
+    'Reveals the current question and marks the answers. A poll is graded by each cluster’s own run. With `scope: "fault"`, only the current or next fault counts, and the grade is final. The guide’s questions, which have a `topic`, are graded without this cue; it is refused until the run has answered them.',
   dismiss:
     'Closes the current question and takes it off the screens. Dismissing a poll uncovers the lesson’s question.',
   point:

@@ -21,6 +21,7 @@ import type { StoredClassroom } from './state/stored-classroom.ts';
 import { ClassChallenge } from './teaching/class-challenge.ts';
 import { Goals } from './teaching/goals.ts';
 import { Grader } from './teaching/grader.ts';
+import { GuideQuestions } from './teaching/guide-questions.ts';
 import { LessonControl } from './teaching/lesson-control.ts';
 import { Polls } from './teaching/polls.ts';
 import { Consoles } from './views/consoles.ts';
@@ -75,6 +76,7 @@ export class Classroom {
       ...{ id, roster, history, store, clock, nodesMax, seated },
       lesson: progress,
       instructorPace: () => this.#lessons.driver?.players[0]?.progress?.pace ?? null,
+      beforeStart: () => guide.settle(),
       onStart: (next) => this.#onActStarted(next),
       onGrow: (added) => this.#onClusterAdded(added),
     });
@@ -90,7 +92,8 @@ export class Classroom {
       onChange: (cluster) => this.#onPlayerChanged(cluster),
       onResult: () => this.#screens.classChanged(),
     });
-    const polls = new Polls({ questions, history, clusters, grader, lesson: () => lessons.driver });
+    const guide = new GuideQuestions({ questions, clusters, grader, clock, log });
+    const polls = new Polls({ questions, history, clusters, grader, guide, lesson: () => lessons.driver });
     const legacyLessons = new LegacyLessonAdapter(lessons, roster);
     this.#lessons = lessons;
     const goals = new Goals({ questions, history, clusters, grader, clock });
@@ -126,7 +129,7 @@ export class Classroom {
     const merges = new Merges(stored, act);
     const wallClusters = (): readonly string[] => screenSessions.wallClusters;
     const activities = new Activities(
-      { stored, act, polls, goals, merges, challenge, lessons, legacyLessons, wallClusters },
+      { stored, act, polls, goals, guide, merges, challenge, lessons, legacyLessons, wallClusters },
       log,
     );
     this.#activities = activities;

@@ -9,6 +9,8 @@ const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 export const ClusterGrade = v.strictObject({
   right: v.nullable(v.number()),
   by: v.nullable(DecidingRequest),
+  /** The mechanism behind the answer, or the reason why there is none. */
+  why: v.optional(v.string()),
   /** Nothing that the question is about happened after it was asked, so the run before it was graded. */
   isPast: v.optional(v.literal(true)),
 });
@@ -20,8 +22,11 @@ const ClusterMoment = v.strictObject({
   isBroken: v.boolean(),
   /** How many operations it had. Those just before and just after a question can have the same virtual time. */
   operations: v.optional(Whole),
+  /** Its last entry. */
+  seq: v.optional(Whole),
 });
 export type ClusterMoment = v.InferOutput<typeof ClusterMoment>;
+export const RUN_START: ClusterMoment = { at: 0, isBroken: false, seq: 0 };
 
 /** A question that a class was asked, with its answers. Clusters are named by recording ID, people by person ID. */
 export const AskedQuestion = v.strictObject({

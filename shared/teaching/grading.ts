@@ -33,6 +33,11 @@ export function isFault({ kind }: { readonly kind: string }): boolean {
   return FAULTS.has(kind);
 }
 
+/** Whether a command can end a fault. */
+export function isRepair({ kind }: { readonly kind: string }): boolean {
+  return ENDS.has(kind);
+}
+
 /** Whether something is broken now. A slow link alone does not count: it may be the distance between two sites. */
 export function hasActiveFault(world: World): boolean {
   const isLinkBroken = world.faults.some((fault) => fault.kind !== 'link' || (fault.quality.loss ?? 0) > 0);

@@ -3,6 +3,7 @@ import { keysOf, type Table } from '../base/table.ts';
 import { isAnswer } from './answers.ts';
 import type { AskedQuestion, ClusterGrade, QuestionRole, Questions } from './asked-question.ts';
 import { countAnswers } from './exercises/answer.ts';
+import { topicOf } from './guidance/topic.ts';
 
 /** Polls in one class. The questions of lessons are bounded by the number of acts. */
 const POLLS_MAX = 100;
@@ -71,9 +72,12 @@ export function checkVote(asked: AskedQuestion | undefined, answer: number): Ref
   return isValid ? null : { refusal: 'choice: there is no such choice' };
 }
 
-/** Whether a question on the screens stays there when free play begins: a poll that still waits for its outcome. */
-export function outlastsAct({ role, is }: AskedQuestion): boolean {
-  return role === null && (is === 'open' || is === 'closed');
+/**
+ * Whether a question on the screens stays there when free play begins: a poll that still waits for its outcome. The
+ * guide's questions describe the cluster that is being replaced.
+ */
+export function outlastsAct({ question, role, is }: AskedQuestion): boolean {
+  return role === null && topicOf(question) === null && (is === 'open' || is === 'closed');
 }
 
 /** The index of one of a lesson's questions; null if it has not been asked. */

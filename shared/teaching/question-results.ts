@@ -90,7 +90,8 @@ export function findingsOf(asked: AskedQuestion, grades: readonly (ClusterGrade 
   const [first] = decided;
   const places = decided.map(({ right }) => optionAt(question, right));
   const options = question.goal === undefined ? optionsOf(question).length : 1;
-  const explained = first === undefined ? playedText(asked) : explanationOf(question, first.right);
+  const authored = first === undefined ? playedText(asked) : explanationOf(question, first.right);
+  const explained = authored ?? (first ?? grades[0])?.why ?? null;
   return {
     right: Array.from({ length: options }, (_, i) => places.filter((place) => place === i).length),
     found: question.number === undefined ? null : (first?.right ?? null),

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { Name } from '../sim/operation.ts';
 import { Fact } from './fact.ts';
 import { Measure } from './measure.ts';
 
@@ -33,6 +34,14 @@ const AskedNumber = v.pipe(
 );
 export const Unit = words(UNIT_MAX);
 
+/** What one of the guide's questions is about: which sides confirm `writes`, or what the `heal` does to a key. */
+const Topic = v.variant('kind', [
+  v.strictObject({ kind: v.literal('writes'), key: v.optional(Name) }),
+  v.strictObject({ kind: v.literal('heal'), key: Name }),
+]);
+export type Topic = v.InferOutput<typeof Topic>;
+const TOPIC_CHOICES = { writes: 4, heal: 5 } as const;
+
 /**
  * A question to a whole class: which of these will happen, which number will come out, or can you make this happen? A
  * choice may say in which case it comes true. Without that a question is an opinion, and nobody is right or wrong.
@@ -56,6 +65,10 @@ export const Question = v.pipe(
     explains: v.optional(words(EXPLAINS_MAX)),
     /** The answer that is expected to be right: the place of a choice from 0, or a number. */
     expected: v.optional(v.pipe(v.number(), v.minValue(0))),
+    /** The server grades such a question by itself, and its choices have fixed meanings. */
+    topic: v.optional(Topic),
+    /** `fault`: only the current or next fault counts, and the grade is final. */
+    scope: v.optional(v.literal('fault')),
     /** The lesson that asks it. */
     lesson: v.optional(v.string()),
   }),
@@ -64,12 +77,19 @@ export const Question = v.pipe(
       [choices, number, goal].filter((given) => given !== undefined).length === 1,
     'choices: there must be either choices, a number or a goal',
   ),
+  v.check(
+    ({ topic, choices }) => topic === undefined || choices?.length === TOPIC_CHOICES[topic.kind],
+    `choices: the topic "writes" needs ${TOPIC_CHOICES.writes} choices, and "heal" needs ${TOPIC_CHOICES.heal}`,
+  ),
 );
 export type Question = v.InferOutput<typeof Question>;
 
 /** Whether the run can say what is right. */
-export function isGradable({ choices, number, goal }: Question): boolean {
+export function isGradable({ choices, number, goal, topic }: Question): boolean {
   return (
-    goal !== undefined || number?.of !== undefined || choices?.some(({ when }) => when !== undefined) === true
+    topic !== undefined ||
+    goal !== undefined ||
+    number?.of !== undefined ||
+    choices?.some(({ when }) => when !== undefined) === true
   );
 }

@@ -1,3 +1,4 @@
+import { listText } from '../describe/lists.ts';
 import { requestLabel } from '../describe/request-words.ts';
 import type { Command } from '../engine/command.ts';
 import type { Side } from '../sim/command.ts';
@@ -16,6 +17,10 @@ export const defaultWords = {
   gradedOnPast: 'Graded on what happened before the question was asked.',
   partlyGradedOnPast: (count: number, of: number): string =>
     `In ${count} of ${of} clusters, graded on what happened before the question was asked.`,
+  served: (ok: number, sent: number, group: string): string =>
+    `${ok} of ${sent}${group === '' ? '' : ` on ${group}`}`,
+  servedDuringFault: (counts: readonly string[]): string =>
+    `Requests that succeeded during the fault: ${listText(counts)}.`,
   goalReached: 'The goal was reached.',
   goalMissed: 'The goal was not reached.',
   played: (first: string, others: readonly string[]): string =>

@@ -122,7 +122,7 @@ test.each(SYSTEMS.flatMap((system) => ['key-value', 'cart'].map((workload) => [s
     run.onLine = (line) => (claims += verify(run, line));
     const pressed = run.followUntil('again', 'merge');
     run.wait(10_000);
-    expect(pressed.join(' ')).toMatch(/^cut( write)+ heal( read)?$/);
+    expect(pressed.join(' ')).toMatch(/^cut( write)+ compare heal( read)?$/);
     expect(claims).toBeGreaterThan(1);
   },
 );

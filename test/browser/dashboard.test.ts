@@ -173,7 +173,9 @@ test('the guide tells, asks, grades and leads on, and the wall looks back while 
   await button(page, 'Write on both sides').click();
   await guideSays('Those on both sides: 2 of 3 predicted it.');
   await wall.getByRole('heading', { name: 'Those on both sides' }).waitFor();
-  await button(page, 'Back to the cluster').click();
+  await wall.getByText('So neither side needs the other').waitFor();
+  await button(page, 'Read on both sides').click();
+  await wall.locator('[data-partition]').waitFor();
 
   const SPLIT =
     'Split brain: A confirmed 1 write to colour and B confirmed 1, each without asking the other.';
@@ -182,7 +184,7 @@ test('the guide tells, asks, grades and leads on, and the wall looks back while 
   await guideSays(SPLIT);
   await vote(2, [1, 0, 0]);
   await healNetwork(page);
-  await guideSays('“green” from B: 1 of 3 predicted it.');
+  await guideSays('One side overwrites what the other confirmed: 1 of 3 predicted it.');
   await guideSays(/“Write green” from B replaced “Write red” from A/);
 
   const slider = page.getByRole('slider', { name: 'Look back' });
@@ -202,7 +204,7 @@ test('the guide tells, asks, grades and leads on, and the wall looks back while 
     expect(await line.request('operate', { ref: newRef(), request })).toMatchObject({ ok: true });
   }
   await button(page, 'Back to live').click();
-  await wall.getByRole('heading', { name: '“green” from B' }).waitFor();
+  await wall.getByRole('heading', { name: 'One side overwrites what the other confirmed' }).waitFor();
   await expectNow(wall.getByText('before the question was asked').count()).toBe(0);
 
   await button(page, 'Next: Merging a conflict').click();

@@ -28,7 +28,14 @@ function twoCarts(system: string): GuidedRun {
 /** Settings under which both sides write and both versions are kept. */
 const KNOBS = {
   riak: { allowMult: true },
-  voldemort: { n: 5, requiredReads: 1, requiredWrites: 1, resolver: 'siblings', slopInterval: 5000 },
+  voldemort: {
+    n: 5,
+    requiredReads: 1,
+    preferredReads: 5,
+    requiredWrites: 1,
+    resolver: 'siblings',
+    slopInterval: 5000,
+  },
 };
 
 test.each([

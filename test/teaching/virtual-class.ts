@@ -26,6 +26,7 @@ const VIEWS = [
   'unmarked',
   'merge',
   'merging',
+  'fates',
 ];
 const nothing = () => undefined;
 /** Shared, so that each built-in lesson is rehearsed once for all tests. */

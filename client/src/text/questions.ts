@@ -15,7 +15,7 @@ export const questionWords = {
   alone: 'first vote',
   talked: 'after discussion',
   second: 'Talk to your neighbours, then vote again.',
-  untried: 'Nobody tried it, so no answer is right or wrong.',
+  undecided: 'The run did not decide it, so no answer is right or wrong.',
   happened: 'What happened',
   clusters: (count: number) => `in ${counted(count, { one: 'cluster', other: 'clusters' })}`,
   /** The operation that decided it, in a sentence. */

@@ -1,4 +1,3 @@
-import { isFault } from '../../../shared/teaching/grading.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import type { BotLoad, InstructorCommand, PeopleAction } from '../../../shared/wire/watch.ts';
 import type { RequestResult } from '../../clusters/recording/request-result.ts';
@@ -49,7 +48,7 @@ export class InstructorActions {
     ref: string,
   ): Promise<RequestResult<{ seq: number }>> {
     const { polls, screenSessions } = this.#deps;
-    if (isFault(command)) await polls.closeBeforeFault();
+    await polls.beforeCommand(command);
     return screenSessions.selectedCluster(connection).cluster.submit(command, ref, true);
   }
 
@@ -59,7 +58,7 @@ export class InstructorActions {
     ref: string,
   ): Promise<RequestResult<{ refused: ClusterRefusal[] }>> {
     const { polls, act } = this.#deps;
-    if (isFault(command)) await polls.closeBeforeFault();
+    await polls.beforeCommand(command);
     const { clusters } = act;
     const results = await Promise.all(clusters.map((cluster) => cluster.submit(command, ref, true)));
     const refused = results.flatMap((result, i) => {

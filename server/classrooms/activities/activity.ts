@@ -7,6 +7,7 @@ import type { LegacyLessonAdapter } from '../legacy/lesson-adapter.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import type { ClassChallenge } from '../teaching/class-challenge.ts';
 import type { Goals } from '../teaching/goals.ts';
+import type { GuideQuestions } from '../teaching/guide-questions.ts';
 import type { LessonControl } from '../teaching/lesson-control.ts';
 import type { Merges } from '../teaching/merges.ts';
 import type { Polls } from '../teaching/polls.ts';
@@ -48,6 +49,7 @@ export interface ActivityDeps {
   readonly act: CurrentAct;
   readonly polls: Polls;
   readonly goals: Goals;
+  readonly guide: GuideQuestions;
   readonly merges: Merges;
   readonly challenge: ClassChallenge;
   readonly lessons: LessonControl;

@@ -1,4 +1,5 @@
 import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
+import { topicOf } from '../../../shared/teaching/guidance/topic.ts';
 import { outlastsAct } from '../../../shared/teaching/question-events.ts';
 import { allAnswers, allGrades, describeQuestion } from '../../../shared/teaching/question-results.ts';
 import type { UnmarkedQuestion } from '../../../shared/wire/marking.ts';
@@ -50,5 +51,7 @@ export function markingActivity({
 /** Nobody votes on a goal: it has marks to lose once a cluster has reached it. */
 function awaitsMarks(asked: AskedQuestion): boolean {
   if (asked.is === 'graded' || !describeQuestion(asked).gradable) return false;
+  // The guide's questions are marked automatically before an act ends.
+  if (topicOf(asked.question) !== null) return false;
   return allGrades(asked).length > 0 || allAnswers(asked).length > 0;
 }

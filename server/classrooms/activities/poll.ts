@@ -8,16 +8,21 @@ type OwnCue = CueOf<(typeof CUES)[number]>;
 const NO_QUESTION = message('question', { question: null });
 
 /** The question on the screens, whether the teacher's, the guide's or a lesson's. */
-export function pollActivity({ stored, act, polls, goals }: ActivityDeps): ClassActivity<OwnCue> {
+export function pollActivity({ stored, act, polls, goals, guide }: ActivityDeps): ClassActivity<OwnCue> {
   const { questions, roster } = stored;
   return {
     cues: CUES,
     run: (cue, ref) => (cue.kind === 'ask' ? polls.ask(cue.question, ref) : polls[cue.kind]()),
     claimOf: ({ kind }) => (kind === 'ask' ? 'interrupt' : null),
-    tick: (_cluster, now) => goals.tick(now),
+    tick(_cluster, now) {
+      goals.tick(now);
+      guide.tick(now);
+    },
 
     /** A question whose answers nobody has seen is only closed, because the cluster may still decide it. */
     async giveWay(claim) {
+      // A result that is about to appear would cover the new activity.
+      await guide.settle();
       const phase = questions.shown?.asked.is;
       if (phase === undefined) return;
       const isFinished = phase === 'revealed' || phase === 'graded';

@@ -39,6 +39,8 @@ export interface ActsDeps {
   readonly seated: () => readonly SeatedCluster[];
   /** The pace that the instructor has set, where a lesson may be running faster; otherwise null. */
   readonly instructorPace: () => number | null;
+  /** The last chance to read the clusters that the next act replaces. */
+  readonly beforeStart: () => Promise<void>;
   /** An act is on the disk: everybody goes over to its clusters. */
   readonly onStart: (opened: readonly ResumedRecording[]) => void;
   /** Another cluster has joined the act that goes on. */
@@ -94,7 +96,7 @@ export class Acts {
     if (this.#change !== null) return this.#change.done;
     if (this.#deps.history.all.some((act) => act.ref === ref)) return { ok: true };
     return this.#only(ref, async () => {
-      await Promise.allSettled(this.#seating);
+      await Promise.allSettled([...this.#seating, this.#deps.beforeStart()]);
       return this.#start(next, ref);
     });
   }

@@ -3,12 +3,8 @@ import type { Clock } from '../../clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { ActHistory } from '../state/act-history.ts';
 import type { QuestionLog } from '../state/question-log.ts';
+import { BackgroundCheck } from './background-check.ts';
 import { sinceAsked, type Grader } from './grader.ts';
-
-/** Goals are checked this often at most, in real milliseconds. */
-const EVERY_MS = 1000;
-/** The pause after a check, as a multiple of its duration, so that a goal does not occupy a thread all the time. */
-const REST_FACTOR = 2;
 
 export interface GoalDeps {
   readonly questions: QuestionLog;
@@ -21,17 +17,20 @@ export interface GoalDeps {
 /** Notices when a cluster has made happen what the class was asked to. */
 export class Goals {
   readonly #deps: GoalDeps;
-  #isChecking = false;
-  #restUntil = -Infinity;
+  readonly #background: BackgroundCheck;
 
   constructor(deps: GoalDeps) {
     this.#deps = deps;
+    this.#background = new BackgroundCheck(deps.clock);
   }
 
   /** `now`: real milliseconds. */
   tick(now: number): void {
-    if (this.#isChecking || now < this.#restUntil) return;
-    const { questions, history, clock } = this.#deps;
+    this.#background.runIfDue(now, () => this.#checkAll());
+  }
+
+  #checkAll(): Promise<unknown> {
+    const { questions, history } = this.#deps;
     const { asked: all, shown } = questions.current;
     // A lesson's goal stays open while a poll covers it.
     const open = [...all.entries()].filter(([index, { question, is, role }]) => {
@@ -39,15 +38,8 @@ export class Goals {
         question.goal !== undefined && is === 'closed' && (index === shown || role?.act === history.number)
       );
     });
-    this.#restUntil = now + EVERY_MS;
-    if (open.length === 0) return;
-    this.#isChecking = true;
     // A recording that cannot be read now, or a file that cannot be written, is tried again at the next check.
-    void Promise.allSettled(open.map(([index, asked]) => this.#check(index, asked))).then(() => {
-      const end = clock.now();
-      this.#restUntil = end + Math.max(EVERY_MS, REST_FACTOR * (end - now));
-      this.#isChecking = false;
-    });
+    return Promise.allSettled(open.map(([index, asked]) => this.#check(index, asked)));
   }
 
   async #check(index: number, { question, askedAt, grades }: AskedQuestion): Promise<void> {

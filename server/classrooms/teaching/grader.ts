@@ -1,7 +1,14 @@
 import type { Table } from '../../../shared/base/table.ts';
-import type { ClusterGrade, ClusterMoment } from '../../../shared/teaching/asked-question.ts';
+import {
+  RUN_START,
+  type AskedQuestion,
+  type ClusterGrade,
+  type ClusterMoment,
+} from '../../../shared/teaching/asked-question.ts';
 import { hasActiveFault } from '../../../shared/teaching/grading.ts';
-import type { Question } from '../../../shared/teaching/question.ts';
+import type { Ruling, Undecided } from '../../../shared/teaching/guidance/ruling.ts';
+import { whyWords } from '../../../shared/teaching/guidance/words.ts';
+import type { Question, Topic } from '../../../shared/teaching/question.ts';
 import { engineOf, recordedRunOf } from '../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { JobAborted } from '../../jobs/errors.ts';
@@ -16,13 +23,16 @@ export type GradedCluster = { readonly cluster: Cluster; readonly period: Graded
 
 /** For a poll or a goal: the period since it was asked. A cluster that was opened later counts from its start. */
 export function sinceAsked(cluster: Cluster, askedAt: Readonly<Table<ClusterMoment>> = {}): GradedCluster {
-  return { cluster, period: { asked: askedAt[cluster.id] ?? { at: 0, isBroken: false } } };
+  return { cluster, period: { asked: askedAt[cluster.id] ?? RUN_START } };
 }
 
 export function momentsOf(clusters: readonly Cluster[]): Table<ClusterMoment> {
   const moments = clusters.map(({ id, sequencer: { simulation } }) => {
-    const { now, world } = simulation;
-    return [id, { at: now, isBroken: hasActiveFault(world), operations: world.operations.length }] as const;
+    const { now, seq, world } = simulation;
+    return [
+      id,
+      { at: now, seq, isBroken: hasActiveFault(world), operations: world.operations.length },
+    ] as const;
   });
   return Object.fromEntries(moments);
 }
@@ -57,6 +67,22 @@ export class Grader {
       }
     }
     return grades;
+  }
+
+  /** A cluster's answer to one of the guide's questions. Throws StoreError, QueueFull and Cancelled. */
+  async decide(
+    { question, askedAt }: AskedQuestion,
+    topic: Topic,
+    cluster: Cluster,
+  ): Promise<Ruling | Undecided> {
+    const run = await recordedRunOf(this.#store, cluster);
+    const asked = askedAt[cluster.id] ?? RUN_START;
+    try {
+      return await this.#jobs.run('decideQuestion', { question, topic, asked, run }, [engineOf(cluster)]);
+    } catch (error) {
+      if (error instanceof JobAborted) return { right: null, why: whyWords.tooLarge, at: run.now };
+      throw error;
+    }
   }
 
   async #gradeBatch(

@@ -1,3 +1,6 @@
+import type { Command } from '../../../shared/engine/command.ts';
+import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
+import { hasActiveFault, isFault, isRepair } from '../../../shared/teaching/grading.ts';
 import { latestOfLesson } from '../../../shared/teaching/question-events.ts';
 import { isGradable, type Question } from '../../../shared/teaching/question.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
@@ -6,6 +9,7 @@ import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { ActHistory } from '../state/act-history.ts';
 import type { QuestionLog } from '../state/question-log.ts';
 import { momentsOf, sinceAsked, type Grader } from './grader.ts';
+import type { GuideQuestions } from './guide-questions.ts';
 import type { LessonDriver } from './lesson-driver.ts';
 
 export interface PollDeps {
@@ -13,12 +17,17 @@ export interface PollDeps {
   readonly history: ActHistory;
   readonly clusters: () => readonly Cluster[];
   readonly grader: Grader;
+  readonly guide: GuideQuestions;
   /** Null without a lesson. */
   readonly lesson: () => LessonDriver | null;
 }
 
 const OK = { ok: true } as const;
 const NONE = refusal('refused', 'there is no current question');
+const UNDECIDED = refusal(
+  'refused',
+  'question: the run has not answered it yet; it is graded as soon as it has',
+);
 const TOO_HARD = refusal(
   'refused',
   'question: grading it needs more computation than the limit allows: ask about a simpler fact',
@@ -32,8 +41,9 @@ export class Polls {
     this.#deps = deps;
   }
 
-  ask(question: Question, ref: string): Promise<RequestResult<object>> {
-    const { questions, clusters } = this.#deps;
+  async ask(question: Question, ref: string): Promise<RequestResult<object>> {
+    const { questions, clusters, guide } = this.#deps;
+    if (guide.shown !== null) await guide.settle();
     return questions.apply({ kind: 'ask', question, ref, role: null, askedAt: momentsOf(clusters()) });
   }
 
@@ -60,8 +70,21 @@ export class Polls {
     return questions.shown === null ? OK : questions.apply({ kind: 'close', index: questions.shown.index });
   }
 
+  /** Called before each of the teacher's commands, so that no vote is accepted once its effect can be seen. */
+  async beforeCommand(command: Pick<Command, 'kind'>): Promise<void> {
+    const { questions, clusters, guide } = this.#deps;
+    const repairs =
+      isRepair(command) && clusters().some(({ sequencer }) => hasActiveFault(sequencer.simulation.world));
+    const movesOn = repairs || isFault(command) || command.kind === 'operate';
+    if (movesOn && guide.shown?.asked.is === 'graded') await this.dismiss();
+    if (isFault(command)) await this.#closePredictions();
+    if (repairs && (guide.shown !== null || questions.shown?.asked.question.scope === 'fault'))
+      await this.close();
+    if (command.kind === 'end') await guide.settle();
+  }
+
   /** Someone who has seen a fault predicts nothing any more. That also holds for a question that a poll covers. */
-  async closeBeforeFault(): Promise<void> {
+  async #closePredictions(): Promise<void> {
     const { questions } = this.#deps;
     const open = [...questions.current.asked.entries()].filter(
       ([, { is, role }]) => is === 'open' && (role === null || role.kind === 'prediction'),
@@ -74,11 +97,12 @@ export class Polls {
     return questions.shown === null ? OK : questions.apply({ kind: 'reveal', index: questions.shown.index });
   }
 
-  /** Grades each cluster by its own run. Asked again, it includes what has happened since. Throws QueueFull and Cancelled. */
+  /** Grades each cluster by its own run. Asked again, it updates the grades that are not final. Throws QueueFull and Cancelled. */
   async grade(): Promise<RequestResult<object>> {
     const { questions, clusters, grader } = this.#deps;
     const { shown } = questions;
     if (shown === null) return NONE;
+    if (this.#deps.guide.shown !== null) return this.#gradeGuideQuestion(shown.index);
     const { index, asked } = shown;
     await questions.apply({ kind: 'reveal', index });
     const lesson = this.#deps.lesson();
@@ -87,19 +111,39 @@ export class Polls {
     }
     if (!isGradable(asked.question)) return refusal('refused', 'question: it has no correct answer to grade');
     const others = (await lesson?.otherRuns()) ?? null;
-    const graded = clusters().map((cluster) => sinceAsked(cluster, asked.askedAt));
+    const graded = clusters()
+      .filter(({ id }) => !isFinal(asked, id))
+      .map((cluster) => sinceAsked(cluster, asked.askedAt));
     const grades = await grader.grade(asked.question, graded, others, { needsAll: true });
     if (graded.some(({ cluster }) => grades[cluster.id] === undefined)) return TOO_HARD;
-    return questions.apply({ kind: 'grade', index, grades, changed: [] });
+    return questions.apply({ kind: 'grade', index, grades: { ...asked.grades, ...grades }, changed: [] });
+  }
+
+  async #gradeGuideQuestion(index: number): Promise<RequestResult<object>> {
+    const { questions, guide } = this.#deps;
+    await this.close();
+    await guide.settle();
+    return questions.current.asked[index]?.is === 'graded' ? OK : UNDECIDED;
   }
 
   /** Takes the question off the screens. Dismissing a poll uncovers the lesson's question. */
-  dismiss(): Promise<RequestResult<object>> {
-    const { questions, history } = this.#deps;
+  async dismiss(): Promise<RequestResult<object>> {
+    const { questions, history, guide } = this.#deps;
+    const { shown } = guide;
+    if (shown !== null) {
+      await guide.settle();
+      if (questions.shown?.index !== shown.index) return OK;
+    }
     const isPoll = questions.shown?.asked.role === null;
     return questions.apply({
       kind: 'show',
       index: isPoll ? latestOfLesson(questions.current, history.number) : null,
     });
   }
+}
+
+/** A goal stays reached, and a question about one fault keeps its first answer. */
+function isFinal({ question, grades }: AskedQuestion, cluster: string): boolean {
+  const { right = null, isPast = false } = grades[cluster] ?? {};
+  return right !== null && !isPast && (question.goal !== undefined || question.scope === 'fault');
 }

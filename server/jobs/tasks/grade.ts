@@ -4,17 +4,22 @@ import type { StableInterval } from '../../../shared/checker/scorecard.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
 import type { Recording } from '../../../shared/recording/recording.ts';
 import { Replay } from '../../../shared/recording/replay.ts';
-import type { ClusterGrade, ClusterMoment } from '../../../shared/teaching/asked-question.ts';
+import { RUN_START, type ClusterGrade, type ClusterMoment } from '../../../shared/teaching/asked-question.ts';
 import { describeOperation } from '../../../shared/teaching/deciding-request.ts';
 import { needsIntervals, type Evidence, type Runs } from '../../../shared/teaching/facts.ts';
-import { evidenceOf, faultsAfter, grade } from '../../../shared/teaching/grading.ts';
+import { explainRequests, faultPeriods, type FaultPeriod } from '../../../shared/teaching/fault-period.ts';
+import { evidenceOf, faultsAfter, grade, since } from '../../../shared/teaching/grading.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import { LESSON_LIMITS } from '../../../shared/teaching/limits.ts';
 import { planOf } from '../../../shared/teaching/plan.ts';
 import { scopeOf } from '../../../shared/teaching/question-scope.ts';
 import type { Question } from '../../../shared/teaching/question.ts';
 import { playRun } from '../../../shared/teaching/rehearsal.ts';
+import { truncate } from '../../../shared/teaching/replay-to.ts';
 import { recordingOf, type RecordedRun } from './recorded-run.ts';
+
+/** Requests and replicas get this long to finish after a fault. Virtual milliseconds. */
+const AFTERMATH_MS = 120_000;
 
 /** The part of a cluster's run that counts. */
 export type GradedPeriod =
@@ -61,6 +66,9 @@ function gradeCluster(
 ): ClusterGrade {
   const recording = recordingOf(run);
   const { entries } = recording;
+  const isScoped = question.scope === 'fault' && 'asked' in period;
+  const [next] = isScoped ? faultPeriods(recording, period.asked) : [];
+  if (next !== undefined) return gradeFault(question, recording, next, run.now, runsWith);
   const { simulation, intervals } = replay(recording, run.now, isWatched(question));
   if ('faults' in period) {
     const faults = typeof period.faults === 'number' ? faultsAfter(entries, period.faults) : period.faults;
@@ -69,7 +77,35 @@ function gradeCluster(
   const { asked } = period;
   const whole = evidenceOf(simulation, faultsAfter(entries, asked.at, asked.isBroken), intervals);
   const { evidence, isPast } = scopeOf(question, asked, whole, entries, intervals);
-  return { ...gradeOf(question, runsWith(evidence)), ...(isPast ? { isPast } : {}) };
+  const last = isScoped && isPast ? [...faultPeriods(recording, RUN_START)].at(-1) : undefined;
+  const found =
+    last === undefined
+      ? gradeOf(question, runsWith(evidence))
+      : gradeFault(question, recording, last, run.now, runsWith);
+  return { ...found, ...(isPast ? { isPast } : {}) };
+}
+
+/** Counts are taken as the fault ends. Durations run on, but without the entries that came later. */
+function gradeFault(
+  question: Question,
+  recording: Recording,
+  { start, end }: FaultPeriod,
+  now: number,
+  runsWith: (main: Evidence) => Runs,
+): ClusterGrade {
+  const measured = question.number?.of ?? {};
+  const isCount = 'ops' in measured || 'share' in measured;
+  const until = end === null ? now : end.at + (isCount ? 0 : AFTERMATH_MS);
+  const { simulation, intervals } = replay(
+    truncate(recording, end?.seq ?? Infinity),
+    until,
+    isWatched(question),
+  );
+  const whole = evidenceOf(simulation, { from: start.at, until: Infinity }, intervals);
+  const evidence = since(whole, intervals, start, end === null);
+  const found = gradeOf(question, runsWith(evidence));
+  if (!isCount || found.right === null) return found;
+  return { ...found, by: null, why: explainRequests(simulation, evidence.operations) };
 }
 
 /** Only a run that is watched has to be replayed from its start. */

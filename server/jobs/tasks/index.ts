@@ -1,6 +1,7 @@
 import { countLostAt, summarizeRecording } from './act-summary.ts';
 import { castSinglePlayer } from './cast.ts';
 import { debrief, picture } from './debrief.ts';
+import { decideQuestion } from './decide-question.ts';
 import { gradeClusters } from './grade.ts';
 import { checkFile, rehearseLesson } from './rehearse.ts';
 import { scoreTranscript } from './score-transcript.ts';
@@ -11,6 +12,7 @@ export const TASKS = {
   rehearseLesson,
   castSinglePlayer,
   gradeClusters,
+  decideQuestion,
   debrief,
   picture,
   summarizeRecording,

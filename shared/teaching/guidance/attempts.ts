@@ -2,6 +2,7 @@ import { isConfirmed, writesIn } from '../../analysis/narrative/data.ts';
 import type { Partition, PartitionSide } from '../../analysis/narrative/model.ts';
 import type { Situation } from '../../analysis/situation.ts';
 import type { Simulation } from '../../engine/api.ts';
+import type { ClusterCommand } from '../../sim/command.ts';
 import {
   OPERATION_FIELDS,
   type OperationRecord,
@@ -17,25 +18,64 @@ export const PATIENCE_MS = 15_000;
 /** After a heal, the class waits this long for retransmissions. Virtual milliseconds. */
 const RETRANSMISSION_MS = 60_000;
 
-/** What one side of a partition has tried to write under the partition's key. */
+/** Replicas get this long to catch up by themselves, and again after a read. Virtual milliseconds. */
+export const CATCH_UP_MS = 8000;
+
+/** What one side of a partition has tried to write. */
 export type Attempts = {
-  readonly side: PartitionSide;
+  readonly side: Pick<PartitionSide, 'name' | 'nodes' | 'ability'>;
   readonly writes: readonly OperationRecord[];
   /** `tried`: the class has seen what a write does on this side. */
   readonly state: 'untried' | 'pending' | 'tried';
 };
 
-export function attemptsIn(simulation: Simulation, { from, until, key, sides }: Partition): Attempts[] {
-  const all = writesIn(simulation, from, until).filter((write) => write.key === key);
-  return sides.map((side) => {
-    const writes = all.filter(({ node }) => side.nodes.includes(node));
-    const over = writes.filter(
-      ({ invoked, returned }) => returned !== null || simulation.now - invoked > PATIENCE_MS,
-    );
-    // A side that can write gets a second chance: its first write may have met an election.
-    const isTried = over.some(isConfirmed) || over.length > (side.ability === 'can' ? 1 : 0);
-    return { side, writes, state: isTried ? 'tried' : over.length < writes.length ? 'pending' : 'untried' };
-  });
+/** The key that the guide follows: the first that two sides wrote, or until then the first that anybody wrote. */
+export function focusKey(simulation: Simulation, { from, until, sides }: Partition): string | null {
+  const writes = writesIn(simulation, from, until);
+  const writerOf = new Map<string, number>();
+  for (const { key, node } of writes) {
+    const side = sides.findIndex(({ nodes }) => nodes.includes(node));
+    if ((writerOf.get(key) ?? side) !== side) return key;
+    writerOf.set(key, side);
+  }
+  return writes[0]?.key ?? null;
+}
+
+export function attemptsIn(
+  simulation: Simulation,
+  { from, until, sides }: Partition,
+  key: string | null,
+): Attempts[] {
+  const writes = writesIn(simulation, from, until).filter((write) => write.key === key);
+  return sides.map((side) => attemptsOf(side, writes, from, simulation.now));
+}
+
+/** `all`: the writes of every side since the cut at the virtual time `from`. */
+export function attemptsOf(
+  side: Attempts['side'],
+  all: readonly OperationRecord[],
+  from: number,
+  now: number,
+): Attempts {
+  const writes = all.filter(({ node }) => side.nodes.includes(node));
+  const over = writes.filter((write) => isOver(write, now));
+  // Early failures on a side that can write prove nothing: any number of them may have met an election.
+  const mayRecover = side.ability === 'can' || side.ability === 'not yet';
+  const isTried = over.some(
+    (write) => !mayRecover || isConfirmed(write) || write.invoked >= from + PATIENCE_MS,
+  );
+  return { side, writes, state: isTried ? 'tried' : over.length < writes.length ? 'pending' : 'untried' };
+}
+
+export function isOver({ invoked, returned }: OperationRecord, now: number): boolean {
+  return returned !== null || now - invoked > PATIENCE_MS;
+}
+
+/** One read of a key on each of these sides. */
+export function readCommands(sides: readonly Pick<PartitionSide, 'nodes'>[], key: string): ClusterCommand[] {
+  return sides
+    .flatMap(({ nodes }) => nodes.slice(0, 1))
+    .map((node) => ({ kind: 'operate', node, operation: { kind: 'read', key } }));
 }
 
 /** Whether a write of unknown outcome may yet be retransmitted, and change the value that the copies have agreed on. */

@@ -1,4 +1,4 @@
-import { itemsOf, valuesAt } from '../../analysis/narrative/data.ts';
+import { isConfirmed, isSame, itemsOf, valuesAt } from '../../analysis/narrative/data.ts';
 import type { Narrative, Partition } from '../../analysis/narrative/model.ts';
 import { sidesText } from '../../analysis/narrative/words.ts';
 import type { Situation } from '../../analysis/situation.ts';
@@ -6,12 +6,17 @@ import type { Simulation } from '../../engine/api.ts';
 import type { ClusterCommand } from '../../sim/command.ts';
 import {
   attemptsIn,
+  CATCH_UP_MS,
   distinctWrites,
+  focusKey,
   mayStillArrive,
   PATIENCE_MS,
+  readCommands,
   writeOffer,
   type Attempts,
 } from './attempts.ts';
+import { comparisonState } from './comparison.ts';
+import { areSeparated } from './layout.ts';
 import { guidanceWords as words } from './words.ts';
 import { isMergeable } from '../merge/conflict.ts';
 
@@ -21,7 +26,7 @@ export type NextMove = { readonly hint: string } &
   (
     | { readonly kind: 'wait' | 'cut' | 'heal' | 'merge' | 'again' }
     | {
-        readonly kind: 'write' | 'read' | 'restore';
+        readonly kind: 'write' | 'compare' | 'read' | 'restore';
         readonly label: string;
         readonly commands: readonly ClusterCommand[];
       }
@@ -29,8 +34,8 @@ export type NextMove = { readonly hint: string } &
 
 /** A press writes on at most this many sides. */
 const WRITERS_MAX = 3;
-/** Replicas get this long to catch up by themselves, and again after a read. Virtual milliseconds. */
-const CATCH_UP_MS = 8000;
+/** After this long without a write, the class has stopped tapping. Virtual milliseconds. */
+const QUIET_MS = 5000;
 
 /** The step that takes a class from a healthy cluster through a partition to its outcome. Null if there is none. */
 export function nextMove(
@@ -60,15 +65,23 @@ function restoreCommands({ world }: Simulation): ClusterCommand[] {
   });
 }
 
+/** Write, read, heal. A step is done once the history shows it, so further taps do not send the guide back. */
 function duringPartition(simulation: Simulation, partition: Partition): NextMove {
   const isEarly = simulation.now - partition.from < PATIENCE_MS;
   if (isEarly && partition.sides.some(({ ability }) => ability === 'not yet'))
     return { kind: 'wait', hint: words.electing };
-  const attempts = attemptsIn(simulation, partition).slice(0, WRITERS_MAX);
-  const write = writeMove(simulation, partition, attempts);
+  const key = focusKey(simulation, partition);
+  const attempts = attemptsIn(simulation, partition, key).slice(0, WRITERS_MAX);
+  const write = writeMove(simulation, key, attempts);
   if (write !== null) return write;
   if (attempts.some(({ state }) => state === 'pending')) return { kind: 'wait', hint: words.pending };
-  return { kind: 'heal', hint: couldRemove(simulation, partition, attempts) ? words.remove : words.heal };
+  const compare = key === null ? null : compareMove(simulation, key, attempts);
+  return (
+    compare ?? {
+      kind: 'heal',
+      hint: couldRemove(simulation, partition, attempts) ? words.remove : words.heal,
+    }
+  );
 }
 
 /** Without a removal, a union loses nothing and the merge poses no dilemma. */
@@ -81,30 +94,83 @@ function couldRemove({ plan }: Simulation, { sides }: Partition, attempts: reado
 
 function writeMove(
   simulation: Simulation,
-  { key, sides }: Partition,
+  key: string | null,
   attempts: readonly Attempts[],
 ): NextMove | null {
+  const isStuck = key !== null && haveSettledOnSame(simulation, key, attempts);
+  const writers = isStuck ? attempts.slice(0, 1) : attempts.filter(({ state }) => state === 'untried');
+  const commands = writeCommands(simulation, key, attempts, writers);
+  if (commands.length === 0) return null;
+  const where = placeOf(writers, attempts);
+  const hint = isStuck ? words.write.same(where) : words.write.hint(where);
+  return { kind: 'write', label: words.write.label(where), hint, commands };
+}
+
+function compareMove(simulation: Simulation, key: string, attempts: readonly Attempts[]): NextMove | null {
+  if (attempts.length < 2 || !simulation.plan.workload.offers.some(({ kind }) => kind === 'read'))
+    return null;
+  const state = comparisonState(simulation, attempts, key);
+  if (state === 'tried') return null;
+  if (state === 'pending') return { kind: 'wait', hint: words.compare.pending };
+  const writers = holdSame(simulation, key, attempts) ? attempts.slice(0, 1) : [];
+  const commands = [
+    ...writeCommands(simulation, key, attempts, writers),
+    ...readCommands(
+      attempts.map(({ side }) => side),
+      key,
+    ),
+  ];
+  const where = placeOf(attempts, attempts);
+  return { kind: 'compare', label: words.compare.label(where), hint: words.compare.hint(where), commands };
+}
+
+function placeOf(some: readonly Attempts[], all: readonly Attempts[]): string {
+  return some.length === 2 && all.length === 2 ? words.bothSides : sidesText(some.map(({ side }) => side));
+}
+
+/** Every side has confirmed a write, so one more would be enough to set the copies apart. */
+function canDiffer(simulation: Simulation, key: string, attempts: readonly Attempts[]): boolean {
+  const [a, b] = attempts.map(({ side }) => side);
+  if (a === undefined || b === undefined || !areSeparated(simulation.world, [a, b])) return false;
+  if ((writeOffer(simulation, key)?.values.length ?? 0) < 2) return false;
+  return attempts.every(({ writes }) => writes.some(isConfirmed));
+}
+
+function holdSame(simulation: Simulation, key: string, attempts: readonly Attempts[]): boolean {
+  if (!canDiffer(simulation, key, attempts)) return false;
+  const [first = [], ...others] = attempts.map(({ side }) => valuesAt(simulation, key, side.nodes));
+  return first.length > 0 && others.every((values) => isSame(values, first));
+}
+
+/** While a class taps, its sides match and differ by turns, and that is no reason to change the suggestion. */
+function haveSettledOnSame(simulation: Simulation, key: string, attempts: readonly Attempts[]): boolean {
+  const writes = attempts.flatMap((attempt) => attempt.writes);
+  const isUnanimous = new Set(writes.map(({ kind, value }) => `${kind} ${value}`)).size === 1;
+  if (isUnanimous) return canDiffer(simulation, key, attempts);
+  return (
+    writes.every(({ invoked }) => simulation.now - invoked >= QUIET_MS) && holdSame(simulation, key, attempts)
+  );
+}
+
+/** One write on each of the sides `writers`, chosen to make the copies differ. */
+function writeCommands(
+  simulation: Simulation,
+  key: string | null,
+  attempts: readonly Attempts[],
+  writers: readonly Attempts[],
+): ClusterCommand[] {
   const offer = writeOffer(simulation, key);
-  if (offer === undefined) return null;
-  const written = attempts.flatMap(({ writes }) => writes.map(({ value }) => value));
-  const untried = attempts.filter(({ state }) => state === 'untried');
-  // Sides that have all written the same value have nothing to disagree about.
-  const isUnanimous =
-    attempts.length > 1 &&
-    attempts.every(({ state }) => state === 'tried') &&
-    offer.values.length > 1 &&
-    new Set(written).size === 1 &&
-    written[0] !== null;
-  const writers = (isUnanimous ? attempts.slice(0, 1) : untried).map(({ side }) => side);
-  if (writers.length === 0) return null;
-  const held = sides.flatMap(({ nodes }) => itemsOf(valuesAt(simulation, key ?? offer.keys[0] ?? '', nodes)));
-  const requests = distinctWrites(offer, key, [...held, ...written], writers.length);
-  const commands = writers.flatMap(({ nodes }, i): ClusterCommand[] => {
-    const [node, operation] = [nodes[0], requests[i]];
+  if (offer === undefined || writers.length === 0) return [];
+  const taken = attempts.flatMap(({ side, writes }) => [
+    ...itemsOf(valuesAt(simulation, key ?? offer.keys[0] ?? '', side.nodes)),
+    ...writes.slice(-1).flatMap(({ kind, value }) => (kind === offer.kind ? [value] : [])),
+  ]);
+  const isFull = offer.kind === 'add' && offer.values.every((value) => taken.includes(value));
+  const requests = distinctWrites(isFull ? { ...offer, kind: 'remove' } : offer, key, taken, writers.length);
+  return writers.flatMap(({ side }, i): ClusterCommand[] => {
+    const [node, operation] = [side.nodes[0], requests[i]];
     return node === undefined || operation === undefined ? [] : [{ kind: 'operate', node, operation }];
   });
-  const where = writers.length === 2 && sides.length === 2 ? words.write.both : sidesText(writers);
-  return { kind: 'write', label: words.write.label(where), hint: words.write.hint(where), commands };
 }
 
 /** Null once waiting any longer would show nothing new. */
@@ -121,9 +187,6 @@ function afterHeal(simulation: Simulation, { late }: Situation, partition: Parti
   if (read !== undefined)
     return now - read.invoked < CATCH_UP_MS ? { kind: 'wait', hint: words.catchingUp } : null;
   if (key === null) return null;
-  const readers = sides.slice(0, WRITERS_MAX).flatMap(({ nodes }) => nodes.slice(0, 1));
-  const commands = readers.map(
-    (node) => ({ kind: 'operate', node, operation: { kind: 'read', key } }) as const,
-  );
+  const commands = readCommands(sides.slice(0, WRITERS_MAX), key);
   return { kind: 'read', label: words.read.label(key), hint: words.read.hint, commands };
 }

@@ -1,106 +1,51 @@
-import { isCollection, isSame, itemsOf } from '../../analysis/narrative/data.ts';
-import type { Narrative, Partition } from '../../analysis/narrative/model.ts';
-import { quotedValue } from '../../analysis/narrative/words.ts';
-import { disjointGroups, type NamedGroup } from '../../analysis/sides.ts';
+import { isConfirmed } from '../../analysis/narrative/data.ts';
+import type { Narrative } from '../../analysis/narrative/model.ts';
 import type { Situation } from '../../analysis/situation.ts';
-import { lookUp } from '../../base/table.ts';
 import type { Simulation } from '../../engine/api.ts';
-import type { Stored, Value } from '../../sim/operation.ts';
-import type { Fact, RequestFilter } from '../fact.ts';
-import type { Question } from '../question.ts';
-import { attemptsIn, mayStillArrive, writeOffer } from './attempts.ts';
+import { TEXT_MAX, type Question } from '../question.ts';
+import { attemptsIn, focusKey, writeOffer } from './attempts.ts';
+import { describeLayout, twoSides, type Sides } from './layout.ts';
+import { rulesOf, type Rules } from './rules.ts';
+import { HEAL_OUTCOMES } from './topic.ts';
 import { questionWords as words } from './words.ts';
 
-type Choice = NonNullable<Question['choices']>[number];
-type Candidate = { readonly text: string; readonly value: Stored };
-
 /** A prediction that the next moves will decide; null if the run offers none now. */
-export function suggestQuestion({ partition }: Narrative, simulation: Simulation): Question | null {
-  if (partition?.until === null) {
-    const attempts = attemptsIn(simulation, partition);
-    if (attempts.every(({ writes }) => writes.length === 0)) return whoCanWrite(simulation, partition.sides);
-    return attempts.every(({ state }) => state === 'tried') ? whatRemains(simulation, partition) : null;
-  }
-  if (partition !== null && partition.key !== null) return null;
-  return whoCanWrite(simulation, disjointGroups(simulation.world.groups, simulation.world.nodes));
-}
-
-/** Screens get a question without its facts, so the suggested ones are known by their text. */
-export function isSuggested(text: string): boolean {
-  const key = text.slice(text.indexOf('“') + 1, text.lastIndexOf('”'));
-  return text === words.whoCanWrite || text === words.whatRemains(key);
-}
-
-/** Whether the run has now answered the suggested question with this text. */
-export function isDecided(
-  text: string,
+export function suggestQuestion(
   { partition }: Narrative,
   simulation: Simulation,
-  { late }: Situation,
-): boolean {
-  if (partition === null || partition.key === null) return false;
-  if (text !== words.whoCanWrite)
-    return partition.convergedAt !== null && !mayStillArrive(simulation, late, partition);
-  const isHealed = partition.until !== null;
-  return attemptsIn(simulation, partition).every(
-    ({ state }) => state === 'tried' || (isHealed && state === 'untried'),
-  );
+  situation: Situation,
+): Question | null {
+  const rules = rulesOf(simulation.plan);
+  const sides = twoSides(simulation, situation);
+  if (rules === null || sides === null) return null;
+  const key = partition === null ? null : focusKey(simulation, partition);
+  if (partition === null || key === null) return whoCanWrite(simulation, rules, sides);
+  if (partition.until !== null) return null;
+  const attempts = attemptsIn(simulation, partition, key);
+  const hasConfirmed = attempts.some(({ writes }) => writes.some(isConfirmed));
+  return hasConfirmed && attempts.every(({ state }) => state === 'tried') ? whatHealDoes(rules, key) : null;
 }
 
-function whoCanWrite(simulation: Simulation, sides: readonly NamedGroup[]): Question | null {
-  const [a, b] = sides;
-  const offer = writeOffer(simulation, null);
-  if (a === undefined || b === undefined || sides.length > 2 || offer === undefined) return null;
-  if (a.name === b.name) return null;
-  const writesOn = ({ name, nodes }: NamedGroup): RequestFilter => {
-    // A group's name also holds in the class's other clusters.
-    const at = lookUp(simulation.world.groups, name) === undefined ? [...nodes] : name;
-    return { at, phase: 'during', kind: offer.kind };
-  };
-  const confirms = (side: NamedGroup): Fact => ({ ops: { ...writesOn(side), class: 'ok' } });
-  const [onA, onB] = [confirms(a), confirms(b)];
+function whoCanWrite(simulation: Simulation, rules: Rules, sides: Sides): Question | null {
+  const key = writeOffer(simulation, null)?.keys[0];
+  if (key === undefined) return null;
+  const text = `${rules.write} ${describeLayout(simulation, rules, sides, key)} ${words.whoCanWrite}`;
+  const isPerKey = rules.dependsOn === 'replicas' || rules.dependsOn === 'owner';
+  const choices = [...sides.map(({ name }) => words.only(name)), words.both, words.neither];
+  if (text.length > TEXT_MAX) return null;
   return {
-    text: words.whoCanWrite,
-    needs: { all: [{ ops: writesOn(a) }, { ops: writesOn(b) }] },
-    choices: [
-      { text: words.only(a.name), when: { all: [onA, { not: onB }] } },
-      { text: words.only(b.name), when: { all: [{ not: onA }, onB] } },
-      { text: words.both, when: { all: [onA, onB] } },
-      { text: words.neither, when: { all: [{ not: onA }, { not: onB }] } },
-    ],
+    text,
+    choices: choices.map((choice) => ({ text: choice })),
+    topic: { kind: 'writes', ...(isPerKey && { key }) },
   };
 }
 
-function whatRemains(simulation: Simulation, partition: Partition): Question | null {
-  const { key, sides } = partition;
-  if (key === null || sides.length !== 2) return null;
-  const candidates = attemptsIn(simulation, partition).flatMap(({ side, writes }): Candidate[] => {
-    const last = writes.at(-1);
-    // A write that was not confirmed is not on the picture, but the class has seen it sent.
-    const isUnconfirmed = last?.kind === 'write' && !writes.some((write) => write.class === 'ok');
-    const [value, ...siblings] = isUnconfirmed ? [last.value] : side.values;
-    if (value === undefined || siblings.length > 0) return [];
-    return [{ text: words.valueFrom(quotedValue(value), side.name), value }];
-  });
-  if (offersSets(simulation, key)) {
-    const union = itemsOf(sides.flatMap(({ values }) => values)).sort() as Value[];
-    candidates.push({ text: words.union, value: union });
-  }
-  const distinct = candidates.filter(
-    (one) => one === candidates.find(({ value }) => isSame(value, one.value)),
-  );
-  const several: Fact = { not: { any: [0, 1].map((count) => ({ held: key, distinct: count })) } };
-  const choices = [
-    ...distinct.map(({ text, value }) => ({
-      text,
-      when: { held: key, is: isCollection(value) ? [...value] : value },
-    })),
-    { text: words.several, when: several },
-  ] satisfies Choice[];
-  const other = { text: words.other, when: { not: { any: choices.map(({ when }) => when) } } };
-  return { text: words.whatRemains(key), choices: [...choices, other] };
-}
-
-function offersSets(simulation: Simulation, key: string): boolean {
-  return writeOffer(simulation, key)?.kind === 'add';
+/** The choices name no value and no winner, because any tap before the heal can change those. */
+function whatHealDoes(rules: Rules, key: string): Question | null {
+  if (rules.heal === null) return null;
+  return {
+    text: `${rules.heal} ${words.whatHealDoes(key)}`,
+    choices: HEAL_OUTCOMES.map((outcome) => ({ text: words.outcomes[outcome] })),
+    topic: { kind: 'heal', key },
+  };
 }

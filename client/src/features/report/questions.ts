@@ -68,7 +68,7 @@ function questionPart(question: PastQuestion): string {
     ...(withNames ? votes.map(() => '') : []),
   ];
   const names = withNames ? [words.columns.namesAlone, words.columns.namesTalked].slice(0, votes.length) : [];
-  const happened = happenedIn(question) ?? (question.gradable ? questionWords.untried : words.opinion);
+  const happened = happenedIn(question) ?? (question.gradable ? questionWords.undecided : words.opinion);
   return `<section>
 <h3>${number}. ${escape(text)}</h3>
 ${choices.length === 0 ? '' : table([[words.columns.answer, ...titles, ...names], ...rows, shares])}

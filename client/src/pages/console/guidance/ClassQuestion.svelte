@@ -24,7 +24,7 @@
     const place = right?.findIndex((clusters) => clusters > 0 && clusters === Math.max(...right)) ?? -1;
     const voters = votes.reduce((sum, count) => sum + count, 0);
     return place === -1
-      ? questionWords.untried
+      ? questionWords.undecided
       : words.right(choices[place] ?? '', votes[place] ?? 0, voters);
   }
 
@@ -42,6 +42,7 @@
   <SideSection title={words.ask}>
     <p>{text}</p>
     {#if asked !== null}<p class="status tabular" role="status">{statusOf(asked)}</p>{/if}
+    {#if asked !== null && asked.why !== null}<p>{asked.why}</p>{/if}
     <Button wide onclick={advance}>{words.advance[asked?.is ?? 'suggested']}</Button>
     <Refused commands={cues} control={asked === null ? 'ask' : 'question'} />
   </SideSection>

@@ -5,7 +5,6 @@
   import SideSection from '../shell/SideSection.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { MOVE_CONTROL, nextStepOf } from './next-step.ts';
-  import { askedIn } from './suggested-question.ts';
   import { guideWords as words } from './words.ts';
   import MergeGuide from './MergeGuide.svelte';
 
@@ -23,7 +22,6 @@
     const button = step?.button;
     if (button === undefined || detail > 1 || isBusy) return;
     rewinder.show(null);
-    if (askedIn(clusterConsole)?.is === 'graded') void classroom.cues.question('dismiss');
     void button.press();
   }
 </script>

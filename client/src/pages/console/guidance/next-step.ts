@@ -4,7 +4,7 @@ import { setupWords } from '../../../features/cluster-setup/words.ts';
 import { isSolo } from '../../../ui/site.ts';
 import { mainMoveOf } from '../dashboard/main-move.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
-import { askedIn, isDue } from './suggested-question.ts';
+import { askedIn } from './suggested-question.ts';
 import { guideWords as words } from './words.ts';
 
 export const MOVE_CONTROL = 'next-move';
@@ -25,10 +25,11 @@ export function nextStepOf(clusterConsole: ClusterConsole): NextStep | null {
   const move = nextMove(narrative.current, simulation, situation);
   if (move === null) return null;
   if (simulation.class.held) return { hint: words.paused };
-  if (isDue(clusterConsole)) return { hint: words.grading };
   if (asked?.is === 'open') return { hint: words.voting };
   if (mainMoveOf(clusterConsole).kind === 'grow') return { hint: words.grow };
   if (move.kind === 'cut' && !isSolo && classroom.summary?.students === 0) return { hint: words.join };
+  const isAnswered = move.kind === 'again' || move.kind === 'merge';
+  if (isAnswered && asked?.is === 'closed') return { hint: words.grading };
   const { hint } = move;
   if ('commands' in move)
     return {

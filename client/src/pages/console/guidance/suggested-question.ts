@@ -1,30 +1,23 @@
-import {
-  isDecided,
-  isSuggested,
-  suggestQuestion,
-} from '../../../../../shared/teaching/guidance/questions.ts';
+import { suggestQuestion } from '../../../../../shared/teaching/guidance/questions.ts';
+import { isSuggested } from '../../../../../shared/teaching/guidance/topic.ts';
 import type { Question } from '../../../../../shared/teaching/question.ts';
 import type { QuestionView } from '../../../text/questions.ts';
+import { mainMoveOf } from '../dashboard/main-move.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 
 /** The question that the teacher could ask now. A lesson has its own. */
-export function suggestionFor({ live, narrative, classroom }: ClusterConsole): Question | null {
+export function suggestionFor(clusterConsole: ClusterConsole): Question | null {
+  const { live, narrative, classroom } = clusterConsole;
   const { simulation, situation } = live;
   if (simulation === null || situation === null) return null;
   if (classroom.lesson !== null || classroom.summary?.students === 0) return null;
   if (classroom.merge?.phase === 'open') return null;
-  return suggestQuestion(narrative.current, simulation);
+  // The first question names the sides' sizes, which are about to change.
+  if (mainMoveOf(clusterConsole).kind === 'grow') return null;
+  return suggestQuestion(narrative.current, simulation, situation);
 }
 
 /** The class's current question, if it is a suggested one. */
 export function askedIn({ classroom: { poll } }: ClusterConsole): QuestionView | null {
-  return poll?.gradable === true && isSuggested(poll.text) ? poll : null;
-}
-
-/** The run has answered the current question, and nobody has been told yet. */
-export function isDue(clusterConsole: ClusterConsole): boolean {
-  const { simulation, situation } = clusterConsole.live;
-  const asked = askedIn(clusterConsole);
-  if (asked === null || asked.is === 'graded' || simulation === null || situation === null) return false;
-  return isDecided(asked.text, clusterConsole.narrative.current, simulation, situation);
+  return poll?.gradable === true && isSuggested(poll.text, poll.choices) ? poll : null;
 }

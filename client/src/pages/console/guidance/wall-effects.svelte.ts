@@ -1,33 +1,13 @@
 import { untrack } from 'svelte';
 import { isCut } from '../../../moments/faults.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
-import { askedIn, isDue } from './suggested-question.ts';
 
-/** The class sees the outcome on the stage before the votes cover it. Real milliseconds. */
-const GRADE_AFTER_MS = 3000;
-
-/**
- * Grades a suggested question once the run has answered it, and uncovers the live cluster on the wall when the teacher
- * moves on. Call it inside an effect.
- */
+/** Returns the wall to the live cluster when the class moves on. Call it inside an effect. */
 export function keepWallCurrent(clusterConsole: ClusterConsole): void {
   const { classroom, rewinder, live } = clusterConsole;
-  const { cues } = classroom;
-  const canGrade = $derived(isDue(clusterConsole));
-
-  $effect(() => {
-    if (!canGrade) return;
-    const timer = setTimeout(() => void cues.question('grade'), GRADE_AFTER_MS);
-    return () => clearTimeout(timer);
-  });
   onChange(
     () => (live.situation === null ? undefined : clusterConsole.faults.some(isCut)),
-    () => {
-      rewinder.show(null);
-      const state = askedIn(clusterConsole)?.is;
-      if (state === 'open') void cues.question('close');
-      if (state === 'graded') void cues.question('dismiss');
-    },
+    () => rewinder.show(null),
   );
   onChange(
     () => classroom.poll?.is === 'open' || classroom.poll?.is === 'graded' || classroom.overlay === 'end',

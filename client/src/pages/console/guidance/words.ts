@@ -19,7 +19,7 @@ export const guideWords = {
   join: 'Open the wall, and let the students join.',
   grow: 'Once everybody has joined, press the large button to give them more nodes.',
   voting: 'Let the class vote, then close the vote.',
-  grading: 'The run has answered the question. The result follows in a moment.',
+  grading: 'The result of the vote follows once the copies have settled.',
   nextSetup: (title: string): string => `Next: ${title}`,
 
   merge: {

@@ -47,7 +47,7 @@ function choicesOf(draft: QuestionDraft, errors: Record<string, string>): Pick<Q
   return { choices: choices.map((text) => ({ text })) };
 }
 
-function numberOf(draft: QuestionDraft, errors: Record<string, string>): Pick<Question, 'number'> {
+function numberOf(draft: QuestionDraft, errors: Record<string, string>): Pick<Question, 'number' | 'scope'> {
   const min = parseWhole(draft.min);
   const max = parseWhole(draft.max);
   // An opinion poll has no tolerance, and its field is hidden.
@@ -57,8 +57,10 @@ function numberOf(draft: QuestionDraft, errors: Record<string, string>): Pick<Qu
   if (max <= min) errors['max'] = t.notLarger(min);
   if (Number.isNaN(within)) errors['within'] = t.notDecimal;
   const unit = draft.unit.trim();
-  const of = draft.measure === 'none' ? {} : { of: MEASURES[draft.measure] };
-  return { number: { min, max, within, ...of, ...(unit === '' ? {} : { unit }) } };
+  const number = { min, max, within, ...(unit === '' ? {} : { unit }) };
+  return draft.measure === 'none'
+    ? { number }
+    : { number: { ...number, of: MEASURES[draft.measure] }, scope: 'fault' };
 }
 
 /** NaN unless the text is a whole number from 0 to `ANSWER_MAX`. */

@@ -17,7 +17,7 @@ export const pollWords = {
   measures: {
     none: 'not measured: this is an opinion poll',
     ok: 'requests that succeed during a fault',
-    failed: 'requests that fail during a fault',
+    failed: 'requests that fail or get no answer during a fault',
     share: 'percentage of requests that succeed during a fault',
     slowest: 'seconds until the slowest request is answered',
     divergence: 'seconds during which replicas differ',

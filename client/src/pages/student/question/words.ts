@@ -28,7 +28,7 @@ export const voteWords = {
 
   verdict: { right: 'You called it.', wrong: 'Not this time.', neutral: 'The result' },
   goalVerdict: { right: 'Goal reached.', wrong: 'Goal not reached.' },
-  notGraded: 'Nobody tried it, so no answer is right or wrong.',
+  notGraded: 'The run did not decide it, so no answer is right or wrong.',
   didNotVote: 'You did not vote.',
   why: 'Why',
   changed:

@@ -1,0 +1,110 @@
+import { isConfirmed } from '../../analysis/narrative/data.ts';
+import { abilityOf, type NamedGroup } from '../../analysis/sides.ts';
+import { assess } from '../../analysis/situation.ts';
+import { keysOf } from '../../base/table.ts';
+import { isWrite } from '../../sim/operation.ts';
+import { mayChangeFaults } from '../replay-to.ts';
+import { attemptsOf, type Attempts } from './attempts.ts';
+import { areSeparated, countOn, describeLayout, isRunning, votersOf } from './layout.ts';
+import { rulesOf } from './rules.ts';
+import type { PartitionReplay, Ruling, Undecided } from './ruling.ts';
+import { whyWords as words } from './words.ts';
+
+/** The run is checked at fixed virtual times, so that the ruling does not depend on when it is requested. */
+const STEP_MS = 1000;
+
+type BothAttempts = readonly [Attempts, Attempts];
+
+/** Which sides confirm writes. It is decided as soon as both have tried, and at the latest when the partition changes. */
+export function decideWrites(replay: PartitionReplay, key: string | undefined): Ruling | Undecided {
+  const { simulation, entries, now } = replay;
+  const explain = explainer(replay, key ?? '');
+  const rule = (attempts: BothAttempts): Ruling => ({
+    ...judge(replay, attempts, explain),
+    at: simulation.now,
+  });
+  let next = simulation.now + STEP_MS;
+  for (const entry of [...entries, null]) {
+    for (; next < (entry?.at ?? now); next += STEP_MS) {
+      simulation.advance(next);
+      const attempts = attemptsNow(replay, key);
+      if (attempts.every(({ state }) => state === 'tried')) return rule(attempts);
+    }
+    simulation.advance(entry?.at ?? now);
+    if (entry === null) break;
+    const before = mayChangeFaults(entry) ? attemptsNow(replay, key) : null;
+    simulation.apply(entry);
+    if (before !== null && !isUnchanged(replay)) return rule(before);
+  }
+  return { awaits: attemptsNow(replay, key).some(({ state }) => state === 'untried') ? 'write' : 'time' };
+}
+
+function isUnchanged({ simulation: { world }, sides }: PartitionReplay): boolean {
+  const isSplit = ({ nodes }: NamedGroup): boolean =>
+    nodes.some((from) => nodes.some((to) => from !== to && world.isCut(from, to)));
+  return areSeparated(world, sides) && !sides.some(isSplit);
+}
+
+function attemptsNow(replay: PartitionReplay, key: string | undefined): BothAttempts {
+  const { simulation, sides, from, earlierOperations } = replay;
+  const writes = simulation.world.operations
+    .slice(earlierOperations)
+    .filter((operation) => isWrite(operation) && (key === undefined || operation.key === key));
+  const reports = writes.length === 0 ? [] : assess(simulation).sides;
+  const attemptsOn = (side: NamedGroup): Attempts => {
+    const report = reports.find(({ nodes }) => countOn(side, nodes) > 0);
+    const ability = report === undefined ? 'cannot' : abilityOf(report);
+    return attemptsOf({ ...side, ability }, writes, from, simulation.now);
+  };
+  return [attemptsOn(sides[0]), attemptsOn(sides[1])];
+}
+
+type Explain = (confirming: readonly string[]) => string;
+
+function judge(replay: PartitionReplay, attempts: BothAttempts, explain: Explain): Omit<Ruling, 'at'> {
+  const idle = attempts.filter(({ writes }) => writes.length === 0).map(({ side }) => side.name);
+  if (idle.length > 0) return { right: null, why: words.nobodyWrote(idle) };
+  const [objection] = attempts.flatMap((one) => objectionTo(replay, one) ?? []);
+  if (objection !== undefined) return { right: null, why: objection };
+  const confirming = attempts.filter(({ writes }) => writes.some(isConfirmed));
+  const [only] = confirming;
+  // The choices are: only the first side, only the second, both, none.
+  const right = only === undefined ? 3 : confirming.length === 2 ? 2 : attempts.indexOf(only);
+  return { right, why: explain(confirming.map(({ side }) => side.name)) };
+}
+
+/** Why the question's rule and sizes could not have foretold a side's result; null if they could. */
+function objectionTo({ simulation }: PartitionReplay, { side, writes, state }: Attempts): string | null {
+  const confirmed = writes.filter(isConfirmed);
+  const counted = confirmed.length > 0 ? confirmed : writes;
+  if (counted.every(({ options }) => keysOf(options ?? {}).length > 0)) return words.ownOptions(side.name);
+  if (confirmed.length > 0) return null;
+  if (!side.nodes.every((node) => isRunning(simulation.world, node))) return words.nodesDown(side.name);
+  if (side.ability === 'cannot' || (side.ability === 'partly' && state === 'tried')) return null;
+  return side.ability === 'not yet' ? words.electing(side.name) : words.unconfirmed(side.name);
+}
+
+/** Reads the layout now, because a failover may change it before the question is decided. */
+function explainer({ simulation, sides }: PartitionReplay, key: string): Explain {
+  const rules = rulesOf(simulation.plan);
+  if (rules === null) return words.confirmedOn;
+  const layout = describeLayout(simulation, rules, sides, key);
+  const voters = rules.dependsOn === 'majority' ? votersOf(simulation) : [];
+  const majority = sides.find((side) => 2 * countOn(side, voters) > voters.length);
+  const minority = sides[0] === majority ? sides[1] : sides[0];
+  const all = words.voters(voters.length, voters.length === simulation.world.nodes.length);
+  return (confirming) => {
+    if (majority !== undefined && confirming.length === 1 && confirming[0] === majority.name)
+      return words.majority(
+        majority.name,
+        countOn(majority, voters),
+        all,
+        minority.name,
+        countOn(minority, voters),
+      );
+    if (voters.length > 0 && majority === undefined && confirming.length === 0) return words.noMajority(all);
+    if (rules.dependsOn === 'nothing' && confirming.length === 2)
+      return `${rules.write} ${words.independent}`;
+    return `${rules.write} ${layout} ${words.confirmedOn(confirming)}`;
+  };
+}

@@ -1,0 +1,96 @@
+import { namedSides } from '../../analysis/narrative/partition.ts';
+import { disjointGroups, type NamedGroup } from '../../analysis/sides.ts';
+import type { Situation } from '../../analysis/situation.ts';
+import type { Simulation, World } from '../../engine/api.ts';
+import { membersOf } from '../../sim/members.ts';
+import type { NodeId } from '../../sim/operation.ts';
+import { latestVoters, type SideMember } from '../../systems/system.ts';
+import type { Rules } from './rules.ts';
+import { layoutWords as words } from './words.ts';
+
+/** The running nodes on each side of a partition. */
+export type Sides = readonly [NamedGroup, NamedGroup];
+
+/** The sides of the current partition, or else the groups that **Cut** will separate. Null unless there are two. */
+export function twoSides(simulation: Simulation, situation: Situation): Sides | null {
+  const { world } = simulation;
+  const isCut = world.wholeSince === null;
+  const running = world.nodes.filter((node) => isRunning(world, node));
+  const [a, b, third] = isCut ? namedSides(simulation, situation) : disjointGroups(world.groups, running);
+  if (a === undefined || b === undefined || third !== undefined) return null;
+  if (a.name === b.name || b.name === '') return null;
+  return !isCut || areSeparated(world, [a, b]) ? [a, b] : null;
+}
+
+export function isRunning(world: World, node: NodeId): boolean {
+  const { up, paused } = world.node(node);
+  return up && !paused;
+}
+
+/** Whether nothing at all gets from one side to the other. */
+export function areSeparated(world: World, [a, b]: Sides): boolean {
+  if (world.faults.some((fault) => fault.kind !== 'link' && fault.flap !== undefined)) return false;
+  const isBlocked = (from: NodeId, to: NodeId): boolean =>
+    world.isCut(from, to, 'replicas') && world.isCut(from, to, 'clients');
+  return a.nodes.every((one) => b.nodes.every((other) => isBlocked(one, other) && isBlocked(other, one)));
+}
+
+export function votersOf({ header, plan, world }: Simulation): readonly NodeId[] {
+  const members = membersOf(header);
+  return latestVoters(viewsOf(world, world.nodes), plan.system.voters?.(members, plan.knobs) ?? members);
+}
+
+export function countOn({ nodes }: NamedGroup, counted: readonly NodeId[]): number {
+  return counted.filter((node) => nodes.includes(node)).length;
+}
+
+/** The sides' sizes, and where the nodes are on which a write to `key` depends. */
+export function describeLayout(simulation: Simulation, rules: Rules, sides: Sides, key: string): string {
+  const [a, b] = sides;
+  const sizes = words.sizes(a.name, a.nodes.length, b.name, b.nodes.length);
+  return `${sizes} ${describeRoles(simulation, rules, sides, key)}`.trim();
+}
+
+function describeRoles(simulation: Simulation, { dependsOn }: Rules, sides: Sides, key: string): string {
+  const { header, world, plan } = simulation;
+  const [a, b] = sides;
+  const shares = (what: string, nodes: readonly NodeId[]): string =>
+    words.shares(`${nodes.length} ${what}`, a.name, countOn(a, nodes), b.name, countOn(b, nodes));
+  const place = (what: string, side: NamedGroup | undefined): string =>
+    side === undefined ? '' : words.place(what, side.name);
+  switch (dependsOn) {
+    case 'nothing':
+      return '';
+    case 'majority': {
+      const voters = votersOf(simulation);
+      return voters.length === a.nodes.length + b.nodes.length ? '' : shares(words.voters, voters);
+    }
+    case 'replicas':
+      return shares(words.replicas(key), plan.system.placement?.(key, membersOf(header), plan.knobs) ?? []);
+    case 'owner':
+      return place(
+        words.owner(key),
+        sides.find((side) => serves(simulation, side, key)),
+      );
+    case 'primary':
+      return place(
+        words.primary,
+        sides.find(({ nodes }) => nodes.some((node) => world.view(node).role === 'primary')),
+      );
+  }
+}
+
+function serves(
+  { header, world, plan: { system, knobs } }: Simulation,
+  side: NamedGroup,
+  key: string,
+): boolean {
+  const [views, members] = [viewsOf(world, side.nodes), membersOf(header)];
+  return system.judgeKey === undefined
+    ? system.judge(views, members, knobs).state === 'serving'
+    : system.judgeKey(key, views, members, knobs) === 'read-write';
+}
+
+function viewsOf(world: World, nodes: readonly NodeId[]): SideMember[] {
+  return nodes.map((node) => ({ node, view: world.view(node) }));
+}

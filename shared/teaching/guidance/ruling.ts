@@ -1,0 +1,27 @@
+import type { Simulation } from '../../engine/api.ts';
+import type { Entry } from '../../engine/command.ts';
+import type { Sides } from './layout.ts';
+
+/** The answer to one of the guide's questions. Nothing that is recorded later changes it. */
+export type Ruling = {
+  /** The right choice; null if the run was no fair test of the question. */
+  readonly right: number | null;
+  readonly why: string;
+  /** The virtual time at which the class can see the outcome. */
+  readonly at: number;
+};
+
+/** What has to happen before it is worth looking again. */
+export type Undecided = { readonly awaits: 'cut' | 'write' | 'time' | 'heal' };
+
+/** A replay that has reached the partition which a question is about. */
+export type PartitionReplay = {
+  readonly simulation: Simulation;
+  readonly sides: Sides;
+  /** The virtual time of the cut, and how many operations came before it. */
+  readonly from: number;
+  readonly earlierOperations: number;
+  /** The entries that have yet to be applied, and the virtual time that the class has reached. */
+  readonly entries: readonly Entry[];
+  readonly now: number;
+};

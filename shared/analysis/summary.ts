@@ -1,7 +1,7 @@
 import type { Json } from '../base/json.ts';
 import { lookUp } from '../base/table.ts';
 import type { Simulation } from '../engine/api.ts';
-import { dataOperations, type NodeId, type OperationKind } from '../sim/operation.ts';
+import { isWrite, type NodeId } from '../sim/operation.ts';
 import type { SideStatus } from '../systems/system.ts';
 import { keysOfWorkload } from '../workloads/workload.ts';
 import { fatesOf } from './fates/fates.ts';
@@ -33,7 +33,6 @@ export type ClusterSummary = {
   readonly writes: Writes;
 };
 
-export const NO_WRITES: ReadonlySet<OperationKind> = new Set(['read', 'sync', 'watch']);
 /** So much of a value as has room in a small picture, characters. */
 const SHOWN_MAX = 16;
 
@@ -59,8 +58,8 @@ export function summarize(simulation: Simulation, lost = countLost(simulation)):
 
 function endsOf({ world }: Simulation): Omit<Writes, 'lost'> {
   const writes = { ok: 0, fail: 0, info: 0 };
-  for (const operation of dataOperations(world.operations)) {
-    if (operation.returned !== null && !NO_WRITES.has(operation.kind)) writes[operation.class]++;
+  for (const operation of world.operations) {
+    if (operation.returned !== null && isWrite(operation)) writes[operation.class]++;
   }
   return writes;
 }

@@ -3,10 +3,10 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import { outcomeOf } from '../../describe/outcome.ts';
 import { valuesOf } from '../../describe/values.ts';
 import type { Simulation } from '../../engine/api.ts';
-import type { OperationRecord } from '../../sim/operation.ts';
+import { isWrite, type OperationRecord } from '../../sim/operation.ts';
 import { damageOf } from '../find-damage.ts';
 import { heldBy } from '../observation.ts';
-import { isConfirmed, isSame, isWrite, itemsOf, valuesAt } from './data.ts';
+import { isConfirmed, isSame, itemsOf, valuesAt } from './data.ts';
 import { heldText, quotedRequest, quotedValue, someOf } from './words.ts';
 
 /** A run at its end. `operations` may include those of a cluster that it has replaced. */

@@ -1,13 +1,8 @@
 import { canonical } from '../../base/json.ts';
 import { outcomeOf } from '../../describe/outcome.ts';
 import type { Simulation } from '../../engine/api.ts';
-import { isAdministration, type NodeId, type OperationRecord, type Stored } from '../../sim/operation.ts';
+import { isWrite, type NodeId, type OperationRecord, type Stored } from '../../sim/operation.ts';
 import { copiesOf } from '../copies.ts';
-import { NO_WRITES } from '../summary.ts';
-
-export function isWrite({ kind }: OperationRecord): boolean {
-  return !NO_WRITES.has(kind) && !isAdministration(kind);
-}
 
 export function isConfirmed(operation: OperationRecord): boolean {
   return outcomeOf(operation).kind === 'ok';

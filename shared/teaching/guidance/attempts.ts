@@ -4,12 +4,12 @@ import type { Situation } from '../../analysis/situation.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { ClusterCommand } from '../../sim/command.ts';
 import {
+  isWrite,
   OPERATION_FIELDS,
   type OperationRecord,
   type OperationRequest,
   type Value,
 } from '../../sim/operation.ts';
-import { NO_WRITES } from '../../analysis/summary.ts';
 import type { Offer } from '../../workloads/workload.ts';
 
 /** Some clients never give up, so the class does not wait longer for an answer. Virtual milliseconds. */
@@ -90,7 +90,7 @@ export function mayStillArrive(
 
 /** The workload's main write, for this key if it has one. */
 export function writeOffer({ plan }: Simulation, key: string | null): Offer | undefined {
-  const offers = plan.workload.offers.filter(({ kind }) => !NO_WRITES.has(kind));
+  const offers = plan.workload.offers.filter(isWrite);
   return offers.find(({ keys }) => keys.includes(key ?? '')) ?? offers[0];
 }
 

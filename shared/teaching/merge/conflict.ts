@@ -1,10 +1,10 @@
 import { fatesOf } from '../../analysis/fates/fates.ts';
-import { isConfirmed, isSame, isWrite, valuesAt } from '../../analysis/narrative/data.ts';
+import { isConfirmed, isSame, valuesAt } from '../../analysis/narrative/data.ts';
 import { canonical } from '../../base/json.ts';
 import { lookUp } from '../../base/table.ts';
 import { requestLabel } from '../../describe/request-words.ts';
 import type { Simulation } from '../../engine/api.ts';
-import type { NodeId, OperationRecord, Stored, Value } from '../../sim/operation.ts';
+import { isWrite, type NodeId, type OperationRecord, type Stored, type Value } from '../../sim/operation.ts';
 import { systemFor } from '../../systems/system.ts';
 import { areSets, candidatesOf } from './request.ts';
 import type { MergeRound, Stake } from './round.ts';

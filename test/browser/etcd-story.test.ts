@@ -123,7 +123,7 @@ describe('etcd: two of five are cut off', () => {
         .getByText('green')
         .waitFor();
     }
-    await wall.getByText('5 of 5 nodes: a majority').first().waitFor();
+    await wall.getByRole('heading', { name: 'Healed. No confirmed write was lost.' }).waitFor();
   });
 
   test('everybody stops and looks up, and goes on', async () => {

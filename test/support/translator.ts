@@ -4,8 +4,9 @@
  * - `reuse`: as in Firefox's `translations-document.sys.mjs`, all children are taken out. Elements return in another
  *   order, the first text node returns with the whole text, and comments are dropped.
  * - `wrap`: the text nodes themselves move into `<font>` elements.
+ * - `flatten`: words move out of inline elements into the sentence around them.
  */
-export const TRANSLATOR_STYLES = ['replace', 'rewrite', 'reuse', 'wrap'] as const;
+export const TRANSLATOR_STYLES = ['replace', 'rewrite', 'reuse', 'wrap', 'flatten'] as const;
 export type TranslatorStyle = (typeof TRANSLATOR_STYLES)[number];
 
 /** Imitates a browser that keeps translating `root` into capitals. Self-contained, for `locator.evaluate`. */
@@ -29,6 +30,12 @@ export function keepTranslating(root: Element, style: TranslatorStyle): void {
       const font = document.createElement('font');
       text.replaceWith(font);
       font.appendChild(style === 'wrap' ? text : new Text()).data = text.data.toUpperCase();
+    }
+    if (style === 'flatten') {
+      for (const inline of element.querySelectorAll(':scope > :is(b, i):not([translate])')) {
+        inline.before(inline.textContent);
+        inline.textContent = '';
+      }
     }
     if (style !== 'rewrite') return;
     for (const inline of element.querySelectorAll(':scope > :is(b, bdi, strong)'))

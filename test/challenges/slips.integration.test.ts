@@ -52,7 +52,6 @@ describe('what JSON loses from a message is named', () => {
     [{ body: 'items: items.values' }, 'sent a function in body.items'],
     [{ body: 'items: [], at: new Date()' }, 'sent a Date in body.at'],
     [{ body: 'items: [], at: -Infinity' }, 'sent -Infinity in body.at'],
-    [{ body: 'items: ({}).items' }, 'sent undefined in body.items'],
     [{ body: '...JSON.parse(JSON.stringify({ items }))' }, 'copied a Set in items'],
     [{ read: 'items' }, /^On line 3, n\d sent a Set in body.value/],
     [

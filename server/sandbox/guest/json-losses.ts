@@ -29,11 +29,6 @@ export const JSON_LOSSES = String.raw`({ typeName }) => {
     }
   }
 
-  // Requests and their replies often leave out a value on purpose.
-  function describeUndefined(body, path) {
-    if (/^body\.(?!msg_id|in_reply_to)\w+$/.test(path) && body.in_reply_to === undefined && body.msg_id === undefined) return ['hint', 'undefined', 'leaves out'];
-  }
-
   JSON.stringify = (root, replacer, space) => {
     if (Array.isArray(replacer)) return stringify(root, replacer, space);
     const paths = new Map();
@@ -45,7 +40,7 @@ export const JSON_LOSSES = String.raw`({ typeName }) => {
       paths.set(value, path);
       // A string may be the result of an earlier call.
       loss ??= losses.get(value);
-      const [kind, what, fate] = (value === undefined ? describeUndefined(this, path) : describeLoss(value, this[key])) ?? [];
+      const [kind, what, fate] = describeLoss(value, this[key]) ?? [];
       if (kind !== undefined && (loss === undefined || KINDS.indexOf(kind) < KINDS.indexOf(loss.kind))) {
         loss = { kind, text: what + (path ? ' in ' + path.slice(0, 60) : '') + ', which JSON ' + fate, stack: new Error().stack };
       }

@@ -1,7 +1,7 @@
 import type { Json } from '../base/json.ts';
 import type { Table } from '../base/table.ts';
 import { anomaliesOf } from '../checker/anomalies.ts';
-import { ANOMALY_KINDS, type Anomaly } from '../checker/anomaly.ts';
+import { ANOMALY_KINDS } from '../checker/anomaly.ts';
 import { checkParts, CONSISTENCIES, type Consistency } from '../checker/check.ts';
 import type { Operation } from '../checker/history.ts';
 import { timeOf, type Judgement } from '../checker/judgement.ts';

@@ -1,4 +1,5 @@
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { OperationSet } from '../../client/src/pages/student/operation-set.svelte.ts';
 import { Seat } from '../../client/src/pages/student/seat.svelte.ts';
 import { loadRunner } from '../../client/src/pages/student/parts.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';
@@ -105,7 +106,8 @@ test('a page that is loaded anew while its node is paused finds what it had aske
   again.say('frame', cluster.frame(5000));
   expect(back.pendingRequests.list).toEqual([]);
   expect(back.nodeView?.operations[0]).toMatchObject({ id: 'n2-1', class: 'ok' });
-  expect(sessionStorage).toHaveLength(0);
+  expect(Object.keys(sessionStorage)).toEqual(['quorum-call:sent']);
+  expect(new OperationSet('sent').has(back.nodeView.operations[0])).toBe(true);
 });
 
 test('two who ask the same of a node at once each see their own outcome', async () => {

@@ -15,7 +15,7 @@ test('a console that follows slides is not sent the `lesson` event', async () =>
   room.teacher.usesLegacyLessons = false;
   room.reload(room.teacher);
   await room.playTo('predict');
-  expect(Object.keys(room.teacher.latest)).toEqual(['classroom', 'question', 'slide']);
+  expect(Object.keys(room.teacher.latest)).toEqual(['classroom', 'question', 'slide', 'unmarked']);
 });
 
 test('a `point` cue skips the pending cards while a point is playing, and does not move on', async () => {

@@ -1,4 +1,3 @@
-import { chaptersOf } from '../../../shared/analysis/narrative/chapters.ts';
 import type { Line } from '../../../shared/analysis/narrative/model.ts';
 import { unreachable } from '../../../shared/base/assert.ts';
 import type { Entry } from '../../../shared/engine/command.ts';
@@ -89,9 +88,10 @@ export function momentsOf(entries: readonly Entry[]): KeyMoment[] {
 
 /** The turns of the narrator's story that no command marks already. */
 export function momentsOfStory(lines: readonly Line[]): KeyMoment[] {
-  return chaptersOf(lines).flatMap((chapter) => {
-    const sign = signOf(chapter);
-    return sign === null ? [] : [{ at: chapter.at, sign, node: null, text: chapter.text }];
+  const signs = lines.map(signOf);
+  return lines.flatMap(({ at, text }, i) => {
+    const sign = signs[i] ?? null;
+    return sign === null || sign === signs[i - 1] ? [] : [{ at, sign, node: null, text }];
   });
 }
 

@@ -24,6 +24,11 @@ export class OperationSet {
     this.#keys = [...this.#keys, keyOf(operation)].slice(-REMEMBERED_MAX);
     writeStorage(this.#name, this.#keys.join(), 'tab');
   }
+
+  clear(): void {
+    this.#keys = [];
+    writeStorage(this.#name, null, 'tab');
+  }
 }
 
 /** IDs start again in each act, so the time tells them apart. */

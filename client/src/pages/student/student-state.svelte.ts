@@ -212,6 +212,7 @@ export class StudentState {
 
   /** The seat is no more: the next connection asks for a new one. */
   forget(): void {
+    this.seat.pendingRequests.sent.clear();
     this.#token.value = null;
     this.#isJoining = true;
   }

@@ -45,7 +45,7 @@ describe('a lesson with', () => {
     }
     const judged = await lesson.judged();
     await judged
-      .filter({ hasText: /Acknowledged write lost.*n1 wrote blue/s })
+      .filter({ hasText: /Acknowledged write lost.*On n1, “Write blue” was confirmed, then lost/s })
       .first()
       .waitFor();
     expect(lesson.room.errors).toEqual([]);
@@ -91,7 +91,7 @@ describe('a lesson with', () => {
     await holds(grace, 'red');
     const judged = await lesson.judged();
     await judged
-      .filter({ hasText: /Acknowledged write lost.*n2 wrote (blue|gold)/s })
+      .filter({ hasText: /Acknowledged write lost.*On n2, “Write (blue|gold)” was confirmed, then lost/s })
       .first()
       .waitFor();
     expect(lesson.room.errors).toEqual([]);

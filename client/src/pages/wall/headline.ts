@@ -1,5 +1,6 @@
 import { lineAt } from '../../../../shared/analysis/narrative/chapters.ts';
 import { withStranded } from '../../../../shared/analysis/sides.ts';
+import { clusterWords } from '../../diagrams/status/words.ts';
 import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
 import { writeAvailabilityOf, type WriteAvailability } from './write-availability.ts';
 
@@ -15,7 +16,12 @@ export function headlineOf(live: LiveCluster): WriteAvailability | null {
     const { tone } = line.verdict;
     return { parts: [line.verdict], sign: VERDICT_SIGNS[tone], tone, term: '', why: line.text };
   }
-  if (line?.phase === 'diverged') return { ...availability, term: '', why: line.text };
+  if (line?.phase === 'diverged')
+    return {
+      ...availability,
+      term: clusterWords.headline['split-brain'],
+      why: line.text.replace(/^Split brain: /, ''),
+    };
   return line?.phase === 'refused' || line?.phase === 'conflict'
     ? { ...availability, why: line.text }
     : availability;

@@ -291,7 +291,7 @@ function compareData(
   return { conflictingKeys: [...conflicting].sort(), divergedKeys: [...diverging].sort() };
 }
 
-function isRunning(world: World, node: NodeId): boolean {
+export function isRunning(world: World, node: NodeId): boolean {
   const { up, paused } = world.node(node);
   return up && !paused;
 }

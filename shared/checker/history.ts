@@ -147,16 +147,13 @@ function compare(a: number, b: number): number {
 }
 
 /** The operations by a text that each has, groups in the order in which they first appear. */
-export function groupBy(
-  operations: readonly Operation[],
-  nameOf: (operation: Operation) => string,
-): Map<string, Operation[]> {
-  const groups = new Map<string, Operation[]>();
-  for (const operation of operations) {
-    const name = nameOf(operation);
-    const members = groups.get(name);
-    if (members === undefined) groups.set(name, [operation]);
-    else members.push(operation);
+export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, T[]> {
+  const groups = new Map<K, T[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [item]);
+    else group.push(item);
   }
   return groups;
 }

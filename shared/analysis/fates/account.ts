@@ -62,16 +62,6 @@ export function areSeparated({ side: a }: Write, { side: b }: Write): boolean {
   return a !== null && b !== null && a.partition === b.partition && a.first !== b.first;
 }
 
-export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, T[]> {
-  const groups = new Map<K, T[]>();
-  for (const item of items) {
-    const group = groups.get(keyOf(item));
-    if (group === undefined) groups.set(keyOf(item), [item]);
-    else group.push(item);
-  }
-  return groups;
-}
-
 /** For writes that leave nothing to look for, such as locks: each confirmed one lasts until the next. */
 export function replaceInOrder(entries: readonly Entry[], at: number): void {
   const confirmed = entries.filter((entry) => isConfirmedAt(entry, at));

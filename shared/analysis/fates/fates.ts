@@ -1,10 +1,11 @@
 import { equal } from '../../base/json.ts';
+import { groupBy } from '../../checker/history.ts';
 import type { KeySnapshot, Simulation } from '../../engine/api.ts';
 import { keySnapshots, storageViews } from '../../engine/key-snapshot.ts';
 import { wordFor } from '../../histories/roles.ts';
 import { isWrite, type OperationRecord } from '../../sim/operation.ts';
 import { upgradeView } from '../legacy-views.ts';
-import { groupBy, type Write } from './account.ts';
+import type { Write } from './account.ts';
 import { KeyHistory } from './key-history.ts';
 import type { Fate, Fates, WriteFate } from './model.ts';
 

@@ -1,7 +1,7 @@
+import { groupBy } from '../../checker/history.ts';
 import type { KeySnapshot } from '../../engine/api.ts';
 import type { Stored, Value } from '../../sim/operation.ts';
 import {
-  groupBy,
   isConfirmedAt,
   isFinal,
   precedes,

@@ -1,9 +1,9 @@
 import { canonical } from '../../base/json.ts';
+import { groupBy } from '../../checker/history.ts';
 import type { KeySnapshot } from '../../engine/api.ts';
 import type { Stored } from '../../sim/operation.ts';
 import { OPENING_BALANCE, OPENING_STOCK } from '../../workloads/programs.ts';
 import {
-  groupBy,
   isConfirmedAt,
   isSameSide,
   precedes,

@@ -1,11 +1,11 @@
 import { isConfirmed } from '../../analysis/narrative/data.ts';
 import { abilityOf, type NamedGroup } from '../../analysis/sides.ts';
-import { assess } from '../../analysis/situation.ts';
+import { assess, isRunning } from '../../analysis/situation.ts';
 import { keysOf } from '../../base/table.ts';
 import { isWrite } from '../../sim/operation.ts';
 import { mayChangeFaults } from '../replay-to.ts';
 import { attemptsOf, type Attempts } from './attempts.ts';
-import { areSeparated, countOn, describeLayout, isRunning, votersOf } from './layout.ts';
+import { areSeparated, countOn, describeLayout, votersOf } from './layout.ts';
 import { rulesOf } from './rules.ts';
 import type { PartitionReplay, Ruling, Undecided } from './ruling.ts';
 import { whyWords as words } from './words.ts';

@@ -1,6 +1,6 @@
 import { namedSides } from '../../analysis/narrative/partition.ts';
 import { disjointGroups, type NamedGroup } from '../../analysis/sides.ts';
-import type { Situation } from '../../analysis/situation.ts';
+import { isRunning, type Situation } from '../../analysis/situation.ts';
 import type { Simulation, World } from '../../engine/api.ts';
 import { membersOf } from '../../sim/members.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -20,11 +20,6 @@ export function twoSides(simulation: Simulation, situation: Situation): Sides | 
   if (a === undefined || b === undefined || third !== undefined) return null;
   if (a.name === b.name || b.name === '') return null;
   return !isCut || areSeparated(world, [a, b]) ? [a, b] : null;
-}
-
-export function isRunning(world: World, node: NodeId): boolean {
-  const { up, paused } = world.node(node);
-  return up && !paused;
 }
 
 /** Whether nothing at all gets from one side to the other. */

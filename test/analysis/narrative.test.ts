@@ -151,6 +151,15 @@ test('on etcd, a timed-out write that arrives late is no loss', () => {
   );
 });
 
+test('a heal is not called harmless while confirmed writes are unaccounted for', () => {
+  const run = new GuidedRun('last-write-wins', 'key-value').give(CUT);
+  // A key that is both a set and a counter has no rule.
+  run.give(request('n1', 'add', 'x', 'figs'), request('n1', 'increment', 'x', 1)).wait(1000);
+  expect(run.give(HEAL).wait(8000).text).toBe(
+    'The network is connected, but we can’t tell whether 2 confirmed writes were kept.',
+  );
+});
+
 test('a second partition is not blamed for what the first one lost', () => {
   const run = new GuidedRun('last-write-wins', 'cart').give(CUT);
   run

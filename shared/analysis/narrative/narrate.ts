@@ -5,7 +5,7 @@ import { withStranded, type SituationView } from '../sides.ts';
 import type { Situation } from '../situation.ts';
 import { isConfirmed, valuesAt, writesIn } from './data.ts';
 import type { Line, Narrative, Partition } from './model.ts';
-import { healOutcome, lossVerdict, lostSince, mergeOutcome } from './outcome.ts';
+import { healOutcome, lossVerdict, lostSince, mergeOutcome, uncertainOutcome } from './outcome.ts';
 import { describePartition, namedSides } from './partition.ts';
 import { abilityText, confirmedWritesWere, quotedValue, someOf, writeCount } from './words.ts';
 
@@ -54,6 +54,8 @@ function describeWhole(
     (phase === 'healed' || phase === 'merged') && running.length === simulation.world.nodes.length;
   if (isNews || isStanding) {
     const lost = lostSince(simulation, lostBefore);
+    const uncertain = lost.length === 0 ? uncertainOutcome(simulation) : null;
+    if (uncertain !== null) return { phase: conflictKey === null ? 'healed' : 'merged', ...uncertain };
     if (conflictKey !== null) return { phase: 'merged', ...mergeOutcome(conflictKey, lost) };
     if (partition !== null) return { phase: 'healed', ...healOutcome(simulation, partition, lost) };
   }

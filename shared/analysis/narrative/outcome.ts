@@ -21,6 +21,19 @@ export function lossVerdict(lost: readonly OperationRecord[]): Verdict {
   return { text: `${confirmedWritesWere(lost.length)} lost.`, tone: 'fail' };
 }
 
+/** Null if every confirmed write is accounted for. Only then may an outcome say that none was lost. */
+export function uncertainOutcome(simulation: Simulation): Outcome | null {
+  const fates = fatesOf(simulation);
+  const { length } = simulation.world.operations.filter(
+    (one) => fates.get(one.id)?.fate === 'unknown' && isConfirmed(one),
+  );
+  if (length === 0) return null;
+  return {
+    verdict: { text: 'Some writes are unaccounted for.', tone: 'info' },
+    text: `The network is connected, but we can’t tell whether ${confirmedWritesWere(length)} kept.`,
+  };
+}
+
 function lossList(lost: readonly OperationRecord[]): string {
   return sampleText(lost.map(quotedRequest), LISTED_MAX);
 }
@@ -44,7 +57,7 @@ export function healOutcome(
   if (replacement === undefined)
     return { verdict, text: 'After the heal, the copies caught up, and no confirmed write was lost.' };
   const { write, cause } = replacement;
-  const late = cause === undefined ? 'a delayed write' : signed(cause, partition);
+  const late = cause === undefined ? 'an unconfirmed write' : signed(cause, partition);
   return {
     verdict,
     text: `After the heal, ${late} arrived late and replaced ${signed(write, partition)}. Nothing was lost.`,

@@ -1,9 +1,8 @@
 import { lookUp } from '../base/table.ts';
 import type { Command } from '../engine/command.ts';
 import type { AskedQuestion } from './asked-question.ts';
-import { leadingOption, type GivenLesson } from './forks.ts';
-import type { LessonPlan } from './plan.ts';
-import { indexOfRole, type QuestionEvent } from './question-events.ts';
+import { leadingOption } from './forks.ts';
+import type { LessonPlan } from './lesson-plan.ts';
 import type { Question } from './question.ts';
 
 /** A vote that each team decides for itself. The winning value becomes an option of the next scene's requests. */
@@ -38,16 +37,6 @@ export function ballotOfStep(plan: LessonPlan, step: number): Ballot | null {
 /** The request ID under which a ballot is asked. */
 export function ballotRef(act: number, slide: number): string {
   return `lesson-${act}-ballot-${slide}`;
-}
-
-/** Reaching a ballot opens it, and reaching its scene closes it. */
-export function ballotEvents({ plan, questions, act }: GivenLesson, slide: number): QuestionEvent[] {
-  const role = { act, kind: 'ballot' } as const;
-  const question = ballotAt(plan, slide)?.question;
-  if (question !== undefined)
-    return [{ kind: 'ask', question, ref: ballotRef(act, slide), role, askedAt: {} }];
-  const index = indexOfRole(questions, role);
-  return index === null || ballotAt(plan, slide - 1) === null ? [] : [{ kind: 'close', index }];
 }
 
 /** The index of the value with the most votes in a team. A tie, or no vote at all, goes to the earliest. */

@@ -1,12 +1,12 @@
 import { keysOf, lookUp } from '../base/table.ts';
-import { checkBallots } from './check-ballots.ts';
-import { checkForks } from './check-forks.ts';
-import { runsInRow, runsOf } from './compared-runs.ts';
-import { checkExercises } from './exercises/check-exercises.ts';
 import { LessonError } from './lesson-error.ts';
 import type { Lesson } from './lesson.ts';
-import { isByHand, MAIN, runNames, scriptOf } from './scripts.ts';
-import type { Excerpt, SlideSpec } from './slide-spec.ts';
+import { slideId, type SlideSpec } from './slide-spec.ts';
+import { isOwnScene } from './slides/builder.ts';
+import { checkAbout, checkExcerpt, playedUntil } from './slides/checks.ts';
+import { checkBranch } from './slides/fork.ts';
+import type { SlidePlace } from './slides/kind.ts';
+import { slideKind } from './slides/kinds.ts';
 
 const BUILT_IN_IDS = ['lobby', 'question', 'result', 'apply', 'apply-result', 'summary'];
 
@@ -24,37 +24,29 @@ export function checkSlides(lesson: Lesson): void {
       'there must be one slide of kind question, and after it one of kind result',
     );
   }
-  checkForks(lesson, slides);
-  checkExercises(lesson, slides);
-  const ids = [...BUILT_IN_IDS, ...(lesson.apply?.recap === undefined ? [] : [lesson.apply.recap.id])];
-  const shownUntil = new Map<string, number>();
-  const result = slides.findIndex(({ kind }) => kind === 'result');
-  slides.forEach((slide, i) => {
-    const place = `slides[${i}]`;
-    if ('about' in slide && slide.about !== undefined) checkAbout(lesson, slide.about, place);
-    if (!('id' in slide)) return;
-    if (ids.includes(slide.id)) throw new LessonError(`${place}.id`, `${slide.id} is taken: choose another`);
-    ids.push(slide.id);
-    checkRuns(lesson, slide, place);
-    checkWords(lesson, slide, place);
-    checkByHand(lesson, slide, slides.slice(0, i), place);
-    if (slide.kind === 'term') checkTerm(lesson, i > result, place);
-    if (slide.kind === 'recap') checkRecap(lesson, slide, i > result, shownUntil.get(MAIN) ?? 0, place);
-    if (slide.kind !== 'scene') return;
-    const run = slide.run ?? MAIN;
-    if (run === MAIN && i > result)
-      throw new LessonError(place, "the class's own run must end before the result");
-    const [from, end] = [shownUntil.get(run) ?? 0, scriptOf(lesson, run).until];
-    if (slide.until <= from || slide.until > end) {
-      throw new LessonError(`${place}.until`, `must be after ${from} and at most ${end}, not ${slide.until}`);
-    }
-    shownUntil.set(run, slide.until);
+  const placed = slides.map((slide, i): [SlideSpec, SlidePlace] => {
+    const words = lookUp(lesson.words.slides ?? {}, slideId(slide)) ?? {};
+    return [
+      slide,
+      { lesson, words, place: `slides[${i}]`, before: slides.slice(0, i), after: slides.slice(i + 1) },
+    ];
   });
-  checkBallots(lesson, slides);
+  // A misspelt branch would otherwise be reported as an option without slides.
+  for (const [slide, at] of placed) checkBranch(slide, at);
+  const ids = [...BUILT_IN_IDS, ...(lesson.apply?.recap === undefined ? [] : [lesson.apply.recap.id])];
+  for (const [slide, at] of placed) {
+    if ('about' in slide && slide.about !== undefined) checkAbout(lesson, slide.about, at.place);
+    if ('id' in slide && ids.includes(slide.id))
+      throw new LessonError(`${at.place}.id`, `${slide.id} is taken: choose another`);
+    slideKind(slide).check?.(slide, at);
+    if (!('id' in slide)) continue;
+    ids.push(slide.id);
+    checkWords(lesson, slide, at.place);
+  }
   const stray = keysOf(lesson.words.slides ?? {}).find((id) => !ids.includes(id));
   if (stray !== undefined)
     throw new LessonError(`words.slides.${stray}`, `there is no such slide, only ${ids.join(', ')}`);
-  checkEveryStepIsShown(lesson, slides, shownUntil.get(MAIN) ?? 0);
+  checkEveryStepIsShown(lesson, slides, playedUntil(slides));
 }
 
 function checkApply({ apply, words }: Lesson): void {
@@ -83,99 +75,12 @@ function checkClosingPictures(lesson: Lesson): void {
     throw new LessonError('words.slides.summary.takeaway', 'is missing: a summary with a picture needs one');
 }
 
-function checkExcerpt(lesson: Lesson, { run = MAIN, from = 0, until }: Excerpt, place: string): void {
-  checkKnown(lesson, [run], `${place}.run`);
-  const end = scriptOf(lesson, run).until;
-  if ((until ?? end) > end) throw new LessonError(`${place}.until`, `must be at most ${end}, not ${until}`);
-  if (from > (until ?? end))
-    throw new LessonError(`${place}.from`, `must be at most ${until ?? end}, not ${from}`);
-}
-
-/** Before the result, a recap of the class's own run must not show what the class has yet to play. */
-function checkRecap(
-  lesson: Lesson,
-  recap: Excerpt,
-  isAfterResult: boolean,
-  played: number,
-  place: string,
-): void {
-  checkExcerpt(lesson, recap, place);
-  if (isAfterResult || (recap.run ?? MAIN) !== MAIN || (recap.until ?? lesson.script.until) <= played) return;
-  throw new LessonError(`${place}.until`, `must be at most ${played}: the class has played no further`);
-}
-
-function checkTerm({ words }: Lesson, isAfterResult: boolean, place: string): void {
-  if (!isAfterResult) throw new LessonError(place, 'must come after the result');
-  if (words.term === undefined)
-    throw new LessonError('words.term', 'is missing: a slide of kind term shows it');
-}
-
-function checkAbout(lesson: Lesson, { run, at }: { run: string; at: number }, place: string): void {
-  if (run === MAIN || !runNames(lesson).includes(run))
-    throw new LessonError(`${place}.about.run`, `must be one of the lesson's \`runs\`, not ${run}`);
-  const end = scriptOf(lesson, run).until;
-  if (at > end) throw new LessonError(`${place}.about.at`, `must be at most ${end}, not ${at}`);
-}
-
-type Named = Extract<SlideSpec, { id: string }>;
-
-/** Refuses slides about decisions that have nothing to show. */
-function checkByHand(lesson: Lesson, slide: Named, before: readonly SlideSpec[], place: string): void {
-  if (['compare', 'exercise', 'fork', 'recap', 'reveal', 'term'].includes(slide.kind)) return;
-  if (slide.kind === 'scene' && slide.hidden !== true) return;
-  if (!isByHand(lesson.script) || lesson.goal !== undefined)
-    throw new LessonError(place, 'needs a lesson with `byHand` in script.knobs, and without a goal');
-  if (slide.kind === 'scene') {
-    if ((slide.run ?? MAIN) === MAIN) return;
-    throw new LessonError(`${place}.hidden`, "only a scene of the class's own run can be hidden");
-  }
-  if (slide.kind === 'ballot') return;
-  const lacksStakes = before.some((one) => one.kind === 'debrief' && one.stakes === undefined);
-  if (slide.kind === 'plot' && slide.points !== undefined && lacksStakes)
-    throw new LessonError(`${place}.points`, 'needs `stakes` in every debrief before it');
-  if (slide.kind !== 'debrief') {
-    if (before.some(({ kind }) => kind === 'debrief')) return;
-    throw new LessonError(place, 'needs a slide of kind debrief before it');
-  }
-  const played = before.findLast((one) => one.kind === 'scene' && (one.run ?? MAIN) === MAIN);
-  if (played?.kind !== 'scene' || before.some(({ kind }) => kind === 'result'))
-    throw new LessonError(place, "must come after a scene of the class's own run, and before the result");
-  if ((slide.from ?? 0) >= played.until)
-    throw new LessonError(`${place}.from`, `must be before ${played.until}`);
-}
-
-function checkRuns(lesson: Lesson, slide: Named, place: string): void {
-  if (slide.kind === 'scene') checkKnown(lesson, [slide.run ?? MAIN], `${place}.run`);
-  if (slide.kind === 'exercise') checkKnown(lesson, runsOf(slide), `${place}.task`);
-  if ('runs' in slide) checkKnown(lesson, slide.runs, `${place}.runs`);
-  if (slide.kind !== 'compare') return;
-  for (const row of keysOf(slide.scenarios ?? {})) {
-    if (!slide.runs.includes(row))
-      throw new LessonError(
-        `${place}.scenarios.${row}`,
-        `must be one of the slide's runs: ${slide.runs.join(', ')}`,
-      );
-    checkKnown(lesson, runsInRow(slide, row), `${place}.scenarios.${row}`);
-  }
-}
-
-function checkKnown(lesson: Lesson, runs: readonly string[], place: string): void {
-  const known = runNames(lesson);
-  const unknown = runs.find((run) => !known.includes(run));
-  if (unknown !== undefined)
-    throw new LessonError(place, `there is no run ${unknown}, only ${known.join(', ')}`);
-}
-
-function checkWords(lesson: Lesson, slide: Named, place: string): void {
-  const { caption, outcome, checks = {} } = lookUp(lesson.words.slides ?? {}, slide.id) ?? {};
+function checkWords(lesson: Lesson, slide: Extract<SlideSpec, { id: string }>, place: string): void {
+  const { caption, outcome } = lookUp(lesson.words.slides ?? {}, slide.id) ?? {};
   if (caption === undefined) throw new LessonError(`words.slides.${slide.id}.caption`, 'is missing');
   if (outcome !== undefined && (!('when' in slide) || slide.when === undefined)) {
     throw new LessonError(`${place}.when`, 'is missing: an outcome needs the fact that makes it true');
   }
-  const unnamed =
-    slide.kind === 'compare' ? slide.checks.find(({ id }) => lookUp(checks, id) === undefined) : undefined;
-  if (unnamed !== undefined)
-    throw new LessonError(`words.slides.${slide.id}.checks.${unnamed.id}`, 'is missing');
 }
 
 /** The last scene after the question plays the rest of the script. Without one, nothing may be left. */
@@ -185,7 +90,7 @@ function checkEveryStepIsShown(
   shownUntil: number,
 ): void {
   const later = slides.slice(slides.findIndex(({ kind }) => kind === 'question'));
-  if (later.some((slide) => slide.kind === 'scene' && (slide.run ?? MAIN) === MAIN)) return;
+  if (later.some(isOwnScene)) return;
   const left = script.steps.findIndex(
     (step) => step.at >= shownUntil && !(goal !== undefined && 'key' in step),
   );

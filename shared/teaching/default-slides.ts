@@ -1,6 +1,7 @@
 import type { Table } from '../base/table.ts';
 import { comparedRuns } from './compared-runs.ts';
 import { faultsAfter } from './grading.ts';
+import type { Staging } from './lesson-plan.ts';
 import type { Lesson } from './lesson.ts';
 import type { SlideSpec, SlideWords } from './slide-spec.ts';
 import type { Step } from './steps.ts';
@@ -8,8 +9,6 @@ import { defaultWords, stepCaption } from './words.ts';
 
 /** Longer stretches of a script get several steps per slide. */
 const SCENES_PER_PHASE = 8;
-
-export type Staging = { readonly slides: readonly SlideSpec[]; readonly words: Readonly<Table<SlideWords>> };
 
 /** When a lesson without `slides` asks its question. */
 export function defaultQuestionTime({ asks }: Lesson, steps: readonly Step[]): number {

@@ -1,6 +1,6 @@
 import { lookUp } from '../base/table.ts';
 import type { AskedQuestion, Questions } from './asked-question.ts';
-import type { LessonPlan, PlannedSlide } from './plan.ts';
+import type { LessonPlan, PlannedSlide } from './lesson-plan.ts';
 import { countsOf } from './question-results.ts';
 import type { Question } from './question.ts';
 

@@ -1,6 +1,10 @@
 /** What the last row can read: limits for one slide at 1280×720, below its header and including its picture. */
 export const SLIDE_WORDS_MAX = 60;
 export const SLIDE_TEXT_MIN_PX = 24;
+/** What a typical picture leaves of a slide's words. */
+export const BESIDE_PICTURE_WORDS_MAX = SLIDE_WORDS_MAX - 20;
+/** What fits the two lines above a scene's picture. */
+export const CAPTION_WORDS_MAX = 30;
 
 /** Numbers and symbols are not counted. */
 export function countWords(text: string): number {

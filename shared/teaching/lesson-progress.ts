@@ -1,20 +1,18 @@
 import * as v from 'valibot';
-import { keysOf, type Table } from '../base/table.ts';
-import type { ClusterGrade, ClusterMoment, QuestionRole, Questions } from './asked-question.ts';
-import { ballotEvents } from './ballots.ts';
-import { askedExercise, exerciseAround, openExercise, revealExercise } from './exercises/exercise.ts';
+import type { Questions } from './asked-question.ts';
 import { forkAround, forkCounts, forkQuestionIndex, leadingOption, pathOf } from './forks.ts';
-import { applyQuestionOf, predictionOf } from './lesson-questions.ts';
 import { Lesson } from './lesson.ts';
 import { planOf, type LessonPlan } from './plan.ts';
 import {
   applyQuestionEvent,
   countedVotes,
-  indexOfRole,
   latestOfLesson,
   type IsPresent,
   type QuestionEvent,
 } from './question-events.ts';
+import { closeQuestion } from './slides/events.ts';
+import type { SlideEntry } from './slides/kind.ts';
+import { slideKind } from './slides/kinds.ts';
 
 const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
@@ -41,20 +39,12 @@ export type LessonPosition = v.InferOutput<typeof LessonPosition>;
 
 export type Teaching = { readonly position: LessonPosition; readonly questions: Questions };
 
-export type Graded = { readonly grades: Table<ClusterGrade>; readonly changed: readonly string[] };
-
 /** A move to a slide that the class has not reached yet. */
-export type Advance = {
-  readonly act: number;
+export type Advance = Pick<SlideEntry, 'act' | 'clusters' | 'graded' | 'prepared'> & {
   readonly to: number;
   readonly firstCard: number;
-  readonly clusters: Readonly<Table<ClusterMoment>>;
   /** The clusters whose time runs freely at this moment. */
   readonly free: readonly string[];
-  /** Needed if the move reaches the result. */
-  readonly graded: Graded | null;
-  /** By slide: what the rehearsal has prepared for an exercise. Needed if the move reveals one. */
-  readonly prepared?: readonly unknown[];
 };
 
 export function startOf(lesson: Lesson): LessonPosition {
@@ -84,7 +74,8 @@ export function advance({ position, questions }: Teaching, move: Advance, isPres
   let next = questions;
   for (let index = position.reached + 1; index <= move.to; index++) {
     next = decideFork(plan, next, move.act, index - 1, null, isPresent);
-    for (const event of eventsOf(plan, index, next, move)) next = apply(next, event, isPresent);
+    for (const event of eventsOf({ ...move, plan, index, questions: next }))
+      next = apply(next, event, isPresent);
   }
   const timelines = { ...position.timelines };
   const { stepsEnd = 0, until = 0 } = slides[position.reached] ?? {};
@@ -161,53 +152,10 @@ export function voteAgain(teaching: Teaching, act: number, isPresent: IsPresent)
   return review({ ...teaching, questions }, act, teaching.position.reached, isPresent);
 }
 
-function eventsOf(plan: LessonPlan, slide: number, questions: Questions, move: Advance): QuestionEvent[] {
-  const { lesson } = plan;
-  const { act, clusters, graded } = move;
-  const ask = (kind: QuestionRole['kind']): QuestionEvent[] => {
-    const question = kind === 'prediction' ? predictionOf(lesson) : applyQuestionOf(lesson);
-    const ref = `lesson-${act}-${kind}`;
-    return question === null ? [] : [{ kind: 'ask', question, ref, role: { act, kind }, askedAt: clusters }];
-  };
-  const prediction = indexOfRole(questions, { act, kind: 'prediction' });
-  const closing = indexOfRole(questions, { act, kind: 'apply' });
+function eventsOf(entry: SlideEntry): QuestionEvent[] {
+  const spec = entry.plan.slides[entry.index]?.spec;
   // Someone who has seen the run predicts nothing any more.
-  const closePrediction: QuestionEvent[] = prediction === null ? [] : [{ kind: 'close', index: prediction }];
-  const fork = forkAround(plan, slide);
-  if (fork?.slide === slide) {
-    const asking = { question: fork.question, ref: `lesson-${act}-fork-${slide}`, askedAt: {} };
-    return [
-      ...closePrediction,
-      { kind: 'ask', ...asking, role: { act, kind: 'fork' }, fork: { slide, chosen: null, played: [] } },
-    ];
-  }
-  const given = { plan, questions, act };
-  const exercise = exerciseAround(plan, slide);
-  if (exercise?.slide === slide) return [...closePrediction, openExercise(given, exercise)];
-  const answered = askedExercise(given, slide);
-  if (answered?.slide === slide - 1)
-    return [revealExercise(answered, move.prepared?.[answered.slide], keysOf(clusters))];
-  switch (plan.slides[slide]?.spec.kind) {
-    case 'question':
-      return ask('prediction');
-    case 'apply':
-      return ask('apply');
-    case 'result':
-      return prediction === null || graded === null ? [] : [{ kind: 'grade', index: prediction, ...graded }];
-    case 'apply-result':
-      return closing === null
-        ? []
-        : [{ kind: 'grade', index: closing, ...applyGrades(lesson, keysOf(clusters)) }];
-    default:
-      return [...closePrediction, ...ballotEvents(given, slide)];
-  }
-}
-
-/** The closing question is about a case that is not played, so the lesson states its answer. */
-export function applyGrades(lesson: Lesson, clusters: readonly string[]): Graded {
-  const grades: Table<ClusterGrade> = {};
-  for (const cluster of clusters) grades[cluster] = { right: lesson.apply?.expected ?? null, by: null };
-  return { grades, changed: [] };
+  return (spec && slideKind(spec).onEnter?.(entry)) ?? closeQuestion(entry, 'prediction');
 }
 
 function apply(questions: Questions, event: QuestionEvent, isPresent: IsPresent): Questions {

@@ -9,7 +9,6 @@ import { sceneOf, type Scene } from '../scene/scene.ts';
 import { Trace } from '../scene/story/trace.ts';
 import type { OperationRecord } from '../sim/operation.ts';
 import { advanceMetered } from '../simulate/metered.ts';
-import { runsInRow } from './compared-runs.ts';
 import { exerciseAround } from './exercises/exercise.ts';
 import { prepareExercise } from './exercises/prepare.ts';
 import { find, type Evidence, type Runs, type Truth } from './facts.ts';
@@ -19,6 +18,7 @@ import { predictionOf } from './lesson-questions.ts';
 import { planOf, recapPlan, type LessonPlan, type PlannedSlide } from './plan.ts';
 import { compileRun, errorInRun, MAIN, placeOfRun, runNames, scriptOf } from './scripts.ts';
 import type { Excerpt } from './slide-spec.ts';
+import { runsInRow } from './slides/compare.ts';
 import { stepsOf } from './steps.ts';
 
 /** A comparison of more runs than this is a table without pictures. */

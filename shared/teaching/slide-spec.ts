@@ -154,6 +154,20 @@ const SlideSpec = v.variant('kind', [
 ]);
 export type SlideSpec = v.InferOutput<typeof SlideSpec>;
 
+/** A slide of the file, or one of those that a lesson adds around them. */
+export type PlannedSpec =
+  | SlideSpec
+  | { readonly kind: 'lobby' }
+  | { readonly kind: 'apply' }
+  | { readonly kind: 'apply-result' }
+  | { readonly kind: 'summary' };
+export type SlideOf<Kind extends PlannedSpec['kind']> = Extract<PlannedSpec, { kind: Kind }>;
+
+/** The key of a slide's text in `words.slides`. */
+export function slideId(spec: PlannedSpec): string {
+  return 'id' in spec ? spec.id : spec.kind;
+}
+
 /** The optional facts that stage a lesson. */
 export const STAGING_FACTS = {
   view: v.optional(View),

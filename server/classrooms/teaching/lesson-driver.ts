@@ -17,18 +17,19 @@ import {
 } from '../../../shared/teaching/forks.ts';
 import {
   advance,
-  applyGrades,
   canVoteAgain,
   playBranch,
   review,
   voteAgain,
-  type Graded,
   type LessonPosition,
 } from '../../../shared/teaching/lesson-progress.ts';
 import { planOf, type LessonPlan } from '../../../shared/teaching/plan.ts';
 import { indexOfRole } from '../../../shared/teaching/question-events.ts';
 import type { RehearsalSummary } from '../../../shared/teaching/rehearsal-summary.ts';
 import { MAIN } from '../../../shared/teaching/scripts.ts';
+import { applyGrades } from '../../../shared/teaching/slides/apply.ts';
+import type { Graded } from '../../../shared/teaching/slides/kind.ts';
+import { slideKind } from '../../../shared/teaching/slides/kinds.ts';
 import type { Clock } from '../../clock.ts';
 import { engineOf, entriesOf } from '../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
@@ -159,10 +160,8 @@ export class LessonDriver {
 
   /** Whether the class is at a question, and has seen nothing that follows it. */
   get isAtQuestion(): boolean {
-    const kind = this.plan.slides[this.#position.reached]?.spec.kind;
-    return (
-      kind === 'question' || kind === 'apply' || kind === 'fork' || kind === 'ballot' || kind === 'exercise'
-    );
+    const spec = this.plan.slides[this.#position.reached]?.spec;
+    return spec !== undefined && slideKind(spec).takesVotes === true;
   }
 
   /** The slides that Back and Next go through. */

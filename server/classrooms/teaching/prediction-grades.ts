@@ -2,7 +2,7 @@ import type { Table } from '../../../shared/base/table.ts';
 import { isRight } from '../../../shared/teaching/answers.ts';
 import type { AskedQuestion, ClusterGrade } from '../../../shared/teaching/asked-question.ts';
 import type { Evidence } from '../../../shared/teaching/facts.ts';
-import type { Graded } from '../../../shared/teaching/lesson-progress.ts';
+import type { Graded } from '../../../shared/teaching/slides/kind.ts';
 import { predictionOf } from '../../../shared/teaching/lesson-questions.ts';
 import type { LessonPlan } from '../../../shared/teaching/plan.ts';
 import { faultPeriod } from '../../../shared/teaching/rehearsal.ts';

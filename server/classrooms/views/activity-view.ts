@@ -3,9 +3,10 @@ import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
 import { cardRef } from '../../../shared/teaching/cluster-progress.ts';
 import type { LessonPlan } from '../../../shared/teaching/plan.ts';
 import { answerOf, answerText, gradeFor, isAnswerRight } from '../../../shared/teaching/question-results.ts';
-import { MAIN } from '../../../shared/teaching/scripts.ts';
 import { headlineOf, labelOf, storyName, termAt } from '../../../shared/teaching/slide-text.ts';
 import type { Activity } from '../../../shared/teaching/slide.ts';
+import { isOwnScene } from '../../../shared/teaching/slides/builder.ts';
+import { slideKind } from '../../../shared/teaching/slides/kinds.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
@@ -72,14 +73,13 @@ export function activityView(
 
 function taskOf(driver: LessonDriver): Activity['task'] {
   const { plan, position } = driver;
-  const kind = plan.slides[position.reached]?.spec.kind;
-  if (kind === 'lobby' || kind === 'reveal') return 'wait';
-  if (kind === 'apply' || kind === 'fork' || kind === 'ballot' || kind === 'exercise') return 'vote';
-  if (position.reached >= plan.resultSlide) return 'result';
-  if (plan.lesson.goal !== undefined && position.reached >= plan.questionSlide) return 'goal';
-  if (kind === 'question') return 'vote';
+  const { spec = { kind: 'lobby' } } = plan.slides[position.reached] ?? {};
+  const isGraded = position.reached >= plan.resultSlide;
+  if (plan.lesson.goal !== undefined && position.reached >= plan.questionSlide && !isGraded) return 'goal';
+  if (driver.isAtQuestion) return 'vote';
   // Another run is on the wall only: the student's node takes no part in it.
-  return kind === 'scene' && plan.slides[position.reached]?.run === MAIN ? 'watch' : 'wait';
+  if (isOwnScene(spec)) return 'watch';
+  return slideKind(spec).task?.(spec, plan.lesson) ?? (isGraded ? 'result' : 'wait');
 }
 
 function resultOf(driver: LessonDriver, { person, clusters, player }: Participant): Activity['result'] {

@@ -1,50 +1,23 @@
 import { optionsOf } from '../../../shared/teaching/answers.ts';
 import { kindOf } from '../../../shared/teaching/exercises/kinds.ts';
 import { applyQuestionOf, predictionOf } from '../../../shared/teaching/lesson-questions.ts';
-import type { Card, PlannedSlide } from '../../../shared/teaching/plan.ts';
+import type { Card } from '../../../shared/teaching/plan.ts';
 import { answerText, countsOf } from '../../../shared/teaching/question-results.ts';
-import type { PresenterNotes, SlideContent } from '../../../shared/teaching/slide.ts';
+import type { PresenterNotes } from '../../../shared/teaching/slide.ts';
+import { slideKind } from '../../../shared/teaching/slides/kinds.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import { turnout } from './question-view.ts';
-
-const CONTENT_KINDS: Readonly<Record<PlannedSlide['spec']['kind'], SlideContent['kind']>> = {
-  lobby: 'lobby',
-  scene: 'scene',
-  question: 'question',
-  result: 'result',
-  recap: 'scene',
-  fork: 'question',
-  exercise: 'question',
-  reveal: 'result',
-  term: 'result',
-  compare: 'compare',
-  debrief: 'debrief',
-  seats: 'debrief',
-  ballot: 'question',
-  moment: 'moment',
-  plot: 'plot',
-  apply: 'question',
-  'apply-result': 'result',
-  summary: 'summary',
-};
 
 /** What only the teacher sees of a lesson. */
 export function presenterNotes(driver: LessonDriver, roster: Roster): PresenterNotes {
   const { plan, position, act } = driver;
   const { words } = plan.lesson;
   const { spec, words: own = {} } = plan.slides[position.shown] ?? {};
-  // A lesson without notes for its slides still has these.
-  const fallbacks: Partial<Record<PlannedSlide['spec']['kind'], string | undefined>> = {
-    result: words.explains,
-    term: words.explains,
-    'apply-result': words.apply?.explains,
-    summary: words.hint,
-  };
   const interview = spec?.kind === 'summary' ? [{ question: words.interview, answer: words.answer }] : [];
   return {
     act,
-    say: own.say ?? fallbacks[spec?.kind ?? 'lobby'] ?? null,
+    say: own.say ?? (spec && slideKind(spec).defaultNote?.(plan.lesson)) ?? null,
     faq: own.faq ?? interview,
     question: exerciseQuestion(driver, roster) ?? currentQuestion(driver, roster),
     waitingFor: pendingCards(driver, roster).map(({ name, card: { node, button } }) => ({
@@ -118,7 +91,7 @@ function nextOf(driver: LessonDriver, roster: Roster): PresenterNotes['next'] {
   const connected = players.reduce((sum, { cluster }) => sum + cluster.seats.connected, 0);
   return {
     does: 'slide',
-    to: next.spec.kind === 'scene' && next.spec.hidden === true ? 'round' : CONTENT_KINDS[next.spec.kind],
+    to: slideKind(next.spec).announces(next.spec),
     ...(next.spec.kind === 'term' ? { beat: 'term' } : {}),
     closesSparseVote: vote !== null && 2 * voters < connected,
   };

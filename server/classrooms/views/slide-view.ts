@@ -2,12 +2,11 @@ import { SLOW } from '../../../shared/scene/requests.ts';
 import { sceneOf, type Scene } from '../../../shared/scene/scene.ts';
 import { optionAt } from '../../../shared/teaching/answers.ts';
 import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
-import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import type { PlannedSlide } from '../../../shared/teaching/plan.ts';
 import { allGrades, describeQuestion, voteResults } from '../../../shared/teaching/question-results.ts';
 import type { Still } from '../../../shared/teaching/rehearsal.ts';
 import { MAIN } from '../../../shared/teaching/scripts.ts';
-import type { SlideSpec } from '../../../shared/teaching/slide-spec.ts';
+import type { PlannedSpec, SlideOf } from '../../../shared/teaching/slide-spec.ts';
 import {
   evidenceLine,
   headlineOf,
@@ -48,6 +47,7 @@ export interface SlideSources {
 }
 
 type SceneContent = Extract<SlideContent, { kind: 'scene' }>;
+type ResultContent = Extract<SlideContent, { kind: 'result' }>;
 
 /** What the wall shows of a lesson. */
 export function slideView(sources: SlideSources): Slide | null {
@@ -74,61 +74,80 @@ export function slideView(sources: SlideSources): Slide | null {
   };
 }
 
+/** The slide on the wall, with its picture as bots played it. */
+type Shown = SlideSources & {
+  readonly slide: PlannedSlide;
+  readonly still: Still | undefined;
+  readonly scene: Scene | null;
+};
+type ContentBuilder<Spec> = (shown: Shown, spec: Spec) => SlideContent | null;
+
+const CONTENT: { readonly [Kind in PlannedSpec['kind']]: ContentBuilder<SlideOf<Kind>> } = {
+  lobby: ({ roster, scene }) => ({ kind: 'lobby', students: roster.size, scene }),
+  scene: (shown, { hidden }) =>
+    hidden === true ? roundContent(shown.slide, shown.driver) : sceneContent(shown),
+  recap: stillContent,
+  reveal: (shown) => ({ ...stillContent(shown), run: null }),
+  compare: ({ slide, still, driver }, spec) => compareContent(slide, spec, still, driver),
+  debrief: ({ slide, driver, chosen }) => debriefContent(slide, driver, chosen),
+  seats: ({ slide, driver, chosen }) => debriefContent(slide, driver, chosen),
+  moment: ({ slide, driver, chosen }, { side }) => ({
+    ...momentContent(slide, driver, chosen),
+    ...(side && { side }),
+  }),
+  plot: ({ slide, driver }, spec) => plotContent(slide, spec, driver),
+  question: (shown) => questionContent(shown, shown.driver.asked('prediction')),
+  apply: (shown) => questionContent(shown, shown.driver.asked('apply')),
+  fork: (shown) => questionContent(shown, shown.driver.fork?.asked),
+  ballot: (shown) => questionContent(shown, shown.driver.ballots.askedAt(shown.driver.position.shown)),
+  exercise: (shown) => questionContent(shown, shown.driver.exerciseAt(shown.driver.position.shown)?.asked),
+  result: (shown, { votesOnly }) => resultContent(shown, 'prediction', votesOnly === true ? 'votes' : null),
+  term: (shown) => resultContent(shown, 'prediction', 'term'),
+  'apply-result': (shown) =>
+    resultContent(shown, 'apply', shown.driver.plan.lesson.apply?.recap === undefined ? null : 'votes'),
+  summary: summaryContent,
+};
+
 function contentOf(slide: PlannedSlide, sources: SlideSources): SlideContent | null {
-  const { driver, roster } = sources;
-  const { lesson } = driver.plan;
-  const still = driver.rehearsal?.stills[driver.position.shown];
-  const scene = still?.scenes.get(slide.run) ?? null;
-  const [prediction, apply] = [driver.asked('prediction'), driver.asked('apply')];
-  const { spec } = slide;
-  if (spec.kind === 'lobby') return { kind: 'lobby', students: roster.size, scene };
-  if (spec.kind === 'scene' && spec.hidden === true) return roundContent(slide, driver);
-  if (spec.kind === 'debrief' || spec.kind === 'seats') return debriefContent(slide, driver, sources.chosen);
-  if (spec.kind === 'moment')
-    return { ...momentContent(slide, driver, sources.chosen), ...(spec.side && { side: spec.side }) };
-  if (spec.kind === 'plot') return plotContent(slide, spec, driver);
-  if (spec.kind === 'scene') return sceneContent(slide, still, sources);
-  if (spec.kind === 'reveal') return { ...stillContent(slide, still, lesson), run: null };
-  if (spec.kind === 'recap') return stillContent(slide, still, lesson);
-  if (spec.kind === 'compare') return compareContent(slide, spec, still, driver);
-  const isClosing = spec.kind === 'apply' || spec.kind === 'apply-result';
-  const asked =
-    (driver.fork ?? driver.exerciseAt(driver.position.shown))?.asked ??
-    driver.ballots.askedAt(driver.position.shown) ??
-    (isClosing ? apply : prediction);
+  const still = sources.driver.rehearsal?.stills[sources.driver.position.shown];
+  const build = CONTENT[slide.spec.kind] as ContentBuilder<PlannedSpec>;
+  return build({ ...sources, slide, still, scene: still?.scenes.get(slide.run) ?? null }, slide.spec);
+}
+
+function questionContent(
+  { driver, roster, slide, scene }: Shown,
+  asked: AskedQuestion | null = null,
+): SlideContent | null {
   if (asked === null) return null;
-  const question = slideQuestion(asked, roster);
-  const goal = asked === prediction ? goalProgress(driver) : null;
-  if (
-    spec.kind === 'question' ||
-    spec.kind === 'apply' ||
-    spec.kind === 'fork' ||
-    spec.kind === 'ballot' ||
-    spec.kind === 'exercise'
-  )
-    return { kind: 'question', question, given: slide.words.given ?? null, scene, goal };
-  const votesOf = (one: AskedQuestion | null): VoteResult[] =>
-    one === null || one.question.goal !== undefined
-      ? []
-      : voteResults(one, (person) => roster.clustersOf(person));
-  const lessonsPoint = {
-    headline: headlineOf(lesson, asked),
-    explanation: (spec.kind === 'term' ? slide.words.caption : asked.question.explains) ?? '',
-    term: termAt(driver.plan, driver.position.shown),
+  const goal = asked.role?.kind === 'prediction' ? goalProgress(driver) : null;
+  return {
+    kind: 'question',
+    question: slideQuestion(asked, roster),
+    given: slide.words.given ?? null,
+    scene,
+    goal,
   };
-  if (spec.kind === 'summary') {
-    const votes = { prediction: votesOf(asked), apply: votesOf(apply) };
-    return { kind: 'summary', ...lessonsPoint, takeaway: slide.words.takeaway ?? null, scene, ...votes };
-  }
+}
+
+function resultContent(
+  { driver, roster, slide, scene }: Shown,
+  role: 'prediction' | 'apply',
+  beat: ResultContent['beat'],
+): ResultContent | null {
+  const asked = driver.asked(role);
+  if (asked === null) return null;
+  const goal = role === 'prediction' ? goalProgress(driver) : null;
   const right = rightAnswer(asked);
   return {
     kind: 'result',
-    beat: beatOf(slide, lesson),
-    ...lessonsPoint,
-    question,
+    beat,
+    headline: headlineOf(driver.plan.lesson, asked),
+    explanation: (beat === 'term' ? slide.words.caption : asked.question.explains) ?? '',
+    term: termAt(driver.plan, driver.position.shown),
+    question: slideQuestion(asked, roster),
     rightChoice: right === null || goal !== null ? null : optionAt(asked.question, right),
-    votes: votesOf(asked),
-    evidence: asked === prediction ? evidenceOf(asked, driver) : [],
+    votes: votesOf(asked, roster),
+    evidence: role === 'prediction' ? evidenceOf(asked, driver) : [],
     // The picture would be of bots, and not of what the class did.
     scene: driver.plan.isByHand ? null : scene,
     changed: asked.changed.length,
@@ -137,13 +156,24 @@ function contentOf(slide: PlannedSlide, sources: SlideSources): SlideContent | n
   };
 }
 
-function beatOf(
-  { spec }: PlannedSlide,
-  { apply }: Lesson,
-): Extract<SlideContent, { kind: 'result' }>['beat'] {
-  if (spec.kind === 'term') return 'term';
-  const isVotesOnly = spec.kind === 'result' ? spec.votesOnly === true : apply?.recap !== undefined;
-  return isVotesOnly ? 'votes' : null;
+function summaryContent({ driver, roster, slide, scene }: Shown): SlideContent | null {
+  const asked = driver.asked('prediction');
+  if (asked === null) return null;
+  return {
+    kind: 'summary',
+    headline: headlineOf(driver.plan.lesson, asked),
+    explanation: asked.question.explains ?? '',
+    term: termAt(driver.plan, driver.position.shown),
+    takeaway: slide.words.takeaway ?? null,
+    scene,
+    prediction: votesOf(asked, roster),
+    apply: votesOf(driver.asked('apply'), roster),
+  };
+}
+
+function votesOf(asked: AskedQuestion | null, roster: Roster): VoteResult[] {
+  if (asked === null || asked.question.goal !== undefined) return [];
+  return voteResults(asked, (person) => roster.clustersOf(person));
 }
 
 function slideQuestion(asked: AskedQuestion, roster: Roster): SlideQuestion {
@@ -191,23 +221,20 @@ function isDisturbed({ progress, timeline, isFree }: ScriptPlayer): boolean {
 }
 
 /** A slide as bots played it. */
-function stillContent({ words, run }: PlannedSlide, still: Still | undefined, lesson: Lesson): SceneContent {
+function stillContent({ slide: { words, run }, still, scene, driver }: Shown): SceneContent {
   return {
     kind: 'scene',
     caption: words.caption ?? '',
     outcome: still?.holds === true ? (words.outcome ?? null) : null,
     hasOutcome: words.outcome !== undefined,
-    scene: still?.scenes.get(run) ?? null,
-    run: runLabelIfSeveral(lesson, run),
+    scene,
+    run: runLabelIfSeveral(driver.plan.lesson, run),
     ...{ isPlaying: false, waiting: [], tally: null, disturbance: null, goal: null },
   };
 }
 
-function sceneContent(
-  slide: PlannedSlide,
-  still: Still | undefined,
-  { driver, chosen }: SlideSources,
-): SceneContent {
+function sceneContent(shown: Shown): SceneContent {
+  const { slide, still, driver, chosen } = shown;
   const { plan, position, players } = driver;
   const { outcome = null } = slide.words;
   const featured =
@@ -217,7 +244,7 @@ function sceneContent(
     players[0];
   const isOwn = slide.run === MAIN;
   const common = {
-    ...stillContent(slide, still, plan.lesson),
+    ...stillContent(shown),
     ...(plan.isByHand && isOwn ? { run: null } : {}),
     goal: isOwn && position.shown > plan.questionSlide ? goalProgress(driver) : null,
   };
@@ -292,7 +319,7 @@ function waitingCards({ players, plan }: LessonDriver): SceneContent['waiting'] 
 
 function compareContent(
   { words, section }: PlannedSlide,
-  { runs, checks }: Extract<SlideSpec, { kind: 'compare' }>,
+  { runs, checks }: SlideOf<'compare'>,
   still: Still | undefined,
   { plan: { lesson, slides }, rehearsal }: LessonDriver,
 ): SlideContent {

@@ -1,6 +1,6 @@
 import type { AskedQuestion } from '../asked-question.ts';
 import type { GivenLesson } from '../forks.ts';
-import type { LessonPlan } from '../plan.ts';
+import type { LessonPlan } from '../lesson-plan.ts';
 import type { QuestionEvent } from '../question-events.ts';
 import { allAnswers } from '../question-results.ts';
 import type { SlideWords } from '../slide-spec.ts';

@@ -1,8 +1,10 @@
 <script lang="ts">
+  import { unreachable } from '../../../../shared/base/assert.ts';
   import type { Slide } from '../../../../shared/teaching/slide.ts';
   import type { QuestionView } from '../../text/questions.ts';
   import CompareSlide from './CompareSlide.svelte';
   import { progressOf } from './content.ts';
+  import { displayOf } from './display.ts';
   import DebriefSlide from './by-hand/DebriefSlide.svelte';
   import MomentSlide from './by-hand/MomentSlide.svelte';
   import PlotSlide from './by-hand/PlotSlide.svelte';
@@ -34,6 +36,7 @@
   const { slide, code, joinUrl, isNewAddress = false, poll = null }: Props = $props();
 
   const { content, lesson, fork, exercise } = $derived(slide);
+  const display = $derived(displayOf(slide));
   const section = $derived.by(() => {
     if (slide.isReview) return words.review;
     if (exercise !== undefined) return words.exercise;
@@ -48,41 +51,43 @@
 
 {#if poll !== null}
   <PollView {poll} title={lesson.title} {join} />
-{:else if content.kind === 'lobby'}
-  <JoinPanel title={lesson.title} {join} students={content.students} />
+{:else if display.kind === 'lobby'}
+  <JoinPanel title={lesson.title} {join} students={display.content.students} />
 {:else}
   <Frame {section} title={lesson.title} progress={progressOf(slide)} {join}>
-    {#if content.kind === 'scene' && exercise !== undefined}
-      {#key showing}<RevealSlide caption={content.caption} {exercise} />{/key}
-    {:else if content.kind === 'scene'}
+    {#if display.kind === 'scene'}
       <!-- It stays mounted from scene to scene, so that screen readers announce each new caption. -->
-      <SceneSlide {content} {showing} />
+      <SceneSlide content={display.content} {showing} />
     {:else}
       {#key showing}
-        {#if content.kind === 'round'}
-          <RoundSlide {content} />
-        {:else if content.kind === 'debrief' && content.seats !== undefined}
-          <SeatsSlide {content} />
-        {:else if content.kind === 'debrief'}
-          <DebriefSlide {content} />
-        {:else if content.kind === 'moment'}
-          <MomentSlide {content} />
-        {:else if content.kind === 'plot' && content.points !== undefined}
-          <PointsSlide {content} />
-        {:else if content.kind === 'plot'}
-          <PlotSlide {content} />
-        {:else if content.kind === 'question'}
-          <QuestionSlide {content} {fork} {exercise} />
-        {:else if content.kind === 'compare'}
-          <CompareSlide {content} />
-        {:else if content.kind === 'summary'}
-          <SummarySlide {content} />
-        {:else if content.beat === 'votes'}
-          <VotesSlide {content} />
-        {:else if content.beat === 'term' && content.term !== null}
-          <TermSlide term={content.term} why={content.explanation} />
+        {#if display.kind === 'question' || display.kind === 'exercise'}
+          <QuestionSlide content={display.content} {fork} {exercise} />
+        {:else if display.kind === 'reveal'}
+          <RevealSlide caption={display.content.caption} exercise={display.exercise} />
+        {:else if display.kind === 'round'}
+          <RoundSlide content={display.content} />
+        {:else if display.kind === 'debrief'}
+          <DebriefSlide content={display.content} />
+        {:else if display.kind === 'seats'}
+          <SeatsSlide content={display.content} />
+        {:else if display.kind === 'moment'}
+          <MomentSlide content={display.content} />
+        {:else if display.kind === 'plot'}
+          <PlotSlide content={display.content} />
+        {:else if display.kind === 'points'}
+          <PointsSlide content={display.content} />
+        {:else if display.kind === 'compare'}
+          <CompareSlide content={display.content} />
+        {:else if display.kind === 'result'}
+          <ResultSlide content={display.content} />
+        {:else if display.kind === 'votes'}
+          <VotesSlide content={display.content} />
+        {:else if display.kind === 'summary'}
+          <SummarySlide content={display.content} />
+        {:else if display.kind === 'term'}
+          <TermSlide term={display.term} why={display.content.explanation} />
         {:else}
-          <ResultSlide {content} />
+          {unreachable(display)}
         {/if}
       {/key}
     {/if}

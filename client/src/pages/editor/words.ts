@@ -261,7 +261,7 @@ export const formWords = {
     result: 'The result',
     apply: 'The closing question',
     'apply-result': 'The answer to the closing question',
-    'apply-recap': 'The picture of that answer',
+    recap: 'The picture of that answer',
     summary: 'The summary',
   },
   caption: 'Caption',

@@ -1,4 +1,5 @@
 import type { PresenterNotes, Slide } from '../../../../../shared/teaching/slide.ts';
+import { displayOf, isVoting } from '../../../features/slides/display.ts';
 import type { LessonControls } from './lesson-controls.svelte.ts';
 import { presenterWords } from './words.ts';
 
@@ -7,16 +8,17 @@ const t = presenterWords.next;
 /** The label of Next, which says what a press will do. */
 export function nextLabel(
   { nextAction, isConfirmingClose }: Pick<LessonControls, 'nextAction' | 'isConfirmingClose'>,
-  { content, isReview, fork }: Slide,
+  slide: Slide,
   { next }: PresenterNotes,
 ): string {
+  const { isReview, fork } = slide;
+  const display = displayOf(slide);
   if (nextAction !== 'slide') return t[nextAction];
   if (isConfirmingClose) return t.closeAnyway;
   if (isReview || next.does !== 'slide') return t.review;
-  if (content.kind === 'lobby') return t.start;
+  if (display.kind === 'lobby') return t.start;
   if (fork?.at === 'fork') return t.closeAndPlay(fork.option + 1);
-  if (content.kind === 'debrief' && content.hidesScore === true) return t.seats;
-  const isVoting = content.kind === 'question' && content.question.isOpen && content.question.kind !== 'goal';
-  if (isVoting) return next.to === 'result' ? t.closeAndAnswer : t.closeAndRun;
+  if (display.kind === 'debrief' && display.content.hidesScore === true) return t.seats;
+  if (isVoting(display)) return next.to === 'result' ? t.closeAndAnswer : t.closeAndRun;
   return next.beat === 'term' ? t.term : t.to[next.to];
 }

@@ -1,7 +1,9 @@
 <script lang="ts">
   import { requestLabel } from '../../../../../shared/describe/request-words.ts';
-  import { MAIN } from '../../../../../shared/teaching/scripts.ts';
-  import type { SlideSpec, SlideWords } from '../../../../../shared/teaching/slide-spec.ts';
+  import type { Fact } from '../../../../../shared/teaching/fact.ts';
+  import { slideId, type SlideSpec, type SlideWords } from '../../../../../shared/teaching/slide-spec.ts';
+  import { isOwnScene } from '../../../../../shared/teaching/slides/builder.ts';
+  import { slideKind } from '../../../../../shared/teaching/slides/kinds.ts';
   import Button from '../../../ui/Button.svelte';
   import { requestCondition } from '../conditions.ts';
   import { removeOutcome, removeSlide, sceneStart, slideWords, splitResult, splitScene } from '../edits.ts';
@@ -19,19 +21,16 @@
   const session = getSession();
   const { lesson } = $derived(session);
   const slide = $derived<SlideSpec>(lesson.slides?.[index] ?? { kind: 'result' });
-  const id = $derived('id' in slide ? slide.id : slide.kind);
+  const id = $derived(slideId(slide));
   const words = $derived<SlideWords>(lesson.words.slides?.[id] ?? {});
   const edit = (): SlideWords => slideWords(lesson, id);
 
-  const options = $derived.by(() => {
-    if (slide.kind === 'fork') return slide.branches;
-    return slide.kind === 'ballot' ? slide.values : Object.keys(words.options ?? {});
-  });
+  const fields = $derived(slideKind(slide).fields?.(slide) ?? []);
 
   /** By node, the button that a card has unless the slide names another. */
   const cards = $derived.by(() => {
     const named = Object.keys(words.cards ?? {}).map((node) => [node, ''] as const);
-    if (slide.kind !== 'scene' || (slide.run ?? MAIN) !== MAIN) return Object.fromEntries(named);
+    if (!isOwnScene(slide)) return Object.fromEntries(named);
     const [from, until] = [sceneStart(lesson, index), slide.until];
     const sent = lesson.script.steps.flatMap((step) =>
       'key' in step && step.at >= from && step.at < until
@@ -47,9 +46,8 @@
     edit().cards = isEmpty ? Object.fromEntries(others) : { ...words.cards, [node]: { button, prompt } };
   }
 
-  function addOutcome(): void {
-    if (slide.kind !== 'scene' && slide.kind !== 'recap' && slide.kind !== 'compare') return;
-    slide.when = requestCondition('every');
+  function addOutcome(target: { when?: Fact | undefined }): void {
+    target.when = requestCondition('every');
     edit().outcome = defaults.outcome;
   }
 </script>
@@ -57,40 +55,47 @@
 {#if 'id' in slide}
   <TextInput label={t.caption} rows={2} value={words.caption} onchange={(text) => (edit().caption = text)} />
 {/if}
-{#if slide.kind === 'scene'}
-  <NumberInput label={t.until} scale={1000} value={slide.until} onchange={(until) => (slide.until = until)} />
-{:else if slide.kind === 'recap'}
-  <Row>
-    {#each ['from', 'until'] as const as end (end)}
-      <NumberInput
-        label={t.recapTimes[end]}
-        scale={1000}
-        value={slide[end]}
-        onchange={(time) => (slide[end] = time)}
-        onclear={() => (slide[end] = undefined)}
+{#each fields as part (part.field)}
+  {#if part.field === 'end'}
+    <NumberInput
+      label={t.until}
+      scale={1000}
+      value={part.of.until}
+      onchange={(until) => (part.of.until = until)}
+    />
+  {:else if part.field === 'excerpt'}
+    <Row>
+      {#each ['from', 'until'] as const as end (end)}
+        <NumberInput
+          label={t.recapTimes[end]}
+          scale={1000}
+          value={part.of[end]}
+          onchange={(time) => (part.of[end] = time)}
+          onclear={() => (part.of[end] = undefined)}
+        />
+      {/each}
+    </Row>
+  {:else if part.field === 'given'}
+    <TextInput label={t.given} value={words.given} onchange={(text) => (edit().given = unlessEmpty(text))} />
+  {:else if part.field === 'beats'}
+    <Row><Button size="s" onclick={() => splitResult(lesson)}>{t.splitResult}</Button></Row>
+  {:else if part.field === 'options'}
+    {#each part.ids as option, i (i)}
+      <TextInput
+        label={t.option(i + 1)}
+        value={words.options?.[option]}
+        onchange={(text) => (edit().options = { ...words.options, [option]: text })}
       />
     {/each}
-  </Row>
-{:else if ['question', 'fork', 'ballot', 'exercise'].includes(slide.kind)}
-  <TextInput label={t.given} value={words.given} onchange={(text) => (edit().given = unlessEmpty(text))} />
-{:else if slide.kind === 'result' && slide.votesOnly !== true}
-  <Row><Button size="s" onclick={() => splitResult(lesson)}>{t.splitResult}</Button></Row>
-{/if}
-{#each options as branch, i (i)}
-  <TextInput
-    label={t.option(i + 1)}
-    value={words.options?.[branch]}
-    onchange={(text) => (edit().options = { ...words.options, [branch]: text })}
-  />
+  {:else if part.field === 'outcome' && part.of.when !== undefined}
+    <TextInput
+      label={t.outcome}
+      value={words.outcome}
+      onchange={(text) => (edit().outcome = unlessEmpty(text))}
+    />
+    <Rule lead={t.shownIf} fact={part.of.when} onchange={(when) => (part.of.when = when)} />
+  {/if}
 {/each}
-{#if 'when' in slide && slide.when !== undefined}
-  <TextInput
-    label={t.outcome}
-    value={words.outcome}
-    onchange={(text) => (edit().outcome = unlessEmpty(text))}
-  />
-  <Rule lead={t.shownIf} fact={slide.when} onchange={(when) => (slide.when = when)} />
-{/if}
 {#each Object.entries(cards) as [node, usual] (node)}
   {@const card = words.cards?.[node]}
   <Row>
@@ -136,13 +141,15 @@
 {/each}
 {#if 'id' in slide}
   <Row>
-    {#if 'when' in slide && slide.when !== undefined}
-      <Button size="s" onclick={() => removeOutcome(lesson, id)}>{t.removeOutcome}</Button>
-    {:else if slide.kind === 'scene' || slide.kind === 'recap' || slide.kind === 'compare'}
-      <Button size="s" onclick={addOutcome}>{t.addOutcome}</Button>
-    {/if}
-    {#if slide.kind === 'scene'}<Button size="s" onclick={() => splitScene(lesson, index)}>{t.split}</Button
-      >{/if}
+    {#each fields as part (part.field)}
+      {#if part.field === 'end'}
+        <Button size="s" onclick={() => splitScene(lesson, index)}>{t.split}</Button>
+      {:else if part.field === 'outcome' && part.of.when !== undefined}
+        <Button size="s" onclick={() => removeOutcome(lesson, id)}>{t.removeOutcome}</Button>
+      {:else if part.field === 'outcome'}
+        <Button size="s" onclick={() => addOutcome(part.of)}>{t.addOutcome}</Button>
+      {/if}
+    {/each}
     <Button size="s" onclick={() => session.draft.report(removeSlide(lesson, id))}>{t.removeSlide}</Button>
   </Row>
 {/if}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { slideKind } from '../../../../../shared/teaching/slides/kinds.ts';
   import Picture from '../../../features/slides/Picture.svelte';
   import Item from '../fields/Item.svelte';
   import { optionText } from '../forks.ts';
@@ -11,7 +12,8 @@
 
   const session = getSession();
   const played = $derived(session.played?.slides.find((slide) => (slide.id ?? slide.kind) === id));
-  const kind = $derived(session.lesson.slides?.[index]?.kind ?? '');
+  const spec = $derived(session.lesson.slides?.[index]);
+  const fields = $derived((spec && slideKind(spec).fields?.(spec)) ?? []);
   const option = $derived(optionText(session.lesson, index));
   let open = $state(false);
 </script>
@@ -20,13 +22,14 @@
   <details bind:open>
     <summary>
       <b>{index + 1}</b>
-      {#if kind === 'fork'}<i>{t.fork}:</i>{:else if option !== undefined}<i>{t.inBranch(option)}:</i>{/if}
+      {#if spec?.kind === 'fork'}<i>{t.fork}:</i>{:else if option !== undefined}<i>{t.inBranch(option)}:</i
+        >{/if}
       {t.slideKinds[id] ?? session.lesson.words.slides?.[id]?.caption}
       {#if played?.isUntrue === true}<span>{t.untrue}</span>{/if}
     </summary>
     {#if open}
       <div class="fields">
-        {#if ['scene', 'recap', 'question', 'fork', 'result'].includes(kind)}
+        {#if fields.some(({ field }) => field === 'picture')}
           <div class="picture">
             {#if played?.scene != null}<Picture scene={played.scene} />{/if}
           </div>

@@ -1,5 +1,7 @@
 <script lang="ts">
+  import { unreachable } from '../../../../../shared/base/assert.ts';
   import type { Slide } from '../../../../../shared/teaching/slide.ts';
+  import { displayOf } from '../../../features/slides/display.ts';
   import CompareStep from './steps/CompareStep.svelte';
   import Cover from './steps/Cover.svelte';
   import DebriefStep from './steps/DebriefStep.svelte';
@@ -18,37 +20,45 @@
   /** A slide, worded for one person. Each step fills the areas of `Screen`. */
   const { play, slide }: { readonly play: Playthrough; readonly slide: Slide } = $props();
 
-  const { content, fork, exercise } = $derived(slide);
+  const { content, fork } = $derived(slide);
+  const display = $derived(displayOf(slide));
 </script>
 
-{#if content.kind === 'lobby'}
+{#if display.kind === 'lobby'}
   <Cover {play} {slide} />
-{:else if exercise !== undefined && (content.kind === 'question' || content.kind === 'scene')}
-  <ExerciseStep student={play.voter} {content} {exercise} isReview={slide.isReview} />
-{:else if content.kind === 'scene'}
-  <SceneStep {play} {content} isReview={slide.isReview} />
-{:else if content.kind === 'round'}
-  <RoundStep {play} {content} />
-{:else if content.kind === 'debrief'}
-  <DebriefStep {play} {content} />
-{:else if content.kind === 'moment'}
-  <MomentStep {play} {content} />
-{:else if content.kind === 'plot'}
-  <ScoreStep {content} />
-{:else if content.kind === 'question'}
+{:else if display.kind === 'exercise' || display.kind === 'reveal'}
+  <ExerciseStep
+    student={play.voter}
+    content={display.content}
+    exercise={display.exercise}
+    isReview={slide.isReview}
+  />
+{:else if display.kind === 'scene'}
+  <SceneStep {play} content={display.content} isReview={slide.isReview} />
+{:else if display.kind === 'round'}
+  <RoundStep {play} content={display.content} />
+{:else if display.kind === 'debrief' || display.kind === 'seats'}
+  <DebriefStep {play} content={display.content} />
+{:else if display.kind === 'moment'}
+  <MomentStep {play} content={display.content} />
+{:else if display.kind === 'plot' || display.kind === 'points'}
+  <ScoreStep content={display.content} />
+{:else if display.kind === 'question'}
   <QuestionStep
     voting={play.voter.voting}
-    {content}
+    content={display.content}
     decided={fork?.isDecided === true
       ? { option: fork.option, onchoose: (option) => play.move('next', option) }
       : null}
   />
-{:else if content.kind === 'result'}
-  <ResultStep {play} {content} namesTerm={slide.section !== 'apply'} />
-{:else if content.kind === 'compare'}
-  <CompareStep {content} />
+{:else if display.kind === 'result' || display.kind === 'votes' || display.kind === 'term'}
+  <ResultStep {play} content={display.content} namesTerm={slide.section !== 'apply'} />
+{:else if display.kind === 'compare'}
+  <CompareStep content={display.content} />
+{:else if display.kind === 'summary'}
+  <SummaryStep {play} content={display.content} />
 {:else}
-  <SummaryStep {play} {content} />
+  {unreachable(display)}
 {/if}
 {#if fork?.at === 'end'}<OtherOptions {play} {fork} />{/if}
 {#if !slide.isReview && (content.kind === 'scene' || content.kind === 'question') && content.goal !== null}

@@ -1,0 +1,41 @@
+import type { ExerciseView, Slide, SlideContent, Term } from '../../../../shared/teaching/slide.ts';
+import type { ContentOf } from './content.ts';
+
+type Shown<Kind, Content extends SlideContent['kind']> = {
+  readonly kind: Kind;
+  readonly content: ContentOf<Content>;
+};
+
+/** What a slide draws. The socket contract sends several of these as one kind of content. */
+export type Display =
+  | { [Kind in SlideContent['kind']]: Shown<Kind, Kind> }[SlideContent['kind']]
+  | (Shown<'exercise', 'question'> & { readonly exercise: ExerciseView })
+  | (Shown<'reveal', 'scene'> & { readonly exercise: ExerciseView })
+  | Shown<'seats', 'debrief'>
+  | Shown<'points', 'plot'>
+  | Shown<'votes', 'result'>
+  | (Shown<'term', 'result'> & { readonly term: Term });
+
+export function displayOf({ content, exercise }: Slide): Display {
+  switch (content.kind) {
+    case 'question':
+      return exercise === undefined ? { kind: 'question', content } : { kind: 'exercise', content, exercise };
+    case 'scene':
+      return exercise === undefined ? { kind: 'scene', content } : { kind: 'reveal', content, exercise };
+    case 'debrief':
+      return { kind: content.seats === undefined ? 'debrief' : 'seats', content };
+    case 'plot':
+      return { kind: content.points === undefined ? 'plot' : 'points', content };
+    case 'result':
+      if (content.beat === 'term' && content.term !== null)
+        return { kind: 'term', content, term: content.term };
+      return { kind: content.beat === 'votes' ? 'votes' : 'result', content };
+    default:
+      return { kind: content.kind, content } as Display;
+  }
+}
+
+/** Whether a slide is a vote that is still open. */
+export function isVoting({ content }: Display): boolean {
+  return content.kind === 'question' && content.question.isOpen && content.question.kind !== 'goal';
+}

@@ -1,0 +1,49 @@
+import { keysOf, type Table } from '../../base/table.ts';
+import type { ClusterGrade } from '../asked-question.ts';
+import { BESIDE_PICTURE_WORDS_MAX, SLIDE_WORDS_MAX } from '../legibility.ts';
+import type { PlannedSlide } from '../lesson-plan.ts';
+import { applyQuestionOf } from '../lesson-questions.ts';
+import type { Lesson } from '../lesson.ts';
+import type { SlideOf } from '../slide-spec.ts';
+import { askQuestion, gradeQuestion } from './events.ts';
+import type { Graded, SlideKind } from './kind.ts';
+
+/* The closing question and its answer. */
+
+export const apply: SlideKind<SlideOf<'apply'>> = {
+  takesVotes: true,
+  announces: () => 'question',
+  plan(spec, builder) {
+    const closing = builder.lesson.apply;
+    const slide: PlannedSlide = { ...builder.slide(spec, closing?.about?.run), section: 'apply' };
+    return closing?.about === undefined ? slide : builder.withQuestionPicture(slide, closing);
+  },
+  onEnter: (entry) => askQuestion(entry, 'apply', applyQuestionOf(entry.plan.lesson)),
+  text({ given }, _, lesson) {
+    const { question, choices = [] } = lesson.words.apply ?? {};
+    const max = lesson.apply?.about === undefined ? SLIDE_WORDS_MAX : BESIDE_PICTURE_WORDS_MAX;
+    return { texts: [question, given, ...choices], max };
+  },
+};
+
+export const applyResult: SlideKind<SlideOf<'apply-result'>> = {
+  announces: () => 'result',
+  plan: (spec, builder) => ({ ...builder.slide(spec), section: 'apply' }),
+  onEnter: (entry) => gradeQuestion(entry, 'apply', applyGrades(entry.plan.lesson, keysOf(entry.clusters))),
+  defaultNote: ({ words }) => words.apply?.explains,
+  text(_words, _spec, lesson) {
+    const { question, choices = [], explains } = lesson.words.apply ?? {};
+    // The votes before a recap only repeat the question's text.
+    return {
+      texts: lesson.apply?.recap === undefined ? [question, ...choices, explains] : [],
+      max: SLIDE_WORDS_MAX,
+    };
+  },
+};
+
+/** The closing question is about a case that is not played, so the lesson states its answer. */
+export function applyGrades(lesson: Lesson, clusters: readonly string[]): Graded {
+  const grades: Table<ClusterGrade> = {};
+  for (const cluster of clusters) grades[cluster] = { right: lesson.apply?.expected ?? null, by: null };
+  return { grades, changed: [] };
+}

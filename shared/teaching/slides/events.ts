@@ -1,0 +1,29 @@
+import { indexOfRole, type QuestionEvent } from '../question-events.ts';
+import type { Question } from '../question.ts';
+import type { Graded, SlideEntry } from './kind.ts';
+
+export function askQuestion(
+  { act, clusters }: SlideEntry,
+  kind: 'prediction' | 'apply',
+  question: Question | null,
+): QuestionEvent[] {
+  if (question === null) return [];
+  return [{ kind: 'ask', question, ref: `lesson-${act}-${kind}`, role: { act, kind }, askedAt: clusters }];
+}
+
+export function closeQuestion(
+  { questions, act }: SlideEntry,
+  kind: 'prediction' | 'ballot',
+): QuestionEvent[] {
+  const index = indexOfRole(questions, { act, kind });
+  return index === null ? [] : [{ kind: 'close', index }];
+}
+
+export function gradeQuestion(
+  { questions, act }: SlideEntry,
+  kind: 'prediction' | 'apply',
+  graded: Graded | null,
+): QuestionEvent[] {
+  const index = indexOfRole(questions, { act, kind });
+  return index === null || graded === null ? [] : [{ kind: 'grade', index, ...graded }];
+}

@@ -1,0 +1,39 @@
+import { exerciseAround, openExercise } from '../exercises/exercise.ts';
+import { kindOf } from '../exercises/kinds.ts';
+import { LessonError } from '../lesson-error.ts';
+import { MAIN } from '../scripts.ts';
+import type { SlideOf } from '../slide-spec.ts';
+import { checkKnown, checkOutsideGoal } from './checks.ts';
+import { closeQuestion } from './events.ts';
+import type { SlideKind } from './kind.ts';
+import { optionsText } from './text.ts';
+
+export const exercise: SlideKind<SlideOf<'exercise'>> = {
+  takesVotes: true,
+  announces: () => 'question',
+  check({ task }, at) {
+    const { lesson, place, before, after } = at;
+    if (after[0]?.kind !== 'reveal') throw new LessonError(place, 'needs a slide of kind reveal after it');
+    checkOutsideGoal(at);
+    const designs = before.flatMap((one) =>
+      one.kind === 'exercise' && one.task.kind === 'quorum-design' ? [one.id] : [],
+    );
+    if (task.kind === 'quorum-attack' && !designs.includes(task.design))
+      throw new LessonError(`${place}.task.design`, 'must be the ID of an earlier quorum-design exercise');
+    checkKnown(lesson, kindOf(task).runs(task), `${place}.task`);
+  },
+  runs: ({ about, task }) => [about?.run ?? MAIN, ...kindOf(task).runs(task)],
+  plan(spec, builder) {
+    const slide = builder.slide(spec, spec.about?.run);
+    return spec.about === undefined ? slide : builder.withQuestionPicture(slide, spec);
+  },
+  onEnter(entry) {
+    const found = exerciseAround(entry.plan, entry.index);
+    return found === null ? [] : [...closeQuestion(entry, 'prediction'), openExercise(entry, found)];
+  },
+  text: optionsText,
+  fields: ({ task }) => [
+    { field: 'given' },
+    { field: 'options', ids: 'options' in task ? task.options.map(({ id }) => id) : [] },
+  ],
+};

@@ -1,0 +1,66 @@
+import type { Table } from '../../base/table.ts';
+import type { ClusterGrade, ClusterMoment } from '../asked-question.ts';
+import type { GivenLesson } from '../forks.ts';
+import type { PlannedSlide } from '../lesson-plan.ts';
+import type { Lesson } from '../lesson.ts';
+import type { QuestionEvent } from '../question-events.ts';
+import type { Excerpt, SlideOf, SlideSpec, SlideWords } from '../slide-spec.ts';
+import type { SlideContent } from '../slide.ts';
+import type { SlideBuilder } from './builder.ts';
+
+/** Where a slide stands in a lesson file. */
+export type SlidePlace = {
+  readonly lesson: Lesson;
+  /** Its path, for errors: `slides[3]`. */
+  readonly place: string;
+  readonly words: SlideWords;
+  readonly before: readonly SlideSpec[];
+  readonly after: readonly SlideSpec[];
+};
+
+export type Graded = { readonly grades: Table<ClusterGrade>; readonly changed: readonly string[] };
+
+/** A class at the moment when it first reaches the slide at `index`. */
+export type SlideEntry = GivenLesson & {
+  readonly index: number;
+  readonly clusters: Readonly<Table<ClusterMoment>>;
+  /** The prediction's grades. Needed at the result. */
+  readonly graded: Graded | null;
+  /** By slide: what the rehearsal has prepared for an exercise. Needed at its reveal. */
+  readonly prepared?: readonly unknown[];
+};
+
+/** The author's text on a slide, and the most words that it should have. */
+export type SlideText = { readonly texts: readonly (string | undefined)[]; readonly max: number };
+
+/** A part of the editor's form, besides the caption and the teacher's notes. It refers to the object that it edits. */
+export type SlideField =
+  | { readonly field: 'picture' | 'given' }
+  | { readonly field: 'end'; readonly of: { until: number } }
+  | { readonly field: 'excerpt'; readonly of: Excerpt }
+  | { readonly field: 'options'; readonly ids: readonly string[] }
+  | { readonly field: 'outcome'; readonly of: Pick<SlideOf<'recap'>, 'when'> }
+  | { readonly field: 'beats' };
+
+/** The rules of one kind of slide. Its fields in a lesson file are in `slide-spec.ts`. All functions are pure. */
+export type SlideKind<Spec> = {
+  /** Students answer on their phones while it is the furthest slide. */
+  readonly takesVotes?: true;
+  /** What the teacher's Next button announces. */
+  announces(spec: Spec): SlideContent['kind'];
+  /** Throws LessonError. */
+  check?(spec: Spec, at: SlidePlace): void;
+  /** The runs that it shows. Default: the class's own. */
+  runs?(spec: Spec): readonly string[];
+  /** Default: a slide without a picture. */
+  plan?(spec: Spec, builder: SlideBuilder): PlannedSlide;
+  /** The questions that it asks, closes or grades. Default: it closes the prediction. */
+  onEnter?(entry: SlideEntry): QuestionEvent[];
+  /** What phones do, if they neither vote nor follow the lesson's goal or result. */
+  task?(spec: Spec, lesson: Lesson): 'wait' | null;
+  /** The teacher's note if the slide has none. */
+  defaultNote?(lesson: Lesson): string | undefined;
+  /** The lesson may be a draft that is not valid yet. */
+  text(words: SlideWords, spec: Spec, lesson: Lesson): SlideText;
+  fields?(spec: Spec): SlideField[];
+};

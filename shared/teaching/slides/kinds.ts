@@ -1,0 +1,51 @@
+import type { Lesson } from '../lesson.ts';
+import type { PlannedSpec, SlideOf, SlideSpec } from '../slide-spec.ts';
+import type { SlideKind } from './kind.ts';
+import { apply, applyResult } from './apply.ts';
+import { ballot } from './ballot.ts';
+import { compare } from './compare.ts';
+import { debrief, moment, plot, seats } from './debrief.ts';
+import { exercise } from './exercise.ts';
+import { fork } from './fork.ts';
+import { lobby } from './lobby.ts';
+import { question } from './question.ts';
+import { recap } from './recap.ts';
+import { result } from './result.ts';
+import { reveal } from './reveal.ts';
+import { scene } from './scene.ts';
+import { summary } from './summary.ts';
+import { term } from './term.ts';
+
+const KINDS: { readonly [Kind in PlannedSpec['kind']]: SlideKind<SlideOf<Kind>> } = {
+  lobby,
+  scene,
+  recap,
+  question,
+  result,
+  term,
+  compare,
+  fork,
+  exercise,
+  reveal,
+  ballot,
+  debrief,
+  seats,
+  moment,
+  plot,
+  apply,
+  'apply-result': applyResult,
+  summary,
+};
+
+/** Pass its functions the same spec. */
+export function slideKind({ kind }: PlannedSpec): SlideKind<PlannedSpec> {
+  return KINDS[kind];
+}
+
+/** A lesson's slides with the lobby, the closing question and the summary around them. */
+export function allSlides(lesson: Pick<Lesson, 'apply'>, staged: readonly SlideSpec[]): PlannedSpec[] {
+  const slides: PlannedSpec[] = [{ kind: 'lobby' }, ...staged];
+  if (lesson.apply !== undefined) slides.push({ kind: 'apply' }, { kind: 'apply-result' });
+  if (lesson.apply?.recap !== undefined) slides.push({ kind: 'recap', ...lesson.apply.recap });
+  return [...slides, { kind: 'summary' }];
+}

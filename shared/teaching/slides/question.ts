@@ -1,0 +1,22 @@
+import { BESIDE_PICTURE_WORDS_MAX } from '../legibility.ts';
+import { predictionOf } from '../lesson-questions.ts';
+import { MAIN } from '../scripts.ts';
+import type { SlideOf } from '../slide-spec.ts';
+import { askQuestion } from './events.ts';
+import type { SlideKind } from './kind.ts';
+
+export const question: SlideKind<SlideOf<'question'>> = {
+  takesVotes: true,
+  announces: () => 'question',
+  runs: ({ about }) => [about?.run ?? MAIN],
+  plan(spec, builder) {
+    builder.finishSetup();
+    return { ...builder.withQuestionPicture(builder.slide(spec, spec.about?.run), spec), section: 'predict' };
+  },
+  onEnter: (entry) => askQuestion(entry, 'prediction', predictionOf(entry.plan.lesson)),
+  text: ({ given }, _, { words }) => ({
+    texts: [words.question, given, ...words.choices],
+    max: BESIDE_PICTURE_WORDS_MAX,
+  }),
+  fields: () => [{ field: 'picture' }, { field: 'given' }],
+};

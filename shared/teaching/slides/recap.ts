@@ -1,0 +1,25 @@
+import { LessonError } from '../lesson-error.ts';
+import { MAIN } from '../scripts.ts';
+import type { SlideOf } from '../slide-spec.ts';
+import { checkExcerpt, isAfterResult, playedUntil } from './checks.ts';
+import type { SlideKind } from './kind.ts';
+import { captionText } from './text.ts';
+
+export const recap: SlideKind<SlideOf<'recap'>> = {
+  announces: () => 'scene',
+  check(spec, at) {
+    const { lesson, place, before } = at;
+    checkExcerpt(lesson, spec, place);
+    const { run = MAIN, until = lesson.script.until } = spec;
+    const played = playedUntil(before);
+    if (run === MAIN && until > played && !isAfterResult(at))
+      throw new LessonError(`${place}.until`, `must be at most ${played}: the class has played no further`);
+  },
+  runs: ({ run = MAIN }) => [run],
+  plan: (spec, builder) => ({
+    ...builder.withExcerpt(builder.slide(spec, spec.run), spec),
+    section: builder.followUpSection,
+  }),
+  text: captionText,
+  fields: (spec) => [{ field: 'picture' }, { field: 'excerpt', of: spec }, { field: 'outcome', of: spec }],
+};

@@ -11,7 +11,6 @@ const without = (view: View, ...hide: string[]): View => ({ ...view, messages: {
 
 export const whoMayWrite: LessonFacts = {
   id: '01-who-may-write',
-  minutes: 8,
   claims: ['D4', 'D6', 'D7', 'D8', 'D12', 'T1', 'C2', 'R1', 'R2'],
   script: {
     seed: 1,

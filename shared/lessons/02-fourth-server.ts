@@ -28,7 +28,6 @@ const splitAndWrite: Steps = [
 
 export const fourthServer: LessonFacts = {
   id: '02-fourth-server',
-  minutes: 7,
   claims: ['D17', 'D8', 'DP1'],
   script: {
     seed: 1,

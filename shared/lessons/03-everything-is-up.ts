@@ -12,7 +12,6 @@ const readsSucceed: Fact = { ops: { kind: 'read' }, are: { class: 'ok' } };
 
 export const everythingIsUp: LessonFacts = {
   id: '03-everything-is-up',
-  minutes: 9,
   claims: ['D3', 'D11', 'D12', 'T6', 'M8', 'A7', 'DS3'],
   script: {
     seed: 1,

@@ -8,7 +8,6 @@ const balance: View = { kind: 'copies', keys: ['balance'] };
 
 export const oneCopy: LessonFacts = {
   id: '04-one-copy',
-  minutes: 6,
   claims: ['D1', 'M1', 'M2', 'M7', 'RF1', 'RF6'],
   script: {
     seed: 1,

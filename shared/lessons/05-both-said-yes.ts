@@ -15,7 +15,6 @@ const fileName: View = { kind: 'copies', keys: ['name'], messages: { hide: ['ok'
 
 export const bothSaidYes: LessonFacts = {
   id: '05-both-said-yes',
-  minutes: 7,
   claims: ['A1', 'A2', 'A3', 'T2', 'D9'],
   script: {
     seed: 1,

@@ -13,7 +13,6 @@ const pair: Partial<View> = { nodes: ['n1', 'n4'], places: { n1: [30, 45], n4: [
 
 export const twoShoppers: LessonFacts = {
   id: '06-two-shoppers',
-  minutes: 7,
   claims: ['Q3', 'A8', 'DP4', 'R8', 'DS4'],
   script: {
     seed: 1,

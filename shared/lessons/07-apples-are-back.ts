@@ -22,7 +22,6 @@ const pair: Partial<View> = { nodes: ['n1', 'n4'], places: { n1: [21, 45], n4: [
 
 export const applesAreBack: LessonFacts = {
   id: '07-apples-are-back',
-  minutes: 9,
   claims: ['A2', 'A5', 'T5', 'R8', 'DP4'],
   script: {
     seed: 1,

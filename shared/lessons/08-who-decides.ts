@@ -25,7 +25,6 @@ const conflict: LessonFacts['script']['steps'] = [
 
 export const whoDecides: LessonFacts = {
   id: '08-who-decides',
-  minutes: 7,
   claims: ['A4', 'A5', 'Q3'],
   script: {
     seed: 1,

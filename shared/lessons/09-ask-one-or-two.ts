@@ -13,7 +13,6 @@ const overlapping: View = { ...quorum, sets: true };
 
 export const askOneOrTwo: LessonFacts = {
   id: '09-ask-one-or-two',
-  minutes: 8,
   claims: ['QF', 'C4', 'D2', 'DP2'],
   script: {
     seed: 1,

@@ -10,7 +10,6 @@ const clocks: View = { kind: 'clocks', keys: ['colour'] };
 
 export const savedByAQuorum: LessonFacts = {
   id: '10-saved-by-a-quorum',
-  minutes: 8,
   claims: ['QF', 'A3', 'T3', 'C4'],
   script: {
     seed: 1,

@@ -16,7 +16,6 @@ const homes = ['n2', 'n4', 'n6'];
 
 export const twoQuorums: LessonFacts = {
   id: '11-two-quorums',
-  minutes: 8,
   claims: ['QF', 'D17', 'A1'],
   script: {
     seed: 1,

@@ -13,7 +13,6 @@ const tills: View = { kind: 'timeline', keys: ['stock'], nodes: ['t1', 't2'] };
 
 export const pressLikeTogether: LessonFacts = {
   id: '12-press-like-together',
-  minutes: 9,
   claims: ['QF', 'A6', 'DS4'],
   script: {
     seed: 1,

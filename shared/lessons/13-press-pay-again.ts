@@ -44,7 +44,6 @@ const undecidable: Fact = { all: [total(20, 'none-arrive'), total(40, 'one-arriv
 
 export const pressPayAgain: LessonFacts = {
   id: '13-press-pay-again',
-  minutes: 10,
   claims: ['C3', 'C5', 'D16'],
   script: {
     seed: 1,

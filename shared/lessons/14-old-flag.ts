@@ -21,7 +21,6 @@ const inOrder: View = { kind: 'timeline', keys: ['feature'], nodes: ['n4', 'n1']
 
 export const oldFlag: LessonFacts = {
   id: '14-old-flag',
-  minutes: 8,
   claims: ['C6z', 'D13', 'T3', 'C8', 'IM2'],
   script: {
     seed: 1,

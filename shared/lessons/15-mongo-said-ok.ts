@@ -24,7 +24,6 @@ const inOrder: View = { kind: 'timeline', keys: ['colour'], nodes: ['n1', 'n5'],
 
 export const mongoSaidOk: LessonFacts = {
   id: '15-mongo-said-ok',
-  minutes: 10,
   claims: ['D5', 'C1', 'C6m', 'IM4', 'DP2', 'M5', 'T3'],
   script: {
     seed: 1,

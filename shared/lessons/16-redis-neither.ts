@@ -11,7 +11,6 @@ const inOrder: View = { kind: 'timeline', keys: ['colour'], nodes: ['n2', 'n4', 
 
 export const redisNeither: LessonFacts = {
   id: '16-redis-neither',
-  minutes: 9,
   claims: ['D5', 'C1', 'C6r', 'PP1', 'IM2'],
   script: {
     seed: 1,

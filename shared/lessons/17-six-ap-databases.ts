@@ -42,7 +42,6 @@ const items: View = {
 
 export const sixApDatabases: LessonFacts = {
   id: '17-six-ap-databases',
-  minutes: 10,
   claims: ['A5', 'A5d', 'A5c', 'D5', 'T5'],
   script: {
     seed: 1,

@@ -29,7 +29,6 @@ const neverWritten = (key: string): Fact => ({
 
 export const oneServerDies: LessonFacts = {
   id: '18-one-server-dies',
-  minutes: 9,
   claims: ['C6h', 'C6e', 'T1', 'D11', 'DS3'],
   script: {
     seed: 1,

@@ -22,7 +22,6 @@ const payCarol: Step = { at: 12300, do: 'transfer', node: 'n2', key: 'alice', to
 
 export const spendItTwice: LessonFacts = {
   id: '19-spend-it-twice',
-  minutes: 9,
   claims: ['D10', 'D18', 'C7', 'C8', 'R3', 'A9', 'DS1'],
   script: {
     seed: 1,

@@ -37,7 +37,6 @@ const later: Step[] = [
 
 export const coordinatorDies: LessonFacts = {
   id: '20-coordinator-dies',
-  minutes: 9,
   claims: ['C5', 'S1', 'C7'],
   script: {
     seed: 1,

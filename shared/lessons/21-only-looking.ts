@@ -21,7 +21,6 @@ const password: View = {
 
 export const onlyLooking: LessonFacts = {
   id: '21-only-looking',
-  minutes: 7,
   claims: ['PP4', 'S1r', 'A8', 'D10', 'D13'],
   script: {
     seed: 1,

@@ -20,7 +20,6 @@ const lateWrite: Step[] = [
 
 export const whoHasTheLock: LessonFacts = {
   id: '22-who-has-the-lock',
-  minutes: 9,
   claims: ['C8l'],
   script: {
     seed: 1,

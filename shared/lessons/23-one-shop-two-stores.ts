@@ -25,7 +25,6 @@ const oversold: Fact = { mishap: 'oversold stock' };
 
 export const oneShopTwoStores: LessonFacts = {
   id: '23-one-shop-two-stores',
-  minutes: 10,
   claims: ['S3', 'R5', 'M4', 'PP2', 'RF2', 'RF4', 'Q2', 'DS1', 'DS2', 'D18', 'R10'],
   script: {
     seed: 1,

@@ -16,7 +16,6 @@ const replyPath: View = { ...chat, nodes: ['n2', 'n3'], places: { n2: [28, 50], 
 
 export const answerBeforeQuestion: LessonFacts = {
   id: '24-answer-before-question',
-  minutes: 8,
   claims: ['CL', 'PP3', 'S2', 'FR'],
   script: {
     seed: 1,

@@ -23,7 +23,6 @@ const star: View = {
 
 export const bHearsBoth: LessonFacts = {
   id: '25-b-hears-both',
-  minutes: 7,
   claims: ['D15', 'T1'],
   script: {
     seed: 1,

@@ -30,7 +30,6 @@ const delayedBy = (delay: number): Step[] =>
 
 export const noCableIsCut: LessonFacts = {
   id: '26-no-cable-is-cut',
-  minutes: 9,
   claims: ['D16', 'M6', 'RF5', 'IM3', 'DP3', 'D4', 'R1'],
   script: {
     seed: 1,

@@ -22,7 +22,6 @@ const requests: Step[] = [
 
 export const acrossTheWorld: LessonFacts = {
   id: '27-across-the-world',
-  minutes: 10,
   claims: ['M3', 'RF3', 'T4', 'DP5', 'R4', 'FR', 'C9'],
   script: {
     seed: 1,

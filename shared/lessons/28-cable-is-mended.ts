@@ -21,7 +21,6 @@ const allBlue: Fact = { held: 'colour', is: 'blue' };
 
 export const cableIsMended: LessonFacts = {
   id: '28-cable-is-mended',
-  minutes: 8,
   claims: ['DP6', 'R9', 'C2', 'A2', 'M3', 'T3', 'RF3'],
   script: {
     seed: 1,

@@ -21,7 +21,6 @@ const partition: Step[] = [
 
 export const breakThePromise: LessonFacts = {
   id: '29-break-the-promise',
-  minutes: 9,
   claims: ['R6', 'R7', 'DP3', 'DS3', 'C9'],
   script: {
     seed: 1,

@@ -89,7 +89,6 @@ const inOrder = (from: number, ...nodes: string[]): View => ({ kind: 'timeline',
 
 export const allThree: LessonFacts = {
   id: '30-all-three',
-  minutes: 10,
   claims: ['D1', 'M1', 'RF1', 'R2', 'D6', 'Q1'],
   script: {
     seed: 1,

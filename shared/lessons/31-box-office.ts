@@ -98,7 +98,6 @@ const BOTS = ['consistency', 'availability', 'patience'];
 
 export const boxOffice: LessonFacts = {
   id: '31-box-office',
-  minutes: 20,
   script: {
     seed: 1,
     system: 'box-office',

@@ -86,7 +86,6 @@ const wrongGuess = {
 
 export const commitByHand: LessonFacts = {
   id: '32-commit-by-hand',
-  minutes: 15,
   script: {
     seed: 1,
     system: 'two-phase-commit',

@@ -67,7 +67,6 @@ const logs: View = { kind: 'log', keys: ['colour'], messages: { hide: ['heartbea
 
 export const electionByHand: LessonFacts = {
   id: '33-election-by-hand',
-  minutes: 15,
   script: {
     seed: 1,
     system: 'etcd',

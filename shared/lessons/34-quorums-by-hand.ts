@@ -40,7 +40,6 @@ const split = (w: number, r: number): Script => ({
 
 export const quorumsByHand: LessonFacts = {
   id: '34-quorums-by-hand',
-  minutes: 12,
   claims: ['QF'],
   script: {
     seed: 1,

@@ -114,7 +114,6 @@ const reads = (phase: 'during' | 'after', ...got: string[]): Fact => ({
 
 export const mergingByHand: LessonFacts = {
   id: '35-merging-by-hand',
-  minutes: 12,
   claims: ['A5'],
   script: {
     seed: 1,

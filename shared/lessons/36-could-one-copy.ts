@@ -38,7 +38,6 @@ const puzzle = (id: string, run: string): SlideSpec[] => [
 
 export const couldOneCopy: LessonFacts = {
   id: '36-could-one-copy',
-  minutes: 12,
   claims: ['D2'],
   script: {
     seed: 1,

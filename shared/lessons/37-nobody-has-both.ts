@@ -21,7 +21,6 @@ const both = (run?: string): Fact => ({ all: [consistent(run), available(run)] }
 
 export const nobodyHasBoth: LessonFacts = {
   id: '37-nobody-has-both',
-  minutes: 10,
   claims: ['D1', 'D3', 'D6'],
   script: {
     seed: 1,

@@ -1,4 +1,5 @@
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { minutesOf } from '../teaching/minutes.ts';
 import { whoMayWrite } from './01-who-may-write.ts';
 import { fourthServer } from './02-fourth-server.ts';
 import { everythingIsUp } from './03-everything-is-up.ts';
@@ -38,7 +39,7 @@ import { couldOneCopy } from './36-could-one-copy.ts';
 import { nobodyHasBoth } from './37-nobody-has-both.ts';
 
 /** Every lesson that comes with the product. `courses.ts` has the order in which they are taught. */
-export const LESSONS: readonly LessonFacts[] = [
+export const LESSONS: readonly (LessonFacts & { readonly minutes: number })[] = [
   boxOffice,
   whoMayWrite,
   fourthServer,
@@ -76,4 +77,4 @@ export const LESSONS: readonly LessonFacts[] = [
   mergingByHand,
   couldOneCopy,
   nobodyHasBoth,
-];
+].map((facts) => ({ ...facts, minutes: minutesOf(facts, facts.slides ?? []) }));

@@ -7,6 +7,7 @@ import { checkSlides } from './check-slides.ts';
 import type { Fact, Which } from './fact.ts';
 import { find, runOf, type Runs } from './facts.ts';
 import { LessonError } from './lesson-error.ts';
+import { placeOfClosingRun } from './lesson-questions.ts';
 import { refuseNewerLesson } from './lesson-version.ts';
 import { Lesson } from './lesson.ts';
 import { checkLimits, LESSON_LIMITS, withinLimit } from './limits.ts';
@@ -72,7 +73,7 @@ function checkRehearsal(lesson: Lesson, { answer, runs, stills }: Rehearsal): vo
   if (goal !== undefined && answer === null) checkNames(goal, 'goal', runs, false);
   planOf(lesson).slides.forEach(({ spec, section, run }, i) => {
     if (!('when' in spec) || spec.when === undefined || stills[i]?.holds === true) return;
-    const place = section === 'apply' ? 'apply.recap.when' : `slides[${i - 1}].when`;
+    const place = section === 'apply' ? `${placeOfClosingRun(lesson)}.when` : `slides[${i - 1}].when`;
     checkNames(spec.when, place, spec.kind === 'compare' ? runs : { main: runOf(runs, run) ?? runs.main });
     throw new LessonError(place, 'is not true at the end of this slide when bots play the script');
   });

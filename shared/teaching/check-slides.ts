@@ -1,5 +1,6 @@
 import { keysOf, lookUp } from '../base/table.ts';
 import { LessonError } from './lesson-error.ts';
+import { closingRun, placeOfClosingRun } from './lesson-questions.ts';
 import type { Lesson } from './lesson.ts';
 import { slideId, type SlideSpec } from './slide-spec.ts';
 import { isOwnScene } from './slides/builder.ts';
@@ -33,9 +34,11 @@ export function checkSlides(lesson: Lesson): void {
   });
   // A misspelt branch would otherwise be reported as an option without slides.
   for (const [slide, at] of placed) checkBranch(slide, at);
-  const ids = [...BUILT_IN_IDS, ...(lesson.apply?.recap === undefined ? [] : [lesson.apply.recap.id])];
+  const ids = BUILT_IN_IDS.concat(closingRun(lesson)?.id ?? []);
   for (const [slide, at] of placed) {
     if ('about' in slide && slide.about !== undefined) checkAbout(lesson, slide.about, at.place);
+    if ('picture' in slide && slide.picture !== undefined)
+      checkExcerpt(lesson, slide.picture, `${at.place}.picture`);
     if ('id' in slide && ids.includes(slide.id))
       throw new LessonError(`${at.place}.id`, `${slide.id} is taken: choose another`);
     slideKind(slide).check?.(slide, at);
@@ -59,15 +62,18 @@ function checkApply({ apply, words }: Lesson): void {
 }
 
 function checkClosingPictures(lesson: Lesson): void {
-  const { about, recap, preview, view, focus } = lesson.apply ?? {};
+  const { about, preview, view, focus } = lesson.apply ?? {};
   if (about !== undefined) checkAbout(lesson, about, 'apply');
   else if ((preview ?? view ?? focus) !== undefined)
     throw new LessonError('apply.about', 'is missing: say which run the picture shows, and at what time');
+  if (lesson.apply?.answer !== undefined && lesson.apply.recap !== undefined)
+    throw new LessonError('apply.recap', 'leave it out: `answer` shows the run');
+  const [recap, place] = [closingRun(lesson), placeOfClosingRun(lesson)];
   if (recap !== undefined) {
     if (BUILT_IN_IDS.includes(recap.id))
-      throw new LessonError('apply.recap.id', `${recap.id} is taken: choose another`);
-    checkExcerpt(lesson, recap, 'apply.recap');
-    checkWords(lesson, { kind: 'recap', ...recap }, 'apply.recap');
+      throw new LessonError(`${place}.id`, `${recap.id} is taken: choose another`);
+    checkExcerpt(lesson, recap, place);
+    checkWords(lesson, { kind: 'recap', ...recap }, place);
   }
   if (lesson.summary === undefined) return;
   checkExcerpt(lesson, lesson.summary, 'summary');

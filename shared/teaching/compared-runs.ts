@@ -1,3 +1,4 @@
+import { closingRun } from './lesson-questions.ts';
 import type { Lesson } from './lesson.ts';
 import { MAIN, runNames } from './scripts.ts';
 import type { SlideSpec } from './slide-spec.ts';
@@ -5,7 +6,7 @@ import { slideKind } from './slides/kinds.ts';
 
 /** The runs that a lesson compares: all but those that only picture its closing question. */
 export function comparedRuns(lesson: Lesson): string[] {
-  const closing = [lesson.apply?.about?.run, lesson.apply?.recap?.run];
+  const closing = [lesson.apply?.about?.run, closingRun(lesson)?.run];
   const staged = [MAIN, ...(lesson.slides ?? []).flatMap(runsOf)];
   return runNames(lesson).filter((run) => staged.includes(run) || !closing.includes(run));
 }

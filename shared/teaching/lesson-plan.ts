@@ -32,6 +32,8 @@ export type PlannedSlide = {
   readonly isFree: boolean;
   /** False for a comparison too, which pictures several runs. */
   readonly isPictured: boolean;
+  /** The picture replays a part of its run that the lesson has chosen. */
+  readonly isExcerpt: boolean;
   /** The run that the picture shows, and the script time at which it shows it. */
   readonly run: string;
   readonly pictureAt: number;

@@ -1,5 +1,6 @@
 import type { Lesson } from './lesson.ts';
 import type { Question } from './question.ts';
+import type { Recap } from './slide-spec.ts';
 
 /** The prediction that a lesson asks for, or its goal. */
 export function predictionOf({ id, choices, number, goal, expected, words }: Lesson): Question {
@@ -26,4 +27,14 @@ export function applyQuestionOf({ id, apply, words }: Lesson): Question | null {
     explains,
     lesson: id,
   };
+}
+
+/** The run that answers the closing question. */
+export function closingRun({ apply }: Lesson): Recap | undefined {
+  return apply?.answer ?? apply?.recap;
+}
+
+/** Where that run is in the lesson file. */
+export function placeOfClosingRun({ apply }: Lesson): string {
+  return apply?.answer === undefined ? 'apply.recap' : 'apply.answer';
 }

@@ -59,7 +59,9 @@ const WORDS = {
 };
 
 export const LessonFacts = v.strictObject(FACTS);
-export type LessonFacts = v.InferInput<typeof LessonFacts>;
+/** A built-in lesson, whose minutes are computed. */
+export type LessonFacts = Omit<v.InferInput<typeof LessonFacts>, 'minutes' | 'slides' | 'apply'> &
+  Pick<Lesson, 'slides' | 'apply'>;
 export type LessonWords = v.InferInput<ReturnType<typeof wordsSchema>>;
 
 function wordsSchema() {

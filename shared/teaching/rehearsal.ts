@@ -14,7 +14,7 @@ import { prepareExercise } from './exercises/prepare.ts';
 import { find, type Evidence, type Runs, type Truth } from './facts.ts';
 import { evidenceOf, faultsAfter, grade } from './grading.ts';
 import type { Lesson } from './lesson.ts';
-import { predictionOf } from './lesson-questions.ts';
+import { placeOfClosingRun, predictionOf } from './lesson-questions.ts';
 import { planOf, recapPlan, type LessonPlan, type PlannedSlide } from './plan.ts';
 import { compileRun, errorInRun, MAIN, placeOfRun, runNames, scriptOf } from './scripts.ts';
 import type { Excerpt } from './slide-spec.ts';
@@ -154,8 +154,7 @@ export function playRun(plan: LessonPlan, run: string, engine: number, stills: D
     for (const { slide, at, still, place } of pictured) {
       if (at !== now || still === undefined) continue;
       // A slide that plays a part of the run again marks the changes since that part began.
-      const isReplay = slide.spec.kind === 'recap' || slide.spec.kind === 'summary';
-      const start = isReplay ? slide.picture.since : now;
+      const start = slide.isExcerpt ? slide.picture.since : now;
       const earlier = scenes.filter(({ until }) => until <= start).map(({ scene }) => scene);
       const scene = sceneOf(simulation, { ...pictureOptions(plan, slide, run), earlier }, trace);
       still.scenes.set(run, scene);
@@ -199,7 +198,7 @@ function evaluateQuestion({ choices = [], number, goal }: Lesson, runs: Runs): v
 
 /** The lobby comes before the slides of the file. Default slides have no place of their own. */
 function placeOfSlide({ lesson, slides }: LessonPlan, index: number): string {
-  if (slides[index]?.section === 'apply') return 'apply.recap';
+  if (slides[index]?.section === 'apply') return placeOfClosingRun(lesson);
   return lesson.slides === undefined ? '' : `slides[${index - 1}]`;
 }
 

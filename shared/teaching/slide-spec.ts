@@ -43,6 +43,9 @@ const RECAP = {
   ...EXCERPT,
 };
 
+const Recap = v.strictObject(RECAP);
+export type Recap = v.InferOutput<typeof Recap>;
+
 const QUESTION_PICTURE = {
   /** The times of the coming steps that the picture announces. */
   preview: v.optional(v.array(Time)),
@@ -115,6 +118,8 @@ const SlideSpec = v.variant('kind', [
   v.strictObject({ kind: v.literal('question'), ...QUESTION_PICTURE }),
   v.strictObject({
     kind: v.literal('result'),
+    /** The picture that decides the question, above the votes. The other fields are then not used. */
+    picture: v.optional(Excerpt),
     /** Shows the answer and the votes, and leaves the rest to a `recap` and a `term` slide. */
     votesOnly: v.optional(v.boolean()),
     /** The moment that the picture shows. Default: the end of the run. */
@@ -135,7 +140,7 @@ const SlideSpec = v.variant('kind', [
   /** What came of the exercise before it. `show` chooses among the pictures of its kind. */
   v.strictObject({ kind: v.literal('reveal'), id: Id, show: v.optional(Name) }),
   /** The lesson's term and its definition. The caption says why the run came out as it did. */
-  v.strictObject({ kind: v.literal('term'), id: Id }),
+  v.strictObject({ kind: v.literal('term'), id: Id, picture: v.optional(Excerpt) }),
   /** Finished runs side by side. Each check is evaluated on each run, and true is the good outcome. */
   v.strictObject({
     kind: v.literal('compare'),
@@ -160,6 +165,7 @@ export type PlannedSpec =
   | { readonly kind: 'lobby' }
   | { readonly kind: 'apply' }
   | { readonly kind: 'apply-result' }
+  | ({ readonly kind: 'apply-result' } & Recap)
   | { readonly kind: 'summary' };
 export type SlideOf<Kind extends PlannedSpec['kind']> = Extract<PlannedSpec, { kind: Kind }>;
 
@@ -179,8 +185,10 @@ export const STAGING_FACTS = {
       /** The index of the right choice. */
       expected: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
       ...QUESTION_PICTURE,
-      /** A slide after the votes that shows the answer happening. */
-      recap: v.optional(v.strictObject(RECAP)),
+      /** The run that answers it. Its slide shows the votes once the run has played. */
+      answer: v.optional(Recap),
+      /** In place of `answer`: the votes, and then the run on a slide of its own. */
+      recap: v.optional(Recap),
     }),
   ),
   /** The picture of the summary. */

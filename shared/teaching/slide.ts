@@ -95,6 +95,15 @@ export type PlotPanel = {
   readonly bots: readonly (RoundScore & { readonly label: string })[];
 };
 
+/** The text that goes with the deciding picture of a result. */
+export type ResultPicture = {
+  /** The name of the run; null in a lesson that has only one. */
+  readonly run: string | null;
+  /** Only for a run that the class has not seen yet: screens show the outcome and the votes once it has played. */
+  readonly caption: string | null;
+  readonly outcome: string | null;
+};
+
 export type SlideContent =
   | { readonly kind: 'lobby'; readonly students: number; readonly scene: Scene | null }
   | {
@@ -195,6 +204,8 @@ export type SlideContent =
       readonly kind: 'result';
       /** The one part that this slide shows; null for all at once. With `term`, `explanation` is the slide's own. */
       readonly beat: 'votes' | 'term' | null;
+      /** Only if that part is shown under `scene`. */
+      readonly picture?: ResultPicture;
       readonly headline: string;
       readonly question: SlideQuestion;
       /** Index into `question.choices`; null for a goal, or where the run gave no answer. */

@@ -177,7 +177,7 @@ describe('slides with one idea each', () => {
     const result = lesson.slides.findIndex(({ kind }) => kind === 'result');
     expect(longSlides(lesson).map(({ name }) => name)).toEqual([`Slide ${result + 1}`]);
     edits.splitResult(lesson);
-    expect(lesson.slides.slice(result).map(({ kind }) => kind)).toEqual(['result', 'recap', 'term']);
+    expect(lesson.slides.slice(result).map(({ kind }) => kind)).toEqual(['result', 'term']);
     expect(longSlides(lesson)).toEqual([]);
     expect(play(lesson).problem).toBeNull();
   });

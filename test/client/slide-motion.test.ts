@@ -4,7 +4,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import SlideView from '../../client/src/features/slides/SlideView.svelte';
 import { check } from '../lessons/support.ts';
 import { STAGED } from '../teaching/example.ts';
-import { JOIN, sceneContent, slideOf } from './slide-support.ts';
+import { JOIN, resultContent, sceneContent, slideOf } from './slide-support.ts';
 
 afterEach(() => {
   cleanup();
@@ -27,4 +27,20 @@ test('the outcome waits for the motion, which starts again for a repeat and for 
     await rerender({ slide: slideOf(content, changes) });
   }
   expect(showsOutcome()).toBe(false);
+});
+
+test('the answer to a closing question waits for its run', () => {
+  const scene = check(STAGED).rehearsal.stills[1].scenes.get('main');
+  vi.useFakeTimers({ toFake: ['performance', 'requestAnimationFrame', 'cancelAnimationFrame'] });
+  vi.stubGlobal('matchMedia', () => ({ matches: false }));
+  const picture = { run: null, caption: 'n2 writes.', outcome: 'All three have red.' };
+  render(SlideView, { ...JOIN, slide: slideOf(resultContent({ beat: 'votes', scene, picture })) });
+  const answers = () => [screen.queryByText(picture.outcome), screen.queryByRole('list', { name: 'Votes' })];
+  expect(answers()).toEqual([null, null]);
+  vi.advanceTimersByTime(10_000);
+  flushSync();
+  expect(answers().map((element) => element?.textContent)).toEqual([
+    picture.outcome,
+    expect.stringMatching(/Right answer\s*Only green, in the larger group\s*22/),
+  ]);
 });

@@ -45,7 +45,7 @@ test('a scene says who is being waited for, and then its outcome', () => {
   const over = show(
     sceneContent({ outcome: 'Blue is lost.', run: 'Last write wins', disturbance: 'replaced' }),
   );
-  expect(over).toMatch(/Blue is lost\..*Run: Last write wins.*without the extra requests/);
+  expect(over).toMatch(/Last write wins.*Blue is lost\..*without the extra requests/);
   expect(over).not.toContain('waiting');
 });
 
@@ -80,7 +80,7 @@ test('a result has the answer as its headline, evidence with its run, both votes
   const text = show(resultContent());
   expect(headline()).toBe('Only the majority can write.');
   expect(items().slice(0, 3)).toEqual([
-    'Run: etcd',
+    'etcd',
     'n1: Write blue → outcome unknown request timed out',
     'n4: Read → returned green',
   ]);

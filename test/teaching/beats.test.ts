@@ -41,6 +41,20 @@ const IN_BEATS = {
   },
 };
 
+const { recap: answer, ...closing } = IN_BEATS.apply;
+const { again: _again, ...slideWords } = IN_BEATS.words.slides;
+const ON_PICTURES = {
+  ...IN_BEATS,
+  slides: [
+    ...STAGED.slides.slice(0, result),
+    { kind: 'result', picture: { from: 3000, until: 4000 } },
+    { kind: 'term', id: 'term', picture: { run: 'four' } },
+    ...IN_BEATS.slides.slice(-2),
+  ],
+  apply: { ...closing, answer },
+  words: { ...IN_BEATS.words, slides: slideWords },
+};
+
 const nodesIn = (scene) => scene.groups.flatMap(({ nodes }) => nodes);
 
 async function next(room: VirtualClass) {
@@ -103,6 +117,53 @@ test('the closing question, its answer and the summary have pictures', async () 
   const summary = await next(room);
   expect(summary.takeaway).toBe('A copy can be out of date.');
   expect(nodesIn(summary.scene)).toHaveLength(3);
+});
+
+test('votes and term stand on their pictures, and phones wait for the closing run', async () => {
+  const room = await VirtualClass.open(ON_PICTURES, 1);
+  const [student] = room.students;
+  await room.playTo('predict');
+  await room.vote(student, 1);
+  await room.playTo('result');
+  const { content } = room.wall.slide;
+  expect(content).toMatchObject({
+    beat: 'votes',
+    picture: { caption: null },
+    votes: [{ right: 1 }],
+    term: null,
+  });
+  expect(nodesIn(content.scene).flatMap(({ requests }) => requests)).toMatchObject([
+    { isRead: true },
+    { isRead: true },
+  ]);
+  const term = await next(room);
+  expect(term).toMatchObject({ beat: 'term', term: TERM, picture: { run: 'four' } });
+  expect(nodesIn(term.scene)).toHaveLength(4);
+
+  await room.playTo('apply');
+  await room.vote(student, 0);
+  await room.restart('kill');
+  expect(await next(room)).toMatchObject({
+    picture: { caption: 'The cache answers.', outcome: 'It is stale.' },
+    votes: [{ right: 1 }],
+  });
+  expect(student.activity).toMatchObject({ task: 'wait', result: null });
+  expect(await next(room)).toMatchObject({ kind: 'summary' });
+  expect(student.activity).toMatchObject({
+    result: { headline: 'Stale too', isRight: true },
+    score: { right: 2, of: 2 },
+  });
+});
+
+test.each<[string, (lesson) => unknown]>([
+  ['slides[5].picture.until: must be at most 6000', (l) => (l.slides[5].picture.until = 7000)],
+  ['slides[6].picture.run: there is no run other', (l) => (l.slides[6].picture.run = 'other')],
+  ['apply.answer.when: is not true', (l) => (l.apply.answer.when = STAGED.choices[0])],
+  ['apply.recap: leave it out', (l) => (l.apply.recap = l.apply.answer)],
+])('a result’s picture is refused with "%s"', (message, spoil) => {
+  const lesson = JSON.parse(JSON.stringify(ON_PICTURES));
+  spoil(lesson);
+  expect(() => check(lesson)).toThrow(message);
 });
 
 test('a summary that replays a scene marks the same changes as the scene', () => {

@@ -79,7 +79,7 @@ function taskOf(driver: LessonDriver): Activity['task'] {
   if (driver.isAtQuestion) return 'vote';
   // Another run is on the wall only: the student's node takes no part in it.
   if (isOwnScene(spec)) return 'watch';
-  return slideKind(spec).task?.(spec, plan.lesson) ?? (isGraded ? 'result' : 'wait');
+  return isGraded && slideKind(spec).keepsPhonesWaiting?.(spec) !== true ? 'result' : 'wait';
 }
 
 function resultOf(driver: LessonDriver, { person, clusters, player }: Participant): Activity['result'] {

@@ -130,15 +130,16 @@ function questionContent(
 }
 
 function resultContent(
-  { driver, roster, slide, scene }: Shown,
+  shown: Shown,
   role: 'prediction' | 'apply',
   beat: ResultContent['beat'],
 ): ResultContent | null {
+  const { driver, roster, slide, scene } = shown;
   const asked = driver.asked(role);
   if (asked === null) return null;
   const goal = role === 'prediction' ? goalProgress(driver) : null;
   const right = rightAnswer(asked);
-  return {
+  const content: ResultContent = {
     kind: 'result',
     beat,
     headline: headlineOf(driver.plan.lesson, asked),
@@ -154,6 +155,10 @@ function resultContent(
     clusters: driver.players.length,
     goal,
   };
+  if (!slide.isExcerpt) return content;
+  const { run, caption, outcome } = stillContent(shown);
+  const picture = role === 'apply' ? { run, caption, outcome } : { run, caption: null, outcome: null };
+  return { ...content, beat: beat ?? 'votes', picture, scene };
 }
 
 function summaryContent({ driver, roster, slide, scene }: Shown): SlideContent | null {

@@ -4,7 +4,6 @@ import { english } from '../../../shared/lessons/english/index.ts';
 import { LESSONS } from '../../../shared/lessons/index.ts';
 import { Script } from '../../../shared/simulate/script.ts';
 import { hasMembership, type System } from '../../../shared/systems/system.ts';
-import type { LessonFacts } from '../../../shared/teaching/lesson.ts';
 import type { ApiRoute } from '../context.ts';
 import { ApiError, ok } from '../route.ts';
 
@@ -50,7 +49,7 @@ export const CATALOGUE_ROUTES: readonly ApiRoute[] = [
 ];
 
 /** A lesson as the start page shows it. */
-function describeLesson({ id, minutes, script }: LessonFacts) {
+function describeLesson({ id, minutes, script }: (typeof LESSONS)[number]) {
   const { title = '', question = '', interview = '', answer = '' } = english[id] ?? {};
   const { nodes } = v.parse(Script, script);
   return {

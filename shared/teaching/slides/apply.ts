@@ -27,12 +27,18 @@ export const apply: SlideKind<SlideOf<'apply'>> = {
 };
 
 export const applyResult: SlideKind<SlideOf<'apply-result'>> = {
-  announces: () => 'result',
-  plan: (spec, builder) => ({ ...builder.slide(spec), section: 'apply' }),
+  announces: (spec) => ('id' in spec ? 'scene' : 'result'),
+  plan: (spec, builder) => ({
+    ...builder.slideWithExcerpt(spec, builder.lesson.apply?.answer),
+    section: 'apply',
+  }),
+  // A verdict on the phones would give the run away.
+  keepsPhonesWaiting: (spec) => 'id' in spec,
   onEnter: (entry) => gradeQuestion(entry, 'apply', applyGrades(entry.plan.lesson, keysOf(entry.clusters))),
   defaultNote: ({ words }) => words.apply?.explains,
-  text(_words, _spec, lesson) {
+  text({ caption, outcome }, spec, lesson) {
     const { question, choices = [], explains } = lesson.words.apply ?? {};
+    if ('id' in spec) return { texts: [caption, outcome, ...choices], max: BESIDE_PICTURE_WORDS_MAX };
     // The votes before a recap only repeat the question's text.
     return {
       texts: lesson.apply?.recap === undefined ? [question, ...choices, explains] : [],

@@ -42,10 +42,11 @@ export class SlideBuilder {
     this.#staging = staging;
   }
 
-  /** The section of a slide that explains the one before it. A result lasts until its term. */
+  /** The section of a slide that explains the one before it. A result lasts until its term or its own picture. */
   get followUpSection(): Section {
     const { section, spec } = this.slides.at(-1) ?? {};
-    return section === 'apply' || (section === 'result' && spec?.kind !== 'term') ? section : this.#section;
+    const isResultOver = spec?.kind === 'term' || (spec?.kind === 'result' && spec.picture !== undefined);
+    return section === 'apply' || (section === 'result' && !isResultOver) ? section : this.#section;
   }
 
   finishSetup(): void {
@@ -68,13 +69,15 @@ export class SlideBuilder {
     return { ...slide, isPictured: true, pictureAt: at, picture: { ...picture, since: at } };
   }
 
-  /** Gives a slide the picture of a part of its run. */
-  withExcerpt(slide: PlannedSlide, excerpt: Excerpt): PlannedSlide {
+  /** A slide whose picture is a part of a run. Without an excerpt it has none. */
+  slideWithExcerpt(spec: PlannedSpec, excerpt: Excerpt | undefined): PlannedSlide {
+    const slide = this.slide(spec, excerpt?.run);
+    if (excerpt === undefined) return slide;
     const { until = scriptOf(this.lesson, slide.run).until } = excerpt;
     const { from = slide.run === MAIN && this.#askedAt < until ? this.#askedAt : 0 } = excerpt;
     const shown = stepsOf(compileRun(this.lesson, slide.run)).filter(({ at }) => at >= from && at <= until);
     const picture = { ...this.#pictureOf(slide, excerpt, shown), since: from };
-    return { ...slide, isPictured: true, pictureAt: until, picture };
+    return { ...slide, isPictured: true, isExcerpt: true, pictureAt: until, picture };
   }
 
   /** The slide's `cards` name the requests among `steps`, unless the class has had them as cards. */
@@ -149,6 +152,7 @@ export class SlideBuilder {
       stepsEnd: this.#stepsEnd,
       isFree: this.#isFree(),
       isPictured: false,
+      isExcerpt: false,
       run,
       pictureAt: this.#section === 'fix' ? this.lesson.script.until : this.#until,
       picture: {

@@ -40,7 +40,7 @@ export type SlideField =
   | { readonly field: 'excerpt'; readonly of: Excerpt }
   | { readonly field: 'options'; readonly ids: readonly string[] }
   | { readonly field: 'outcome'; readonly of: Pick<SlideOf<'recap'>, 'when'> }
-  | { readonly field: 'beats' };
+  | { readonly field: 'split-result' };
 
 /** The rules of one kind of slide. Its fields in a lesson file are in `slide-spec.ts`. All functions are pure. */
 export type SlideKind<Spec> = {
@@ -56,8 +56,8 @@ export type SlideKind<Spec> = {
   plan?(spec: Spec, builder: SlideBuilder): PlannedSlide;
   /** The questions that it asks, closes or grades. Default: it closes the prediction. */
   onEnter?(entry: SlideEntry): QuestionEvent[];
-  /** What phones do, if they neither vote nor follow the lesson's goal or result. */
-  task?(spec: Spec, lesson: Lesson): 'wait' | null;
+  /** Whether phones hold back the student's latest result. */
+  keepsPhonesWaiting?(spec: Spec): boolean;
   /** The teacher's note if the slide has none. */
   defaultNote?(lesson: Lesson): string | undefined;
   /** The lesson may be a draft that is not valid yet. */

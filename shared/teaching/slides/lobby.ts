@@ -5,6 +5,5 @@ import { captionText } from './text.ts';
 export const lobby: SlideKind<SlideOf<'lobby'>> = {
   announces: () => 'lobby',
   plan: (spec, builder) => ({ ...builder.slide(spec), section: 'lobby', isPictured: true }),
-  task: () => 'wait',
   text: () => captionText({}),
 };

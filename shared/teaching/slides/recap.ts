@@ -17,7 +17,7 @@ export const recap: SlideKind<SlideOf<'recap'>> = {
   },
   runs: ({ run = MAIN }) => [run],
   plan: (spec, builder) => ({
-    ...builder.withExcerpt(builder.slide(spec, spec.run), spec),
+    ...builder.slideWithExcerpt(spec, spec),
     section: builder.followUpSection,
   }),
   text: captionText,

@@ -1,12 +1,16 @@
 import { BESIDE_PICTURE_WORDS_MAX, SLIDE_WORDS_MAX } from '../legibility.ts';
+import { MAIN } from '../scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { gradeQuestion } from './events.ts';
 import type { SlideKind } from './kind.ts';
 
 export const result: SlideKind<SlideOf<'result'>> = {
   announces: () => 'result',
+  runs: ({ picture }) => [picture?.run ?? MAIN],
   plan(spec, builder) {
     builder.finishRun();
+    if (spec.picture !== undefined)
+      return { ...builder.slideWithExcerpt(spec, spec.picture), section: 'result' };
     const slide = builder.slide(spec);
     return {
       ...slide,
@@ -17,10 +21,15 @@ export const result: SlideKind<SlideOf<'result'>> = {
   },
   onEnter: (entry) => gradeQuestion(entry, 'prediction', entry.graded),
   defaultNote: ({ words }) => words.explains,
-  text: (_, { votesOnly }, { words: { headline, question, choices, term } }) =>
-    votesOnly === true
-      ? { texts: [headline, question, ...choices], max: SLIDE_WORDS_MAX }
-      : { texts: [headline, ...choices, term?.name, term?.definition], max: BESIDE_PICTURE_WORDS_MAX },
-  fields: ({ votesOnly }) =>
-    votesOnly === true ? [{ field: 'picture' }] : [{ field: 'picture' }, { field: 'beats' }],
+  text(_, { votesOnly, picture }, { slides = [], words }) {
+    const { headline, question, choices } = words;
+    if (votesOnly === true && picture === undefined)
+      return { texts: [headline, question, ...choices], max: SLIDE_WORDS_MAX };
+    const term = slides.some(({ kind }) => kind === 'term') ? undefined : words.term;
+    return { texts: [headline, ...choices, term?.name, term?.definition], max: BESIDE_PICTURE_WORDS_MAX };
+  },
+  fields({ votesOnly, picture }) {
+    if (picture !== undefined) return [{ field: 'picture' }, { field: 'excerpt', of: picture }];
+    return votesOnly === true ? [{ field: 'picture' }] : [{ field: 'picture' }, { field: 'split-result' }];
+  },
 };

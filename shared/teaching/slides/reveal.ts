@@ -28,6 +28,6 @@ export const reveal: SlideKind<SlideOf<'reveal'>> = {
     if (answered?.slide !== index - 1) return closeQuestion(entry, 'prediction');
     return [revealExercise(answered, prepared?.[answered.slide], keysOf(clusters))];
   },
-  task: () => 'wait',
+  keepsPhonesWaiting: () => true,
   text: captionText,
 };

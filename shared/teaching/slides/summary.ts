@@ -1,15 +1,13 @@
 import { CAPTION_WORDS_MAX, SLIDE_WORDS_MAX } from '../legibility.ts';
-import type { PlannedSlide } from '../lesson-plan.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import type { SlideKind } from './kind.ts';
 
 export const summary: SlideKind<SlideOf<'summary'>> = {
   announces: () => 'summary',
-  plan(spec, builder) {
-    const excerpt = builder.lesson.summary;
-    const slide: PlannedSlide = { ...builder.slide(spec, excerpt?.run), section: 'summary' };
-    return excerpt === undefined ? slide : builder.withExcerpt(slide, excerpt);
-  },
+  plan: (spec, builder) => ({
+    ...builder.slideWithExcerpt(spec, builder.lesson.summary),
+    section: 'summary',
+  }),
   defaultNote: ({ words }) => words.hint,
   text({ takeaway }, _, lesson) {
     if (lesson.summary !== undefined) return { texts: [takeaway], max: CAPTION_WORDS_MAX };

@@ -1,5 +1,6 @@
-import { SLIDE_WORDS_MAX } from '../legibility.ts';
+import { BESIDE_PICTURE_WORDS_MAX, SLIDE_WORDS_MAX } from '../legibility.ts';
 import { LessonError } from '../lesson-error.ts';
+import { MAIN } from '../scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { isAfterResult } from './checks.ts';
 import type { SlideKind } from './kind.ts';
@@ -11,13 +12,17 @@ export const term: SlideKind<SlideOf<'term'>> = {
     if (at.lesson.words.term === undefined)
       throw new LessonError('words.term', 'is missing: a slide of kind term shows it');
   },
-  plan: (spec, builder) => ({
-    ...builder.slide(spec),
-    section: builder.slides.at(-1)?.spec.kind === 'reveal' ? 'result' : builder.followUpSection,
-  }),
+  runs: ({ picture }) => [picture?.run ?? MAIN],
+  plan(spec, builder) {
+    const previous = builder.slides.at(-1)?.spec.kind;
+    const section = previous === 'reveal' || previous === 'result' ? 'result' : builder.followUpSection;
+    return { ...builder.slideWithExcerpt(spec, spec.picture), section };
+  },
   defaultNote: ({ words }) => words.explains,
-  text: ({ caption }, _, { words }) => ({
+  text: ({ caption }, { picture }, { words }) => ({
     texts: [words.term?.name, words.term?.definition, caption],
-    max: SLIDE_WORDS_MAX,
+    max: picture === undefined ? SLIDE_WORDS_MAX : BESIDE_PICTURE_WORDS_MAX,
   }),
+  fields: ({ picture }) =>
+    picture === undefined ? [] : [{ field: 'picture' }, { field: 'excerpt', of: picture }],
 };

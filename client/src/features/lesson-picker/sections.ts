@@ -18,10 +18,10 @@ export type Section<Lesson> = {
 
 /** Spans of minutes that a lesson may take. */
 const TIMES = [
-  [6, 7],
-  [8, 8],
-  [9, 10],
-  [11, 20],
+  [5, 10],
+  [11, 12],
+  [13, 15],
+  [16, 30],
 ] as const;
 
 /** Groups lessons, which are in teaching order, and leaves out empty headings. */

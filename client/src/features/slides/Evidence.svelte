@@ -18,7 +18,7 @@
     <!-- During an upgrade, the class can belong to an older server, which sends no `outcomeKind`. -->
     {@const kind = outcomeKind ?? storedOutcomeKind({ class: outcome })}
     {@const mark = OUTCOME_MARKS[kind]}
-    {#if run !== null && run !== shown[index - 1]?.run}<li class="run">{words.run} <bdi>{run}</bdi></li>{/if}
+    {#if run !== null && run !== shown[index - 1]?.run}<li class="run"><bdi>{run}</bdi></li>{/if}
     <li>
       <OutcomeMark outcome={mark} size="1.1em" />
       <p>

@@ -10,11 +10,13 @@
   type Props = {
     readonly section: string;
     readonly title: string;
+    /** The name of the pictured run, which takes the title's place. */
+    readonly run?: string | null;
     readonly progress: { readonly step: number; readonly steps: number } | null;
     readonly join: JoinDetails;
     readonly children: Snippet;
   };
-  const { section, title, progress, join, children }: Props = $props();
+  const { section, title, run = null, progress, join, children }: Props = $props();
 </script>
 
 <Canvas>
@@ -29,7 +31,7 @@
     {/if}
     <div class="top" data-slide-header>
       <p class="section">{section}</p>
-      <p class="title"><bdi>{title}</bdi></p>
+      <p class={['title', { run: run !== null }]}><bdi>{run ?? title}</bdi></p>
       {#if !isSolo}<Fitted maxHeight="calc(1.6 * var(--unit))">
           <p class="join">
             <span class={{ new: join.isNewAddress }}
@@ -78,6 +80,10 @@
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
+  }
+  .run {
+    color: var(--ink);
+    font-weight: 700;
   }
   .join {
     text-align: end;

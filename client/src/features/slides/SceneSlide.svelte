@@ -45,7 +45,6 @@
     <div class="status">
       <Fitted>
         <div class="line">
-          {#if content.run !== null}<p class="run">{words.run} <b dir="auto">{content.run}</b></p>{/if}
           {#if waiting !== null}<p class="waiting" role="status">{waiting}</p>{/if}
           {#if content.disturbance !== null}<Notice text={words.disturbance[content.disturbance]} />{/if}
           <p class="tally tabular">{tally}</p>
@@ -73,12 +72,6 @@
     display: flex;
     align-items: center;
     gap: 0.8em;
-  }
-  .run {
-    padding: 0.1em 0.8em;
-    border-radius: 0.5em;
-    background: var(--ink);
-    color: var(--on-ink);
   }
   .waiting {
     padding: 0.1em 0.7em;

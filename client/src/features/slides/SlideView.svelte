@@ -4,7 +4,7 @@
   import type { QuestionView } from '../../text/questions.ts';
   import CompareSlide from './CompareSlide.svelte';
   import { progressOf } from './content.ts';
-  import { displayOf } from './display.ts';
+  import { displayOf, runNameOf } from './display.ts';
   import DebriefSlide from './by-hand/DebriefSlide.svelte';
   import MomentSlide from './by-hand/MomentSlide.svelte';
   import PlotSlide from './by-hand/PlotSlide.svelte';
@@ -14,6 +14,7 @@
   import RevealSlide from './exercises/RevealSlide.svelte';
   import Frame from './Frame.svelte';
   import JoinPanel from './JoinPanel.svelte';
+  import PicturedResult from './PicturedResult.svelte';
   import PollView from './PollView.svelte';
   import QuestionSlide from './QuestionSlide.svelte';
   import ResultSlide from './ResultSlide.svelte';
@@ -54,7 +55,7 @@
 {:else if display.kind === 'lobby'}
   <JoinPanel title={lesson.title} {join} students={display.content.students} />
 {:else}
-  <Frame {section} title={lesson.title} progress={progressOf(slide)} {join}>
+  <Frame {section} title={lesson.title} run={runNameOf(display)} progress={progressOf(slide)} {join}>
     {#if display.kind === 'scene'}
       <!-- It stays mounted from scene to scene, so that screen readers announce each new caption. -->
       <SceneSlide content={display.content} {showing} />
@@ -80,6 +81,8 @@
           <CompareSlide content={display.content} />
         {:else if display.kind === 'result'}
           <ResultSlide content={display.content} />
+        {:else if display.kind === 'pictured-result'}
+          <PicturedResult content={display.content} picture={display.picture} />
         {:else if display.kind === 'votes'}
           <VotesSlide content={display.content} />
         {:else if display.kind === 'summary'}

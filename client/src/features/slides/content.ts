@@ -17,7 +17,7 @@ export function hasMotion(content: SlideContent): boolean {
     case 'moment':
       return content.side !== 'node';
     case 'result':
-      return content.beat === null && content.scene !== null;
+      return (content.beat === null || content.picture !== undefined) && content.scene !== null;
     case 'summary':
       return content.scene !== null;
     case 'compare':

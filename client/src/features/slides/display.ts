@@ -1,4 +1,10 @@
-import type { ExerciseView, Slide, SlideContent, Term } from '../../../../shared/teaching/slide.ts';
+import type {
+  ExerciseView,
+  ResultPicture,
+  Slide,
+  SlideContent,
+  Term,
+} from '../../../../shared/teaching/slide.ts';
 import type { ContentOf } from './content.ts';
 
 type Shown<Kind, Content extends SlideContent['kind']> = {
@@ -13,6 +19,7 @@ export type Display =
   | (Shown<'reveal', 'scene'> & { readonly exercise: ExerciseView })
   | Shown<'seats', 'debrief'>
   | Shown<'points', 'plot'>
+  | (Shown<'pictured-result', 'result'> & { readonly picture: ResultPicture })
   | Shown<'votes', 'result'>
   | (Shown<'term', 'result'> & { readonly term: Term });
 
@@ -27,12 +34,20 @@ export function displayOf({ content, exercise }: Slide): Display {
     case 'plot':
       return { kind: content.points === undefined ? 'plot' : 'points', content };
     case 'result':
+      if (content.picture !== undefined)
+        return { kind: 'pictured-result', content, picture: content.picture };
       if (content.beat === 'term' && content.term !== null)
         return { kind: 'term', content, term: content.term };
       return { kind: content.beat === 'votes' ? 'votes' : 'result', content };
     default:
       return { kind: content.kind, content } as Display;
   }
+}
+
+/** The name of the run in the picture, in a lesson that has several. */
+export function runNameOf(display: Display): string | null {
+  if (display.kind === 'pictured-result') return display.picture.run;
+  return display.kind === 'scene' ? display.content.run : null;
 }
 
 /** Whether a slide is a vote that is still open. */

@@ -45,7 +45,7 @@ export const slideWords = {
   deciding: (count: number): string =>
     `${counted(count, { one: 'student is', other: 'students are' })} deciding. Check your phone.`,
   loadingPicture: 'Loading the picture…',
-  run: 'Run:',
+  classVotes: 'Votes',
   finished: (finished: number, of: number): string => `${finished} of ${of} clusters finished`,
   endedDifferently: (shown: number, others: number): string =>
     `This is cluster ${shown}. ${counted(others, { one: 'other', other: 'others' })} ended differently.`,

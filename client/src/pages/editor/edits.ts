@@ -1,8 +1,9 @@
 import { parseLesson } from '../../../../shared/teaching/check-lesson.ts';
+import { closingRun } from '../../../../shared/teaching/lesson-questions.ts';
 import type { Lesson } from '../../../../shared/teaching/lesson.ts';
 import { planOf } from '../../../../shared/teaching/plan.ts';
 import { MAIN } from '../../../../shared/teaching/scripts.ts';
-import type { SlideSpec, SlideWords } from '../../../../shared/teaching/slide-spec.ts';
+import type { Excerpt, SlideSpec, SlideWords } from '../../../../shared/teaching/slide-spec.ts';
 import type { Step } from '../../../../shared/simulate/script.ts';
 import { systemOf } from '../../features/lesson-from-run/system-of.ts';
 import { withAnswersMarked } from './answers.ts';
@@ -96,8 +97,8 @@ export function replaceStep(lesson: Lesson, index: number, step: Step): SideEffe
   // A picture of a key that no request names any more would be empty.
   const emptied = [
     lesson.view,
-    ...[lesson.apply, lesson.apply?.recap, lesson.summary].map((pictured) => pictured?.view),
-    ...(lesson.slides ?? []).map((slide) => ('view' in slide ? slide.view : undefined)),
+    ...[lesson.apply, closingRun(lesson), lesson.summary].map((pictured) => pictured?.view),
+    ...(lesson.slides ?? []).map((slide) => ('view' in slide ? slide.view : pictureOf(slide)?.view)),
   ].flatMap((view) => (view?.keys?.includes(old.key) === true ? [view] : []));
   for (const view of emptied) view.keys = undefined;
   return emptied.length === 0 ? null : sideEffectWords.allKeysShown(old.key);
@@ -113,7 +114,8 @@ export function slideWords({ words }: Lesson, id: string): SlideWords {
 export function removeOutcome(lesson: Lesson, id: string): void {
   const slide = lesson.slides?.find((one) => 'id' in one && one.id === id);
   if (slide !== undefined && 'when' in slide) slide.when = undefined;
-  if (lesson.apply?.recap?.id === id) lesson.apply.recap.when = undefined;
+  const closing = closingRun(lesson);
+  if (closing?.id === id) closing.when = undefined;
   slideWords(lesson, id).outcome = undefined;
 }
 
@@ -142,22 +144,18 @@ export function splitScene(lesson: Lesson, index: number): void {
   slideWords(lesson, id).caption = defaults.caption;
 }
 
-/** Reveals the result in beats: the votes, what happened, and the term if the lesson has one. */
+/** Leaves the result its picture and the votes, and gives the term a slide of its own under the same picture. */
 export function splitResult(lesson: Lesson): void {
   const { slides = [], words } = lesson;
   const index = slides.findIndex(({ kind }) => kind === 'result');
   const result = slides[index];
   if (result?.kind !== 'result') return;
-  const captioned = (stem: string, caption: string): string => {
-    const id = unusedName(stem, Object.keys(words.slides ?? {}));
-    slideWords(lesson, id).caption = caption;
-    return id;
-  };
-  const { at: until, view, focus } = result;
-  const beats: SlideSpec[] = [{ kind: 'recap', id: captioned('recap', defaults.recap), until, view, focus }];
-  if (words.term !== undefined) beats.push({ kind: 'term', id: captioned('term', defaults.why) });
-  result.votesOnly = true;
-  slides.splice(index + 1, 0, ...beats);
+  const picture = { until: result.at, view: result.view, focus: result.focus };
+  slides[index] = { kind: 'result', picture };
+  if (words.term === undefined || slides.some(({ kind }) => kind === 'term')) return;
+  const id = unusedName('term', Object.keys(words.slides ?? {}));
+  slideWords(lesson, id).caption = defaults.why;
+  slides.splice(index + 1, 0, { kind: 'term', id, picture: { ...picture } });
 }
 
 export function removeClosingQuestion(lesson: Lesson): void {
@@ -165,10 +163,11 @@ export function removeClosingQuestion(lesson: Lesson): void {
   lesson.apply = lesson.words.apply = undefined;
 }
 
-function removeClosingRecap({ apply, words }: Lesson): void {
-  if (apply?.recap === undefined) return;
-  delete words.slides?.[apply.recap.id];
-  apply.recap = undefined;
+function removeClosingRecap(lesson: Lesson): void {
+  const id = closingRun(lesson)?.id;
+  if (lesson.apply === undefined || id === undefined) return;
+  delete lesson.words.slides?.[id];
+  lesson.apply.answer = lesson.apply.recap = undefined;
 }
 
 /** The script time at which the scene at this index begins. */
@@ -198,7 +197,7 @@ export function useOwnSlides(lesson: Lesson): void {
   const plan = planOf(parseLesson(JSON.parse(JSON.stringify(withAnswersMarked(lesson)))));
   for (const { spec, words, section } of plan.slides) {
     if (spec.kind === 'question' || spec.kind === 'result') slides.push(spec);
-    if (!('id' in spec) || section === 'apply') continue;
+    if (!('id' in spec) || spec.kind === 'apply-result' || section === 'apply') continue;
     slides.push(spec.kind === 'scene' ? { ...spec, until: Math.min(spec.until, lesson.script.until) } : spec);
     slideWords(lesson, spec.id).caption = words.caption;
   }
@@ -224,11 +223,12 @@ export function removeRun(lesson: Lesson, name: string): SideEffect {
   delete lesson.words.runs?.[name];
   for (const slide of lesson.slides ?? []) {
     if ('runs' in slide) slide.runs = slide.runs.filter((run) => run !== name);
+    if ('picture' in slide && slide.picture?.run === name) slide.picture = undefined;
     if ('about' in slide && slide.about?.run === name) slide.about = slide.preview = undefined;
   }
   const { apply } = lesson;
   if (apply?.about?.run === name) apply.about = apply.preview = apply.view = apply.focus = undefined;
-  if (apply?.recap?.run === name) removeClosingRecap(lesson);
+  if (closingRun(lesson)?.run === name) removeClosingRecap(lesson);
   if (lesson.summary?.run === name) lesson.summary = undefined;
   const forkChanges = removeSlides(lesson, (slide) =>
     'run' in slide ? slide.run === name : slide.kind === 'compare' && slide.runs.length < 2,
@@ -237,9 +237,14 @@ export function removeRun(lesson: Lesson, name: string): SideEffect {
   return removed === 0 ? null : [sideEffectWords.slidesRemoved(removed), forkChanges ?? []].flat().join(' ');
 }
 
-function countSlidesAndPictures({ slides = [], apply, summary }: Lesson): number {
-  const pictures = slides.map((slide) => ('about' in slide ? slide.about : undefined));
-  return slides.length + [...pictures, apply?.about, apply?.recap, summary].filter(Boolean).length;
+function countSlidesAndPictures(lesson: Lesson): number {
+  const { slides = [], apply, summary } = lesson;
+  const pictures = slides.map((slide) => ('about' in slide ? slide.about : pictureOf(slide)));
+  return slides.length + [...pictures, apply?.about, closingRun(lesson), summary].filter(Boolean).length;
+}
+
+function pictureOf(slide: SlideSpec): Excerpt | undefined {
+  return 'picture' in slide ? slide.picture : undefined;
 }
 
 function unusedName(stem: string, taken: readonly string[]): string {

@@ -251,7 +251,8 @@ export const formWords = {
   takeaway: 'Summary in one sentence (optional)',
   closingCaption: 'Caption of the answer’s picture',
   recapTimes: { from: 'Shows from (s)', until: 'Shows until (s)' },
-  splitResult: 'Split into votes, picture and term',
+  splitResult: 'Make room for the picture',
+  estimatedMinutes: (minutes: number): string => `Its slides and votes take about ${minutes} minutes.`,
   tooLong:
     'These slides may be hard to read from the last row. Shorten or split them, or their text will shrink.',
   wordCount: (slide: string, words: number, max: number): string =>
@@ -405,8 +406,7 @@ export const conditionWords = {
 
 /** The first text of things that the editor adds to a lesson. */
 export const defaults = {
-  recap: 'This is what happened.',
-  why: 'Say in one sentence why it came out this way.',
+  why: 'Say why it happened.',
   choices: ['Every request succeeds', 'No request succeeds'],
   choice: 'A confirmed write is lost',
   unit: 'requests',

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { closingRun } from '../../../../../shared/teaching/lesson-questions.ts';
   import { CHOICES_MAX } from '../../../../../shared/teaching/question.ts';
   import Button from '../../../ui/Button.svelte';
   import { removeClosingAnswer, setClosingAnswer, UNMARKED } from '../answers.ts';
@@ -17,7 +18,7 @@
   const session = getSession();
   const { lesson } = $derived(session);
   const { apply } = $derived(lesson.words);
-  const recap = $derived(lesson.apply?.recap?.id);
+  const recap = $derived(closingRun(lesson)?.id);
 
   function add(): void {
     lesson.apply = { expected: UNMARKED };
@@ -71,7 +72,7 @@
           value={words?.caption}
           onchange={(text) => (slideWords(lesson, recap).caption = text)}
         />
-        {#if lesson.apply?.recap?.when !== undefined}
+        {#if closingRun(lesson)?.when !== undefined}
           <TextInput
             label={t.outcome}
             value={words?.outcome}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { minutesOf } from '../../../../../shared/teaching/minutes.ts';
   import ExactInput from '../fields/ExactInput.svelte';
   import NumberInput from '../fields/NumberInput.svelte';
   import Place from '../fields/Place.svelte';
@@ -40,6 +41,7 @@
   <Place at="minutes">
     <NumberInput
       label={fieldLabels.minutes}
+      {...lesson.slides && { hint: t.estimatedMinutes(minutesOf(lesson, lesson.slides)) }}
       value={lesson.minutes}
       onchange={(minutes) => (lesson.minutes = minutes)}
     />

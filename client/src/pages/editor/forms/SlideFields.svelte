@@ -77,7 +77,7 @@
     </Row>
   {:else if part.field === 'given'}
     <TextInput label={t.given} value={words.given} onchange={(text) => (edit().given = unlessEmpty(text))} />
-  {:else if part.field === 'beats'}
+  {:else if part.field === 'split-result'}
     <Row><Button size="s" onclick={() => splitResult(lesson)}>{t.splitResult}</Button></Row>
   {:else if part.field === 'options'}
     {#each part.ids as option, i (i)}

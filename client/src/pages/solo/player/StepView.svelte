@@ -51,7 +51,7 @@
       ? { option: fork.option, onchoose: (option) => play.move('next', option) }
       : null}
   />
-{:else if display.kind === 'result' || display.kind === 'votes' || display.kind === 'term'}
+{:else if display.kind === 'pictured-result' || display.kind === 'result' || display.kind === 'votes' || display.kind === 'term'}
   <ResultStep {play} content={display.content} namesTerm={slide.section !== 'apply'} />
 {:else if display.kind === 'compare'}
   <CompareStep content={display.content} />

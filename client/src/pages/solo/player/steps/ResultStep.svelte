@@ -16,7 +16,7 @@
   };
   const { play, content, namesTerm }: Props = $props();
 
-  const { beat, question, goal, term, evidence } = $derived(content);
+  const { beat, question, goal, term, evidence, picture } = $derived(content);
   const vote = $derived(content.votes.at(-1));
   const verdict = $derived.by(() => {
     if (goal !== null) return goal.reached > 0 ? 'right' : 'wrong';
@@ -31,31 +31,48 @@
   });
   /** The picture is of one run, so it is left out where the answer rests on several. */
   const scene = $derived(
-    beat !== null || new Set(evidence.map(({ run }) => run)).size > 1 ? null : content.scene,
+    picture === undefined && (beat !== null || new Set(evidence.map(({ run }) => run)).size > 1)
+      ? null
+      : content.scene,
   );
+  let hasPlayed = $state(false);
+  /** The caption of a run that must play before the verdict. */
+  const pending = $derived(hasPlayed ? null : (picture?.caption ?? null));
 </script>
 
-{#if beat === 'term' && term !== null}
+{#if beat === 'term' && term !== null && scene !== null}
+  <Lead text={content.explanation} />
+  <div data-area="picture"><Picture {scene} /></div>
+  <div data-area="detail"><Term {term} /></div>
+{:else if beat === 'term' && term !== null}
   <div class="term">
     <Lead text={content.explanation} />
     <Term {term} />
   </div>
 {:else}
-  <Lead
-    text={goal === null || verdict === 'neutral'
-      ? voteWords.verdict[verdict]
-      : voteWords.goalVerdict[verdict]}
-  >
-    <p class="question" dir="auto">{question.text}</p>
-    {#if mine !== null}<p class={['answer', verdict]}>{voteWords.yourAnswer}: <bdi>{mine}</bdi></p>{/if}
-    {#if content.headline !== mine}
-      <p class="answer">
-        {#if verdict === 'wrong' && goal === null}{slideWords.rightAnswer}:{/if} <bdi>{content.headline}</bdi>
-      </p>
-    {/if}
-  </Lead>
-  {#if scene !== null}<div data-area="picture"><Picture {scene} /></div>{/if}
-  <div data-area="detail">
+  {#if pending !== null}
+    <Lead text={pending} />
+  {:else}
+    <Lead
+      text={goal === null || verdict === 'neutral'
+        ? voteWords.verdict[verdict]
+        : voteWords.goalVerdict[verdict]}
+    >
+      <p class="question" dir="auto">{question.text}</p>
+      {#if mine !== null}<p class={['answer', verdict]}>{voteWords.yourAnswer}: <bdi>{mine}</bdi></p>{/if}
+      {#if content.headline !== mine}
+        <p class="answer">
+          {#if verdict === 'wrong' && goal === null}{slideWords.rightAnswer}:{/if}
+          <bdi>{content.headline}</bdi>
+        </p>
+      {/if}
+    </Lead>
+  {/if}
+  {#if scene !== null}<div data-area="picture">
+      <Picture {scene} onmotion={(isMoving) => (hasPlayed ||= !isMoving)} />
+    </div>{/if}
+  <div data-area="detail" style:visibility={pending === null ? null : 'hidden'}>
+    {#if picture?.caption}<p dir="auto">{picture.caption} <b>{picture.outcome}</b></p>{/if}
     {#if beat === null && evidence.length > 0}<Evidence lines={evidence} />{/if}
     {#if content.explanation !== ''}
       <section class="card">
@@ -63,7 +80,7 @@
         <p dir="auto">{content.explanation}</p>
       </section>
     {/if}
-    {#if beat === null && namesTerm && term !== null}<Term {term} />{/if}
+    {#if (beat === null || picture !== undefined) && namesTerm && term !== null}<Term {term} />{/if}
   </div>
 {/if}
 

@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import Picture from '../../../../features/slides/Picture.svelte';
-  import { slideWords } from '../../../../features/slides/words.ts';
   import type { Playthrough } from '../playthrough.svelte.ts';
   import { withOwnNode } from '../scenes.ts';
   import { playerWords as t } from '../words.ts';
@@ -25,7 +24,7 @@
 </script>
 
 <Lead text={content.caption}>
-  {#if content.run !== null}<p class="run">{slideWords.run} <b dir="auto">{t.run(content.run)}</b></p>{/if}
+  {#if content.run !== null}<p class="run"><b dir="auto">{t.run(content.run)}</b></p>{/if}
 </Lead>
 <div data-area="picture"><Picture {scene} onmotion={(moves) => (isMoving = moves)} /></div>
 {#if content.hasOutcome}

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { bothSaidYes as words } from '../../shared/lessons/english/05-both-said-yes.ts';
+import { setupWords } from '../../client/src/features/cluster-setup/words.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectNow } from '../support/browser-now.ts';
@@ -35,6 +36,16 @@ test('a visitor on a small phone sees a split brain, finds a lesson and previews
   await expect.poll(() => page.getByRole('button').count()).toBe(0);
   await answer.waitFor();
   expect(opened.errors).toEqual([]);
+});
+
+test('a laptop’s first screen has every way in, and explains each live set-up', async () => {
+  const page = await stage.browser.newPage({ viewport: { width: 1366, height: 768 } });
+  onTestFinished(() => page.close());
+  await page.goto(`http://127.0.0.1:${stage.server.port}/`);
+  await page.getByRole('button', { name: 'Cut the link' }).waitFor();
+  for (const { text } of Object.values(setupWords.ready)) await page.getByText(text).waitFor();
+  const box = page.locator('.ways').boundingBox();
+  await expectNow(box.then(({ y, height }) => y + height)).toBeLessThanOrEqual(768);
 });
 
 test('an exported site says why nobody can join, and its editor shares a draft as homework', async () => {

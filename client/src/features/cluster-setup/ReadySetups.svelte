@@ -6,10 +6,8 @@
   type Props = {
     /** Resolves to why it could not be started; null when it was. */
     readonly onstart: (setup: ReadySetup) => Promise<string | null>;
-    /** Shows only the titles. */
-    readonly isCompact?: boolean;
   };
-  let { onstart, isCompact = false }: Props = $props();
+  let { onstart }: Props = $props();
 
   const id = $props.id();
   let isStarting = $state(false);
@@ -24,7 +22,7 @@
   }
 </script>
 
-<ul class:compact={isCompact}>
+<ul>
   {#each READY_SETUPS as setup (setup.id)}
     {@const { title, text } = setupWords.ready[setup.id]}
     <li>
@@ -32,12 +30,11 @@
         type="button"
         aria-label={title}
         aria-describedby="{id}-{setup.id}"
-        title={isCompact ? text : undefined}
         aria-disabled={isStarting}
         onclick={() => void start(setup)}
       >
         <b>{title}</b>
-        <span id="{id}-{setup.id}" hidden={isCompact}>{text}</span>
+        <span id="{id}-{setup.id}">{text}</span>
       </button>
     </li>
   {/each}
@@ -47,7 +44,7 @@
 <style>
   ul {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 11rem), 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 10.5rem), 1fr));
     gap: var(--space-2);
   }
   button {
@@ -62,15 +59,6 @@
     background: var(--surface);
     text-align: left;
     cursor: pointer;
-  }
-  .compact {
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-1);
-  }
-  .compact button {
-    place-content: center;
-    min-height: 2.75rem;
-    padding-block: 0;
   }
   b {
     font-weight: 650;

@@ -40,8 +40,8 @@
           <p>{demoWords.failed}</p>
         {/await}
       </section>
+      <Ways />
     </div>
-    <Ways />
     {#if !isStaticSite}<Recent />{/if}
     <Lessons />
     <footer>
@@ -116,14 +116,19 @@
       font-size: var(--text-s);
     }
   }
-  @media (min-width: 52rem) {
+  /* Every way in is on a laptop's first screen. */
+  @media (min-width: 62rem) {
     .hero {
-      grid-template-columns: minmax(0, 5fr) minmax(0, 6fr);
-      align-items: center;
-      gap: var(--space-7);
+      grid-template: auto 1fr / minmax(0, 1fr) 38rem;
+      grid-auto-flow: column;
+      align-items: start;
+      gap: var(--space-3) var(--space-5);
     }
-    .lead p {
-      font-size: var(--text-l);
+    .hero > :global(.ways) {
+      grid-row: span 2;
+    }
+    h1 {
+      font-size: 2rem;
     }
     .lead .facts {
       display: block;

@@ -35,7 +35,7 @@
   }
 </script>
 
-<ReadySetups isCompact onstart={openReady} />
+<ReadySetups onstart={openReady} />
 <Button size="s" tone="quiet" aria-haspopup="dialog" onclick={() => (isChoosing = true)}>{t.free}</Button>
 
 <Dialog wide title={t.open} bind:open={isChoosing}>

@@ -11,7 +11,7 @@
   import LiveClass from './LiveClass.svelte';
   import { home as t } from './words.ts';
 
-  /** The ways on: join a class, teach a lesson, run a live class, try it alone. */
+  /** The ways on: join a class, run a live class, teach a lesson, try it alone. */
   const FLAGSHIP = '31-box-office';
 
   function showLessons(): void {
@@ -23,9 +23,13 @@
 
 <div class="ways">
   {#if !isStaticSite}
-    <section class="card">
+    <section class="card wide join">
       <h2><Smartphone aria-hidden="true" /> {t.joinLink}</h2>
       <CodeForm />
+    </section>
+    <section class="card wide">
+      <h2><Scissors aria-hidden="true" /> {t.live}</h2>
+      <LiveClass />
     </section>
     <section class="card">
       <h2><Presentation aria-hidden="true" /> {t.teach}</h2>
@@ -35,10 +39,6 @@
           onclick={showLessons}>{t.choose}</Button
         >
       </div>
-    </section>
-    <section class="card">
-      <h2><Scissors aria-hidden="true" /> {t.live}</h2>
-      <LiveClass />
     </section>
   {/if}
   <section class="card">
@@ -60,8 +60,8 @@
 <style>
   .ways {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 14rem), 1fr));
-    gap: var(--space-4);
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3);
   }
   section {
     display: flex;
@@ -92,7 +92,14 @@
     flex-grow: 1;
     padding: 0 var(--space-3);
   }
-  @media (min-width: 36rem) and (max-width: 63.9rem) {
+  @media (min-width: 36rem) {
+    .wide {
+      grid-column: 1 / -1;
+    }
+    .join {
+      display: grid;
+      grid-template-columns: 2fr 3fr;
+    }
     .ways {
       grid-template-columns: repeat(2, minmax(0, 1fr));
     }

@@ -49,5 +49,5 @@ export function foregroundOf(
   // A closed poll waits for the cluster to decide it.
   if (poll !== null && poll.is !== 'closed') return 'poll';
   if (viewpoint.role === 'screen' && viewpoint.isPartitioned) return 'cluster';
-  return merge === null || merge.phase === 'written' ? 'cluster' : 'merge';
+  return merge === null ? 'cluster' : 'merge';
 }

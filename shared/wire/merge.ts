@@ -23,24 +23,27 @@ export const MERGE_CUES = [
 ] as const;
 export type MergeCue = v.InferOutput<(typeof MERGE_CUES)[number]>;
 
+/** The conflicting versions, the class's votes, and what each way to merge would cost. */
+type MergeBallot = {
+  readonly versions: readonly Stored[];
+  readonly proposed: number;
+  readonly students: number;
+  readonly votes: readonly CandidateVotes[];
+  readonly options: readonly MergeOption[];
+};
+
 /** A merge as consoles and walls see it. */
 export type MergeView = { readonly number: number; readonly cluster: string; readonly key: string } & (
-  | {
-      readonly phase: 'open';
-      readonly proposed: number;
-      readonly students: number;
-      readonly votes: readonly CandidateVotes[];
-      readonly options: readonly MergeOption[];
-    }
+  | (MergeBallot & { readonly phase: 'open' })
   | { readonly phase: 'discarded'; readonly kept: readonly Stored[]; readonly loses: readonly Stake[] }
-  | {
+  | (MergeBallot & {
       readonly phase: 'written';
-      /** `keep` and `loses` are those of the first write. */
+      /** `keep` and `loses` are those of the first write. `versions` are those that are stored now. */
       readonly writes: number;
       readonly confirmed: number;
       readonly keep: readonly Value[];
       readonly loses: readonly Stake[];
-    }
+    })
 );
 
 export const MERGE_EVENT = {

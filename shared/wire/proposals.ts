@@ -21,9 +21,11 @@ export const PROPOSAL_EVENTS = {
         act: Count,
         /** The student should leave a conflict for the class to merge. */
         isReserved: v.boolean(),
-        open: v.nullable(v.strictObject({ number: Count, key: Name, mine: v.nullable(Items) })),
+        open: v.nullable(
+          v.strictObject({ number: Count, key: Name, mine: v.nullable(Items), stakes: v.array(v.string()) }),
+        ),
       }),
-      text: "The open merge and the student's own proposal. The conflicting versions are not sent: students read them through their nodes.",
+      text: "The open merge and the student's own proposal. `stakes` has the IDs of their node's writes that the merge could lose. The conflicting versions are not sent: students read them through their nodes.",
     },
   },
 } as const satisfies Contract;

@@ -120,7 +120,7 @@ test.each([
   await phone.getByText('The class will merge it together.').waitFor();
 
   await teacher.press(button(page, 'Merge together'));
-  await phone.getByRole('checkbox', { name: /cheese/ }).tap();
+  await phone.getByRole('checkbox', { name: /^bread/ }).tap();
   await button(phone, 'Propose this').tap();
   await phone.getByText('Proposed.').waitFor();
   await Promise.all(
@@ -129,11 +129,10 @@ test.each([
     ),
   );
   await wall.getByText(`${size} of ${size} proposed`).waitFor();
-  await wall.getByRole('row', { name: 'Confirmed writes lost “Add cheese” “Add bread” none' }).waitFor();
   await expectNow(countControls(page)).toBeLessThanOrEqual(14);
   for (const screen of [phone, wall]) await expectAccessible(screen);
   await teacher.press(button(page, 'Write the class’s choice'));
-  await wall.getByRole('heading', { name: 'Merged, but 1 confirmed write was lost.' }).waitFor();
+  await wall.getByRole('row', { name: 'Confirmed writes lost “Add cheese” “Add bread” none' }).waitFor();
   await page.getByText('The class’s merge kept bread. It lost “Add cheese”.').waitFor();
   await page
     .getByText(/merged, and 1 confirmed write was lost: “Add cheese”/)

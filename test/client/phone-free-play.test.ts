@@ -2,6 +2,7 @@ import { render, screen, within } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { expect, test, vi } from 'vitest';
 import HeardNodes from '../../client/src/pages/student/free-play/HeardNodes.svelte';
+import LargeCopy from '../../client/src/pages/student/free-play/LargeCopy.svelte';
 import { openPhone } from './phone-support.ts';
 
 const button = (name: string) => screen.queryByRole('button', { name });
@@ -88,7 +89,7 @@ test('a merge interrupts the internals, and a proposal whose reply is lost is se
   phone.connection.say('merging', {
     act: 1,
     isReserved: true,
-    open: { number: 3, key: 'colour', mine: null },
+    open: { number: 3, key: 'colour', mine: null, stakes: [] },
   });
   (await screen.findByRole('radio', { name: 'red' })).click();
   await tick();
@@ -124,8 +125,15 @@ test('a changed proposal says that the earlier one still counts', async () => {
   phone.connection.say('merging', {
     act: 1,
     isReserved: true,
-    open: { number: 3, key: 'colour', mine: ['red'] },
+    open: { number: 3, key: 'colour', mine: ['red'], stakes: [] },
   });
   (await screen.findByRole('radio', { checked: false })).click();
   await screen.findByText('Not sent yet. Your earlier proposal still counts.');
+});
+
+test('a phone draws as many versions as it counts', () => {
+  const values = [['apples'], ['bread'], [], ['eggs', 'figs'], ['figs']];
+  render(LargeCopy, { copies: [{ key: 'cart', values, fromRead: false }], isElsewhere: false });
+  expect(copy().getByRole('heading').textContent).toContain('5 versions');
+  expect(copy().getAllByRole('list')).toHaveLength(5);
 });

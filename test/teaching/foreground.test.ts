@@ -35,7 +35,7 @@ const TABLES = `
   poll goal        P----P        P----P        .----.        .----.        .----.
   merge open       MPMPPPM       .P.PPP.       MPMMMMM       .......       .P.....
   merge discarded  MPMPPP-M      .P.PPP-.      .P....-.      ......-.      .P....-.
-  merge written    .P.PPP--.     .P.PPP--.     .P....--.     ......--.     .P....--.
+  merge written    MPMPPP--M     .P.PPP--.     .P....--.     ......--.     .P....--.
   challenge        CP.PPPCCCC    CP.PPPCCCC    CP....CCCC    C.....CCCC    CP....CCCC
   lesson           LPPPPPLLLCL   LPPPPPLLLCL   LPPPPPLLLCL   .........C.   .P.......C.
   what-if          WPPPPPWWWC-W  WPPPPPWWWC-W  LPPPPPLLLC-L  .........C-.  .P.......C-.`;

@@ -102,6 +102,14 @@ test.each([1, 2, 3, 4, 5, 6])('an unruly class loses no proposal and merges once
   expect(room.errors).toEqual([]);
 });
 
+test('only a writer’s own phone is told of their stake', async () => {
+  const room = await openMerge(4);
+  await room.pass(500);
+  for (const { id, node } of worldOf(room).operations)
+    expect(room.at(node).latest['merging'].open.stakes).toEqual([id]);
+  expect(room.students.flatMap(({ latest }) => latest['merging'].open.stakes)).toHaveLength(2);
+});
+
 test('a server that dies between the decision and its request writes the merge after the restart', async () => {
   const room = await openMerge(3);
   await room.settle(propose(room.students[0], ['bread']));

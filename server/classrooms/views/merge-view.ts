@@ -3,7 +3,7 @@ import { isConfirmed, writesIn } from '../../../shared/analysis/narrative/data.t
 import { readySetupOf } from '../../../shared/classroom/ready-setups.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
 import type { OperationRecord } from '../../../shared/sim/operation.ts';
-import { isMergeable, stakeOf } from '../../../shared/teaching/merge/conflict.ts';
+import { isMergeable, stakeOf, storedVersions } from '../../../shared/teaching/merge/conflict.ts';
 import type { MergeRound, Stake } from '../../../shared/teaching/merge/round.ts';
 import { lostBy, optionsOf, votesIn } from '../../../shared/teaching/merge/tally.ts';
 import type { MergeView } from '../../../shared/wire/merge.ts';
@@ -19,18 +19,27 @@ type Sections = Pick<StoredClassroom, 'history' | 'roster'>;
 const RESULT_MS = 45_000;
 
 /** A student's part in merging. Acts that have nothing to do with it send nothing. */
-export function mergingMessages({ history }: Sections, cluster: Cluster, person: PersonId): Message[] {
+export function mergingMessages(
+  { history, roster }: Sections,
+  cluster: Cluster,
+  person: PersonId,
+): Message[] {
   const { merge: round, lesson } = history.current;
   const { header, world } = cluster.sequencer.simulation;
-  const isMergeSetup = lesson === null && readySetupOf(header)?.id === 'merge';
+  const isCart = header.system === 'vector-clock' && header.workload === 'cart';
+  const isMergeSetup = lesson === null && (isCart || readySetupOf(header)?.id === 'merge');
   if (round === undefined && !isMergeSetup) return [];
   const isOpen = round?.phase === 'open' && round.cluster === cluster.id && !cluster.ended;
+  const node = roster.placeOf(person)?.node;
+  const stakes = round?.stakes.filter((stake) => stake.node === node).flatMap(({ id }) => id ?? []) ?? [];
   return [
     message('merging', {
       act: history.number,
       // After a heal, one student's next write would end the conflict for everybody.
       isReserved: isMergeSetup && (world.wholeSince ?? 0) > 0,
-      open: isOpen ? { number: round.number, key: round.key, mine: round.proposals[person] ?? null } : null,
+      open: isOpen
+        ? { number: round.number, key: round.key, mine: round.proposals[person] ?? null, stakes }
+        : null,
     }),
   ];
 }
@@ -50,11 +59,10 @@ function viewOf(round: MergeRound, simulation: Simulation, students: number): Me
   const { number, cluster, key, phase, decision } = round;
   const common = { number, cluster, key };
   if (phase === 'discarded') return { ...common, phase, kept: round.versions, loses: round.stakes };
+  const proposed = Object.keys(round.proposals).length;
+  const ballot = { ...common, proposed, students, votes: votesIn(round), options: optionsOf(round) };
   // Until the requests are recorded, the teacher can press again.
-  if (phase === 'open' || phase === 'writing') {
-    const proposed = Object.keys(round.proposals).length;
-    return { ...common, phase: 'open', proposed, students, votes: votesIn(round), options: optionsOf(round) };
-  }
+  if (phase === 'open' || phase === 'writing') return { ...ballot, phase: 'open', versions: round.versions };
   if (phase === 'closed' || decision === null || simulation.now - decision.at > RESULT_MS) return null;
   const merges = writesIn(simulation, decision.at, null).filter(
     (one) => one.kind === 'merge' && one.key === key && isConfirmed(one),
@@ -63,7 +71,8 @@ function viewOf(round: MergeRound, simulation: Simulation, students: number): Me
   const keep = decision.writes[0]?.keep ?? [];
   // Until the merge has reached every node, its cost is a forecast.
   const loses = isMergeable(simulation, key) ? lostBy(round, keep) : lostIn(round, simulation, merges);
-  return { ...common, phase, writes: decision.writes.length, confirmed, keep, loses };
+  const versions = storedVersions(simulation, key);
+  return { ...ballot, phase, versions, writes: decision.writes.length, confirmed, keep, loses };
 }
 
 function lostIn({ stakes }: MergeRound, simulation: Simulation, merges: readonly OperationRecord[]): Stake[] {

@@ -25,6 +25,12 @@ export function nodesByVersions(simulation: Simulation, key: string): NodeId[] {
     .map(({ node }) => node);
 }
 
+/** The versions of a key at the running node that holds the most. */
+export function storedVersions(simulation: Simulation, key: string): readonly Stored[] {
+  const [node] = nodesByVersions(simulation, key);
+  return node === undefined ? [] : versionsAt(simulation, node, key);
+}
+
 /** Whether some node holds versions of a key that a `merge` request could replace. */
 export function isMergeable(simulation: Simulation, key: string): boolean {
   if (systemFor(simulation.plan.system, key).canMerge !== true) return false;

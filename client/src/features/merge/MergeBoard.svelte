@@ -7,16 +7,18 @@
   import Headline from '../slides/Headline.svelte';
   import type { JoinDetails } from '../slides/join-details.ts';
   import MergeTally from './MergeTally.svelte';
+  import Versions from './Versions.svelte';
   import { mergeWords as words } from './words.ts';
   import { namedColour } from '../../diagrams/stage/parts/value-colours.ts';
 
-  /** A merge on the wall: the class's proposals, or what the system has discarded without asking. */
-  const {
-    merge,
-    join,
-  }: { readonly merge: Exclude<MergeView, { phase: 'written' }>; readonly join: JoinDetails } = $props();
+  /** A merge on the wall: the versions during the vote and the cost after it, or what the system has discarded without asking. */
+  const { merge, join }: { readonly merge: MergeView; readonly join: JoinDetails } = $props();
 
   const LOSSES_MAX = 3;
+  const headline = $derived.by(() => {
+    if (merge.phase === 'open') return words.question(merge.key);
+    return merge.phase === 'written' ? words.result(merge) : words.discarded.headline;
+  });
 </script>
 
 {#snippet swatch(text: string)}
@@ -24,16 +26,18 @@
 {/snippet}
 
 <Frame
-  section={merge.phase === 'open' ? words.section : words.discarded.section}
+  section={merge.phase === 'discarded' ? words.discarded.section : words.section}
   title=""
   progress={null}
   {join}
 >
   <div class="board">
-    <Headline text={merge.phase === 'open' ? words.question(merge.key) : words.discarded.headline} />
+    <Headline text={headline} />
     <Fitted>
-      {#if merge.phase === 'open'}
+      {#if merge.phase === 'written' && merge.writes === 1 && merge.confirmed === 1}
         <MergeTally {merge} />
+      {:else if merge.phase !== 'discarded'}
+        <Versions versions={merge.versions} />
       {:else}
         {@const areReplaced = merge.loses.some(({ isReplaced }) => isReplaced === true)}
         <div class="fates">
@@ -56,6 +60,9 @@
         </div>
       {/if}
     </Fitted>
+    {#if merge.phase === 'open'}
+      <p class="count tabular">{words.waiting}: <b>{words.proposed(merge.proposed, merge.students)}</b></p>
+    {/if}
   </div>
 </Frame>
 
@@ -64,6 +71,10 @@
     display: grid;
     grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
     gap: 0.5em;
+  }
+  .count {
+    font-size: 1.4em;
+    text-align: center;
   }
   .fates {
     display: grid;

@@ -4,11 +4,17 @@
   import type { MergeView } from '../../../../shared/wire/merge.ts';
   import { mergeWords as words } from './words.ts';
 
-  /** A row for each item or value, and a column for each way to merge. */
-  const { merge }: { readonly merge: Extract<MergeView, { phase: 'open' }> } = $props();
+  /** The cost of a merge: a row for each item or value, and a column for each way to merge. */
+  const { merge }: { readonly merge: Extract<MergeView, { phase: 'written' }> } = $props();
 
   const ROWS_MAX = 6;
-  const { options, proposed } = $derived(merge);
+  const { proposed } = $derived(merge);
+  /** The class's column has what really happened, and the others a forecast. */
+  const options = $derived(
+    merge.options.map((option) =>
+      option.by === 'class' ? { ...option, keep: merge.keep, loses: merge.loses } : option,
+    ),
+  );
   const removed = $derived(
     options.flatMap(({ loses }) => loses.filter(({ isRemoval }) => isRemoval).map(({ item }) => item)),
   );
@@ -43,9 +49,7 @@
           {@const verdict = keep.includes(item) ? 'keep' : 'drop'}
           <td class={by}>
             <div>
-              {#if by === 'class' && proposed === 0}<b>?</b>{:else}<b class={{ lost: isLoss }}
-                  >{words[verdict]}{isLoss ? ' ✕' : ''}</b
-                >{/if}
+              <b class={{ lost: isLoss }}>{words[verdict]}{isLoss ? ' ✕' : ''}</b>
               {#if by === 'class'}
                 <i style:--share={votes / Math.max(1, proposed)}></i>
                 <span class="tabular">{words.votes(votes)}</span>
@@ -63,11 +67,7 @@
     <tr>
       <th scope="row">{words.losses}</th>
       {#each options as { by, loses } (by)}
-        {#if by === 'class' && proposed === 0}
-          <td class={by}>{words.waiting}</td>
-        {:else}
-          <td class={[by, loses.length === 0 ? 'keep' : 'lost']}>{words.loses(loses)}</td>
-        {/if}
+        <td class={[by, loses.length === 0 ? 'keep' : 'lost']}>{words.loses(loses)}</td>
       {/each}
     </tr>
   </tfoot>

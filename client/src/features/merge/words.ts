@@ -27,6 +27,7 @@ export const mergeWords = {
   losses: 'Confirmed writes lost',
   loses: (loses: readonly Stake[]): string => (loses.length === 0 ? 'none' : lossText(loses)),
   waiting: 'Propose on your phone',
+  version: (number: number): string => `Version ${number}`,
   discarded: {
     section: 'After the heal',
     headline: 'Nothing to merge: the system has already chosen.',

@@ -30,7 +30,6 @@
   import Wall from './Wall.svelte';
   import WallClicker from './WallClicker.svelte';
   import MergeBoard from '../../features/merge/MergeBoard.svelte';
-  import { mergeWords } from '../../features/merge/words.ts';
   import { retryLoad } from '../../net/retry-load.ts';
 
   /** `/screen/CODE`: what the class sees. No controls, nothing private. Keys: J join card, F full screen. */
@@ -171,7 +170,7 @@
         <h1 class="unseen" translate="no">{words.title(shown)}</h1>
         <JoinCard {join} {joined} names={live.names} />
       </main>
-    {:else if view === 'merge' && merge !== null && merge.phase !== 'written'}
+    {:else if view === 'merge' && merge !== null}
       <main>
         <h1 class="unseen" translate="no">{words.title(shown)}</h1>
         <MergeBoard {merge} {join} />
@@ -219,8 +218,6 @@
   {/if}
   {#if goal !== null && stopped === null}
     <p class="goal" role="status"><b>{questionWords.goal}:</b> <bdi>{goal}</bdi></p>
-  {:else if merge?.phase === 'written' && (merge.writes > 1 || merge.confirmed === 0 || wall?.view !== 'one') && stopped === null && live?.pastView === null}
-    <p class="goal" role="status"><b>{mergeWords.result(merge)}</b></p>
   {/if}
   {#if status !== null && stopped === null && status.kind !== 'online' && live?.simulation}
     <p class="strip" role="status">{words.offline}</p>

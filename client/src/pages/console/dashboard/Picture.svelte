@@ -42,7 +42,7 @@
   <section aria-label={consoleWords.picture}>
     {#if foreground === 'poll' && poll !== null && isMirrored}
       <PollView {poll} {join} />
-    {:else if foreground === 'merge' && merge !== null && merge.phase !== 'written'}
+    {:else if foreground === 'merge' && merge !== null}
       <MergeBoard {merge} {join} />
     {:else if networkView === null || simulation === null}
       <p>{consoleWords.notReady}</p>

@@ -16,7 +16,7 @@
 
   function toggleLoss({ detail }: MouseEvent): void {
     if (detail > 1) return;
-    if (merge?.phase === 'discarded') endMerge(clusterConsole, 'nothing');
+    if (merge !== null) endMerge(clusterConsole, 'nothing');
     else if (discarded !== null) startMerge(clusterConsole, discarded.subject);
   }
 </script>
@@ -26,7 +26,7 @@
   <SideSection title={mergeWords.section}>
     <p class="tabular" role="status"><b>{mergeWords.proposed(merge.proposed, merge.students)}</b></p>
     {#if choice !== undefined && merge.proposed > 0}
-      <p>{words.choice(valueText(choice.keep), mergeWords.loses(choice.loses))}</p>
+      <p>{words.choice(valueText(choice.keep))}</p>
     {/if}
     <p>{words.hint}</p>
     <Button wide disabled={merge.proposed === 0} onclick={() => endMerge(clusterConsole, 'own')}
@@ -37,6 +37,7 @@
 {:else if merge?.phase === 'written'}
   <SideSection title={mergeWords.section}>
     <p>{mergeWords.result(merge)}</p>
+    <Button wide onclick={toggleLoss}>{words.hideLoss}</Button>
   </SideSection>
 {:else if merge !== null || discarded !== null}
   <Button wide onclick={toggleLoss}

@@ -23,8 +23,8 @@ export const guideWords = {
   nextSetup: (title: string): string => `Next: ${title}`,
 
   merge: {
-    choice: (kept: string, lost: string): string =>
-      `The class’s choice: ${kept}. Confirmed writes lost: ${lost}.`,
+    choice: (kept: string): string =>
+      `The class’s choice so far: ${kept}. The wall shows its cost once it is written.`,
     hint: 'Ask: could a rule have known what each writer wanted?',
     own: 'Let everybody write their own',
     cancel: 'Cancel the merge',

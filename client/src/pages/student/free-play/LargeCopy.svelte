@@ -1,7 +1,7 @@
 <script lang="ts">
   import { valueText } from '../../../../../shared/describe/values.ts';
   import type { KeyValues } from '../key-values.ts';
-  import { fillOf } from './fill.ts';
+  import { fillOf } from '../../../features/merge/fill.ts';
   import { playWords as words } from './words.ts';
 
   /** The node's data in colours that show across a room: a stripe per item, and a column per version. */
@@ -12,7 +12,6 @@
   let { copies, isElsewhere }: Props = $props();
 
   const KEYS_MAX = 6;
-  const VERSIONS_MAX = 3;
   const ITEMS_MAX = 6;
   const SHORT_TEXT = 7;
 </script>
@@ -21,8 +20,8 @@
   {#each copies.slice(0, KEYS_MAX) as { key, values, fromRead } (key)}
     <div class="key">
       <h2>{words.copyOf(key, values.length, fromRead)}</h2>
-      <div class="versions">
-        {#each values.slice(0, VERSIONS_MAX) as version, i (i)}
+      <div class={['versions', { many: values.length > 3 }]}>
+        {#each values as version, i (i)}
           {@const items = [version].flat()}
           <ul class={{ large: copies.length === 1 && values.length === 1 && items.length < 3 }}>
             {#if items.length > ITEMS_MAX}<li>{words.more(items.length - ITEMS_MAX)}</li>{/if}
@@ -87,6 +86,13 @@
     font-weight: 800;
     line-height: 1.15;
     text-align: center;
+  }
+  .many {
+    display: grid;
+    grid-template-columns: repeat(3, minmax(0, 1fr));
+  }
+  .many li {
+    font-size: var(--text-s);
   }
   .large .short {
     font-size: min(4rem, 18vw, 10vh);

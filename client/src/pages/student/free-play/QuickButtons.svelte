@@ -2,7 +2,7 @@
   import { requestWords } from '../../../../../shared/describe/request-words.ts';
   import type { OperationRequest } from '../../../../../shared/sim/operation.ts';
   import { SLIP_MS } from '../pending-requests.svelte.ts';
-  import { fillOf } from './fill.ts';
+  import { fillOf } from '../../../features/merge/fill.ts';
 
   /** One button per write. They stay pale, so that only the copy's colour shows across the room. */
   type Props = {

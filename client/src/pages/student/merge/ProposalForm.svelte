@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { lookUp } from '../../../../../shared/base/table.ts';
+  import { requestLabel } from '../../../../../shared/describe/request-words.ts';
   import { valueText } from '../../../../../shared/describe/values.ts';
   import type { Stored, Value } from '../../../../../shared/sim/operation.ts';
   import { areSets, candidatesOf } from '../../../../../shared/teaching/merge/request.ts';
@@ -22,8 +23,17 @@
 
   const candidates = $derived(candidatesOf(versions));
   const isSet = $derived(areSets(versions));
+  const undisputed = $derived(
+    candidates.filter((item) => versions.every((version) => [version].flat().includes(item))),
+  );
+  /** A node's writes can also be the teacher's, or those of a student who shares it. */
+  const stakes = $derived(
+    (student.seat.nodeView?.operations ?? []).filter(
+      (write) => student.seat.pendingRequests.sent.has(write) && merge.stakes.includes(write.id),
+    ),
+  );
   const keep = $derived(
-    (draft ?? merge.mine ?? (isSet ? candidates : [])).filter((item) => candidates.includes(item)),
+    (draft ?? merge.mine ?? (isSet ? undisputed : [])).filter((item) => candidates.includes(item)),
   );
   const isProposed = $derived(draft === null && merge.mine !== null);
   const statusText = $derived.by(() => {
@@ -75,6 +85,7 @@
       <legend>{isSet ? words.items : words.value}</legend>
       {#each candidates as item (item)}
         {@const numbers = versions.flatMap((version, i) => ([version].flat().includes(item) ? i + 1 : []))}
+        {@const stake = stakes.findLast(({ value }) => isSet && value === item)}
         <label class={{ kept: keep.includes(item) }}>
           <input
             type={isSet ? 'checkbox' : 'radio'}
@@ -84,6 +95,12 @@
           />
           <bdi>{valueText(item)}</bdi>
           {#if isSet && versions.length > 1}<small>{words.where(numbers, versions.length)}</small>{/if}
+          {#if stake !== undefined}
+            <span class="stake">
+              {words.stake(requestLabel(stake))}
+              {#if keep.includes(item) === (stake.kind === 'remove')}<b>{words.undoesStake}</b>{/if}
+            </span>
+          {/if}
         </label>
       {/each}
     </fieldset>
@@ -125,8 +142,9 @@
   }
   label {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    gap: var(--space-3);
+    gap: 0 var(--space-3);
     min-height: var(--target);
     padding: 0 var(--space-3);
     border: 2px solid var(--line-strong);
@@ -137,6 +155,15 @@
   .kept {
     border-color: var(--accent);
     background: var(--accent-tint);
+  }
+  .stake {
+    flex-basis: 100%;
+    /* Room for the warning, so that no row moves under a finger. */
+    min-height: 3.2em;
+    font-size: var(--text-s);
+  }
+  .stake b {
+    color: var(--fail);
   }
   input {
     flex: none;

@@ -2,7 +2,9 @@
 export const proposalWords = {
   title: (key: string, versions: number): string =>
     versions > 1 ? `${versions} versions of “${key}”. Make one.` : `Merge “${key}”`,
-  items: 'Untick what should go.',
+  items: 'Tick what should stay. Where the versions differ, somebody either added the item or removed it.',
+  stake: (request: string): string => `You sent “${request}” and were told OK.`,
+  undoesStake: 'This proposal would undo it.',
   value: 'Choose the value to keep.',
   version: (number: number): string => `Version ${number}:`,
   where: (numbers: readonly number[], of: number): string => {

@@ -1,0 +1,66 @@
+<script lang="ts">
+  import { valueText } from '../../../../shared/describe/values.ts';
+  import { shorten } from '../../../../shared/scene/values.ts';
+  import type { Stored } from '../../../../shared/sim/operation.ts';
+  import { areSets, candidatesOf } from '../../../../shared/teaching/merge/request.ts';
+  import { fillOf } from './fill.ts';
+  import { mergeWords as words } from './words.ts';
+
+  /** Versions side by side, in the phones' colours. An item has the same row in every cart, so gaps show the differences. */
+  const { versions }: { readonly versions: readonly Stored[] } = $props();
+
+  const COLUMNS_MAX = 6;
+  const rows = $derived(areSets(versions) ? candidatesOf(versions) : []);
+</script>
+
+<div style:--columns={Math.min(COLUMNS_MAX, versions.length)} style:--rows={Math.max(1, rows.length)}>
+  {#each versions as version, i (i)}
+    <section aria-label={words.version(i + 1)}>
+      <h3>{words.version(i + 1)}</h3>
+      <ul>
+        {#each candidatesOf([version]) as item (item)}
+          <li style={fillOf(item)} style:grid-row={Math.max(0, rows.indexOf(item)) + 1} dir="auto">
+            {shorten(valueText(item))}
+          </li>
+        {:else}
+          <li>{valueText(version)}</li>
+        {/each}
+      </ul>
+    </section>
+  {/each}
+</div>
+
+<style>
+  div {
+    display: grid;
+    grid-template-columns: repeat(var(--columns), minmax(0, 18em));
+    justify-content: center;
+    gap: 0.6em;
+    text-align: center;
+  }
+  section {
+    display: grid;
+    grid-template: auto 1fr / minmax(0, 1fr);
+    gap: 0.3em;
+  }
+  h3 {
+    font-size: 1.2em;
+  }
+  ul {
+    display: grid;
+    grid-template-rows: repeat(var(--rows), 1fr);
+    gap: 0.2em;
+    padding: 0.3em;
+    border: 0.12em solid var(--ink);
+    border-radius: 0.6em;
+    background: var(--surface);
+  }
+  li {
+    display: grid;
+    place-items: center;
+    border-radius: 0.2em;
+    font-size: 1.8em;
+    font-weight: 800;
+    line-height: 1.15;
+  }
+</style>

@@ -221,7 +221,7 @@ function countKeys(count: number): string {
 }
 
 /** Running nodes by what they can reach, largest side first. */
-function findSides(world: World): NodeId[][] {
+export function findSides(world: World): NodeId[][] {
   const running = world.nodes.filter((node) => isRunning(world, node));
   const left = new Set(running);
   const sides: NodeId[][] = [];

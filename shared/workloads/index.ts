@@ -1,4 +1,5 @@
 import { bank } from './bank.ts';
+import { canvas } from './canvas.ts';
 import { cart } from './cart.ts';
 import { chat } from './chat.ts';
 import { configuration } from './configuration.ts';
@@ -22,6 +23,7 @@ export const WORKLOADS: readonly Workload[] = [
   lock,
   configuration,
   shop,
+  canvas,
 ];
 
 export function findWorkload(id: string): Workload | undefined {

@@ -1,5 +1,6 @@
 import type { Simulation } from '../../engine/api.ts';
 import type { NodeId } from '../../sim/operation.ts';
+import { isCanvas } from '../../workloads/canvas.ts';
 import { storedForOthers } from '../copies.ts';
 import { withStranded, type SituationView } from '../sides.ts';
 import type { Situation } from '../situation.ts';
@@ -7,7 +8,7 @@ import { isConfirmed, valuesAt, writesIn } from './data.ts';
 import type { Line, Narrative, Partition } from './model.ts';
 import { healOutcome, lossVerdict, lostSince, mergeOutcome, uncertainOutcome } from './outcome.ts';
 import { describePartition, namedSides } from './partition.ts';
-import { abilityText, confirmedWritesWere, quotedValue, someOf, writeCount } from './words.ts';
+import { abilityText, confirmedWritesWere, keysText, quotedValue, someOf, writeCount } from './words.ts';
 
 /** More than a replay has samples, so only a very long live class forgets its oldest lines. */
 const LINES_MAX = 4000;
@@ -56,7 +57,7 @@ function describeWhole(
     const lost = lostSince(simulation, lostBefore);
     const uncertain = lost.length === 0 ? uncertainOutcome(simulation) : null;
     if (uncertain !== null) return { phase: conflictKey === null ? 'healed' : 'merged', ...uncertain };
-    if (conflictKey !== null) return { phase: 'merged', ...mergeOutcome(conflictKey, lost) };
+    if (conflictKey !== null) return { phase: 'merged', ...mergeOutcome(simulation, conflictKey, lost) };
     if (partition !== null) return { phase: 'healed', ...healOutcome(simulation, partition, lost) };
   }
   return describeEveryday(cluster);
@@ -101,11 +102,13 @@ function rivalBuyers({ situation: { conflictingKeys: seats } }: Cluster): string
 
 function healingText(cluster: Cluster, partition: Partition): string {
   if (hasRivalBuyers(cluster)) return `The network has healed, but ${rivalBuyers(cluster)}.`;
-  return `The network has healed, but the copies of ${someOf(openKeys(cluster, partition))} still differ.`;
+  return `The network has healed, but the copies of ${keysText(cluster.simulation, openKeys(cluster, partition))} still differ.`;
 }
 
 function conflictText(cluster: Cluster, key: string): string {
   if (hasRivalBuyers(cluster)) return `The copies conflict: ${rivalBuyers(cluster)}.`;
+  if (isCanvas(cluster.simulation.header))
+    return `The copies hold conflicting versions of ${keysText(cluster.simulation, cluster.situation.conflictingKeys)}.`;
   const versions = valuesAt(cluster.simulation, key, cluster.running);
   if (versions.length < 2) return `Some copies of ${key} hold conflicting versions.`;
   const listed = versions.length > 2 ? '' : `, ${someOf(versions.map(quotedValue))}`;

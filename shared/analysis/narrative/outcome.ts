@@ -1,6 +1,7 @@
 import { sampleText } from '../../describe/lists.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
+import { isCanvas } from '../../workloads/canvas.ts';
 import { fatesOf } from '../fates/fates.ts';
 import { isConfirmed, writesIn } from './data.ts';
 import type { Line, Partition, Verdict } from './model.ts';
@@ -34,8 +35,8 @@ export function uncertainOutcome(simulation: Simulation): Outcome | null {
   };
 }
 
-function lossList(lost: readonly OperationRecord[]): string {
-  return sampleText(lost.map(quotedRequest), LISTED_MAX);
+function lossList({ header }: Simulation, lost: readonly OperationRecord[]): string {
+  return isCanvas(header) ? '' : `: ${sampleText(lost.map(quotedRequest), LISTED_MAX)}`;
 }
 
 export function healOutcome(
@@ -44,7 +45,7 @@ export function healOutcome(
   lost: readonly OperationRecord[],
 ): Outcome {
   if (lost.length > 0) {
-    const text = `After the heal, ${confirmedWritesWere(lost.length)} lost: ${lossList(lost)}.`;
+    const text = `After the heal, ${confirmedWritesWere(lost.length)} lost${lossList(simulation, lost)}.`;
     return { verdict: lossVerdict(lost), text };
   }
   if (partition.key === null) {
@@ -102,8 +103,8 @@ export function replacementsIn(
   });
 }
 
-export function mergeOutcome(key: string, lost: readonly OperationRecord[]): Outcome {
-  const merged = `The versions of ${key} were merged`;
+export function mergeOutcome(simulation: Simulation, key: string, lost: readonly OperationRecord[]): Outcome {
+  const merged = `The versions of ${isCanvas(simulation.header) ? 'the cells' : key} were merged`;
   if (lost.length === 0)
     return {
       verdict: { text: 'Merged, and no write was lost.', tone: 'ok' },
@@ -112,7 +113,7 @@ export function mergeOutcome(key: string, lost: readonly OperationRecord[]): Out
   const loss = `${confirmedWritesWere(lost.length)} lost`;
   return {
     verdict: { text: `Merged, but ${loss}.`, tone: 'fail' },
-    text: `${merged}, and ${loss}: ${lossList(lost)}.`,
+    text: `${merged}, and ${loss}${lossList(simulation, lost)}.`,
   };
 }
 

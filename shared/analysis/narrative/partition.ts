@@ -4,10 +4,11 @@ import { listText } from '../../describe/lists.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { partitionId } from '../../engine/snapshot-log.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
+import { isCanvas } from '../../workloads/canvas.ts';
 import { abilityOf, disjointGroups, inOrder, sideName, type SituationView } from '../sides.ts';
 import { isConfirmed, valuesAt, writesIn } from './data.ts';
 import type { Line, Partition, PartitionSide } from './model.ts';
-import { abilityText, LISTED_MAX, sidesText, someOf, writeCount } from './words.ts';
+import { abilityText, LISTED_MAX, sidesText, keysText, writeCount } from './words.ts';
 
 /** Answers of the application, which say nothing about availability. */
 const ANSWERS: readonly FailureCause[] = ['taken', 'sold-out', 'insufficient-funds', 'conflict', 'locked'];
@@ -39,7 +40,7 @@ export function describePartition(
   }));
   const partition = { from, until: null, sides, key, isSplitBrain: contested.length > 0, convergedAt: null };
   if (partition.isSplitBrain)
-    return { partition, phase: 'diverged', text: divergedText(sides, contested, confirmed) };
+    return { partition, phase: 'diverged', text: divergedText(simulation, sides, contested, confirmed) };
   if (refused !== undefined)
     return { partition, phase: 'refused', text: refusedText(sides, writes, simulation.now) };
   const lacksQuorum = sides.some((side) => side.lacksQuorum);
@@ -109,6 +110,7 @@ function contestedKeys(
 }
 
 function divergedText(
+  simulation: Simulation,
   sides: readonly PartitionSide[],
   keys: readonly string[],
   confirmed: readonly OperationRecord[],
@@ -116,7 +118,7 @@ function divergedText(
   const [key = ''] = keys;
   if (confirmed.every(({ kind }) => kind === 'reserve')) {
     const where = sides.length === 2 ? 'both sides' : 'more than one side';
-    return `Split brain: ${someOf(keys)} ${keys.length === 1 ? 'has' : 'have'} been sold on ${where}.`;
+    return `Split brain: ${keysText(simulation, keys)} ${keys.length === 1 ? 'has' : 'have'} been ${isCanvas(simulation.header) ? 'promised' : 'sold'} on ${where}.`;
   }
   const writers = writersOf(key, sides, confirmed);
   if (writers.length > LISTED_MAX)

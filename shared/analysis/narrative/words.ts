@@ -1,7 +1,9 @@
 import { listText } from '../../describe/lists.ts';
 import { requestLabel } from '../../describe/request-words.ts';
 import { valueText } from '../../describe/values.ts';
+import type { Simulation } from '../../engine/api.ts';
 import type { OperationRecord, Stored } from '../../sim/operation.ts';
+import { isCanvas } from '../../workloads/canvas.ts';
 import type { Ability } from '../sides.ts';
 import type { PartitionSide } from './model.ts';
 
@@ -38,6 +40,11 @@ export function heldText(values: readonly Stored[]): string {
 
 export function someOf(items: readonly string[]): string {
   return listText(items, LISTED_MAX + 1);
+}
+
+/** The canvas's keys mean nothing to a reader, so they are counted. */
+export function keysText({ header }: Simulation, keys: readonly string[]): string {
+  return isCanvas(header) ? `${keys.length} ${keys.length === 1 ? 'cell' : 'cells'}` : someOf(keys);
 }
 
 export function sidesText(sides: readonly Pick<PartitionSide, 'name'>[]): string {

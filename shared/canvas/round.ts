@@ -1,0 +1,76 @@
+import * as v from 'valibot';
+import { SIZE_MAX } from './picture.ts';
+
+const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+
+/** In the order of a round. A cut starts `paint`, and the heal `catch-up`; the teacher starts the others. */
+const PHASES = [
+  'lobby',
+  'warm-up',
+  'predict',
+  'paint',
+  'catch-up',
+  'reveal',
+  'merge',
+  'auto-merge',
+  'compare',
+] as const;
+export type Phase = (typeof PHASES)[number];
+
+/** Where a class is with its canvas, as it is stored. The strokes themselves are in the recordings. */
+export const CanvasRound = v.strictObject({
+  phase: v.picklist(PHASES),
+  /** Numbered through the whole class, so that a late stroke never lands in another act. */
+  picture: v.strictObject({ number: Whole, size: Whole }),
+  /** Strokes per painter. */
+  budget: Whole,
+  isHidden: v.boolean(),
+  /** Bots paint at the nodes that have no student. */
+  hasBots: v.boolean(),
+});
+export type CanvasRound = v.InferOutput<typeof CanvasRound>;
+
+/** A smaller stencil is hard to recognise. */
+const SIZE_MIN = 7;
+/** The two stencils together have about this many cells for each cell of the grid. */
+const STENCIL_COVERAGE = 1.1;
+
+export const LOBBY: CanvasRound = {
+  phase: 'lobby',
+  picture: { number: 0, size: SIZE_MIN },
+  budget: 0,
+  isHidden: false,
+  hasBots: true,
+};
+
+/** A blank picture on which each side has just enough strokes for its stencil. */
+export function withNewPicture(round: CanvasRound, phase: Phase, painters: number): CanvasRound {
+  const budget = painters <= 18 ? 5 : painters <= 300 ? 3 : 2;
+  let size = SIZE_MIN;
+  while (size < SIZE_MAX && size * (size + 1) * STENCIL_COVERAGE < painters * budget) size++;
+  return {
+    ...round,
+    phase,
+    picture: { number: round.picture.number + 1, size },
+    // On a healthy network, the cells that the stencils share are painted only once.
+    budget: phase === 'warm-up' ? Math.ceil(budget / 2) : budget,
+    isHidden: false,
+  };
+}
+
+export function takesStrokes(phase: Phase): boolean {
+  return phase === 'warm-up' || phase === 'paint';
+}
+
+export function isRevealed(phase: Phase): boolean {
+  return PHASES.indexOf(phase) >= PHASES.indexOf('reveal');
+}
+
+export function isMerging(phase: Phase): boolean {
+  return phase === 'merge' || phase === 'auto-merge';
+}
+
+/** Looking back shows the picture of that time, unless the teacher has hidden it. */
+export function roundOnStage(round: CanvasRound | null, isLookingBack: boolean): CanvasRound | null {
+  return isLookingBack && round?.isHidden !== true ? null : round;
+}

@@ -1,0 +1,14 @@
+const counted =
+  (one: string, other: string) =>
+  (count: number): string =>
+    `${count} ${count === 1 ? one : other}`;
+
+export const cellCount = counted('cell', 'cells');
+export const cellsAre = counted('cell is', 'cells are');
+export const cellsWere = counted('cell was', 'cells were');
+export const cellsHave = counted('cell has', 'cells have');
+export const strokeCount = counted('stroke', 'strokes');
+export const strokesWere = counted('stroke was', 'strokes were');
+export const promiseCount = counted('promise', 'promises');
+
+export const RULE = 'The first to paint a cell keeps it.';

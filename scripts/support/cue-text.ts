@@ -23,6 +23,8 @@ const CUE_KINDS: Readonly<Record<Cue['kind'], string>> = {
     'Has walls and consoles cover the slide with a copy of their cluster after `steps`; null uncovers it. Nothing is recorded or stored, and the next slide ends it. `act` and `from` are as for `slide`.',
   'decision-limit':
     'Sets the time for a decision by hand, for the rest of the class and for open decisions. Null removes the limit, for a lesson’s cards too.',
+  canvas:
+    'Leads the shared canvas. `clear` begins a blank picture, which also ends the lobby, and `predict` one with a prediction. A cut opens painting and the heal closes it; `reveal` is refused while the copies catch up. `picture` is the number of the current picture.',
   'start-merge':
     'Asks a cluster’s students to propose a merge of `key`. With `lost`, the wall shows instead which of those values the system confirmed and then discarded. Closes an open poll, dismisses a revealed or graded one, and ends a challenge.',
   'end-merge': 'Writes the class’s choice, the students’ own proposals, or nothing.',

@@ -1,5 +1,6 @@
 import type { Command, Entry } from '../../shared/engine/command.ts';
 import { isLessonRef } from '../../shared/teaching/cluster-progress.ts';
+import { isCanvas } from '../../shared/workloads/canvas.ts';
 import type { Cluster } from '../clusters/cluster.ts';
 import type { ResumedRecording } from '../clusters/opening.ts';
 import type { Jobs } from '../jobs/pool.ts';
@@ -18,6 +19,7 @@ import { Tallies } from './acts/tallies.ts';
 import type { ClassroomDeps } from './classroom-deps.ts';
 import { LegacyLessonAdapter } from './legacy/lesson-adapter.ts';
 import type { StoredClassroom } from './state/stored-classroom.ts';
+import { ClassCanvas } from './teaching/canvas/class-canvas.ts';
 import { ClassChallenge } from './teaching/class-challenge.ts';
 import { Goals } from './teaching/goals.ts';
 import { Grader } from './teaching/grader.ts';
@@ -127,9 +129,21 @@ export class Classroom {
     this.act = act;
     this.screenSessions = screenSessions;
     const merges = new Merges(stored, act);
+    const canvas = new ClassCanvas({
+      stored,
+      history,
+      act,
+      polls,
+      guide,
+      store,
+      jobs: this.#jobs,
+      clock,
+      log,
+      onChange,
+    });
     const wallClusters = (): readonly string[] => screenSessions.wallClusters;
     const activities = new Activities(
-      { stored, act, polls, goals, guide, merges, challenge, lessons, legacyLessons, wallClusters },
+      { stored, act, polls, goals, guide, merges, canvas, challenge, lessons, legacyLessons, wallClusters },
       log,
     );
     this.#activities = activities;
@@ -146,6 +160,7 @@ export class Classroom {
       lessons,
       polls,
       merges,
+      canvas,
       roster: stored.roster,
     });
     this.cues = new Cues({ stored, act, acts, activities, screenSessions, screens });
@@ -202,7 +217,9 @@ export class Classroom {
     this.#activities.tick(cluster, now);
     if (cluster.decisions?.takeUpdate() === true) this.#screens.publishSoon(seated);
     const isFreePlay = this.stored.history.current.lesson === null;
-    if (isFreePlay && this.#fateNotices.refresh(cluster, now)) this.#screens.clusterChanged(seated);
+    // On the canvas, fates wait for the reveal.
+    const sendsFates = isFreePlay && !isCanvas(cluster.sequencer.simulation.header);
+    if (sendsFates && this.#fateNotices.refresh(cluster, now)) this.#screens.clusterChanged(seated);
     this.#screens.tick(seated, now);
   }
 

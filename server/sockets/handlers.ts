@@ -50,6 +50,10 @@ export const HANDLERS: Handlers = {
     classroom.studentActions.propose(seat, merge, keep),
   ),
 
+  paint: asStudent(({ classroom }, seat, stroke) => classroom.studentActions.paint(seat, stroke)),
+
+  'merge-cell': asStudent(({ classroom }, seat, choice) => classroom.studentActions.mergeCell(seat, choice)),
+
   rename: asStudent(({ classroom }, seat, { name }) => classroom.studentActions.rename(seat, name)),
 
   identify: asStudent(({ classroom }, seat, { studentId }) =>

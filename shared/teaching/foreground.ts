@@ -1,6 +1,7 @@
+import type { Phase } from '../canvas/round.ts';
 import type { AskedQuestion } from './asked-question.ts';
 
-export type Foreground = 'poll' | 'challenge' | 'what-if' | 'lesson' | 'merge' | 'cluster';
+export type Foreground = 'poll' | 'challenge' | 'what-if' | 'lesson' | 'merge' | 'comparison' | 'cluster';
 
 /** What a page knows of the class's activities. */
 export type ActivityViews = {
@@ -9,6 +10,8 @@ export type ActivityViews = {
   readonly lesson: { readonly hasPoll: boolean; readonly whatIf?: readonly unknown[] } | null;
   readonly merge: { readonly phase: 'open' | 'discarded' | 'written' } | null;
   readonly hasChallenge: boolean;
+  /** A phone has its own view of the canvas, which counts as the cluster. */
+  readonly canvas?: { readonly phase: Phase; readonly isPredictionShown: boolean } | null;
 };
 
 /** A phone is never told of a partition, and a console keeps its controls whatever the cluster shows. */
@@ -32,7 +35,7 @@ export function takesVotes(question: ActivityViews['question']): boolean {
 
 /** The activity that a page shows. This is the only order of precedence among them. */
 export function foregroundOf(
-  { question, lesson, merge, hasChallenge }: ActivityViews,
+  { question, lesson, merge, hasChallenge, canvas }: ActivityViews,
   viewpoint: Viewpoint,
 ): Foreground {
   const poll = pollOf(question, lesson);
@@ -47,7 +50,9 @@ export function foregroundOf(
   // In free play, results are for the wall: students need their buttons.
   if (isPhone) return merge?.phase === 'open' ? 'merge' : 'cluster';
   // A closed poll waits for the cluster to decide it.
-  if (poll !== null && poll.is !== 'closed') return 'poll';
+  // The canvas shows the result of its own prediction under the picture.
+  if (poll !== null && (canvas?.isPredictionShown === true ? poll.is === 'open' : poll.is !== 'closed'))
+    return 'poll';
   if (viewpoint.role === 'screen' && viewpoint.isPartitioned) return 'cluster';
-  return merge === null ? 'cluster' : 'merge';
-}
+if (canvas?.phase === 'compare') return 'comparison';
+return merge === null ? 'cluster' : 'merge';}

@@ -77,7 +77,9 @@ export function checkVote(asked: AskedQuestion | undefined, answer: number): Ref
  * guide's questions describe the cluster that is being replaced.
  */
 export function outlastsAct({ question, role, is }: AskedQuestion): boolean {
-  return role === null && topicOf(question) === null && (is === 'open' || is === 'closed');
+  return (
+    role === null && (question.topic ?? topicOf(question)) === null && (is === 'open' || is === 'closed')
+  );
 }
 
 /** The index of one of a lesson's questions; null if it has not been asked. */

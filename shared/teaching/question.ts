@@ -40,7 +40,11 @@ const Topic = v.variant('kind', [
   v.strictObject({ kind: v.literal('heal'), key: Name }),
 ]);
 export type Topic = v.InferOutput<typeof Topic>;
-const TOPIC_CHOICES = { writes: 4, heal: 5 } as const;
+
+/** What a partition does to a cell of the canvas, from this picture on. */
+const CanvasTopic = v.strictObject({ kind: v.literal('canvas'), picture: Answer });
+
+const TOPIC_CHOICES = { writes: 4, heal: 5, canvas: 4 } as const;
 
 /**
  * A question to a whole class: which of these will happen, which number will come out, or can you make this happen? A
@@ -66,7 +70,7 @@ export const Question = v.pipe(
     /** The answer that is expected to be right: the place of a choice from 0, or a number. */
     expected: v.optional(v.pipe(v.number(), v.minValue(0))),
     /** The server grades such a question by itself, and its choices have fixed meanings. */
-    topic: v.optional(Topic),
+    topic: v.optional(v.variant('kind', [Topic, CanvasTopic])),
     /** `fault`: only the current or next fault counts, and the grade is final. */
     scope: v.optional(v.literal('fault')),
     /** The lesson that asks it. */
@@ -79,7 +83,7 @@ export const Question = v.pipe(
   ),
   v.check(
     ({ topic, choices }) => topic === undefined || choices?.length === TOPIC_CHOICES[topic.kind],
-    `choices: the topic "writes" needs ${TOPIC_CHOICES.writes} choices, and "heal" needs ${TOPIC_CHOICES.heal}`,
+    `choices: the topic "writes" needs ${TOPIC_CHOICES.writes} choices, and "heal" needs ${TOPIC_CHOICES.heal} ("canvas": ${TOPIC_CHOICES.canvas})`,
   ),
 );
 export type Question = v.InferOutput<typeof Question>;

@@ -7,6 +7,7 @@ import { ClusterSetup } from '../recording/cluster-setup.ts';
 import { Name } from '../sim/operation.ts';
 import type { SideStatus } from '../systems/system.ts';
 import { ActResult, RecordingId, Writes } from './act-result.ts';
+import { CANVAS_EVENT, CanvasCue } from './canvas.ts';
 import { CHALLENGE_CUES, CHALLENGE_PLOT_EVENT } from './challenge.ts';
 import { MarkAnswersCue, UNMARKED_EVENT } from './marking.ts';
 import { DECIDING_EVENT, DECISION_CUES, EXTRA_TIME_EVENT } from './deciding.ts';
@@ -56,6 +57,7 @@ export const Cue = v.variant('kind', [
   MarkAnswersCue,
   ...DECISION_CUES,
   ...MERGE_CUES,
+  CanvasCue,
   ...CHALLENGE_CUES,
   /** Shows or hides the podium in the wall's ending. The only cue that a class takes after it has ended. */
   v.strictObject({ kind: v.literal('podium'), shown: v.boolean() }),
@@ -143,6 +145,7 @@ const CLASSROOM_EVENTS = {
     'extra-time': EXTRA_TIME_EVENT,
     'challenge-plot': CHALLENGE_PLOT_EVENT,
     merge: MERGE_EVENT,
+    canvas: CANVAS_EVENT,
     ending: ENDING_EVENT,
     owner: {
       roles: ['instructor', 'screen'],

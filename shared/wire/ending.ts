@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { Comparison } from '../canvas/comparison.ts';
 import { Count, type ServerEvent } from './event.ts';
 
 const Score = v.object({ right: Count, voters: Count });
@@ -24,6 +25,8 @@ export const Ending = v.object({
   lessons: v.array(LearnedLesson),
   /** Up to three places, the best first. Null unless the teacher has switched the podium on. */
   podium: v.nullable(v.array(PodiumPlace)),
+  /** The class's strokes on three systems, if it ended with the canvas. */
+  comparison: v.optional(Comparison),
 });
 export type Ending = v.InferOutput<typeof Ending>;
 

@@ -6,6 +6,7 @@ import { KnobValues, Stores } from '../engine/stores.ts';
 import { DECISION_EVENTS } from './decisions.ts';
 import { Count, Deep, GONE, PersonName, StudentId, Token, type Contract, type Limit } from './event.ts';
 import type { FlatInputs } from './frame.ts';
+import { PAINTING_EVENTS } from './painting.ts';
 import { QUESTION_EVENT } from './question.ts';
 import { Recorded, Reply } from './refusals.ts';
 import { ACTIVITY_EVENT } from './slides.ts';
@@ -53,6 +54,7 @@ export const STUDENT_EVENTS = {
     },
     ...DECISION_EVENTS.client,
     ...PROPOSAL_EVENTS.client,
+    ...PAINTING_EVENTS.client,
     answer: {
       roles: ['student'],
       schema: v.strictObject({ question: Count, choice: Count }),
@@ -157,6 +159,7 @@ export const STUDENT_EVENTS = {
     ...DECISION_EVENTS.server,
     fates: FATES_EVENT,
     ...PROPOSAL_EVENTS.server,
+    ...PAINTING_EVENTS.server,
     challenge: {
       roles: ['student'],
       schema: v.strictObject({ result: v.nullable(Deep<OwnResult>()) }),

@@ -2,12 +2,21 @@ import { narrate } from '../../shared/analysis/narrative/narrate.ts';
 import { NO_NARRATIVE } from '../../shared/analysis/narrative/model.ts';
 import { assess } from '../../shared/analysis/situation.ts';
 import { below, draw } from '../../shared/base/random.ts';
-import { nodesFor, READY_SETUPS, type ReadySetup } from '../../shared/classroom/ready-setups.ts';
 import { nextMove } from '../../shared/teaching/guidance/next-move.ts';
 import { suggestQuestion } from '../../shared/teaching/guidance/questions.ts';
 import { newRef, VirtualClass, type Screen } from '../teaching/virtual-class.ts';
 import { CUT, HEAL } from './guided-run.ts';
 import type { ObservedPartition } from './noisy-oracle.ts';
+
+/** Free play with one key, which everybody writes. */
+export const SETUPS = [
+  { id: 'quorum-loss', system: 'etcd', workload: 'key-value' },
+  { id: 'split-brain', system: 'last-write-wins', workload: 'key-value' },
+  { id: 'merge', system: 'vector-clock', workload: 'cart' },
+] as const;
+type Setup = (typeof SETUPS)[number];
+
+export const nodesFor = (students: number): number => Math.min(100, Math.max(5, students));
 
 const STEP_MS = 250;
 /** Students take turns at being eager, ordinary, idle and ordinary: the mean number of steps between two taps. */
@@ -26,7 +35,7 @@ const REQUESTS = {
 };
 
 /**
- * A seeded class in a ready set-up, on the real classroom service and a virtual clock. Whenever time passes, students
+ * A seeded class in free play, on the real classroom service and a virtual clock. Whenever time passes, students
  * tap at random, whatever their screens say, and latecomers join. The test is the teacher.
  */
 export class NoisyClass {
@@ -37,14 +46,14 @@ export class NoisyClass {
 
   private constructor(
     readonly room: VirtualClass,
-    readonly setup: ReadySetup,
+    readonly setup: Setup,
     readonly size: number,
     readonly seed: number,
   ) {}
 
   /** A tenth of the students, and at least one, come late. */
-  static async open(id: ReadySetup['id'], size: number, seed: number): Promise<NoisyClass> {
-    const setup = READY_SETUPS.find((one) => one.id === id);
+  static async open(id: Setup['id'], size: number, seed: number): Promise<NoisyClass> {
+    const setup = SETUPS.find((one) => one.id === id);
     const { system, workload } = setup;
     const room = await VirtualClass.open(
       { form: { system, workload, nodes: nodesFor(size), seed, overflow: 'share' } },

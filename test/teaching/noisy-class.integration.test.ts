@@ -1,15 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { MEASURES } from '../../client/src/pages/console/poll/presets.ts';
 import { pastQuestions } from '../../server/classrooms/views/past-questions.ts';
-import { READY_SETUPS } from '../../shared/classroom/ready-setups.ts';
 import { evidenceOf } from '../../shared/teaching/grading.ts';
 import { request } from '../support/guided-run.ts';
-import { NoisyClass } from '../support/noisy-class.ts';
+import { NoisyClass, SETUPS } from '../support/noisy-class.ts';
 import * as oracle from '../support/noisy-oracle.ts';
 import { sweepCases, sweepSeeds } from '../support/sweep.ts';
 import type { Screen } from './virtual-class.ts';
 
-const CLASSES = READY_SETUPS.flatMap(({ id }) => [
+const CLASSES = SETUPS.flatMap(({ id }) => [
   ...sweepSeeds(40, 2).map((seed) => [id, 4, seed] as const),
   ...sweepCases(sweepSeeds(12, 12), (seed) => seed === 4).map((seed) => [id, 30, seed] as const),
   ...sweepSeeds(2, id === 'split-brain' ? 1 : 0).map((seed) => [id, 150, seed] as const),

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { below, draw } from '../../shared/base/random.ts';
-import { nodesFor } from '../../shared/classroom/ready-setups.ts';
+import { nodesFor } from '../support/noisy-class.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { newRef, VirtualClass, type Screen } from './virtual-class.ts';
 

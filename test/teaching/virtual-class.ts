@@ -27,6 +27,10 @@ const VIEWS = [
   'merge',
   'merging',
   'fates',
+  'canvas',
+  'painting',
+  'ending',
+  'class',
 ];
 const nothing = () => undefined;
 /** Shared, so that each built-in lesson is rehearsed once for all tests. */

@@ -1,9 +1,11 @@
 import type { OperationRequest, Value } from '../../../shared/sim/operation.ts';
 import { isLessonRef } from '../../../shared/teaching/cluster-progress.ts';
+import type { ClientPayload } from '../../../shared/wire/events.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import { cleanStudentId } from '../state/names.ts';
 import type { Roster } from '../state/roster.ts';
+import type { ClassCanvas } from '../teaching/canvas/class-canvas.ts';
 import type { LessonControl } from '../teaching/lesson-control.ts';
 import type { Polls } from '../teaching/polls.ts';
 import type { Seat, StudentSessions } from './student-sessions.ts';
@@ -14,6 +16,7 @@ export interface StudentActionsDeps {
   readonly lessons: LessonControl;
   readonly polls: Polls;
   readonly merges: Merges;
+  readonly canvas: ClassCanvas;
   readonly roster: Roster;
 }
 
@@ -31,6 +34,8 @@ export class StudentActions {
   }
 
   operate(seat: Seat, ref: string, request: OperationRequest): ReturnType<Cluster['operate']> {
+    const refused = this.#deps.canvas.refuseRequest(ref, request);
+    if (refused !== null) return Promise.resolve(refused);
     return this.#publishAfter(seat, this.#deps.lessons.operate(seat.seated.cluster, seat.node, ref, request));
   }
 
@@ -56,6 +61,20 @@ export class StudentActions {
 
   propose(seat: Seat, merge: number, keep: readonly Value[]): Promise<RequestResult<object>> {
     return this.#publishAfter(seat, this.#deps.merges.propose(seat.person, merge, keep));
+  }
+
+  paint(seat: Seat, stroke: ClientPayload<'paint'>): Promise<RequestResult<object>> {
+    return this.#publishAfter(
+      seat,
+      this.#deps.canvas.paint({ ...seat, cluster: seat.seated.cluster }, stroke),
+    );
+  }
+
+  mergeCell(seat: Seat, choice: ClientPayload<'merge-cell'>): Promise<RequestResult<object>> {
+    return this.#publishAfter(
+      seat,
+      this.#deps.canvas.merge({ ...seat, cluster: seat.seated.cluster }, choice),
+    );
   }
 
   rename(seat: Seat, name: string): Promise<RequestResult<{ name: string }>> {

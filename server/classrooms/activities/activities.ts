@@ -6,6 +6,7 @@ import { describeError, type Log } from '../../log.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
 import type { ActivityView } from '../views/viewer.ts';
 import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
+import { canvasActivity } from './canvas.ts';
 import { challengeActivity } from './challenge.ts';
 import { lessonActivity } from './lesson.ts';
 import { markingActivity } from './marking.ts';
@@ -13,7 +14,14 @@ import { mergeActivity } from './merge.ts';
 import { pollActivity } from './poll.ts';
 
 /** Their events are sent in this order. A slide refers to the question, so it comes after it. */
-const MODULES = [challengeActivity, mergeActivity, pollActivity, lessonActivity, markingActivity] as const;
+const MODULES = [
+  canvasActivity,
+  challengeActivity,
+  mergeActivity,
+  pollActivity,
+  lessonActivity,
+  markingActivity,
+] as const;
 
 type ActivityCue = CueOf<ReturnType<(typeof MODULES)[number]>['cues'][number]>;
 

@@ -1,3 +1,5 @@
+import type { Comparison } from '../../../shared/canvas/comparison.ts';
+import type { CanvasRound } from '../../../shared/canvas/round.ts';
 import type { Round } from '../../../shared/challenges/class/round.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { Questions } from '../../../shared/teaching/asked-question.ts';
@@ -58,6 +60,9 @@ export type Act = {
   readonly lesson: ActLesson | null;
   /** Its latest merge. */
   readonly merge?: MergeRound | undefined;
+  /** The latest round of its canvas, and the latest comparison of a picture on three systems. */
+  readonly canvas?: CanvasRound | undefined;
+  readonly comparison?: Comparison | undefined;
   /** Its programming challenge, if it has had one; null once the teacher has ended it. */
   readonly challenge?: Round | null | undefined;
 };

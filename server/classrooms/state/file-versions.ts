@@ -1,4 +1,6 @@
 import * as v from 'valibot';
+import { Comparison } from '../../../shared/canvas/comparison.ts';
+import { CanvasRound } from '../../../shared/canvas/round.ts';
 import { Round } from '../../../shared/challenges/class/round.ts';
 import { isName } from '../../../shared/base/table.ts';
 import { RequestId } from '../../../shared/engine/request-id.ts';
@@ -84,6 +86,8 @@ const Version3 = v.strictObject({
         ...ACT,
         lesson: v.optional(ActLesson),
         merge: v.optional(MergeRound),
+        canvas: v.optional(CanvasRound),
+        comparison: v.optional(Comparison),
         challenge: v.nullish(Round),
       }),
     ),

@@ -1,5 +1,6 @@
 import { canonical } from '../../../shared/base/json.ts';
 import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
+import { decideCanvas } from '../../../shared/teaching/guidance/canvas-question.ts';
 import type { Ruling, Undecided } from '../../../shared/teaching/guidance/ruling.ts';
 import { topicOf } from '../../../shared/teaching/guidance/topic.ts';
 import type { Topic } from '../../../shared/teaching/question.ts';
@@ -57,8 +58,25 @@ export class GuideQuestions {
   }
 
   /** Grades at once if the run has answered. Call it before the question leaves the screens. */
-  settle(): Promise<void> {
-    return this.#gradeIf(() => true);
+  async settle(): Promise<void> {
+    await this.#gradeIf(() => true);
+    await this.#gradeCanvas().catch((error: unknown) => this.#logFailure(error));
+  }
+
+  /** The canvas's prediction waits for the reveal, and keeps its marks even if a poll has replaced it by then. */
+  async #gradeCanvas(): Promise<void> {
+    const { questions, clusters } = this.#deps;
+    const index = questions.current.asked.findLastIndex(({ question }) => question.topic?.kind === 'canvas');
+    const asked = questions.current.asked[index];
+    const topic = asked?.question.topic;
+    if (asked === undefined || asked.is === 'graded' || topic?.kind !== 'canvas') return;
+    if (!clusters().some(({ id }) => id in asked.askedAt)) return;
+    const grades = clusters().flatMap(({ id, sequencer }) => {
+      const ruling = decideCanvas(sequencer.simulation, topic.picture);
+      return ruling === null ? [] : [[id, { ...ruling, by: null }] as const];
+    });
+    if (grades.length > 0)
+      await questions.apply({ kind: 'grade', index, grades: Object.fromEntries(grades), changed: [] });
   }
 
   /** Never throws: the next tick tries again, and a failure must not keep the teacher from moving on. */
@@ -73,9 +91,13 @@ export class GuideQuestions {
       );
       await this.#deps.questions.apply({ kind: 'grade', index: shown.index, grades, changed: [] });
     } catch (error) {
-      if (!isTransient(error) && !isJobError(error))
-        this.#deps.log.error(describeError(error), 'failed to grade a question');
+      this.#logFailure(error);
     }
+  }
+
+  #logFailure(error: unknown): void {
+    if (!isTransient(error) && !isJobError(error))
+      this.#deps.log.error(describeError(error), 'failed to grade a question');
   }
 
   #hasBeenSeen(index: number, rulings: readonly ClusterRuling[]): boolean {

@@ -1,4 +1,3 @@
-import { instructorRef } from '../../../shared/classroom/requesters.ts';
 import type { NodeId, Value } from '../../../shared/sim/operation.ts';
 import { conflictOf, lossOf, nodesByVersions } from '../../../shared/teaching/merge/conflict.ts';
 import { areSets, candidatesOf, mergeRequest } from '../../../shared/teaching/merge/request.ts';
@@ -10,6 +9,7 @@ import { refusal, type RequestResult } from '../../clusters/recording/request-re
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
+import { writeMerges } from './write-merges.ts';
 
 type Result = RequestResult<object>;
 type Sections = Pick<StoredClassroom, 'history' | 'roster'>;
@@ -108,20 +108,11 @@ export class Merges {
       number,
       decision: { writes },
     } = round;
-    // The merges queue up behind the reads and are recorded in one batch, so that none sees another.
-    const requests = [
-      ...writes.map(({ node }) => ({ node, operation: { kind: 'read', key } as const })),
-      ...writes.map(({ node, keep }) => ({ node, operation: mergeRequest(key, versions, keep) })),
-    ];
-    const results = await Promise.all(
-      requests.map((request, i) =>
-        cluster.submit({ kind: 'operate', ...request }, instructorRef(`merge-${number}-${i}`), true),
-      ),
-    );
-    return (
-      results.find(({ ok }) => !ok) ??
-      this.#change((now) => (now?.ref === round.ref ? { ...now, phase: 'written' } : OVER))
-    );
+    const merges = writes.map(({ node, keep }) => ({ node, operation: mergeRequest(key, versions, keep) }));
+    const result = await writeMerges(cluster, `merge-${number}`, merges);
+    return result.ok
+      ? this.#change((now) => (now?.ref === round.ref ? { ...now, phase: 'written' } : OVER))
+      : result;
   }
 
   /** Equal proposals are written once, at the node of a student who made them. */

@@ -102,7 +102,8 @@ export class Polls {
     const { questions, clusters, grader } = this.#deps;
     const { shown } = questions;
     if (shown === null) return NONE;
-    if (this.#deps.guide.shown !== null) return this.#gradeGuideQuestion(shown.index);
+    if (this.#deps.guide.shown !== null || shown.asked.question.topic !== undefined)
+      return this.#gradeGuideQuestion(shown.index);
     const { index, asked } = shown;
     await questions.apply({ kind: 'reveal', index });
     const lesson = this.#deps.lesson();

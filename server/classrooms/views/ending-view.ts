@@ -14,9 +14,12 @@ type Sections = Pick<StoredClassroom, 'roster' | 'history' | 'questions'>;
 /** What a class learned. It names nobody unless `withPodium`. */
 export function endingView(stored: Sections, withPodium: boolean): Ending {
   const finished = finishedLessons(stored);
+  const { comparison, canvas } = stored.history.current;
+  const isShown = comparison?.picture.number === canvas?.picture.number && canvas?.isHidden === false;
   return {
     lessons: finished.map((one) => learnedFrom(one, stored.roster)),
     podium: withPodium ? podiumOf(stored) : null,
+    ...(isShown && { comparison }),
   };
 }
 

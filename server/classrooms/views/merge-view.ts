@@ -1,6 +1,5 @@
 import { fatesOf } from '../../../shared/analysis/fates/fates.ts';
 import { isConfirmed, writesIn } from '../../../shared/analysis/narrative/data.ts';
-import { readySetupOf } from '../../../shared/classroom/ready-setups.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
 import type { OperationRecord } from '../../../shared/sim/operation.ts';
 import { isMergeable, stakeOf, storedVersions } from '../../../shared/teaching/merge/conflict.ts';
@@ -27,7 +26,7 @@ export function mergingMessages(
   const { merge: round, lesson } = history.current;
   const { header, world } = cluster.sequencer.simulation;
   const isCart = header.system === 'vector-clock' && header.workload === 'cart';
-  const isMergeSetup = lesson === null && (isCart || readySetupOf(header)?.id === 'merge');
+  const isMergeSetup = lesson === null && isCart;
   if (round === undefined && !isMergeSetup) return [];
   const isOpen = round?.phase === 'open' && round.cluster === cluster.id && !cluster.ended;
   const node = roster.placeOf(person)?.node;

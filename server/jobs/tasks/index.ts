@@ -1,3 +1,4 @@
+import { replayStrokes } from '../../../shared/canvas/replay-strokes.ts';
 import { countLostAt, summarizeRecording } from './act-summary.ts';
 import { castSinglePlayer } from './cast.ts';
 import { debrief, picture } from './debrief.ts';
@@ -18,6 +19,7 @@ export const TASKS = {
   summarizeRecording,
   countLostAt,
   scoreTranscript,
+  replayStrokes,
 };
 
 export type Tasks = typeof TASKS;

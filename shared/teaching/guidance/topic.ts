@@ -9,8 +9,9 @@ export type HealOutcome = (typeof HEAL_OUTCOMES)[number];
 const LEGACY_WRITES = 'During the partition, both sides try to write. Which writes will be confirmed?';
 const LEGACY_HEAL = /^After the heal, what will be stored under “(.+)”\?$/;
 
-/** Null unless this is one of the guide's questions. */
+/** Null unless this is one of the guide's questions that a replay decides. */
 export function topicOf(question: Question): Topic | null {
+  if (question.topic?.kind === 'canvas') return null;
   return question.topic ?? (isGradable(question) ? legacyTopic(question.text) : null);
 }
 

@@ -1,0 +1,165 @@
+import { assess } from '../../../../shared/analysis/situation.ts';
+import { catchUpOf, hasCut } from '../../../../shared/canvas/results.ts';
+import {
+  isMerging,
+  isRevealed,
+  LOBBY,
+  withNewPicture,
+  type CanvasRound,
+  type Phase,
+} from '../../../../shared/canvas/round.ts';
+import type { Simulation } from '../../../../shared/engine/api.ts';
+import { canvasQuestion } from '../../../../shared/teaching/guidance/canvas-question.ts';
+import type { CanvasCue } from '../../../../shared/wire/canvas.ts';
+import { isCanvas } from '../../../../shared/workloads/canvas.ts';
+import { refusal, type RequestResult } from '../../../clusters/recording/request-result.ts';
+import type { CurrentAct } from '../../acts/current-act.ts';
+import type { StoredClassroom } from '../../state/stored-classroom.ts';
+import type { GuideQuestions } from '../guide-questions.ts';
+import type { Polls } from '../polls.ts';
+
+export interface CanvasRoundDeps {
+  readonly stored: Pick<StoredClassroom, 'history' | 'roster' | 'questions'>;
+  readonly act: CurrentAct;
+  readonly polls: Polls;
+  readonly guide: GuideQuestions;
+}
+
+/** The next state, or why there is none. */
+type Transition = (round: CanvasRound) => CanvasRound | string;
+
+/** Owns the phase of a class's canvas. Asynchronous methods throw StoreError. */
+export class CanvasRounds {
+  readonly #deps: CanvasRoundDeps;
+  /** The picture whose prediction has been dealt with. */
+  #askedFor: number | null = null;
+
+  constructor(deps: CanvasRoundDeps) {
+    this.#deps = deps;
+  }
+
+  /** Null unless the act is free play on the canvas. */
+  get current(): CanvasRound | null {
+    const { lesson, canvas, clusters } = this.#deps.stored.history.current;
+    const simulations = this.#simulations;
+    // For a moment, the next act is stored while the last one's clusters still run.
+    const isPlayed = simulations.every(({ header }) => isCanvas(header) && clusters.includes(header.id));
+    return lesson === null && isPlayed ? (canvas ?? this.#opening()) : null;
+  }
+
+  get isPredictionShown(): boolean {
+    return this.#deps.stored.questions.shown?.asked.question.topic?.kind === 'canvas';
+  }
+
+  async run(cue: CanvasCue): Promise<RequestResult<object>> {
+    const { guide, polls, stored } = this.#deps;
+    const before = this.current;
+    if (before === null) return refusal('refused', 'this act has no canvas: start one under Change system');
+    const startsPicture = cue.move === 'clear' || cue.move === 'predict';
+    if (startsPicture) await guide.settle();
+    const result = await this.#change((round) => {
+      if (cue.picture === round.picture.number) return this.#afterMove(round, cue.move);
+      return startsPicture && cue.picture < round.picture.number
+        ? round
+        : 'picture: the class is at another picture';
+    });
+    if (!result.ok) return result;
+    if (cue.move === 'reveal') await guide.settle();
+    const isOver = stored.questions.shown?.asked.is === 'graded' || before.phase === 'predict';
+    if (cue.move === 'clear' && this.isPredictionShown && isOver) await polls.dismiss();
+    await this.reconcile();
+    return result;
+  }
+
+  /** Brings the round in line with the network, however it was cut or healed, and asks a prediction that is due. */
+  async reconcile(): Promise<void> {
+    const round = this.current;
+    if (round === null) return;
+    const { stored, act, polls } = this.#deps;
+    if (this.#afterNetwork(round) !== stored.history.current.canvas)
+      await this.#change((now) => this.#afterNetwork(now));
+    const { phase, picture } = this.current ?? LOBBY;
+    if (phase !== 'predict' || this.#askedFor === picture.number || stored.roster.size === 0) return;
+    const question = canvasQuestion(act.first.cluster.sequencer.simulation, picture.number);
+    if (question !== null) await polls.ask(question, `canvas-prediction-${picture.number}`);
+    this.#askedFor = picture.number;
+    // The teacher may have cut while the question was being stored.
+    if (this.#isCut && this.isPredictionShown) await polls.close();
+  }
+
+  get #simulations(): Simulation[] {
+    return this.#deps.act.clusters.map(({ sequencer }) => sequencer.simulation);
+  }
+
+  get #isCut(): boolean {
+    return this.#simulations.some(({ world }) => hasCut(world));
+  }
+
+  /** A class waits in the lobby once, and warms up unless it has just painted. */
+  #opening(): CanvasRound {
+    const earlier = this.#deps.stored.history.all.slice(0, -1).map(({ canvas }) => canvas);
+    if (earlier.length === 0) return LOBBY;
+    const hasPainted = (earlier.at(-1) ?? LOBBY).phase !== 'lobby';
+    return this.#newPicture(
+      earlier.findLast((round) => round !== undefined) ?? LOBBY,
+      hasPainted ? 'predict' : 'warm-up',
+    );
+  }
+
+  #newPicture(round: CanvasRound, phase: Phase): CanvasRound {
+    const { id, size } = this.#deps.act.first.cluster;
+    return withNewPicture(
+      round,
+      phase,
+      Math.max(this.#deps.stored.roster.at(id).length, round.hasBots ? size : 0),
+    );
+  }
+
+  #afterNetwork(round: CanvasRound): CanvasRound {
+    const { phase } = round;
+    if (!this.#isCut) return phase === 'paint' ? { ...round, phase: 'catch-up' } : round;
+    if (phase === 'lobby' || phase === 'warm-up') return this.#newPicture(round, 'paint');
+    return phase === 'predict' || phase === 'catch-up' ? { ...round, phase: 'paint' } : round;
+  }
+
+  #afterMove(round: CanvasRound, move: CanvasCue['move']): ReturnType<Transition> {
+    const { phase, picture } = round;
+    switch (move) {
+      case 'hide':
+      case 'show':
+        return { ...round, isHidden: move === 'hide' };
+      case 'add-bots':
+      case 'remove-bots':
+        return { ...round, hasBots: move === 'add-bots' };
+      case 'clear':
+        return this.#newPicture(round, this.#isCut ? 'paint' : 'warm-up');
+      case 'predict':
+        return this.#isCut ? 'heal the network first' : this.#newPicture(round, 'predict');
+      case 'reveal':
+        if (isRevealed(phase)) return round;
+        if (this.#afterNetwork(round).phase !== 'catch-up') return 'cut and heal the network first';
+        return this.#simulations.some((one) => catchUpOf(one, assess(one), picture).state === 'running')
+          ? 'the copies are still catching up: try again in a moment'
+          : { ...round, phase: move };
+      case 'merge':
+      case 'auto-merge':
+      case 'compare':
+        if (isMerging(move) && !this.#simulations.some(({ plan }) => plan.system.canMerge === true))
+          return 'this system keeps no conflicting versions to merge';
+        return isRevealed(phase) ? { ...round, phase: move } : 'reveal the result first';
+    }
+  }
+
+  /** Runs inside the file's write queue, so whatever is acknowledged is also stored. */
+  async #change(transition: Transition): Promise<RequestResult<object>> {
+    const { id } = this.#deps.act.first.cluster;
+    let result: RequestResult<object> = { ok: true };
+    await this.#deps.stored.history.changeCurrent(({ canvas, clusters }) => {
+      const next = clusters.includes(id) ? transition(canvas ?? this.#opening()) : 'another act has begun';
+      if (typeof next !== 'string') return { canvas: next };
+      result = refusal('refused', next);
+      return {};
+    });
+    return result;
+  }
+}

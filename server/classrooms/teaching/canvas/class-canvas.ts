@@ -1,0 +1,119 @@
+import { hasCut } from '../../../../shared/canvas/results.ts';
+import { isRevealed, takesStrokes, type CanvasRound } from '../../../../shared/canvas/round.ts';
+import { nextSetupAfter } from '../../../../shared/classroom/ready-setups.ts';
+import type { NodeId, OperationRequest } from '../../../../shared/sim/operation.ts';
+import type { ClientPayload } from '../../../../shared/wire/events.ts';
+import type { Refusal } from '../../../../shared/wire/refusals.ts';
+import type { Cluster } from '../../../clusters/cluster.ts';
+import { refusal, type RequestResult } from '../../../clusters/recording/request-result.ts';
+import type { PersonId } from '../../../clusters/seats/connection.ts';
+import { Cancelled } from '../../../jobs/errors.ts';
+import { describeError, type Log } from '../../../log.ts';
+import { BackgroundCheck } from '../background-check.ts';
+import { CanvasRounds, type CanvasRoundDeps } from './canvas-rounds.ts';
+import { ClusterPicture } from './cluster-picture.ts';
+import { Comparisons, type ComparisonDeps } from './comparisons.ts';
+import { STROKE_REF_PREFIX } from './painters.ts';
+
+export interface ClassCanvasDeps extends CanvasRoundDeps, ComparisonDeps {
+  readonly log: Log;
+  /** Students' views may have changed. */
+  readonly onChange: () => void;
+}
+
+type Student = { readonly cluster: Cluster; readonly person: PersonId; readonly node: NodeId };
+
+const NOT_PAINTING = refusal('refused', 'Painting is closed for that picture. Wait for the next round.');
+
+/** The shared canvas: admits students' strokes and merges by the round's phase, and does its background work. */
+export class ClassCanvas {
+  readonly rounds: CanvasRounds;
+  readonly comparisons: Comparisons;
+  readonly #deps: ClassCanvasDeps;
+  readonly #pictures = new WeakMap<Cluster, ClusterPicture>();
+  readonly #reconciliation: BackgroundCheck;
+
+  constructor(deps: ClassCanvasDeps) {
+    this.#deps = deps;
+    this.rounds = new CanvasRounds(deps);
+    this.comparisons = new Comparisons(deps);
+    this.#reconciliation = new BackgroundCheck(deps.clock);
+  }
+
+  pictureIn(cluster: Cluster, round: CanvasRound): ClusterPicture {
+    const known = this.#pictures.get(cluster);
+    if (known?.picture.number === round.picture.number && known.picture.size === round.picture.size)
+      return known;
+    const created = new ClusterPicture(cluster, round, this.#deps.clock);
+    this.#pictures.set(cluster, created);
+    return created;
+  }
+
+  async paint(
+    { cluster, person, node }: Student,
+    { picture, cell }: ClientPayload<'paint'>,
+  ): Promise<RequestResult<object>> {
+    const round = this.rounds.current;
+    if (round?.picture.number !== picture) return NOT_PAINTING;
+    const { painters } = this.pictureIn(cluster, round);
+    // A retry gets its acknowledgement even after the round.
+    return takesStrokes(round.phase) || painters.hasPainted(person, cell)
+      ? painters.paint(person, node, cell)
+      : NOT_PAINTING;
+  }
+
+  async merge(
+    { cluster, person, node }: Student,
+    { picture, cell, keep }: ClientPayload<'merge-cell'>,
+  ): Promise<RequestResult<object>> {
+    const round = this.rounds.current;
+    if (round?.picture.number !== picture || round.phase !== 'merge')
+      return refusal('refused', 'The class is not merging that picture now.');
+    // Just after a restart, no tick has found the conflicts yet.
+    this.#refresh(cluster, round);
+    return this.pictureIn(cluster, round).merges.choose(person, node, cell, keep);
+  }
+
+  /** A student's own write would bypass the round and the budget. */
+  refuseRequest(ref: string, { kind }: OperationRequest): Refusal | null {
+    if (this.rounds.current === null) return null;
+    if (ref.startsWith(STROKE_REF_PREFIX))
+      return refusal('refused', 'ref: this request ID belongs to the canvas');
+    return kind === 'read' ? null : refusal('refused', 'kind: on the canvas, write by painting a cell');
+  }
+
+  /** `now`: real milliseconds. */
+  tick(cluster: Cluster, now: number): void {
+    const round = this.rounds.current;
+    if (round === null || cluster.ended) return;
+    // Repeats a change of phase that the store refused.
+    this.#reconciliation.runIfDue(now, () => this.#logFailure(this.rounds.reconcile()));
+    if (takesStrokes(round.phase) && round.hasBots)
+      void this.#logFailure(this.pictureIn(cluster, round).painters.paintWithBot());
+    if (!isRevealed(round.phase)) return;
+    this.#refresh(cluster, round);
+    // After the last round, the replays run while the class looks at its results.
+    const isDue = round.phase === 'compare' || nextSetupAfter(cluster.sequencer.simulation.header) === null;
+    if (isDue && cluster === this.#deps.act.first.cluster)
+      void this.#logFailure(this.comparisons.prepare(cluster, round.picture));
+  }
+
+  #refresh(cluster: Cluster, round: CanvasRound): void {
+    const picture = this.pictureIn(cluster, round);
+    if (!picture.refresh()) return;
+    const { world, plan } = cluster.sequencer.simulation;
+    if (plan.system.canMerge === true) {
+      if (round.phase === 'merge') picture.merges.assign(picture.result);
+      if (round.phase === 'auto-merge' && !hasCut(world))
+        void this.#logFailure(picture.merges.mergeSome(picture.result));
+    }
+    this.#deps.onChange();
+  }
+
+  #logFailure(work: Promise<void>): Promise<void> {
+    return work.catch((error: unknown) => {
+      if (!(error instanceof Cancelled))
+        this.#deps.log.warn(describeError(error), 'failed to update the canvas');
+    });
+  }
+}

@@ -1,0 +1,72 @@
+import type { Comparison } from '../../../../shared/canvas/comparison.ts';
+import type { Picture } from '../../../../shared/canvas/picture.ts';
+import { isStroke, stepsOf } from '../../../../shared/canvas/replay-strokes.ts';
+import { READY_SETUPS } from '../../../../shared/classroom/ready-setups.ts';
+import type { Clock } from '../../../clock.ts';
+import { entriesOf } from '../../../clusters/cluster-recording.ts';
+import type { Cluster } from '../../../clusters/cluster.ts';
+import type { Jobs } from '../../../jobs/pool.ts';
+import type { Store } from '../../../stores/store.ts';
+import type { ActHistory } from '../../state/act-history.ts';
+
+export interface ComparisonDeps {
+  readonly history: ActHistory;
+  readonly store: Store;
+  readonly jobs: Jobs;
+  readonly clock: Clock;
+}
+
+/** Replays a picture's strokes on the systems of the ready set-ups, and stores the result with the act. */
+export class Comparisons {
+  readonly #deps: ComparisonDeps;
+  #attempt: { readonly picture: number; hasFailed: boolean } | null = null;
+
+  constructor(deps: ComparisonDeps) {
+    this.#deps = deps;
+  }
+
+  of({ number }: Picture): Comparison | 'failed' | null {
+    const { comparison } = this.#deps.history.current;
+    if (comparison?.picture.number === number) return comparison;
+    return this.#attempt?.picture === number && this.#attempt.hasFailed ? 'failed' : null;
+  }
+
+  allowRetry(): void {
+    if (this.#attempt?.hasFailed === true) this.#attempt = null;
+  }
+
+  /** Tries once for each picture. Throws StoreError, and what `Jobs.run` throws. */
+  async prepare(cluster: Cluster, picture: Picture): Promise<void> {
+    if (this.#attempt?.picture === picture.number || this.of(picture) !== null) return;
+    const attempt = { picture: picture.number, hasFailed: false };
+    this.#attempt = attempt;
+    try {
+      await this.#compare(cluster, picture);
+    } catch (error) {
+      attempt.hasFailed = true;
+      throw error;
+    }
+  }
+
+  async #compare(cluster: Cluster, picture: Picture): Promise<void> {
+    const { history, store, jobs, clock } = this.#deps;
+    const { header } = cluster.sequencer.simulation;
+    const steps = stepsOf(await entriesOf(store, cluster, clock), picture);
+    const strokes = steps.filter(isStroke);
+    const runs: Comparison['runs'] = [];
+    // One job per replay keeps a large class within the time limit.
+    for (const { system } of READY_SETUPS) {
+      if (history.current.canvas?.picture.number !== picture.number) return;
+      const run = await jobs.run('replayStrokes', { header, system, picture, steps }, [header.engine]);
+      const control = await jobs.run('replayStrokes', { header, system, picture, steps: strokes }, [
+        header.engine,
+      ]);
+      runs.push({ ...run, control: control.costs });
+    }
+    await history.changeCurrent(({ canvas }) =>
+      canvas?.picture.number === picture.number
+        ? { comparison: { picture, strokes: strokes.length, runs } }
+        : {},
+    );
+  }
+}

@@ -1,0 +1,96 @@
+import { isRunning } from '../../../../shared/analysis/situation.ts';
+import { below, draw, streamSeed } from '../../../../shared/base/random.ts';
+import { cellKey, cellsIn, strokeValue, type Picture } from '../../../../shared/canvas/picture.ts';
+import { targetCells } from '../../../../shared/canvas/stencils.ts';
+import { strokesIn } from '../../../../shared/canvas/strokes.ts';
+import type { NodeId } from '../../../../shared/sim/operation.ts';
+import type { Cluster } from '../../../clusters/cluster.ts';
+import { refusal, type RequestResult } from '../../../clusters/recording/request-result.ts';
+import { groupsOf } from '../../../clusters/seats/seating.ts';
+
+export const STROKE_REF_PREFIX = 'stroke-';
+
+/** Bots hesitate as people do, and then spread their strokes over a few seconds. Virtual milliseconds. */
+const BOTS = { delayMs: 2500, durationMs: 6000 };
+
+/** Sends the strokes of one picture in one cluster, within each painter's budget. */
+export class Painters {
+  readonly #cluster: Cluster;
+  readonly #picture: Picture;
+  readonly #budget: number;
+  /** By painter. Includes strokes that are still being recorded. */
+  readonly #cells = new Map<string, Set<number>>();
+  #nextBotAt: number | null = null;
+
+  constructor(cluster: Cluster, picture: Picture, budget: number) {
+    this.#cluster = cluster;
+    this.#picture = picture;
+    this.#budget = budget;
+    for (const { painter, cell } of strokesIn(cluster.sequencer.simulation.world.operations, picture))
+      this.#cellsOf(painter).add(cell);
+  }
+
+  hasPainted(painter: string, cell: number): boolean {
+    return this.#cellsOf(painter).has(cell);
+  }
+
+  /** The request ID follows from painter and cell, so a double tap or a retry is one stroke. Throws OutcomeUnknown. */
+  async paint(painter: string, node: NodeId, cell: number): Promise<RequestResult<object>> {
+    const problem = this.hasPainted(painter, cell) ? null : this.#check(painter, node, cell);
+    if (problem !== null) return refusal('refused', problem);
+    const group = groupsOf(this.#cluster.sequencer.simulation).get(node) ?? null;
+    const operation = {
+      kind: 'reserve',
+      key: cellKey(this.#picture, cell),
+      value: strokeValue(group, painter),
+    } as const;
+    const ref = `${STROKE_REF_PREFIX}${this.#picture.number}-${cell}-${painter}`;
+    this.#cellsOf(painter).add(cell);
+    const result = await this.#cluster.submit({ kind: 'operate', node, operation }, ref, false);
+    if (!result.ok) this.#cellsOf(painter).delete(cell);
+    return result.ok ? { ok: true } : result;
+  }
+
+  /** Lets one bot paint, if one is due. Like a student, it sees only its own node's copy. Throws OutcomeUnknown. */
+  async paintWithBot(): Promise<void> {
+    const { simulation } = this.#cluster.sequencer;
+    const { world, header, now } = simulation;
+    this.#nextBotAt ??= now + BOTS.delayMs;
+    if (now < this.#nextBotAt) return;
+    const bots = world.nodes.filter(
+      (node) => simulation.class.seats[node]?.by === 'bot' && isRunning(world, node),
+    );
+    this.#nextBotAt = now + BOTS.durationMs / Math.max(1, bots.length * this.#budget);
+    const pick = <T>(items: readonly T[], name: string): T | undefined =>
+      items[below(draw(streamSeed(header.seed, name), now), items.length)];
+    const node = pick(
+      bots.filter((bot) => this.#cellsOf(bot).size < this.#budget),
+      'painter',
+    );
+    if (node === undefined) return;
+    const copy = cellsIn([world.view(node)], this.#picture);
+    const isFree = (cell: number): boolean => copy[cell]?.length === 0 && !this.hasPainted(node, cell);
+    const cell = pick(
+      targetCells(groupsOf(simulation).get(node) ?? null, this.#picture.size, isFree),
+      'cell',
+    );
+    if (cell !== undefined) await this.paint(node, node, cell);
+  }
+
+  #check(painter: string, node: NodeId, cell: number): string | null {
+    const { size } = this.#picture;
+    if (cell >= size * size)
+      return `That cell is outside the picture. Choose one from 0 to ${size * size - 1}.`;
+    if (this.#cellsOf(painter).size >= this.#budget)
+      return 'You have used all your strokes. Wait for the next round.';
+    if (!isRunning(this.#cluster.sequencer.simulation.world, node))
+      return 'Your node is down. Paint again when it is back.';
+    return null;
+  }
+
+  #cellsOf(painter: string): Set<number> {
+    const cells = this.#cells.get(painter) ?? new Set();
+    this.#cells.set(painter, cells);
+    return cells;
+  }
+}

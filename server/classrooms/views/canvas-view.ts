@@ -1,0 +1,52 @@
+import type { PictureResult } from '../../../shared/canvas/results.ts';
+import { isRevealed, type CanvasRound } from '../../../shared/canvas/round.ts';
+import { groupBy } from '../../../shared/checker/history.ts';
+import type { CanvasView } from '../../../shared/wire/canvas.ts';
+import type { OwnStroke, PaintingView } from '../../../shared/wire/painting.ts';
+import type { ClassCanvas } from '../teaching/canvas/class-canvas.ts';
+import type { StudentViewer } from './viewer.ts';
+
+/** Consoles and walls compute the picture themselves, from the recording. */
+export function canvasView({ rounds, comparisons }: ClassCanvas, round: CanvasRound): CanvasView {
+  const comparison = round.phase === 'compare' ? comparisons.of(round.picture) : null;
+  return { ...round, isPredictionShown: rounds.isPredictionShown, comparison };
+}
+
+/** Before the reveal, a phone knows only what its node has told it. */
+export function paintingView(
+  canvas: ClassCanvas,
+  round: CanvasRound,
+  { cluster, person }: StudentViewer,
+): PaintingView {
+  const { phase, picture, budget, isHidden } = round;
+  const view = { phase, picture, budget, isHidden, painter: person, results: null, merge: null };
+  if (!isRevealed(phase)) return view;
+  const { result, merges } = canvas.pictureIn(cluster, round);
+  return {
+    ...view,
+    results: strokesByPainter(result).get(person) ?? [],
+    merge: phase === 'merge' ? merges.taskOf(person) : null,
+  };
+}
+
+const indexes = new WeakMap<PictureResult, ReadonlyMap<string, readonly OwnStroke[]>>();
+
+function strokesByPainter(result: PictureResult): ReadonlyMap<string, readonly OwnStroke[]> {
+  const known = indexes.get(result);
+  if (known !== undefined) return known;
+  const promises = groupBy(
+    result.strokes.filter(({ answer }) => answer === 'yours'),
+    ({ cell }) => cell,
+  );
+  const index = new Map<string, OwnStroke[]>();
+  for (const { painter, cell, answer, fate } of result.strokes) {
+    const rivals = promises.get(cell)?.filter((other) => other.painter !== painter) ?? [];
+    const rival = (rivals.find((other) => other.fate === 'kept') ?? rivals[0])?.group ?? null;
+    index.set(painter, [
+      ...(index.get(painter) ?? []),
+      { cell, answer, fate, rival, versions: result.cells[cell] ?? [] },
+    ]);
+  }
+  indexes.set(result, index);
+  return index;
+}

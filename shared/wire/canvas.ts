@@ -1,0 +1,36 @@
+import * as v from 'valibot';
+import type { Comparison } from '../canvas/comparison.ts';
+import type { CanvasRound } from '../canvas/round.ts';
+import { Count, Deep, type ServerEvent } from './event.ts';
+
+/** Leads the shared canvas. `picture`: the number of the current one, so that a repeated cue has no further effect. */
+export const CanvasCue = v.strictObject({
+  kind: v.literal('canvas'),
+  picture: Count,
+  move: v.picklist([
+    'clear',
+    'predict',
+    'reveal',
+    'merge',
+    'auto-merge',
+    'compare',
+    'hide',
+    'show',
+    'add-bots',
+    'remove-bots',
+  ]),
+});
+export type CanvasCue = v.InferOutput<typeof CanvasCue>;
+
+export type CanvasView = CanvasRound & {
+  /** The question on the screens is the round's prediction. */
+  readonly isPredictionShown: boolean;
+  /** In the phase `compare`, once its replays have ended. */
+  readonly comparison: Comparison | 'failed' | null;
+};
+
+export const CANVAS_EVENT = {
+  roles: ['instructor', 'screen'],
+  schema: v.strictObject({ act: Count, canvas: Deep<CanvasView>() }),
+  text: "In an act with the canvas: the round's phase, picture and budget, and at its end the same strokes on three systems.",
+} as const satisfies ServerEvent;

@@ -1,0 +1,104 @@
+import { expect, test } from 'vitest';
+import { sacrificeOf } from '../../shared/canvas/comparison.ts';
+import { nodesFor, READY_SETUPS } from '../../shared/classroom/ready-setups.ts';
+import { currentEngine } from '../../shared/engine/engines.ts';
+import { CUT } from '../support/guided-run.ts';
+import { sweepCases } from '../support/sweep.ts';
+import { PaintingClass, viewOf } from './painting-class.ts';
+
+/** What a picture must have cost, from the answers that its clients got and nothing else. */
+function expectedCosts({ strokes }: PaintingClass) {
+  const confirmed = strokes.filter((stroke) => stroke.class === 'ok').map(({ key }) => key);
+  const repeated = confirmed.filter((key, i) => confirmed.indexOf(key) < i);
+  const errors = strokes.filter((stroke) => stroke.class !== 'ok' && !stroke.error.startsWith('taken by'));
+  return { errors: errors.length, brokenPromises: repeated.length, disputedCells: new Set(repeated).size };
+}
+
+/** Each phone has exactly its own strokes, and calls one lost if it was confirmed and no node holds it. */
+function expectTruePhones({ room, strokes, simulation: { world } }: PaintingClass): void {
+  const { data } = world.view('n1');
+  const fateOf = ({ key, value }) =>
+    !data[key].values.includes(value) ? 'lost' : data[key].values.length > 1 ? 'conflicting' : 'kept';
+  for (const student of room.students) {
+    const own = strokes.filter(({ value }) => value.endsWith(` ${student.person}`));
+    const { results, budget } = viewOf(student);
+    expect(own.length).toBeLessThanOrEqual(budget);
+    expect(results.map(({ answer, fate }) => answer === 'yours' && fate)).toEqual(
+      own.map((stroke) => stroke.class === 'ok' && fateOf(stroke)),
+    );
+  }
+}
+
+test.each(sweepCases([4, 30, 150], (size) => size < 150))(
+  '%i students who never stop tapping play the three rounds',
+  async (size) => {
+    const painting = await PaintingClass.open('etcd', size - 1);
+    const { room } = painting;
+    await painting.move('clear');
+    await painting.tap(4000);
+    await painting.move('predict');
+    for (const [i, { system, workload }] of READY_SETUPS.entries()) {
+      if (i > 0)
+        await room.cue({
+          kind: 'act',
+          forms: [{ system, workload, nodes: nodesFor(size), seed: i }],
+          overflow: 'share',
+        });
+      await painting.tap(1000);
+      await painting.vote();
+      await painting.command(CUT);
+      await painting.tap(2000);
+      await (i === 0 ? room.join() : room.restart('kill'));
+      await room.pass(300);
+      await painting.tap(14_000);
+      expect(painting.headline.term).toBe(i === 0 ? 'NO QUORUM' : 'SPLIT BRAIN');
+      await painting.healAndReveal();
+      await painting.tap(500);
+      const { errors, brokenPromises, disputedCells } = expectedCosts(painting);
+      expect(i === 0 ? brokenPromises : errors).toBe(0);
+      expect(painting.headline.text).toBe(
+        [
+          `${errors} strokes were turned away.`,
+          `${brokenPromises} strokes were confirmed, then lost.`,
+          `${disputedCells} cells have two owners.`,
+        ][i],
+      );
+      expect(room.wall.question.right.indexOf(1)).toBe(i + 1);
+      expectTruePhones(painting);
+    }
+
+    const { brokenPromises } = expectedCosts(painting);
+    await painting.move('merge');
+    const deadline = painting.simulation.now + 60_000;
+    while (painting.headline.term === 'MERGE' && painting.simulation.now < deadline) await painting.tap(1000);
+    await room.pass(1000);
+    expect(painting.headline.text).toBe(`Merged: ${brokenPromises} promises had to be broken.`);
+    expectTruePhones(painting);
+    const { runs, strokes } = await painting.compare();
+    expect(strokes).toBe(painting.strokes.length);
+    expect(runs.map(sacrificeOf)).toEqual(['availability', 'consistency', 'consistency']);
+    expect(runs[1].costs.lost).toBe(brokenPromises);
+    expect(room.errors).toEqual([]);
+  },
+);
+
+test.each(currentEngine.systems.filter(({ isExternal }) => !isExternal).map(({ id }) => id))(
+  '%s pays for a partition of the canvas',
+  async (system) => {
+    const painting = await PaintingClass.inPartition(system, 6);
+    await painting.paintOnBothSides(1, 2, 3, 4, 5);
+    await painting.room.pass(15_000);
+    await painting.healAndReveal();
+    const { world } = painting.simulation;
+    const confirmed = painting.strokes.filter((stroke) => stroke.class === 'ok');
+    const isStored = ({ key, value }) =>
+      world.nodes.some((node) => world.view(node).data[key]?.values.includes(value));
+    const keptPromises =
+      confirmed.every(isStored) && new Set(confirmed.map(({ key }) => key)).size === confirmed.length;
+    expect(painting.headline.term).toBe(keptPromises ? 'NOT AVAILABLE' : 'NOT CONSISTENT');
+    if (!painting.headline.text.endsWith('two owners.') || !painting.simulation.plan.system.canMerge) return;
+    await painting.move('auto-merge');
+    await painting.room.pass(10_000);
+    expect(painting.headline.text).toMatch(/^Merged: [1-5] promise/);
+  },
+);

@@ -1,0 +1,164 @@
+import { describe, expect, test } from 'vitest';
+import { sacrificeOf } from '../../shared/canvas/comparison.ts';
+import { panelsOf } from '../../shared/canvas/panels.ts';
+import { CUT, HEAL } from '../support/guided-run.ts';
+import { newRef } from '../teaching/virtual-class.ts';
+import { PaintingClass, viewOf } from './painting-class.ts';
+
+const refusal = (text: string) => ({ ok: false, code: 'refused', message: expect.stringContaining(text) });
+const fatesOf = (student) => viewOf(student).results.map(({ fate }) => fate);
+
+describe('a stroke', () => {
+  test('is refused outside the round, the grid and the budget', async () => {
+    const painting = await PaintingClass.open('last-write-wins', 2);
+    const [student] = painting.room.students;
+    expect(await painting.paint(student, 0)).toEqual(refusal('Painting is closed'));
+    expect(painting.round.phase).toBe('lobby');
+    await painting.move('clear');
+    const { picture, budget } = viewOf(student);
+    expect(await painting.paint(student, 0, 0)).toEqual(refusal('Painting is closed'));
+    expect(await painting.paint(student, picture.size ** 2)).toEqual(refusal('outside the picture'));
+    const burst = await Promise.all([0, 0, 1, 2, 3, 4, 5].map((cell) => painting.paint(student, cell)));
+    expect(burst.filter(({ ok }) => ok)).toHaveLength(budget + 1);
+    expect(burst.at(-1)).toEqual(refusal('used all your strokes'));
+    const request = { kind: 'write', key: painting.strokes[0].key, value: 'mine' };
+    expect(await student.send('operate', { ref: newRef(), request })).toEqual(refusal('by painting'));
+    expect(painting.strokes).toHaveLength(budget);
+  });
+
+  test('is not spent at a crashed node', async () => {
+    const painting = await PaintingClass.inPartition('last-write-wins');
+    await painting.command({ kind: 'crash', node: 'n1', disk: 'kept' });
+    expect(await painting.paint(painting.room.at('n1'), 3)).toEqual(refusal('node is down'));
+    expect(painting.strokes).toEqual([]);
+  });
+
+  test('outlasts restarts with its budget and its result, and its retry is acknowledged after the round', async () => {
+    const painting = await PaintingClass.inPartition('last-write-wins');
+    const [a, b] = await painting.paintOnBothSides(1, 2, 3, 4, 5);
+    await painting.room.restart('kill');
+    expect(await painting.paint(a, 6)).toEqual(refusal('used all your strokes'));
+    await painting.heal();
+    expect(await painting.paint(a, 5)).toEqual({ ok: true });
+    expect(await painting.paint(painting.on('A')[1], 9)).toEqual(refusal('Painting is closed'));
+    expect([viewOf(a).results, a.latest['fates'], a.question.is]).toEqual([null, undefined, 'closed']);
+    await painting.move('reveal');
+    await painting.room.restart('kill');
+    expect(fatesOf(painting.room.reload(a))).toEqual(Array(5).fill('lost'));
+    expect(viewOf(b).results[0]).toMatchObject({ fate: 'kept', rival: 'A' });
+    expect(painting.strokes).toHaveLength(10);
+  });
+});
+
+describe('the teacher', () => {
+  test('cannot skip ahead, and gets one picture and one question from a double click', async () => {
+    const painting = await PaintingClass.open('etcd', 4, 5);
+    expect(await painting.tryMove('reveal')).toEqual(refusal('cut and heal'));
+    expect(await painting.tryMove('compare')).toEqual(refusal('reveal the result first'));
+    await Promise.all([painting.tryMove('predict', 0), painting.tryMove('predict', 0)]);
+    expect([painting.round.picture.number, painting.room.wall.question.number]).toEqual([1, 1]);
+    await painting.command(CUT);
+    await painting.room.pass(20_000);
+    await painting.paintOnBothSides(1);
+    await painting.room.settle(painting.room.teacher.send('command', { ref: newRef(), command: HEAL }));
+    expect(await painting.tryMove('reveal')).toEqual(refusal('catching up'));
+  });
+
+  test('can cut in the warm-up, three ways, and again after healing too soon', async () => {
+    const painting = await PaintingClass.open('last-write-wins', 3, 3);
+    await painting.move('clear');
+    for (const command of [CUT, HEAL, CUT, { kind: 'isolate', node: 'n3' }]) await painting.command(command);
+    expect(painting.round).toMatchObject({ phase: 'paint', picture: { number: 2 } });
+    for (const student of painting.room.students) await painting.paint(student, 7);
+    await painting.room.pass(300);
+    const { panels } = panelsOf(painting.simulation, painting.round.picture, false);
+    expect(panels.map(({ name, cells }) => [name, cells[7]])).toEqual([
+      ['A', ['A p1']],
+      ['n2', ['B p2']],
+      ['n3', ['B p3']],
+    ]);
+    await painting.healAndReveal();
+    expect(painting.headline.text).toBe('2 strokes were confirmed, then lost.');
+  });
+
+  test('loses no mark by asking another question and moving on without the reveal', async () => {
+    const painting = await PaintingClass.inPartition('last-write-wins');
+    await painting.paintOnBothSides(1);
+    await painting.room.cue({
+      kind: 'ask',
+      question: { text: 'Ready?', choices: [{ text: 'Yes' }, { text: 'No' }] },
+    });
+    await painting.heal();
+    await painting.room.cue({ kind: 'act', forms: [{ system: 'etcd', nodes: 5 }], overflow: 'share' });
+    const [prediction] = painting.room.classroom.stored.questions.current.asked;
+    expect(Object.values(prediction.grades)).toMatchObject([{ right: 2 }]);
+  });
+
+  test('sees a whole round alone, with bots', async () => {
+    const painting = await PaintingClass.open('last-write-wins', 0);
+    await painting.command(CUT);
+    await painting.room.pass(12_000);
+    expect(painting.strokes).toHaveLength(12 * painting.round.budget);
+    expect(painting.headline.term).toBe('SPLIT BRAIN');
+  });
+});
+
+describe('merging', () => {
+  async function merging(...cells: number[]) {
+    const painting = await PaintingClass.inPartition('vector-clock');
+    const painters = await painting.paintOnBothSides(...cells);
+    await painting.healAndReveal();
+    await painting.move('merge');
+    await painting.room.pass(600);
+    const choose = (student, keep) => student.send('merge-cell', { picture: 1, cell: cells[0], keep });
+    return { painting, painters, choose, room: painting.room };
+  }
+
+  test('two merges that disagree conflict again, and a third breaks one promise', async () => {
+    const {
+      painting,
+      painters: [a, b],
+      choose,
+      room,
+    } = await merging(8);
+    const { versions } = viewOf(a).merge;
+    expect(viewOf(b).merge).toEqual({ cell: 8, versions, isRepeat: false });
+    expect(await choose(a, 'C p9')).toEqual(refusal('one of the cell’s versions'));
+    await room.settle(Promise.all([choose(a, versions[0]), choose(b, versions[1])]));
+    await room.pass(1000);
+    expect(painting.headline.detail).toContain('in conflict again');
+    expect([a, b].flatMap(fatesOf)).toEqual(['conflicting', 'conflicting']);
+    expect(room.students.flatMap((student) => viewOf(student).merge ?? [])).toEqual([
+      { cell: 8, versions, isRepeat: true },
+    ]);
+    await room.restart('kill');
+    expect(await room.settle(choose(a, versions[1]))).toEqual({ ok: true });
+    await room.pass(1000);
+    expect([a, b].flatMap(fatesOf)).toEqual(['lost', 'kept']);
+    expect(painting.headline.text).toBe('Merged: 1 promise had to be broken.');
+    expect(await choose(a, versions[0])).toEqual(refusal('already been merged'));
+  });
+
+  test('an ignored cell goes to others, and the rule gives it to its first painter', async () => {
+    const { painting, painters, room } = await merging(8);
+    await room.pass(11_000);
+    expect(room.students.map((student) => viewOf(student).merge?.cell)).toEqual([8, 8, 8, 8]);
+    await painting.move('auto-merge');
+    await room.pass(1500);
+    expect(painters.flatMap(fatesOf)).toEqual(['kept', 'lost']);
+  });
+});
+
+test('the ending blames the partition only for what its control does not have', async () => {
+  const painting = await PaintingClass.inPartition('last-write-wins');
+  await Promise.all(painting.on('B').map((student) => student.send('paint', { picture: 1, cell: 4 })));
+  await painting.room.pass(300);
+  expect(painting.headline.term).toBe('PARTITION');
+  await painting.healAndReveal();
+  const { runs } = await painting.compare();
+  expect(runs.map(({ control }) => control.promisedTwice)).toEqual([0, 1, 1]);
+  expect(runs.map(sacrificeOf)).toEqual([null, null, null]);
+  await painting.room.restart('kill');
+  await painting.command({ kind: 'end' });
+  expect(painting.room.wall.latest['ending'].comparison.runs).toEqual(runs);
+});

@@ -14,12 +14,9 @@ export default mergeConfig(
         input: 'client/join.html',
         output: {
           codeSplitting: {
-            // The page and the file of each system have these in common. One file is smaller than four.
             groups: [
-              {
-                name: 'common',
-                test: /valibot|shared.(base.(assert|table)|sim.operation)\.ts$|ui.server-path/,
-              },
+              // What the page shares with its lazy parts would otherwise be split into many small files.
+              { name: 'common', tags: ['$initial'] },
               // Only for a challenge, whose screen would otherwise be one very large file.
               { name: 'codemirror', test: /@codemirror|@lezer/ },
             ],

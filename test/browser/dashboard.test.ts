@@ -1,5 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
+import { setupWords } from '../../client/src/features/cluster-setup/words.ts';
 import { bothSaidYes } from '../../shared/lessons/english/05-both-said-yes.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { type BrowserClass, join as joinOnPhone, PHONE } from '../support/browser.ts';
@@ -25,6 +26,18 @@ async function open(form: object): Promise<BrowserClass> {
   return opened;
 }
 
+async function changeSystem(page: Page, title: string, workload?: string): Promise<void> {
+  await button(page, 'Change system').click();
+  const dialog = page.getByRole('dialog', { name: 'Change system' });
+  const system = dialog.getByRole('radio', { name: title });
+  await button(page, 'Start this system').waitFor();
+  if (!(await system.isVisible())) await dialog.getByText(setupWords.families.textbook).first().click();
+  await system.check();
+  if (workload !== undefined) await dialog.getByRole('radio', { name: workload }).press('Space');
+  await button(page, 'Start this system').click();
+  await page.getByText(`${title} · `).waitFor();
+}
+
 /** Everything that can be pressed or typed into, apart from the picture. */
 function countControls(page: Page): Promise<number> {
   return page
@@ -36,116 +49,109 @@ function countControls(page: Page): Promise<number> {
 test.each([
   ['a finger', 12, { ...LAPTOP, hasTouch: true }],
   ['a finger', 100, TABLET],
-])('with %s and %i students, a new teacher reaches all three experiences', async (_name, size, device) => {
-  const opened = await open({ system: 'single-copy', nodes: 2 });
-  const page = await opened.page('/', device);
-  const teacher = await Teacher.at(page);
-  await teacher.press(button(page, 'Losing the quorum'));
-  await page.getByText('Students join at').waitFor();
-  const code = /console\/([^#/]+)/.exec(page.url())?.[1] ?? '';
-  const students: Seated[] = await stage.clock.during(
-    'the class to join',
-    Promise.all(
-      Array.from({ length: size - 1 }, (_, i) =>
-        join(opened.origin, code, `${['Ada', 'Ben', 'Cem'][i % 3]} ${i}`),
+])(
+  'with %s and %i students, the colour and the cart show all three outcomes',
+  async (_name, size, device) => {
+    const opened = await open({ system: 'etcd', nodes: size, overflow: 'share' });
+    const page = await opened.page(opened.room.consoleUrl, device);
+    const teacher = await Teacher.at(page);
+    const { code } = opened.room;
+    const students: Seated[] = await stage.clock.during(
+      'the class to join',
+      Promise.all(
+        Array.from({ length: size - 1 }, (_, i) =>
+          join(opened.origin, code, `${['Ada', 'Ben', 'Cem'][i % 3]} ${i}`),
+        ),
       ),
-    ),
-  );
-  const phone = await opened.page(`/j/${code}`, { ...PHONE, hasTouch: true });
-  await joinOnPhone(phone, 'Zoe');
-  const wall = await opened.page(`/screen/${code}`, LAPTOP);
-  if (size > 12) await teacher.press(button(page, `Give all ${size} a node`));
+    );
+    const phone = await opened.page(`/j/${code}`, { ...PHONE, hasTouch: true });
+    await joinOnPhone(phone, 'Zoe');
+    const wall = await opened.page(`/screen/${code}`, LAPTOP);
 
-  /** Cuts between the groups, and has a student on each side send a request. */
-  async function cutAndSend(kind: 'write' | 'add', key: string, values: readonly string[]): Promise<void> {
-    await page.getByText(`${size} of ${size} here`).waitFor();
-    await teacher.node('n1').waitFor();
-    await teacher.swipeBetween('A', 'B');
-    await button(page, 'Heal the network').waitFor();
-    await phone.getByRole('region', { name: 'Your copy' }).getByText('Nothing on your node yet').waitFor();
-    // A write during an election may time out.
-    await wall
-      .getByText(/B can write\.|SPLIT BRAIN/)
+    /** Cuts between the groups, and has a student on each side send a request. */
+    async function cutAndSend(kind: 'write' | 'add', key: string, values: readonly string[]): Promise<void> {
+      await page.getByText(`${size} of ${size} here`).waitFor();
+      await teacher.node('n1').waitFor();
+      await teacher.swipeBetween('A', 'B');
+      await button(page, 'Heal the network').waitFor();
+      await phone.getByRole('region', { name: 'Your copy' }).getByText('Nothing on your node yet').waitFor();
+      // A write during an election may time out.
+      await wall
+        .getByText(/B can write\.|SPLIT BRAIN/)
+        .first()
+        .waitFor();
+      for (const [i, group] of ['A', 'B'].entries()) {
+        // B writes later than A.
+        await stage.clock.pass(200);
+        if (await phone.getByRole('banner').getByText(`Group ${group}`).isVisible()) {
+          await button(phone, new RegExp(`^${kind} ${values[i]}`, 'i')).tap();
+          await phone
+            .getByText(/was saved|was added|Waiting|We don’t know/)
+            .first()
+            .waitFor();
+          continue;
+        }
+        const student = students.find(({ line }) => line.all('class').at(-1)?.group === group);
+        const sent = student?.line.request('operate', {
+          ref: newRef(),
+          request: { kind, key, value: values[i] },
+        });
+        expect(await sent).toMatchObject({ ok: true });
+      }
+      await expectNow(countControls(page)).toBeLessThanOrEqual(14);
+    }
+
+    await cutAndSend('write', 'colour', ['blue', 'green']);
+    await says(page, 'NO QUORUM');
+    await page.locator('[data-stage]').getByText('OK').filter({ visible: true }).waitFor();
+
+    await changeSystem(page, 'Textbook: last write wins');
+    await cutAndSend('write', 'colour', ['blue', 'green']);
+    await says(page, 'SPLIT BRAIN');
+    await page.getByRole('img', { name: /blue[^]*green/ }).waitFor();
+    await teacher.tapCut();
+    await teacher.press(button(page, 'Show what was replaced'));
+    await wall.getByText(/blue\s+n\d+ wrote it and was told OK/).waitFor();
+    await phone.getByRole('region', { name: 'Your copy' }).getByText('green').waitFor();
+
+    await changeSystem(page, 'Textbook: vector clocks', 'Shopping cart');
+    await cutAndSend('add', 'cart', ['bread', 'cheese']);
+    await page.getByRole('img', { name: /bread[^]*cheese/ }).waitFor();
+    await teacher.tapCut();
+    await says(page, 'CONFLICTS');
+    await stage.until('every node to hold both carts', async () => {
+      return (await page.getByRole('button', { name: /holds 2 conflicting values/ }).count()) === size;
+    });
+    await phone.getByText('The class will merge it together.').waitFor();
+
+    await teacher.press(button(page, 'Merge together'));
+    await phone.getByRole('checkbox', { name: /^bread/ }).tap();
+    await button(phone, 'Propose this').tap();
+    await phone.getByText('Proposed.').waitFor();
+    await Promise.all(
+      students.map(({ line }, i) =>
+        line.request('propose', { merge: 1, keep: i % 4 === 0 ? ['bread', 'cheese'] : ['bread'] }),
+      ),
+    );
+    await wall.getByText(`${size} of ${size} proposed`).waitFor();
+    await expectNow(countControls(page)).toBeLessThanOrEqual(14);
+    for (const screen of [phone, wall]) await expectAccessible(screen);
+    await teacher.press(button(page, 'Write the class’s choice'));
+    await wall.getByRole('row', { name: 'Confirmed writes lost “Add cheese” “Add bread” none' }).waitFor();
+    await page.getByText('The class’s merge kept bread. It lost “Add cheese”.').waitFor();
+    await page
+      .getByText(/merged, and 1 confirmed write was lost: “Add cheese”/)
       .first()
       .waitFor();
-    for (const [i, group] of ['A', 'B'].entries()) {
-      // B writes later than A.
-      await stage.clock.pass(200);
-      if (await phone.getByRole('banner').getByText(`Group ${group}`).isVisible()) {
-        await button(phone, new RegExp(`^${kind} ${values[i]}`, 'i')).tap();
-        await phone
-          .getByText(/was saved|was added|Waiting|We don’t know/)
-          .first()
-          .waitFor();
-        continue;
-      }
-      const student = students.find(({ line }) => line.all('class').at(-1)?.group === group);
-      const sent = student?.line.request('operate', {
-        ref: newRef(),
-        request: { kind, key, value: values[i] },
-      });
-      expect(await sent).toMatchObject({ ok: true });
-    }
-    await expectNow(countControls(page)).toBeLessThanOrEqual(14);
-  }
-
-  async function changeTo(setup: string): Promise<void> {
-    await teacher.press(button(page, 'Change system'));
-    await teacher.press(button(page, setup));
-    await page.getByRole('heading', { name: setup }).waitFor();
-  }
-
-  await cutAndSend('write', 'colour', ['blue', 'green']);
-  await says(page, 'NO QUORUM');
-  await page.locator('[data-stage]').getByText('OK').filter({ visible: true }).waitFor();
-
-  await changeTo('Split brain');
-  await cutAndSend('write', 'colour', ['blue', 'green']);
-  await says(page, 'SPLIT BRAIN');
-  await page.getByRole('img', { name: /blue[^]*green/ }).waitFor();
-  await teacher.tapCut();
-  await teacher.press(button(page, 'Show what was replaced'));
-  await wall.getByText(/blue\s+n\d+ wrote it and was told OK/).waitFor();
-  await phone.getByRole('region', { name: 'Your copy' }).getByText('green').waitFor();
-
-  await teacher.press(button(page, 'Next: Merging a conflict'));
-  await page.getByRole('heading', { name: 'Merging a conflict' }).waitFor();
-  await cutAndSend('add', 'cart', ['bread', 'cheese']);
-  await page.getByRole('img', { name: /bread[^]*cheese/ }).waitFor();
-  await teacher.tapCut();
-  await says(page, 'CONFLICTS');
-  await stage.until('every node to hold both carts', async () => {
-    return (await page.getByRole('button', { name: /holds 2 conflicting values/ }).count()) === size;
-  });
-  await phone.getByText('The class will merge it together.').waitFor();
-
-  await teacher.press(button(page, 'Merge together'));
-  await phone.getByRole('checkbox', { name: /^bread/ }).tap();
-  await button(phone, 'Propose this').tap();
-  await phone.getByText('Proposed.').waitFor();
-  await Promise.all(
-    students.map(({ line }, i) =>
-      line.request('propose', { merge: 1, keep: i % 4 === 0 ? ['bread', 'cheese'] : ['bread'] }),
-    ),
-  );
-  await wall.getByText(`${size} of ${size} proposed`).waitFor();
-  await expectNow(countControls(page)).toBeLessThanOrEqual(14);
-  for (const screen of [phone, wall]) await expectAccessible(screen);
-  await teacher.press(button(page, 'Write the class’s choice'));
-  await wall.getByRole('row', { name: 'Confirmed writes lost “Add cheese” “Add bread” none' }).waitFor();
-  await page.getByText('The class’s merge kept bread. It lost “Add cheese”.').waitFor();
-  await page
-    .getByText(/merged, and 1 confirmed write was lost: “Add cheese”/)
-    .first()
-    .waitFor();
-  if (await phone.getByRole('banner').getByText('Group B').isVisible()) {
-    await phone.getByText('“Add cheese” was confirmed, then lost. The merge undid it.').waitFor();
-    await button(phone, 'Back to your copy').tap();
-  } else await phone.getByText('“Add bread” was kept.').waitFor();
-  await button(phone, 'Add cheese').waitFor();
-  expect(teacher.presses).toBe(size > 12 ? 13 : 12);
-  expect(opened.errors).toEqual([]);
-});
+    if (await phone.getByRole('banner').getByText('Group B').isVisible()) {
+      await phone.getByText('“Add cheese” was confirmed, then lost. The merge undid it.').waitFor();
+      await button(phone, 'Back to your copy').tap();
+    } else await phone.getByText('“Add bread” was kept.').waitFor();
+    await button(phone, 'Add cheese').waitFor();
+    expect(teacher.presses).toBe(8);
+    expect(opened.errors).toEqual([]);
+  },
+);
 
 test('the guide tells, asks, grades and leads on, and the wall looks back while the class plays on', async () => {
   const opened = await open({ system: 'last-write-wins', workload: 'key-value', nodes: 12 });
@@ -206,8 +212,7 @@ test('the guide tells, asks, grades and leads on, and the wall looks back while 
   await wall.getByRole('heading', { name: 'One side overwrites what the other confirmed' }).waitFor();
   await expectNow(wall.getByText('before the question was asked').count()).toBe(0);
 
-  await button(page, 'Next: Merging a conflict').click();
-  await page.getByRole('heading', { name: 'Merging a conflict' }).waitFor();
+  await changeSystem(page, 'Textbook: vector clocks', 'Shopping cart');
   await cutNetwork(page);
   await button(page, 'Write on both sides').click();
   await guideSays(/^Split brain: A confirmed 1 write to cart/);

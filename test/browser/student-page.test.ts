@@ -10,9 +10,13 @@ const assets = path.join(import.meta.dirname, '../../dist/client/assets');
 describe('the student’s page', () => {
   const stage = new SteppedStage();
 
-  test('comes in a few small files, over the network as it is', async () => {
-    const lesson = await stage.open({ system: 'etcd', workload: 'key-value', nodes: 3 });
+  test.each([
+    ['key-value', 'Nothing on your node yet'],
+    ['canvas', 'Get ready to paint'],
+  ])('comes in a few small files for %s, over the network as it is', async (workload, text) => {
+    const lesson = await stage.open({ system: 'etcd', workload, nodes: 3 });
     const student = await lesson.student('Ada');
+    await student.getByText(text).waitFor();
     const loaded = await student.evaluate(() =>
       performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname),
     );

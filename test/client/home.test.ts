@@ -33,7 +33,7 @@ test('a ready set-up opens with one press, and says so if the server refuses', a
   render(LiveClass);
   await fireEvent.click(screen.getByRole('button', { name: 'Merging a conflict' }));
   expect((await screen.findByRole('alert')).textContent).toContain('knobs.w: 9 is more');
-  expect(asked).toMatchObject({ system: 'vector-clock', workload: 'cart', overflow: 'share' });
+  expect(asked).toMatchObject({ system: 'vector-clock', workload: 'canvas', overflow: 'share' });
 });
 
 const submit = (): Promise<boolean> => fireEvent.submit(screen.getByRole('button', { name: 'Open' }));

@@ -6,6 +6,7 @@ import {
   type Foreground,
 } from '../../../shared/teaching/foreground.ts';
 import type { PresenterNotes, Slide } from '../../../shared/teaching/slide.ts';
+import type { CanvasView } from '../../../shared/wire/canvas.ts';
 import type { ActClusterSummary } from '../../../shared/wire/classroom.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { Connection } from '../net/connection.ts';
@@ -45,6 +46,12 @@ export class ClassroomState {
   readonly merge: MergeView | null = $derived(
     this.#merge?.act === this.summary?.act ? (this.#merge?.merge ?? null) : null,
   );
+  #canvas: ServerPayload<'canvas'> | null = $state.raw(null);
+  /** Null unless the act is free play on the canvas. */
+  readonly canvas: CanvasView | null = $derived(
+    this.#canvas?.act === this.summary?.act ? (this.#canvas?.canvas ?? null) : null,
+  );
+
   /** Whether the act has more than one cluster. */
   readonly isMany: boolean = $derived((this.summary?.clusters.length ?? 1) > 1);
   /** The clusters for the wall: those that the instructor has chosen, or all. */
@@ -64,6 +71,7 @@ export class ClassroomState {
       lesson: summary?.ended === true ? null : slide,
       merge,
       hasChallenge: challengePlot !== null,
+      canvas: this.canvas,
     };
   }
 
@@ -85,6 +93,7 @@ export class ClassroomState {
       connection.on('deciding', (deciding) => (this.#deciding = deciding)),
       connection.on('challenge-plot', ({ plot }) => (this.challengePlot = plot)),
       connection.on('merge', (merge) => (this.#merge = merge)),
+      connection.on('canvas', (canvas) => (this.#canvas = canvas)),
       connection.on('ending', (ending) => (this.ending = ending)),
       connection.on('question', ({ question }) => (this.question = question)),
       connection.on('slide', ({ slide, notes }) => {

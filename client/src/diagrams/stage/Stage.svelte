@@ -6,6 +6,7 @@
   import { describeScene } from './describe.ts';
   import { elementsOf, looksOf } from './elements.ts';
   import type { Layout } from './layout/arrange.ts';
+  import { arrangeBand } from './layout/band.ts';
   import { arrangeCrowd, type CrowdLayout } from './layout/crowd.ts';
   import { Measurements } from './layout/measurements.svelte.ts';
   import { detailOf } from './layout/positions.ts';
@@ -32,11 +33,13 @@
     readonly scene: Scene;
     /** The scene follows a running cluster, so the motion must keep up with it. */
     readonly isLive?: boolean;
+    /** Keeps the nodes in a band along the bottom, for an overlay that draws their data. */
+    readonly isBand?: boolean;
     readonly onmotion?: (isMoving: boolean) => void;
     /** Drawn on top, in em of the stage, such as controls. */
     readonly overlay?: Snippet<[Layout]>;
   };
-  const { scene, isLive = false, onmotion, overlay }: Props = $props();
+  const { scene, isLive = false, isBand = false, onmotion, overlay }: Props = $props();
 
   let field = $state<HTMLElement>();
   const playhead = new Playhead(
@@ -59,12 +62,13 @@
   const hasCards = $derived.by(() => {
     const nodes = nodesOf(scene);
     const hasManyKeys = isLive && nodes.some(({ holdings }) => holdings.length > CARD_KEYS_MAX);
-    return detailOf(nodes.length) === 'card' && !hasManyKeys;
+    return detailOf(nodes.length) === 'card' && !hasManyKeys && !isBand;
   });
   const elements = $derived(elementsOf(scene, hasCards));
   const layout = $derived.by(() => {
     const { sizes, box, isReady } = measured;
     const previous = isLive && isReady ? shownLayout : null;
+    if (isBand) return (shownLayout = arrangeBand(elements, box, previous));
     if (!hasCards) return (shownLayout = arrangeCrowd(elements, sizes, box, previous));
     return (shownLayout = arrangeSteadily(elements, sizes, box, previous));
   });

@@ -5,9 +5,9 @@ import type { Overflow } from '../../../../shared/wire/classroom.ts';
 /** The text of the cluster setup form. */
 export const setupWords = {
   ready: {
-    'quorum-loss': { title: 'Losing the quorum', text: 'The minority side can no longer write.' },
-    'split-brain': { title: 'Split brain', text: 'Both sides keep writing, and give different answers.' },
-    merge: { title: 'Merging a conflict', text: 'Two shopping carts meet, and the class merges them.' },
+    'quorum-loss': { title: 'Losing the quorum', text: 'Only the larger side can keep painting.' },
+    'split-brain': { title: 'Split brain', text: 'Both sides paint, and some strokes vanish.' },
+    merge: { title: 'Merging a conflict', text: 'Two pictures meet, and the class merges them.' },
   } satisfies Record<ReadySetup['id'], { title: string; text: string }>,
   advanced: 'Advanced',
   system: 'System',

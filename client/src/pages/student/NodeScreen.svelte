@@ -55,7 +55,7 @@
   {#if !student.ended}
     {#if lesson.card !== null}
       <div class="dock"><CardButton card={lesson.card} {lesson} showsPrompt onplay={onback} /></div>
-    {:else if !isReadOnly}
+    {:else if !isReadOnly && student.painting.view === null}
       <!-- Out of sight it keeps what somebody has typed. -->
       <div class="dock" hidden={moment !== null || voting.openQuestion !== null}>
         <Dock {seat} {nodeView} enabled={student.canOperate} />

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import SystemBanner from '../../live/SystemBanner.svelte';
+  import { retryLoad } from '../../net/retry-load.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import { announce } from '../../ui/announce.svelte.ts';
   import { groupStyle } from '../../ui/groups.ts';
@@ -64,6 +65,13 @@
     });
   });
 
+  const canvasScreen = () => retryLoad(() => import('./canvas/CanvasScreen.svelte'));
+  const painting = $derived(student.painting.view);
+  const paintingPhase = $derived(painting?.phase);
+  $effect(() => {
+    if (paintingPhase !== undefined) isNodeOpen = false;
+  });
+
   // svelte-ignore state_referenced_locally
   announceNode(student);
   const wakeLock = new ScreenWakeLock();
@@ -124,7 +132,13 @@
             {nodeView}
             onseen={() => seat.seeAct()}
           />{/if}
-        {#if lesson.activity === null && !isNodeOpen}
+        {#if painting !== null && !isNodeOpen}
+          {#await canvasScreen() then { default: CanvasScreen }}
+            <CanvasScreen {student} {nodeView} view={painting} onnode={() => showNode(true)} />
+          {:catch}
+            <p role="alert">{common.loadFailed}</p>
+          {/await}
+        {:else if lesson.activity === null && !isNodeOpen}
           <PlayScreen {student} {nodeView} onnode={() => showNode(true)} />
         {:else}
           <NodeScreen {student} {nodeView} onback={() => showNode(false)} />

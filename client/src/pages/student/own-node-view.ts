@@ -1,6 +1,6 @@
 import { lookUp } from '../../../../shared/base/table.ts';
 import type { Mirror } from '../../../../shared/engine/api.ts';
-import type { NodeId } from '../../../../shared/sim/operation.ts';
+import type { NodeId, OperationRecord } from '../../../../shared/sim/operation.ts';
 import type { ReplicaView } from '../../../../shared/sim/protocol.ts';
 import type { System } from '../../../../shared/systems/system.ts';
 import type { Workload } from '../../../../shared/workloads/workload.ts';
@@ -23,6 +23,8 @@ export type OwnNodeView = {
   readonly peers: readonly Peer[];
   /** The latest operations, newest first. */
   readonly operations: readonly SeenOperation[];
+  /** All of them, oldest first. */
+  readonly history: readonly OperationRecord[];
   readonly messages: readonly MessageRow[];
   /** The latest burst of messages, for the picture. */
   readonly exchange: readonly OwnMessage[];
@@ -62,5 +64,11 @@ export function ownNodeViewOf(
   const operations = mirror.operations.slice(-OPERATIONS_SHOWN).reverse();
   const reasons = watched?.reasons ?? new Reasons(mirror.now);
   const exchange = watched?.exchange.messages ?? [];
-  return { ...node, exchange, now: mirror.now, operations: reasons.annotate(operations, node) };
+  return {
+    ...node,
+    exchange,
+    now: mirror.now,
+    history: mirror.operations,
+    operations: reasons.annotate(operations, node),
+  };
 }

@@ -6,6 +6,7 @@ import { openConnection, type RequestResult, type Connection } from '../../net/c
 import { newRequestId } from '../../net/request-id.ts';
 import { sendWithRetry } from '../../net/send-with-retry.ts';
 import { ConnectionState } from '../../live/connection.svelte.ts';
+import { Painting } from './canvas/painting.svelte.ts';
 import { Turns } from './decision/turns.svelte.ts';
 import { LessonActivity } from './lesson/lesson-activity.svelte.ts';
 import { Voting } from './question/voting.svelte.ts';
@@ -39,6 +40,7 @@ export class StudentState {
   readonly lesson: LessonActivity;
   readonly turns: Turns;
   readonly merging: Merging;
+  readonly painting: Painting;
   /** Null unless the class is doing a programming challenge. */
   challenge: OwnResult | null = $state.raw(null);
   /** The student gave up the seat, so the page should start afresh. */
@@ -87,6 +89,7 @@ export class StudentState {
     this.voting = new Voting(this.#connection);
     this.lesson = new LessonActivity(this.#connection, this.seat);
     this.merging = new Merging(this.#connection);
+    this.painting = new Painting(this.#connection);
     this.turns = new Turns(this.#connection);
     this.#connection.on('challenge', ({ result }) => (this.challenge = result));
     this.#connection.on('seat', () => {
@@ -224,6 +227,7 @@ export class StudentState {
     this.pastView.stop();
     this.voting.stop();
     this.merging.stop();
+    this.painting.stop();
     this.lesson.stop();
     this.#connection.close();
     this.#tab?.stop();

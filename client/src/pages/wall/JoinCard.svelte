@@ -14,7 +14,9 @@
 
   /** Beyond it, chips would be too small to read. */
   const CHIPS_MAX = 40;
-  const list = $derived(Object.values(names));
+  const byNode = $derived(Object.values(names));
+  /** Students who share a node come as one list. */
+  const list = $derived(joined > byNode.length ? byNode.flatMap((shared) => shared.split(', ')) : byNode);
   const chips = $derived(list.length > CHIPS_MAX ? list.slice(0, 18) : list);
 </script>
 

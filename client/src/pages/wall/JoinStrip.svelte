@@ -34,7 +34,7 @@
   }
   .qr {
     flex: none;
-    width: 15vh;
+    width: var(--qr-size, 15vh);
     border-radius: 0.6vh;
     background: #ffffff;
   }

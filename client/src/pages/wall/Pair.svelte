@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { CanvasRound } from '../../../../shared/canvas/round.ts';
   import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
   import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
   import { clusterOutcomeOf, type OutcomeGroup } from './cluster-outcomes.ts';
@@ -14,9 +15,10 @@
     readonly code: string;
     readonly address: string;
     readonly liveClusterOf: (cluster: string) => LiveCluster | null;
+    readonly round?: CanvasRound | null;
     readonly onopen: (cluster: string) => void;
   };
-  let { clusters, students, code, address, liveClusterOf, onopen }: Props = $props();
+  let { clusters, students, code, address, liveClusterOf, round = null, onopen }: Props = $props();
 
   const names = $derived(clusterNames(clusters));
   const outcomeGroups = $derived(
@@ -32,6 +34,7 @@
   <main>
     {#each clusters as cluster, index (cluster.id)}
       <Pane
+        {round}
         {cluster}
         name={names[index] ?? ''}
         live={liveClusterOf(cluster.id)}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { CanvasRound } from '../../../../shared/canvas/round.ts';
   import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts';
   import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
   import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
@@ -14,12 +15,13 @@
     readonly name: string;
     /** Null until there is a picture of this cluster. */
     readonly live: LiveCluster | null;
+    readonly round: CanvasRound | null;
     readonly onopen: () => void;
   };
-  let { cluster, name, live, onopen }: Props = $props();
+  let { cluster, name, live, round, onopen }: Props = $props();
 
   const ENDS = ['ok', 'fail', 'info', 'lost'] as const;
-  const availability = $derived(live === null ? null : headlineOf(live));
+  const availability = $derived(live === null ? null : headlineOf(live, round));
   const pause = $derived(live === null ? null : pauseOf(live));
   const writes = $derived(cluster.summary?.writes ?? { ok: 0, fail: 0, info: 0, lost: 0 });
 </script>
@@ -34,7 +36,7 @@
     {/if}
   </h2>
   <div class="picture">
-    {#if live !== null}<LivePicture {live} />{/if}
+    {#if live !== null}<LivePicture {live} {round} />{/if}
     {#if pause !== null}<p class="pause">{pause}</p>{/if}
   </div>
   <ul aria-label={words.writes}>

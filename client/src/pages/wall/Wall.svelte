@@ -1,7 +1,9 @@
 <script lang="ts">
   import { inOrder, sideName, withStranded } from '../../../../shared/analysis/sides.ts';
+  import type { CanvasRound } from '../../../../shared/canvas/round.ts';
   import type { Simulation } from '../../../../shared/engine/api.ts';
   import KeyServices from '../../diagrams/status/KeyServices.svelte';
+  import { canvasWords } from '../../features/canvas/words.ts';
   import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
   import { clockTime } from '../../text/format.ts';
   import { momentWords as moments } from '../../text/moments.ts';
@@ -24,8 +26,21 @@
     readonly isNew: boolean;
     /** Which of several clusters this is; null where there is but one. */
     readonly place: string | null;
+    /** On the canvas: the round, and how the class's prediction went. */
+    readonly round?: CanvasRound | null;
+    readonly prediction?: string | null;
   };
-  let { live, simulation, code, url, address, isNew, place }: Props = $props();
+  let {
+    live,
+    simulation,
+    code,
+    url,
+    address,
+    isNew,
+    place,
+    round = null,
+    prediction = null,
+  }: Props = $props();
 
   /** More lines would take the picture's room. */
   const PARTLY_SERVED_MAX = 2;
@@ -49,7 +64,7 @@
 
 <div class="wall">
   <Headline
-    availability={headlineOf(live)}
+    availability={headlineOf(live, round)}
     pause={pauseOf(live)}
     over={lesson.ended
       ? { word: simulation.plan.system.title, text: words.ended }
@@ -60,7 +75,7 @@
           : null}
   />
   <main>
-    <LivePicture {live} />
+    <LivePicture {live} {round} />
     <!-- The headline has room for one side's reason. Screen readers get them all. -->
     {#if sides.length > 1}
       <ul class="unseen">
@@ -70,14 +85,23 @@
       </ul>
     {/if}
   </main>
-  <footer>
+  <footer style:--qr-size={round === null ? undefined : '11vh'}>
     {#if !lesson.ended && !isSolo}<JoinStrip {code} {url} {address} {isNew} />{/if}
     <div class="keys">
-      {#each partlyServed as side (side.nodes[0])}
+      {#each round === null ? partlyServed : [] as side (side.nodes[0])}
         <b>{sideName(side, groups ?? [], sides)}</b>
         <KeyServices keys={side.keys} most={2} />
       {/each}
     </div>
+    {#if round !== null}
+      <div class="round">
+        <p>
+          {canvasWords.system}
+          <b>{canvasWords.policy(simulation.plan.system.id, simulation.plan.system.title)}</b>
+        </p>
+        {#if prediction !== null}<p>{prediction}</p>{/if}
+      </div>
+    {/if}
     {#if place !== null}<p class="place">{place}</p>{/if}
   </footer>
 </div>
@@ -108,6 +132,11 @@
     flex: 1;
     grid-template-columns: auto minmax(0, 1fr);
     gap: 0 0.5em;
+  }
+  .round {
+    font-size: min(3.334vh, 1.875vw);
+    line-height: 1.2;
+    text-align: end;
   }
   .place {
     font-size: var(--wall-text);

@@ -1,8 +1,11 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { formatRoomCode, parseRoomCode } from '../../../../shared/classroom/room-code.ts';
+  import ComparisonBoard from '../../features/canvas/ComparisonBoard.svelte';
+  import { predictionText } from '../../features/canvas/words.ts';
   import { announce } from '../../ui/announce.svelte.ts';
   import { goneWords } from '../../text/gone.ts';
+  import { spokenLine } from './headline.ts';
   import { wallWords as words } from './words.ts';
   import { questionWords } from '../../text/questions.ts';
   import { refusalText } from '../../text/refusals.ts';
@@ -48,6 +51,7 @@
     void wall?.live.now;
     void wall?.live.networkView;
     void wall?.classroom.summary;
+    void wall?.classroom.canvas;
     wall?.notice();
   });
   onMount(() => {
@@ -68,7 +72,7 @@
   const narrated = $derived(wall?.view === 'one' ? (live?.simulation ?? null) : null);
   const lineReader = $derived(narrated === null ? null : new LineReader());
   $effect(() => {
-    const line = live?.narrative.current.lines.at(-1);
+    const line = live === null ? undefined : spokenLine(live, wall?.classroom.canvas ?? null);
     if (live === null || line === undefined || live.pastView !== null) return;
     const text = lineReader?.read(line, live.now) ?? null;
     if (text !== null) announce(text);
@@ -91,6 +95,7 @@
   const asked = $derived(slide === null ? (wall?.classroom.question ?? null) : null);
   /** A goal is read while the class tries: it stays in sight of the picture. */
   const goal = $derived(asked?.is === 'closed' && asked.kind === 'goal' ? asked.text : null);
+  const canvas = $derived(wall?.classroom.canvas ?? null);
   const merge = $derived(wall?.classroom.merge ?? null);
   const status = $derived(wall?.connection.status ?? null);
   const stopped = $derived.by(() => {
@@ -175,6 +180,11 @@
         <h1 class="unseen" translate="no">{words.title(shown)}</h1>
         <MergeBoard {merge} {join} />
       </main>
+    {:else if view === 'comparison' && canvas !== null}
+      <main>
+        <h1 class="unseen" translate="no">{words.title(shown)}</h1>
+        <ComparisonBoard comparison={canvas.comparison} isHidden={canvas.isHidden} />
+      </main>
     {:else if view === 'many'}
       <Clusters
         clusters={classroom.onWall}
@@ -187,6 +197,7 @@
       />
     {:else if view === 'two'}
       <Pair
+        round={canvas}
         clusters={classroom.onWall}
         students={joined}
         code={shown}
@@ -203,6 +214,8 @@
         {address}
         isNew={newAddress.isNew}
         {place}
+        round={canvas}
+        prediction={canvas?.isPredictionShown === true && asked !== null ? predictionText(asked) : null}
       />
       {#if wall.isLarge}
         <button type="button" class="back" onclick={() => wall?.enlarge(null)}

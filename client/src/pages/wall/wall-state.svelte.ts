@@ -154,7 +154,8 @@ export class Wall {
 
   /** True once anything has happened to a cluster: before, the wall is there for joining. */
   #hasActStarted(): boolean {
-    const { summary } = this.classroom;
+    const { summary, canvas } = this.classroom;
+    if (canvas !== null) return canvas.phase !== 'lobby';
     const isElsewhere = summary?.clusters.some(({ summary }) => {
       const { ok, fail, info } = summary?.writes ?? { ok: 0, fail: 0, info: 0 };
       return ok + fail + info > 0 || (summary?.sides.length ?? 1) > 1;

@@ -28,7 +28,6 @@
   import Picture from './Picture.svelte';
   import SidePanel from './SidePanel.svelte';
   import { dashboardWords as words } from './words.ts';
-  import { endMerge, startMerge } from '../guidance/merge-moves.ts';
 
   /** The console in free play: the cluster to act on, guidance beside it, and everything else in drawers. */
   type Props = { readonly clusterConsole: ClusterConsole; readonly joinUrl: string };
@@ -51,11 +50,14 @@
 
   /** The button changes its meaning with each press, so the second half of a double click is ignored. */
   function makeMove({ detail }: MouseEvent): void {
-    if (detail > 1 || commands.isPending(CONTROL) || cues.isPending('act') || cues.isPending('merge')) return;
-    if (move.kind === 'grow') void classroom.startSetup(move.setup);
-    else if (move.kind === 'merge') startMerge(clusterConsole, { key: move.key });
-    else if (move.kind === 'write') endMerge(clusterConsole, 'class');
-    else controls[move.kind]();
+    if (
+      detail > 1 ||
+      commands.isPending(CONTROL) ||
+      ['act', 'merge', 'canvas'].some((cue) => cues.isPending(cue))
+    )
+      return;
+    if (classroom.canvas !== null) clusterConsole.rewinder.show(null);
+    move.press?.();
   }
 </script>
 
@@ -86,6 +88,7 @@
     {#if (classroom.summary?.waiting ?? 0) > 0}<Crowd {classroom} />{/if}
     <Refused {commands} control={CONTROL} />
     <Refused commands={cues} control="merge" />
+    <Refused commands={cues} control="canvas" />
     {#if classroom.overlay !== 'act'}<Refused commands={cues} control="act" />{/if}
   {/snippet}
   <!-- A gesture or a form belongs to one cluster. -->
@@ -117,10 +120,10 @@
     <Button
       size="l"
       tone={lesson === null ? 'primary' : 'plain'}
-      disabled={move.kind === 'write' && !move.isReady}
+      disabled={move.press === undefined}
       onclick={makeMove}
     >
-      {move.kind === 'grow' ? words.grow(move.students, move.nodes) : words[move.kind]}
+      {move.label}
     </Button>
   {/snippet}
 </Layout>

@@ -1,9 +1,12 @@
 <script lang="ts">
+  import { canvasHeadline } from '../../../../../shared/canvas/headline.ts';
+  import { roundOnStage } from '../../../../../shared/canvas/round.ts';
   import { formatRoomCode } from '../../../../../shared/classroom/room-code.ts';
   import { detailOf } from '../../../diagrams/stage/layout/positions.ts';
   import Gestures from '../../../diagrams/stage/live/Gestures.svelte';
   import LiveStage from '../../../diagrams/stage/live/LiveStage.svelte';
   import SituationStrip from '../../../diagrams/status/SituationStrip.svelte';
+  import ComparisonBoard from '../../../features/canvas/ComparisonBoard.svelte';
   import PollView from '../../../features/slides/PollView.svelte';
   import Button from '../../../ui/Button.svelte';
   import { CONTROL } from '../controls/controls.ts';
@@ -30,20 +33,35 @@
   const names = $derived(isMirrored && !live.namesShown ? {} : clusterConsole.names);
   /** Names would hide a crowd of dots. */
   const labels = $derived(detailOf(clusterConsole.nodes.length) === 'dot' ? {} : names);
-  const { poll, merge } = $derived(classroom);
+  const { poll, merge, canvas } = $derived(classroom);
   const foreground = $derived(isMirrored || isSolo ? classroom.wallForeground(live) : 'cluster');
+  const isComparing = $derived(classroom.wallForeground(live) === 'comparison');
+  const headline = $derived(
+    canvas === null || simulation === null || situation === null || pastView !== null || isComparing
+      ? null
+      : canvasHeadline(canvas, simulation, situation),
+  );
   const join = $derived({ code: formatRoomCode(classroom.code), url: joinUrl, isNewAddress: false });
 </script>
 
 <div class="picture">
   <div class="headline" class:large={isMirrored}>
-    {#if situation !== null}<SituationStrip {situation} />{/if}
+    {#if headline !== null}
+      <div role="status" class={headline.tone}>
+        <strong>{headline.text}</strong> <b translate="no">{headline.term}</b>
+        {headline.detail}
+      </div>
+    {:else if situation !== null && !isComparing}
+      <SituationStrip {situation} />
+    {/if}
   </div>
   <section aria-label={consoleWords.picture}>
     {#if foreground === 'poll' && poll !== null && isMirrored}
       <PollView {poll} {join} />
     {:else if foreground === 'merge' && merge !== null}
       <MergeBoard {merge} {join} />
+    {:else if isComparing && canvas !== null}
+      <ComparisonBoard comparison={canvas.comparison} isHidden={canvas.isHidden} />
     {:else if networkView === null || simulation === null}
       <p>{consoleWords.notReady}</p>
     {:else}
@@ -55,6 +73,7 @@
             trace={pastView === null ? live.trace : null}
             revision={situation}
             names={labels}
+            round={roundOnStage(canvas, pastView !== null)}
           >
             {#snippet children(layout)}
               {#if pastView === null}
@@ -93,6 +112,13 @@
   /* Room for a second line, so that the nodes do not move under a finger. */
   .headline {
     min-height: 3.9em;
+  }
+  strong {
+    display: block;
+    font-size: 1.4em;
+  }
+  .fail strong {
+    color: var(--fail);
   }
   .large {
     font-size: max(1rem, 1.6vw);

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { isSolo } from '../../../ui/site.ts';
+  import CanvasGuide from '../canvas/CanvasGuide.svelte';
   import ClassQuestion from '../guidance/ClassQuestion.svelte';
   import Guidance from '../guidance/Guidance.svelte';
   import TappedNode from '../node/TappedNode.svelte';
@@ -19,7 +20,11 @@
   let { clusterConsole, isMirrored, joinUrl }: Props = $props();
 
   const { classroom } = $derived(clusterConsole);
-  const showsCode = $derived(!isSolo && (isMirrored || classroom.summary?.students === 0));
+  const showsCode = $derived(
+    !isSolo &&
+      (isMirrored ||
+        (classroom.canvas === null ? classroom.summary?.students === 0 : classroom.canvas.phase === 'lobby')),
+  );
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -29,8 +34,12 @@
   {/if}
   {#if showsCode}<JoinCode code={classroom.code} url={joinUrl} />{/if}
   <Decisions {classroom} canSkip />
-  <Guidance {clusterConsole} />
-  <ClassQuestion {clusterConsole} />
+  {#if classroom.canvas === null}
+    <Guidance {clusterConsole} />
+    <ClassQuestion {clusterConsole} />
+  {:else}
+    <CanvasGuide {clusterConsole} canvas={classroom.canvas} />
+  {/if}
   {#if !isMirrored}<GestureHints />{/if}
 </section>
 

@@ -1,37 +1,24 @@
-import { nodesFor, OPENING_NODES, readySetupOf } from '../../../../../shared/classroom/ready-setups.ts';
-import type { ReadySetup } from '../../../../../shared/classroom/ready-setups.ts';
 import { isCut } from '../../../moments/faults.ts';
+import { roundStepOf } from '../canvas/round-step.ts';
+import { controlsOf } from '../controls/controls.ts';
+import { endMerge, mergeableKey, startMerge } from '../guidance/merge-moves.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
-import { mergeableKey } from '../guidance/merge-moves.ts';
+import { dashboardWords as words } from './words.ts';
 
-/** What the dashboard's large button does. */
-export type MainMove =
-  | { readonly kind: 'cut' | 'heal' }
-  | { readonly kind: 'merge'; readonly key: string }
-  | { readonly kind: 'write'; readonly isReady: boolean }
-  | { readonly kind: 'grow'; readonly setup: ReadySetup; readonly students: number; readonly nodes: number };
-
-/** A cluster that has been sized for the class is not replaced for a few latecomers. */
-const LATECOMERS_MAX = 1.25;
+/** What the dashboard's large button does. Without `press`, it is disabled. */
+export type MainMove = { readonly label: string; readonly press?: () => unknown };
 
 export function mainMoveOf(clusterConsole: ClusterConsole): MainMove {
-  const { classroom, faults } = clusterConsole;
-  if (faults.some(isCut)) return { kind: 'heal' };
-  const { merge } = classroom;
-  if (merge?.phase === 'open') return { kind: 'write', isReady: merge.proposed > 0 || merge.students === 0 };
+  const { canvas, merge } = clusterConsole.classroom;
+  if (canvas !== null) return roundStepOf(clusterConsole, canvas);
+  const controls = controlsOf(() => clusterConsole);
+  if (clusterConsole.faults.some(isCut)) return { label: words.heal, press: controls.heal };
+  if (merge?.phase === 'open') {
+    const isReady = merge.proposed > 0 || merge.students === 0;
+    return { label: words.write, ...(isReady && { press: () => endMerge(clusterConsole, 'class') }) };
+  }
   const key = mergeableKey(clusterConsole);
-  return key === null ? openingMove(clusterConsole) : { kind: 'merge', key };
-}
-
-function openingMove({ classroom, faults, live, nodes }: ClusterConsole): MainMove {
-  const { simulation } = live;
-  const setup = simulation === null ? null : readySetupOf(simulation.header);
-  const students = classroom.summary?.students ?? 0;
-  const wanted = nodesFor(students);
-  const isUntouched = faults.length === 0 && simulation?.world.wholeSince === 0;
-  const room = nodes.length === OPENING_NODES ? nodes.length : nodes.length * LATECOMERS_MAX;
-  const isCrowded = students > room && wanted > nodes.length;
-  return setup !== null && isUntouched && isCrowded && classroom.lesson === null && !classroom.isMany
-    ? { kind: 'grow', setup, students, nodes: wanted }
-    : { kind: 'cut' };
+  return key === null
+    ? { label: words.cut, press: controls.cut }
+    : { label: words.merge, press: () => startMerge(clusterConsole, { key }) };
 }

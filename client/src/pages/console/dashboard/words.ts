@@ -14,8 +14,6 @@ export const dashboardWords = {
   heal: 'Heal the network',
   merge: 'Merge together',
   write: 'Write the class’s choice',
-  grow: (students: number, nodes: number): string =>
-    nodes < students ? `Spread out to ${nodes} nodes` : `Give all ${students} a node`,
   guide: 'Guide',
   joinAt: 'Students join at',
   ended: {

@@ -1,8 +1,5 @@
-import { READY_SETUPS, readySetupOf } from '../../../../../shared/classroom/ready-setups.ts';
 import { nextMove } from '../../../../../shared/teaching/guidance/next-move.ts';
-import { setupWords } from '../../../features/cluster-setup/words.ts';
 import { isSolo } from '../../../ui/site.ts';
-import { mainMoveOf } from '../dashboard/main-move.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { askedIn } from './suggested-question.ts';
 import { guideWords as words } from './words.ts';
@@ -26,7 +23,6 @@ export function nextStepOf(clusterConsole: ClusterConsole): NextStep | null {
   if (move === null) return null;
   if (simulation.class.held) return { hint: words.paused };
   if (asked?.is === 'open') return { hint: words.voting };
-  if (mainMoveOf(clusterConsole).kind === 'grow') return { hint: words.grow };
   if (move.kind === 'cut' && !isSolo && classroom.summary?.students === 0) return { hint: words.join };
   const isAnswered = move.kind === 'again' || move.kind === 'merge';
   if (isAnswered && asked?.is === 'closed') return { hint: words.grading };
@@ -36,9 +32,5 @@ export function nextStepOf(clusterConsole: ClusterConsole): NextStep | null {
       hint,
       button: { label: move.label, press: () => commands.send(MOVE_CONTROL, ...move.commands) },
     };
-  const setup = readySetupOf(simulation.header);
-  const next = setup === null ? undefined : READY_SETUPS[READY_SETUPS.indexOf(setup) + 1];
-  if (move.kind !== 'again' || next === undefined) return { hint };
-  const label = words.nextSetup(setupWords.ready[next.id].title);
-  return { hint, button: { label, press: () => classroom.startSetup(next) } };
+  return { hint };
 }

@@ -2,7 +2,6 @@ import { suggestQuestion } from '../../../../../shared/teaching/guidance/questio
 import { isSuggested } from '../../../../../shared/teaching/guidance/topic.ts';
 import type { Question } from '../../../../../shared/teaching/question.ts';
 import type { QuestionView } from '../../../text/questions.ts';
-import { mainMoveOf } from '../dashboard/main-move.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 
 /** The question that the teacher could ask now. A lesson has its own. */
@@ -12,8 +11,6 @@ export function suggestionFor(clusterConsole: ClusterConsole): Question | null {
   if (simulation === null || situation === null) return null;
   if (classroom.lesson !== null || classroom.summary?.students === 0) return null;
   if (classroom.merge?.phase === 'open') return null;
-  // The first question names the sides' sizes, which are about to change.
-  if (mainMoveOf(clusterConsole).kind === 'grow') return null;
   return suggestQuestion(narrative.current, simulation, situation);
 }
 

@@ -17,7 +17,6 @@ export const guideWords = {
   next: 'Next move',
   paused: 'Time is paused. Resume it to continue.',
   join: 'Open the wall, and let the students join.',
-  grow: 'Once everybody has joined, press the large button to give them more nodes.',
   voting: 'Let the class vote, then close the vote.',
   grading: 'The result of the vote follows once the copies have settled.',
   nextSetup: (title: string): string => `Next: ${title}`,

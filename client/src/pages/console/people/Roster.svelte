@@ -1,4 +1,5 @@
 <script lang="ts">
+  import CanvasBots from '../canvas/CanvasBots.svelte';
   import { rosterWords } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { consoleWords } from '../words.ts';
@@ -71,7 +72,11 @@
     </p>
     <Refused commands={clusterConsole.commands} control="admit" />
   {/if}
-  <BotsChoice {clusterConsole} />
+  {#if clusterConsole.classroom.canvas === null}
+    <BotsChoice {clusterConsole} />
+  {:else}
+    <CanvasBots cues={clusterConsole.classroom.cues} canvas={clusterConsole.classroom.canvas} />
+  {/if}
   <PolicyChoice {clusterConsole} />
 </div>
 

@@ -1,3 +1,4 @@
+import type { CanvasCue } from '../../../../../shared/wire/canvas.ts';
 import type { ChallengeCue } from '../../../../../shared/wire/challenge.ts';
 import type { Cue, Overflow } from '../../../../../shared/wire/classroom.ts';
 import type { SlideCue, WhatIfCue } from '../../../../../shared/wire/slides.ts';
@@ -61,6 +62,10 @@ export class Cues extends ControlStatuses {
   /** Like a new act, it changes what the class does, so its errors appear in the same place. */
   challenge(cue: ChallengeCue): Promise<boolean> {
     return this.#send('act', cue);
+  }
+
+  canvas(move: CanvasCue['move'], picture: number): Promise<boolean> {
+    return this.#send('canvas', { kind: 'canvas', move, picture });
   }
 
   merge(cue: MergeCue): Promise<boolean> {

@@ -1,0 +1,61 @@
+import type { ClientPayload, ServerPayload } from '../../../../../shared/wire/events.ts';
+import type { PaintingView } from '../../../../../shared/wire/painting.ts';
+import type { Connection } from '../../../net/connection.ts';
+import { sendWithRetry, type SendFailure } from '../../../net/send-with-retry.ts';
+import { SyncState } from '../../../net/sync-state.svelte.ts';
+
+/** This student's part in the shared canvas. */
+export class Painting {
+  /** The cells of this picture that the page has sent, unless they were refused. */
+  sent: readonly number[] = $state.raw([]);
+  #state = $state.raw<ServerPayload<'painting'> | null>(null);
+  readonly #connection: Connection;
+  readonly #sync: SyncState;
+
+  constructor(connection: Connection) {
+    this.#connection = connection;
+    this.#sync = new SyncState(connection, 'class');
+    connection.on('painting', (state) => {
+      if (state.painting.picture.number !== this.view?.picture.number) this.sent = [];
+      this.#state = state;
+    });
+    connection.on('part', ({ act }) => {
+      if (act !== this.#state?.act) this.#state = null;
+    });
+  }
+
+  /** Null unless the class is on the canvas. */
+  get view(): PaintingView | null {
+    return this.#state?.painting ?? null;
+  }
+
+  /** Resolves to null once the stroke is recorded. */
+  async paint(stroke: ClientPayload<'paint'>): Promise<SendFailure | null> {
+    this.sent = [...this.sent, stroke.cell];
+    const failure = await this.#send(stroke.picture, () => this.#connection.request('paint', stroke));
+    if (failure !== null) this.sent = this.sent.filter((cell) => cell !== stroke.cell);
+    return failure;
+  }
+
+  merge(choice: ClientPayload<'merge-cell'>): Promise<SendFailure | null> {
+    return this.#send(choice.picture, () => this.#connection.request('merge-cell', choice));
+  }
+
+  stop(): void {
+    this.#state = null;
+    this.#sync.stop();
+  }
+
+  /** Retries until the server has answered or the picture is over. */
+  async #send(
+    picture: number,
+    send: () => Promise<{ readonly ok: true } | SendFailure>,
+  ): Promise<SendFailure | null> {
+    const reply = await sendWithRetry(send, {
+      sync: this.#sync,
+      shouldGiveUp: ({ code }) =>
+        code === 'refused' || code === 'ended' || this.view?.picture.number !== picture,
+    });
+    return reply.ok ? null : reply;
+  }
+}

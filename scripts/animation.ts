@@ -10,7 +10,7 @@ import { startServer } from './support/storyboard/server.ts';
 import { BROWSER, find } from './test-tools.mjs';
 
 const LESSON = '01-who-may-write';
-const SLIDES = ['blue', 'election', 'green', 'heal'];
+const SLIDES = ['blue', 'election', 'orange', 'heal'];
 const STUDENTS = 5;
 const OUTPUT = 'docs/images/stage.png';
 const FRAME_MS = 100;

@@ -1,10 +1,9 @@
 import type { View } from '../scene/view.ts';
+import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
-import type { Fact } from '../teaching/fact.ts';
-
 const succeeds = (value: string): Fact => ({ ops: { kind: 'write', value }, are: { class: 'ok' } });
-const [blue, green] = [succeeds('blue'), succeeds('green')];
+const [blue, orange] = [succeeds('blue'), succeeds('orange')];
 const copies: View = { kind: 'copies', keys: ['colour'] };
 const quorum: View = { kind: 'quorum', keys: ['colour'] };
 const without = (view: View, ...hide: string[]): View => ({ ...view, messages: { hide } });
@@ -20,11 +19,11 @@ export const whoMayWrite: LessonFacts = {
     until: 44000,
     steps: [
       { at: 4000, do: 'lead', node: 'n1' },
-      { at: 6000, do: 'write', node: 'n3', key: 'colour', value: 'red' },
+      { at: 6000, do: 'write', node: 'n3', key: 'colour', value: 'grey' },
       { at: 8000, do: 'cut', between: ['A', 'B'] },
       // Before n1 notices the partition, so that it still tries to collect a quorum.
       { at: 8200, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
-      { at: 20000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
+      { at: 20000, do: 'write', node: 'n4', key: 'colour', value: 'orange' },
       { at: 22000, do: 'read', node: 'n2', key: 'colour' },
       { at: 22000, do: 'read', node: 'n5', key: 'colour' },
       { at: 33000, do: 'heal' },
@@ -38,7 +37,7 @@ export const whoMayWrite: LessonFacts = {
       until: 20000,
       steps: [
         { at: 4000, do: 'lead', node: 'n1' },
-        { at: 6000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
+        { at: 6000, do: 'write', node: 'n1', key: 'colour', value: 'grey' },
         { at: 8000, do: 'cut', between: ['A', 'B'] },
         { at: 8000, do: 'cut', between: ['A', 'C'] },
         { at: 8000, do: 'cut', between: ['B', 'C'] },
@@ -56,14 +55,8 @@ export const whoMayWrite: LessonFacts = {
       focus: ['n1'],
       view: { ...copies, messages: { show: ['heartbeat'] } },
     },
-    { kind: 'scene', id: 'red', until: 8000, when: succeeds('red') },
+    { kind: 'scene', id: 'grey', until: 8000, when: succeeds('grey') },
     { kind: 'question', preview: [8000, 8200, 20000], view: copies },
-    {
-      kind: 'scene',
-      id: 'partition',
-      until: 8200,
-      view: { ...copies, messages: { show: ['heartbeat'] } },
-    },
     { kind: 'scene', id: 'blue', until: 8700, when: { not: blue } },
     {
       kind: 'scene',
@@ -73,7 +66,7 @@ export const whoMayWrite: LessonFacts = {
       view: without(copies, 'leader', 'heartbeat'),
       when: { ops: { value: 'blue' }, are: { class: 'info', took: { max: 11000 } } },
     },
-    { kind: 'scene', id: 'green', until: 22000, when: green },
+    { kind: 'scene', id: 'orange', until: 22000, when: orange },
     {
       kind: 'scene',
       id: 'reads',
@@ -81,7 +74,7 @@ export const whoMayWrite: LessonFacts = {
       view: copies,
       when: {
         all: [
-          { ops: { kind: 'read', at: 'B' }, are: { got: 'green' } },
+          { ops: { kind: 'read', at: 'B' }, are: { got: 'orange' } },
           { ops: { kind: 'read', at: 'A' }, are: { class: 'fail' } },
         ],
       },
@@ -93,27 +86,18 @@ export const whoMayWrite: LessonFacts = {
       view: without(copies, 'leader?', 'latest?', 'ok', 'heartbeat', 'vote?', 'leader', 'no'),
       when: {
         all: [
-          { held: 'colour', is: 'green' },
-          { ops: { kind: 'read', at: 'A' }, last: { got: 'green' } },
+          { held: 'colour', is: 'orange' },
+          { ops: { kind: 'read', at: 'A' }, last: { got: 'orange' } },
         ],
       },
     },
-    { kind: 'result', votesOnly: true, at: 33000 },
-    {
-      kind: 'recap',
-      id: 'both-writes',
-      from: 8200,
-      until: 22000,
-      view: without(quorum, 'vote?', 'vote', 'leader', 'heartbeat'),
-      when: { all: [{ not: blue }, green] },
-    },
-    { kind: 'term', id: 'quorum' },
+    { kind: 'result', picture: { from: 8200, until: 22000, view: without(quorum, 'all') } },
   ],
   choices: [
-    { all: [{ not: blue }, { not: green }] },
-    { all: [{ not: blue }, green] },
-    { all: [blue, { not: green }] },
-    { all: [blue, green] },
+    { all: [{ not: blue }, { not: orange }] },
+    { all: [{ not: blue }, orange] },
+    { all: [blue, { not: orange }] },
+    { all: [blue, orange] },
   ],
   expected: 1,
   also: { all: [{ verdict: 'linearizable' }, { divergence: { min: 5000 } }] },
@@ -122,7 +106,6 @@ export const whoMayWrite: LessonFacts = {
     about: { run: 'seven', at: 8000 },
     preview: [8000],
     view: copies,
-    recap: { id: 'no-majority', run: 'seven', from: 8200, until: 8700, when: { not: blue } },
+    answer: { id: 'no-majority', run: 'seven', from: 8200, until: 8700, when: { not: blue } },
   },
-  summary: { from: 20000, until: 22000 },
 };

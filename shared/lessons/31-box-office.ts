@@ -77,7 +77,6 @@ function round(number: number, from: number, until: number, penalty: number, vie
       stakes: { ok: 2, damage: -penalty },
       view,
     },
-    { kind: 'seats', id: `seats-${number}` },
   ];
 }
 
@@ -94,6 +93,7 @@ const balance: View = {
   messages: { hide: ['ok'] },
   places: { atm: [18, 35], bank: [82, 35] },
 };
+const firstCustomers = { from: CONCERT, until: CONCERT + 1500 };
 const BOTS = ['consistency', 'availability', 'patience'];
 
 export const boxOffice: LessonFacts = {
@@ -140,17 +140,33 @@ export const boxOffice: LessonFacts = {
   slides: [
     { kind: 'scene', id: 'practice', until: CONCERT, view: follow('1A'), focus: [] },
     ...round(1, CONCERT, CONCERT + SELLING_MS, 1, follow('2A')),
+    { kind: 'seats', id: 'seats-1' },
     { kind: 'moment', id: 'moment-1', decision: 'serve', otherwise: 'refuse' },
-    { kind: 'question', preview: [], view: { kind: 'seats', keys: ['9A'] } },
     { kind: 'scene', id: 'heal', from: CONCERT, until: GALA, focus: [] },
     { kind: 'ballot', id: 'rule', option: 'rule', values: ['majority', 'unopposed', 'unanimous'] },
     ...round(2, GALA, GALA + SELLING_MS, 20, follow('4B')),
+    { kind: 'seats', id: 'seats-2' },
     ...round(3, CINEMA, END, 5, follow('7C', 'yes', 'no')),
     { kind: 'plot', id: 'standings', runs: [], points: 'teams' },
+    { kind: 'question', about: { run: 'consistency', at: CONCERT + 500 }, preview: [], view: follow('2B') },
+    {
+      kind: 'recap',
+      id: 'refusing',
+      run: 'consistency',
+      ...firstCustomers,
+      view: follow('2B'),
+      when: { ops: { key: '2B' }, are: { class: 'fail' } },
+    },
+    {
+      kind: 'recap',
+      id: 'selling',
+      run: 'availability',
+      ...firstCustomers,
+      view: follow('2A'),
+      when: { mishap: 'double booking' },
+    },
+    { kind: 'result', picture: { run: 'availability', ...firstCustomers, view: follow('2A', 'all') } },
     { kind: 'plot', id: 'stakes', runs: BOTS, points: 'runs' },
-    { kind: 'plot', id: 'trade-off', runs: BOTS },
-    { kind: 'result', votesOnly: true },
-    { kind: 'term', id: 'theorem' },
   ],
   choices: [
     { all: [majority, { not: unlessObjected }] },
@@ -165,12 +181,6 @@ export const boxOffice: LessonFacts = {
     about: { run: 'cash', at: 4000 },
     preview: [],
     view: balance,
-    recap: { id: 'overdraft', run: 'cash', from: 4000, view: balance, when: { held: 'balance', is: -100 } },
-  },
-  summary: {
-    run: 'availability',
-    from: CONCERT,
-    until: CONCERT + 1500,
-    view: { kind: 'seats', keys: ['2A'] },
+    answer: { id: 'overdraft', run: 'cash', from: 4000, view: balance, when: { held: 'balance', is: -100 } },
   },
 };

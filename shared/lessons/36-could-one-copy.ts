@@ -11,28 +11,18 @@ const write = (at: number, node: string, value: string): Step => ({ at, do: 'wri
 const read = (at: number, node: string, options = {}): Step => ({ at, do: 'read', node, key, options });
 const readOwnCopy = (at: number, node: string): Step => read(at, node, { consistency: 'ONE' });
 const slow = (from: string, to: string, delay: number): Step => ({ at: 7000, do: 'link', from, to, delay });
-const red = write(4000, 'n3', 'red');
+const orange = write(4000, 'n3', 'orange');
 
-/** The replica at n3 hears nothing, while its client still reaches the primary. */
-const withLaggingReplica = (...steps: Step[]): Partial<Script> => ({
-  system: 'primary-replica',
-  knobs: { mode: 'asynchronous' },
-  steps: [{ at: 7000, do: 'cut', between: [['n1', 'n2'], 'n3'], traffic: 'replicas' }, ...steps],
-});
+/** Ben reads the new value while it is still on its way to Cleo. */
+const slowWrite = [orange, slow('n1', 'n3', 900), write(8000, 'n1', 'blue'), readOwnCopy(8200, 'n2')];
 
 const lastRead = (at: string, got: string): Fact => ({ ops: { kind: 'read', at }, last: { got } });
-const onlyLinearizabilityFails: Fact = {
-  all: [
-    { verdict: 'read-your-writes' },
-    { verdict: 'monotonic-reads' },
-    { verdict: 'linearizable', is: 'violated' },
-  ],
-};
+const orangeFits: Fact = { verdict: 'linearizable' };
+const blueFits: Fact = { verdict: 'linearizable', run: 'careful' };
 const timeline: View = { kind: 'timeline', nodes: ['n1', 'n2', 'n3'], singleCopy: true };
-const twoLanes: View = { ...timeline, nodes: ['n1', 'n3'] };
 
-const puzzle = (id: string, run: string): SlideSpec[] => [
-  { kind: 'exercise', id, task: { kind: 'moments', run } },
+const puzzle = (id: string): SlideSpec[] => [
+  { kind: 'exercise', id, task: { kind: 'moments', run: id } },
   { kind: 'reveal', id: `${id}-answer` },
 ];
 
@@ -45,107 +35,57 @@ export const couldOneCopy: LessonFacts = {
     knobs: { consistency: 'ALL' },
     nodes: 3,
     until: 10000,
-    steps: [
-      red,
-      readOwnCopy(5000, 'n2'),
-      slow('n1', 'n3', 900),
-      write(8000, 'n1', 'green'),
-      readOwnCopy(8200, 'n2'),
-      readOwnCopy(8500, 'n3'),
-    ],
+    steps: [...slowWrite, readOwnCopy(8500, 'n3')],
   },
   runs: {
-    example: { steps: [red, read(5000, 'n2'), write(6000, 'n1', 'green'), read(7000, 'n3')] },
+    example: { steps: [orange, read(5000, 'n2'), write(6000, 'n1', 'blue'), read(7000, 'n3')] },
     overlap: {
       steps: [
-        red,
+        orange,
         slow('n1', 'n2', 400),
         slow('n1', 'n3', 900),
-        write(8000, 'n1', 'green'),
+        write(8000, 'n1', 'blue'),
         readOwnCopy(8200, 'n3'),
         readOwnCopy(8600, 'n2'),
       ],
     },
-    nested: {
-      steps: [
-        red,
-        slow('n1', 'n3', 900),
-        slow('n2', 'n3', 250),
-        write(8000, 'n1', 'green'),
-        read(8150, 'n2'),
-        readOwnCopy(8300, 'n3'),
-      ],
+    stale: {
+      knobs: { consistency: 'ONE' },
+      steps: [orange, slow('n1', 'n3', 900), write(8000, 'n1', 'blue'), read(8500, 'n3')],
     },
-    forgotten: withLaggingReplica(write(8000, 'n3', 'green'), read(8500, 'n3'), read(9000, 'n3')),
-    backwards: withLaggingReplica(
-      red,
-      read(5000, 'n3'),
-      write(8000, 'n1', 'green'),
-      read(8500, 'n3', { from: 'primary' }),
-      read(9000, 'n3'),
-    ),
-    phoned: withLaggingReplica(red, read(5000, 'n3'), write(8000, 'n1', 'green'), read(9000, 'n3')),
+    careful: { until: 12000, steps: [...slowWrite, read(8500, 'n3')] },
   },
   view: { kind: 'copies', keys: [key] },
   slides: [
-    { kind: 'scene', id: 'red', until: 7000, when: { held: key, is: 'red' } },
+    { kind: 'scene', id: 'orange', until: 7000, when: { held: key, is: 'orange' } },
     { kind: 'recap', id: 'rule', run: 'example', view: timeline, when: { verdict: 'linearizable' } },
-    ...puzzle('overlap', 'overlap'),
-    ...puzzle('nested', 'nested'),
-    { kind: 'scene', id: 'green', until: 8500, when: lastRead('n2', 'green') },
+    ...puzzle('overlap'),
+    ...puzzle('stale'),
+    { kind: 'scene', id: 'blue', until: 8500, when: lastRead('n2', 'blue') },
     { kind: 'question', preview: [8500], view: timeline },
-    { kind: 'scene', id: 'second-read', from: 8000, until: 8800, when: lastRead('n3', 'red') },
-    { kind: 'scene', id: 'confirmed', until: 10000, when: { held: key, is: 'green' } },
-    { kind: 'result', votesOnly: true },
-    ...puzzle('ours', 'main'),
-    { kind: 'term', id: 'linearizability' },
     {
-      kind: 'recap',
-      id: 'own-writes',
-      run: 'forgotten',
-      view: twoLanes,
-      when: { verdict: 'read-your-writes', is: 'violated' },
+      kind: 'scene',
+      id: 'second-read',
+      from: 8000,
+      until: 10000,
+      view: { ...timeline, singleCopy: false },
+      when: lastRead('n3', 'orange'),
     },
-    {
-      kind: 'recap',
-      id: 'monotonic',
-      run: 'backwards',
-      view: twoLanes,
-      when: { verdict: 'monotonic-reads', is: 'violated' },
-    },
-    {
-      kind: 'compare',
-      id: 'guarantees',
-      runs: ['forgotten', 'backwards', 'main'],
-      tableOnly: true,
-      checks: [
-        { id: 'own-writes', when: { verdict: 'read-your-writes' } },
-        { id: 'monotonic', when: { verdict: 'monotonic-reads' } },
-        { id: 'linearizable', when: { verdict: 'linearizable' } },
-      ],
-      when: onlyLinearizabilityFails,
-    },
+    { kind: 'result', picture: { from: 0, view: timeline } },
   ],
-  choices: [lastRead('n3', 'green'), lastRead('n3', 'red'), { ops: { at: 'n3', class: 'ok' }, count: 0 }],
+  choices: [
+    { all: [orangeFits, blueFits] },
+    { all: [{ not: orangeFits }, blueFits] },
+    { all: [orangeFits, { not: blueFits }] },
+  ],
   expected: 1,
   also: {
     all: [
       { verdict: 'sequential' },
       { verdict: 'linearizable', run: 'overlap' },
-      { verdict: 'linearizable', run: 'nested' },
+      { mishap: 'stale read', run: 'stale' },
+      { ops: { kind: 'read' }, are: { got: 'blue' }, run: 'careful' },
     ],
   },
-  apply: {
-    expected: 2,
-    about: { run: 'phoned', at: 10000 },
-    preview: [],
-    view: twoLanes,
-    recap: {
-      id: 'phone-call',
-      run: 'phoned',
-      view: twoLanes,
-      when: onlyLinearizabilityFails,
-    },
-  },
-  summary: { run: 'example', view: timeline },
+  summary: { run: 'careful', view: timeline },
 };

@@ -1,18 +1,21 @@
-/**
- * Every built-in lesson once, in teaching order: the core course, then the other lessons by topic. Screens show a
- * lesson's position here. The number in its ID only says when it was written.
- */
-export const UNITS = {
-  core: [
-    '31-box-office',
-    '01-who-may-write',
-    '36-could-one-copy',
+/** The core course, as two classes of at most 50 minutes. */
+export const CORE_CLASSES = [
+  ['31-box-office', '01-who-may-write', '36-could-one-copy'],
+  [
     '37-nobody-has-both',
     '34-quorums-by-hand',
     '05-both-said-yes',
     '35-merging-by-hand',
     '23-one-shop-two-stores',
   ],
+] as const;
+
+/**
+ * Every built-in lesson once, in teaching order: the core course, then the other lessons by topic. Screens show a
+ * lesson's position here. The number in its ID only says when it was written.
+ */
+export const UNITS = {
+  core: CORE_CLASSES.flat(),
   partitions: [
     '02-fourth-server',
     '04-one-copy',

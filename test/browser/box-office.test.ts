@@ -67,8 +67,6 @@ test('a student sells during a hidden partition, and sees what came of it', asyn
   await next();
   await wall.getByRole('heading', { name: 'What n1 saw' }).waitFor();
   await next();
-  await button('Neither rule does that').click();
-  await next();
   await decide(/Seat 2A was sold twice/, 'Cleo keeps it');
   await decide(/The copies still disagree/, 'Ada keeps it');
   await wall.getByText('All copies agree on who keeps 2A').waitFor();
@@ -80,8 +78,14 @@ test('a student sells during a hidden partition, and sees what came of it', asyn
   await wall.getByText('If all five agree').waitFor();
   // The rule plays the rest.
   await phone.close();
-  for (let i = 0; i < 8; i++) await next();
-  await wall.getByRole('img', { name: /^Ants: Customers answered 15, Seats sold twice 1./ }).waitFor();
+  for (let i = 0; i < 5; i++) await next();
+  await wall.getByRole('row', { name: /Ants.*29/ }).waitFor();
+  await expectAccessible(wall);
+  for (let i = 0; i < 4; i++) await next();
+  await wall
+    .getByRole('listitem')
+    .filter({ hasText: /Right answer\s*Neither/ })
+    .waitFor();
   await expectAccessible(wall);
   expect(room.errors).toEqual([]);
   await room.close();

@@ -14,6 +14,7 @@ test('a small phone enters a design, keeps it through a reload, and sees its own
   async function goTo(index: number) {
     await stage.until('a slide', () => view() !== undefined);
     for (let from = view().slide.index; from < index; from++) {
+      await stage.until('the end of the slide', () => view().notes.next.does === 'slide');
       const cue = { kind: 'slide', move: 'next', act: view().notes.act, from };
       await teacher.request('cue', { ref: newRef(), cue } as never);
       await stage.until('the next slide', () => view().slide.index > from);
@@ -27,15 +28,15 @@ test('a small phone enters a design, keeps it through a reload, and sees its own
   }
 
   await goTo(2);
-  await see('Write green to these copies');
-  await tap(/^n2 red/, /^n4 red/, /^4$/);
+  await see('Write blue to these copies');
+  await tap(/^n2 orange/, /^n4 orange/, /^4$/);
   await phone.reload();
   await see('W = 2, R = 4');
   await goTo(4);
   await see('A bot chose W = 2 and R = 2');
-  await tap(/^n3 red/, /^n5 red/);
+  await tap(/^n3 orange/, /^n5 orange/);
   await goTo(5);
-  await see('Stale: the read missed every green copy.');
-  await see('Fresh: the read found green on n2.');
+  await see('Stale: the read missed every blue copy.');
+  await see('Fresh: the read found blue on n2.');
   await expectAccessible(phone);
 });

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
-import { bothSaidYes as words } from '../../shared/lessons/english/05-both-said-yes.ts';
+import { whoMayWrite as words } from '../../shared/lessons/english/01-who-may-write.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { PHONE, type BrowserClass } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
@@ -12,7 +12,7 @@ import { endClass, fromMenu, openTab } from '../support/dashboard.ts';
 
 const stage = new SteppedStage();
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
-const LESSON = '05-both-said-yes';
+const LESSON = '01-who-may-write';
 
 const button = (root: Page | Locator, name: string | RegExp): Locator =>
   root.getByRole('button', { name, exact: true });
@@ -91,17 +91,17 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   await consolePage.getByText('Nobody has voted. Close the vote anyway?').waitFor();
   await button(consolePage, 'Keep voting').click();
 
-  await button(ana, /Green everywhere/).click();
-  await button(ben, /Red everywhere/).click();
+  await button(ana, /Only blue/).click();
+  await button(ben, /Neither/).click();
   await consolePage.getByText('The class is split.').waitFor();
   await button(consolePage, 'Show votes and expected answer').click();
-  await consolePage.getByText('Expected answer: Blue everywhere').waitFor();
+  await consolePage.getByText('Expected answer: Only orange').waitFor();
   await expectNow(countControls(consolePage)).toBeLessThanOrEqual(12);
   await expectAccessible(consolePage);
   await button(consolePage, 'Discuss and vote again').click();
   await ana.getByText('vote again').waitFor();
-  await button(ana, /Blue everywhere/).click();
-  await button(ben, /Green everywhere/).click();
+  await button(ana, /Only orange/).click();
+  await button(ben, /Only blue/).click();
   await wall.getByText('2 of 2 answered').waitFor();
   await button(consolePage, 'Close the vote and run it').click();
   cards += await playUntil(consolePage, phones, /^Next step/);
@@ -126,9 +126,9 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   await ana.getByRole('heading', { name: 'You called it.' }).waitFor();
   await ben.getByRole('heading', { name: 'Not this time.' }).waitFor();
   expect(cards).toBeGreaterThanOrEqual(2);
-  await playUntil(consolePage, phones, /^Close the vote and show the answer/);
-  await button(ana, /The laptop/).click();
-  await button(ben, /The laptop/).click();
+  await playUntil(consolePage, phones, /^Close the vote and run it/);
+  await button(ana, /No group/).click();
+  await button(ben, /No group/).click();
   await wall.getByText('2 of 2 answered').waitFor();
   await playUntil(consolePage, phones, /^Another lesson/);
 
@@ -143,7 +143,7 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   await button(consolePage, 'Another lesson').click();
   await consolePage.getByRole('dialog').getByText('· given').waitFor();
   await expectAccessible(consolePage);
-  await button(consolePage.getByRole('dialog'), /^Leaders and network partitions/).click();
+  await button(consolePage.getByRole('dialog'), /^Writing on both sides/).click();
   await button(consolePage, 'Start the lesson').waitFor();
   await button(consolePage, 'Show votes and expected answer').waitFor();
   await endClass(consolePage);

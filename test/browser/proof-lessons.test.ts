@@ -36,37 +36,36 @@ async function openHomework(id: string) {
 test('moments are placed by touch, mouse and keyboard, and count as homework', async () => {
   const { page, player, playTo, choose } = await openHomework('36-could-one-copy');
   const slider = (name: string) => page.getByRole('slider', { name, disabled: false });
-  const write = page.locator('.row', { has: slider('Ada writes green') });
+  const write = page.locator('.row', { has: slider('Ada writes blue') });
 
   await playTo('Drag the dots');
   await write.locator('.bar').tap({ force: true });
   await choose('Yes, like this');
   await expectAccessible(page);
 
-  await playTo('Ben asks first');
-  await slider('Ben reads green').press('End');
+  await playTo('Another history');
+  await slider('Cleo reads orange').press('End');
+  const before = await slider('Ada writes blue').inputValue();
   await write.locator('.dot').hover({ force: true });
   await page.mouse.down();
   await page.mouse.move(319, 10, { steps: 4 });
   await page.mouse.up();
-  await choose('Yes, like this');
-
-  await playTo('This is our own run');
+  await expect.poll(() => slider('Ada writes blue').inputValue()).not.toBe(before);
   await choose('Impossible');
-  await playTo('copy holds green');
+  await playTo('copy holds blue');
   await player.finish();
-  // The first choice is wrong in both ordinary questions.
-  await page.getByText('Finished: 3 of 5 right').waitFor();
+  // The first choice is wrong in the prediction.
+  await page.getByText('Finished: 2 of 3 right').waitFor();
 });
 
 test('one answer is played in both worlds', async () => {
   const { page, player, playTo, choose } = await openHomework('37-nobody-has-both');
   await playTo('Everything that has reached you');
-  await choose('Answer green');
+  await choose('Answer blue');
   await playTo('Your choice in both worlds');
   await expectNow(page.getByRole('region', { name: 'World 1' }).innerText()).toContain('Not consistent');
   await expectNow(page.getByRole('region', { name: 'World 2' }).innerText()).toContain('Correct');
   await expectAccessible(page);
   await player.finish();
-  await page.getByText('Finished: 0 of 2 right').waitFor();
+  await page.getByText('Finished: 0 of 1 right').waitFor();
 });

@@ -82,7 +82,7 @@ test('Confirm waits while an answer is half changed, and then plays what is show
   async function tap(...names: RegExp[]) {
     for (const name of names) await page.getByRole('button', { name }).click();
   }
-  await player.playUntil(() => page.getByText('Write green to these copies').isVisible());
+  await player.playUntil(() => page.getByText('Write blue to these copies').isVisible());
   await tap(/^n1/, /^2$/, /^Confirm/);
   await player.playUntil(() => page.getByText('A bot chose').isVisible());
   await tap(/^n1/, /^n3/, /^n1/);

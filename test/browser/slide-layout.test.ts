@@ -38,7 +38,7 @@ const times = <T>(count: number, make: (index: number) => T) =>
   Array.from({ length: count }, (_, i) => make(i));
 
 function partitionScene(): Scene {
-  const plan = planOf(v.parse(Lesson, { ...whoMayWrite, words: english[whoMayWrite.id] }));
+  const plan = planOf(v.parse(Lesson, { ...whoMayWrite, minutes: 1, words: english[whoMayWrite.id] }));
   return rehearse(plan).stills[plan.questionSlide]?.scenes.get('main') as Scene;
 }
 
@@ -48,6 +48,8 @@ const goal = { text: 'Make two nodes return different values.', reached: 2, clus
 const range = { min: 0, max: 60, unit: 'seconds' };
 const systems = times(19, (i) => runOf(`Database ${i + 1}`, [i % 2 === 0, i % 3 === 0]));
 const summary = { kind: 'summary', prediction: votes, apply: votes.slice(1) } as const;
+
+const picture = { run: null, caption: null, outcome: null };
 
 const learned = {
   title: 'Leaders and network partitions',
@@ -131,6 +133,7 @@ const SINGLE: Record<string, Shown> = {
     slide: slideOf({ kind: 'question', question: questionOf(), given: text(60), scene, goal: null }),
   },
   votes: { slide: slideOf(resultContent({ beat: 'votes' })) },
+  strip: { slide: slideOf(resultContent({ beat: 'votes', scene, picture })) },
   term: { slide: slideOf(resultContent({ beat: 'term' })) },
   table: { slide: slideOf(compareContent(systems.slice(0, 3), ['The blue write', 'The green write'])) },
   summary: { slide: slideOf({ ...summary, headline: '', explanation: '', takeaway: text(90), term: TERM }) },
@@ -186,6 +189,11 @@ const LONGEST: Record<string, Shown> = {
   result: {
     slide: slideOf(
       resultContent({ headline: text(120), question: questionOf(long), evidence, scene, term, changed: 2 }),
+    ),
+  },
+  strip: {
+    slide: slideOf(
+      resultContent({ beat: 'votes', headline: text(120), question: questionOf(long), scene, picture, term }),
     ),
   },
   answer: {
@@ -342,6 +350,7 @@ test.each(['light', 'dark'])('axe finds nothing serious in the %s theme', async 
   for (const shown of [
     ...Object.values(USUAL),
     SINGLE['votes'],
+    SINGLE['strip'],
     SINGLE['term'],
     LONGEST['scene'],
     LONGEST['question'],

@@ -85,11 +85,11 @@ test('homework embedded from the exported site survives a reload in mid-step, an
   await shell.getByRole('button', { name: 'Save result file' }).click();
   const file = await (await download).path();
   const [prediction] = JSON.parse(readFileSync(file, 'utf8')).lessons[0].questions;
-  expect(prediction).toMatchObject({ answer: 'Green everywhere', isRight: false });
+  expect(prediction).toMatchObject({ answer: 'Only the final value', isRight: false });
 
   await page.goto(`${site.url}solo.html?results`);
   await page.getByLabel('Choose files').setInputFiles([file, 'package.json']);
-  await page.getByRole('row', { name: /Zoë 1 \d of 2 Wrong Green everywhere/ }).waitFor();
+  await page.getByRole('row', { name: /Zoë 1 0 of 1 Wrong Only the final value/ }).waitFor();
   await page.getByText('package.json: It is not a result file.').waitFor();
 });
 
@@ -124,7 +124,7 @@ test.each([
   await page.getByRole('alert').filter({ hasText: message }).waitFor();
   const homework = new HomeworkPage(page);
   await homework.playUntil(() => homework.task.isVisible());
-  await expect.poll(() => homework.task.innerText()).toContain('Write green');
+  await expect.poll(() => homework.task.innerText()).toContain('Write orange');
 });
 
 test('free play on the product’s server shows a split brain and its replay, and leaves nothing there', async () => {

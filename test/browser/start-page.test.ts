@@ -23,7 +23,7 @@ test('a visitor on a small phone sees a split brain, finds a lesson and previews
 
   await page.getByRole('link', { name: `${words.title}: Preview` }).click();
   await page.getByRole('listitem').getByText('Both sides read.').first().waitFor();
-  const answer = page.getByText('Right answer: Blue everywhere');
+  const answer = page.getByText('Right answer: Only B’s read');
   await expectNow(answer.isVisible()).toBe(false);
   await expect
     .poll(() => page.getByRole('textbox', { name: 'Homework link' }).inputValue())

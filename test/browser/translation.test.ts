@@ -79,7 +79,7 @@ test('the presenter view, the wall and a phone follow a lesson, and keep codes a
   }
   await playUntil('question');
   await presenter.getByRole('button', { name: /CLOSE/ }).waitFor();
-  await phone.getByRole('button', { name: /BLUE EVERYWHERE/ }).click();
+  await phone.getByRole('button', { name: /ONLY B’S READ/ }).click();
   await phone.getByText(/YOUR ANSWER IS IN/).waitFor();
   await playUntil('result');
   await phone.getByRole('heading', { name: /YOU CALLED IT/ }).waitFor();

@@ -69,9 +69,9 @@ describe('a new draft', () => {
     ],
     ['a rule with a negative count', (l) => (l.choices[0] = { all: [{ ops: {}, count: -1 }] })],
     ['a fraction for a seed', (l) => (l.script.seed = 0.5)],
-    ['an empty card', (l) => (l.words.slides.green.cards = { n4: { button: '', prompt: 'Go' } })],
+    ['an empty card', (l) => (l.words.slides.orange.cards = { n4: { button: '', prompt: 'Go' } })],
   ])('opens a file that was saved with %s', (_, spoil) => {
-    const lesson = builtIn(5);
+    const lesson = builtIn(1);
     spoil(lesson);
     expect(open(draftFromFile(JSON.parse(lessonFileText(lesson)))).lesson).toMatchObject(lesson);
   });

@@ -8,11 +8,12 @@ import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts'
 import { lessonFileText } from '../../client/src/features/lesson-picker/lesson-file.ts';
 import type { Lesson } from '../../shared/teaching/lesson.ts';
 import { LESSON_LIMITS } from '../../shared/teaching/limits.ts';
+import { releasedLesson } from '../lessons/support.ts';
 import { builtIn, play } from './editor-support.ts';
 
 /** Lesson 5 without its comparison run, which takes most of the time. */
 function lesson5(): Lesson {
-  const lesson = builtIn(5);
+  const lesson = releasedLesson('05-both-said-yes');
   edits.removeRun(lesson, 'majority');
   return lesson;
 }
@@ -145,7 +146,7 @@ test('no built-in lesson has a problem that only the editor finds', () => {
 });
 
 test('an edit says what else it changed', () => {
-  const lesson = builtIn(5);
+  const lesson = releasedLesson('05-both-said-yes');
   expect(edits.removeRun(lesson, 'majority')).toMatch(/^Also removed: \d+ slide/);
   lesson.script.knobs = { clock: 'hybrid' };
   expect(edits.setSystem(lesson, 'etcd')).toContain('settings were removed: clock');
@@ -160,12 +161,19 @@ test('an edit says what else it changed', () => {
 describe('slides with one idea each', () => {
   test('the closing question keeps its pictures when its answer changes, and loses them with their run', () => {
     const lesson = builtIn(1);
-    const { about, recap } = lesson.apply;
+    const { about, answer } = lesson.apply;
     answers.setClosingAnswer(lesson, 0);
-    expect(lesson.apply).toMatchObject({ expected: 0, about, recap });
+    expect(lesson.apply).toMatchObject({ expected: 0, about, answer });
     edits.useAutomaticSlides(lesson);
     edits.useOwnSlides(lesson);
     edits.removeRun(lesson, about.run);
+    expect(play(lesson).problem).toBeNull();
+  });
+
+  test('a term loses its picture with the run that it shows', () => {
+    const lesson = builtIn(34);
+    lesson.also = undefined;
+    expect(edits.removeRun(lesson, 'overlap')).toMatch(/^Also removed: 1 /);
     expect(play(lesson).problem).toBeNull();
   });
 

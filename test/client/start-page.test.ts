@@ -58,6 +58,6 @@ test('a card’s picture shows the partition and the first request on each side'
   expect(isPartitioned).toBe(true);
   expect(groups.map(({ nodes }) => nodes.map(({ request }) => request))).toEqual([
     ['blue', null],
-    [null, 'green', null],
+    [null, 'orange', null],
   ]);
 });

@@ -17,7 +17,7 @@ const CORRECT_REFUSALS = ['taken', 'sold-out', 'insufficient-funds', 'aborted'];
 /** These blame concurrency, distance and a second vote. */
 const BLAMES_NO_FAULT = ['12-press-like-together', '27-across-the-world', '33-election-by-hand'];
 /** Where the bots of the class's own run avoid the damage. */
-const DAMAGED_RUN = { '32-commit-by-hand': 'abort' };
+const DAMAGED_RUN = { '32-commit-by-hand': 'abort', '35-merging-by-hand': 'latest-add' };
 
 /** Anomalies, refusals and long waits. */
 function troubleIn(lesson, script): string[] {
@@ -47,22 +47,19 @@ function withoutFaults(script) {
   return { ...script, steps };
 }
 
-test.each(['34-quorums-by-hand', '35-merging-by-hand'])(
-  '%s: without the fault, every option passes every case',
-  (id) => {
-    const lesson = parseLesson(BUILT_IN.find((file) => file.id === id));
-    const { options, cases } = lesson.slides.findLast(({ kind }) => kind === 'exercise').task;
-    const failures = (change) =>
-      options.flatMap(({ runs }) =>
-        runs.filter((run, i) => {
-          const plan = planOf({ ...lesson, runs: { ...lesson.runs, played: change(scriptOf(lesson, run)) } });
-          return find(cases[i].when, { main: playRun(plan, 'played', currentEngine.number) }).is !== true;
-        }),
-      );
-    expect(failures((script) => script)).not.toEqual([]);
-    expect(failures(withoutFaults)).toEqual([]);
-  },
-);
+test.each(['35-merging-by-hand'])('%s: without the fault, every option passes every case', (id) => {
+  const lesson = parseLesson(BUILT_IN.find((file) => file.id === id));
+  const { options, cases } = lesson.slides.findLast(({ kind }) => kind === 'exercise').task;
+  const failures = (change) =>
+    options.flatMap(({ runs }) =>
+      runs.filter((run, i) => {
+        const plan = planOf({ ...lesson, runs: { ...lesson.runs, played: change(scriptOf(lesson, run)) } });
+        return find(cases[i].when, { main: playRun(plan, 'played', currentEngine.number) }).is !== true;
+      }),
+    );
+  expect(failures((script) => script)).not.toEqual([]);
+  expect(failures(withoutFaults)).toEqual([]);
+});
 
 test.each(BUILT_IN.filter(({ id }) => !BLAMES_NO_FAULT.includes(id)).map((file) => [file.id, file] as const))(
   '%s: the trouble disappears without the fault',

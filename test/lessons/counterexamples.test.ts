@@ -3,7 +3,7 @@ import { outcomeOf } from '../../shared/simulate/outcome.ts';
 import { runScript } from '../../shared/simulate/run.ts';
 import { parseLesson } from '../../shared/teaching/check-lesson.ts';
 import { scriptOf } from '../../shared/teaching/scripts.ts';
-import { BUILT_IN } from './support.ts';
+import { BUILT_IN, check, releasedLesson } from './support.ts';
 
 const lessonOf = (id) => parseLesson(BUILT_IN.find((file) => file.id === id));
 const play = (script) => outcomeOf(runScript(script)).operations;
@@ -11,7 +11,8 @@ const readsIn = (operations) =>
   operations.filter(({ kind }) => kind === 'read').map((read) => read.result?.value ?? read.class);
 
 describe('attempts to refute "Quorums by hand"', () => {
-  const { script } = lessonOf('34-quorums-by-hand');
+  // This run backs the note that overlap is not yet linearizability.
+  const { script } = releasedLesson('34-quorums-by-hand');
 
   test('a read returns the last confirmed write, even if a copy missed earlier ones', () => {
     const write = (node, value) => ({ do: 'write', node, key: 'colour', value });
@@ -47,16 +48,16 @@ describe('attempts to refute "Merging by hand"', () => {
     }
   });
 
-  test('as the notes admit, a remove fails before Riak has noticed the partition', () => {
-    const script = scriptOf(lesson, 'tags-remove');
-    const steps = script.steps.map((step) => (step.do === 'remove' ? { ...step, at: 4000 } : step));
-    expect(play({ ...script, steps }).find(({ kind }) => kind === 'remove').class).toBe('fail');
+  test('as the notes admit, the first two rules make the copies agree without tags', () => {
+    const { runs } = check(lesson).rehearsal;
+    for (const run of options.slice(0, 2).flatMap((option) => option.runs))
+      expect(runs[run].held.cart, run).toHaveLength(1);
   });
+});
 
-  test('a read that needs a majority fails instead of being stale', () => {
-    const steps = lesson.script.steps
-      .filter((step) => step.do !== 'heal')
-      .map((step) => (step.do === 'read' ? { ...step, options: { pr: 2 } } : step));
-    expect(readsIn(play({ ...lesson.script, steps, until: 90000 }))).toEqual(['fail', 'fail']);
-  });
+test('in "Writing on both sides of a partition", a single copy differs only in B’s read', () => {
+  const { script } = lessonOf('05-both-said-yes');
+  const steps = script.steps.filter((step) => 'key' in step);
+  expect(readsIn(play(script))).toEqual(['blue', 'orange', 'blue']);
+  expect(readsIn(play({ ...script, system: 'single-copy', steps }))).toEqual(['blue', 'blue', 'blue']);
 });

@@ -81,10 +81,10 @@ describe.each(BUILT_IN.map((file) => [file.id, file] as const))('%s', (_, file) 
     expect(long.map(([id]) => id)).toEqual([]);
   });
 
-  test('names its answer, its term and its runs, and ends with a new case', () => {
+  test('names its answer, its term and its runs', () => {
     const { lesson, plan, rehearsal } = checked;
-    const { headline, term, apply, runs = {} } = lesson.words;
-    expect([headline, term, apply]).not.toContain(undefined);
+    const { headline, term, runs = {} } = lesson.words;
+    expect([headline, term]).not.toContain(undefined);
     const shown = (slides: typeof plan.slides) =>
       new Set(
         slides.flatMap(({ spec, run }) =>

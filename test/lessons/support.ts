@@ -2,8 +2,12 @@ import { english } from '../../shared/lessons/english/index.ts';
 import { LESSONS } from '../../shared/lessons/index.ts';
 import { checkLesson, parseLesson } from '../../shared/teaching/check-lesson.ts';
 import { planOf } from '../../shared/teaching/plan.ts';
+import { fixturesOf, readJson } from '../upgrade/fixtures.ts';
 
 export const BUILT_IN = LESSONS.map((facts) => ({ ...facts, words: english[facts.id] }));
+
+/** A built-in lesson as release 0.4.0 had it. Stored classes and teachers' copies still do. */
+export const releasedLesson = (id: string) => readJson(fixturesOf('0.4.0'), 'lessons', `${id}.json`);
 
 /** Checks a lesson file as the server does. */
 export function check(file: unknown) {

@@ -5,7 +5,7 @@ import { readRecording } from '../../shared/recording/read.ts';
 import { CARD_TIMEOUT_MS } from '../../shared/teaching/next-action.ts';
 import { SoloTab } from './solo-tab.ts';
 
-const LESSON = { lesson: '05-both-said-yes' };
+const LESSON = { lesson: '01-who-may-write' };
 
 test('a reload in the middle of a scene resumes at the same card, with the vote', async () => {
   const first = await SoloTab.open(LESSON);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { BUILT_IN } from '../lessons/support.ts';
+import { releasedLesson } from '../lessons/support.ts';
 import { VirtualClass } from './virtual-class.ts';
 
 test('a phone is told while a poll is on top of the lesson', async () => {
@@ -17,7 +17,7 @@ test('a phone is told while a poll is on top of the lesson', async () => {
 });
 
 test('a phone points to the wall while it shows a run that the student’s node has no part in', async () => {
-  const file = BUILT_IN.find(({ id }) => id === '05-both-said-yes');
+  const file = releasedLesson('05-both-said-yes');
   const slides = file.slides.filter(({ kind }) => kind !== 'result' && kind !== 'term');
   const ending = [{ kind: 'result' }, ...file.slides.filter(({ kind }) => kind === 'term')];
   const room = await VirtualClass.open({ ...file, slides: [...slides, ...ending] }, 1);

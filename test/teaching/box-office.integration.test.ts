@@ -77,10 +77,9 @@ test('a round hides the partition, and its debrief traces the damage to the move
     damage: null,
   });
 
-  await room.playTo('run', 'question');
+  await room.playTo('setup', 'question');
   await room.vote(n1, 1);
-  await room.playTo('result');
-  await room.press('back');
+  await room.playTo('fix', 'plot');
   await room.pass(300);
   const scores = (points) => points.map(({ ok, damage }) => `${ok}/${damage}`).join(' ');
   const { panels } = room.wall.slide.content;
@@ -136,7 +135,8 @@ test.each([
       return latest >= agreesAt && facts.theirs.by > facts.mine.by ? 'theirs' : 'mine';
     };
   }
-  await room.playTo('run', 'scene');
+  await room.playTo('setup', 'moment');
+  await room.playTo('setup', 'scene');
   const { world } = room.classroom.act.first.cluster.sequencer.simulation;
   expect(world.nodes.flatMap((node) => world.view(node).data['2A'].values)).toEqual(Array(5).fill(owner));
   expect(latest).toBe(attempts);
@@ -144,7 +144,7 @@ test.each([
 
 test('teams are evened out, and each is bound by the rule that it voted for, across a restart', async () => {
   const room = await VirtualClass.open(ID, 11);
-  await room.playTo('run', 'question');
+  await room.playTo('setup', 'question');
   const teams = [1, 2, 3].map((team) =>
     room.students.filter(({ latest }) => latest['part'].cluster === team),
   );
@@ -154,8 +154,8 @@ test('teams are evened out, and each is bound by the rule that it voted for, acr
   }
   await room.press('next');
   await room.restart('kill');
-  await room.playTo('run', 'round');
-  expect(await room.settle(teams[2][0].send('answer', { question: 2, choice: 1 }))).toMatchObject({
+  await room.playTo('setup', 'round');
+  expect(await room.settle(teams[2][0].send('answer', { question: 1, choice: 1 }))).toMatchObject({
     ok: false,
   });
   expect(room.wall.slide.content.clusters.map(({ choice }) => choice)).toEqual([

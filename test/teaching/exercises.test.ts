@@ -11,12 +11,12 @@ import {
 } from '../../shared/teaching/exercises/quorum-sets.ts';
 import { planOf } from '../../shared/teaching/plan.ts';
 import { playRun } from '../../shared/teaching/rehearsal.ts';
-import { BUILT_IN, check } from '../lessons/support.ts';
+import { check, releasedLesson } from '../lessons/support.ts';
 import { POLL } from './example.ts';
 import { VirtualClass, type Screen } from './virtual-class.ts';
 
-const QUORUMS = BUILT_IN.find(({ id }) => id === '34-quorums-by-hand');
-const MERGING = BUILT_IN.find(({ id }) => id === '35-merging-by-hand');
+const QUORUMS = releasedLesson('34-quorums-by-hand');
+const MERGING = releasedLesson('35-merging-by-hand');
 
 const answer = (room: VirtualClass, student: Screen, parts: readonly number[]) =>
   room.vote(student, encodeAnswer(parts, student.activity.exercise.sizes));
@@ -24,7 +24,7 @@ const displayOf = (student: Screen) => student.activity.exercise.display;
 const resultsIn = (room: VirtualClass) => room.wall.slide.exercise.display.results;
 
 async function goTo(room: VirtualClass, id: string): Promise<void> {
-  const { slides } = BUILT_IN.find((file) => file.id === room.wall.slide.lesson.id);
+  const { slides } = releasedLesson(room.wall.slide.lesson.id);
   const index = slides.findIndex((slide) => slide.id === id) + 1;
   for (let presses = index - room.wall.slide.index; presses > 0; presses--) await room.press('next');
   await room.until(() => room.wall.slide.exercise?.display);
@@ -46,7 +46,7 @@ describe('quorums by hand', () => {
       const plan = planOf({
         ...QUORUMS,
         slides: [],
-        runs: { ...QUORUMS.runs, attack: attackScript(attack) },
+        runs: { ...QUORUMS.runs, attack: attackScript(attack, ['red', 'green']) },
       });
       const [, write, read] = playRun(plan, 'attack', currentEngine.number).operations;
       expect([attack, write.class, write.returned < read.invoked, read.result?.value]).toEqual([
@@ -59,7 +59,7 @@ describe('quorums by hand', () => {
   });
 
   test('classmates attack each other’s designs, across a restart, a poll and a late arrival', async () => {
-    const room = await VirtualClass.open(QUORUMS.id, 3);
+    const room = await VirtualClass.open(QUORUMS, 3);
     const [bold, safe, older] = room.students;
     await goTo(room, 'design');
     await answer(room, bold, designAnswer({ written: ['n1'], reads: 1 }));
@@ -107,7 +107,7 @@ describe('quorums by hand', () => {
   });
 
   test('only the exercise with a right answer is marked, and Back changes no mark', async () => {
-    const room = await VirtualClass.open(QUORUMS.id, 3);
+    const room = await VirtualClass.open(QUORUMS, 3);
     await goTo(room, 'sizes');
     await room.vote(room.students[0], 2);
     await room.vote(room.students[1], 0);
@@ -125,7 +125,7 @@ describe('quorums by hand', () => {
 });
 
 test('merging by hand: a team plays its most popular rule, and only tags pass every case', async () => {
-  const room = await VirtualClass.open(MERGING.id, 6);
+  const room = await VirtualClass.open(MERGING, 6);
   const cells = () => resultsIn(room).options.map(({ cases }) => cases?.map(({ text }) => text) ?? null);
   await goTo(room, 'second');
   for (const [i, rule] of [0, 1, 1].entries()) await room.vote(room.at(`n${i + 1}`), rule);

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { scoreOf, type Scoring } from '../../client/src/features/results/course-gradebook/score.ts';
 import { endingView } from '../../server/classrooms/views/ending-view.ts';
 import { gradebookOf } from '../../server/classrooms/views/gradebook.ts';
+import { releasedLesson } from '../lessons/support.ts';
 import { EXAMPLE, POLL, STAGED, write } from './example.ts';
 import { newRef, Screen, VirtualClass } from './virtual-class.ts';
 
@@ -130,6 +131,24 @@ describe('when a seat goes', () => {
 });
 
 describe('in a repeated lesson', () => {
+  test('marks from an earlier release stay, also for a question that the lesson no longer has', async () => {
+    const earlier = releasedLesson('05-both-said-yes');
+    const room = await VirtualClass.open(earlier);
+    const { students } = room;
+    students.push(await join(room, 'Ada', 'ada'), await join(room, 'Ben', 'ben'));
+    await room.playTo('predict');
+    for (const student of students) await room.vote(student, earlier.expected);
+    await room.restart('kill');
+    await room.playTo('apply', 'question');
+    for (const student of students) await room.vote(student, earlier.apply.expected);
+    await room.playTo('summary');
+    await room.give(earlier.id);
+    await room.playTo('predict');
+    await room.vote(students[1], WRONG);
+    await room.playTo('summary');
+    expect([scoreFor(room, 'ada'), scoreFor(room, 'ben')]).toEqual([1, 0.5]);
+  });
+
   test('each student’s own last answer counts, also to a question that is not reached again', async () => {
     const { room, ada } = await adaPredicts();
     const ben = await join(room, 'Ben', 'ben');
@@ -200,7 +219,7 @@ describe('ending early offers to mark', () => {
   });
 
   test('an exercise, even if its only right answer is from someone who has left', async () => {
-    const room = await VirtualClass.open('34-quorums-by-hand', 2);
+    const room = await VirtualClass.open(releasedLesson('34-quorums-by-hand'), 2);
     const [first, second] = room.students;
     while (!(first.activity.exercise && first.question?.gradable)) await room.press('next');
     await room.vote(first, 2);

@@ -26,7 +26,8 @@ function allPlacements([span, ...rest]): number[][] {
 
 describe.each([
   ['overlap', true],
-  ['nested', true],
+  ['careful', true],
+  ['stale', false],
   ['main', false],
 ])('the history %s', (run, isPossible) => {
   const prepared = prepare(run);

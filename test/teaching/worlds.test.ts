@@ -7,7 +7,9 @@ import { judgeWorld, worlds } from '../../shared/teaching/exercises/worlds.ts';
 const engine = currentEngine.number;
 const prepared = worlds.prepare({}, { engine });
 const play = (reply: Reply, isPartitioned: boolean) =>
-  [false, true].map((hasNewWrite) => playWorld({ engine, reply, isPartitioned, hasNewWrite }));
+  [false, true].map((hasNewWrite) =>
+    playWorld({ engine, values: ['red', 'green'], reply, isPartitioned, hasNewWrite }),
+  );
 const outcomeOf = (answer: number[] | null) => worlds.outcome(prepared, { answer });
 
 test.each(REPLIES)('only the partition keeps n2 from telling the worlds apart: %s', (reply) => {

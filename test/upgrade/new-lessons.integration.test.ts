@@ -2,39 +2,44 @@ import { expect, onTestFinished, test } from 'vitest';
 import { startApp } from '../support/app.ts';
 import { get, Instructor, openRoom, Student } from './client.ts';
 
-/** Between them, these have a ballot, a fork and every kind of exercise. */
-const LESSONS = [
-  '31-box-office',
-  '13-press-pay-again',
-  '34-quorums-by-hand',
-  '35-merging-by-hand',
-  '36-could-one-copy',
-  '37-nobody-has-both',
-];
+/** Between them, these have a ballot, a fork and every kind of exercise that a built-in lesson uses. The numbers are their marks. */
+const LESSONS = {
+  '31-box-office': 2,
+  '13-press-pay-again': 2,
+  '34-quorums-by-hand': 1,
+  '35-merging-by-hand': 1,
+  '36-could-one-copy': 3,
+  '37-nobody-has-both': 1,
+};
 
-test.each(LESSONS)('a client of 0.3.2 finishes %s with plain choices, and gets its marks', async (lesson) => {
-  const { url } = await startApp();
-  const room = await openRoom(url, { lesson });
-  const [instructor, student] = [new Instructor(url, room), new Student(url, room.code)];
-  onTestFinished(() => [instructor, student].forEach((client) => client.close()));
-  student.chooseOption = ({ options }) => options[0];
-  await student.join('Ada');
-  await instructor.commandAll({ kind: 'pace', perMille: 10_000 });
+test.each(Object.keys(LESSONS))(
+  'a client of 0.3.2 finishes %s with plain choices, and gets its marks',
+  async (lesson) => {
+    const { url } = await startApp();
+    const room = await openRoom(url, { lesson });
+    const [instructor, student] = [new Instructor(url, room), new Student(url, room.code)];
+    onTestFinished(() => [instructor, student].forEach((client) => client.close()));
+    student.chooseOption = ({ options }) => options[0];
+    await student.join('Ada');
+    await instructor.commandAll({ kind: 'pace', perMille: 10_000 });
 
-  const kind = () => instructor.latest['slide'].slide.content.kind;
-  let answered = null;
-  do {
-    await instructor.nextSlide();
-    if (kind() !== 'question') continue;
-    const { question } = await student.waitFor(
-      'question',
-      (sent) => sent.question?.is === 'open' && sent.question.number !== answered,
-    );
-    await student.vote(0);
-    answered = question.number;
-  } while (kind() !== 'summary');
+    const kind = () => instructor.latest['slide'].slide.content.kind;
+    let answered = null;
+    do {
+      await instructor.nextSlide();
+      if (kind() !== 'question') continue;
+      const { question } = await student.waitFor(
+        'question',
+        (sent) => sent.question?.is === 'open' && sent.question.number !== answered,
+      );
+      await student.vote(0);
+      answered = question.number;
+    } while (kind() !== 'summary');
 
-  const { students } = await (await get(`${url}/api/classrooms/${room.code}/gradebook`, room.secret)).json();
-  expect(students[0].marks.length).toBeGreaterThanOrEqual(2);
-  expect(students[0].marks).not.toContain(null);
-});
+    const { students } = await (
+      await get(`${url}/api/classrooms/${room.code}/gradebook`, room.secret)
+    ).json();
+    expect(students[0].marks.length).toBe(LESSONS[lesson]);
+    expect(students[0].marks).not.toContain(null);
+  },
+);

@@ -88,7 +88,7 @@ test('homework runs in a worker, survives a reload, and is marked', async () => 
   const interrupted = await slide();
   await phone.reload();
   expect(await slide()).toBe(interrupted);
-  await phone.waitForText('Write green');
+  await phone.waitForText('Write orange');
   await phone.waitFor(CARDS, 5);
   expect(
     await phone.evaluate(
@@ -98,6 +98,6 @@ test('homework runs in a worker, survives a reload, and is marked', async () => 
 
   await playUntil(({ name }) => name === 'Finish');
   await phone.press(/^Finish$/);
-  await phone.waitForText('Finished: 1 of 2 right');
+  await phone.waitForText('Finished: 0 of 1 right');
   expect(await phone.errors()).toEqual([]);
 });

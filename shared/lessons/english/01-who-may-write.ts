@@ -2,14 +2,14 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const whoMayWrite: LessonWords = {
   title: 'Leaders and network partitions',
-  question: 'During a partition, n1 writes blue. Much later, n4 writes green. Which write succeeds?',
-  choices: ['Neither', 'Only green (larger side)', 'Only blue (leader’s side)', 'Both'],
-  headline: 'Only green succeeds: B has three of the five nodes.',
+  question: 'During a partition, n1 writes blue. Much later, n4 writes orange. Which write succeeds?',
+  choices: ['Neither', 'Only orange', 'Only blue', 'Both'],
+  headline: 'Only the side with a majority can write.',
   term: {
     name: 'Quorum',
-    definition: 'Any set of nodes that is large enough to approve a request: here a majority, 3 of 5.',
+    definition: 'Enough nodes to approve a request: here, 3 of 5.',
   },
-  decides: 'The two writes during the partition: green succeeded in B, and blue timed out in A.',
+  decides: 'The two writes during the partition: orange succeeded in B, and blue timed out in A.',
   explains:
     'A write needs a majority of all five nodes. B had three, so it elected a new leader and carried on. A had two, so even the old leader could commit nothing. Reads need a majority too, so the sides never give conflicting answers.',
   hint: 'Ask the student at n1 to read out the reply. It is a timeout, so the client cannot tell whether the write took effect. Then ask someone in B whether the cluster was down for them.',
@@ -25,19 +25,19 @@ export const whoMayWrite: LessonWords = {
         'Five nodes keep copies. One leads, and sends heartbeats. Without heartbeats, a majority can elect another leader.',
       say: 'This is etcd, the database behind Kubernetes. Right now n1 is the leader. Nodes that stop hearing from their leader call an election.',
     },
-    red: {
-      caption: 'n3 writes red through the leader.',
+    grey: {
+      caption: 'n3 writes grey through the leader.',
       outcome: 'The write succeeds once a majority, 3 of 5 nodes, has it.',
       say: 'The leader sends the write to everyone and counts the acknowledgements. It does not wait for all five: three are enough.',
-      cards: { n3: { button: 'Write red', prompt: 'Store the first value in the cluster.' } },
+      cards: { n3: { button: 'Write grey', prompt: 'Store the first value in the cluster.' } },
     },
     question: {
-      given: 'A write needs 3 of the 5 nodes.',
-      say: 'A network partition means that all nodes keep running, but some cannot reach the others. Green comes twelve seconds into it. Vote on your own first, then compare with a neighbour.',
+      say: 'A network partition means that all nodes keep running, but some cannot reach the others. Orange comes twelve seconds into it. Vote on your own first, then compare with a neighbour.',
     },
-    partition: {
-      caption: 'A network partition: every node is running, but no message crosses between A and B.',
-      say: 'Think of a failed switch between two server rooms. Nobody tells the nodes: all they notice is silence. A no-entry sign marks a message that the partition stops.',
+    blue: {
+      caption: 'A partition begins. The leader, n1, writes blue.',
+      outcome: 'It reaches only n2. Two of five is no majority, so it waits.',
+      say: 'Think of a failed switch between two server rooms. Nobody tells the nodes: all they notice is silence. n1 still believes it is the leader. Count the nodes that it can reach.',
       faq: [
         {
           question: 'Can a node tell a partition from a crash?',
@@ -45,16 +45,11 @@ export const whoMayWrite: LessonWords = {
             'No. In both cases its messages go unanswered, so it must act in a way that is safe either way.',
         },
       ],
-    },
-    blue: {
-      caption: 'The leader, n1, tries to write blue.',
-      outcome: 'It reaches only n2. Two of five is no majority, so it waits.',
-      say: 'n1 still believes it is the leader. Count the nodes that it can reach.',
       cards: { n1: { button: 'Write blue', prompt: 'You are the leader. Try to change the colour.' } },
     },
     election: {
-      caption: 'B stops hearing from n1 and elects a leader of its own.',
-      outcome: 'In A, the write of blue times out.',
+      caption: 'B hears no more heartbeats, and holds an election.',
+      outcome: 'Three votes make a new leader. Blue times out.',
       say: 'An election needs a majority too. Meanwhile n1 notices that too few nodes answer, and steps down.',
       faq: [
         {
@@ -64,16 +59,16 @@ export const whoMayWrite: LessonWords = {
         },
       ],
     },
-    green: {
-      caption: 'n4 writes green in B.',
-      outcome: 'Three of five nodes store it: a quorum. The write succeeds.',
-      say: 'Count again. The rule is the same as it was for red.',
-      cards: { n4: { button: 'Write green', prompt: 'Try to change the colour from side B.' } },
+    orange: {
+      caption: 'n4 writes orange in B.',
+      outcome: 'Three of five nodes store it, so the write succeeds.',
+      say: 'Count again. The rule is the same as it was for grey.',
+      cards: { n4: { button: 'Write orange', prompt: 'Try to change the colour from side B.' } },
     },
     reads: {
       caption: 'Both sides read.',
-      outcome: 'B answers green. A fails rather than risk an old value.',
-      say: 'n5 asks its leader whether its copy is the latest. Before it answers, the leader checks that a majority still follows it. n2 still holds red, but has no leader and cannot check whether that is current. This is the choice in the CAP theorem: etcd gives up availability in A to stay consistent.',
+      outcome: 'Without a majority, A fails rather than return an old value.',
+      say: 'n5 asks its leader whether its copy is the latest. Before it answers, the leader checks that a majority still follows it. n2 still holds grey, but has no leader and cannot check whether that is current. This is the choice in the CAP theorem: etcd gives up availability in A to stay consistent.',
       cards: {
         n2: { button: 'Read', prompt: 'Does side A still answer?' },
         n5: { button: 'Read', prompt: 'Does side B still answer?' },
@@ -81,7 +76,7 @@ export const whoMayWrite: LessonWords = {
     },
     heal: {
       caption: 'The partition heals, and n2 reads again.',
-      outcome: 'A catches up with green. It replaces the unconfirmed blue.',
+      outcome: 'A catches up with orange. It replaces the unconfirmed blue.',
       say: 'n1 and n2 follow the new leader and copy what they missed. Nobody was ever told that blue was saved, so no promise is broken. Had the partition healed before the election, blue would have been saved.',
       cards: { n2: { button: 'Read again', prompt: 'The network is back. What does your node say now?' } },
     },
@@ -95,15 +90,6 @@ export const whoMayWrite: LessonWords = {
         },
       ],
     },
-    'both-writes': {
-      caption: 'Blue reached two nodes. Green reached three.',
-      outcome: 'Only green had a majority.',
-      say: 'Follow each write and count the nodes that answer.',
-    },
-    quorum: {
-      caption: 'Reads and writes both need a majority here, and only one side can have one.',
-      say: 'Any two majorities share a node. That is why it is safe for B to carry on without A.',
-    },
     'no-majority': {
       caption: 'The leader reaches three of the seven nodes.',
       outcome: 'A majority is four, so no group can write.',
@@ -113,8 +99,8 @@ export const whoMayWrite: LessonWords = {
     summary: { takeaway: 'With majority quorums, at most one side of a partition can write.' },
   },
   apply: {
-    question: 'Seven nodes split into three, two and two. Who can write?',
-    choices: ['The leader’s group of three', 'Every group', 'No group'],
+    question: 'Seven nodes split into three, two and two. Which can write?',
+    choices: ['The largest group', 'Every group', 'No group'],
     explains:
       'A majority of seven is four. Being the largest group is not enough, and neither is having the leader.',
   },

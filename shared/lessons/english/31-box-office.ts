@@ -2,17 +2,12 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const boxOffice: LessonWords = {
   title: 'Box office: you are the node',
-  question: 'In a partition, which rule never refuses a free seat and never sells one twice?',
-  choices: [
-    'Sell only if a majority agrees',
-    'Sell unless a node objects',
-    'Both rules do that',
-    'Neither rule does that',
-  ],
-  headline: 'No rule ensures both. In a partition you refuse customers or risk selling twice.',
+  question: 'In a partition, which rule neither refuses a free seat nor sells one twice?',
+  choices: ['Sell with a majority', 'Sell unless a node objects', 'Both', 'Neither'],
+  headline: 'You refuse customers, or risk selling twice.',
   term: {
     name: 'CAP theorem',
-    definition: 'During a network partition, a system must give up either consistency or availability.',
+    definition: 'During a partition, a system must give up consistency or availability.',
   },
   labels: { atm: 'Cash machine', bank: 'Bank' },
   runs: {
@@ -74,9 +69,6 @@ export const boxOffice: LessonWords = {
       caption: 'Would you decide differently?',
       say: 'Cover the right half. From the phone alone, can anybody tell whether this seat is being sold on the other side?',
     },
-    question: {
-      say: 'Perhaps instinct was the problem, and a rule would do better. A free seat is one that nobody has bought, on either side. The next round will test your prediction.',
-    },
     heal: {
       caption: 'The partition heals. Nodes must agree on one owner per seat.',
       say: 'Somebody loses a ticket. If your team picks different customers, your phones ask again; after five tries the first sale stands. So conflict resolution needs a common rule too. From now on it is automatic.',
@@ -112,24 +104,31 @@ export const boxOffice: LessonWords = {
     'debrief-3': {
       label: 'Cinema (only slow)',
       caption: 'No partition this time: every message arrived, but late.',
-      say: 'Every message took a second, and your node gave the others half a second to answer. On your phone that looked just like a partition.',
-    },
-    'seats-3': {
-      caption: 'The doors open at the cinema.',
-      say: 'A team that waited could answer everybody and sell nothing twice. Its customers paid with three to six seconds in the queue. That is the trade-off without a partition: latency against consistency.',
+      say: 'Every message took a second, and your node gave the others half a second to answer. On your phone that looked just like a partition. A team that waited could answer everybody and sell nothing twice, and its customers paid with a few seconds in the queue.',
     },
     standings: {
       caption: 'The final score.',
       say: 'Ask the winners whether they did the same thing in every round. Luck plays a part: nobody knew which seats the other side wanted.',
     },
     stakes: {
-      caption:
-        'Bots played too. No strategy wins every round: the right one depends on what each mistake costs the business.',
+      caption: 'No strategy wins every round: the right one depends on what each mistake costs the business.',
       say: 'Bots had the same customers. Without a majority, the first refuse, the second sell, and the third ask twice more before they refuse. Selling won the free concert and refusing won the gala, where a double sale cost twenty times as much. Waiting gained points only when the network was slow, and a node cannot see which fault it has. The points leave out the customers’ time.',
     },
-    'trade-off': {
-      caption: 'In a partition, all bots turn people away or sell twice.',
-      say: 'The star means that every customer was answered and nothing was sold twice. With these customers and a healthy network, all three kinds of bot reach it. Find your team by its initial.',
+    question: {
+      say: 'Was it bad luck, or bad play? Bots will follow each rule without a slip. A free seat is one that nobody has bought, on either side.',
+    },
+    refusing: {
+      caption: 'These bots sell only if a majority agrees.',
+      outcome: 'Ben is refused a free seat: they give up availability.',
+      say: 'Availability means that no running node turns a customer away. Nobody else wanted this seat, but n2 could not know that.',
+    },
+    selling: {
+      caption: 'These bots sell unless a node objects.',
+      outcome: 'One seat is sold twice: they give up consistency.',
+      say: 'Consistency means that the nodes together behave like one box office with one seat map. That one would tell the second customer that the seat is taken.',
+    },
+    result: {
+      say: 'You have just played the idea behind the proof of the CAP theorem. A node sees the same silence whether or not the other side has sold the seat, so any rule is wrong in one of the two cases.',
       faq: [
         {
           question: 'Couldn’t each node get its own block of seats?',
@@ -143,17 +142,9 @@ export const boxOffice: LessonWords = {
         },
       ],
     },
-    result: {
-      say: 'You have just played the idea behind the proof of the CAP theorem. A node sees the same silence whether or not the other side has sold the seat, so any rule is wrong in one of the two cases.',
-    },
-    theorem: {
-      caption:
-        'Consistency means acting like one copy, which never sells a seat twice. Availability means no running node turns you away.',
-      say: 'CAP’s consistency is not a rule about seats. It says that the nodes together behave like one box office with one seat map. That one would tell the second customer that the seat is taken, so a double sale proves that consistency was lost.',
-    },
     overdraft: {
       caption: 'Ada empties her account, then uses the machine. The link returns.',
-      outcome: 'Her account is overdrawn by this machine’s €100.',
+      outcome: 'She was served, and her account is overdrawn.',
       say: 'The bank has priced its conflicts, as you did at the free concert. Each further machine that is cut off can add another €100.',
       cards: { atm: { button: 'Withdraw 100' }, bank: { button: 'Pay 300' } },
     },
@@ -163,12 +154,8 @@ export const boxOffice: LessonWords = {
   },
   apply: {
     question:
-      'A cash machine loses its link to the bank, but still pays out up to €100. What has the bank chosen?',
-    choices: [
-      'Consistency: no account can be overdrawn',
-      'Availability for small sums, risking an overdraft',
-      'Both, because the amount is small',
-    ],
+      'A cash machine loses its link to the bank, but still pays out up to €100. What does the bank keep?',
+    choices: ['Consistency', 'Availability', 'Both, for small sums'],
     explains:
       'The machine serves customers without knowing their balance, so an account can be overdrawn. The limit caps the cost of that conflict; it does not prevent it.',
   },

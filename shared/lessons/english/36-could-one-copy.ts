@@ -4,27 +4,27 @@ const given = 'Each request takes effect within its bar.';
 
 export const couldOneCopy: LessonWords = {
   title: 'Could one copy have done this?',
-  question: 'Ben has read green. Now Cleo reads. What does she get?',
-  choices: ['Green', 'Red', 'An error'],
-  headline: 'Cleo gets red, after Ben has read green.',
+  question:
+    'Ben has read blue, but Ada’s write is still unconfirmed. What could a single copy now tell Cleo?',
+  choices: ['Either colour', 'Only blue', 'Only orange'],
+  headline: 'One copy cannot go back to orange.',
   term: {
     name: 'Linearizability',
-    definition:
-      'Every request appears to take effect on a single copy, at one moment between its start and its end.',
+    definition: 'Each request seems to act on one copy, at one moment while it runs.',
   },
   labels: { n1: 'Ada', n2: 'Ben', n3: 'Cleo' },
   runs: {
     main: 'Our cluster',
     example: 'One request at a time',
     overlap: 'Reads during a write',
-    nested: 'A slow read',
-    forgotten: 'Database 2: write unseen',
-    backwards: 'Database 2: going back',
+    stale: 'A read after a write',
+    careful: 'Cleo asks every copy',
   },
-  decides: 'Cleo’s read, which began after Ben’s had returned green.',
+  decides:
+    'The checker’s verdict on two histories: one in which Cleo reads orange, and one in which she reads blue.',
   explains:
-    'Green reached Ben’s copy quickly and Cleo’s slowly, and each of them read only their own copy. Ada was still waiting for her confirmation.',
-  hint: 'Ask which copies green has reached. Keep the question of whether red is allowed for the timeline that follows.',
+    'Ben read blue, so the write had already taken effect, confirmed or not. Cleo asked later, so one copy would have told her blue. Our cluster told her orange: it is not linearizable.',
+  hint: 'Ask where the dot of Ada’s write must be, given what Ben read.',
   interview: 'How does linearizability differ from read-your-writes and monotonic reads?',
   answer:
     'Those two are about what one client sees: its own writes, and nothing older than it has already read. Linearizability covers all clients together: once a write or read of a value has ended, no read that starts later returns an older one. It implies both, but they do not add up to it.',
@@ -32,14 +32,11 @@ export const couldOneCopy: LessonWords = {
     lobby: {
       say: 'A database keeps several copies, but we would like it to behave as if it had one. Today you check whether it does, using only what its clients saw.',
     },
-    red: {
-      caption: 'Three people each have a copy. Cleo writes, and Ben reads.',
-      outcome: 'Writes wait for all three copies. This read asks only one.',
+    orange: {
+      caption: 'Three people each have a copy. Cleo writes orange.',
+      outcome: 'Writes wait for all three copies. Reads will ask only one.',
       say: 'Each person is a client with a node of their own. This is Cassandra, writing at level ALL and reading at level ONE. We will come back to this cluster after two puzzles.',
-      cards: {
-        n3: { button: 'Write red', prompt: 'Store the first value.' },
-        n2: { button: 'Read', prompt: 'What does your copy hold?' },
-      },
+      cards: { n3: { button: 'Write orange', prompt: 'Store the first value.' } },
     },
     rule: {
       caption: 'Each request is a bar, and takes effect at its dot.',
@@ -52,53 +49,38 @@ export const couldOneCopy: LessonWords = {
       say: 'Drag the dots on your phone, and watch what the one copy holds. Send your moments when each read lands on the value that it returned, or say that it is impossible. Allow about a minute.',
     },
     'overlap-answer': {
-      caption: 'Yes: green takes effect between the two reads.',
+      caption: 'Yes: blue takes effect between the two reads.',
       say: 'A write need not take effect when it is sent, or when it is confirmed. Any moment in between will do. The wall shows one solution, and the checker accepts every other one too.',
     },
-    nested: {
-      caption: 'Ben asks first and gets green. Could one copy have done this?',
+    stale: {
+      caption: 'Another history. Could one copy have done this?',
       given,
-      say: 'In this run Ben’s read asks all the copies, so it is slow too. Cleo asks after him and gets the older value. If students are stuck, remind them that reads have dots to move as well.',
+      say: 'In this run a write waits for only one copy, so Ada has her answer quickly.',
     },
-    'nested-answer': {
-      caption: 'Yes: requests that overlap can take effect in either order.',
-      say: 'Cleo’s read comes first, then Ada’s write, then Ben’s read. Asking first does not mean being served first. Timing forces an order only when one request ends before the other starts.',
+    'stale-answer': {
+      caption: 'No: Ada’s write had ended before Cleo asked. That is a stale read.',
+      say: 'Ada could have phoned Cleo in between. That is why real time matters: people compare answers outside the database.',
     },
-    green: {
-      caption: 'Back in our cluster, Ada writes green. Her link to Cleo is slow.',
-      outcome: 'Ben already reads green, while Ada is still waiting.',
+    blue: {
+      caption: 'Back in our cluster, Ada writes blue. Her link to Cleo is slow.',
+      outcome: 'Ben already reads blue, while Ada is still waiting.',
       say: 'Now you make a history of your own. No message is lost here: one is merely slow.',
       cards: {
-        n1: { button: 'Write green', prompt: 'Change the colour.' },
+        n1: { button: 'Write blue', prompt: 'Change the colour.' },
         n2: { button: 'Read', prompt: 'Has the colour changed?' },
       },
     },
     question: {
-      given: 'She asks only her own copy, before Ada’s message arrives.',
-      say: 'This is a quick vote. Ask what will happen, not what should.',
+      say: 'Ask what a single copy would be allowed to answer, not what our cluster will. In the first puzzle, Cleo read orange during Ada’s write, and that was fine.',
     },
     'second-read': {
       caption: 'Cleo reads her own copy.',
-      outcome: 'She gets red: green is still on its way.',
-      say: 'Ben had his answer before Cleo asked. Ada is still waiting.',
+      outcome: 'She gets orange: blue is still on its way.',
+      say: 'Ben had his answer before Cleo asked. Every request succeeded, and the copies agree in the end. Can anybody place the dots?',
       cards: { n3: { button: 'Read', prompt: 'What does your copy hold?' } },
     },
-    confirmed: {
-      caption: 'Green reaches Cleo at last.',
-      outcome: 'All copies have it, so Ada’s write is confirmed.',
-      say: 'Every request succeeded, and the copies agree again. Did anything go wrong?',
-    },
     result: {
-      say: 'Cleo read red during a write in both puzzles too, and that was fine. Is it fine this time?',
-    },
-    ours: {
-      caption: 'This is our own run. Could one copy have done this?',
-      given,
-      say: 'This is the history of the cards that the class has just played, without any extra requests. Let students try for a minute, then convince a neighbour.',
-    },
-    'ours-answer': {
-      caption: 'No. Ben had already seen green before Cleo asked, so one copy could not have told her red.',
-      say: 'Green must take effect before Ben’s second read and after Cleo’s. But his ended before hers began. Either read alone would be fine: the cross only marks the point at which no explanation is left.',
+      say: 'Blue must take effect before Ben’s read and after Cleo’s, but his ended before hers began. A history is linearizable if the dots can be placed, and a system is if all its histories are. One bad history refutes that, and good ones do not prove it.',
       faq: [
         {
           question: 'Why not just put Cleo’s read before Ada’s write?',
@@ -106,15 +88,16 @@ export const couldOneCopy: LessonWords = {
             'Some dot would have to leave its bar. If only each client’s own order counts, that is allowed. This weaker guarantee is called sequential consistency, and our run does keep it.',
         },
         {
-          question: 'Ada’s write was not confirmed yet. Why is red wrong?',
+          question: 'Ada’s write was not confirmed yet. Why is orange wrong?',
           answer:
-            'Returning the latest confirmed write is not enough. Once any read has returned green, the one copy holds green, and it cannot go back.',
+            'Returning the latest confirmed write is not enough. Once any read has returned blue, the one copy holds blue, and it cannot go back.',
         },
       ],
     },
-    linearizability: {
-      caption: 'This is what “consistency” means in the CAP theorem.',
-      say: 'A history is linearizable if the dots can be placed. A system is linearizable if all its histories are. One bad history refutes that, and good ones do not prove it: the two puzzles came from this same database.',
+    summary: {
+      takeaway:
+        'CAP’s consistency is linearizability: one copy could give the same answers at the same times.',
+      say: 'Here Cleo asks every copy, waits longer, and gets blue. Could she do that in a partition? That is the subject of “Why nobody can have both”, which opens the second class of the core course.',
       faq: [
         {
           question: 'Must all copies be equal at all times?',
@@ -128,37 +111,5 @@ export const couldOneCopy: LessonWords = {
         },
       ],
     },
-    'own-writes': {
-      caption: 'A weaker promise, read-your-writes: you see your own changes.',
-      outcome: 'Broken: Cleo writes to Ada’s copy, then reads her own outdated one.',
-      say: 'This is another database. All writes go to Ada’s copy, the primary, which confirms them at once. Cleo can reach it, but her own copy gets no updates. Her reads are stale: they miss a write that had already ended. It is like posting a comment, reloading, and finding it gone. The promise is that you see your own write or a newer one.',
-    },
-    monotonic: {
-      caption: 'Another, monotonic reads: your reads never go back in time.',
-      outcome: 'Broken: Cleo reads green from Ada’s copy, then red from hers.',
-      say: 'One of Cleo’s reads goes to the primary, and the next to the outdated replica. Always reading the same replica would prevent this, although its value might be old.',
-    },
-    guarantees: {
-      caption: 'The weaker promises are about one client at a time.',
-      outcome: 'Our cluster’s run kept both, and still was not linearizable.',
-      say: 'In our run Ben read red and then green, and Cleo read the red that she had written. Neither saw anything odd until they compared notes. Linearizability implies both weaker promises, which are called session guarantees. The table judges these runs, not the databases.',
-      checks: {
-        'own-writes': { label: 'Read-your-writes', yes: 'Kept', no: 'Broken' },
-        monotonic: { label: 'Monotonic reads', yes: 'Kept', no: 'Broken' },
-        linearizable: { label: 'Linearizability', yes: 'Kept', no: 'Broken' },
-      },
-    },
-    'phone-call': {
-      caption: 'Cleo neither wrote green nor read it, but Ada’s write had ended.',
-      outcome: 'Of the three, only linearizability forbids this stale read.',
-      say: 'The phone call is why real time matters: people can compare answers outside the database. Could Cleo’s node have done better without hearing from the others? That is the subject of “Why nobody can have both”.',
-    },
-    summary: { takeaway: 'Linearizable: one copy could give the same answers at the same times.' },
-  },
-  apply: {
-    question: 'Ada saves green and phones Cleo, who still reads red. Which promise is broken?',
-    choices: ['Read-your-writes', 'Monotonic reads', 'Linearizability'],
-    explains:
-      'Green was not Cleo’s own write, and she had never read it. But its write ended before her read began, so one copy would have returned green.',
   },
 };

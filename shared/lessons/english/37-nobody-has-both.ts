@@ -4,17 +4,15 @@ export const nobodyHasBoth: LessonWords = {
   title: 'Why nobody can have both',
   question: 'Suppose n1 is careful. Which promises does this run keep?',
   choices: ['Both', 'Only consistency', 'Only availability'],
-  headline: 'Only consistency in this run: n1 cannot serve its client.',
+  headline: 'The read is right only because the write failed.',
   term: {
     name: 'CAP theorem',
-    definition:
-      'If the network can partition, no distributed read/write store can guarantee both consistency (linearizability) and availability.',
+    definition: 'If the network can partition, no store can guarantee both linearizability and availability.',
   },
-  runs: { main: 'n1 confirms at once', careful: 'n1 waits for n2', healthy: 'No partition' },
-  decides: 'The write of green, which n1 refused because n2 never acknowledged it.',
+  decides: 'The write of blue, which n1 refused because n2 never acknowledged it.',
   explains:
     'To be available, n1 must confirm the write without hearing from n2, and n2 must answer the read without hearing from n1. Then n2 gives the same answer whether or not the write happened, and is wrong in one of the two cases. The only way out is for one of them not to serve its client.',
-  hint: 'Invite any other design, and ask two things about it. Does n1 confirm green during the partition? Does n2 answer the read? A no gives up availability. With two yeses, the two worlds are back.',
+  hint: 'Invite any other design, and ask two things about it. Does n1 confirm blue during the partition? Does n2 answer the read? A no gives up availability. With two yeses, the two worlds are back.',
   interview: 'Sketch the proof of the CAP theorem.',
   answer:
     'Assume a store that is linearizable and available. Split its nodes in two, and lose all messages between the sides. A write on one side must complete, and so must a later read on the other. The reading side cannot tell this run from one without the write, in which it must return the old value. So it returns the old value here too, which is not linearizable.',
@@ -26,26 +24,24 @@ export const nobodyHasBoth: LessonWords = {
       caption:
         'We want two promises. The first is availability: every read or write at a running node eventually succeeds.',
       say: 'There is no deadline, but there is no exception either: this is about every request to every node that has not failed, and not a percentage of uptime.',
-      cards: { n1: { button: 'Write red', prompt: 'Store the first value.' } },
+      cards: {
+        n1: { button: 'Write orange', prompt: 'Store the first value.' },
+        n2: { button: 'Read', prompt: 'Did the write reach you?' },
+      },
     },
     consistent: {
       caption:
         'The second is consistency, or linearizability: one copy could give the same answers at the same times.',
       say: 'We need only this much of it: a read that starts after all writes have ended returns the last one. The paper calls this atomic consistency.',
-      cards: { n2: { button: 'Read', prompt: 'Did the write reach you?' } },
-    },
-    partition: {
-      caption: 'Can we keep both in a partition? No message gets through, perhaps for ever.',
-      say: 'Partition tolerance means keeping a promise however many messages the network loses. Both nodes keep running, and each still has its own clients, who may write green or read at any time.',
     },
     decide: {
-      caption: 'Take n2’s place. A client reads: what do you do?',
-      given: 'n1 may have confirmed a write of green.',
-      say: 'Everybody plays n2 now, in a fresh run, and may follow any rule they like. The list is everything that has reached the node. Try to keep both promises. This answer is not graded.',
+      caption: 'You are n2, cut off by a partition. A client reads: what do you do?',
+      given: 'n1 may have confirmed a write of blue.',
+      say: 'Can we keep both promises if no message gets through, perhaps for ever? Everybody plays n2 now, in a fresh run, and may follow any rule they like. The list is everything that has reached the node. Try to keep both promises. This answer is not graded.',
     },
     'two-worlds': {
       caption: 'You were in two worlds. Your inputs were identical, so your answer is the same in both.',
-      say: 'These are two runs of the simulator. In World 2, n1 confirmed green before the read began, as an available node must. The simulator has compared all of n2’s inputs, including their times and random numbers, and found no difference: the runs are indistinguishable to n2. Each phone shows what its own answer did. Ask who was right in both.',
+      say: 'These are two runs of the simulator. In World 2, n1 confirmed blue before the read began, as an available node must. The simulator has compared all of n2’s inputs, including their times and random numbers, and found no difference: the runs are indistinguishable to n2. Each phone shows what its own answer did. Ask who was right in both.',
       faq: [
         {
           question: 'What if n2 knows that there is a partition?',
@@ -53,17 +49,17 @@ export const nobodyHasBoth: LessonWords = {
             'That does not help, because both worlds have the same partition. What n2 cannot know is whether anybody wrote behind it.',
         },
         {
-          question: 'What if n1 does not confirm green?',
+          question: 'What if n1 does not confirm blue?',
           answer: 'Then n1 is not available. We will try that in a moment.',
         },
       ],
     },
-    red: {
-      caption: 'Answer red, and in World 2 you miss a confirmed write.',
-      say: 'World 1 forces this answer on any node that keeps both promises. So it answers red in World 2 as well, where the write of green had already ended. This is the contradiction in the paper.',
+    orange: {
+      caption: 'Answer orange, and in World 2 you miss a confirmed write.',
+      say: 'World 1 forces this answer on any node that keeps both promises. So it answers orange in World 2 as well, where the write of blue had already ended. This is the contradiction in the paper.',
     },
-    green: {
-      caption: 'Answer green, and in World 1 you return what nobody wrote.',
+    blue: {
+      caption: 'Answer blue, and in World 1 you return what nobody wrote.',
       say: 'A lucky guess is no guarantee. This is why we need two worlds: either alone has a right answer. Any third colour is wrong in both.',
       faq: [
         {
@@ -72,7 +68,7 @@ export const nobodyHasBoth: LessonWords = {
             'The coin knows nothing about n1. In at least one of the worlds, it is wrong at least half the time.',
         },
         {
-          question: 'Could n2 say “red, but it may be stale”?',
+          question: 'Could n2 say “orange, but it may be stale”?',
           answer: 'Yes, and that is often useful. But it is a weaker promise than linearizability.',
         },
       ],
@@ -108,19 +104,14 @@ export const nobodyHasBoth: LessonWords = {
       given: 'n1 confirms only after n2 replies. n2 still reads its own copy.',
       say: 'Nothing works at n2, which leaves one hope: changing n1. The partition and the requests are those of World 2, and n2 still answers from its own copy. Remind the class that the promises cover every request.',
     },
-    ours: {
-      caption: 'First, for comparison: our own n1 confirms at once.',
-      outcome: 'Green is confirmed, yet n2 returns red: available, not consistent.',
-      say: 'This is World 2 on the class’s own database. The careful n1 gets the same two requests next.',
+    careful: {
+      caption: 'n1 asks n2 to prepare, hears nothing, and refuses blue.',
+      outcome: 'Orange is now correct, but a running node failed a request.',
+      say: 'n1 is the primary, which handles all writes. It asks n2 to prepare each one, and commits it, or makes it final, only after a yes. World 2 can only be prevented by never confirming the write. We have moved the refusal from the reader to the writer.',
       cards: {
-        n1: { button: 'Write green', prompt: 'Change the colour behind the partition.' },
+        n1: { button: 'Write blue', prompt: 'Change the colour behind the partition.' },
         n2: { button: 'Read', prompt: 'Your node answers from its own copy.' },
       },
-    },
-    careful: {
-      caption: 'n1 asks n2 to prepare, hears nothing, and refuses green.',
-      outcome: 'Red is now correct, but a running node failed a request.',
-      say: 'n1 is the primary, which handles all writes. It asks n2 to prepare each one, and commits it, or makes it final, only after a yes. World 2 can only be prevented by never confirming the write. We have moved the refusal from the reader to the writer.',
       faq: [
         {
           question: 'Is this design always linearizable?',
@@ -130,11 +121,7 @@ export const nobodyHasBoth: LessonWords = {
       ],
     },
     result: {
-      say: 'That completes the proof. If n1 does not confirm or n2 does not answer, the store is not available. If both do, it is not consistent in one of the two worlds.',
-    },
-    theorem: {
-      caption: 'No program at n2 can tell the two worlds apart.',
-      say: 'Eric Brewer conjectured this in 2000. Our runs illustrate the proof; the argument covers every algorithm, because it uses only the fact that a node acts on what reaches it.',
+      say: 'That completes the proof. If n1 does not confirm or n2 does not answer, the store is not available. If both do, it is not consistent in one of the two worlds. The argument covers every algorithm, because it uses only the fact that a node acts on what reaches it.',
       faq: [
         {
           question: 'Do more nodes help?',
@@ -146,35 +133,16 @@ export const nobodyHasBoth: LessonWords = {
           answer:
             'That slogan misleads. Partitions are something that the network does to you. You choose which promise to give up when one happens, and many databases guarantee neither.',
         },
-      ],
-    },
-    healthy: {
-      caption: 'Without the partition, n1 can commit: make green final.',
-      outcome: 'This run keeps both. With partitions, nobody can guarantee that.',
-      say: 'While messages arrive, nodes can wait for each other, and consistency costs only time. The theorem says that every design has some run in which a promise breaks, not that one breaks in every run.',
-      faq: [
         {
-          question: 'Can a store always answer, and be consistent whenever no message is lost?',
+          question: 'Doesn’t a majority system such as etcd keep both?',
           answer:
-            'Only with timers and a known limit on message delay and processing time. Without them, a node cannot tell a lost message from a slow one, so it must sometimes answer too early (Corollary 1.1 in the paper).',
+            'No. Availability is about every running node, and those outside the majority fail their requests.',
         },
       ],
     },
-    apply: { cards: { n3: { button: 'Read' } } },
-    minority: {
-      caption: 'The majority writes green. n3 is running, but cannot serve its read.',
-      outcome: 'Consistent, but not available in the theorem’s sense.',
-      say: 'This is etcd with its default reads. n3 is where you were, and it chooses the error. That is often a good design, because clients that can reach the majority notice nothing. It is no exception to the theorem.',
-      cards: { n3: { button: 'Read' } },
-    },
     summary: {
       takeaway: 'In a partition, a store must risk a wrong answer or leave a request unserved.',
+      say: 'Without the partition, our first run kept both promises. The theorem says that every design has some run in which a promise breaks, not that one breaks in every run.',
     },
-  },
-  apply: {
-    question: 'Reads and writes need the leader’s majority. Does this run keep both promises?',
-    choices: ['Yes, it keeps both promises', 'No, it is not available', 'No, it is not consistent'],
-    explains:
-      'Availability is about every running node. n3 cannot know whether the majority has written, so it fails the read.',
   },
 };

@@ -7,6 +7,7 @@ import { compileScript } from '../../simulate/compile.ts';
 import { advanceMetered } from '../../simulate/metered.ts';
 import { attackScript, END, READ_AT, WRITE_AT } from './quorum-script.ts';
 import { COPIES, type Attack } from './quorum-sets.ts';
+import { DEFAULT_VALUES, type Values } from './values.ts';
 
 /** A stale read is over by then, and no message has been retransmitted yet. */
 const ROUND_TRIP = 70;
@@ -22,14 +23,19 @@ const PLACES: readonly [number, number][] = [
 
 /** Whether the read returns the old value. */
 export function isReadStale(attack: Attack, engine: number): boolean {
-  const { simulation } = play(attack, engine, END, false);
-  return simulation.world.operations.at(-1)?.result?.value === 'red';
+  const { simulation } = play(attack, DEFAULT_VALUES, engine, END, false);
+  return simulation.world.operations.at(-1)?.result?.value === DEFAULT_VALUES[0];
 }
 
 /** A picture of an attack whose read is stale. */
-export function attackScene(attack: Attack, engine: number, request: 'write' | 'read'): Scene {
+export function attackScene(
+  attack: Attack,
+  values: Values,
+  engine: number,
+  request: 'write' | 'read',
+): Scene {
   const [since, until] = request === 'write' ? [WRITE_AT, READ_AT] : [READ_AT, READ_AT + ROUND_TRIP];
-  const { simulation, trace } = play(attack, engine, until, true);
+  const { simulation, trace } = play(attack, values, engine, until, true);
   const view = { ...VIEW, places: placesOf(attack) };
   return sceneOf(simulation, { view, since, focus: [], labels: {}, requests: [], planned: [] }, trace);
 }
@@ -43,11 +49,12 @@ function placesOf({ written, read }: Attack): View['places'] {
 
 function play(
   attack: Attack,
+  values: Values,
   engine: number,
   until: number,
   isTraced: boolean,
 ): { simulation: Simulation; trace: Trace | null } {
-  const { header, entries } = compileScript(attackScript(attack));
+  const { header, entries } = compileScript(attackScript(attack, values));
   const simulation = createSimulation({ ...header, engine });
   const trace = isTraced ? Trace.attach(simulation) : null;
   for (const entry of entries.filter(({ at }) => at < until)) {

@@ -4,6 +4,7 @@ import type { Earlier, Entry, ExerciseKind, Round } from './kind.ts';
 import { attackScene, isReadStale } from './quorum-run.ts';
 import { attackOf, COPIES, designOf, overlapOf, type Attack, type Design } from './quorum-sets.ts';
 import type { SpecOf } from './specs.ts';
+import { DEFAULT_VALUES, type Values } from './values.ts';
 
 const SIZES = COPIES.map((_, i) => i + 1);
 /** For a student who has no classmate's design to attack. */
@@ -19,7 +20,7 @@ export type QuorumResults = { readonly grid: readonly (readonly GridCell[])[] } 
 /** `owner` is null for a bot's design. */
 type Target = { readonly owner: string | null; readonly design: Design };
 
-export type AttackTask = (Design & { readonly isBot: boolean }) | null;
+export type AttackTask = (Design & { readonly isBot: boolean; readonly values: Values }) | null;
 export type PlayedAttack = Attack & { readonly isStale: boolean };
 
 export type AttackOutcome = {
@@ -30,6 +31,7 @@ export type AttackOutcome = {
 
 type Prepared = {
   readonly design: string;
+  readonly values: Values;
   readonly engine: number;
   /** The shapes of the attacks whose runs had a stale read. */
   readonly stale: readonly string[];
@@ -37,15 +39,15 @@ type Prepared = {
 
 export const quorumDesign: ExerciseKind<
   SpecOf<'quorum-design'>,
-  null,
-  null,
+  Values,
+  { readonly values: Values } | null,
   { readonly design: Design | null },
   QuorumResults
 > = {
   runs: () => [],
   form: () => ({ choices: SIZES.map((reads) => `R = ${reads}`), details: [2 ** COPIES.length - 1] }),
-  prepare: () => null,
-  task: () => null,
+  prepare: ({ values = DEFAULT_VALUES }) => values,
+  task: (values, student) => student && { values },
   outcome: (_, { answer }) => ({ design: answer && designOf(answer) }),
   results(_, { entries }) {
     const designs = entries.flatMap(({ answer }) => (answer === null ? [] : [designOf(answer)]));
@@ -66,11 +68,12 @@ export const quorumAttack: ExerciseKind<
 > = {
   runs: () => [],
   form: () => ({ choices: COPIES, details: [2 ** COPIES.length] }),
-  prepare({ design }, { engine }) {
+  prepare({ design, values = DEFAULT_VALUES }, { engine }) {
     const attacks = SIZES.flatMap((w) => SIZES.flatMap((r) => attacksOfSize(w, r)));
     const byShape = new Map(attacks.map((attack) => [shapeOf(attack), attack]));
     return {
       design,
+      values,
       engine,
       stale: [...byShape.values()].filter((attack) => isReadStale(attack, engine)).map(shapeOf),
     };
@@ -78,7 +81,7 @@ export const quorumAttack: ExerciseKind<
   task(prepared, student, earlier) {
     if (student === null) return null;
     const { owner, design } = targetOf(student.person, prepared, earlier);
-    return { ...design, isBot: owner === null };
+    return { ...design, isBot: owner === null, values: prepared.values };
   },
   outcome(prepared, { person }, round) {
     const { made, received } = attacksIn(round, prepared);
@@ -92,7 +95,7 @@ export const quorumAttack: ExerciseKind<
       const [featured = BOT_ATTACK] = attacks
         .filter(({ isStale }) => isStale)
         .sort((a, b) => size(b) - size(a));
-      return { scene: attackScene(featured, prepared.engine, show) };
+      return { scene: attackScene(featured, prepared.values, prepared.engine, show) };
     }
     return gridOf((w, r) => {
       if (show === 'all')

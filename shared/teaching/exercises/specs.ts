@@ -8,6 +8,18 @@ const CASES_MAX = 4;
 
 const Time = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
+const VALUES = {
+  values: v.optional(
+    v.pipe(
+      v.strictTuple([Name, Name]),
+      v.check(
+        (values) => new Set([...values, 'error', 'wait']).size === 4,
+        'must be two different values, other than error and wait',
+      ),
+    ),
+  ),
+};
+
 const TRIAL = {
   /** Each has one run for each case. */
   options: v.pipe(
@@ -38,13 +50,13 @@ export const ExerciseSpec = v.variant('kind', [
   /** Each team's most popular option is tried on every case. */
   v.strictObject({ kind: v.literal('team-trial'), ...TRIAL }),
   /** Each student chooses the copies that a write reaches, and how many a read needs. */
-  v.strictObject({ kind: v.literal('quorum-design') }),
+  v.strictObject({ kind: v.literal('quorum-design'), ...VALUES }),
   /** Each student chooses the copies that a read reaches, in a classmate's answer to the exercise `design`. */
-  v.strictObject({ kind: v.literal('quorum-attack'), design: Name }),
+  v.strictObject({ kind: v.literal('quorum-attack'), design: Name, ...VALUES }),
   /** Each student places the moment at which each request of `run` took effect, or says that none would do. */
   v.strictObject({ kind: v.literal('moments'), run: Name }),
   /** Each student answers one read, in two runs that their node cannot tell apart. */
-  v.strictObject({ kind: v.literal('worlds') }),
+  v.strictObject({ kind: v.literal('worlds'), ...VALUES }),
 ]);
 export type ExerciseSpec = v.InferOutput<typeof ExerciseSpec>;
 export type SpecOf<Kind extends ExerciseSpec['kind']> = Extract<ExerciseSpec, { kind: Kind }>;

@@ -9,11 +9,11 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { SeatInput } from '../../sim/timeline.ts';
 import { bodyOf, clientAt, type Fields } from '../../systems/program/messages.ts';
 import { program } from '../../systems/program/program.ts';
+import type { Values } from './values.ts';
 
 /* The executions in Gilbert and Lynch's proof. The nodes run a program, because no real system guesses a value. */
 
 export const [WRITER, READER] = ['n1', 'n2'];
-export const [OLD, NEW] = ['red', 'green'] as const;
 const NODES = [WRITER, READER];
 const KEY = 'colour';
 export const READ = { kind: 'read', key: KEY } as const;
@@ -21,11 +21,12 @@ export const TIMES = { oldWrite: 1000, partition: 2000, newWrite: 3000, read: 40
 const TEMPORARILY_UNAVAILABLE = 11;
 
 /** What the reader can do with a read. Any other value would be wrong in both worlds. */
-export const REPLIES = [OLD, NEW, 'error', 'wait'] as const;
+export const REPLIES = ['old', 'new', 'error', 'wait'] as const;
 export type Reply = (typeof REPLIES)[number];
 
 export type WorldSetup = {
   readonly engine: number;
+  readonly values: Values;
   readonly hasNewWrite: boolean;
   readonly isPartitioned: boolean;
   /** Null: the reader has yet to decide. */
@@ -70,7 +71,7 @@ export function playWorld(setup: WorldSetup): WorldRun {
     while (simulation.now < until) {
       for (const { node, text } of inbox.splice(0)) {
         const held = world.view(node).data[KEY]?.values[0];
-        apply({ kind: 'emit', node, output: handle(node, bodyOf({ text }), held, setup.reply) });
+        apply({ kind: 'emit', node, output: handle(node, bodyOf({ text }), held, setup) });
       }
       simulation.advance(Math.min(until, world.nextAt ?? until));
     }
@@ -83,24 +84,24 @@ export function playWorld(setup: WorldSetup): WorldRun {
   return { simulation, trace, inputs };
 }
 
-function* commandsFor({ hasNewWrite, isPartitioned }: WorldSetup): Generator<[at: number, Command]> {
+function* commandsFor({ hasNewWrite, isPartitioned, values }: WorldSetup): Generator<[at: number, Command]> {
   const write = (value: string): Command => ({
     kind: 'operate',
     node: WRITER,
     operation: { kind: 'write', key: KEY, value },
   });
-  yield [TIMES.oldWrite, write(OLD)];
+  yield [TIMES.oldWrite, write(values[0])];
   if (isPartitioned)
     yield [
       TIMES.partition,
       { kind: 'cut', from: { nodes: [WRITER] }, to: { nodes: [READER] }, oneWay: false },
     ];
-  if (hasNewWrite) yield [TIMES.newWrite, write(NEW)];
+  if (hasNewWrite) yield [TIMES.newWrite, write(values[1])];
   yield [TIMES.read, { kind: 'operate', node: READER, operation: READ }];
 }
 
 /** The program of both nodes. The writer confirms at once, as it eventually must to be available. */
-function handle(node: NodeId, body: Fields, held: unknown, reply: Reply | null): ProgramOutput {
+function handle(node: NodeId, body: Fields, held: unknown, { reply, values }: WorldSetup): ProgramOutput {
   const { type, value, msg_id: id } = body;
   const line = (dest: string, fields: Fields): string => JSON.stringify({ src: node, dest, body: fields });
   const toClient = (fields: Fields): string => line(clientAt(node, NODES), { ...fields, in_reply_to: id });
@@ -113,9 +114,9 @@ function handle(node: NodeId, body: Fields, held: unknown, reply: Reply | null):
   if (type === 'read_ok') return { lines: [toClient({ type, value })] };
   if (node === WRITER) return { lines: [toPeer({ type: 'read_ok', value: held })] };
   switch (reply) {
-    case OLD:
-    case NEW:
-      return { lines: [toClient({ type: 'read_ok', value: reply })] };
+    case 'old':
+    case 'new':
+      return { lines: [toClient({ type: 'read_ok', value: values[reply === 'old' ? 0 : 1] })] };
     case 'error':
       return { lines: [toClient({ type: 'error', code: TEMPORARILY_UNAVAILABLE })] };
     case 'wait':

@@ -7,20 +7,9 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { ExerciseKind } from './kind.ts';
 import { isLinearizable, registerRequestOf } from './register-history.ts';
 import type { SpecOf } from './specs.ts';
-import {
-  NEW,
-  OLD,
-  playWorld,
-  READ,
-  READER,
-  REPLIES,
-  TIMES,
-  WRITER,
-  type Reply,
-  type WorldRun,
-} from './world-run.ts';
+import { DEFAULT_VALUES, type Values } from './values.ts';
+import { playWorld, READ, READER, REPLIES, TIMES, WRITER, type Reply, type WorldRun } from './world-run.ts';
 
-const CHOICES = [`Answer ${OLD}`, `Answer ${NEW}`, 'Return an error', `Ask ${WRITER} and wait`];
 const PICTURE = {
   focus: [READER],
   since: TIMES.newWrite,
@@ -43,6 +32,7 @@ export type ReaderInput =
 export type WorldsTask = {
   readonly inputs: readonly ReaderInput[];
   readonly scene: Scene;
+  readonly values: Values;
   readonly choices: readonly string[];
 };
 
@@ -60,21 +50,21 @@ type Prepared = {
 /** The student answers one read, and that answer is played in two runs that their node cannot tell apart. */
 export const worlds: ExerciseKind<SpecOf<'worlds'>, Prepared, WorldsTask, WorldsOutcome, WorldsResults> = {
   runs: () => [],
-  shows: () => REPLIES,
-  form: () => ({ choices: CHOICES, details: [] }),
+  shows: ({ values = DEFAULT_VALUES }) => replyNames(values),
+  form: ({ values = DEFAULT_VALUES }) => ({ choices: choicesOf(values), details: [] }),
 
-  prepare(_spec, { engine }) {
-    const undecided = playBoth(engine, null);
+  prepare({ values = DEFAULT_VALUES }, { engine }) {
+    const undecided = playBoth(engine, values, null);
     const [first] = undecided;
     const own = sceneOf(first.simulation, {
       ...PICTURE,
       view: { kind: 'copies', nodes: [READER], places: { [READER]: [50, 30] } },
     });
     return {
-      task: { inputs: inputsOf(first), scene: { ...own, summary: [] }, choices: CHOICES },
+      task: { inputs: inputsOf(first), scene: { ...own, summary: [] }, values, choices: choicesOf(values) },
       undecided: undecided.map((run) => ({ scene: pictureOf(run), verdict: null })),
       byChoice: REPLIES.map((reply) =>
-        playBoth(engine, reply).map((run) => ({ scene: pictureOf(run), verdict: judgeWorld(run) })),
+        playBoth(engine, values, reply).map((run) => ({ scene: pictureOf(run), verdict: judgeWorld(run) })),
       ),
     };
   },
@@ -84,7 +74,7 @@ export const worlds: ExerciseKind<SpecOf<'worlds'>, Prepared, WorldsTask, Worlds
   results: (prepared, { entries }, show) => ({
     ...outcomeOf(
       prepared,
-      REPLIES.findIndex((reply) => reply === show),
+      replyNames(prepared.task.values).findIndex((reply) => reply === show),
     ),
     counts: REPLIES.map((_, choice) => entries.filter(({ answer }) => answer?.[0] === choice).length),
   }),
@@ -95,9 +85,18 @@ export function judgeWorld({ simulation: { world } }: WorldRun): WorldVerdict {
   return isLinearizable(world.operations.map(registerRequestOf)) ? 'correct' : 'inconsistent';
 }
 
-function playBoth(engine: number, reply: Reply | null): [WorldRun, WorldRun] {
+function choicesOf(values: Values): string[] {
+  return [...values.map((value) => `Answer ${value}`), 'Return an error', `Ask ${WRITER} and wait`];
+}
+
+/** What a reveal's `show` calls the replies. */
+function replyNames(values: Values): string[] {
+  return [...values, ...REPLIES.slice(values.length)];
+}
+
+function playBoth(engine: number, values: Values, reply: Reply | null): [WorldRun, WorldRun] {
   const play = (hasNewWrite: boolean): WorldRun =>
-    playWorld({ engine, reply, hasNewWrite, isPartitioned: true });
+    playWorld({ engine, values, reply, hasNewWrite, isPartitioned: true });
   const [first, second] = [play(false), play(true)];
   assert(equal(first.inputs, second.inputs), 'the reader can tell the two worlds apart');
   return [first, second];

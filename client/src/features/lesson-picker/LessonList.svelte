@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { positionOf } from '../../../../shared/lessons/courses.ts';
+  import { CORE_CLASSES, positionOf } from '../../../../shared/lessons/courses.ts';
   import Button from '../../ui/Button.svelte';
   import Segmented from '../../ui/Segmented.svelte';
   import { readStorage, writeStorage } from '../../ui/storage.ts';
@@ -37,8 +37,8 @@
   const isSearching = $derived(query.trim() !== '');
   const shownOrder = $derived(isSearching ? 'topic' : order);
 
-  function roundedMinutes(lessons: readonly CatalogueEntry[]): number {
-    return Math.ceil(lessons.reduce((sum, { minutes }) => sum + minutes, 0) / 10) * 10;
+  function minutesOf(ids: readonly string[], lessons: readonly CatalogueEntry[]): number {
+    return lessons.reduce((sum, { id, minutes }) => sum + (ids.includes(id) ? minutes : 0), 0);
   }
 </script>
 
@@ -68,7 +68,10 @@
   {#each sectionsOf(found, shownOrder) as section (section.title)}
     <h3>{section.title}</h3>
     {#if section.isCore && !isSearching}
-      <p class="soft">{t.aboutCore(roundedMinutes(section.lessons))}</p>
+      {@const [first, second] = CORE_CLASSES}
+      <p class="soft">
+        {t.aboutCore(first.length, minutesOf(first, CATALOGUE), minutesOf(second, CATALOGUE))}
+      </p>
       <details>
         <summary>{t.share.core}</summary>
         <HomeworkLink label={t.share.course} link={courseHomeworkLink('core')} />

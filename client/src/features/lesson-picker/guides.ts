@@ -24,8 +24,8 @@ export const GUIDES: Readonly<Record<string, Guide | undefined>> = {
     ['Network partition', 'Quorum', 'Leader election'],
   ),
   '36-could-one-copy': guide(
-    'decide whether a history is linearizable, and tell that from weaker guarantees',
-    ['Linearizability', 'Read-your-writes', 'Monotonic reads'],
+    'decide whether a history is linearizable',
+    ['Linearizability', 'Stale reads'],
     ['01-who-may-write'],
   ),
   '37-nobody-has-both': guide(
@@ -48,7 +48,7 @@ export const GUIDES: Readonly<Record<string, Guide | undefined>> = {
     'Single point of failure',
   ]),
   '05-both-said-yes': guide(
-    'predict what last write wins does with conflicting writes, and state the CAP trade-off',
+    'say how last write wins differs from a single copy during and after a partition',
     ['Split brain', 'Eventual consistency', 'CAP theorem'],
     ['01-who-may-write'],
   ),
@@ -138,7 +138,7 @@ export const GUIDES: Readonly<Record<string, Guide | undefined>> = {
   '23-one-shop-two-stores': guide(
     'choose between consistency and availability for each operation of an application',
     ['System design', 'CAP theorem'],
-    ['01-who-may-write', '05-both-said-yes'],
+    ['01-who-may-write', '35-merging-by-hand'],
   ),
   '24-answer-before-question': guide('say which order of messages a chat has to preserve, and how', [
     'Causality',
@@ -175,7 +175,7 @@ export const GUIDES: Readonly<Record<string, Guide | undefined>> = {
     ['01-who-may-write', '05-both-said-yes'],
   ),
   '34-quorums-by-hand': guide(
-    'derive R + W > N, and say what it costs and why it is not yet linearizability',
+    'derive R + W > N, and say what it costs in a partition',
     ['Quorum', 'Consistency'],
     ['01-who-may-write', '36-could-one-copy'],
   ),

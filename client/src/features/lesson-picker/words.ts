@@ -26,8 +26,8 @@ export const lessonsWords = {
     time: 'By time',
     semester: COURSE_TITLES.semester,
   },
-  aboutCore: (minutes: number): string =>
-    `Start here. These lessons teach the CAP theorem in about ${minutes} minutes, each building on the ones before.`,
+  aboutCore: (breakAfter: number, first: number, second: number): string =>
+    `Start here. These lessons teach the CAP theorem in two classes: lessons 1 to ${breakAfter} take about ${first} minutes, and the rest about ${second}.`,
   aboutSemester: 'Thirteen weeks, beginning with the core course, with something to do at home after each.',
   minutes: (least: number, most: number): string =>
     least === most ? counted(least, MINUTES) : `${least} to ${most} minutes`,

@@ -40,7 +40,7 @@
   const display = $derived(displayOf(slide));
   const section = $derived.by(() => {
     if (slide.isReview) return words.review;
-    if (exercise !== undefined) return words.exercise;
+    if (exercise !== undefined || 'deciding' in content) return words.exercise;
     if (fork === undefined) return words.kinds[content.kind] ?? words.sections[slide.section];
     return fork.at === 'fork'
       ? words.fork

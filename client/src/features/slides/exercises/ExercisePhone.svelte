@@ -25,7 +25,7 @@
   {:else}
     <TrialOutcome outcome={display.outcome} />{/if}
 {:else if display.kind === 'quorum-design'}
-  <DesignPhone {answer} {onanswer} {ondraft} outcome={display.outcome} />
+  <DesignPhone values={display.task?.values} {answer} {onanswer} {ondraft} outcome={display.outcome} />
 {:else if display.kind === 'quorum-attack'}
   <AttackPhone task={display.task} {answer} {onanswer} {ondraft} outcome={display.outcome} />
 {:else if display.kind === 'moments'}

@@ -10,6 +10,7 @@
     AttackTask,
     PlayedAttack,
   } from '../../../../../../shared/teaching/exercises/quorums.ts';
+  import { DEFAULT_VALUES } from '../../../../../../shared/teaching/exercises/values.ts';
   import Mark from '../Mark.svelte';
   import type { AnswerProps } from '../answer-props.ts';
   import Toggles from './Toggles.svelte';
@@ -24,6 +25,7 @@
   /** In the order of the taps, so that one tap too many replaces the oldest. */
   let draft = $state.raw<readonly string[] | null>(null);
   const sent = $derived(answer === null || task === null ? [] : attackOf(answer, task).read);
+  const values = $derived(task?.values ?? DEFAULT_VALUES);
   const read = $derived(draft ?? sent);
   const isDraft = $derived(COPIES.some((copy) => read.includes(copy) !== sent.includes(copy)));
 
@@ -38,7 +40,7 @@
 {#snippet result(title: string, attack: PlayedAttack, isGood: boolean)}
   <div class="card">
     <h3><Mark {isGood} text={title} /></h3>
-    <p>{attack.isStale ? t.staleRead : t.freshRead(overlapOf(attack))}</p>
+    <p>{attack.isStale ? t.staleRead(values[1]) : t.freshRead(values[1], overlapOf(attack))}</p>
     <p>{t.written(attack.written)}<br />{t.read(attack.read)}</p>
   </div>
 {/snippet}
@@ -57,7 +59,7 @@
     label={t.target(isBot, written.length, reads)}
     names={COPIES}
     pressed={read}
-    {written}
+    copies={{ written, values }}
     onpress={(copy) => toggle(copy, reads)}
   />
   <p aria-live="polite"><b>{read.length < reads ? t.remaining(reads - read.length) : ''}</b></p>

@@ -5,14 +5,17 @@
     designOf,
     type Design,
   } from '../../../../../../shared/teaching/exercises/quorum-sets.ts';
+  import { DEFAULT_VALUES, type Values } from '../../../../../../shared/teaching/exercises/values.ts';
   import type { AnswerProps } from '../answer-props.ts';
   import Toggles from './Toggles.svelte';
   import { quorumWords as t } from './words.ts';
 
   type Props = AnswerProps & {
+    /** An older server sends none. */
+    readonly values: Values | undefined;
     readonly outcome: { readonly design: Design | null } | null;
   };
-  const { answer, outcome, onanswer, ondraft }: Props = $props();
+  const { values = DEFAULT_VALUES, answer, outcome, onanswer, ondraft }: Props = $props();
 
   /** A design that lacks one of its parts. Every complete one is sent at once. */
   let draft = $state.raw<Design | null>(null);
@@ -35,7 +38,13 @@
 </script>
 
 {#if outcome === null}
-  <Toggles label={t.write(written.length)} names={COPIES} pressed={written} {written} onpress={toggle} />
+  <Toggles
+    label={t.write(values[1], written.length)}
+    names={COPIES}
+    pressed={written}
+    copies={{ written, values }}
+    onpress={toggle}
+  />
   <Toggles
     label={t.reads}
     names={COPIES.map((_, i) => String(i + 1))}

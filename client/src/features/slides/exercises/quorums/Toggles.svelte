@@ -1,15 +1,15 @@
 <script lang="ts">
-  import { quorumWords as t } from './words.ts';
+  import type { Values } from '../../../../../../shared/teaching/exercises/values.ts';
 
-  /** A row of buttons. With `written` they are copies, and show their values. */
+  /** A row of buttons. With `copies`, each shows the value that it holds. */
   type Props = {
     readonly label: string;
     readonly names: readonly string[];
     readonly pressed: readonly string[];
-    readonly written?: readonly string[];
+    readonly copies?: { readonly written: readonly string[]; readonly values: Values };
     readonly onpress: (name: string) => void;
   };
-  const { label, names, pressed, written, onpress }: Props = $props();
+  const { label, names, pressed, copies, onpress }: Props = $props();
 </script>
 
 <fieldset>
@@ -17,8 +17,9 @@
   {#each names as name (name)}
     <button type="button" aria-pressed={pressed.includes(name)} onclick={() => onpress(name)}>
       {name}
-      {#if written !== undefined}
-        <small class={{ green: written.includes(name) }}>{written.includes(name) ? t.green : t.red}</small>
+      {#if copies !== undefined}
+        {@const isWritten = copies.written.includes(name)}
+        <small class={{ written: isWritten }}>{copies.values[isWritten ? 1 : 0]}</small>
       {/if}
     </button>
   {/each}
@@ -59,13 +60,13 @@
   }
   small {
     border-radius: var(--radius-s);
-    background: var(--fail-tint);
-    color: var(--fail);
+    background: var(--sunken);
+    color: var(--ink);
     font-size: var(--text-xs);
     white-space: nowrap;
   }
-  .green {
-    background: var(--ok-tint);
-    color: var(--ok);
+  .written {
+    background: var(--accent);
+    color: var(--on-ink);
   }
 </style>

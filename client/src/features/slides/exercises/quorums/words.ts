@@ -9,10 +9,8 @@ export const quorumWords = {
   votes: (count: number): string => counted(count, { one: 'vote', other: 'votes' }),
   stale: 'stale',
   fresh: 'fresh',
-  red: 'red',
-  green: 'green',
 
-  write: (count: number): string => `Write green to these copies (W = ${count})`,
+  write: (value: string, count: number): string => `Write ${value} to these copies (W = ${count})`,
   reads: 'How many copies must a read ask? (R)',
   cost: (w: number, r: number): string => `W = ${w}, R = ${r}: you wait for ${copies(w + r)} in all.`,
   designed: (written: readonly string[]): string => `Your write reaches ${formatList(written)}.`,
@@ -25,6 +23,7 @@ export const quorumWords = {
     `${isBot ? 'A bot' : 'A classmate'} ${isStale ? 'broke' : 'did not break'} your design`,
   written: (written: readonly string[]): string => `Written (W = ${written.length}): ${written.join(', ')}`,
   read: (read: readonly string[]): string => `Read (R = ${read.length}): ${read.toSorted().join(', ')}`,
-  staleRead: 'Stale: the read missed every green copy.',
-  freshRead: (shared: readonly string[]): string => `Fresh: the read found green on ${formatList(shared)}.`,
+  staleRead: (value: string): string => `Stale: the read missed every ${value} copy.`,
+  freshRead: (value: string, shared: readonly string[]): string =>
+    `Fresh: the read found ${value} on ${formatList(shared)}.`,
 };

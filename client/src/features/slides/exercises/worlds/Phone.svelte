@@ -19,7 +19,7 @@
     {@render choiceButtons()}
   {:else}
     {#if outcome.choice !== null}<p>{words.chosen(task.choices[outcome.choice] ?? '')}</p>{/if}
-    <Worlds {outcome} />
+    <Worlds values={task.values} {outcome} />
   {/if}
 </div>
 

@@ -16,7 +16,7 @@
   </div>
 {:else}
   <div class="results">
-    <Worlds outcome={results} />
+    <Worlds values={task.values} outcome={results} />
     <AnswerCounts
       title={words.counts}
       labels={task.choices}

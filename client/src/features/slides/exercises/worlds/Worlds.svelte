@@ -1,17 +1,25 @@
 <script lang="ts">
+  import { DEFAULT_VALUES, type Values } from '../../../../../../shared/teaching/exercises/values.ts';
   import type { WorldsOutcome } from '../../../../../../shared/teaching/exercises/worlds.ts';
   import Picture from '../../Picture.svelte';
   import Verdict from '../../Verdict.svelte';
   import { worldWords as words } from './words.ts';
 
   /** Both worlds: side by side, or one above the other in a narrow box. */
-  const { outcome }: { readonly outcome: WorldsOutcome } = $props();
+  type Props = {
+    readonly outcome: WorldsOutcome;
+    /** An older server sends none. */
+    readonly values: Values | undefined;
+  };
+  const { outcome, values = DEFAULT_VALUES }: Props = $props();
+
+  const titles = $derived(words.worlds(values[1]));
 </script>
 
 <div class="worlds">
   {#each outcome.worlds as { scene, verdict }, i (`${outcome.choice} ${i}`)}
-    <section aria-label={words.worlds[i]}>
-      <h3>{words.worlds[i]}</h3>
+    <section aria-label={titles[i]}>
+      <h3>{titles[i]}</h3>
       <Picture {scene} />
       {#if verdict !== null}
         <p class={verdict}>

@@ -6,7 +6,7 @@ export const worldWords = {
   time: ({ at }: ReaderInput): string => `${Math.floor(at / 1000)} s`,
   input: (input: ReaderInput): string =>
     input.kind === 'read' ? 'A client: “Which colour?”' : `${input.from}: “Store ${input.value}.”`,
-  worlds: ['World 1: nobody writes', 'World 2: n1 confirms green'],
+  worlds: (written: string): string[] => ['World 1: nobody writes', `World 2: n1 confirms ${written}`],
   verdicts: {
     correct: 'Correct',
     inconsistent: 'Not consistent',

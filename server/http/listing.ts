@@ -1,5 +1,7 @@
 import { locationOf } from '../../shared/classroom/recording-id.ts';
+import { isIdleAct } from '../../shared/wire/act-result.ts';
 import type { ClassSummary, ListedRecording } from '../../shared/wire/class-list.ts';
+import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import { isoTime } from '../clock.ts';
 import { expiryOf, retentionDays, retentionOf, type ClassUsage } from '../expiry.ts';
 import { StoreError, type StoredRecording } from '../stores/store.ts';
@@ -41,11 +43,7 @@ export async function describeClass(context: ApiContext, usage: ClassUsage): Pro
   const { registry, owners, headers, config } = context;
   const { id, touched, recordings } = usage;
   const ids = recordings.map((recording) => recording.id);
-  const stored = await classById(registry, id).catch((error: unknown) => {
-    // One unreadable file must not hide the list.
-    if (error instanceof StoreError) return null;
-    throw error;
-  });
+  const stored = await readableClass(context, id);
   const header = await headers.get(ids.includes(id) ? id : (ids.at(-1) ?? id));
   const policy = retentionOf(config);
   const { name = null, keepDays = null } = stored?.details.current ?? {};
@@ -66,4 +64,20 @@ export async function describeClass(context: ApiContext, usage: ClassUsage): Pro
     live: (await liveAmong(ids, registry, owners)).size > 0,
     damaged: ids.some((one) => registry.damaged.get(one) !== undefined),
   };
+}
+
+/** The IDs of a class's recordings whose act ended without anything having happened. */
+export async function idleRecordings(context: ApiContext, id: string): Promise<Set<string>> {
+  const acts = (await readableClass(context, id))?.history.all ?? [];
+  return new Set(
+    acts.flatMap(({ clusters, results }) => (results !== null && isIdleAct(results) ? clusters : [])),
+  );
+}
+
+/** One unreadable file must not hide a list. */
+function readableClass({ registry }: ApiContext, id: string): Promise<StoredClassroom | null> {
+  return classById(registry, id).catch((error: unknown) => {
+    if (error instanceof StoreError) return null;
+    throw error;
+  });
 }

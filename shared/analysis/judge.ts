@@ -83,7 +83,7 @@ export type RunJudgement = {
 };
 
 /** Operations that wait for somebody else: for a lock to be given back, for a change. */
-const PATIENT: readonly OperationKind[] = ['lock', 'watch'];
+export const PATIENT: readonly OperationKind[] = ['lock', 'watch'];
 
 /** There may be thousands of one kind, and every one counts in the scorecard. */
 const EVERY = Infinity;

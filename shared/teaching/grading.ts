@@ -38,6 +38,16 @@ export function isRepair({ kind }: { readonly kind: string }): boolean {
   return ENDS.has(kind);
 }
 
+/** Whether the network has ever been partitioned, or something is broken now. */
+export function hasHadFault(world: World): boolean {
+  return world.wholeSince !== 0 || hasActiveFault(world);
+}
+
+/** Whether a run has had no request, fault or change of leader. */
+export function isIdleRun(world: World): boolean {
+  return world.operations.length === 0 && !hasHadFault(world) && world.leaders.length <= 1;
+}
+
 /** Whether something is broken now. A slow link alone does not count: it may be the distance between two sites. */
 export function hasActiveFault(world: World): boolean {
   const isLinkBroken = world.faults.some((fault) => fault.kind !== 'link' || (fault.quality.loss ?? 0) > 0);

@@ -40,6 +40,8 @@ export const ListedRecording = v.object({
   bytes: v.number(),
   live: v.boolean(),
   damaged: v.nullable(v.string()),
+  /** Its act ended without a request or fault. Only in the list of one class. */
+  idle: v.optional(v.boolean()),
 });
 export type ListedRecording = v.InferOutput<typeof ListedRecording>;
 

@@ -7,6 +7,8 @@ import { QuestionKind } from './question.ts';
 export const PastQuestion = v.object({
   /** Questions of a classroom count from 1. */
   number: Count,
+  /** The act that decided it or, failing that, in which it was asked. */
+  act: v.optional(Count, 1),
   /** The lesson that asked it. */
   lesson: v.nullable(v.string()),
   lessonTitle: v.nullish(v.string(), null),

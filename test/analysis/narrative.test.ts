@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { chaptersOf, highlightsOf, mainChapters } from '../../shared/analysis/narrative/chapters.ts';
+import { chaptersOf, mainChapters } from '../../shared/analysis/narrative/chapters.ts';
 import { NO_NARRATIVE, type Line } from '../../shared/analysis/narrative/model.ts';
 import { narrate } from '../../shared/analysis/narrative/narrate.ts';
 import { observe } from '../../shared/analysis/observation.ts';
@@ -48,8 +48,8 @@ describe('the chapters of the three ready set-ups', () => {
       'conflict: The copies of cart hold 2 conflicting versions, “apples” and “bread”, which somebody must merge.',
       'merged: The versions of cart were merged, and no confirmed write was lost.',
     ]);
-    const highlights = highlightsOf(mainChapters(chaptersOf(run.narrative.lines)));
-    expect(highlights.map(({ phase }) => phase)).toEqual(['diverged', 'merged']);
+    const main = mainChapters(chaptersOf(run.narrative.lines));
+    expect(main.map(({ phase }) => phase)).toEqual(['cut', 'diverged', 'healed', 'conflict', 'merged']);
   });
 });
 

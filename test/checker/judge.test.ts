@@ -202,17 +202,16 @@ describe('what is taken along', () => {
   });
 
   test('a report that needs nothing else, with what people wrote as text', () => {
-    const content = { script: scriptOf('etcd', 20_000, [[3000, write('n1', '<img src=x>')]]), moments: [] };
-    const judgedRun = analysed(content.script);
-    const html = reportHtml({
-      ...content,
-      analysed: judgedRun,
+    const script = scriptOf('etcd', 20_000, [[3000, write('n1', '<img src=x>')]]);
+    const run = {
+      script,
+      analysed: analysed(script),
       names: null,
       figures: [],
       lesson: null,
-      questions: [],
-      replay: null,
-    });
+      recording: null,
+    };
+    const html = reportHtml({ runs: [run], isPartial: false, questions: [], player: null });
     expect(html).toContain('write x = &lt;img src=x&gt;');
     expect(html).not.toContain('<img');
     expect(html).not.toMatch(/<script|https?:|src=(?!x)|<link/);
@@ -224,23 +223,13 @@ describe('what is taken along', () => {
     expect(recording.packing).toBe('gzip');
     expect(await unpack(recording)).toBe(text);
     expect(await unpack({ packing: 'plain', text: btoa('as it is') })).toBe('as it is');
-    const replay = {
+    const player = {
       script: 'const a = "</script><!--";',
       style: 'a::before { content: "</style>" }',
-      engine: 'const b = "</script>";',
-      recording,
+      engines: ['const b = "</script>";'],
     };
-    const content = {
-      script,
-      analysed: analysed(script),
-      moments: [],
-      names: null,
-      figures: [],
-      lesson: null,
-      questions: [],
-      replay,
-    };
-    const html = reportHtml(content);
+    const run = { script, analysed: analysed(script), names: null, figures: [], lesson: null, recording };
+    const html = reportHtml({ runs: [run], isPartial: false, questions: [], player });
     expect(html.match(/<\/script>/g)).toHaveLength(3);
     expect(html.match(/<\/style>/g)).toHaveLength(3);
     expect(html).not.toContain('<!--');

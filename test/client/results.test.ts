@@ -55,3 +55,12 @@ test('a class of one act needs no numbers, and one in which nobody wrote says so
   expect(screen.queryByRole('link')).toBeNull();
   expect(screen.getByText('Nobody wrote anything.')).toBeTruthy();
 });
+
+test('idle acts are left out, but not one with a fault and no write', () => {
+  const writes = { ok: 0, fail: 0, info: 0, lost: 0 };
+  const acts = [{ writes }, { writes, isIdle: false }, {}, { writes, isIdle: true }].map((changes, i) => [
+    result({ ...changes, recording: `${ID}-${i + 1}-1` }),
+  ]);
+  render(Results, { acts });
+  expect(screen.getAllByText(/^Act \d/).map(textOf)).toEqual(['Act 2', 'Act 3']);
+});

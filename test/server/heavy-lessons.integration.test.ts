@@ -109,6 +109,6 @@ test('a thread loads the released engine of a recording', async () => {
   onTestFinished(() => pool.close());
   const text = readFileSync(new URL('../fixtures/golden/etcd-6.jsonl', import.meta.url), 'utf8');
   const jobs = pool.jobsFor({ kind: 'class', id: 'old' });
-  const summary = await jobs.run('summarizeRecording', { text, ifEnded: false }, [6]);
+  const { summary } = await jobs.run('summarizeRecording', { text, ifEnded: false }, [6]);
   expect(summary.writes.ok).toBeGreaterThan(0);
 });

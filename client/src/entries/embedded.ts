@@ -1,7 +1,7 @@
 import '../ui/array-copies.ts';
 import '../ui/styles/tokens.css';
 import '../ui/styles/base.css';
-import { mount } from 'svelte';
+import { mount, unmount } from 'svelte';
 import * as v from 'valibot';
 import { RecordedLesson } from '../../../shared/wire/recorded-lesson.ts';
 import { openText } from '../pages/replay/open.ts';
@@ -11,32 +11,40 @@ import Embedded from './Embedded.svelte';
 import { unpack } from '../features/report/packed.ts';
 
 /**
- * The replay inside a report. The report's page has the recording in `#recording`, the replay's place in `#replay`, and
+ * The replay inside a report. The report's page has each recording in a `[data-hash]` script, the replay's place in `#replay`, and
  * the styles of either in style elements of which only one is on: `#paper` for the report, `#desk` for the replay.
  */
 const elements = Object.fromEntries(
-  ['recording', 'replay', 'paper', 'desk'].map((id) => [id, document.getElementById(id)]),
+  ['replay', 'paper', 'desk'].map((id) => [id, document.getElementById(id)]),
 );
-let isOpen = false;
+const recordings = [...document.querySelectorAll<HTMLElement>('script[data-hash]')];
+let current: HTMLElement | undefined;
+let player: ReturnType<typeof mount> | undefined;
 
 function show(): void {
-  const wanted = location.hash === '#replay';
+  const recording = recordings.find(({ dataset }) => dataset['hash'] === location.hash);
+  const wanted = recording !== undefined;
   document.body.classList.toggle('replaying', wanted);
   elements['paper']?.setAttribute('media', wanted ? 'not all' : 'all');
   elements['desk']?.setAttribute('media', wanted ? 'all' : 'not all');
-  if (wanted && !isOpen) void open();
+  if (wanted && recording !== current) void open(recording);
 }
 
-async function open(): Promise<void> {
-  const { recording, replay } = elements;
-  if (!recording || !replay) return;
-  isOpen = true;
-  theme.start();
+async function open(recording: HTMLElement): Promise<void> {
+  const { replay } = elements;
+  if (!replay) return;
+  if (current === undefined) theme.start();
+  current = recording;
   const packing = recording.dataset['packing'] === 'gzip' ? 'gzip' : 'plain';
   const { run, errorMessage } = await openText(await unpack({ packing, text: recording.textContent }));
   const lesson = v.parse(v.nullable(RecordedLesson), JSON.parse(recording.dataset['lesson'] ?? 'null'));
-  supportTranslation(replay);
-  mount(Embedded, { target: replay, props: { run, errorMessage, lesson } });
+  if (recording !== current) return;
+  if (player !== undefined) void unmount(player);
+  // In a reused element, the unmounting would be mistaken for a translator's change and undone.
+  const target = document.createElement('div');
+  replay.replaceChildren(target);
+  supportTranslation(target);
+  player = mount(Embedded, { target, props: { run, errorMessage, lesson } });
 }
 
 addEventListener('hashchange', show);

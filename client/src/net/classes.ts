@@ -30,10 +30,32 @@ export function fetchClass(id: string): Promise<ClassSummary> {
   return readReply(fetchClassResource(id, urlOf(id), true), ClassSummary);
 }
 
-export async function listRecordingsOf(id: string, after: string | null): Promise<Page<ListedRecording>> {
-  const request = fetchClassResource(id, `${urlOf(id)}/recordings${queryOf(after)}`, true);
+export async function listRecordingsOf(
+  id: string,
+  after: string | null,
+  mayPrompt = true,
+): Promise<Page<ListedRecording>> {
+  const request = fetchClassResource(id, `${urlOf(id)}/recordings${queryOf(after)}`, mayPrompt);
   const { recordings, next } = await readReply(request, Recordings);
   return { items: recordings, next };
+}
+
+/**
+ * The class of a recording, act by act: one cluster for each system and workload. Idle acts are left out, but the
+ * given recording never is.
+ */
+export async function listActsAround(recording: string): Promise<ListedRecording[]> {
+  const chosen = new Map<string, ListedRecording>();
+  let after: string | null = null;
+  do {
+    const page: Page<ListedRecording> = await listRecordingsOf(classroomOf(recording), after, false);
+    for (const listed of page.items) {
+      const key = `${listed.act} ${listed.system} ${listed.workload}`;
+      if (listed.id === recording || (listed.idle !== true && !chosen.has(key))) chosen.set(key, listed);
+    }
+    after = page.next;
+  } while (after !== null);
+  return [...chosen.values()];
 }
 
 export function changeClass(

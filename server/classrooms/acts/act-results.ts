@@ -7,12 +7,16 @@ import { readText } from '../../stores/read-text.ts';
 import type { Store } from '../../stores/store.ts';
 import type { ActHistory } from '../state/act-history.ts';
 
-export type PlayedCluster = { readonly header: Header; readonly summary: ClusterSummary };
+export type PlayedCluster = {
+  readonly header: Header;
+  readonly summary: ClusterSummary;
+  readonly isIdle: boolean;
+};
 
 /** How an act went, with its clusters grouped by what they played. */
 export function resultsOf(clusters: readonly PlayedCluster[]): ActResult[] {
   const results = new Map<string, ActResult>();
-  for (const { header, summary } of clusters) {
+  for (const { header, summary, isIdle } of clusters) {
     const { id, system, workload } = header;
     const { writes, conflicts } = summary;
     const key = `${system} ${workload}`;
@@ -29,6 +33,7 @@ export function resultsOf(clusters: readonly PlayedCluster[]): ActResult[] {
         lost: (known?.writes.lost ?? 0) + writes.lost,
       },
       conflicts: (known?.conflicts ?? 0) + conflicts,
+      isIdle: isIdle && (known?.isIdle ?? true),
     });
   }
   return [...results.values()];
@@ -53,8 +58,8 @@ export async function restoreResults(
       const text = (await readText(store, id)) ?? '';
       const header = readHeader(text.split('\n', 1).join());
       if (header === null) continue;
-      const summary = await jobs.run('summarizeRecording', { text, ifEnded: isLast }, [header.engine]);
-      if (summary !== null) played.push({ header, summary });
+      const run = await jobs.run('summarizeRecording', { text, ifEnded: isLast }, [header.engine]);
+      if (run !== null) played.push({ header, ...run });
     }
     if (played.length === 0 || (isLast && played.length < clusters.length)) continue;
     await history.conclude(index + 1, resultsOf(played));

@@ -3,7 +3,7 @@ import type { Command } from '../../../shared/engine/command.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
 import type { Header } from '../../../shared/engine/header.ts';
 import type { ClusterSetup } from '../../../shared/recording/cluster-setup.ts';
-import { hasActiveFault } from '../../../shared/teaching/grading.ts';
+import { hasHadFault } from '../../../shared/teaching/grading.ts';
 import { planOf, rolesOf } from '../../../shared/teaching/plan.ts';
 import { CLUSTERS_MAX, type Overflow } from '../../../shared/wire/classroom.ts';
 import { isoTime, type Clock } from '../../clock.ts';
@@ -168,7 +168,8 @@ export class Acts {
     const simulations = seated().map(({ cluster }) => cluster.sequencer.simulation);
     const full = refusal('full', 'no more clusters can be started');
     // One that begins after a cut would have lived through something else than the others.
-    if (simulations.some(hasHadFault) || history.current.overflow !== 'grow') return full;
+    if (simulations.some(({ world }) => hasHadFault(world)) || history.current.overflow !== 'grow')
+      return full;
     const { position } = lesson;
     // It catches up with a lesson's set-up, but the class should not have to wait for more than that.
     if (position !== null && position.reached > planOf(position.lesson).questionSlide) return full;
@@ -325,8 +326,4 @@ function qualitiesOf({ world }: Simulation): Command[] {
   return world.faults.flatMap((fault): Command[] =>
     fault.kind === 'link' ? [{ kind: 'link', ...fault.links, ...fault.quality }] : [],
   );
-}
-
-function hasHadFault({ world }: Simulation): boolean {
-  return world.wholeSince !== 0 || hasActiveFault(world);
 }

@@ -1,6 +1,7 @@
 import { summarize } from '../../../shared/analysis/summary.ts';
 import { impossible } from '../../../shared/base/assert.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
+import { isIdleRun } from '../../../shared/teaching/grading.ts';
 import type { ActResult } from '../../../shared/wire/act-result.ts';
 import { sleep } from '../../clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
@@ -202,7 +203,11 @@ export class CurrentAct {
       for (const { cluster } of parts) {
         const { simulation } = cluster.sequencer;
         const lost = await countLostWrites(cluster, this.#deps);
-        played.push({ header: simulation.header, summary: summarize(simulation, lost) });
+        played.push({
+          header: simulation.header,
+          summary: summarize(simulation, lost),
+          isIdle: isIdleRun(simulation.world),
+        });
         await sleep(this.#deps.clock, 0);
       }
       this.#unstored.set(act, resultsOf(played));

@@ -1,3 +1,4 @@
+import { locationOf } from '../../../shared/classroom/recording-id.ts';
 import { optionAt, optionsOf } from '../../../shared/teaching/answers.ts';
 import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
 import {
@@ -43,6 +44,7 @@ export function pastQuestions(
     return [
       {
         number: i + 1,
+        act: actOf(asked, history),
         lesson: question.lesson ?? null,
         lessonTitle: history.lessonOf(asked.role?.act)?.title ?? null,
         ...(superseded.has(asked) ? { isSuperseded: true } : {}),
@@ -55,6 +57,13 @@ export function pastQuestions(
       },
     ];
   });
+}
+
+/** A poll can outlast the act in which it was asked, and be decided in the next. */
+function actOf({ grades, askedAt, role }: AskedQuestion, history: Sections['history']): number {
+  const clusters =
+    role === null ? Object.keys({ ...grades, ...askedAt }) : history.all[role.act - 1]?.clusters;
+  return locationOf(clusters?.[0] ?? '').act;
 }
 
 /** Of the answer to an exercise, only the choice is reported. */

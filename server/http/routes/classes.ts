@@ -9,7 +9,7 @@ import { classArchive } from '../class-archive.ts';
 import type { ApiContext, ApiRoute } from '../context.ts';
 import { noSuchClass } from '../errors.ts';
 import { classById } from '../find-class.ts';
-import { describeClass, describeRecordings } from '../listing.ts';
+import { describeClass, describeRecordings, idleRecordings } from '../listing.ts';
 import { liveAmong } from '../live.ts';
 import { inPlayingOrder, newestFirst, pageOf } from '../paging.ts';
 import { readBody } from '../read-body.ts';
@@ -59,7 +59,8 @@ export const CLASS_ROUTES: readonly ApiRoute[] = [
     access: 'member',
     doc: {
       request: `Lists a class's recordings by act and cluster, in [pages](#paging) of ${RECORDINGS_PER_PAGE}.`,
-      response: 'Returns `{recordings, next}`, as [`GET /api/recordings`](#get-apirecordings) does.',
+      response:
+        'Returns `{recordings, next}`, as [`GET /api/recordings`](#get-apirecordings) does. Each also has `idle`, which is true if its act ended without a request or fault.',
       errors: '404 `not-found`',
     },
     async handle(context, { param, query }) {
@@ -70,7 +71,9 @@ export const CLASS_ROUTES: readonly ApiRoute[] = [
         context.registry,
         context.owners,
       );
-      return ok({ recordings: await describeRecordings(context, items, live), next });
+      const idle = await idleRecordings(context, param);
+      const listed = await describeRecordings(context, items, live);
+      return ok({ recordings: listed.map((one) => ({ ...one, idle: idle.has(one.id) })), next });
     },
   },
   {

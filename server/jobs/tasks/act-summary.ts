@@ -1,6 +1,7 @@
 import { countLost, summarize, type ClusterSummary } from '../../../shared/analysis/summary.ts';
 import { readRecording } from '../../../shared/recording/read.ts';
 import { Replay, ReplayError } from '../../../shared/recording/replay.ts';
+import { isIdleRun } from '../../../shared/teaching/grading.ts';
 import { recordingOf, type RecordedRun } from './recorded-run.ts';
 
 /**
@@ -13,7 +14,7 @@ export function summarizeRecording({
 }: {
   text: string;
   ifEnded: boolean;
-}): ClusterSummary | null {
+}): { summary: ClusterSummary; isIdle: boolean } | null {
   const { recording } = readRecording(text);
   if (recording === null || (ifEnded && recording.entries.at(-1)?.command.kind !== 'end')) return null;
   const replay = new Replay(recording);
@@ -22,7 +23,7 @@ export function summarizeRecording({
   } catch (error) {
     if (!(error instanceof ReplayError)) throw error;
   }
-  return summarize(replay.simulation);
+  return { summary: summarize(replay.simulation), isIdle: isIdleRun(replay.simulation.world) };
 }
 
 /** Throws StoreError. */

@@ -38,11 +38,3 @@ export function mainChapters(chapters: readonly Chapter[]): Chapter[] {
   const main = lastWith('diverged') ?? lastWith('refused') ?? episodes.at(-1) ?? [];
   return main.filter((chapter) => chapter === main.findLast(({ phase }) => phase === chapter.phase));
 }
-
-/** Of one partition's chapters, how it showed and how it ended. */
-export function highlightsOf(chapters: readonly Chapter[]): Chapter[] {
-  const climax = PARTITIONED.map((wanted) => chapters.find(({ phase }) => phase === wanted)).findLast(
-    Boolean,
-  );
-  return chapters.filter((chapter) => chapter === climax || chapter === chapters.at(-1));
-}

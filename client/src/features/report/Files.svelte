@@ -3,27 +3,26 @@
   import type { Recording } from '../../../../shared/recording/recording.ts';
   import { operationRows, toCsv, type Names } from '../analysis/csv.ts';
   import type { AnalysisResult, Script } from '../analysis/analysed-run.ts';
-  import { recordingText } from '../../../../shared/recording/recording-text.ts';
   import { saveText } from '../../ui/download.ts';
   import { judgeWords as words } from '../analysis/words.ts';
   import type { QuestionView } from '../../text/questions.ts';
   import { fetchQuestions } from '../../net/questions.ts';
-  import { fetchRecordedLesson, ownRoomOf } from '../../net/recordings.ts';
-  import { drawFigures, encloseReplay } from './compose.ts';
+  import { ownRoomOf } from '../../net/recordings.ts';
+  import { composeClass, composeRun, fetchPlayer } from './compose.ts';
   import GradebookButton from './GradebookButton.svelte';
   import { questionsCsv } from './questions.ts';
   import { reportHtml } from './report.ts';
   import { requesterNames } from './requester-names.ts';
   import { reportWords } from './words.ts';
-  import type { KeyMoment } from '../../moments/key-moments.ts';
   import Button from '../../ui/Button.svelte';
   import { toasts } from '../../ui/toast-list.svelte.ts';
 
-  /** A run's report and its operations, as files. Names go in only where they are known and ticked. */
+  /** A class's report and a run's operations, as files. Names go in only where they are known and ticked. */
   type Props = {
     readonly script: Script;
     readonly analysed: AnalysisResult;
-    readonly moments: readonly KeyMoment[];
+    /** The run is from this server and not from a file, so the report can cover its whole class. */
+    readonly isStored: boolean;
     /** The students' names by node, as they are seated now. */
     readonly names: Readonly<Record<string, string>>;
     /** The question that a live class is being asked. */
@@ -31,7 +30,7 @@
     /** The whole recording; null where it cannot be had. */
     readonly record: () => Promise<Recording | null>;
   };
-  let { script, analysed, moments, names, question = null, record }: Props = $props();
+  let { script, analysed, isStored, names, question = null, record }: Props = $props();
 
   let withNames = $state(false);
   let hasPastQuestions = $state(false);
@@ -74,19 +73,19 @@
 
   async function saveReport(): Promise<void> {
     preparing = true;
-    const content = { script, analysed, moments, lesson: await fetchRecordedLesson(name) };
     const recording = await record();
     const requesters = areNodesNamed && withNames ? requestersIn(recording) : null;
-    const text = recording === null ? '' : recordingText(recording);
-    const figures = recording === null ? [] : await drawFigures(recording, text);
-    const replay = recording === null ? null : await encloseReplay(recording.header, text).catch(() => null);
-    if (replay === null) toasts.show(words.withoutReplay, 'fail');
+    const own = await composeRun({ script, analysed, names: requesters }, recording);
+    const { runs, isPartial } = isStored ? await composeClass(own) : { runs: [own], isPartial: false };
+    if (isPartial) toasts.show(reportWords.partial, 'fail');
+    const player = await fetchPlayer(runs).catch(() => null);
+    if (player === null || recording === null) toasts.show(words.withoutReplay, 'fail');
     const questions = await loadQuestions(withNames);
     if (questions === null) toasts.show(reportWords.questionsFailed, 'fail');
     saveText(
       `${name}.html`,
       'text/html',
-      reportHtml({ ...content, names: requesters, figures, questions: questions ?? [], replay }),
+      reportHtml({ runs, isPartial, questions: questions ?? [], player }),
     );
     preparing = false;
   }

@@ -3,7 +3,6 @@ import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
 import type { RecordedLesson } from '../../../../shared/wire/recorded-lesson.ts';
 import type { Names } from '../analysis/csv.ts';
 import type { AnalysisResult, Script } from '../analysis/analysed-run.ts';
-import type { KeyMoment } from '../../moments/key-moments.ts';
 import type { Packed } from './packed.ts';
 
 /** A picture as a data URL, with its text equivalent. Pixels of the page. */
@@ -17,24 +16,31 @@ export type Still = {
 /** A chapter of the run. In a long story only some have a picture. */
 export type Figure = Chapter & { readonly still: Still | null };
 
-/** The replay as a report has it inside. `engine`: the file of the recording's own engine; null where that is the program's. */
-export type Enclosed = {
+/** The replay player inside a report. `engines`: the files of the older engines that its recordings need. */
+export type EnclosedPlayer = {
   readonly script: string;
   readonly style: string;
-  readonly engine: string | null;
-  readonly recording: Packed;
+  readonly engines: readonly string[];
 };
 
-/** The content of a report. `names`: null unless somebody chose to tell who sat where. */
-export type ReportContent = {
+/** One cluster's run in one act. `names`: null unless somebody chose to tell who sat where. */
+export type ReportedRun = {
   readonly script: Script;
   readonly lesson: RecordedLesson | null;
   readonly analysed: AnalysisResult;
-  readonly moments: readonly KeyMoment[];
   readonly names: Names | null;
   readonly figures: readonly Figure[];
+  /** Null if it could not be loaded. */
+  readonly recording: Packed | null;
+};
+
+export type ReportContent = {
+  /** In the order in which they were played. */
+  readonly runs: readonly ReportedRun[];
+  /** Some of the class's recordings could not be loaded. */
+  readonly isPartial: boolean;
   /** What the class was asked; nothing where this browser is not the instructor's. */
   readonly questions: readonly PastQuestion[];
-  /** The replay itself; null where it could not be had. */
-  readonly replay: Enclosed | null;
+  /** Null if it could not be loaded. */
+  readonly player: EnclosedPlayer | null;
 };

@@ -2,7 +2,7 @@ import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
 import { toCsv } from '../analysis/csv.ts';
 import { answerText, happenedIn, questionWords } from '../../text/questions.ts';
 import { escape } from './escape.ts';
-import { table } from './tables.ts';
+import { heading, table } from './tables.ts';
 import { reportWords as words } from './words.ts';
 
 type Votes = NonNullable<PastQuestion['votes']>[number];
@@ -42,17 +42,17 @@ export function questionsCsv(questions: readonly PastQuestion[]): string {
   return toCsv(questionRows(questions), { numeric: [rightAlone, rightTalked] });
 }
 
-/** The questions as a part of the report, lesson by lesson. */
-export function questionSection(questions: readonly PastQuestion[]): string {
+/** The questions as a part of the report, lesson by lesson. `level`: that of its headings. */
+export function questionSection(questions: readonly PastQuestion[], level = 2): string {
   const parts = questions.map((question, i) => {
     const { lessonTitle } = question;
     const isFirst = i === 0 || lessonTitle !== questions[i - 1]?.lessonTitle;
-    return `${isFirst ? `<h2>${escape(words.title(lessonTitle))}</h2>\n` : ''}${questionPart(question)}`;
+    return `${isFirst ? heading(level, words.title(lessonTitle)) : ''}${questionPart(question, level + 1)}`;
   });
   return parts.join('\n');
 }
 
-function questionPart(question: PastQuestion): string {
+function questionPart(question: PastQuestion, level: number): string {
   const withNames = hasNames(question);
   const { number, text, choices, right, by, why } = question;
   const votes = question.votes ?? [];
@@ -70,7 +70,7 @@ function questionPart(question: PastQuestion): string {
   const names = withNames ? [words.columns.namesAlone, words.columns.namesTalked].slice(0, votes.length) : [];
   const happened = happenedIn(question) ?? (question.gradable ? questionWords.undecided : words.opinion);
   return `<section>
-<h3>${number}. ${escape(text)}</h3>
+${heading(level, `${number}. ${text}`)}
 ${choices.length === 0 ? '' : table([[words.columns.answer, ...titles, ...names], ...rows, shares])}
 <p><b>${escape(questionWords.happened)}:</b> ${escape(happened)}</p>
 ${by === null ? '' : `<p>${escape(questionWords.by(by))}</p>`}

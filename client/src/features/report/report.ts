@@ -1,33 +1,27 @@
-import { describeDamage } from '../../../../shared/analysis/damage.ts';
-import { PHASE_TITLES } from '../../../../shared/analysis/narrative/model.ts';
+import { capEvidenceOf, tradeOffOf } from '../../../../shared/analysis/trade-off.ts';
+import { locationOf } from '../../../../shared/classroom/recording-id.ts';
 import { planOf } from '../../../../shared/engine/engines.ts';
-import { scenesFor } from '../../../../shared/teaching/captions.ts';
-import type { RecordedLesson } from '../../../../shared/wire/recorded-lesson.ts';
-import { clockTime, LOCALE } from '../../text/format.ts';
+import { LOCALE } from '../../text/format.ts';
 import { judgeWords as words } from '../analysis/words.ts';
-import type { KeyMoment } from '../../moments/key-moments.ts';
-import type { Enclosed, Figure, ReportContent } from './content.ts';
+import { CAP_CONCLUSIONS, guaranteeLines } from '../results/trade-off-words.ts';
+import { resultsWords } from '../results/words.ts';
+import type { EnclosedPlayer, ReportContent, ReportedRun } from './content.ts';
 import { escape } from './escape.ts';
 import { questionSection } from './questions.ts';
-import { list, operationTable, scoreTables, verdictTable } from './tables.ts';
+import { runSection } from './run-section.ts';
+import { heading, table } from './tables.ts';
 import { reportWords } from './words.ts';
 
 /** One HTML file that holds everything itself: it opens from a disk, without a server and without a network. */
-export function reportHtml({
-  script,
-  lesson,
-  analysed,
-  moments,
-  names,
-  figures,
-  questions,
-  replay,
-}: ReportContent): string {
-  const { judgement } = analysed;
-  const { header } = script;
-  const system = planOf(header).system.title;
-  const title = lesson === null ? words.reportTitle(system) : reportWords.lessonTitle(lesson.title, system);
-  const label = [header.opened ?? '', header.workload].filter((part) => part !== '').join(' · ');
+export function reportHtml(content: ReportContent): string {
+  const { runs, isPartial, questions, player } = content;
+  const acts = [...new Set([...runs.map(actOf), ...questions.map(({ act }) => act)])].sort((a, b) => a - b);
+  const only = runs.length === 1 && acts.length === 1 ? runs[0] : undefined;
+  const title = only === undefined ? reportWords.classTitle : singleRunTitle(only);
+  const parts =
+    only === undefined
+      ? [overview(runs), ...acts.map((act) => actSection(act, content))]
+      : [introduction(only, content), runSection(only, questions, 2)];
   return `<!doctype html>
 <html lang="${LOCALE}">
 <head>
@@ -37,79 +31,87 @@ export function reportHtml({
 <title>${escape(title)}</title>
 <style>${SWITCH}</style>
 <style id="paper">${STYLE}</style>
-${replay === null ? '' : `<style id="desk" media="not all">${replay.style.replaceAll('</', '<\\/')}</style>`}
+${player === null ? '' : `<style id="desk" media="not all">${player.style.replaceAll('</', '<\\/')}</style>`}
 </head>
 <body>
 <article id="report">
 <h1>${escape(title)}</h1>
-<p>${escape(label)}</p>
-${replay === null ? '' : `<p><a class="open" href="#replay">${escape(words.openReplay)}</a></p>`}
-${lessonSteps(lesson, script)}
-${figures.length === 0 ? '' : `<h2>${words.story}</h2>\n${figures.map(figure).join('\n')}`}
-${questionSection(questions)}
-<h2>${words.scorecard}</h2>
-${scoreTables(judgement.scorecard, judgement.gap)}
-<h2>${words.verdicts}</h2>
-${verdictTable(analysed)}
-<h2>${words.anomaliesTitle}</h2>
-${list(
-  judgement.anomalies.map(
-    ({ kind, at, story }) => `<b>${clockTime(at)} ${escape(words.anomaly[kind])}</b> ${escape(story)}`,
-  ),
-  words.noAnomalies(judgement.gap),
-)}
-${damageSection(analysed)}
-<h2>${words.moments}</h2>
-${momentList(moments)}
-<h2>${words.operations}</h2>
-<div class="wide">${operationTable(analysed, names)}</div>
+${isPartial ? `<p><b>${reportWords.partial}</b></p>` : ''}
+${parts.join('\n')}
 <footer>${words.reportFooter}</footer>
 </article>
-${replay === null ? '' : enclosed(replay, lesson)}
+${player === null ? '' : enclosed(player, runs)}
 </body>
 </html>
 `;
 }
 
-function damageSection({ findings }: ReportContent['analysed']): string {
-  if (findings === undefined) return '';
-  const lines = findings.map(
-    (finding) => `<b>${escape(describeDamage(finding))}</b> ${escape(words.cause(finding))}`,
+function actOf({ script }: ReportedRun): number {
+  return locationOf(script.header.id).act;
+}
+
+function subjectOf({ script, lesson }: ReportedRun): string {
+  const system = planOf(script.header).system.title;
+  return lesson === null ? system : reportWords.lessonTitle(lesson.title, system);
+}
+
+function singleRunTitle(run: ReportedRun): string {
+  return run.lesson === null ? words.reportTitle(subjectOf(run)) : subjectOf(run);
+}
+
+function actTitle(run: ReportedRun): string {
+  return resultsWords.titledAct(actOf(run), subjectOf(run));
+}
+
+/** What each system kept and paid, as on the closing wall. */
+function overview(runs: readonly ReportedRun[]): string {
+  const tested = runs.flatMap((run) => {
+    const tradeOff = run.lesson === null ? tradeOffOf(run.analysed) : null;
+    return tradeOff === null ? [] : [{ ...tradeOff, act: actTitle(run) }];
+  });
+  if (tested.length === 0) return '';
+  const rows = tested.map((run) => [
+    run.act,
+    ...guaranteeLines(run).map(({ title, evidence }) => `${title}. ${evidence}`),
+  ]);
+  const shown = capEvidenceOf(tested);
+  return table([reportWords.overview, ...rows]) + (shown === null ? '' : `<p>${CAP_CONCLUSIONS[shown]}</p>`);
+}
+
+/** An act can have several systems side by side, or nothing but questions. */
+function actSection(act: number, content: ReportContent): string {
+  const questions = content.questions.filter((question) => question.act === act);
+  const parts = content.runs
+    .filter((run) => actOf(run) === act)
+    .flatMap((run, i) => [
+      heading(2, actTitle(run)),
+      introduction(run, content),
+      runSection(run, i === 0 ? questions : [], 3),
+    ]);
+  if (parts.length === 0) parts.push(heading(2, resultsWords.act(act)), questionSection(questions, 3));
+  return `<section class="act">\n${parts.join('\n')}\n</section>`;
+}
+
+function introduction(run: ReportedRun, { runs, player }: ReportContent): string {
+  const { id, opened, workload } = run.script.header;
+  const facts = [opened ?? '', workload, reportWords.cluster(locationOf(id).cluster)];
+  const label = `<p>${escape(facts.filter((fact) => fact !== '').join(' · '))}</p>`;
+  if (player === null || run.recording === null) return label;
+  return `${label}\n<p><a class="open" href="${replayHash(runs.indexOf(run))}">${escape(words.openReplay)}</a></p>`;
+}
+
+function replayHash(index: number): string {
+  return index === 0 ? '#replay' : `#replay-${index + 1}`;
+}
+
+function enclosed({ script, engines }: EnclosedPlayer, runs: readonly ReportedRun[]): string {
+  const recordings = runs.map(({ recording, lesson }, i) =>
+    recording === null
+      ? ''
+      : `<script type="text/plain" data-hash="${replayHash(i)}" data-packing="${recording.packing}" data-lesson="${escape(JSON.stringify(lesson))}">${recording.text}</script>`,
   );
-  return `<h2>${words.damage}</h2>\n${list(lines, words.noDamage)}`;
-}
-
-function lessonSteps(lesson: RecordedLesson | null, { entries, until }: ReportContent['script']): string {
-  const scenes = lesson?.captions ? scenesFor(lesson.captions, entries) : [];
-  const steps = scenes
-    .filter((scene) => scene.until <= until)
-    .map(
-      ({ caption, outcome }) => `${escape(caption)}${outcome === null ? '' : ` <b>${escape(outcome)}</b>`}`,
-    );
-  return steps.length === 0 ? '' : `<h2>${escape(reportWords.steps)}</h2>\n${list(steps, '')}`;
-}
-
-function figure({ phase, at, text, still }: Figure): string {
-  const caption = `<b>${clockTime(at)} ${PHASE_TITLES[phase]}.</b> ${escape(text)}`;
-  if (still === null) return `<p>${caption}</p>`;
-  return `<figure>
-<figcaption>${caption}</figcaption>
-<img src="${escape(still.url)}" width="${still.width}" height="${still.height}" alt="${escape(still.description)}">
-</figure>`;
-}
-
-function momentList(moments: readonly KeyMoment[]): string {
-  return list(
-    moments.map(({ at, text }) => `<b>${clockTime(at)}</b> ${escape(text)}`),
-    words.nothing,
-  );
-}
-
-function enclosed({ script, engine, recording }: Enclosed, lesson: RecordedLesson | null): string {
-  return `<div id="replay"></div>
-<script type="text/plain" id="recording" data-packing="${recording.packing}" data-lesson="${escape(JSON.stringify(lesson))}">${recording.text}</script>
-${engine === null ? '' : `<script>${inline(engine)}</script>`}
-<script>${inline(script)}</script>`;
+  const scripts = [...engines, script].map((text) => `<script>${inline(text)}</script>`);
+  return ['<div id="replay"></div>', ...recordings, ...scripts].join('\n');
 }
 
 /** A script ends at the first end tag in it, wherever that stands. */
@@ -127,8 +129,9 @@ const STYLE = `
 :root { color-scheme: light; }
 body { max-width: 68rem; margin: 2rem auto; padding: 0 1rem; background: #fff; font: 1rem/1.45 system-ui, sans-serif; color: #0f172a; }
 h1 { margin-bottom: 0.25rem; font-size: 2rem; letter-spacing: -0.015em; }
-h2 { margin: 2rem 0 0.5rem; font-size: 1.25rem; }
-h3 { margin: 1.25rem 0 0.25rem; font-size: 1rem; }
+h2, .act h3 { margin: 2rem 0 0.5rem; font-size: 1.25rem; }
+.act h2 { margin-top: 3rem; padding-top: 1rem; border-top: 3px solid; font-size: 1.6rem; }
+h3, h4 { margin: 1.25rem 0 0.25rem; font-size: 1rem; }
 table { border-collapse: collapse; margin: 0.5rem 0 1rem; font-size: 0.9rem; font-variant-numeric: tabular-nums; }
 th, td { padding: 0.25rem 0.75rem 0.25rem 0; border-bottom: 1px solid #d3dae6; text-align: left; vertical-align: top; }
 ol { padding-left: 1.2rem; }

@@ -1,5 +1,11 @@
 import type { CoverageGap } from '../../../../shared/analysis/coverage.ts';
-import { timeOf, type GroupTally, type Scorecard, type Tally } from '../../../../shared/checker/scorecard.ts';
+import {
+  countOf,
+  timeOf,
+  type GroupTally,
+  type Scorecard,
+  type Tally,
+} from '../../../../shared/checker/scorecard.ts';
 import { duration } from '../../text/format.ts';
 import { outcomeText } from '../../text/operations.ts';
 import { operationRows, type Names } from '../analysis/csv.ts';
@@ -36,7 +42,7 @@ export function operationTable({ operations, judgement }: AnalysisResult, names:
 
 const SIGNS = { ok: '●', violated: '✖', unknown: '◆', vacuous: '○' } as const;
 
-/** The counts of everybody, of groups and of sides, and how the cluster stood. */
+/** The counts of everybody and of each side (without a partition, each group), and how the cluster stood. */
 export function scoreTables(
   { everybody, sides, groups, ...card }: Scorecard,
   gap: CoverageGap | null,
@@ -47,8 +53,7 @@ export function scoreTables(
   const line = ({ name, tally }: GroupTally) => [name, ...cellsOf(tally, gap)];
   const rows = [
     line({ name: words.everybody, nodes: [], tally: everybody }),
-    ...groups.map(line),
-    ...sides.map(line),
+    ...(sides.length > 1 ? sides.filter(({ tally }) => countOf(tally) > 0) : groups).map(line),
   ];
   const facts = [
     [words.withoutQuorum, words.times(timeOf(card.withoutQuorum), card.withoutQuorum.length)],
@@ -56,7 +61,7 @@ export function scoreTables(
     [words.longestDivergence, duration(card.longestDivergence)],
     [words.conflicts, words.conflictsText(card.conflicts.opened, card.conflicts.merged)],
   ];
-  return `${table([[columns.who, ...heads, ...more], ...rows])}<p>${escape(words.available)}</p>${table([['', ''], ...facts])}`;
+  return `${table([[sides.length > 1 ? words.bySide : columns.who, ...heads, ...more], ...rows])}<p>${escape(words.available)}</p>${table([['', ''], ...facts])}`;
 }
 
 function cellsOf(tally: Tally, gap: CoverageGap | null): string[] {
@@ -76,6 +81,10 @@ export function table([head = [], ...rows]: readonly (readonly string[])[]): str
   const line = (cells: readonly string[], tag: string) =>
     `<tr>${cells.map((text) => `<${tag}>${escape(text)}</${tag}>`).join('')}</tr>`;
   return `<table><thead>${line(head, 'th')}</thead><tbody>${rows.map((row) => line(row, 'td')).join('\n')}</tbody></table>`;
+}
+
+export function heading(level: number, text: string): string {
+  return `<h${level}>${escape(text)}</h${level}>`;
 }
 
 /** A list of markup. */

@@ -2,6 +2,11 @@
 export const reportWords = {
   title: (lesson: string | null): string => `What the class predicted${lesson === null ? '' : `: ${lesson}`}`,
   lessonTitle: (lesson: string, system: string): string => `${lesson} (${system})`,
+  classTitle: 'Class report',
+  overview: ['Act', 'Consistency', 'Availability'],
+  partial: 'Some acts are missing from the report, because their recordings couldn’t be loaded.',
+  cluster: (number: number): string => `cluster ${number}`,
+  operations: (count: number): string => `Show all (${count})`,
   leftOut: (what: string): string => `Left out: ${what}.`,
   fate: 'Fate',
   steps: 'The lesson, step by step',

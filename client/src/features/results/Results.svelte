@@ -1,8 +1,7 @@
 <script lang="ts">
-  import type { Chapter } from '../../../../shared/analysis/narrative/chapters.ts';
-  import { PHASE_TITLES } from '../../../../shared/analysis/narrative/model.ts';
+  import type { Snippet } from 'svelte';
   import { locationOf } from '../../../../shared/classroom/recording-id.ts';
-  import type { ActResult } from '../../../../shared/wire/act-result.ts';
+  import { playedActs, type ActResult } from '../../../../shared/wire/act-result.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import { pathOf } from '../../ui/router.ts';
   import { resultsWords as words } from './words.ts';
@@ -17,16 +16,16 @@
     readonly acts: readonly (readonly ActResult[])[];
     /** Each act leads to its replay. Nobody can press on a wall. */
     readonly links?: boolean;
-    /** The story of a recording. It stands in place of the counts, unless those cover further clusters. */
-    readonly storyOf?: (recording: string) => readonly Chapter[];
+    /** More about an act, below its counts. */
+    readonly details?: Snippet<[act: number]>;
   };
-  let { acts, links = true, storyOf = () => [] }: Props = $props();
+  let { acts, links = true, details }: Props = $props();
 
   const ENDS = ['ok', 'fail', 'info', 'lost'] as const;
-  const results = $derived(acts.flat());
+  const played = $derived(playedActs(acts));
+  const results = $derived(played.flat());
   const titles = $derived(loadTitles(results));
-  const counted = $derived(results.filter((one) => one.clusters > 1 || storyOf(one.recording).length === 0));
-  const met = $derived(ENDS.filter((end) => counted.some(({ writes }) => writes[end] > 0)));
+  const met = $derived(ENDS.filter((end) => results.some(({ writes }) => writes[end] > 0)));
 
   function detailsOf({ workload, clusters }: ActResult, known: Titles | null): string {
     const title = known?.workloads.get(workload) ?? workload;
@@ -41,7 +40,7 @@
       {@const system = known?.systems.get(result.system) ?? result.system}
       <li>
         <p class="what">
-          {#if acts.length > 1}<span class="act">{words.act(act)}</span>{/if}
+          {#if played.length > 1}<span class="act">{words.act(act)}</span>{/if}
           <b>{system}</b>
           <span class="details">{detailsOf(result, known)}</span>
         </p>
@@ -50,23 +49,18 @@
             {words.replay}
           </a>
         {/if}
-        {#each storyOf(result.recording) as { from, phase, text }, i (from)}
-          <p class="story">
-            <b>{PHASE_TITLES[phase]}</b>
-            <span>{i === 0 && result.clusters > 1 ? words.inFirstCluster(text) : text}</span>
-          </p>
-        {/each}
-        {#if counted.includes(result)}
-          <ul>
-            {#each ENDS as end (end)}
-              <li class={[end, { none: result.writes[end] === 0 }]}>
-                <OutcomeMark outcome={end} size="1.1em" />
-                <b>{result.writes[end]}</b>
-                {words.ends[end]}
-              </li>
-            {/each}
-          </ul>
-          {#if result.conflicts > 0}<p class="conflicts">{words.conflicts(result.conflicts)}</p>{/if}
+        <ul>
+          {#each ENDS as end (end)}
+            <li class={[end, { none: result.writes[end] === 0 }]}>
+              <OutcomeMark outcome={end} size="1.1em" />
+              <b>{result.writes[end]}</b>
+              {words.ends[end]}
+            </li>
+          {/each}
+        </ul>
+        {#if result.conflicts > 0}<p class="conflicts">{words.conflicts(result.conflicts)}</p>{/if}
+        {#if details !== undefined && played.some((ofAct) => ofAct.at(-1) === result)}
+          <div class="more">{@render details(act)}</div>
         {/if}
       </li>
     {/each}
@@ -75,9 +69,9 @@
 
 <section aria-label={words.title}>
   {#await titles}{@render list(null)}{:then known}{@render list(known)}{/await}
-  {#if met.length === 0 && counted.length === results.length}
+  {#if met.length === 0}
     <p class="legend">{words.none}</p>
-  {:else if met.length > 0}
+  {:else}
     <dl class="legend">
       {#each met as end (end)}
         <div>
@@ -122,17 +116,8 @@
   .act {
     font-weight: 650;
   }
-  .story b {
-    color: var(--accent);
-  }
-  .story {
-    display: grid;
-    grid-template-columns: 6.2em minmax(0, 1fr);
-    line-height: 1.2;
-    overflow-wrap: anywhere;
-  }
   ul,
-  .story,
+  .more,
   .conflicts {
     grid-column: 1 / -1;
   }
@@ -183,8 +168,8 @@
   dt::after {
     content: ':';
   }
-  /* Four numbers have no room beside each other on the smallest phones. */
-  @container (max-width: 17em) {
+  /* Four numbers have no room beside each other on a phone. */
+  @container (max-width: 30em) {
     ul {
       grid-template-columns: repeat(2, minmax(0, 1fr));
     }

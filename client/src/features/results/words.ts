@@ -5,8 +5,8 @@ import { counted } from '../../text/format.ts';
 export const resultsWords = {
   title: 'What happened to the writes',
   act: (number: number): string => `Act ${number}`,
+  titledAct: (number: number, title: string): string => `Act ${number}: ${title}`,
   clusters: (count: number): string => counted(count, { one: 'cluster', other: 'clusters' }),
-  inFirstCluster: (sentence: string): string => `Cluster 1: ${sentence}`,
   writesOnly: 'These counts cover writes only. The replay’s judge checks for stale reads.',
   none: 'Nobody wrote anything.',
   ends: {

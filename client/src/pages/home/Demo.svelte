@@ -84,12 +84,17 @@
   .overwritten p {
     background: var(--info-tint);
   }
-  @media (min-width: 30rem) {
+  @media (min-width: 30rem) and (max-width: 61.99rem) {
     .cluster {
       aspect-ratio: 2;
     }
     p {
       min-height: 5.7em;
+    }
+  }
+  @media (min-width: 62rem) {
+    .cluster {
+      aspect-ratio: 1.7;
     }
   }
 </style>

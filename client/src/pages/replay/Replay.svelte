@@ -7,6 +7,7 @@
   import ReplayJudge from './ReplayJudge.svelte';
   import type { AnalysisTab } from './tab.ts';
   import Logo from '../../ui/Logo.svelte';
+  import ActList from './ActList.svelte';
   import DropFile from './DropFile.svelte';
   import { takeHandedOver } from './handed.ts';
   import { openFile, openStored, type Opened } from './open.ts';
@@ -36,6 +37,7 @@
   }
 
   const run = $derived(opened?.run ?? null);
+  const isStored = $derived(run?.recording.header.id === id);
 </script>
 
 <svelte:head><title>{words.pageTitle}</title></svelte:head>
@@ -43,6 +45,7 @@
 <div class={['page', { full: run !== null }]}>
   <header>
     <a href={pathOf({ name: 'home' })} aria-label={common.product}><Logo /></a>
+    {#if isStored && id !== null}<ActList recording={id} />{/if}
     {#if isSolo || !isStaticSite}<a class="list" href={pathOf({ name: 'recordings' })}>{words.recordings}</a
       >{/if}
   </header>
@@ -62,7 +65,7 @@
     {:else if run !== null}
       {#key run}<div class="desk">
           <Player {run} lesson={opened?.lesson ?? null}>
-            {#snippet judge(tab: AnalysisTab)}<ReplayJudge {run} {tab} />{/snippet}
+            {#snippet judge(tab: AnalysisTab)}<ReplayJudge {run} {tab} {isStored} />{/snippet}
           </Player>
         </div>{/key}
     {:else}

@@ -31,7 +31,11 @@
   import WhatIf from '../../features/analysis/WhatIf.svelte';
 
   /** The judge of a recording: what he says of it, what would have been, and what to take along. */
-  let { run, tab }: { readonly run: ReplayRun; readonly tab: AnalysisTab } = $props();
+  let {
+    run,
+    tab,
+    isStored,
+  }: { readonly run: ReplayRun; readonly tab: AnalysisTab; readonly isStored: boolean } = $props();
 
   const { header, entries } = $derived(run.recording);
   const script = $derived({ header, entries, until: run.end });
@@ -103,7 +107,7 @@
       <Files
         {script}
         analysed={analysis.analysed}
-        moments={run.moments}
+        {isStored}
         names={{}}
         record={() => Promise.resolve(run.recording)}
       />

@@ -83,5 +83,7 @@ export const replayWords = {
   ofNode: (node: string): string => `Operations of ${node}`,
   columns: { at: 'At', node: 'Node', what: 'Operation', outcome: 'Outcome', took: 'Latency' },
 
+  acts: 'Acts of this class',
+  actsFailed: 'Couldn’t load the other acts. Try again',
   recordings: 'Recordings',
 } as const;

@@ -1,10 +1,11 @@
 <script lang="ts">
   import { locationOf, laterRecording } from '../../../../shared/classroom/recording-id.ts';
+  import { playedActs, type ActResult } from '../../../../shared/wire/act-result.ts';
   import { later as t } from './later-words.ts';
   import { questionWords } from '../../text/questions.ts';
+  import { fetchActs } from '../../net/acts.ts';
   import { recordingOf } from '../../net/http.ts';
   import { pathOf } from '../../ui/router.ts';
-  import ClassSummary from '../../features/results/ClassSummary.svelte';
   import Button from '../../ui/Button.svelte';
   import Predictions from './question/Predictions.svelte';
   import { voteWords } from './question/words.ts';
@@ -19,8 +20,13 @@
   };
   let { code, node = null, cluster = 1 }: Props = $props();
   const recording = $derived(recordingOf(code));
+  let acts = $state.raw<readonly (readonly ActResult[])[]>([]);
+  $effect(() => void fetchActs(code).then((all) => (acts = playedActs(all))));
 
   function replayOf(first: string): string {
+    const lastPlayed = acts.at(-1)?.[0]?.recording ?? first;
+    // In an earlier act, the student may have had another node.
+    if (lastPlayed !== first) return pathOf({ name: 'replay', id: lastPlayed });
     const id = cluster > 1 ? laterRecording({ ...locationOf(first), cluster }) : first;
     const question = node === null ? '' : `?${new URLSearchParams({ node }).toString()}`;
     return pathOf({ name: 'replay', id }) + question;
@@ -34,6 +40,5 @@
     {t.watchReplay}
   </Button>
 {/await}
-<Predictions {code} title={voteWords.predictions} />
+<Predictions {code} {acts} title={voteWords.predictions} />
 <Button wide href={pathOf({ name: 'interview', code })}>{questionWords.interview}</Button>
-<ClassSummary {code} />

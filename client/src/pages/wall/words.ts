@@ -74,6 +74,8 @@ export const wallWords = {
   replay: 'Open the replay',
   ended: 'This class is over. Its recording can be replayed.',
   over: 'This class is over',
+  reviewing: 'Checking the recordings…',
+  moreRuns: (count: number): string => `with ${counted(count, { one: 'more run', other: 'more runs' })}`,
   learned: 'What we learned',
   podium: 'Podium',
   rightAnswers: (count: number): string => `${count} right`,

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { classroomOf } from '../../../../../shared/classroom/recording-id.ts';
+  import { playedActs } from '../../../../../shared/wire/act-result.ts';
   import Results from '../../../features/results/Results.svelte';
   import Button from '../../../ui/Button.svelte';
   import { classPath, pathOf } from '../../../ui/router.ts';
@@ -21,6 +22,7 @@
   const { classroom, recording } = $derived(clusterConsole);
   const { drawer } = $derived(classroom);
   const isOpen = $derived(drawer.name === 'check');
+  const acts = $derived(playedActs(classroom.summary?.past ?? []));
   const controls = controlsOf(() => clusterConsole);
 </script>
 
@@ -35,7 +37,7 @@
     {/if}
   {/snippet}
   {#snippet alerts()}<MomentBanner {clusterConsole} />{/snippet}
-  <div class="results"><Results acts={classroom.summary?.past ?? []} /></div>
+  <div class="results"><Results {acts} /></div>
   {#snippet side()}
     {#if isOpen}<Drawer {clusterConsole} {controls} />{:else}<p>{words.text}</p>{/if}
   {/snippet}
@@ -46,7 +48,12 @@
     {/if}
   {/snippet}
   {#snippet mainButton()}
-    <Button size="l" tone="primary" href={pathOf({ name: 'replay', id: recording })} target="_blank">
+    <Button
+      size="l"
+      tone="primary"
+      href={pathOf({ name: 'replay', id: acts[0]?.[0]?.recording ?? recording })}
+      target="_blank"
+    >
       {consoleWords.accessError.replay}
     </Button>
   {/snippet}

@@ -3,7 +3,6 @@
   import type { ServiceTargets } from '../../../../../shared/checker/scorecard.ts';
   import { targetFieldsOf } from '../../../features/analysis/targets.ts';
   import { judgeWords as words } from '../../../features/analysis/words.ts';
-  import { momentsOf } from '../../../moments/key-moments.ts';
   import { fetchRecording } from '../../../net/recordings.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Files from '../../../features/report/Files.svelte';
@@ -74,7 +73,7 @@
       <Files
         script={{ header, entries, until: clusterConsole.live.now }}
         analysed={analysis.analysed}
-        moments={momentsOf(entries)}
+        isStored
         names={clusterConsole.names}
         question={clusterConsole.classroom.question}
         record={() => fetchRecording(header.id)}

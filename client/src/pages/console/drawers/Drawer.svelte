@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { isIdleAct } from '../../../../../shared/wire/act-result.ts';
   import X from '@lucide/svelte/icons/x';
   import { common } from '../../../text/common.ts';
   import Button from '../../../ui/Button.svelte';
@@ -28,7 +29,9 @@
 
   function hasContent(tab: Panel): boolean {
     if (tab === 'clusters') return classroom.isMany;
-    return tab !== 'results' || (classroom.summary?.ended === false && classroom.summary.past.length > 0);
+    return (
+      tab !== 'results' || (classroom.summary?.ended === false && !classroom.summary.past.every(isIdleAct))
+    );
   }
 
   function onkeydown({ key, target }: KeyboardEvent): void {

@@ -16,8 +16,9 @@
   const acts = $derived(
     recordings
       .filter(({ act }, i) => act !== recordings[i - 1]?.act)
-      .map(({ act, lesson }) => ({
+      .map(({ act, lesson, idle }) => ({
         act,
+        isIdle: idle === true && recordings.some((one) => one.idle !== true),
         title: lesson === null ? words.act(act) : words.lesson(act, lesson.title),
         clusters: recordings.filter((one) => one.act === act),
       })),
@@ -36,7 +37,7 @@
   </div>
 {/snippet}
 
-{#each acts as { act, title, clusters } (act)}
+{#each acts.filter(({ isIdle }) => !isIdle) as { act, title, clusters } (act)}
   <div class="card">
     {#if clusters.length > UNCOLLAPSED_MAX}
       <details open={acts.length === 1}>
@@ -48,6 +49,16 @@
     {/if}
   </div>
 {/each}
+<!-- They are stored, so they can still be downloaded and deleted. -->
+{#if acts.some(({ isIdle }) => isIdle)}
+  <details>
+    <summary>{words.idleActs}</summary>
+    {#each acts.filter(({ isIdle }) => isIdle) as { act, title, clusters } (act)}{@render rows(
+        title,
+        clusters,
+      )}{/each}
+  </details>
+{/if}
 
 <style>
   .rows {

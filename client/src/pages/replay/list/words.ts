@@ -33,6 +33,7 @@ export const listWords = {
 
   nodes: (count: number): string => counted(count, { one: 'node', other: 'nodes' }),
   clusters: (count: number): string => counted(count, { one: 'cluster', other: 'clusters' }),
+  idleActs: 'Acts in which nothing happened',
   act: (number: number): string => `Act ${number}`,
   lesson: (act: number, title: string): string => `${act}. ${title}`,
   cluster: (number: number): string => `Cluster ${number}`,

@@ -146,7 +146,7 @@
     align-items: center;
     gap: 0 var(--space-3);
     min-height: var(--target);
-    padding: 0 var(--space-3);
+    padding: var(--space-1) var(--space-3);
     border: 2px solid var(--line-strong);
     border-radius: var(--radius-m);
     background: var(--surface);

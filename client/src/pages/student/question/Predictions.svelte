@@ -1,5 +1,9 @@
 <script lang="ts">
+  import { locationOf } from '../../../../../shared/classroom/recording-id.ts';
+  import type { ActResult } from '../../../../../shared/wire/act-result.ts';
   import type { PastQuestion } from '../../../../../shared/wire/past-question.ts';
+  import Results from '../../../features/results/Results.svelte';
+  import { resultsWords } from '../../../features/results/words.ts';
   import { answerText, happenedIn, questionWords } from '../../../text/questions.ts';
   import { fetchQuestions } from '../../../net/questions.ts';
   import Button from '../../../ui/Button.svelte';
@@ -9,15 +13,19 @@
   import { verdictOf } from './result.ts';
   import { voteWords as t } from './words.ts';
 
-  /** This student's answers in the class so far, with what happened and why. */
+  /** This student's answers in the class so far, act by act, with what happened and why. */
   type Props = {
     readonly code: string;
     /** Makes the list a section of a longer page, which is left out when there is nothing to list. */
     readonly title?: string;
+    /** The results of the acts that were played. Each act's answers are listed below its result. */
+    readonly acts?: readonly (readonly ActResult[])[];
   };
-  let { code, title }: Props = $props();
+  let { code, title, acts = [] }: Props = $props();
 
   let request = $derived(load(code));
+  const results = $derived(acts.flat());
+  const hasSeveralReplays = $derived(results.length > 1 || (results[0]?.clusters ?? 1) > 1);
 
   async function load(classCode: string): Promise<readonly PastQuestion[]> {
     const token = new SeatToken(classCode, location.search).value;
@@ -31,6 +39,62 @@
   }
 </script>
 
+{#snippet list(questions: readonly PastQuestion[])}
+  {#if questions.length > 0}
+    <ol>
+      {#each questions as question (question.number)}
+        {@const verdict = verdictOf(question)}
+        {@const answers = answersOf(question)}
+        {@const happened = happenedIn(question)}
+        <li class={verdict}>
+          {#if verdict !== 'neutral'}
+            <p class="mark"><Icon path={verdict === 'right' ? check : x} size={18} />{t.mark[verdict]}</p>
+          {/if}
+          <p class="text" dir="auto">{question.text}</p>
+          {#if answers !== ''}
+            <p><b>{t.yourAnswer}:</b> <bdi>{answers}</bdi></p>
+          {:else if question.kind !== 'goal'}
+            <p>{t.didNotVote}</p>
+          {/if}
+          {#if happened !== null}
+            <p><b>{t.answer}:</b> <bdi>{happened}</bdi></p>
+          {:else if question.gradable}
+            <p>{t.pending}</p>
+          {/if}
+          {#if question.by !== null || question.why !== null}
+            <details>
+              <summary>{t.why}</summary>
+              {#if question.by !== null}<p>{questionWords.by(question.by)}</p>{/if}
+              {#if question.why !== null}<p dir="auto">{question.why}</p>{/if}
+            </details>
+          {/if}
+        </li>
+      {/each}
+    </ol>
+  {/if}
+{/snippet}
+
+{#snippet byAct(questions: readonly PastQuestion[])}
+  {@const firsts = questions.filter((one) => one === questions.find(({ act }) => act === one.act))}
+  {#each firsts as { act, lessonTitle } (act)}
+    {#if !results.some(({ recording }) => locationOf(recording).act === act)}
+      {#if firsts.length > 1 || results.length > 0}
+        <h3 class="act">
+          {lessonTitle === null ? resultsWords.act(act) : resultsWords.titledAct(act, lessonTitle)}
+        </h3>
+      {/if}
+      {@render list(questions.filter((question) => question.act === act))}
+    {/if}
+  {/each}
+  {#if results.length > 0}
+    <Results {acts} links={hasSeveralReplays}>
+      {#snippet details(act: number)}{@render list(
+          questions.filter((question) => question.act === act),
+        )}{/snippet}
+    </Results>
+  {/if}
+{/snippet}
+
 {#await request}
   {#if title === undefined}<p>{t.loading}</p>{/if}
 {:then questions}
@@ -43,52 +107,30 @@
       {#if graded.length > 0}
         <p class="score">{t.score(graded.filter(({ isRight }) => isRight).length, graded.length)}</p>
       {/if}
-      <ol>
-        {#each questions as question (question.number)}
-          {@const verdict = verdictOf(question)}
-          {@const answers = answersOf(question)}
-          {@const happened = happenedIn(question)}
-          <li class={verdict}>
-            {#if verdict !== 'neutral'}
-              <p class="mark"><Icon path={verdict === 'right' ? check : x} size={18} />{t.mark[verdict]}</p>
-            {/if}
-            <p class="text" dir="auto">{question.text}</p>
-            {#if answers !== ''}
-              <p><b>{t.yourAnswer}:</b> <bdi>{answers}</bdi></p>
-            {:else if question.kind !== 'goal'}
-              <p>{t.didNotVote}</p>
-            {/if}
-            {#if happened !== null}
-              <p><b>{t.answer}:</b> <bdi>{happened}</bdi></p>
-            {:else if question.gradable}
-              <p>{t.pending}</p>
-            {/if}
-            {#if question.by !== null || question.why !== null}
-              <details>
-                <summary>{t.why}</summary>
-                {#if question.by !== null}<p>{questionWords.by(question.by)}</p>{/if}
-                {#if question.why !== null}<p dir="auto">{question.why}</p>{/if}
-              </details>
-            {/if}
-          </li>
-        {/each}
-      </ol>
+      {@render byAct(questions)}
     </section>
   {:else if title === undefined}
     <p>{t.none}</p>
+  {:else}
+    {@render byAct([])}
   {/if}
 {:catch}
   <p role="alert">{t.loadFailed}</p>
   <Button onclick={() => (request = load(code))}>{t.retry}</Button>
+  {@render byAct([])}
 {/await}
 
 <style>
   section {
     width: 100%;
+    margin-block: var(--space-3);
     text-align: start;
   }
   h3 {
     font-size: var(--text-m);
+  }
+  .act {
+    margin-top: var(--space-3);
   }
   .score {
     font-weight: 700;

@@ -1,8 +1,9 @@
 import type { StableInterval } from '../checker/scorecard.ts';
 import type { Cut } from '../checker/story.ts';
-import { failureOf, type FailureCause } from '../describe/failure.ts';
+import { failureOf } from '../describe/failure.ts';
 import { dataOperations, isWrite, type OperationRecord } from '../sim/operation.ts';
 import { PATIENT, type RunJudgement } from './judge.ts';
+import { ANSWERS } from './narrative/partition.ts';
 import { cutsOf } from './observation.ts';
 
 export type GuaranteeResult = 'kept' | 'given-up' | 'untested';
@@ -29,8 +30,6 @@ type JudgedRun = {
   readonly intervals: readonly StableInterval[];
 };
 
-/** A healthy cluster gives these answers too. */
-const VALID_REFUSALS: readonly FailureCause[] = ['taken', 'sold-out', 'insufficient-funds', 'conflict'];
 /** A request that had waited less than this at the heal may just have been on its way. Virtual milliseconds. */
 const IN_FLIGHT_MS = 1000;
 
@@ -93,5 +92,5 @@ function serviceDuring(
 }
 
 function isAnswered({ class: outcome, error }: OperationRecord): boolean {
-  return outcome === 'ok' || (outcome === 'fail' && VALID_REFUSALS.includes(failureOf(error ?? '').cause));
+  return outcome === 'ok' || (outcome === 'fail' && ANSWERS.includes(failureOf(error ?? '').cause));
 }

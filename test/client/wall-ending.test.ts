@@ -44,3 +44,14 @@ test('a place that many share names a few and counts the rest', () => {
 test('a class without lessons ends with its acts', () => {
   expect(show([], null)).toContain('This class is over');
 });
+
+test('a class that compared its canvas ends with that comparison and the way to the replay', () => {
+  const comparison = { picture: { number: 1, size: 4 }, strokes: 68, runs: [] };
+  render(Ending, {
+    acts: [],
+    ending: { lessons: [], podium: null, comparison },
+    origin: 'http://class.test',
+  });
+  expect(textOf(screen.getByRole('main'))).toContain('68 strokes');
+  expect(screen.getByRole('link', { name: 'Watch it again' })).not.toBeNull();
+});

@@ -11,7 +11,13 @@ import type { Line, Partition, PartitionSide } from './model.ts';
 import { abilityText, LISTED_MAX, sidesText, keysText, writeCount } from './words.ts';
 
 /** Answers of the application, which say nothing about availability. */
-const ANSWERS: readonly FailureCause[] = ['taken', 'sold-out', 'insufficient-funds', 'conflict', 'locked'];
+export const ANSWERS: readonly FailureCause[] = [
+  'taken',
+  'sold-out',
+  'insufficient-funds',
+  'conflict',
+  'locked',
+];
 
 /** A write that has waited this long is worth telling of. Virtual milliseconds. */
 const STALLED_MS = 3000;

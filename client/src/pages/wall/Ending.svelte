@@ -2,6 +2,7 @@
   import { classroomOf } from '../../../../shared/classroom/recording-id.ts';
   import { playedActs, type ActResult } from '../../../../shared/wire/act-result.ts';
   import type { Ending } from '../../../../shared/wire/ending.ts';
+  import ComparisonBoard from '../../features/canvas/ComparisonBoard.svelte';
   import QrCode from '../../ui/QrCode.svelte';
   import { pathOf } from '../../ui/router.ts';
   import { isSolo } from '../../ui/site.ts';
@@ -38,7 +39,19 @@
 <main>
   {#if ending !== null && ending.lessons.length > 0}
     <Learned {ending} {replays} />
+  {:else if ending?.comparison !== undefined}
+    <h1 class="unseen">{words.over}</h1>
+    <ComparisonBoard comparison={ending.comparison}>
+      {#snippet corner()}<div class="corner">{@render replays()}</div>{/snippet}
+    </ComparisonBoard>
   {:else}
     <FreePlayEnding {results} {replays} />
   {/if}
 </main>
+
+<style>
+  .corner {
+    flex: none;
+    width: 4.5em;
+  }
+</style>

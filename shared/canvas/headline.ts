@@ -90,7 +90,9 @@ function duringPartition(
     };
   const blocked = sides.filter(({ ability }) => ability === 'cannot');
   const able = sides.filter(({ ability }) => ability === 'can');
-  if (blocked.length === 0 || strokes.length === 0) {
+  // Saying it any sooner would keep that side from trying.
+  const hasTried = strokes.some((stroke) => hasError(stroke) || isDelayed(stroke, simulation.now));
+  if (blocked.length === 0 || !hasTried) {
     const detail =
       sides.length > 1
         ? 'Messages stop at the cut.'
@@ -151,7 +153,7 @@ function verdict(result: PictureResult, now: number): CanvasHeadline {
       return {
         ...common,
         text: `${cellsHave(conflicts.length)} two owners.`,
-        detail: `${answered} somebody must now choose between the versions.`,
+        detail: `${answered} now somebody must choose.`,
       };
     if (lost === 0)
       return {

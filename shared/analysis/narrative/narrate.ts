@@ -108,7 +108,7 @@ function healingText(cluster: Cluster, partition: Partition): string {
 function conflictText(cluster: Cluster, key: string): string {
   if (hasRivalBuyers(cluster)) return `The copies conflict: ${rivalBuyers(cluster)}.`;
   if (isCanvas(cluster.simulation.header))
-    return `The copies hold conflicting versions of ${keysText(cluster.simulation, cluster.situation.conflictingKeys)}.`;
+    return 'The cells that were promised twice hold conflicting versions, which somebody must merge.';
   const versions = valuesAt(cluster.simulation, key, cluster.running);
   if (versions.length < 2) return `Some copies of ${key} hold conflicting versions.`;
   const listed = versions.length > 2 ? '' : `, ${someOf(versions.map(quotedValue))}`;

@@ -12,10 +12,12 @@
     readonly width: number;
     readonly height: number;
     readonly isHidden: boolean;
+    /** The stage's own partition already runs between the pictures. */
+    readonly isCutDrawn: boolean;
   };
-  const { panels, state: network, strokes, size, width, height, isHidden }: Props = $props();
+  const { panels, state: network, strokes, size, width, height, isHidden, isCutDrawn }: Props = $props();
 
-  const TOTALS = { width: 7.6, height: 5.6 };
+  const TOTALS = { width: 7.6, widthMax: 14.5, height: 5.6 };
   const GAP = 0.9;
   const ZIGZAG = Array.from({ length: 19 }, (_, i) => `${i % 2 === 0 ? 0.2 : 0.8},${i}`).join(' ');
 
@@ -37,15 +39,16 @@
 
   function totalsStyle(i: number): string {
     if (!areTotalsBeside) return `translate: ${i * column}em ${side + 0.5}em; width: ${column}em`;
-    const left = i === 0 ? pictureLeft(i) - TOTALS.width : pictureLeft(i) + side;
-    return `translate: ${left}em 0; width: ${TOTALS.width}em`;
+    const room = Math.min(TOTALS.widthMax, pictureLeft(0));
+    const left = i === 0 ? pictureLeft(i) - room : pictureLeft(i) + side;
+    return `translate: ${left}em 0; width: ${room}em`;
   }
 
   function marksOf(panel: Panel): Mark[] {
     return (isWhole ? strokes : panel.strokes).flatMap((stroke): Mark[] => {
       const { cell, group } = stroke;
       const kind = statusOf(stroke);
-      if (twice.has(cell)) return [{ cell, kind: 'twice' }];
+      if (twice.has(cell)) return [{ cell, kind: 'twice', group }];
       const isAttempt = (kind === 'error' || kind === 'waiting') && panel.cells[cell]?.length === 0;
       return isAttempt || kind === 'lost' || kind === 'conflicting' ? [{ cell, kind, group }] : [];
     });
@@ -69,7 +72,7 @@
       />{/if}
   </div>
   <div class="totals" style={totalsStyle(i)}><Totals {panel} {twice} isCompact={!areTotalsBeside} /></div>
-  {#if network === 'cut' && i > 0}
+  {#if network === 'cut' && i > 0 && !isCutDrawn}
     <svg
       viewBox="0 0 1 18"
       preserveAspectRatio="none"

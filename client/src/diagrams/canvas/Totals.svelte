@@ -17,14 +17,14 @@
   const disputed = $derived(
     panel.strokes.filter(({ cell, answer }) => answer === 'yours' && twice.has(cell)).length,
   );
-  const rows = $derived([
-    ...byStatus(panel.strokes).map(({ status, strokes }) => ({
-      kind: status,
-      count: strokes.length,
-      text: words.status[status],
-    })),
-    ...(disputed === 0 ? [] : [{ kind: 'twice', count: disputed, text: words.twice } as const]),
-  ]);
+  const rows = $derived(
+    byStatus(panel.strokes).flatMap(({ status, strokes }) => [
+      { kind: status, count: strokes.length, text: words.status[status] },
+      ...(status === 'yours' && disputed > 0
+        ? [{ kind: 'twice', count: disputed, text: words.twice } as const]
+        : []),
+    ]),
+  );
 </script>
 
 <div class:compact={isCompact || rows.length > 3} data-totals={panel.name}>

@@ -9,10 +9,10 @@ export const STATUSES = [
   'lost',
   'conflicting',
   'error',
-  'waiting',
   'taken',
   'late',
   'unclear',
+  'waiting',
 ] as const;
 export type Status = (typeof STATUSES)[number];
 

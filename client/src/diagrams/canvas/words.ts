@@ -17,5 +17,5 @@ export const pictureWords = {
     late: 'got an error, but were kept',
     unclear: 'told “yours”, not found',
   } satisfies Record<Status, string>,
-  twice: 'also promised to another',
+  twice: 'of them also given away',
 } as const;

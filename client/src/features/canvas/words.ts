@@ -43,7 +43,8 @@ export function costOf({ errors, delayed, lost, conflicts, promisedTwice }: Cost
   if (conflicts > 0) return { kind: 'conflicting', text: `${cellsHave(conflicts)} two owners` };
   if (lost > 0) return { kind: 'lost', text: `${lost} confirmed, then lost` };
   if (promisedTwice > 0) return { kind: 'twice', text: `${cellCount(promisedTwice)} promised twice` };
-  if (errors > 0) return { kind: 'error', text: `${errors} turned away` };
+  if (errors > 0)
+    return { kind: 'error', text: `${errors} turned away${delayed > 0 ? `, ${delayed} waited` : ''}` };
   return delayed > 0
     ? { kind: 'waiting', text: `${delayed} had to wait` }
     : { kind: 'kept', text: 'All answered, none lost' };

@@ -12,8 +12,8 @@
   };
   const { join, joined, names }: Props = $props();
 
-  /** Beyond it, chips would be too small to read. */
-  const CHIPS_MAX = 40;
+  /** More do not fit in three rows. */
+  const CHIPS_MAX = 19;
   const byNode = $derived(Object.values(names));
   /** Students who share a node come as one list. */
   const list = $derived(joined > byNode.length ? byNode.flatMap((shared) => shared.split(', ')) : byNode);

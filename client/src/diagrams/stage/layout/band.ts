@@ -64,6 +64,8 @@ export function arrangeBand(
     diameter,
     spacing,
   };
+  // A cut between two whole groups also runs between their pictures.
+  const tall = { ...positions, tiles: split(positions.bounds, [1, 1]) };
   return {
     ...positions,
     scale: 1,
@@ -71,7 +73,9 @@ export function arrangeBand(
     regionNames: regions.map(({ name }) => name),
     grounds: tiles.map((tile) => ({ ...tile, width: tile.width - REGION_GAP })),
     boxes: new Map([...nodes].map(([node, { x, y }]) => [node, { x, y, width: diameter, height: diameter }])),
-    borders: networks.map((network) => bordersOf(network, positions)),
+    borders: networks.map((network) =>
+      bordersOf(network, regions.length === 2 && network.sides.length === 2 ? tall : positions),
+    ),
     routes: new Map(),
     signature,
   };

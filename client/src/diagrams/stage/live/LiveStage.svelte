@@ -104,6 +104,7 @@
     {#if canvas !== null}
       <SidePictures
         {...canvas}
+        isCutDrawn={layout.tiles.length === 2 && scene.groups.length === 2}
         width={layout.bounds.width}
         height={layout.floor - BAND_HEIGHT}
         isHidden={round?.isHidden ?? false}

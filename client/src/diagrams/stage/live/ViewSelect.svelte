@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Simulation } from '../../../../../shared/engine/api.ts';
+  import { isCanvas } from '../../../../../shared/workloads/canvas.ts';
   import { viewsFor, type ViewChoice } from './views.ts';
   import { liveStageWords as words } from './words.ts';
 
@@ -12,7 +13,9 @@
   {words.show}
   <select bind:value>
     {#each viewsFor(simulation) as kind, i (kind)}
-      <option value={i === 0 ? null : kind}>{words.views[kind]}</option>
+      <option value={i === 0 ? null : kind}
+        >{i === 0 && isCanvas(simulation.header) ? simulation.plan.workload.title : words.views[kind]}</option
+      >
     {/each}
   </select>
 </label>

@@ -133,8 +133,10 @@
   />
 </div>
 <footer>
-  {#if viewport !== null}<Button onclick={() => void paint(pick(targetsIn(viewport)))}>{words.anyCell}</Button
-    >{/if}
+  <!-- It stays, or one tap too many would open the node. -->
+  <Button disabled={viewport === null} onclick={() => void paint(pick(targetsIn(viewport)))}
+    >{words.anyCell}</Button
+  >
   {@render inside()}
 </footer>
 

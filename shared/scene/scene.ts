@@ -11,6 +11,7 @@ import { storyOf } from './story/story.ts';
 import type { Trace } from './story/trace.ts';
 import { Subject } from './subject.ts';
 import { sceneTimeline } from './timeline/scene-timeline.ts';
+import { sequenceTimeline } from './timeline/sequence.ts';
 import type { View } from './view.ts';
 import { accounts } from './views/accounts.ts';
 import { availability } from './views/availability.ts';
@@ -47,6 +48,7 @@ const OVERLAYS: Readonly<Record<View['kind'], (subject: Subject) => Overlay>> = 
   accounts,
   votes,
   timeline: copies,
+  sequence: copies,
 };
 
 /**
@@ -56,9 +58,15 @@ const OVERLAYS: Readonly<Record<View['kind'], (subject: Subject) => Overlay>> = 
 export function sceneOf(simulation: Simulation, options: SceneOptions, trace: Trace | null = null): Scene {
   const subject = new Subject(simulation, options);
   const still = stillOf(subject);
-  const isTimeline = options.view?.kind === 'timeline';
+  const isSequence = options.view?.kind === 'sequence';
+  const isTimeline = isSequence || options.view?.kind === 'timeline';
   const told = trace === null || isTimeline ? still : withMessages(subject, still, trace);
-  const scene = isTimeline ? { ...told, timeline: sceneTimeline(subject) } : told;
+  const scene = isTimeline
+    ? {
+        ...told,
+        timeline: isSequence && trace !== null ? sequenceTimeline(subject, trace) : sceneTimeline(subject),
+      }
+    : told;
   if (subject.nodes.size <= UNBUNDLED_MAX) return scene;
   const { groups, story } = scene;
   const bundle = <T extends { readonly nodes: readonly SceneNode[] }>(part: T): T => ({

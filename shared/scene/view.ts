@@ -41,6 +41,8 @@ export const VIEW_KINDS = [
   'votes',
   /** Instead of the cluster: a lane per node, requests as bars and faults as bands. */
   'timeline',
+  /** A timeline with the messages as sloping arrows, and what each node holds. It takes the options of both. */
+  'sequence',
 ] as const;
 
 const Percent = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(100));
@@ -81,7 +83,7 @@ export const View = v.strictObject({
   ),
   /** For `availability`: the target share of successful requests. */
   target: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(1, 'must be a share from 0 to 1'))),
-  /** For `availability` and `timeline`: start at this script time. Default: the whole run. */
+  /** For `availability` and `timeline`: start at this script time. Default: the whole run, or for `sequence` the slide's part. */
   from: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
   /** For `timeline`: each write's timestamp and each skewed clock, against true time. */
   timestamps: v.optional(v.boolean()),

@@ -1,17 +1,8 @@
 import type { OutcomeClass } from '../../describe/outcome.ts';
 import type { NodeId } from '../../sim/operation.ts';
+import type { Holding, Note, SceneValue } from '../parts.ts';
 
-/** The parts of the scene's values and notes that a timeline uses. The scene contains a timeline, so they cannot be imported. */
-export type TimelineValue = {
-  readonly text: string;
-  readonly items: readonly string[] | null;
-  readonly isEmpty: boolean;
-};
-export type TimelineNote = {
-  readonly text: string;
-  readonly tone: 'plain' | 'good' | 'warning' | 'bad';
-  readonly icon?: 'clock';
-};
+export type TimelineValue = Pick<SceneValue, 'text' | 'items' | 'isEmpty'>;
 
 /** Requests and faults over time, as plain data. All times are virtual milliseconds. */
 export type Timeline = {
@@ -24,13 +15,47 @@ export type Timeline = {
   readonly copy: readonly CopyStep[] | null;
   /** The axis shows true time as a time of day, for comparison with timestamps. */
   readonly hasTimestamps: boolean;
-  readonly summary: readonly TimelineNote[];
+  readonly summary: readonly Note[];
+  /** Makes it a sequence chart. */
+  readonly sequence?: Sequence;
+};
+
+export type Sequence = {
+  /** When the chart begins. */
+  readonly from: number;
+  /** What happened before this was shown on an earlier slide. */
+  readonly since: number;
+  readonly arrows: readonly Arrow[];
+  readonly states: readonly NodeState[];
+};
+
+/** One attempt to deliver a message. */
+export type Arrow = {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly sent: number;
+  /** Null while it is in flight. */
+  readonly ended: number | null;
+  /** `stopped`: by a partition or packet loss. */
+  readonly fate: 'delivered' | 'in-flight' | 'stopped' | 'node-down';
+  readonly word: string | null;
+  readonly values: readonly SceneValue[];
+};
+
+/** What a node holds for a while. Null times lie outside the chart. */
+export type NodeState = {
+  readonly lane: NodeId;
+  readonly from: number | null;
+  readonly until: number | null;
+  readonly holdings: readonly Pick<Holding, 'label' | 'values'>[];
+  readonly notes: readonly Note[];
+  readonly isLocked: boolean;
 };
 
 export type Lane = {
   readonly id: NodeId;
   readonly label: string;
-  readonly note: TimelineNote | null;
+  readonly note: Note | null;
   /** Background load. A tick may stand for several requests, and is OK if all of them are. */
   readonly ticks: readonly { readonly at: number; readonly isOk: boolean }[];
 };
@@ -48,7 +73,7 @@ export type Bar = {
   readonly outcome: string;
   readonly got: readonly TimelineValue[];
   readonly anomaly: string | null;
-  readonly notes: readonly TimelineNote[];
+  readonly notes: readonly Note[];
 };
 
 /** A fault or a lease. Partitions and slow links span their lanes; the others lie in one lane. */

@@ -1,6 +1,6 @@
 import { dataOperations, type NodeId, type OperationRecord } from '../../sim/operation.ts';
 
-import type { SceneRequest } from '../model.ts';
+import type { Note, SceneRequest } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
 import { importanceOf, pastRequests, plannedRequests } from '../requests.ts';
 import { Subject } from '../subject.ts';
@@ -11,7 +11,7 @@ import { sceneWords } from '../words.ts';
 import { faultBands, plannedTime } from './faults.ts';
 import { leaseBands } from './leases.ts';
 import { ticksOf } from './load.ts';
-import { isNetworkBand, type Band, type Bar, type Lane, type Timeline, type TimelineNote } from './model.ts';
+import { isNetworkBand, type Band, type Bar, type Lane, type Timeline } from './model.ts';
 import { singleCopy } from './single-copy.ts';
 import { bandsOn, barOf, bySide, markUnexplained } from './timeline.ts';
 import { timelineWords as words } from './words.ts';
@@ -160,14 +160,14 @@ function lanesOf(subject: Subject, bars: readonly Bar[], bands: readonly Band[],
   );
 }
 
-function laneNote(subject: Subject, node: NodeId, shares: Overlay | null): TimelineNote | null {
+function laneNote(subject: Subject, node: NodeId, shares: Overlay | null): Note | null {
   const skew = skewOf(subject, node);
   if (skew !== null) return { text: sceneWords.clocks.skew(skew), tone: 'warning', icon: 'clock' };
   const meter = shares?.node?.(node).meter;
   return meter == null ? null : plainNote(meter);
 }
 
-function plainNote({ text, tone }: Pick<TimelineNote, 'text' | 'tone'>): TimelineNote {
+function plainNote({ text, tone }: Pick<Note, 'text' | 'tone'>): Note {
   return { text, tone };
 }
 

@@ -18,6 +18,7 @@ export const timelineWords = {
   expiring: 'holds the lease until it expires',
   took: (outcome: string, time: number): string => `${outcome} after ${duration(time)}`.trim(),
   stamped: (atTime: string): string => `stamped ${atTime}`,
+  recovered: (isCommitted: boolean): string => `restarted, log: ${isCommitted ? 'commit' : 'no decision'}`,
   unexplained: 'impossible',
   omitted: (count: number): string =>
     `${count} more ${count === 1 ? 'request is' : 'requests are'} not shown`,

@@ -4,7 +4,9 @@
   import SceneIcon from '../stage/parts/SceneIcon.svelte';
   import ValueChip from '../stage/parts/ValueChip.svelte';
   import { namedColour } from '../stage/parts/value-colours.ts';
+  import BreakMark from './BreakMark.svelte';
   import { layOut, textKey, type Box, type Layout, type Size } from './layout.ts';
+  import { measureTexts } from './measure.ts';
   import Outcome from './Outcome.svelte';
   import { timelineWords as words } from './words.ts';
 
@@ -15,15 +17,7 @@
   let layout = $state.raw<Layout | null>(null);
 
   $effect(() => {
-    if (element === undefined) return;
-    const em = parseFloat(getComputedStyle(element).fontSize);
-    const sizes = new Map(
-      [...element.querySelectorAll<HTMLElement>('[data-text]')].map((text) => [
-        text.dataset['text'],
-        { width: text.offsetWidth / em, height: text.offsetHeight / em },
-      ]),
-    );
-    layout = layOut(timeline, (key) => sizes.get(key) ?? { width: 0, height: 0 }, box);
+    if (element !== undefined) layout = layOut(timeline, measureTexts(element), box);
   });
 
   const styleOf = ({ x, y, width, height }: Box): string =>
@@ -39,7 +33,7 @@
     <div class={shape.kind} style={styleOf(shape)}>
       {#if shape.kind === 'tick failed' || shape.kind === 'effect impossible'}<SceneIcon
           name="refused"
-        />{/if}
+        />{:else if shape.kind === 'break'}<BreakMark />{/if}
     </div>
   {/each}
   {#each timeline.lanes as { id, label, note } (id)}
@@ -126,6 +120,9 @@
   }
   .lane {
     border-top: 0.1em solid var(--line);
+  }
+  .axis {
+    border-top: 0.05em solid var(--line-strong);
   }
   .band {
     background: var(--tint);

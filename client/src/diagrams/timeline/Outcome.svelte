@@ -5,7 +5,7 @@
   import ValueChip from '../stage/parts/ValueChip.svelte';
 
   /** What came of a request: the `core` fits inside its bar, and the `details` are the rest. */
-  const { bar, part }: { readonly bar: Bar; readonly part: 'core' | 'details' } = $props();
+  const { bar, part }: { readonly bar: Bar; readonly part: 'core' | 'details' | 'all' } = $props();
 
   const ICONS = {
     planned: 'planned',
@@ -24,14 +24,14 @@
   const isInside = $derived(isShort || (isSlow && bar.got.length === 0));
 </script>
 
-{#if part === 'core' && (bar.got.length === 0 || !isInside)}
+{#if part !== 'details' && (bar.got.length === 0 || (part === 'core' && !isInside))}
   <span class={['outcome', bar.mark]}><SceneIcon name={ICONS[bar.mark]} /></span>
 {/if}
-{#if isInside === (part === 'core')}
+{#if part === 'all' || isInside === (part === 'core')}
   {#each bar.got as value, i (i)}<ValueChip {value} />{/each}
   {#if bar.outcome !== ''}<span class={['outcome', bar.mark]}>{bar.outcome}</span>{/if}
 {/if}
-{#if part === 'details'}
+{#if part !== 'core'}
   {#each bar.notes as note, i (i)}<NoteLine {note} />{/each}
   {#if bar.anomaly !== null}<span class="anomaly"><SceneIcon name="anomaly" />{bar.anomaly}</span>{/if}
 {/if}

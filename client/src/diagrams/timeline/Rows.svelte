@@ -12,10 +12,16 @@
   import { timeLabel, timelineWords as words } from './words.ts';
 
   /** A timeline for a narrow box. Time runs down, with a thin column per lane and a line of text per event. */
-  type Props = { readonly timeline: Timeline; readonly onseek?: ((at: number) => void) | null };
-  const { timeline, onseek = null }: Props = $props();
+  type Props = {
+    readonly timeline: Timeline;
+    readonly onseek?: ((at: number) => void) | null;
+    readonly isFilled: boolean;
+  };
+  const { timeline, onseek = null, isFilled }: Props = $props();
 
   const { lanes, bars, bands, copy } = $derived(timeline);
+  /** The letters that fit across all lanes. */
+  const nameRoom = $derived(Math.max(2 * lanes.length, isFilled ? 16 : 0));
   const moments = $derived(new Moments(timeline));
   const lines = $derived(
     [
@@ -40,7 +46,7 @@
   const end = $derived(rowOf(moments.last));
 </script>
 
-<div class="rows" style:--lanes={lanes.length}>
+<div class="rows" style:--lanes={lanes.length} style:--lane-width={isFilled ? '5em' : '1.5em'}>
   {#each bands.filter(isNetworkBand) as band, i (i)}
     {@const sides = sidesOf(band, timeline)}
     {#each sides as side, lane (lane)}
@@ -54,7 +60,14 @@
     {/each}
   {/each}
   {#each lanes as { id, label, ticks }, i (id)}
-    <div class="name" class:long={label.length > 2} style:grid-column={i + 1} aria-hidden="true">{label}</div>
+    <div
+      class="name"
+      class:long={label.length * lanes.length > nameRoom}
+      style:grid-column={i + 1}
+      aria-hidden="true"
+    >
+      {label}
+    </div>
     <div class="lane" style:grid-row="2 / {end}" style:grid-column={i + 1}></div>
     {#each ticks as { at, isOk } (at)}
       <div
@@ -87,6 +100,7 @@
       ></div>
     {/if}
   {/each}
+  <div class="line time" style:grid-row="1" aria-hidden="true">{words.timeDown}</div>
   {#each lines as { item, moment, at, isEnd }, i (i)}
     {#snippet text()}
       <span class="time">{timeLabel(timeline, at)}</span>
@@ -129,7 +143,8 @@
 <style>
   .rows {
     display: grid;
-    grid-template-columns: repeat(var(--lanes), min(1.5em, 45% / var(--lanes))) minmax(0, 1fr);
+    grid-template-columns: repeat(var(--lanes), min(var(--lane-width), 45% / var(--lanes))) minmax(0, 1fr);
+    grid-template-rows: max-content;
     grid-auto-rows: minmax(0.2em, auto);
   }
   .name {

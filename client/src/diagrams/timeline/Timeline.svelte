@@ -2,6 +2,7 @@
   import type { Timeline } from '../../../../shared/scene/timeline/model.ts';
   import Lanes from './Lanes.svelte';
   import Rows from './Rows.svelte';
+  import Chart from './sequence/Chart.svelte';
   import { describeTimeline } from './words.ts';
 
   /** Fills its box, which must have a height, with text of the surrounding size if that fits. */
@@ -11,11 +12,14 @@
     readonly isList?: boolean;
     /** Makes each request of a list a button that goes to its moment. */
     readonly onseek?: ((at: number) => void) | null;
+    readonly onmotion?: (isMoving: boolean) => void;
   };
-  const { timeline, isList = false, onseek = null }: Props = $props();
+  const { timeline, isList = false, onseek = null, onmotion }: Props = $props();
 
   /** In a narrower box, time runs down. In em. */
   const WIDE = 30;
+  /** A narrow box that is flatter than this has no room for a sequence chart to run down. */
+  const UPRIGHT_RATIO = 2;
   const SHRINK = { step: 0.95, min: 0.3 };
 
   let element = $state<HTMLElement>();
@@ -29,6 +33,7 @@
       const em = parseFloat(getComputedStyle(root).fontSize);
       box = { width: root.clientWidth / em, height: root.clientHeight / em };
     };
+    measure();
     const observer = new ResizeObserver(measure);
     observer.observe(root);
     // The typeface may arrive after the first measurement.
@@ -47,6 +52,10 @@
       if (rows.offsetHeight <= element.clientHeight) return;
     }
   });
+
+  $effect(() => {
+    if (timeline.sequence === undefined || box.height === 0) onmotion?.(false);
+  });
 </script>
 
 <div
@@ -56,10 +65,18 @@
   role={isList ? 'group' : 'img'}
   aria-label={describeTimeline(timeline)}
 >
-  {#if box.width >= WIDE && box.height > 0}
+  {#if timeline.sequence !== undefined && box.height > 0}
+    <Chart
+      {timeline}
+      sequence={timeline.sequence}
+      {box}
+      isUpright={box.width < WIDE && box.width < UPRIGHT_RATIO * box.height}
+      onmotion={(isMoving) => onmotion?.(isMoving)}
+    />
+  {:else if box.width >= WIDE && box.height > 0}
     <Lanes {timeline} {box} />
   {:else}
-    <div class="narrow" bind:this={rows}><Rows {timeline} {onseek} /></div>
+    <div class="narrow" bind:this={rows}><Rows {timeline} {onseek} isFilled={!isList} /></div>
   {/if}
 </div>
 
@@ -75,8 +92,11 @@
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     height: 100%;
   }
-  .narrow {
+  .filled .narrow {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
     align-self: center;
+    min-height: 100%;
   }
   @media (prefers-reduced-motion: reduce) {
     .timeline {

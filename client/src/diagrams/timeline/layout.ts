@@ -40,6 +40,8 @@ const STEP = 0.25;
 const LANE_GAP = { min: 0.2, max: 1.6 };
 /** A longer pause takes no more room than this. Milliseconds. */
 const PAUSE_MAX = 20_000;
+/** A pause gets a break mark from this length and this much compression on. */
+const BREAK = { ms: 200, factor: 2 };
 /** The width of a digit, for the axis. */
 const DIGIT = 0.62;
 
@@ -252,7 +254,28 @@ class Plan {
         height: axisTop - (edges[0] ?? 0),
       });
     const axis = this.#axis(x, box.width, isPlanning).map((label) => ({ ...label, y: axisTop }));
+    shapes.push({ kind: 'axis', ...across(0, moments.last), y: axisTop - GAP / 2, height: 0 });
+    for (const middle of this.#breaks(x))
+      shapes.push({ kind: 'break', x: middle, y: axisTop - GAP / 2, width: 0, height: 0 });
     return { texts, shapes, axis };
+  }
+
+  /** The middle of each pause that is drawn at a much smaller scale than the requests. */
+  #breaks(x: (moment: number) => number): number[] {
+    const { bars, lanes } = this.#timeline;
+    const { times } = this.#moments;
+    if (lanes.some(({ ticks }) => ticks.length > 0)) return [];
+    const msOf = (from: number, until: number): number => (times[until] ?? 0) - (times[from] ?? 0);
+    const rateOf = (from: number, until: number): number => msOf(from, until) / (x(until) - x(from));
+    const finest = Math.min(
+      ...bars.map((bar) => this.#moments.span(bar)).map(({ from, until }) => rateOf(from, until)),
+    );
+    return times
+      .slice(1)
+      .flatMap((_, i) =>
+        msOf(i, i + 1) >= BREAK.ms && rateOf(i, i + 1) > BREAK.factor * finest ? (x(i) + x(i + 1)) / 2 : [],
+      )
+      .filter((middle, i, all) => middle - (all[i - 1] ?? -Infinity) > 2 * GAP);
   }
 
   /** Time is not to scale, so the axis names the moments that matter, as far as there is room. */

@@ -26,11 +26,16 @@ export class Moments {
 
   constructor(timeline: Timeline) {
     this.#timeline = timeline;
-    const { bars, bands, lanes, copy, now } = timeline;
+    const { bars, bands, lanes, copy, now, sequence } = timeline;
+    const effects = [
+      ...(sequence?.arrows ?? []).flatMap(({ sent, ended }) => [sent, ended]),
+      ...(sequence?.states ?? []).flatMap(({ from, until }) => [from, until]),
+    ];
     const all: Moment[] = [
       ...[...bars, ...bands].flatMap((item) => this.#ends(item)),
       ...lanes.flatMap(({ ticks }) => ticks.map(({ at }): Moment => [at, PHASE.start])),
       ...(copy ?? []).map((step) => this.#effect(step)),
+      ...effects.map((at): Moment | null => (at === null ? null : [at, PHASE.effect])),
       [now, PHASE.now] as const,
     ].filter((moment) => moment !== null);
     const times: number[] = [];
@@ -54,6 +59,11 @@ export class Moments {
 
   tick(at: number): number {
     return this.#index([at, PHASE.start], 0);
+  }
+
+  /** A message leaves or arrives, or a node changes. */
+  effect(at: number): number {
+    return this.#index([at, PHASE.effect], 0);
   }
 
   step(step: CopyStep): number {

@@ -1,9 +1,11 @@
-import type { Band, Bar, Timeline } from '../../../../shared/scene/timeline/model.ts';
+import type { Arrow, Band, Bar, NodeState, Timeline } from '../../../../shared/scene/timeline/model.ts';
 import { timeOfDay } from '../../../../shared/scene/words.ts';
 
 export const timelineWords = {
   time: 'time →',
   trueTime: 'true time →',
+  timeDown: 'time ↓ not to scale',
+  locked: 'locked',
   now: 'now',
   copy: 'One copy',
   next: (band: Band): string => (band.isPlanned ? `next: ${band.label}` : band.label),
@@ -21,7 +23,7 @@ export function timeLabel({ hasTimestamps }: Timeline, at: number): string {
 }
 
 /** The text equivalent: what happens in order, with exact times so that overlaps can be told. */
-export function describeTimeline({ lanes, bars, bands, copy, summary }: Timeline): string {
+export function describeTimeline({ lanes, bars, bands, copy, summary, sequence }: Timeline): string {
   const nameOf = (id: string): string => lanes.find((lane) => lane.id === id)?.label ?? id;
   const span = ({ from, until }: Bar | Band): string =>
     until === from
@@ -37,15 +39,49 @@ export function describeTimeline({ lanes, bars, bands, copy, summary }: Timeline
     const sent = `${nameOf(lane)} ${mark === 'planned' ? 'will send' : 'sends'} “${label}”`;
     return [sent, values, outcome, ...notes.map(({ text }) => text), anomaly].filter(Boolean).join(', ');
   };
+  const events = [
+    ...[...bands, ...bars].map((item) => ({ at: item.from, text: `${span(item)}: ${lineOf(item)}` })),
+    ...(sequence?.states ?? []).map((state) => ({
+      at: state.from ?? -1,
+      text: describeState(state, nameOf),
+    })),
+    ...(sequence?.arrows ?? []).map((arrow) => ({ at: arrow.sent, text: describeArrow(arrow, nameOf) })),
+  ];
   const held = copy?.flatMap(({ value }) => value?.text ?? []) ?? [];
   const unexplained = bars.filter(({ id }) =>
     copy?.some(({ bar, isExplained }) => bar === id && !isExplained),
   );
   return [
-    ...[...bands, ...bars].sort((a, b) => a.from - b.from).map((item) => `${span(item)}: ${lineOf(item)}`),
+    ...events.sort((a, b) => a.at - b.at).map(({ text }) => text),
     ...lanes.flatMap(({ label, note }) => (note === null ? [] : `${label}: ${note.text}`)),
     ...(held.length === 0 ? [] : [`One copy would hold ${held.join(', then ')}`]),
     ...unexplained.map(({ lane, label }) => `It cannot explain “${label}” by ${nameOf(lane)}`),
     ...summary.map(({ text }) => text),
   ].reduce((text, line) => `${text} ${line}.`, 'Timeline.');
+}
+
+function describeArrow(
+  { from, to, sent, ended, fate, word, values }: Arrow,
+  nameOf: (id: string) => string,
+): string {
+  const content = [word, ...values.map(({ text }) => text)].filter(Boolean).join(' ');
+  const end = {
+    delivered: `arrives after ${(ended ?? sent) - sent} ms`,
+    'in-flight': 'is still on its way',
+    stopped: 'does not get through',
+    'node-down': 'finds it down',
+  }[fate];
+  return `“${content}” from ${nameOf(from)} to ${nameOf(to)} ${end}`;
+}
+
+function describeState(
+  { lane, holdings, notes, isLocked }: NodeState,
+  nameOf: (id: string) => string,
+): string {
+  const held = holdings.map(({ label, values }) => {
+    const texts = values.map(({ text, state, tag }) => [state, text, tag?.text].filter(Boolean).join(' '));
+    return `holds ${label === null ? '' : `${label} `}${texts.join(' and ')}`;
+  });
+  const lock = isLocked ? [timelineWords.locked] : [];
+  return `${nameOf(lane)}: ${[...held, ...lock, ...notes.map(({ text }) => text)].join(', ')}`;
 }

@@ -12,7 +12,7 @@
   const { scene, onmotion }: Props = $props();
 
   $effect(() => {
-    if (scene === null || scene.timeline !== undefined) onmotion?.(false);
+    if (scene === null) onmotion?.(false);
   });
 </script>
 
@@ -20,6 +20,7 @@
   <div class="picture">
     {#if scene === null}<p>{words.loadingPicture}</p>{:else if scene.timeline !== undefined}<Timeline
         timeline={scene.timeline}
+        onmotion={(isMoving) => onmotion?.(isMoving)}
       />{:else}<Stage {scene} onmotion={(isMoving) => onmotion?.(isMoving)} />{/if}
   </div>
 </div>

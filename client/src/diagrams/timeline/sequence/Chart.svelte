@@ -1,0 +1,256 @@
+<script lang="ts">
+  import { isNetworkBand, type Sequence, type Timeline } from '../../../../../shared/scene/timeline/model.ts';
+  import { duration } from '../../../../../shared/scene/words.ts';
+  import NoteLine from '../../stage/parts/NoteLine.svelte';
+  import SceneIcon from '../../stage/parts/SceneIcon.svelte';
+  import ValueChip from '../../stage/parts/ValueChip.svelte';
+  import { namedColour } from '../../stage/parts/value-colours.ts';
+  import BreakMark from '../BreakMark.svelte';
+  import type { Box, Size } from '../layout.ts';
+  import { measureTexts } from '../measure.ts';
+  import { Moments } from '../moments.ts';
+  import Outcome from '../Outcome.svelte';
+  import { timelineWords as words } from '../words.ts';
+  import ArrowLine from './ArrowLine.svelte';
+  import { fansOf } from './labels.ts';
+  import { layOutChart, type ChartLayout } from './layout.ts';
+  import { Sweep } from './sweep.svelte.ts';
+
+  /** A timeline with its messages as sloping arrows. `box` is in em. */
+  type Props = {
+    readonly timeline: Timeline;
+    readonly sequence: Sequence;
+    readonly box: Size;
+    /** Time runs down. */
+    readonly isUpright: boolean;
+    readonly onmotion: (isMoving: boolean) => void;
+  };
+  const { timeline, sequence, box, isUpright, onmotion }: Props = $props();
+
+  let element = $state<HTMLElement>();
+  let summary = $state<HTMLElement>();
+  let layout = $state.raw<ChartLayout | null>(null);
+  const sweep = new Sweep(
+    () => layout?.positions,
+    () =>
+      Math.max(
+        0,
+        new Moments(timeline).times.findLastIndex((at) => at < sequence.since),
+      ),
+  );
+  const labels = $derived(fansOf(sequence.arrows).flatMap(([first = 0]) => sequence.arrows[first] ?? []));
+
+  $effect(() => {
+    if (element === undefined || summary === undefined) return;
+    const height = Math.max(1, box.height - measureTexts(summary)('summary').height);
+    layout = layOutChart(timeline, sequence, measureTexts(element), { ...box, height }, isUpright);
+  });
+  $effect(() => onmotion(layout === null || sweep.isMoving));
+
+  const HIDDEN = 'visibility:hidden';
+  const corner = (x: number, y: number): string =>
+    isUpright ? `left:${y}em;top:${x}em` : `left:${x}em;top:${y}em`;
+  function shape(place: Box | undefined, cursor = sweep.position): string {
+    if (place === undefined || cursor < place.x) return HIDDEN;
+    const length = Math.min(place.width, cursor - place.x);
+    const [width, height] = isUpright ? [place.height, length] : [length, place.height];
+    return `${corner(place.x, place.y)};width:${width}em;height:${height}em`;
+  }
+  function text(key: string): { 'data-text': string; style: string } {
+    const place = layout?.texts.get(key);
+    const isShown = place !== undefined && place.at <= sweep.position;
+    return { 'data-text': key, style: isShown ? corner(place.x, place.y) : HIDDEN };
+  }
+</script>
+
+<div class="sequence" data-stage data-moving={sweep.isMoving} data-motion-ms={Math.round(sweep.durationMs)}>
+  <div
+    class="chart"
+    class:upright={isUpright}
+    bind:this={element}
+    style:font-size="{layout?.scale ?? 1}em"
+    style:--column="{(box.width - 1) / Math.max(2.5, timeline.lanes.length)}em"
+  >
+    {#each layout?.lanes ?? [] as lane, i (i)}<div class="line" style={shape(lane, Infinity)}></div>{/each}
+    <div class="line axis" style={shape(layout?.axis, Infinity)}></div>
+    {#each layout?.dividers ?? [] as divider, i (i)}
+      <div class={['divider', divider.kind]} style={shape(divider)}></div>
+    {/each}
+    {#each sequence.states as { holdings, notes, isLocked }, i (i)}
+      <div
+        class="state"
+        class:locked={isLocked}
+        style={shape(layout?.strips.get(`state ${i}`))}
+        style:--value={namedColour(holdings[0]?.values[0]?.text ?? '')}
+      ></div>
+      <div class="text" class:locked={isLocked} {...text(`state ${i}`)}>
+        {#each holdings as { label, values }, j (j)}
+          {label}
+          {#each values as value, k (k)}
+            <ValueChip {value} />{#if value.tag !== null}<NoteLine note={value.tag} />{/if}
+          {/each}
+        {/each}
+        {#if isLocked}<span><SceneIcon name="lock" />{words.locked}</span>{/if}
+        {#each notes as note, j (j)}<NoteLine {note} />{/each}
+      </div>
+    {/each}
+    {#each timeline.bands as band, i (i)}
+      <div class={['span', band.kind]} style={shape(layout?.strips.get(`band ${i}`))}></div>
+      <div class={['text', 'fault', band.kind, { label: isNetworkBand(band) }]} {...text(`band ${i}`)}>
+        {words.next(band)}
+      </div>
+    {/each}
+    {#each timeline.bars as bar (bar.id)}
+      {@const outcome = text(`outcome ${bar.id}`)}
+      <div
+        class={['bar', outcome.style === HIDDEN ? 'open' : bar.mark]}
+        style={shape(layout?.strips.get(`request ${bar.id}`))}
+      ></div>
+      <div class="text request" {...text(`request ${bar.id}`)}>{bar.label}</div>
+      <div class="text request" {...outcome}><Outcome {bar} part="all" /></div>
+    {/each}
+    <svg viewBox="0 0 1 1">
+      <g transform={isUpright ? 'matrix(0 1 1 0 0 0)' : null}>
+        {#each sequence.arrows as arrow, i (i)}
+          {@const line = layout?.lines[i]}
+          {#if line !== undefined}
+            <ArrowLine
+              {arrow}
+              {line}
+              cursor={sweep.position}
+              isEarlier={(arrow.ended ?? Infinity) < sequence.since}
+            />
+          {/if}
+        {/each}
+      </g>
+    </svg>
+    {#each labels as { word, values }, i (i)}
+      <div class="text label" {...text(`fan ${i}`)}>
+        {word}{#each values as value, j (j)}<ValueChip {value} />{/each}
+      </div>
+    {/each}
+    {#each timeline.lanes as { id, label, note } (id)}
+      <div class="text name" {...text(`name ${id}`)}>
+        {label}{#if note !== null}<NoteLine {note} />{/if}
+      </div>
+    {/each}
+    <div class="text time" {...text('axis')}>{isUpright ? '↓' : words.time}</div>
+    {#each layout?.breaks ?? [] as { x, ms, hasLabel }, i (i)}
+      <div style={x <= sweep.position ? corner(x, layout?.axis.y ?? 0) : HIDDEN}>
+        <BreakMark />
+        {#if hasLabel}<div class="time pause">{duration(ms)}</div>{/if}
+      </div>
+    {/each}
+  </div>
+  <div bind:this={summary} style={sweep.isMoving ? HIDDEN : null}>
+    <div class="summary" data-text="summary">
+      {#each timeline.summary as note, i (i)}<NoteLine {note} />{/each}
+    </div>
+  </div>
+</div>
+
+<style>
+  .sequence {
+    display: grid;
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+  }
+  .chart {
+    position: relative;
+    isolation: isolate;
+  }
+  .chart > * {
+    position: absolute;
+  }
+  svg {
+    width: 1em;
+    height: 1em;
+    overflow: visible;
+  }
+  .line {
+    box-shadow: 0 0 0 0.05em var(--line-strong);
+  }
+  .axis {
+    box-shadow: 0 0 0 0.025em var(--line-strong);
+  }
+  .divider {
+    border-top: 0.12em dashed var(--edge);
+    border-left: 0.12em dashed var(--edge);
+    box-shadow: 0 0 0 0.2em var(--tint);
+  }
+  .state {
+    border-radius: 0.35em;
+    background: var(--line);
+    box-shadow: inset 0 0 0 0.05em var(--ground);
+  }
+  .text {
+    z-index: 1;
+    display: flex;
+    gap: 0 0.3em;
+    align-items: center;
+    width: max-content;
+    border-radius: 0.3em;
+    font-weight: 650;
+  }
+  .request {
+    background: var(--surface);
+  }
+  .label {
+    padding-inline: 0.15em;
+    background: var(--ground);
+    color: var(--ink-soft);
+  }
+  .fault {
+    background: var(--tint);
+    color: var(--edge);
+  }
+  .name {
+    display: block;
+    font-weight: 700;
+  }
+  .time {
+    color: var(--ink-faint);
+    font-weight: 400;
+  }
+  .pause {
+    white-space: nowrap;
+    translate: -50% 0.2em;
+  }
+  .summary {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 1em;
+    justify-content: center;
+    font-size: 1.2em;
+  }
+  .upright {
+    --axis-turn: 90deg;
+  }
+  .upright .text {
+    flex-wrap: wrap;
+    justify-content: center;
+    min-width: min-content;
+    max-width: var(--column);
+    padding-inline: 0.2em;
+    background: var(--ground);
+    text-align: center;
+  }
+  .upright .request {
+    background: var(--surface);
+    box-shadow: 0 0 0 0.06em var(--line-strong);
+  }
+  .chart .locked {
+    background: var(--accent);
+    color: var(--on-ink);
+  }
+  /* A list lies along its lane. */
+  .chart:not(.upright) :global(.chip.list) {
+    flex-direction: row;
+    column-gap: 0.4em;
+    max-width: none;
+  }
+  @supports (color: color-mix(in srgb, red, red)) {
+    .state {
+      background: color-mix(in srgb, var(--value, var(--line-strong)) 28%, var(--surface));
+    }
+  }
+</style>

@@ -1,0 +1,38 @@
+import { untrack } from 'svelte';
+import { everyFrame } from '../../../ui/frames.ts';
+
+/** How long the cursor takes to cross a whole chart. */
+const CROSSING_MS = 4500;
+
+/** The time cursor that uncovers a chart. Create it while a component initialises. */
+export class Sweep {
+  #time = $state(performance.now());
+  #motion = $state.raw({ from: 0, until: 0, start: 0, ms: 0 });
+  readonly durationMs = $derived(this.#motion.ms);
+  readonly isMoving = $derived(this.#time < this.#motion.start + this.#motion.ms);
+  /** Infinite at rest. */
+  readonly position = $derived.by(() => {
+    const { from, until, start, ms } = this.#motion;
+    return this.isMoving ? from + ((until - from) * (this.#time - start)) / ms : Infinity;
+  });
+
+  /** `positions`: of the chart's moments. `first`: the moment up to which an earlier slide has shown it. */
+  constructor(positions: () => readonly number[] | undefined, first: () => number) {
+    let known: readonly number[] = [];
+    $effect.pre(() => {
+      const next = positions();
+      if (next === undefined || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
+      const previous = known;
+      known = next;
+      if (next.length === previous.length) return;
+      // A chart that has grown continues from its last event; the two moments after that are "now" and its edge.
+      const reached = untrack(() => previous.slice(0, -2).findLastIndex((at) => at <= this.position));
+      const until = next.at(-1) ?? 1;
+      const from = next[Math.max(reached, untrack(first))] ?? until;
+      const start = performance.now();
+      this.#time = start;
+      this.#motion = { from, until, start, ms: (CROSSING_MS * (until - from)) / until };
+    });
+    $effect(() => (this.isMoving ? everyFrame(() => (this.#time = performance.now())) : undefined));
+  }
+}

@@ -1,0 +1,83 @@
+import type { Sequence, Timeline } from '../../../../../shared/scene/timeline/model.ts';
+import type { Moments } from '../moments.ts';
+
+/** The least distance between two moments, by their indices. In em. */
+export type Room = { readonly from: number; readonly until: number; readonly least: number };
+
+/** Keeps the order of two moments visible. In em. */
+const STEP = 0.08;
+/** A pause is cut short if it is this many times as long as the slowest message, and at least `ms`. */
+const BREAK = { factor: 2, ms: 150 };
+/** Shares of spare room, where the slowest message has 1. */
+const WEIGHT = { instant: 0.002, idle: 0.1, pause: 0.5, wait: 1.5 };
+
+/** Spaces the moments of a chart in proportion to time, except for long pauses and where text needs more room. */
+export class TimeAxis {
+  /** The pauses that are cut short, each by the moment before it. */
+  readonly breaks: { readonly moment: number; readonly ms: number }[] = [];
+  /** How long the slowest message took. Milliseconds. */
+  readonly hop: number;
+  readonly #weights: readonly number[];
+
+  constructor({ bars, bands }: Timeline, { from, arrows, states }: Sequence, moments: Moments) {
+    const { times } = moments;
+    this.hop = Math.max(1, ...arrows.map(({ sent, ended }) => (ended ?? times.at(-1) ?? sent) - sent));
+    const waits = [...bars, ...states.filter(({ isLocked }) => isLocked)];
+    const first = Math.min(
+      ...bars.map((bar) => bar.from),
+      ...arrows.map(({ sent }) => sent),
+      ...[...states, ...bands]
+        .flatMap((span) => [span.from, span.until])
+        .map((at) => (at !== null && at > from ? at : Infinity)),
+    );
+    this.#weights = times.slice(1).map((end, moment) => {
+      const start = times[moment] ?? end;
+      const ms = end - start;
+      if (ms === 0) return WEIGHT.instant;
+      const isWait = waits.some((wait) => (wait.from ?? start) <= start && (wait.until ?? end) >= end);
+      const isOver = moment + 2 === moments.last && !isWait && arrows.every(({ ended }) => ended !== null);
+      if (end <= first || isOver) return WEIGHT.idle;
+      if (ms < Math.max(BREAK.ms, BREAK.factor * this.hop)) return Math.min(BREAK.factor, ms / this.hop);
+      this.breaks.push({ moment, ms });
+      return isWait ? WEIGHT.wait : WEIGHT.pause;
+    });
+  }
+
+  /** The position of each moment. The last is at `length`, or beyond it if the rooms do not fit. */
+  positions(rooms: readonly Room[], length: number): number[] {
+    const tight = this.#packed(rooms, 0);
+    if ((tight.at(-1) ?? 0) >= length) return tight;
+    let [low, high] = [0, length / WEIGHT.instant];
+    while (high - low > 0.001) {
+      const middle = (low + high) / 2;
+      if ((this.#packed(rooms, middle).at(-1) ?? 0) <= length) low = middle;
+      else high = middle;
+    }
+    return this.#packed(rooms, low);
+  }
+
+  /** The mean of the earliest and the latest positions: it has every room, and shares out the slack inside each. */
+  #packed(rooms: readonly Room[], stretch: number): number[] {
+    const gaps = this.#weights.map((weight) => Math.max(STEP, stretch * weight));
+    const last = gaps.length;
+    const mirrored = rooms.map(({ from, until, least }) => ({
+      from: last - until,
+      until: last - from,
+      least,
+    }));
+    const early = earliest(gaps, rooms);
+    const fromEnd = earliest([...gaps].reverse(), mirrored).reverse();
+    return early.map((position, i) => (position + (early[last] ?? 0) - (fromEnd[i] ?? 0)) / 2);
+  }
+}
+
+function earliest(gaps: readonly number[], rooms: readonly Room[]): number[] {
+  const positions = [0];
+  for (const [i, gap] of gaps.entries()) {
+    const required = rooms
+      .filter(({ from, until }) => until === i + 1 && from < until)
+      .map(({ from, least }) => (positions[from] ?? 0) + least);
+    positions.push(Math.max((positions[i] ?? 0) + gap, ...required));
+  }
+  return positions;
+}

@@ -1,0 +1,94 @@
+import { equal } from '../../base/json.ts';
+import type { NodeId } from '../../sim/operation.ts';
+import { reportOf } from '../holdings.ts';
+import { sceneNode } from '../nodes.ts';
+import type { Note } from '../parts.ts';
+import { rewind } from '../story/rewind.ts';
+import type { NodeSample, Trace } from '../story/trace.ts';
+import { Subject } from '../subject.ts';
+import { clocks } from '../views/clocks.ts';
+import { isLocked } from '../views/locks.ts';
+import { sceneWords } from '../words.ts';
+import type { NodeState } from './model.ts';
+import { timelineWords as words } from './words.ts';
+
+/** Only a node's latest changes are examined, so that a chart of a busy run stays cheap and legible. */
+const SAMPLES_MAX = 24;
+
+type Look = Pick<NodeState, 'holdings' | 'notes' | 'isLocked'> & { readonly role: Note | null };
+const BLANK: Look = { holdings: [], notes: [], isLocked: false, role: null };
+
+/** What a node held from the subject's `since` on. `role` is its leading role, if it had that throughout. */
+export function nodeHistory(
+  subject: Subject,
+  trace: Trace,
+  node: NodeId,
+): { states: NodeState[]; role: Note | null } {
+  const { simulation, options, keys } = subject;
+  const view = options.view && { ...options.view, keys: [...keys] };
+  const changes = samplesOf(trace, node, options.since)
+    .map((sample, i, all) => {
+      const past = rewind(simulation, trace, sample) ?? simulation;
+      const then = new Subject(past, { ...options, view, earlier: [], planned: [] });
+      return { at: sample.at, look: lookOf(then, node, all[i - 1]?.facts.up === false) };
+    })
+    .filter(({ at }, i, all) => i === 0 || at !== all[i + 1]?.at)
+    .filter(({ look }, i, all) => !equal(look, all[i - 1]?.look));
+  const [first = null, ...later] = changes.filter(({ look }) => look !== BLANK).map(({ look }) => look.role);
+  const role = later.every((one) => equal(one, first)) ? first : null;
+  const states = changes.map(({ at, look: { holdings, notes, isLocked, role: own } }, i): NodeState => ({
+    lane: node,
+    from: at < options.since ? null : at,
+    until: changes[i + 1]?.at ?? null,
+    holdings,
+    isLocked,
+    notes: role === null && own !== null ? [...notes, own] : notes,
+  }));
+  return { role, states: states.filter(({ holdings, notes }) => holdings.length + notes.length > 0) };
+}
+
+/** The last sample before a time, and the later ones that can change the picture. */
+function samplesOf(trace: Trace, node: NodeId, since: number): NodeSample[] {
+  const essence = ({ view, facts }: NodeSample): unknown => [
+    [view.data, view.role, view.isRefusing, view.log, view.hints, view.transaction],
+    [facts.up, facts.paused],
+  ];
+  const samples: NodeSample[] = [];
+  let sample = trace.nodeAt(node, Infinity);
+  while (sample !== undefined && sample !== samples[0] && samples.length < SAMPLES_MAX) {
+    if (samples[0] !== undefined && equal(essence(sample), essence(samples[0]))) samples.shift();
+    samples.unshift(sample);
+    sample = sample.at < since ? undefined : trace.nodeAt(node, sample.order - 1);
+  }
+  return samples;
+}
+
+function lookOf(subject: Subject, node: NodeId, hasRestarted: boolean): Look {
+  if (!subject.isRunning(node)) return BLANK;
+  const card = sceneNode(subject, subject.options.view?.timestamps === true ? clocks(subject) : {}, node, []);
+  const hasLock = subject.keys.some((key) => isLocked(subject, node, key));
+  const holdings = card.holdings.flatMap(({ label, values, pending, hint }) => {
+    const stored = pending === undefined || hasLock ? values : [pending];
+    const shown = [...stored, ...(hint === undefined ? [] : [hint])].filter(({ isEmpty }) => !isEmpty);
+    return shown.length === 0 ? [] : { label, values: shown };
+  });
+  return {
+    holdings,
+    isLocked: hasLock,
+    notes: transactionNotes(subject, node, hasRestarted && holdings.length === 0),
+    role:
+      card.isLeader && card.role !== null && hasPeers(subject) ? { text: card.role, tone: 'plain' } : null,
+  };
+}
+
+function hasPeers({ simulation }: Subject): boolean {
+  return simulation.plan.system.id !== 'single-copy';
+}
+
+/** In two-phase commit: a participant's guess, or what a recovering coordinator finds in its log. */
+function transactionNotes(subject: Subject, node: NodeId, isRecovering: boolean): Note[] {
+  if (subject.simulation.plan.system.id !== 'two-phase-commit') return [];
+  const { doubt = 'wait', isCommitting = false } = reportOf(subject, node).transaction ?? {};
+  if (doubt !== 'wait') return [{ text: sceneWords.accounts.guessed(doubt), tone: 'warning' }];
+  return isRecovering ? [{ text: words.recovered(isCommitting), tone: 'plain' }] : [];
+}

@@ -1,0 +1,63 @@
+import { contentOf } from '../story/content.ts';
+import { fateOf, selectMessages } from '../story/select.ts';
+import type { Trace, TracedMessage } from '../story/trace.ts';
+import { Subject } from '../subject.ts';
+import { copies } from '../views/copies.ts';
+import { locks } from '../views/locks.ts';
+import type { Arrow, Timeline } from './model.ts';
+import { nodeHistory } from './node-history.ts';
+import { sceneTimeline } from './scene-timeline.ts';
+
+/** A chart of a larger cluster has only the nodes that take part, unless its view names others. */
+const LANES_MAX = 5;
+
+/** The `sequence` view: a timeline with the run's messages, and with what each node held. */
+export function sequenceTimeline(step: Subject, trace: Trace): Timeline {
+  const { simulation, options } = step;
+  const { offset = 0, since } = options;
+  const from = options.view?.from === undefined ? since : options.view.from + offset;
+  trace.settle();
+  const named = options.view?.nodes?.filter((node) => step.nodes.has(node)) ?? [];
+  const nodes = named.length > 0 ? named : participants(step, trace, from);
+  const view = { ...options.view, kind: 'sequence', nodes, from: from - offset, singleCopy: false } as const;
+  const timeline = sceneTimeline(new Subject(simulation, { ...options, view }));
+  const lanes = timeline.lanes.map(({ id }) => id);
+  const subject = new Subject(simulation, { ...options, view: { ...view, nodes: lanes }, since: from });
+  const arrows = selectMessages(subject, trace, new Set(timeline.bars.map(({ id }) => id)), from)
+    .filter((message) => message.from !== message.to)
+    .flatMap((message) => arrowsOf(subject, trace, message))
+    .filter(({ sent, ended }) => (ended ?? Math.max(sent, from)) >= from);
+  const histories = lanes.map((node) => nodeHistory(subject, trace, node));
+  const { summary = [] } = (simulation.plan.system.id === 'two-phase-commit' ? locks : copies)(subject);
+  return {
+    ...timeline,
+    lanes: timeline.lanes.map((lane, i) => ({ ...lane, note: lane.note ?? histories[i]?.role ?? null })),
+    summary: [...timeline.summary, ...summary.filter(({ isDetail }) => isDetail !== true)],
+    sequence: { from, since, arrows, states: histories.flatMap(({ states }) => states) },
+  };
+}
+
+function participants({ nodes, history }: Subject, trace: Trace, from: number): string[] {
+  const clients = history.filter(({ returned }) => (returned ?? from) >= from).map(({ node }) => node);
+  const peers = trace.messages.filter(({ sent }) => sent.at >= from).map(({ to }) => to);
+  const chosen = [...new Set([...clients, ...peers, ...nodes])].slice(0, LANES_MAX);
+  return [...nodes].filter((node) => chosen.includes(node));
+}
+
+/** A message that was stopped and retransmitted has an arrow for each attempt. */
+function arrowsOf(subject: Subject, trace: Trace, message: TracedMessage): Arrow[] {
+  const { from, to, sent, stopped, resumed, delivered } = message;
+  const { word, values } = contentOf(subject, trace, message);
+  const content = { from, to, word, values };
+  const attempt = (at: number): Arrow => ({
+    ...content,
+    sent: at,
+    ended: delivered?.at ?? null,
+    fate: delivered === null ? 'in-flight' : 'delivered',
+  });
+  if (stopped === null) return [attempt(sent.at)];
+  const fate = fateOf(message) === 'node-down' ? 'node-down' : 'stopped';
+  const failed: Arrow = { ...content, sent: sent.at, ended: Math.max(stopped.at, sent.at + 1), fate };
+  const retried = resumed ?? delivered;
+  return retried === null ? [failed] : [failed, attempt(retried.at)];
+}

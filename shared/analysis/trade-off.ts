@@ -87,7 +87,7 @@ function serviceDuring(
   return {
     served: served.length,
     unserved: counted.length - served.length,
-    hasEverySideWritten: sides.every((side) => side.some((node) => writers.has(node))),
+    hasEverySideWritten: sides.every((side) => side.some((node) => writers.has(String(node)))),
   };
 }
 

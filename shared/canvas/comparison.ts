@@ -10,13 +10,15 @@ const Costs = v.strictObject({
 });
 export type Costs = v.InferOutput<typeof Costs>;
 
+const Strokes = v.array(v.strictObject({ cell: v.number(), group: v.string() }));
+
 const SystemRun = v.strictObject({
   system: v.string(),
   costs: Costs,
   /** For each cell, the group of each of its versions. */
   colours: v.array(v.array(v.string())),
-  lostCells: v.array(v.number()),
-  errorCells: v.array(v.strictObject({ cell: v.number(), group: v.string() })),
+  lostCells: Strokes,
+  errorCells: Strokes,
 });
 export type SystemRun = v.InferOutput<typeof SystemRun>;
 

@@ -61,7 +61,7 @@ function duringWarmUp(strokes: readonly Stroke[], { headline, text }: Situation)
   const twice = promisedTwice(strokes).size;
   const detail =
     twice === 0
-      ? 'The network is whole, so everybody paints the same picture.'
+      ? 'Every phone is a node with a copy of this picture.'
       : `${cellsWere(twice)} promised twice without a partition, because two strokes crossed.`;
   return { text: RULE, tone: twice === 0 ? 'ok' : 'info', term: 'WARM-UP', detail };
 }
@@ -148,12 +148,12 @@ function verdict(result: PictureResult, now: number): CanvasHeadline {
   if (lost + twice + conflicts.length > 0) {
     const answered =
       errors === 0 ? 'Every stroke was answered, but' : `${strokeCount(errors)} got an error, and`;
-    const common = { tone: 'fail', term: 'NOT CONSISTENT' } as const;
+    const common = { tone: 'fail', term: 'GAVE UP CONSISTENCY' } as const;
     if (conflicts.length > 0)
       return {
         ...common,
         text: `${cellsHave(conflicts.length)} two owners.`,
-        detail: `${answered} now somebody must choose.`,
+        detail: `${answered} somebody must now choose.`,
       };
     if (lost === 0)
       return {
@@ -161,8 +161,7 @@ function verdict(result: PictureResult, now: number): CanvasHeadline {
         text: `${cellsWere(twice)} promised twice.`,
         detail: `${answered} the copies have not settled who keeps them.`,
       };
-    const cause =
-      twice > 0 ? `${cellsWere(twice)} promised to two people` : 'the copies dropped confirmed writes';
+    const cause = twice > 0 ? `${cellsWere(twice)} promised twice` : 'the copies dropped confirmed writes';
     return { ...common, text: `${strokesWere(lost)} confirmed, then lost.`, detail: `${answered} ${cause}.` };
   }
   if (errors + delayed === 0)
@@ -174,7 +173,7 @@ function verdict(result: PictureResult, now: number): CanvasHeadline {
   return {
     text: errors > 0 ? `${strokesWere(errors)} turned away.` : `${strokeCount(delayed)} had to wait.`,
     tone: 'fail',
-    term: 'NOT AVAILABLE',
+    term: 'GAVE UP AVAILABILITY',
     detail: 'In return, no cell was promised to two people.',
   };
 }

@@ -77,7 +77,7 @@ export function replayStrokes({ header, system, picture, steps }: StrokeReplay):
       conflicts: conflicts.length,
     },
     colours: cells.map((versions) => versions.map((value) => authorOf(value).group)),
-    lostCells: lost.map(({ cell }) => cell),
+    lostCells: lost.map(({ cell, group }) => ({ cell, group })),
     errorCells: errors.map(({ cell, group }) => ({ cell, group })),
   };
 }

@@ -95,7 +95,7 @@ test.each(currentEngine.systems.filter(({ isExternal }) => !isExternal).map(({ i
       world.nodes.some((node) => world.view(node).data[key]?.values.includes(value));
     const keptPromises =
       confirmed.every(isStored) && new Set(confirmed.map(({ key }) => key)).size === confirmed.length;
-    expect(painting.headline.term).toBe(keptPromises ? 'NOT AVAILABLE' : 'NOT CONSISTENT');
+    expect(painting.headline.term).toBe(keptPromises ? 'GAVE UP AVAILABILITY' : 'GAVE UP CONSISTENCY');
     if (!painting.headline.text.endsWith('two owners.') || !painting.simulation.plan.system.canMerge) return;
     await painting.move('auto-merge');
     await painting.room.pass(10_000);

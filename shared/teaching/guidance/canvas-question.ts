@@ -14,8 +14,8 @@ import { layoutWords } from './words.ts';
 const CHOICES = [
   'The second painter is told “taken” at once',
   'At least one of them waits or gets an error',
-  'Both are told “yours”; later one stroke vanishes',
-  'Both are told “yours”; later the cell has two versions',
+  'One stroke vanishes, after both were told “yours”',
+  'Two versions remain, after both were told “yours”',
 ] as const;
 const [UNAVAILABLE, LOST, CONFLICT] = [1, 2, 3];
 

@@ -79,9 +79,16 @@
         <path class="target" d={shapePath(shape, 3.6)} />
       {:else if content === '[]'}
         <path class="attempt" d={shapePath(shape, 3.7) + GLYPHS[kind]} />
+      {:else if kind === 'lost'}
+        <!-- The cross is on the stroke that lost, not on the one that has the cell. -->
+        <g transform="translate(1.2 1.2) scale(0.8)"
+          ><path class="loser" d={shapePath(shape, 4.4)} /><path class="cross" d={GLYPHS.lost} /></g
+        >
       {:else}
         {@const d = (kind === 'error' ? shapePath('circle', 3.4) : '') + GLYPHS[kind]}
-        <path class="casing" {d} /><path class="glyph" {d} />
+        <g transform={kind === 'conflicting' ? 'translate(3 -2.4) scale(0.65)' : undefined}
+          ><path class="casing" {d} /><path class="glyph" {d} /></g
+        >
       {/if}
     </g>
   {/each}
@@ -126,6 +133,15 @@
   .attempt {
     stroke: var(--group);
     stroke-width: 0.7;
+  }
+  .loser {
+    fill: var(--surface);
+    stroke: var(--group);
+    stroke-width: 1.2;
+  }
+  .cross {
+    stroke: var(--group-line);
+    stroke-width: 1.4;
   }
   .casing {
     stroke: #0f172a;

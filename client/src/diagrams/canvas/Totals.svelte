@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Panel } from '../../../../shared/canvas/panels.ts';
+  import { strokeCount } from '../../../../shared/canvas/words.ts';
   import { groupStyle } from '../../ui/groups.ts';
   import MarkIcon from './MarkIcon.svelte';
   import { byStatus } from './marks.ts';
@@ -32,6 +33,7 @@
     <b><bdi>{panel.name}</bdi></b>
     {words.nodes(panel.nodes.length)}
   </p>
+  {#if rows.length > 0 && !isCompact}<p class="sent">{strokeCount(panel.strokes.length)}:</p>{/if}
   {#each rows as { kind, count, text } (kind)}
     <p class={['row', kind]}><b class="tabular"><MarkIcon {kind} /> {count}</b> {text}</p>
   {/each}
@@ -40,7 +42,7 @@
 <style>
   div {
     display: grid;
-    gap: 0.55em;
+    gap: 0.45em;
     font-weight: 650;
   }
   .name {
@@ -49,6 +51,12 @@
   b {
     font-size: 1.9em;
     font-weight: 850;
+  }
+  .sent {
+    margin-block: -0.4em -0.2em;
+  }
+  .compact .sent {
+    margin: 0;
   }
   .row {
     color: var(--ink-soft);

@@ -21,7 +21,7 @@
       ...errorCells.flatMap(({ cell, group }): Mark[] =>
         colours[cell]?.length === 0 ? [{ cell, group, kind: 'error' }] : [],
       ),
-      ...lostCells.map((cell): Mark => ({ cell, kind: 'lost' })),
+      ...lostCells.map((stroke): Mark => ({ ...stroke, kind: 'lost' })),
       ...colours.flatMap(({ length }, cell): Mark[] => (length > 1 ? [{ cell, kind: 'conflicting' }] : [])),
     ];
   }

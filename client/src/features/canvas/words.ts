@@ -18,10 +18,11 @@ const POLICIES: Readonly<Record<string, string | undefined>> = {
 
 export const canvasWords = {
   policy: (system: string, title = system): string => POLICIES[system] ?? title,
-  system: 'This round’s rule:',
+  system: 'System:',
   replaying: 'Replaying your strokes on three systems…',
   failed: 'The strokes could not be replayed.',
-  title: (strokes: number): string => `Your ${strokeCount(strokes)} and your partition, on three systems`,
+  title: (strokes: number): string =>
+    `Your last round of ${strokeCount(strokes)}, replayed on all three systems`,
   theorem: 'CAP: in a partition, turn somebody away or risk a broken promise.',
   inconclusive: 'These strokes did not force every system to choose.',
   sacrifice: {

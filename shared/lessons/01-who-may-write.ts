@@ -55,7 +55,7 @@ export const whoMayWrite: LessonFacts = {
       focus: ['n1'],
       view: { ...copies, messages: { show: ['heartbeat'] } },
     },
-    { kind: 'scene', id: 'grey', until: 8000, when: succeeds('grey') },
+    { kind: 'scene', id: 'grey', until: 8000, view: without(quorum, 'ok'), when: succeeds('grey') },
     { kind: 'question', preview: [8000, 8200, 20000], view: copies },
     { kind: 'scene', id: 'blue', until: 8700, when: { not: blue } },
     {
@@ -71,7 +71,8 @@ export const whoMayWrite: LessonFacts = {
       kind: 'scene',
       id: 'reads',
       until: 33000,
-      view: copies,
+      focus: ['n2'],
+      view: without(quorum, 'all'),
       when: {
         all: [
           { ops: { kind: 'read', at: 'B' }, are: { got: 'orange' } },
@@ -106,6 +107,13 @@ export const whoMayWrite: LessonFacts = {
     about: { run: 'seven', at: 8000 },
     preview: [8000],
     view: copies,
-    answer: { id: 'no-majority', run: 'seven', from: 8200, until: 8700, when: { not: blue } },
+    answer: {
+      id: 'no-majority',
+      run: 'seven',
+      from: 8200,
+      until: 8700,
+      view: without(quorum, 'ok'),
+      when: { not: blue },
+    },
   },
 };

@@ -42,7 +42,13 @@ export const bothSaidYes: LessonFacts = {
       view: { ...clocks, messages: { hide: ['write'] } },
       when: staleRead,
     },
-    { kind: 'scene', id: 'heal', until: 27400, when: endsAsOneCopy },
+    {
+      kind: 'scene',
+      id: 'heal',
+      until: 27400,
+      view: { ...clocks, kind: 'sequence', from: 10000, nodes: ['n1', 'n4'], timestamps: true },
+      when: endsAsOneCopy,
+    },
     {
       kind: 'result',
       picture: { view: { kind: 'timeline', from: 6000, nodes: ['n1', 'n4', 'n5'], singleCopy: true } },

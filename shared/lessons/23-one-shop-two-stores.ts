@@ -6,7 +6,8 @@ const [CART, LAMPS] = ['cart/basket', 'stock/lamp'];
 /** The shop workload knows the opening stock of its own keys only, so its chairs stand for tickets. */
 const TICKETS = 'stock/chair';
 
-const messages = { hide: ['ok', 'vote?', 'vote', 'leader', 'leader?', 'latest?', 'commit', 'heartbeat'] };
+// Earlier lessons have shown how these stores talk. This one is about who is served.
+const messages = { hide: ['all'] };
 const copies = (...keys: string[]): View => ({ kind: 'copies', keys, messages });
 const stock: View = { ...copies(LAMPS), kind: 'quorum' };
 const requests: View = { kind: 'timeline', from: 8000, nodes: ['n1', 'n3'] };
@@ -75,6 +76,7 @@ export const oneShopTwoStores: LessonFacts = {
     {
       kind: 'scene',
       id: 'heal',
+      from: 15000,
       until: 70000,
       view: copies(CART),
       when: { held: CART, is: ['chair', 'mug', 'rug'] },
@@ -105,6 +107,12 @@ export const oneShopTwoStores: LessonFacts = {
     about: { run: 'tickets', at: 3000 },
     preview: [3000],
     view: copies('cart/reviews', TICKETS, 'cart/wishes'),
-    answer: { id: 'sold-twice', run: 'tickets', from: 3000, view: copies(TICKETS), when: oversold },
+    answer: {
+      id: 'sold-twice',
+      run: 'tickets',
+      from: 3000,
+      view: { kind: 'copies', keys: [TICKETS] },
+      when: oversold,
+    },
   },
 };

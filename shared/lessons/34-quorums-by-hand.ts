@@ -8,8 +8,8 @@ const values: [string, string] = ['orange', 'blue'];
 const copies: View = { kind: 'copies', keys: [key] };
 const quorum: View = { kind: 'quorum', keys: [key] };
 const sets: View = { ...copies, sets: true };
-const readsInB = (got: string): Fact => ({ ops: { at: 'B', kind: 'read' }, are: { got } });
-const readsFail: Fact = { ops: { at: 'B', kind: 'read' }, are: { class: 'fail' } };
+const readInB = (got: string): Fact => ({ ops: { at: 'n5', kind: 'read' }, are: { got } });
+const readFails: Fact = { ops: { at: 'n5', kind: 'read' }, are: { class: 'fail' } };
 
 const majorities = attackScript({ written: ['n1', 'n2', 'n3'], read: ['n5', 'n4', 'n3'] }, values);
 
@@ -21,11 +21,11 @@ export const quorumsByHand: LessonFacts = {
     groups: { A: ['n1', 'n2', 'n3'], B: ['n4', 'n5'] },
     until: 5000,
     steps: [
-      { at: 100, do: 'write', node: 'n2', key, value: 'orange' },
-      { at: 500, do: 'read', node: 'n3', key },
+      { at: 50, do: 'read', node: 'n3', key },
+      { at: 300, do: 'write', node: 'n2', key, value: 'orange' },
+      { at: 500, do: 'read', node: 'n4', key },
       { at: 1000, do: 'cut', between: ['A', 'B'] },
       { at: 2000, do: 'write', node: 'n1', key, value: 'blue' },
-      { at: 4000, do: 'read', node: 'n4', key },
       { at: 4000, do: 'read', node: 'n5', key },
     ],
   },
@@ -36,7 +36,13 @@ export const quorumsByHand: LessonFacts = {
   },
   view: copies,
   slides: [
-    { kind: 'scene', id: 'copies', until: 1000, view: quorum },
+    {
+      kind: 'scene',
+      id: 'copies',
+      from: 300,
+      until: 1000,
+      view: { ...quorum, messages: { hide: ['read', 'value', 'nothing', 'ok'] } },
+    },
     {
       kind: 'exercise',
       id: 'design',
@@ -51,7 +57,7 @@ export const quorumsByHand: LessonFacts = {
       task: { kind: 'quorum-attack', design: 'design', values },
       about: { run: 'small', at: READ_AT },
       preview: [],
-      view: sets,
+      view: { ...sets, places: { n1: [15, 25], n2: [15, 75], n3: [58, 50], n4: [85, 75], n5: [85, 25] } },
     },
     { kind: 'reveal', id: 'one-read', show: 'read' },
     { kind: 'reveal', id: 'rule', show: 'all' },
@@ -61,7 +67,7 @@ export const quorumsByHand: LessonFacts = {
       id: 'cost',
       until: 5000,
       view: quorum,
-      when: { all: [{ ops: { at: 'A' }, are: { class: 'ok' } }, readsFail] },
+      when: { all: [{ ops: { at: 'A' }, are: { class: 'ok' } }, readFails] },
     },
     { kind: 'result', picture: { from: 2000, view: { ...quorum, messages: { hide: ['all'] } } } },
     {
@@ -74,12 +80,12 @@ export const quorumsByHand: LessonFacts = {
         view: {
           ...sets,
           messages: { hide: ['read', 'repair'] },
-          places: { n1: [12, 25], n2: [12, 75], n3: [42, 70], n4: [76, 85], n5: [72, 12] },
+          places: { n1: [12, 25], n2: [12, 75], n3: [42, 70], n4: [76, 80], n5: [72, 28] },
         },
       },
     },
   ],
-  choices: [readsInB('orange'), readsInB('blue'), readsFail],
+  choices: [readInB('orange'), readInB('blue'), readFails],
   expected: 2,
   also: { ops: { kind: 'read' }, are: { got: 'blue' }, run: 'overlap' },
 };

@@ -21,6 +21,7 @@ const remove = (at: number, node: string, value: string): Step => ({
 const read = (at: number, node: string): Step => ({ at, do: 'read', node, key: 'cart' });
 const holds = (...is: string[]): Fact => ({ held: 'cart', is });
 const carts: View = { kind: 'copies', keys: ['cart'], messages: { hide: ['ok'] } };
+const chart: View = { ...carts, kind: 'sequence' };
 const merging: View = { ...carts, requests: 0, places: { n1: [24, 50], n2: [76, 50] } };
 
 /** TCP delivers each cart after the heal. Retries would only crowd the picture. */
@@ -72,9 +73,9 @@ const healed = (id: string, run: string, when: Fact): SlideSpec => ({
   kind: 'recap',
   id,
   run,
-  from: HEAL_AT,
-  until: END,
-  view: merging,
+  from: CUT_AT,
+  until: 11000,
+  view: chart,
   when,
 });
 
@@ -117,11 +118,18 @@ export const mergingByHand: LessonFacts = {
     },
     { kind: 'reveal', id: 'results', show: 'all' },
     healed('lost', 'latest-add', holds('apples', 'eggs', 'milk')),
-    healed('resurrected', 'union-remove', holds('apples', 'eggs', 'milk')),
+    {
+      kind: 'recap',
+      id: 'resurrected',
+      run: 'union-remove',
+      from: HEAL_AT,
+      view: merging,
+      when: holds('apples', 'eggs', 'milk'),
+    },
     healed('diverged', 'replay-clash', { held: 'cart', distinct: 2 }),
     { kind: 'scene', id: 'tags', until: CUT_AT },
     { kind: 'question', preview: [CUT_AT, 4000, 5000] },
-    { kind: 'scene', id: 'merge', until: 12000, when: holds('apples #3', 'milk #2') },
+    { kind: 'scene', id: 'merge', until: 12000, view: chart, when: holds('apples #3', 'milk #2') },
     { kind: 'result', picture: { from: HEAL_AT, view: merging } },
   ],
   choices: [

@@ -57,7 +57,13 @@ export const couldOneCopy: LessonFacts = {
   },
   view: { kind: 'copies', keys: [key] },
   slides: [
-    { kind: 'scene', id: 'orange', until: 7000, when: { held: key, is: 'orange' } },
+    {
+      kind: 'scene',
+      id: 'orange',
+      until: 7000,
+      view: { kind: 'quorum', keys: [key] },
+      when: { held: key, is: 'orange' },
+    },
     { kind: 'recap', id: 'rule', run: 'example', view: timeline, when: { verdict: 'linearizable' } },
     ...puzzle('overlap'),
     ...puzzle('stale'),
@@ -68,7 +74,7 @@ export const couldOneCopy: LessonFacts = {
       id: 'second-read',
       from: 8000,
       until: 10000,
-      view: { ...timeline, singleCopy: false },
+      view: { kind: 'sequence', nodes: ['n1', 'n2', 'n3'], messages: { hide: ['ok'] } },
       when: lastRead('n3', 'orange'),
     },
     { kind: 'result', picture: { from: 0, view: timeline } },

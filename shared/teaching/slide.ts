@@ -227,7 +227,7 @@ export type SlideContent =
       readonly outcome: string | null;
       readonly checks: readonly string[];
       readonly runs: readonly ComparedRun[];
-      /** Only after the result, and not if the term has a slide of its own. */
+      /** Only after the result, and not if the term has a slide or a picture of its own. */
       readonly term: Term | null;
     }
   | {

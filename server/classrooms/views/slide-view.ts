@@ -344,7 +344,8 @@ function compareContent(
     checks: texts.map(({ label }) => label),
     runs: compared,
     term:
-      section === 'fix' && !slides.some(({ spec }) => spec.kind === 'term')
+      section === 'fix' &&
+      !slides.some(({ spec, isExcerpt }) => spec.kind === 'term' || (spec.kind === 'result' && isExcerpt))
         ? (lesson.words.term ?? null)
         : null,
   };

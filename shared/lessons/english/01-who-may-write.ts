@@ -4,10 +4,10 @@ export const whoMayWrite: LessonWords = {
   title: 'Leaders and network partitions',
   question: 'During a partition, n1 writes blue. Much later, n4 writes orange. Which write succeeds?',
   choices: ['Neither', 'Only orange', 'Only blue', 'Both'],
-  headline: 'Only the side with a majority can write.',
+  headline: 'Only the majority can write.',
   term: {
     name: 'Quorum',
-    definition: 'Enough nodes to approve a request: here, 3 of 5.',
+    definition: 'Enough nodes to approve a request.',
   },
   decides: 'The two writes during the partition: orange succeeded in B, and blue timed out in A.',
   explains:
@@ -27,7 +27,7 @@ export const whoMayWrite: LessonWords = {
     },
     grey: {
       caption: 'n3 writes grey through the leader.',
-      outcome: 'The write succeeds once a majority, 3 of 5 nodes, has it.',
+      outcome: 'It needs a majority, three nodes. Here it reaches all five.',
       say: 'The leader sends the write to everyone and counts the acknowledgements. It does not wait for all five: three are enough.',
       cards: { n3: { button: 'Write grey', prompt: 'Store the first value in the cluster.' } },
     },
@@ -91,8 +91,8 @@ export const whoMayWrite: LessonWords = {
       ],
     },
     'no-majority': {
-      caption: 'The leader reaches three of the seven nodes.',
-      outcome: 'A majority is four, so no group can write.',
+      caption: 'The leader reaches three nodes.',
+      outcome: 'It needs four: nobody can write.',
       say: 'Being the largest group is not enough, and neither is having the leader.',
       cards: { n1: { button: 'Write blue' } },
     },

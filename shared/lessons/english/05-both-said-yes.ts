@@ -3,9 +3,9 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 export const bothSaidYes: LessonWords = {
   title: 'Writing on both sides of a partition',
   question:
-    'In a partition, B writes orange, then A writes blue, then B reads. Later it heals. What differs from a single copy?',
+    'In a partition, B writes orange, A writes blue, then B reads. It heals. What differs from a single copy?',
   choices: ['Only the final value', 'Read and final value', 'Nothing', 'Only B’s read'],
-  headline: 'The harm is the stale read.',
+  headline: 'Only the stale read differs from a single copy.',
   term: {
     name: 'Eventual consistency',
     definition: 'Once writes stop and messages arrive, all copies agree.',
@@ -23,7 +23,7 @@ export const bothSaidYes: LessonWords = {
     },
     cluster: {
       caption: 'No leader: any node confirms a write at once, then sends it on.',
-      outcome: 'Each value carries a timestamp.',
+      outcome: 'Nodes keep the value with the latest timestamp.',
       say: 'No node asks for permission or waits for a majority. Of two values, a node keeps the one with the later timestamp. All clocks are correct in this lesson.',
       cards: { n3: { button: 'Write grey', prompt: 'Store the first value in the cluster.' } },
     },

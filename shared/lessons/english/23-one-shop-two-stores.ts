@@ -2,14 +2,16 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const oneShopTwoStores: LessonWords = {
   title: 'Designing a shop',
-  question: 'In a partition, both sides add to the cart and order the last lamp. What succeeds?',
+  question: 'Both sides add items, and order the last lamp. What succeeds in a partition?',
   choices: ['Everything', 'Only B’s requests', 'Only the carts', 'Carts, and B’s order'],
-  headline: 'Only A’s order is turned away.',
+  headline: 'Only A’s order fails: A cannot check the stock.',
   term: {
     name: 'Per-operation consistency',
-    definition: 'Choose availability (AP) or consistency (CP) for each operation.',
+    definition: 'Each operation stays available (AP) or consistent (CP).',
   },
   labels: {
+    riak: 'any node',
+    etcd: 'by majority',
     'cart/basket': 'cart',
     'stock/lamp': 'lamps',
     'stock/chair': 'tickets',
@@ -56,7 +58,7 @@ export const oneShopTwoStores: LessonWords = {
     },
     orders: {
       caption: 'Both sides order the last lamp.',
-      outcome: 'B’s majority sells it. A cannot check the stock, so sells nothing.',
+      outcome: 'B sells it. A times out while checking the stock, before any sale.',
       say: 'An order first reads the stock, and then writes it if it is unchanged. A’s read fails, so no write is ever sent, and the order has certainly failed. Had the write timed out, its outcome would be unknown.',
       faq: [
         {
@@ -89,8 +91,8 @@ export const oneShopTwoStores: LessonWords = {
         },
       ],
       checks: {
-        carts: { label: 'Cart in A', yes: 'Works', no: 'Times out' },
-        sale: { label: 'Order in A', yes: 'Succeeds', no: 'Fails' },
+        carts: { label: 'Cart in A', yes: 'Works', no: 'Fails' },
+        sale: { label: 'Order in A', yes: 'Works', no: 'Fails' },
         stock: { label: 'Last lamp', yes: 'Sold once', no: 'Sold twice' },
       },
     },

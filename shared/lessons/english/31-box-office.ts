@@ -4,7 +4,7 @@ export const boxOffice: LessonWords = {
   title: 'Box office: you are the node',
   question: 'In a partition, which rule neither refuses a free seat nor sells one twice?',
   choices: ['Sell with a majority', 'Sell unless a node objects', 'Both', 'Neither'],
-  headline: 'You refuse customers, or risk selling twice.',
+  headline: 'Neither: if you never refuse, you risk selling twice.',
   term: {
     name: 'CAP theorem',
     definition: 'During a partition, a system must give up consistency or availability.',

@@ -4,13 +4,13 @@ export const quorumsByHand: LessonWords = {
   title: 'Quorums by hand',
   question: 'W = 3 and R = 3. During a partition, A writes blue. What does a later read in B get?',
   choices: ['Orange', 'Blue', 'An error'],
-  headline: 'Fresh reads cost availability: B has too few copies.',
+  headline: 'B gets an error: fresh reads cost availability.',
   term: {
     name: 'Quorum overlap',
-    definition: 'If R + W > N, every read shares a copy with every earlier confirmed write.',
+    definition: 'If R + W > N, reads share a copy with every confirmed write.',
   },
   runs: { main: 'Five copies', small: 'W = 2, R = 2', overlap: 'W = 3, R = 3' },
-  decides: 'The reads in B, which reached two copies and needed three.',
+  decides: 'The read in B, which reached two copies and needed three.',
   explains:
     'B has only two copies, and both missed blue. A read that settled for those two would be stale. R = 3 prevents that by failing the read.',
   hint: 'Do not give the rule away: let the class find the diagonal in the table of attacks. An attack that fails against a safe design is the point, so attacks earn no marks.',
@@ -26,7 +26,8 @@ export const quorumsByHand: LessonWords = {
       say: 'There is no leader. Here the writer and the reader each wait for three copies. On a healthy network, the others get the value anyway. Values carry versions, so a reader can tell which is newest.',
       cards: {
         n2: { button: 'Write orange', prompt: 'Store the first value.' },
-        n3: { button: 'Read', prompt: 'Ask the other copies.' },
+        n3: { button: 'Read', prompt: 'Check that the store is empty.' },
+        n4: { button: 'Read', prompt: 'Ask the other copies.' },
       },
     },
     design: {
@@ -60,11 +61,10 @@ export const quorumsByHand: LessonWords = {
     question: { say: 'Three and three survives every attack. This time the partition stays where it is.' },
     cost: {
       caption: 'A writes blue. Then B reads.',
-      outcome: 'The write finds three copies. The reads find only two, and fail.',
-      say: 'Ask the students at n4 and n5 what their phones say, and what their own copies hold.',
+      outcome: 'The write finds three copies. The read finds only two, and fails.',
+      say: 'Ask the student at n5 what the phone says, and what its own copy holds.',
       cards: {
         n1: { button: 'Write blue', prompt: 'Three copies must confirm it.' },
-        n4: { button: 'Read', prompt: 'Three copies must answer.' },
         n5: { button: 'Read', prompt: 'Three copies must answer.' },
       },
     },
@@ -72,7 +72,7 @@ export const quorumsByHand: LessonWords = {
       say: 'This is the CAP theorem again. If A can write and B can read, W and R fit side by side into N, so the read can be stale.',
     },
     overlap: {
-      caption: 'Any third copy would have had blue.',
+      caption: 'Any three copies include one with blue.',
       say: 'In this run the read reaches n3 as well, which is in both sets. The reader takes the newest of the three replies.',
       faq: [
         {

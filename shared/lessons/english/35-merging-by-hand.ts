@@ -11,7 +11,7 @@ export const mergingByHand: LessonWords = {
   question:
     'In a partition, n2 adds apples again. Then n1 removes the apples that it sees. Which apples remain after the heal?',
   choices: ['None', 'Only #3', '#1 and #3', 'The copies differ'],
-  headline: 'Tags keep what each shopper meant.',
+  headline: 'Only #3 stays: tags keep what each shopper meant.',
   term: {
     name: 'CRDT',
     definition: 'Conflict-free replicated data type: copies agree, whichever side’s changes arrive first.',

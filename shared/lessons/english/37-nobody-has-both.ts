@@ -4,10 +4,10 @@ export const nobodyHasBoth: LessonWords = {
   title: 'Why nobody can have both',
   question: 'Suppose n1 is careful. Which promises does this run keep?',
   choices: ['Both', 'Only consistency', 'Only availability'],
-  headline: 'The read is right only because the write failed.',
+  headline: 'Only consistency: the read is right because the write failed.',
   term: {
     name: 'CAP theorem',
-    definition: 'If the network can partition, no store can guarantee both linearizability and availability.',
+    definition: 'With partitions, no store guarantees both linearizability and availability.',
   },
   decides: 'The write of blue, which n1 refused because n2 never acknowledged it.',
   explains:
@@ -105,7 +105,7 @@ export const nobodyHasBoth: LessonWords = {
       say: 'Nothing works at n2, which leaves one hope: changing n1. The partition and the requests are those of World 2, and n2 still answers from its own copy. Remind the class that the promises cover every request.',
     },
     careful: {
-      caption: 'n1 asks n2 to prepare, hears nothing, and refuses blue.',
+      caption: 'n1, the primary, asks n2 to prepare blue, and hears nothing.',
       outcome: 'Orange is now correct, but a running node failed a request.',
       say: 'n1 is the primary, which handles all writes. It asks n2 to prepare each one, and commits it, or makes it final, only after a yes. World 2 can only be prevented by never confirming the write. We have moved the refusal from the reader to the writer.',
       cards: {

@@ -12,7 +12,7 @@ import { DEFAULT_VALUES, type Values } from './values.ts';
 /** A stale read is over by then, and no message has been retransmitted yet. */
 const ROUND_TRIP = 70;
 
-const VIEW: View = { kind: 'quorum', keys: ['colour'], sets: true };
+const VIEW: View = { kind: 'quorum', keys: ['colour'], sets: true, messages: { hide: ['read'] } };
 const PLACES: readonly [number, number][] = [
   [18, 22],
   [26, 80],

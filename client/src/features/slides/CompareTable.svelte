@@ -22,7 +22,7 @@
   >
     <thead>
       <tr>
-        <th scope="col">{words.runs}</th>
+        <th scope="col"><span class="unseen">{words.runs}</span></th>
         {#each columns as column, index (index)}<th scope="col"
             ><span dir="auto">{column}</span>
             {#if isMarksOnly}{#each legendOf(rows, index) as cell (cell.mark)}<Verdict {cell} />{/each}{/if}

@@ -5,7 +5,7 @@
   const { term, isNameOnly = false }: { readonly term: Term; readonly isNameOnly?: boolean } = $props();
 </script>
 
-<div class="term">
+<div class="term" data-caption>
   <Fitted maxHeight="calc(2.9 * var(--term-room, 1) * var(--unit))">
     <p dir="auto">
       <dfn>{term.name}</dfn>

@@ -1,5 +1,5 @@
 import { upgradeView } from '../analysis/legacy-views.ts';
-import { lookUp } from '../base/table.ts';
+import { keysOf, lookUp } from '../base/table.ts';
 import type { NodeId } from '../sim/operation.ts';
 import { LOG_VIEW, type LogView, type ReplicaView } from '../sim/protocol.ts';
 import { systemFor } from '../systems/system.ts';
@@ -48,7 +48,7 @@ export function holdingsOf(subject: Subject, node: NodeId, tagOf?: Overlay['tag'
         ...changeOf(old?.values ?? [], values, hadNoCopy && wasInView),
         ...(pending && { pending }),
         ...(showsHint && { hint }),
-        ...(view.parts && { store: storeName(subject, key) }),
+        ...(hasSeveralStores(subject) && { store: storeName(subject, key) }),
       },
     ];
   });
@@ -125,7 +125,12 @@ function changeOf(
   return { isChanged, was, ...(isWhole && removed.length > 0 && { removed }) };
 }
 
-/** The title of a key's system, without its prefix or remark. */
-function storeName({ simulation }: Subject, key: string): string {
-  return systemFor(simulation.plan.system, key).title.replace(/^.*: | \(.*$/g, '');
+function hasSeveralStores({ simulation }: Subject): boolean {
+  return keysOf(simulation.header.stores ?? {}).length > 0;
+}
+
+/** The story's name for a key's system, or its title without prefix or remark. */
+function storeName(subject: Subject, key: string): string {
+  const { id, title } = systemFor(subject.simulation.plan.system, key);
+  return subject.storyName(id) ?? title.replace(/^.*: | \(.*$/g, '');
 }

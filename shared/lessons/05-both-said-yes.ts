@@ -46,7 +46,7 @@ export const bothSaidYes: LessonFacts = {
       kind: 'scene',
       id: 'heal',
       until: 27400,
-      view: { ...clocks, kind: 'sequence', from: 10000, nodes: ['n1', 'n4'], timestamps: true },
+      view: { ...clocks, kind: 'sequence', nodes: ['n1', 'n4'], timestamps: true },
       when: endsAsOneCopy,
     },
     {

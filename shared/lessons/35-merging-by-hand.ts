@@ -7,6 +7,7 @@ type Script = LessonFacts['script'];
 type Step = Script['steps'][number];
 
 const CUT_AT = 3000;
+/** Soon after the changes, so that no retry crowds the charts. */
 const HEAL_AT = 6990;
 const END = 20000;
 
@@ -38,17 +39,17 @@ const RULES = [
 const CASES: readonly { id: string; steps: Step[]; when: Fact }[] = [
   {
     id: 'add',
-    steps: [add(4000, 'n1', 'bread'), add(5000, 'n2', 'eggs'), read(END, 'n1'), read(END, 'n2')],
+    steps: [add(6400, 'n1', 'bread'), add(6600, 'n2', 'eggs'), read(END, 'n1'), read(END, 'n2')],
     when: { ops: { kind: 'read' }, are: { has: ['bread', 'eggs'] } },
   },
   {
     id: 'remove',
-    steps: [remove(4000, 'n1', 'apples'), add(5000, 'n2', 'eggs')],
+    steps: [remove(6400, 'n1', 'apples'), add(6600, 'n2', 'eggs')],
     when: holds('eggs', 'milk'),
   },
   {
     id: 'clash',
-    steps: [remove(4000, 'n1', 'apples'), add(5000, 'n2', 'apples')],
+    steps: [remove(6400, 'n1', 'apples'), add(6600, 'n2', 'apples')],
     when: { held: 'cart', distinct: 1 },
   },
 ];
@@ -69,13 +70,13 @@ function runOf({ id, ...store }: (typeof RULES)[number], steps: readonly Step[])
   };
 }
 
-const healed = (id: string, run: string, when: Fact): SlideSpec => ({
+const healed = (id: string, run: string, when: Fact, view: View): SlideSpec => ({
   kind: 'recap',
   id,
   run,
   from: CUT_AT,
   until: 11000,
-  view: chart,
+  view,
   when,
 });
 
@@ -92,10 +93,9 @@ export const mergingByHand: LessonFacts = {
     until: 12000,
     steps: [
       add(1000, 'n1', 'apples #1'),
-      add(2000, 'n2', 'milk #2'),
       { at: CUT_AT, do: 'cut', between: ['A', 'B'] },
-      add(4000, 'n2', 'apples #3'),
-      remove(5000, 'n1', 'apples #1'),
+      add(6400, 'n2', 'apples #2'),
+      remove(6600, 'n1', 'apples #1'),
       { at: HEAL_AT, do: 'heal' },
     ],
   },
@@ -117,7 +117,10 @@ export const mergingByHand: LessonFacts = {
       },
     },
     { kind: 'reveal', id: 'results', show: 'all' },
-    healed('lost', 'latest-add', holds('apples', 'eggs', 'milk')),
+    healed('lost', 'latest-add', holds('apples', 'eggs', 'milk'), {
+      ...carts,
+      messages: { hide: ['ok'], from: HEAL_AT },
+    }),
     {
       kind: 'recap',
       id: 'resurrected',
@@ -126,17 +129,12 @@ export const mergingByHand: LessonFacts = {
       view: merging,
       when: holds('apples', 'eggs', 'milk'),
     },
-    healed('diverged', 'replay-clash', { held: 'cart', distinct: 2 }),
+    healed('diverged', 'replay-clash', { held: 'cart', distinct: 2 }, chart),
     { kind: 'scene', id: 'tags', until: CUT_AT },
-    { kind: 'question', preview: [CUT_AT, 4000, 5000] },
-    { kind: 'scene', id: 'merge', until: 12000, view: chart, when: holds('apples #3', 'milk #2') },
+    { kind: 'question', preview: [CUT_AT, 6400, 6600] },
+    { kind: 'scene', id: 'merge', until: 12000, view: chart, when: holds('apples #2') },
     { kind: 'result', picture: { from: HEAL_AT, view: merging } },
   ],
-  choices: [
-    holds('milk #2'),
-    holds('apples #3', 'milk #2'),
-    holds('apples #1', 'apples #3', 'milk #2'),
-    { held: 'cart', distinct: 2 },
-  ],
+  choices: [holds(), holds('apples #2'), holds('apples #1', 'apples #2'), { held: 'cart', distinct: 2 }],
   expected: 1,
 };

@@ -78,7 +78,7 @@ export function debriefOf(plan: LessonPlan, index: number, played: Played): Debr
       (a.move?.at ?? until) - (b.move?.at ?? until),
   );
   return {
-    scene: sceneOf(simulation, followDoubleSale(picture, damage[0]), trace),
+    scene: sceneOf(simulation, followDoubleSale(picture, damage[0], requests), trace),
     score: scoreOf(requests, damage.length, spec.stakes),
     seats: seatMapOf(simulation.world.operations, picture.since),
     requests: requests.length,
@@ -111,13 +111,20 @@ export function isCareless(move: Pick<Move, 'facts'> | null): boolean {
   return (move?.facts['soldTo'] ?? null) !== null;
 }
 
-/** A picture that follows the messages about one seat takes the seat that the debrief names. */
-function followDoubleSale(picture: SceneOptions, damage: Finding | undefined): SceneOptions {
+/** A picture that follows the messages about one seat takes the seat that the debrief names. A chart has a lane for each of its sellers. */
+function followDoubleSale(
+  picture: SceneOptions,
+  damage: Finding | undefined,
+  requests: readonly OperationRecord[],
+): SceneOptions {
   const { view } = picture;
   if (view?.keys?.length !== 1 || view.messages === undefined) return picture;
-  return damage?.kind === 'double booking' && damage.key !== null
-    ? { ...picture, view: { ...view, keys: [damage.key] } }
-    : picture;
+  const keys = damage?.kind === 'double booking' && damage.key !== null ? [damage.key] : view.keys;
+  const nodes = [...new Set(requests.filter(({ key }) => keys.includes(key)).map(({ node }) => node))];
+  return {
+    ...picture,
+    view: { ...(view.kind === 'sequence' && nodes.length > 1 && { nodes }), ...view, keys },
+  };
 }
 
 function seenDamage({ kind, key, amount }: Finding): SeenDamage {

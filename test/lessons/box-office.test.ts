@@ -36,6 +36,12 @@ test('selling wins the concert, refusing the gala, and waiting the slow round', 
   expect(scores('patience')).toEqual(['14 0 28', '12 0 24', '20 0 40']);
 });
 
+test('the slow round is charted between the two nodes that sold the same seat', () => {
+  const { scene, seats, damage } = play('availability')[2];
+  const { tickets } = seats.find(({ seat }) => seat === damage[0].key);
+  expect(scene.timeline.lanes.map(({ id }) => id).toSorted()).toEqual(tickets.map(({ by }) => by).toSorted());
+});
+
 test('the moment does not show a sale that came later', () => {
   const choose = (node, option) => ({ at: 2500, do: 'decide', node, decision: 'serve', option });
   const steps = [...FILE.script.steps, choose('n1', 'sell'), choose('n3', 'wait')].toSorted(

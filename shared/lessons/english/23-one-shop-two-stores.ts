@@ -10,7 +10,7 @@ export const oneShopTwoStores: LessonWords = {
     definition: 'Each operation stays available (AP) or consistent (CP).',
   },
   labels: {
-    riak: 'any node',
+    riak: 'mergeable',
     etcd: 'by majority',
     'cart/basket': 'cart',
     'stock/lamp': 'lamps',
@@ -36,8 +36,8 @@ export const oneShopTwoStores: LessonWords = {
       say: 'Real applications keep more than one kind of data. This shop uses two databases on the same three machines.',
     },
     stores: {
-      caption: 'A shop’s cart: any node accepts an item, and copies merge.',
-      outcome: 'Its stock: a sale needs a majority. One lamp is left.',
+      caption: 'In this shop, one node can change the cart.',
+      outcome: 'A sale needs a majority.',
       say: 'You know both designs. The stock is in etcd, from “Leaders and network partitions”. The cart is the CRDT from “Merging by hand”, in Riak, which hides its tags.',
       cards: {
         n2: { button: 'Buy 9 lamps', prompt: 'You are furnishing a hotel.' },

@@ -10,8 +10,8 @@ export const mergingByHand: LessonWords = {
   title: 'Merging by hand',
   question:
     'In a partition, n2 adds apples again. Then n1 removes the apples that it sees. Which apples remain after the heal?',
-  choices: ['None', 'Only #3', '#1 and #3', 'The copies differ'],
-  headline: 'Only #3 stays: tags keep what each shopper meant.',
+  choices: ['None', 'Only #2', '#1 and #2', 'The copies differ'],
+  headline: 'Only #2 stays: tags keep what each shopper meant.',
   term: {
     name: 'CRDT',
     definition: 'Conflict-free replicated data type: copies agree, whichever side’s changes arrive first.',
@@ -24,7 +24,7 @@ export const mergingByHand: LessonWords = {
   },
   decides: 'The cart on both nodes after the heal.',
   explains:
-    'A remove cancels only the adds that its node has seen. n1 had seen #1 and not #3, so #3 stays on both nodes, although the remove came later.',
+    'A remove cancels only the adds that its node has seen. n1 had seen #1 and not #2, so #2 stays on both nodes, although the remove came later.',
   hint: 'A team is a pair, and a tie goes to the first of its two rules. The choice earns no mark: every rule fails some case.',
   interview: 'What does a CRDT guarantee, and what does it not?',
   answer:
@@ -72,17 +72,16 @@ export const mergingByHand: LessonWords = {
       say: 'A node can make a unique tag by itself, from its name and a counter. A remove names the tags that its node has seen.',
       cards: {
         n1: { button: 'Add apples', prompt: 'They get the tag #1.' },
-        n2: { button: 'Add milk', prompt: 'It gets the tag #2.' },
       },
     },
     question: { say: 'A remove against an add broke plain replay. Work out each node’s cart separately.' },
     merge: {
       caption: 'Both change the cart, and the partition heals.',
-      outcome: 'The remove names #1, so both copies keep #3.',
+      outcome: 'The remove names #1, so both copies keep #2.',
       say: 'The nodes apply the two changes in opposite orders again. This time the order makes no difference.',
       cards: {
         n1: { button: 'Remove apples', prompt: 'You see only #1.' },
-        n2: { button: 'Add apples #3', prompt: 'You want more apples.' },
+        n2: { button: 'Add apples #2', prompt: 'You want more apples.' },
       },
     },
     result: {

@@ -162,7 +162,7 @@ export const boxOffice: LessonFacts = {
       id: 'selling',
       run: 'availability',
       ...firstCustomers,
-      view: follow('2A', 'yes'),
+      view: { ...follow('2A', 'yes'), kind: 'sequence', nodes: ['n1', 'n3'] },
       when: { mishap: 'double booking' },
     },
     { kind: 'result', picture: { run: 'availability', ...firstCustomers, view: follow('2A', 'all') } },

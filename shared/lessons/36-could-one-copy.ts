@@ -3,6 +3,7 @@ import type { Script } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 import type { SlideSpec } from '../teaching/slide-spec.ts';
+import { sequence } from './views.ts';
 
 type Step = Script['steps'][number];
 
@@ -74,7 +75,7 @@ export const couldOneCopy: LessonFacts = {
       id: 'second-read',
       from: 8000,
       until: 10000,
-      view: { kind: 'sequence', nodes: ['n1', 'n2', 'n3'], messages: { hide: ['ok'] } },
+      view: sequence(['n1', 'n2', 'n3'], ['ok']),
       when: lastRead('n3', 'orange'),
     },
     { kind: 'result', picture: { from: 0, view: timeline } },

@@ -65,7 +65,7 @@ describe('a new draft', () => {
     ['no right answers', (l) => (l.expected = l.apply.expected = UNMARKED)],
     [
       'an empty key and a long value',
-      (l) => Object.assign(l.script.steps[0], { key: '', value: 'x'.repeat(201) }),
+      (l) => Object.assign(l.script.steps[1], { key: '', value: 'x'.repeat(201) }),
     ],
     ['a rule with a negative count', (l) => (l.choices[0] = { all: [{ ops: {}, count: -1 }] })],
     ['a fraction for a seed', (l) => (l.script.seed = 0.5)],

@@ -39,7 +39,9 @@ test('selling wins the concert, refusing the gala, and waiting the slow round', 
 test('the slow round is charted between the two nodes that sold the same seat', () => {
   const { scene, seats, damage } = play('availability')[2];
   const { tickets } = seats.find(({ seat }) => seat === damage[0].key);
-  expect(scene.timeline.lanes.map(({ id }) => id).toSorted()).toEqual(tickets.map(({ by }) => by).toSorted());
+  expect(scene.timeline.lanes.map(({ id }) => id).toSorted()).toEqual(
+    tickets.map(({ node }) => node).toSorted(),
+  );
 });
 
 test('the moment does not show a sale that came later', () => {

@@ -36,7 +36,7 @@ export const oneShopTwoStores: LessonWords = {
       say: 'Real applications keep more than one kind of data. This shop uses two databases on the same three machines.',
     },
     stores: {
-      caption: 'In this shop, one node can change the cart.',
+      caption: 'In this shop, any one node can change the cart.',
       outcome: 'A sale needs a majority.',
       say: 'You know both designs. The stock is in etcd, from “Leaders and network partitions”. The cart is the CRDT from “Merging by hand”, in Riak, which hides its tags.',
       cards: {

@@ -9,7 +9,7 @@ export const boxOffice: LessonWords = {
     name: 'CAP theorem',
     definition: 'During a partition, a system must give up consistency or availability.',
   },
-  labels: { atm: 'Cash machine', bank: 'Bank' },
+  labels: { atm: 'ATM', bank: 'Bank' },
   runs: {
     main: 'Your decisions',
     consistency: 'Bots that refuse',
@@ -143,7 +143,7 @@ export const boxOffice: LessonWords = {
       ],
     },
     overdraft: {
-      caption: 'Ada empties her account, then uses the machine. The link returns.',
+      caption: 'Ada empties her account, then uses the ATM. The link returns.',
       outcome: 'She was served, and her account is overdrawn.',
       say: 'The bank has priced its conflicts, as you did at the free concert. Each further machine that is cut off can add another €100.',
       cards: { atm: { button: 'Withdraw 100' }, bank: { button: 'Pay 300' } },
@@ -153,8 +153,7 @@ export const boxOffice: LessonWords = {
     },
   },
   apply: {
-    question:
-      'A cash machine loses its link to the bank, but still pays out up to €100. What does the bank keep?',
+    question: 'An ATM loses its link to the bank, but still pays out up to €100. What does the bank keep?',
     choices: ['Consistency', 'Availability', 'Both, for small sums'],
     explains:
       'The machine serves customers without knowing their balance, so an account can be overdrawn. The limit caps the cost of that conflict; it does not prevent it.',

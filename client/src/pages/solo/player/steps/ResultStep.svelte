@@ -58,7 +58,7 @@
         ? voteWords.verdict[verdict]
         : voteWords.goalVerdict[verdict]}
     >
-      <p class="question" dir="auto">{question.text}</p>
+      {#if picture === undefined}<p class="question" dir="auto">{question.text}</p>{/if}
       {#if mine !== null}<p class={['answer', verdict]}>{voteWords.yourAnswer}: <bdi>{mine}</bdi></p>{/if}
       {#if content.headline !== mine}
         <p class="answer">
@@ -74,7 +74,12 @@
   <div data-area="detail" style:visibility={pending === null ? null : 'hidden'}>
     {#if picture?.caption}<p dir="auto">{picture.caption} <b>{picture.outcome}</b></p>{/if}
     {#if beat === null && evidence.length > 0}<Evidence lines={evidence} />{/if}
-    {#if content.explanation !== ''}
+    {#if picture !== undefined}
+      <details class="card">
+        <summary>{slideWords.why}</summary>
+        <p dir="auto">{content.explanation}</p>
+      </details>
+    {:else if content.explanation !== ''}
       <section class="card">
         <h3 class="eyebrow">{slideWords.why}</h3>
         <p dir="auto">{content.explanation}</p>
@@ -111,6 +116,9 @@
   .question {
     color: var(--ink-soft);
     font-size: 0.9375em;
+  }
+  summary {
+    font-weight: 650;
   }
   .card {
     padding: 0.6em 0.8em;

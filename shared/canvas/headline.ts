@@ -24,6 +24,7 @@ import {
   RULE,
   strokeCount,
   strokesWere,
+  twoOrMore,
 } from './words.ts';
 
 /** A plain sentence, then the standard term if there is one, then the reason. */
@@ -81,9 +82,10 @@ function duringPartition(
       ),
     );
   });
-  if ([...twice].some((cell) => ownersOn.filter((cells) => cells.has(cell)).length > 1))
+  const rivals = [...twice].map((cell) => ownersOn.filter((cells) => cells.has(cell)).length);
+  if (rivals.some((count) => count > 1))
     return {
-      text: `${cellsAre(twice.size)} promised to two people.`,
+      text: `${cellsAre(twice.size)} promised to ${twoOrMore(rivals)} people.`,
       tone: 'fail',
       term: 'SPLIT BRAIN',
       detail: 'Each side says “yours” without hearing from the other.',
@@ -152,7 +154,7 @@ function verdict(result: PictureResult, now: number): CanvasHeadline {
     if (conflicts.length > 0)
       return {
         ...common,
-        text: `${cellsHave(conflicts.length)} two owners.`,
+        text: `${cellsHave(conflicts.length)} ${twoOrMore(conflicts.map(({ versions }) => versions.length))} owners.`,
         detail: `${answered} somebody must now choose.`,
       };
     if (lost === 0)

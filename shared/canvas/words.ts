@@ -11,4 +11,9 @@ export const strokeCount = counted('stroke', 'strokes');
 export const strokesWere = counted('stroke was', 'strokes were');
 export const promiseCount = counted('promise', 'promises');
 
+/** `counts`: how many rivals each disputed cell has. */
+export function twoOrMore(counts: readonly number[]): string {
+  return counts.some((count) => count > 2) ? 'two or more' : 'two';
+}
+
 export const RULE = 'The first to paint a cell keeps it.';

@@ -56,7 +56,7 @@ test.each(sweepCases([4, 30, 150], (size) => size < 150))(
       await painting.tap(500);
       const { errors, brokenPromises, disputedCells } = expectedCosts(painting);
       expect(i === 0 ? brokenPromises : errors).toBe(0);
-      expect(painting.headline.text).toBe(
+      expect(painting.headline.text.replace(' or more', '')).toBe(
         [
           `${errors} strokes were turned away.`,
           `${brokenPromises} strokes were confirmed, then lost.`,

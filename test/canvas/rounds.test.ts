@@ -94,6 +94,16 @@ describe('the teacher', () => {
     expect(Object.values(prediction.grades)).toMatchObject([{ right: 2 }]);
   });
 
+  test('has bots that wait for a slow student', async () => {
+    const painting = await PaintingClass.open('last-write-wins', 1);
+    await painting.command(CUT);
+    await painting.room.pass(8000);
+    expect(painting.strokes).toHaveLength(11);
+    for (const cell of [0, 6]) await painting.paint(painting.room.students[0], cell);
+    await painting.room.pass(4000);
+    expect(painting.strokes).toHaveLength(24);
+  });
+
   test('sees a whole round alone, with bots', async () => {
     const painting = await PaintingClass.open('last-write-wins', 0);
     await painting.command(CUT);

@@ -17,7 +17,7 @@
   };
   const { panels, state: network, strokes, size, width, height, isHidden, isCutDrawn }: Props = $props();
 
-  const TOTALS = { width: 7.6, widthMax: 14.5, height: 5.6 };
+  const TOTALS = { width: 7.6, widthMax: 14.5, height: 6.2 };
   const GAP = 0.9;
   const ZIGZAG = Array.from({ length: 19 }, (_, i) => `${i % 2 === 0 ? 0.2 : 0.8},${i}`).join(' ');
 

@@ -1,11 +1,5 @@
 import { sacrificeOf, type Comparison, type Costs } from '../../../../shared/canvas/comparison.ts';
-import {
-  cellCount,
-  cellsHave,
-  cellsWere,
-  strokeCount,
-  strokesWere,
-} from '../../../../shared/canvas/words.ts';
+import { cellCount, cellsWere, strokeCount, strokesWere } from '../../../../shared/canvas/words.ts';
 import type { QuestionView } from '../../text/questions.ts';
 import type { MarkKind } from '../../diagrams/canvas/marks.ts';
 
@@ -41,7 +35,7 @@ export function costOf({ errors, delayed, lost, conflicts, promisedTwice }: Cost
   kind: MarkKind;
   text: string;
 } {
-  if (conflicts > 0) return { kind: 'conflicting', text: `${cellsHave(conflicts)} two owners` };
+  if (conflicts > 0) return { kind: 'conflicting', text: `${cellCount(conflicts)} disputed` };
   if (lost > 0) return { kind: 'lost', text: `${lost} confirmed, then lost` };
   if (promisedTwice > 0) return { kind: 'twice', text: `${cellCount(promisedTwice)} promised twice` };
   if (errors > 0)

@@ -21,6 +21,13 @@ const PATIENCE_MS = 10_000;
 /** An automatic merge resolves one in this many cells at a time, so that the class can watch. */
 const AUTOMATIC_SHARE = 4;
 
+/** A cell goes to one of its painters, or else to anybody, and then to a second student while some are free. */
+const PASSES = [
+  { wanted: 1, isPaintersOnly: true },
+  { wanted: 1, isPaintersOnly: false },
+  { wanted: 2, isPaintersOnly: false },
+];
+
 /** One conflict, and when each student was asked to merge it. A cell that conflicts again gets a new one. */
 type Assignment = { readonly conflict: CellConflict; readonly askedAt: Map<PersonId, number> };
 /** `writers`: the node at which each different choice is written. */
@@ -68,7 +75,7 @@ export class CellMerges {
       if (!this.#tasks.has(person) && isRunning(this.#cluster.sequencer.simulation.world, node))
         free.add(person);
     });
-    for (const wanted of [1, 2]) {
+    for (const { wanted, isPaintersOnly } of PASSES) {
       for (const assignment of this.#assignments.values()) {
         const { conflict, askedAt } = assignment;
         const active = [...askedAt.values()].filter((at) => now - at < PATIENCE_MS).length;
@@ -77,7 +84,9 @@ export class CellMerges {
         const painters = conflict.versions.map((value) => authorOf(value).painter);
         // Neither group should always be asked first.
         if (conflict.cell % 2 === 1) painters.reverse();
-        const person = [...painters, ...free].find((one) => free.has(one) && !askedAt.has(one));
+        const person = (isPaintersOnly ? painters : [...painters, ...free]).find(
+          (one) => free.has(one) && !askedAt.has(one),
+        );
         if (person === undefined) continue;
         free.delete(person);
         askedAt.set(person, now);

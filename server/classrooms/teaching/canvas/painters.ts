@@ -11,7 +11,7 @@ import { groupsOf } from '../../../clusters/seats/seating.ts';
 export const STROKE_REF_PREFIX = 'stroke-';
 
 /** Bots hesitate as people do, and then spread their strokes over a few seconds. Virtual milliseconds. */
-const BOTS = { delayMs: 2500, durationMs: 6000 };
+const BOTS = { delayMs: 2500, durationMs: 6000, patienceMs: 20_000 };
 
 /** Sends the strokes of one picture in one cluster, within each painter's budget. */
 export class Painters {
@@ -20,7 +20,8 @@ export class Painters {
   readonly #budget: number;
   /** By painter. Includes strokes that are still being recorded. */
   readonly #cells = new Map<string, Set<number>>();
-  #nextBotAt: number | null = null;
+  #startedAt: number | null = null;
+  #nextBotAt = 0;
 
   constructor(cluster: Cluster, picture: Picture, budget: number) {
     this.#cluster = cluster;
@@ -55,8 +56,9 @@ export class Painters {
   async paintWithBot(): Promise<void> {
     const { simulation } = this.#cluster.sequencer;
     const { world, header, now } = simulation;
-    this.#nextBotAt ??= now + BOTS.delayMs;
-    if (now < this.#nextBotAt) return;
+    this.#startedAt ??= now;
+    if (now < Math.max(this.#nextBotAt, this.#startedAt + BOTS.delayMs)) return;
+    const allowance = now < this.#startedAt + BOTS.patienceMs ? this.#studentsPace() : this.#budget;
     const bots = world.nodes.filter(
       (node) => simulation.class.seats[node]?.by === 'bot' && isRunning(world, node),
     );
@@ -64,7 +66,7 @@ export class Painters {
     const pick = <T>(items: readonly T[], name: string): T | undefined =>
       items[below(draw(streamSeed(header.seed, name), now), items.length)];
     const node = pick(
-      bots.filter((bot) => this.#cellsOf(bot).size < this.#budget),
+      bots.filter((bot) => this.#cellsOf(bot).size < allowance),
       'painter',
     );
     if (node === undefined) return;
@@ -75,6 +77,13 @@ export class Painters {
       'cell',
     );
     if (cell !== undefined) await this.paint(node, node, cell);
+  }
+
+  /** Bots wait for the fastest student. Otherwise students would always paint last, and so never lose a cell. */
+  #studentsPace(): number {
+    const { seats } = this.#cluster;
+    if (seats.connected === 0) return this.#budget;
+    return Math.max(1, ...[...this.#cells].map(([painter, { size }]) => (seats.has(painter) ? size : 0)));
   }
 
   #check(painter: string, node: NodeId, cell: number): string | null {

@@ -40,6 +40,8 @@ export type Arrow = {
   readonly fate: 'delivered' | 'in-flight' | 'stopped' | 'node-down';
   readonly word: string | null;
   readonly values: readonly SceneValue[];
+  /** How long it took, if its label says so. */
+  readonly delay: number | null;
 };
 
 /** What a node holds for a while. Null times lie outside the chart. */

@@ -40,7 +40,7 @@ export function nodeHistory(
     lane: node,
     from: at < options.since ? null : at,
     until: changes[i + 1]?.at ?? null,
-    holdings,
+    holdings: withoutOldMessages(holdings, changes[i - 1]?.look.holdings ?? holdings),
     isLocked,
     notes: role === null && own !== null ? [...notes, own] : notes,
   }));
@@ -63,13 +63,28 @@ function samplesOf(trace: Trace, node: NodeId, since: number): NodeSample[] {
   return samples;
 }
 
+/** A chat only grows, so its lane shows each message once, where it arrives. */
+function withoutOldMessages(holdings: Look['holdings'], before: Look['holdings']): Look['holdings'] {
+  const old = before.flatMap(({ values }) => values.flatMap(({ items }) => items ?? []));
+  return holdings.flatMap((holding) => {
+    const [chat, ...siblings] = holding.values;
+    if (chat?.thing !== 'chat' || siblings.length > 0) return holding;
+    const isNew = (_: unknown, i: number): boolean => !old.includes(chat.items?.[i] ?? '');
+    const [items, senders] = [chat.items?.filter(isNew) ?? [], chat.senders?.filter(isNew) ?? []];
+    return items.length === 0 ? [] : { ...holding, values: [{ ...chat, items, senders }] };
+  });
+}
+
 function lookOf(subject: Subject, node: NodeId, hasRestarted: boolean): Look {
   if (!subject.isRunning(node)) return BLANK;
   const card = sceneNode(subject, subject.options.view?.timestamps === true ? clocks(subject) : {}, node, []);
   const hasLock = subject.keys.some((key) => isLocked(subject, node, key));
   const holdings = card.holdings.flatMap(({ label, values, pending, hint }) => {
     const stored = pending === undefined || hasLock ? values : [pending];
-    const shown = [...stored, ...(hint === undefined ? [] : [hint])].filter(({ isEmpty }) => !isEmpty);
+    const shown = [
+      ...stored.filter(({ text }) => text !== hint?.text),
+      ...(hint === undefined ? [] : [hint]),
+    ].filter(({ isEmpty }) => !isEmpty);
     return shown.length === 0 ? [] : { label, values: shown };
   });
   return {

@@ -86,6 +86,8 @@ function pastBars(subject: Subject, faults: readonly Band[], storySince: number 
   const { simulation, options, isQuestion } = subject;
   const { view, steps = [], offset = 0 } = options;
   const hasTimestamps = view?.timestamps === true;
+  // A sequence chart has long waits on its axis.
+  const timedFrom = view?.durations === true ? 0 : view?.kind === 'sequence' ? Infinity : undefined;
   const detail: Overlay = hasTimestamps
     ? clocks(subject)
     : simulation.plan.system.id === 'lease'
@@ -118,7 +120,7 @@ function pastBars(subject: Subject, faults: readonly Band[], storySince: number 
     if (operation === undefined || !isStory(operation) || !isInView(operation)) return [];
     const { label, got } = request;
     const notes = request.notes.map(plainNote);
-    const bar = barOf(operation, view?.durations === true);
+    const bar = barOf(operation, timedFrom);
     // An anomaly in the past could answer the question.
     const anomaly = isQuestion ? null : request.anomaly;
     return [

@@ -1,8 +1,9 @@
+import { equal } from '../../base/json.ts';
+import { OK } from '../../describe/messages/label.ts';
 import { contentOf } from '../story/content.ts';
 import { fateOf, selectMessages } from '../story/select.ts';
 import type { Trace, TracedMessage } from '../story/trace.ts';
 import { Subject } from '../subject.ts';
-import { copies } from '../views/copies.ts';
 import { locks } from '../views/locks.ts';
 import type { Arrow, Timeline } from './model.ts';
 import { nodeHistory } from './node-history.ts';
@@ -10,6 +11,8 @@ import { sceneTimeline } from './scene-timeline.ts';
 
 /** A chart of a larger cluster has only the nodes that take part, unless its view names others. */
 const LANES_MAX = 5;
+/** With `durations`, a message that took this long says so. Milliseconds. */
+const NOTABLE_DELAY = 30;
 
 /** The `sequence` view: a timeline with the run's messages, and with what each node held. */
 export function sequenceTimeline(step: Subject, trace: Trace): Timeline {
@@ -24,13 +27,14 @@ export function sequenceTimeline(step: Subject, trace: Trace): Timeline {
   const lanes = timeline.lanes.map(({ id }) => id);
   const subject = new Subject(simulation, { ...options, view: { ...view, nodes: lanes }, since: from });
   const arrows = selectMessages(subject, trace, new Set(timeline.bars.map(({ id }) => id)), from)
-    .filter((message) => message.from !== message.to)
+    .filter((message, i, all) => message.from !== message.to && !isFutileRepeat(message, all.slice(0, i)))
     .flatMap((message) => arrowsOf(subject, trace, message))
     .filter(({ sent, ended }) => (ended ?? Math.max(sent, from)) >= from);
   const histories = lanes.map((node) => nodeHistory(subject, trace, node));
-  const { summary = [] } = (simulation.plan.system.id === 'two-phase-commit' ? locks : copies)(subject);
+  const { summary = [] } = simulation.plan.system.id === 'two-phase-commit' ? locks(subject) : {};
   return {
     ...timeline,
+    bars: view.requests === 0 ? [] : timeline.bars,
     lanes: timeline.lanes.map((lane, i) => ({ ...lane, note: lane.note ?? histories[i]?.role ?? null })),
     summary: [...timeline.summary, ...summary.filter(({ isDetail }) => isDetail !== true)],
     sequence: { from, since, arrows, states: histories.flatMap(({ states }) => states) },
@@ -47,17 +51,45 @@ function participants({ nodes, history }: Subject, trace: Trace, from: number): 
 /** A message that was stopped and retransmitted has an arrow for each attempt. */
 function arrowsOf(subject: Subject, trace: Trace, message: TracedMessage): Arrow[] {
   const { from, to, sent, stopped, resumed, delivered } = message;
-  const { word, values } = contentOf(subject, trace, message);
+  const { word, values } = contentOf(
+    subject,
+    trace,
+    confirmsUpdate(trace, message) ? { ...message, label: OK } : message,
+  );
+  const isTimed = subject.options.view?.durations === true;
   const content = { from, to, word, values };
   const attempt = (at: number): Arrow => ({
     ...content,
     sent: at,
     ended: delivered?.at ?? null,
+    delay: isTimed && delivered !== null && delivered.at - at >= NOTABLE_DELAY ? delivered.at - at : null,
     fate: delivered === null ? 'in-flight' : 'delivered',
   });
   if (stopped === null) return [attempt(sent.at)];
   const fate = fateOf(message) === 'node-down' ? 'node-down' : 'stopped';
-  const failed: Arrow = { ...content, sent: sent.at, ended: Math.max(stopped.at, sent.at + 1), fate };
+  const failed: Arrow = {
+    ...content,
+    sent: sent.at,
+    ended: Math.max(stopped.at, sent.at + 1),
+    fate,
+    delay: null,
+  };
   const retried = resumed ?? delivered;
   return retried === null ? [failed] : [failed, attempt(retried.at)];
+}
+
+/** Such a reply may repeat the new value, which the sender's lane already shows. */
+function confirmsUpdate({ messages }: Trace, { label, answers }: TracedMessage): boolean {
+  return label.word === 'value' && messages.find(({ id }) => id === answers)?.label.role === 'data';
+}
+
+/** A timer sent it again, into the same fault. */
+function isFutileRepeat(
+  { request, delivered, from, to, label }: TracedMessage,
+  earlier: readonly TracedMessage[],
+): boolean {
+  if (request !== null || delivered !== null) return false;
+  return earlier.some(
+    (one) => one.stopped !== null && equal([one.from, one.to, one.label], [from, to, label]),
+  );
 }

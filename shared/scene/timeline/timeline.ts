@@ -36,7 +36,7 @@ export function timelineOf(operations: readonly OperationRecord[], options: Opti
   const bars = sorted.map((operation) => {
     const text = shorten(requestLabel(operation));
     const namesKey = hasOneKey || text.includes(operation.key);
-    return { ...barOf(operation, false), label: namesKey ? text : words.onKey(text, operation.key) };
+    return { ...barOf(operation), label: namesKey ? text : words.onKey(text, operation.key) };
   });
   const from = sorted[0]?.invoked ?? 0;
   const now = Math.max(from, ...sorted.map(({ invoked, returned }) => returned ?? invoked));
@@ -59,8 +59,8 @@ export function timelineOf(operations: readonly OperationRecord[], options: Opti
   };
 }
 
-/** `isTimed`: say how long it took, even if that was not long. */
-export function barOf(operation: OperationRecord, isTimed: boolean): Omit<Bar, 'label'> {
+/** A request that took `timedFrom` milliseconds or more says how long. */
+export function barOf(operation: OperationRecord, timedFrom = NOTABLE): Omit<Bar, 'label'> {
   const { id, node, kind, invoked, returned } = operation;
   const outcome = outcomeOf(operation);
   const hasValue = returnsValue(kind) && outcome.kind === 'ok';
@@ -72,7 +72,7 @@ export function barOf(operation: OperationRecord, isTimed: boolean): Omit<Bar, '
     from: invoked,
     until: returned,
     mark: OUTCOME_MARKS[outcome.kind],
-    outcome: took !== null && (isTimed || took >= NOTABLE) ? words.took(text, took) : text,
+    outcome: took !== null && took >= timedFrom ? words.took(text, took) : text,
     got: hasValue ? valuesRead(operation).map(plainValue) : [],
     anomaly: null,
     notes: [],

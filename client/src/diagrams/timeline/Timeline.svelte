@@ -5,7 +5,7 @@
   import Chart from './sequence/Chart.svelte';
   import { describeTimeline } from './words.ts';
 
-  /** Fills its box, which must have a height, with text of the surrounding size if that fits. */
+  /** Fills its box, which must have a height, and scales its text to suit. */
   type Props = {
     readonly timeline: Timeline;
     /** Time runs down, and the box takes the height that it needs. */

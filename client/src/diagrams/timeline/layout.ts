@@ -15,7 +15,7 @@ export type Box = Size & { readonly x: number; readonly y: number };
 export type Measure = (key: string) => Size;
 
 export type Layout = {
-  /** How much the text has to shrink; at most 1. */
+  /** The size of its text, relative to the surrounding text. */
   readonly scale: number;
   /** By the keys of `textKey`. */
   readonly texts: ReadonlyMap<string, Box>;
@@ -31,6 +31,7 @@ const ARRANGEMENTS = [
 ] as const;
 type Arrangement = (typeof ARRANGEMENTS)[number];
 
+const GROWTH = { max: 1.5, room: 1.2 };
 const LINE = 1.2;
 const BAR = 1.5;
 const TICKS = 0.8;
@@ -50,12 +51,18 @@ export const textKey = (
   id: string | number,
 ): string => `${part} ${id}`;
 
+/** Text shrinks until it fits, and grows only while that leaves room around it. `fit`: the largest scale that fits. */
+export function textScale(fit: number): number {
+  return Math.min(fit, GROWTH.max, Math.max(1, fit / GROWTH.room));
+}
+
 /** The arrangement that needs the least shrinking. */
 export function layOut(timeline: Timeline, measure: Measure, box: Size): Layout {
   const plans = ARRANGEMENTS.map((arrangement) => new Plan(timeline, measure, arrangement));
-  const scaleOf = ({ size }: Plan): number => Math.min(1, box.width / size.width, box.height / size.height);
+  const fitOf = ({ size }: Plan): number => Math.min(box.width / size.width, box.height / size.height);
+  const scaleOf = (plan: Plan): number => Math.min(1, fitOf(plan));
   const best = plans.reduce((one, other) => (scaleOf(other) > scaleOf(one) ? other : one));
-  const scale = scaleOf(best);
+  const scale = textScale(fitOf(best));
   return { scale, ...best.place({ width: box.width / scale, height: box.height / scale }) };
 }
 

@@ -124,9 +124,10 @@
         {/each}
       </g>
     </svg>
-    {#each labels as { word, values }, i (i)}
+    {#each labels as { word, values, delay }, i (i)}
       <div class="text label" {...text(`fan ${i}`)}>
         {word}{#each values as value, j (j)}<ValueChip {value} />{/each}
+        {#if delay !== null}<span class="time">{duration(delay)}</span>{/if}
       </div>
     {/each}
     {#each timeline.lanes as { id, label, note } (id)}
@@ -138,7 +139,7 @@
     {#each layout?.breaks ?? [] as { x, ms, hasLabel }, i (i)}
       <div style={x <= sweep.position ? corner(x, layout?.axis.y ?? 0) : HIDDEN}>
         <BreakMark />
-        {#if hasLabel}<div class="time pause">{duration(ms)}</div>{/if}
+        {#if hasLabel}<div class="time pause">{duration(100 * Math.round(ms / 100))}</div>{/if}
       </div>
     {/each}
   </div>
@@ -213,7 +214,7 @@
   }
   .pause {
     white-space: nowrap;
-    translate: -50% 0.2em;
+    translate: -50% 0.3em;
   }
   .summary {
     display: flex;
@@ -247,6 +248,10 @@
     flex-direction: row;
     column-gap: 0.4em;
     max-width: none;
+  }
+  .chart:not(.upright) :global(.list:not(.chat) .item + .item) {
+    padding-left: 0.4em;
+    border-left: 0.06em solid var(--line-strong);
   }
   @supports (color: color-mix(in srgb, red, red)) {
     .state {

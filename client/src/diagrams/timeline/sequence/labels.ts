@@ -13,7 +13,9 @@ const TIP = 0.5;
 
 /** The indices of the arrows that share a label: a broadcast has only one. */
 export function fansOf(arrows: readonly Arrow[]): number[][] {
-  const looks = arrows.map(({ from, sent, word, values }) => JSON.stringify([from, sent, word, values]));
+  const looks = arrows.map(({ from, sent, word, values, delay }) =>
+    JSON.stringify([from, sent, word, values, delay]),
+  );
   return [...new Set(looks)].map((look) => looks.flatMap((other, i) => (other === look ? i : [])));
 }
 

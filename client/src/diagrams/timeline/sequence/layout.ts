@@ -4,7 +4,7 @@ import {
   type Sequence,
   type Timeline,
 } from '../../../../../shared/scene/timeline/model.ts';
-import type { Box, Measure, Size } from '../layout.ts';
+import { textScale, type Box, type Measure, type Size } from '../layout.ts';
 import { Moments, sidesOf, tracksOf } from '../moments.ts';
 import { fansOf, placeLabel, type Line } from './labels.ts';
 import { bandSpan, laneTracks, type Strip } from './strips.ts';
@@ -32,11 +32,9 @@ export type ChartLayout = {
 };
 
 const PAD = 0.3;
-const LEVEL = { scale: 1.5, gap: 1.9, gapMax: 6, hop: 2, pause: 1.2, axis: 1.7 };
-const UPRIGHT = { scale: 1, gap: 0, gapMax: Infinity, hop: 1.5, pause: 0.6, axis: 0.6 };
+const LEVEL = { gap: 1.9, gapMax: 10, hop: 2, pause: 1.2, axis: 1.9 };
+const UPRIGHT = { gap: 0, gapMax: Infinity, hop: 1.5, pause: 0.6, axis: 0.6 };
 const THIN = 0.45;
-/** Text grows only while this much more than the least room is left for the arrows. */
-const COMFORT = 1.2;
 /** The width of a pause's duration on the axis. */
 const BREAK_LABEL = 3.2;
 
@@ -97,19 +95,19 @@ class Chart {
     const rooms = this.#rooms();
     const left =
       Math.max(...['axis', ...rows.map(({ id }) => `name ${id}`)].map((key) => measure(key).width)) + 2 * PAD;
-    const solid = rows.reduce((sum, { above, below }) => sum + above + below, spacing.axis);
+    const solid = rows.reduce((sum, { above, below }) => sum + above + below, PAD + spacing.axis);
     const between = Math.max(1, rows.length - 1);
     const fit = Math.min(
       box.width / (left + (this.#axis.positions(rooms, 0).at(-1) ?? 0) + PAD),
       box.height /
         (solid + between * (this.#sequence.arrows.length + this.#header.length > 0 ? spacing.gap : PAD)),
     );
-    const scale = Math.min(fit, spacing.scale, Math.max(1, fit / COMFORT));
+    const scale = textScale(fit);
     const [width, height] = [box.width / scale - PAD, box.height / scale];
     const positions = this.#axis.positions(rooms, width - left).map((position) => left + position);
     const x = (moment: number): number => positions[moment] ?? left;
     const gap = Math.min(spacing.gapMax, (height - solid) / between);
-    let edge = (height - solid - gap * (rows.length - 1)) / 2;
+    let edge = PAD + (height - solid - gap * (rows.length - 1)) / 2;
     const ys = rows.map(({ above, below }) => {
       edge += above + below + gap;
       return edge - gap - below;
@@ -213,7 +211,7 @@ class Chart {
 
   #span({ sent, ended }: Arrow): { from: number; until: number } {
     const moments = this.#moments;
-    return { from: moments.effect(sent), until: ended === null ? moments.last : moments.effect(ended) };
+    return { from: moments.effect(sent), until: ended === null ? moments.now : moments.effect(ended) };
   }
 
   /** An arrow runs between the edges of what lies on its lanes. One that does not arrive ends between two lanes. */

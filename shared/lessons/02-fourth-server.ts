@@ -10,25 +10,25 @@ const timesOut = (value: string): Fact => ({
   ops: { kind: 'write', value },
   are: { class: 'info', took: { max: 11000 } },
 });
-const [blue, green] = [succeeds('blue'), succeeds('green')];
-const neither: Fact = { all: [{ not: blue }, { not: green }] };
+const [blue, orange] = [succeeds('blue'), succeeds('orange')];
+const neither: Fact = { all: [{ not: blue }, { not: orange }] };
 const copies: View = { kind: 'copies', keys: ['colour'] };
 
 const start: Steps = [
   { at: 4000, do: 'lead', node: 'n1' },
-  { at: 6000, do: 'write', node: 'n2', key: 'colour', value: 'red' },
+  { at: 6000, do: 'write', node: 'n2', key: 'colour', value: 'grey' },
 ];
 const splitAndWrite: Steps = [
   ...start,
   { at: 8000, do: 'cut', between: ['A', 'B'] },
   // Before n1 notices the partition, so that it still tries to collect a quorum.
   { at: 8200, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
-  { at: 20000, do: 'write', node: 'n3', key: 'colour', value: 'green' },
+  { at: 20000, do: 'write', node: 'n3', key: 'colour', value: 'orange' },
 ];
 
 export const fourthServer: LessonFacts = {
   id: '02-fourth-server',
-  claims: ['D17', 'D8', 'DP1'],
+  claims: ['D17', 'D8', 'DP1', 'C3'],
   script: {
     seed: 1,
     system: 'etcd',
@@ -56,11 +56,19 @@ export const fourthServer: LessonFacts = {
         { at: 8200, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
       ],
     },
+    healed: {
+      until: 52000,
+      steps: [
+        ...splitAndWrite,
+        { at: 31000, do: 'heal' },
+        { at: 50000, do: 'read', node: 'n4', key: 'colour' },
+      ],
+    },
   },
   view: { kind: 'quorum', keys: ['colour'] },
   slides: [
     { kind: 'scene', id: 'three', run: 'three', from: 8000, until: 8700, when: blue },
-    { kind: 'scene', id: 'four', from: 6000, until: 8000, view: copies, when: succeeds('red') },
+    { kind: 'scene', id: 'four', from: 6000, until: 8000, view: copies, when: succeeds('grey') },
     { kind: 'question', preview: [8000, 8200, 20000], view: copies },
     { kind: 'scene', id: 'blue', until: 8700, when: { not: blue } },
     {
@@ -68,32 +76,47 @@ export const fourthServer: LessonFacts = {
       id: 'election',
       until: 20000,
       focus: [],
-      view: { ...copies, messages: { show: ['pre-vote'], from: 19200 } },
+      view: { kind: 'quorum', keys: ['colour'], messages: { hide: ['all'] } },
       when: timesOut('blue'),
     },
-    { kind: 'scene', id: 'green', until: 31000, when: timesOut('green') },
-    { kind: 'scene', id: 'read', until: 42000, when: { ops: { kind: 'read' }, are: { class: 'fail' } } },
-    { kind: 'result', votesOnly: true },
-    { kind: 'scene', id: 'five', run: 'five', from: 20000, until: 22000, when: green },
+    {
+      kind: 'scene',
+      id: 'read',
+      until: 42000,
+      view: copies,
+      when: { all: [timesOut('orange'), { ops: { kind: 'read' }, are: { class: 'fail' } }] },
+    },
+    {
+      kind: 'result',
+      picture: { until: 31000, view: { kind: 'timeline', nodes: ['n1', 'n2', 'n3', 'n4'], from: 8000 } },
+    },
+    {
+      kind: 'recap',
+      id: 'unknown',
+      run: 'healed',
+      from: 8000,
+      view: { kind: 'timeline', nodes: ['n1', 'n4'], from: 8000 },
+      when: { all: [timesOut('blue'), { ops: { kind: 'read' }, are: { got: 'blue' } }] },
+    },
+    { kind: 'term', id: 'tolerance', picture: { run: 'five', from: 20000 } },
     {
       kind: 'compare',
       id: 'sizes',
       runs: ['three', 'main', 'five'],
       tableOnly: true,
-      checks: [{ id: 'writes', when: { any: [blue, green] } }],
+      checks: [{ id: 'writes', when: { any: [blue, orange] } }],
       when: {
         all: [
           neither,
           { ops: { value: 'blue' }, are: { class: 'ok' }, run: 'three' },
-          { ops: { value: 'green' }, are: { class: 'ok' }, run: 'five' },
+          { ops: { value: 'orange' }, are: { class: 'ok' }, run: 'five' },
         ],
       },
     },
-    { kind: 'term', id: 'tolerance' },
   ],
   choices: [
-    { all: [blue, green] },
-    { any: [{ all: [blue, { not: green }] }, { all: [{ not: blue }, green] }] },
+    { all: [blue, orange] },
+    { any: [{ all: [blue, { not: orange }] }, { all: [{ not: blue }, orange] }] },
     neither,
   ],
   expected: 2,
@@ -102,7 +125,6 @@ export const fourthServer: LessonFacts = {
     about: { run: 'six', at: 8000 },
     preview: [],
     view: copies,
-    recap: { id: 'two-crashes', run: 'six', from: 8000, when: blue },
+    answer: { id: 'two-crashes', run: 'six', from: 8000, when: blue },
   },
-  summary: { from: 8200, until: 8700 },
 };

@@ -21,14 +21,14 @@ export const everythingIsUp: LessonFacts = {
     groups: { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] },
     until: 44000,
     steps: [
-      { at: 4000, do: 'write', node: 'n4', key: 'colour', value: 'red' },
+      { at: 4000, do: 'write', node: 'n4', key: 'colour', value: 'grey' },
       { at: 6000, do: 'cut', between: ['A', 'B'] },
       // By now the failure detectors have given up on the other side, so errors come at once.
       { at: 40000, do: 'read', node: 'n3', key: 'colour' },
       { at: 41000, do: 'read', node: 'n1', key: 'colour' },
       { at: 41000, do: 'read', node: 'n2', key: 'colour' },
-      { at: 42000, do: 'read', node: 'n4', key: 'colour' },
-      { at: 42000, do: 'read', node: 'n5', key: 'colour' },
+      { at: 40000, do: 'read', node: 'n4', key: 'colour' },
+      { at: 40000, do: 'read', node: 'n5', key: 'colour' },
     ],
   },
   runs: {
@@ -37,7 +37,7 @@ export const everythingIsUp: LessonFacts = {
       knobs: {},
       until: 12000,
       steps: [
-        { at: 4000, do: 'write', node: 'n4', key: 'colour', value: 'red' },
+        { at: 4000, do: 'write', node: 'n4', key: 'colour', value: 'grey' },
         { at: 6000, do: 'crash', node: 'n3' },
         { at: 6000, do: 'crash', node: 'n4' },
         { at: 6000, do: 'crash', node: 'n5' },
@@ -51,7 +51,7 @@ export const everythingIsUp: LessonFacts = {
       groups: {},
       until: 41000,
       steps: [
-        { at: 4000, do: 'write', node: 'n4', key: 'colour', value: 'red' },
+        { at: 4000, do: 'write', node: 'n4', key: 'colour', value: 'grey' },
         { at: 6000, do: 'crash', node: 'n1' },
         ...['n2', 'n3', 'n4', 'n5'].map((node) => ({ at: 40000, do: 'read' as const, node, key: 'colour' })),
       ],
@@ -61,15 +61,14 @@ export const everythingIsUp: LessonFacts = {
   slides: [
     { kind: 'scene', id: 'quorum', until: 6000, when: { ops: { kind: 'write' }, are: { class: 'ok' } } },
     { kind: 'question', preview: [6000], view: copies },
-    { kind: 'scene', id: 'majority', until: 41000, when: readsSucceed },
-    { kind: 'scene', id: 'minority', until: 42000, when: sideAFailsFast },
     {
       kind: 'scene',
-      id: 'count',
-      until: 44000,
-      view: { ...counted, messages: { hide: ['digest'] } },
-      when: { ...partitioned, min: 0.6, max: 0.6 },
+      id: 'majority',
+      until: 41000,
+      view: { kind: 'quorum', keys: ['colour'], messages: { hide: ['all'] } },
+      when: readsSucceed,
     },
+    { kind: 'scene', id: 'minority', until: 44000, when: sideAFailsFast },
     {
       kind: 'scene',
       id: 'survivors',
@@ -79,15 +78,21 @@ export const everythingIsUp: LessonFacts = {
       view: counted,
       when: readsSucceed,
     },
-    { kind: 'result', votesOnly: true },
     {
-      kind: 'scene',
-      id: 'same-fault',
-      run: 'partitioned',
-      from: 41000,
-      until: 44000,
-      view: counted,
-      when: readsSucceed,
+      kind: 'result',
+      picture: {
+        from: 40000,
+        view: { kind: 'timeline', nodes: ['n1', 'n2', 'n3', 'n4', 'n5'], from: 40000 },
+      },
+    },
+    {
+      kind: 'term',
+      id: 'availability',
+      picture: {
+        run: 'partitioned',
+        from: 40000,
+        view: { kind: 'timeline', nodes: ['n1', 'n2', 'n3', 'n4', 'n5'], from: 40000 },
+      },
     },
     {
       kind: 'compare',
@@ -97,7 +102,6 @@ export const everythingIsUp: LessonFacts = {
       checks: [{ id: 'available', when: readsSucceed }],
       when: { all: [sideAFailsFast, { ...crashed, min: 1 }, { ...partitioned, run: 'partitioned', min: 1 }] },
     },
-    { kind: 'term', id: 'availability' },
   ],
   choices: [
     {
@@ -111,13 +115,13 @@ export const everythingIsUp: LessonFacts = {
     { not: { any: [{ greater: [partitioned, crashed] }, { greater: [crashed, partitioned] }] } },
   ],
   expected: 0,
-  also: sideAFailsFast,
+  also: { all: [sideAFailsFast, { ...partitioned, min: 0.6, max: 0.6 }] },
   apply: {
     expected: 2,
     about: { run: 'all', at: 40000 },
     preview: [],
     view: copies,
-    recap: {
+    answer: {
       id: 'none',
       run: 'all',
       from: 40000,
@@ -125,5 +129,4 @@ export const everythingIsUp: LessonFacts = {
       when: { ops: { kind: 'read' }, are: { class: 'fail' } },
     },
   },
-  summary: { from: 41000, until: 42000, view: copies },
 };

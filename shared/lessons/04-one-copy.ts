@@ -1,5 +1,6 @@
 import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 import type { Fact } from '../teaching/fact.ts';
 
@@ -16,7 +17,7 @@ export const oneCopy: LessonFacts = {
     groups: { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] },
     until: 18000,
     steps: [
-      { at: 2000, do: 'write', node: 'n4', key: 'colour', value: 'red' },
+      { at: 2000, do: 'write', node: 'n4', key: 'colour', value: 'grey' },
       { at: 4000, do: 'cut', between: ['A', 'B'] },
       { at: 6000, do: 'write', node: 'n2', key: 'colour', value: 'blue' },
       { at: 9000, do: 'read', node: 'n1', key: 'colour' },
@@ -41,7 +42,7 @@ export const oneCopy: LessonFacts = {
   },
   view: { kind: 'copies', keys: ['colour'], places: { n3: [42, 15], n4: [42, 48], n5: [42, 81] } },
   slides: [
-    { kind: 'scene', id: 'red', until: 4000, when: { held: 'colour', is: 'red' } },
+    { kind: 'scene', id: 'grey', until: 4000, when: { held: 'colour', is: 'grey' } },
     { kind: 'question', preview: [4000, 6000] },
     { kind: 'scene', id: 'partition', until: 9000, when: { held: 'colour', is: 'blue' } },
     {
@@ -51,24 +52,11 @@ export const oneCopy: LessonFacts = {
       when: { ops: { kind: 'read', at: 'A' }, are: { got: 'blue' } },
     },
     { kind: 'scene', id: 'far', until: 18000, when: sideBFails },
-    { kind: 'result', votesOnly: true },
+    { kind: 'result', picture: { view: sequence(['n2', 'n1', 'n3']) } },
     {
-      kind: 'scene',
-      id: 'copies',
-      run: 'replicated',
-      from: 4000,
-      until: 9000,
-      view: { kind: 'copies', keys: ['colour'], messages: { hide: ['ok'] } },
-      when: { held: 'colour', distinct: 2 },
-    },
-    {
-      kind: 'scene',
-      id: 'replicated',
-      run: 'replicated',
-      from: 12000,
-      until: 18000,
-      view: { kind: 'copies', keys: ['colour'], messages: { hide: ['write'] } },
-      when: { ops: { kind: 'read', at: 'B' }, are: { got: 'red', stale: true } },
+      kind: 'term',
+      id: 'no-ca',
+      picture: { run: 'replicated', from: 4000, view: sequence(['n2', 'n3'], ['ok']) },
     },
     {
       kind: 'compare',
@@ -81,7 +69,6 @@ export const oneCopy: LessonFacts = {
       ],
       when: { all: [sideBFails, { verdict: 'linearizable', is: 'violated', run: 'replicated' }] },
     },
-    { kind: 'term', id: 'no-ca' },
   ],
   number: { min: 0, max: 5, of: { ops: { kind: 'read', class: 'ok' } } },
   expected: 2,
@@ -91,13 +78,12 @@ export const oneCopy: LessonFacts = {
     about: { run: 'bank', at: 4000 },
     preview: [4000, 6000],
     view: balance,
-    recap: {
+    answer: {
       id: 'branch',
       run: 'bank',
       from: 4000,
-      view: balance,
+      view: sequence(['n2', 'n1']),
       when: { ops: { kind: 'read' }, are: { class: 'fail' } },
     },
   },
-  summary: { from: 12000 },
 };

@@ -1,5 +1,6 @@
 import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 import type { Fact } from '../teaching/fact.ts';
 
@@ -10,6 +11,7 @@ const carts: View = { kind: 'copies', keys: ['cart'], messages: { hide: ['ok'] }
 const contact: View = { ...carts, keys: ['contact'] };
 /** One node of each side leaves room for the carts that cross. */
 const pair: Partial<View> = { nodes: ['n1', 'n4'], places: { n1: [30, 45], n4: [70, 45] } };
+const shoppers = sequence(['n1', 'n4'], ['ok']);
 
 export const twoShoppers: LessonFacts = {
   id: '06-two-shoppers',
@@ -75,40 +77,15 @@ export const twoShoppers: LessonFacts = {
       view: carts,
       when: cartReads('apples', 'cheese'),
     },
-    { kind: 'result', votesOnly: true },
-    { kind: 'term', id: 'conflict' },
-    {
-      kind: 'scene',
-      id: 'additions',
-      run: 'merged',
-      from: 6000,
-      until: 14990,
-      view: carts,
-      when: { held: 'cart', distinct: 2 },
-    },
+    { kind: 'result', picture: { until: 15400, view: sequence(['n1', 'n4'], ['all']) } },
     {
       kind: 'scene',
       id: 'merged',
       run: 'merged',
+      from: 6000,
       until: 21000,
-      view: { ...carts, ...pair },
+      view: shoppers,
       when: cartReads('apples', 'bread', 'cheese'),
-    },
-    {
-      kind: 'compare',
-      id: 'rules',
-      runs: ['main', 'merged'],
-      tableOnly: true,
-      checks: [
-        { id: 'available', when: { ops: { kind: 'add' }, are: { class: 'ok' } } },
-        { id: 'complete', when: cartReads('apples', 'bread', 'cheese') },
-      ],
-      when: {
-        all: [
-          { held: 'cart', is: ['apples', 'cheese'] },
-          { ops: { kind: 'read' }, are: { has: ['bread', 'cheese'] }, run: 'merged' },
-        ],
-      },
     },
   ],
   choices: [
@@ -124,13 +101,12 @@ export const twoShoppers: LessonFacts = {
     about: { run: 'contact', at: 2000 },
     preview: [2000, 3000, 5000],
     view: contact,
-    recap: {
+    answer: {
       id: 'sync',
       run: 'contact',
-      from: 6990,
-      view: { ...contact, kind: 'clocks' },
+      from: 2000,
+      view: sequence(['n1', 'n2'], ['all']),
       when: { held: 'contact', is: '555-11, Oak St' },
     },
   },
-  summary: { from: 14990, until: 15400, view: { ...carts, ...pair } },
 };

@@ -1,5 +1,6 @@
 import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 import type { Fact } from '../teaching/fact.ts';
 
@@ -16,9 +17,6 @@ const conflict: LessonFacts['script']['steps'] = [
   // Just before the nodes retry, so that each value crosses once.
   { at: 14990, do: 'heal' },
 ];
-
-/** One node of each side leaves room for the carts that cross. */
-const pair: Partial<View> = { nodes: ['n1', 'n4'], places: { n1: [21, 45], n4: [79, 45] } };
 
 export const applesAreBack: LessonFacts = {
   id: '07-apples-are-back',
@@ -40,7 +38,6 @@ export const applesAreBack: LessonFacts = {
     ],
   },
   runs: {
-    changes: { system: 'outbox', knobs: {}, until: 20000, steps: conflict },
     set: {
       system: 'riak',
       knobs: { allowMult: true, n: 4 },
@@ -77,8 +74,7 @@ export const applesAreBack: LessonFacts = {
   // Each change first reads the cart. The new cart is what matters.
   view: carts('read', 'value', 'nothing', 'ok'),
   slides: [
-    { kind: 'scene', id: 'apples', until: 4000, when: { held: 'cart', is: ['apples'] } },
-    { kind: 'scene', id: 'bread', until: 6000, when: { held: 'cart', is: ['apples', 'bread'] } },
+    { kind: 'scene', id: 'apples', from: 4000, until: 6000, when: { held: 'cart', is: ['apples', 'bread'] } },
     { kind: 'question', preview: [6000, 9000, 12000] },
     { kind: 'scene', id: 'remove', until: 12000, when: { ops: { kind: 'remove' }, are: { got: ['bread'] } } },
     {
@@ -89,31 +85,20 @@ export const applesAreBack: LessonFacts = {
     },
     {
       kind: 'scene',
-      id: 'heal',
-      until: 29000,
-      view: { ...carts('ok'), ...pair },
-      when: { held: 'cart', distinct: 2 },
+      id: 'siblings',
+      from: 29000,
+      until: 31000,
+      when: { ops: { kind: 'read' }, last: { values: 2 } },
     },
-    { kind: 'scene', id: 'siblings', until: 31000, when: { ops: { kind: 'read' }, last: { values: 2 } } },
     { kind: 'scene', id: 'merge', until: 34000, when: everything },
     { kind: 'scene', id: 'check', until: 36000, when: cartReads('apples', 'bread', 'cheese') },
-    { kind: 'result', votesOnly: true },
-    { kind: 'term', id: 'resurrection' },
-    {
-      kind: 'scene',
-      id: 'changes',
-      run: 'changes',
-      from: 14990,
-      view: { ...carts('ok'), ...pair },
-      until: 20000,
-      when: { held: 'cart', is: ['bread', 'cheese'] },
-    },
+    { kind: 'result', picture: { view: { kind: 'timeline', nodes: ['n1', 'n4'], from: 6000 } } },
     {
       kind: 'scene',
       id: 'set',
       run: 'set',
-      from: 95000,
-      view: { ...carts('ok', 'repair'), ...pair },
+      from: 86000,
+      view: sequence(['n1', 'n4'], ['all']),
       until: 165000,
       when: { held: 'cart', is: ['bread', 'cheese'] },
     },
@@ -145,7 +130,6 @@ export const applesAreBack: LessonFacts = {
     expected: 0,
     about: { run: 'removals', at: 4000 },
     preview: [4000, 5000],
-    recap: { id: 'both-back', run: 'removals', from: 12000, when: everything },
+    answer: { id: 'both-back', run: 'removals', from: 12000, when: everything },
   },
-  summary: { from: 31000, until: 34000 },
 };

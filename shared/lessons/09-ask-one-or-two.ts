@@ -1,12 +1,13 @@
 import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 import type { Fact } from '../teaching/fact.ts';
 
 const ONE = { consistency: 'ONE' };
 const isolatedReads = { phase: 'during', at: 'A', kind: 'read' } as const;
-const readsRedThen = (last: { got: string } | { class: 'fail' }): Fact => ({
-  all: [{ ops: { ...isolatedReads, got: 'red' } }, { ops: isolatedReads, last }],
+const readsGreyThen = (last: { got: string } | { class: 'fail' }): Fact => ({
+  all: [{ ops: { ...isolatedReads, got: 'grey' } }, { ops: isolatedReads, last }],
 });
 const quorum: View = { kind: 'quorum', keys: ['colour'] };
 const overlapping: View = { ...quorum, sets: true };
@@ -23,13 +24,11 @@ export const askOneOrTwo: LessonFacts = {
     groups: { A: ['n1'], B: ['n2', 'n3'] },
     until: 19000,
     steps: [
-      { at: 4000, do: 'write', node: 'n2', key: 'colour', value: 'red' },
-      { at: 5000, do: 'read', node: 'n1', key: 'colour' },
+      { at: 4000, do: 'write', node: 'n2', key: 'colour', value: 'grey' },
       { at: 6000, do: 'cut', between: ['A', 'B'] },
-      { at: 7000, do: 'write', node: 'n3', key: 'colour', value: 'green' },
+      { at: 7000, do: 'write', node: 'n3', key: 'colour', value: 'orange' },
       { at: 9000, do: 'read', node: 'n1', key: 'colour', options: ONE },
       { at: 11000, do: 'read', node: 'n1', key: 'colour' },
-      { at: 17000, do: 'read', node: 'n2', key: 'colour' },
     ],
   },
   runs: {
@@ -38,9 +37,9 @@ export const askOneOrTwo: LessonFacts = {
       groups: {},
       until: 45000,
       steps: [
-        { at: 4000, do: 'write', node: 'n2', key: 'colour', value: 'red' },
+        { at: 4000, do: 'write', node: 'n2', key: 'colour', value: 'grey' },
         { at: 6000, do: 'crash', node: 'n1' },
-        { at: 7000, do: 'write', node: 'n3', key: 'colour', value: 'green' },
+        { at: 7000, do: 'write', node: 'n3', key: 'colour', value: 'orange' },
         { at: 10000, do: 'restart', node: 'n1' },
         { at: 44000, do: 'read', node: 'n1', key: 'colour' },
       ],
@@ -52,9 +51,9 @@ export const askOneOrTwo: LessonFacts = {
       groups: {},
       until: 12000,
       steps: [
-        { at: 2000, do: 'write', node: 'n2', key: 'colour', value: 'red' },
+        { at: 2000, do: 'write', node: 'n2', key: 'colour', value: 'grey' },
         { at: 4000, do: 'crash', node: 'n1' },
-        { at: 5000, do: 'write', node: 'n3', key: 'colour', value: 'green' },
+        { at: 5000, do: 'write', node: 'n3', key: 'colour', value: 'orange' },
         { at: 8000, do: 'restart', node: 'n1' },
         { at: 11000, do: 'read', node: 'n1', key: 'colour' },
       ],
@@ -62,16 +61,15 @@ export const askOneOrTwo: LessonFacts = {
   },
   view: overlapping,
   slides: [
-    { kind: 'scene', id: 'red', until: 5000, view: quorum },
-    { kind: 'scene', id: 'reads', until: 6000, view: quorum },
+    { kind: 'scene', id: 'grey', until: 6000, view: quorum },
     { kind: 'question', preview: [6000, 7000, 9000, 11000], view: { kind: 'copies', keys: ['colour'] } },
     {
       kind: 'scene',
-      id: 'green',
+      id: 'orange',
       until: 9000,
       when: {
         all: [
-          { ops: { value: 'green' }, are: { class: 'ok' } },
+          { ops: { value: 'orange' }, are: { class: 'ok' } },
           { held: 'colour', distinct: 2 },
         ],
       },
@@ -80,53 +78,39 @@ export const askOneOrTwo: LessonFacts = {
       kind: 'scene',
       id: 'one',
       until: 11000,
-      when: { ops: isolatedReads, last: { got: 'red', stale: true } },
+      when: { ops: isolatedReads, last: { got: 'grey', stale: true } },
     },
-    { kind: 'scene', id: 'two', until: 17000, when: { ops: isolatedReads, last: { class: 'fail' } } },
+    { kind: 'scene', id: 'two', until: 19000, when: { ops: isolatedReads, last: { class: 'fail' } } },
+    { kind: 'result', picture: { view: sequence(['n1', 'n2', 'n3'], ['ok']) } },
     {
-      kind: 'scene',
-      id: 'majority',
-      until: 19000,
-      when: { ops: { at: 'B', kind: 'read' }, are: { got: 'green' } },
-    },
-    { kind: 'result', votesOnly: true },
-    {
-      kind: 'scene',
-      id: 'overlap',
-      run: 'overlap',
-      from: 40000,
-      until: 45000,
-      focus: ['n1'],
-      view: { ...overlapping, messages: { hide: ['digest'] } },
-      when: {
-        all: [
-          { ops: { kind: 'read' }, are: { got: 'green' } },
-          { held: 'colour', distinct: 2 },
-        ],
+      kind: 'term',
+      id: 'rule',
+      picture: {
+        run: 'overlap',
+        from: 40000,
+        view: { ...overlapping, kind: 'copies', messages: { hide: ['all'] } },
       },
     },
-    { kind: 'term', id: 'rule' },
   ],
   choices: [
-    { ops: isolatedReads, are: { got: 'green' } },
-    readsRedThen({ got: 'green' }),
+    { ops: isolatedReads, are: { got: 'orange' } },
+    readsGreyThen({ got: 'orange' }),
     { ops: { ...isolatedReads, class: 'ok' }, count: 0 },
-    readsRedThen({ class: 'fail' }),
+    readsGreyThen({ class: 'fail' }),
   ],
   expected: 3,
-  also: { ops: { kind: 'read' }, are: { got: 'green' }, run: 'overlap' },
+  also: { ops: { kind: 'read' }, are: { got: 'orange' }, run: 'overlap' },
   apply: {
     expected: 1,
     about: { run: 'five', at: 10000 },
     preview: [],
     view: { kind: 'copies', keys: ['colour'], sets: true },
-    recap: {
+    answer: {
       id: 'any-two',
       run: 'five',
       from: 11000,
-      view: { ...overlapping, messages: { hide: ['ok'] } },
-      when: { ops: { kind: 'read' }, are: { got: 'green' } },
+      view: { ...overlapping, messages: { hide: ['all'] } },
+      when: { ops: { kind: 'read' }, are: { got: 'orange' } },
     },
   },
-  summary: { run: 'overlap', from: 40000, view: { ...overlapping, messages: { hide: ['digest'] } } },
 };

@@ -1,5 +1,6 @@
 import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 import type { Fact } from '../teaching/fact.ts';
 
@@ -18,10 +19,10 @@ export const savedByAQuorum: LessonFacts = {
     nodes: 3,
     until: 22000,
     steps: [
-      { at: 4000, do: 'write', node: 'n3', key: 'colour', value: 'green' },
-      { at: 6000, do: 'write', node: 'n2', key: 'colour', value: 'gold' },
+      { at: 4000, do: 'write', node: 'n3', key: 'colour', value: 'grey' },
+      { at: 6000, do: 'write', node: 'n2', key: 'colour', value: 'purple' },
       { at: 8000, do: 'skew', node: 'n1', offset: 60000 },
-      { at: 10000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
+      { at: 10000, do: 'write', node: 'n1', key: 'colour', value: 'orange' },
       { at: 17000, do: 'write', node: 'n2', key: 'colour', value: 'blue' },
       { at: 20000, do: 'read', node: 'n2', key: 'colour' },
       { at: 20000, do: 'read', node: 'n3', key: 'colour' },
@@ -33,56 +34,60 @@ export const savedByAQuorum: LessonFacts = {
       until: 73000,
       steps: [
         { at: 32000, do: 'skew', node: 'n2', offset: -30000 },
-        { at: 40000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
+        { at: 40000, do: 'write', node: 'n1', key: 'colour', value: 'orange' },
         { at: 45000, do: 'write', node: 'n2', key: 'colour', value: 'blue' },
         { at: 46000, do: 'read', node: 'n3', key: 'colour' },
-        { at: 71000, do: 'write', node: 'n2', key: 'colour', value: 'green' },
+        { at: 71000, do: 'write', node: 'n2', key: 'colour', value: 'grey' },
         { at: 72000, do: 'read', node: 'n3', key: 'colour' },
       ],
     },
   },
   view: clocks,
   slides: [
-    { kind: 'scene', id: 'quorums', until: 6000, view: { kind: 'quorum', keys: ['colour'] } },
-    { kind: 'scene', id: 'timestamps', until: 8000, when: { held: 'colour', is: 'gold' } },
+    {
+      kind: 'scene',
+      id: 'timestamps',
+      from: 6000,
+      until: 8000,
+      view: sequence(['n2', 'n3'], ['ok'], { timestamps: true }),
+      when: { held: 'colour', is: 'purple' },
+    },
     { kind: 'scene', id: 'skew', until: 10000 },
     { kind: 'question', preview: [10000, 17000] },
-    { kind: 'scene', id: 'red', until: 17000, when: { held: 'colour', is: 'red' } },
+    { kind: 'scene', id: 'orange', until: 17000, when: { held: 'colour', is: 'orange' } },
     {
       kind: 'scene',
       id: 'blue',
       until: 20000,
-      when: { all: [blueConfirmed, { held: 'colour', is: 'red' }] },
+      when: { all: [blueConfirmed, { held: 'colour', is: 'orange' }] },
     },
-    { kind: 'scene', id: 'reads', until: 22000, when: reads('red') },
-    { kind: 'result', votesOnly: true },
-    { kind: 'recap', id: 'order', view: { ...timeline, from: 8000 }, when: reads('red') },
-    { kind: 'term', id: 'clock-skew' },
+    {
+      kind: 'scene',
+      id: 'reads',
+      until: 22000,
+      view: { ...clocks, messages: { hide: ['all'] } },
+      when: reads('orange'),
+    },
+    { kind: 'result', picture: { view: { ...timeline, from: 8000 } } },
+    {
+      kind: 'term',
+      id: 'clock-skew',
+      picture: { from: 17000, until: 20000, view: sequence(['n1', 'n2'], [], { timestamps: true }) },
+    },
     {
       kind: 'scene',
       id: 'log',
       run: 'log',
       from: 17000,
       until: 20000,
-      view: { kind: 'log', keys: ['colour'] },
+      view: { kind: 'log', keys: ['colour'], messages: { hide: ['all'] } },
       when: { held: 'colour', is: 'blue' },
-    },
-    {
-      kind: 'compare',
-      id: 'orders',
-      runs: ['main', 'log'],
-      tableOnly: true,
-      checks: [
-        { id: 'confirmed', when: blueConfirmed },
-        { id: 'kept', when: reads('blue') },
-      ],
-      when: { all: [reads('red'), { held: 'colour', is: 'blue', run: 'log' }] },
     },
   ],
   choices: [
     reads('blue'),
-    reads('red'),
-    { all: [{ ops: { kind: 'read', got: 'red' } }, { ops: { kind: 'read', got: 'blue' } }] },
+    reads('orange'),
+    { all: [{ ops: { kind: 'read', got: 'orange' } }, { ops: { kind: 'read', got: 'blue' } }] },
   ],
   expected: 1,
   also: {
@@ -96,15 +101,14 @@ export const savedByAQuorum: LessonFacts = {
     expected: 2,
     about: { run: 'slow', at: 41000 },
     preview: [],
-    recap: {
+    answer: {
       id: 'catching-up',
       run: 'slow',
       from: 40000,
       view: { ...timeline, from: 40000 },
       when: {
-        all: [{ ops: { kind: 'read', got: 'red' } }, { ops: { kind: 'read' }, last: { got: 'green' } }],
+        all: [{ ops: { kind: 'read', got: 'orange' } }, { ops: { kind: 'read' }, last: { got: 'grey' } }],
       },
     },
   },
-  summary: { from: 17000, until: 20000 },
 };

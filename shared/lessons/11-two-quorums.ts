@@ -1,10 +1,11 @@
 import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 import type { Fact } from '../teaching/fact.ts';
 
 const succeeds = (value: string): Fact => ({ ops: { kind: 'write', value }, are: { class: 'ok' } });
-const [blue, green] = [succeeds('blue'), succeeds('green')];
+const [blue, orange] = [succeeds('blue'), succeeds('orange')];
 const sideAFails: Fact = { ops: { phase: 'during', at: 'A', class: 'ok' }, count: 0 };
 const copies: View = { kind: 'copies', keys: ['colour'] };
 const quorum: View = { kind: 'quorum', keys: ['colour'] };
@@ -24,11 +25,11 @@ export const twoQuorums: LessonFacts = {
     groups: { A: ['n1', 'n2', 'n3'], B: ['n4', 'n5', 'n6'] },
     until: 22000,
     steps: [
-      { at: 3000, do: 'write', node: 'n6', key: 'colour', value: 'red' },
+      { at: 3000, do: 'write', node: 'n6', key: 'colour', value: 'grey' },
       { at: 5000, do: 'read', node: 'n3', key: 'colour' },
       { at: 7000, do: 'cut', between: ['A', 'B'] },
       { at: 10000, do: 'write', node: 'n2', key: 'colour', value: 'blue' },
-      { at: 14000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
+      { at: 14000, do: 'write', node: 'n4', key: 'colour', value: 'orange' },
       { at: 17000, do: 'read', node: 'n5', key: 'colour' },
       { at: 20000, do: 'read', node: 'n1', key: 'colour' },
     ],
@@ -38,7 +39,7 @@ export const twoQuorums: LessonFacts = {
       until: 25000,
       steps: [
         { at: 1000, do: 'crash', node: 'n6' },
-        { at: 3000, do: 'write', node: 'n4', key: 'colour', value: 'red' },
+        { at: 3000, do: 'write', node: 'n4', key: 'colour', value: 'grey' },
         { at: 8000, do: 'restart', node: 'n6' },
       ],
     },
@@ -46,7 +47,7 @@ export const twoQuorums: LessonFacts = {
     away: {
       until: 15300,
       steps: [
-        { at: 3000, do: 'write', node: 'n6', key: 'colour', value: 'red' },
+        { at: 3000, do: 'write', node: 'n6', key: 'colour', value: 'grey' },
         ...homes.map((node) => ({ at: 5000, do: 'crash' as const, node })),
         { at: 8000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
         ...homes.map((node) => ({ at: 15000, do: 'restart' as const, node })),
@@ -59,13 +60,13 @@ export const twoQuorums: LessonFacts = {
     places: { n1: [50, 12], n2: [62, 50], n3: [50, 90], n4: [60, 52], n5: [32, 16], n6: [32, 86] },
   },
   slides: [
-    { kind: 'scene', id: 'red', until: 5000, view: writes(quorum), when: succeeds('red') },
+    { kind: 'scene', id: 'grey', until: 5000, view: writes(quorum), when: succeeds('grey') },
     {
       kind: 'scene',
       id: 'read',
       until: 7000,
       view: copies,
-      when: { ops: { kind: 'read' }, are: { got: 'red' } },
+      when: { ops: { kind: 'read' }, are: { got: 'grey' } },
     },
     {
       kind: 'scene',
@@ -74,28 +75,32 @@ export const twoQuorums: LessonFacts = {
       from: 3000,
       until: 8000,
       view: writes(copies, 'ok', 'handoff'),
-      when: succeeds('red'),
+      when: succeeds('grey'),
     },
-    { kind: 'scene', id: 'handoff', run: 'outage', until: 25000, view: copies },
-    { kind: 'question', preview: [7000, 10000, 14000], view: copies },
-    { kind: 'scene', id: 'blue', until: 14000, view: writes(quorum, 'ok'), when: blue },
-    { kind: 'scene', id: 'green', until: 17000, view: writes(quorum, 'ok', 'handoff'), when: green },
     {
       kind: 'scene',
-      id: 'current',
-      until: 20000,
-      view: without(copies, 'handoff'),
-      when: { ops: { kind: 'read', at: 'B' }, are: { got: 'green' } },
+      id: 'handoff',
+      run: 'outage',
+      until: 25000,
+      view: sequence(['n4', 'n1', 'n6'], ['read', 'value', 'nothing', 'ok'], { from: 3000 }),
     },
+    { kind: 'question', preview: [7000, 10000, 14000], view: copies },
+    { kind: 'scene', id: 'blue', until: 14000, view: writes(quorum, 'ok', 'handoff'), when: blue },
+    { kind: 'scene', id: 'orange', until: 17000, view: writes(quorum, 'ok', 'handoff'), when: orange },
     {
       kind: 'scene',
       id: 'stale',
+      from: 20000,
       until: 22000,
       view: bothSets,
       when: { ops: { kind: 'read', at: 'A' }, last: { got: 'blue', stale: true } },
     },
-    { kind: 'result', votesOnly: true },
-    { kind: 'term', id: 'sloppy' },
+    { kind: 'result', picture: { until: 17000, view: { ...copies, messages: { hide: ['all'] } } } },
+    {
+      kind: 'term',
+      id: 'sloppy',
+      picture: { view: { kind: 'timeline', nodes: ['n1', 'n2', 'n4'], from: 7000 } },
+    },
     { kind: 'scene', id: 'strict', run: 'strict', from: 10000, until: 14000, when: sideAFails },
     {
       kind: 'compare',
@@ -103,17 +108,17 @@ export const twoQuorums: LessonFacts = {
       runs: ['main', 'strict'],
       tableOnly: true,
       checks: [
-        { id: 'available', when: { all: [blue, green] } },
+        { id: 'available', when: { all: [blue, orange] } },
         { id: 'current', when: { not: { mishap: 'stale read' } } },
       ],
       when: { all: [blue, { mishap: 'stale read' }, { not: { mishap: 'stale read', run: 'strict' } }] },
     },
   ],
   choices: [
-    { all: [blue, green] },
-    { all: [{ not: blue }, { not: green }] },
-    { all: [{ not: blue }, green] },
-    { all: [blue, { not: green }] },
+    { all: [blue, orange] },
+    { all: [{ not: blue }, { not: orange }] },
+    { all: [{ not: blue }, orange] },
+    { all: [blue, { not: orange }] },
   ],
   expected: 0,
   also: {
@@ -127,13 +132,12 @@ export const twoQuorums: LessonFacts = {
     about: { run: 'away', at: 15100 },
     preview: [15200],
     view: copies,
-    recap: {
+    answer: {
       id: 'too-early',
       run: 'away',
       from: 15200,
       view: copies,
-      when: { ops: { kind: 'read' }, are: { got: 'red', stale: true } },
+      when: { ops: { kind: 'read' }, are: { got: 'grey', stale: true } },
     },
   },
-  summary: { from: 20000, view: { ...bothSets, messages: { hide: ['all'] } } },
 };

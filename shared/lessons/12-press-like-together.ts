@@ -1,5 +1,6 @@
 import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 import type { Fact } from '../teaching/fact.ts';
 
@@ -8,7 +9,6 @@ const counterReads = (got: number): Fact => ({ ops: { kind: 'read' }, last: { go
 const counter: View = { kind: 'copies', keys: ['likes'] };
 /** Three of the five nodes, without the messages that have these words. */
 const three = (...hide: string[]): View => ({ ...counter, nodes: ['n1', 'n2', 'n3'], messages: { hide } });
-const two = (...hide: string[]): View => ({ ...three(...hide), nodes: ['n1', 'n2'] });
 const tills: View = { kind: 'timeline', keys: ['stock'], nodes: ['t1', 't2'] };
 
 export const pressLikeTogether: LessonFacts = {
@@ -50,47 +50,36 @@ export const pressLikeTogether: LessonFacts = {
   },
   view: counter,
   slides: [
-    { kind: 'scene', id: 'first-read', until: 2060, view: { ...counter, messages: { hide: ['write'] } } },
     {
       kind: 'scene',
       id: 'first-write',
       until: 5000,
-      view: { ...counter, messages: { hide: ['read', 'value', 'nothing', 'ok'] } },
+      view: sequence(['n1', 'n2']),
       when: { held: 'likes', is: 1 },
     },
     { kind: 'question', preview: [5000] },
-    { kind: 'scene', id: 'together', until: 5001, view: { ...counter, messages: { hide: ['all'] } } },
     {
       kind: 'scene',
       id: 'read',
       until: 5080,
-      view: two(),
+      view: sequence(['n1', 'n2'], ['ok']),
       when: { all: [{ held: 'likes', is: 1 }, likesConfirmed(1)] },
     },
     {
       kind: 'scene',
       id: 'write',
       until: 8000,
-      view: two('read', 'value', 'ok'),
+      view: sequence(['n1', 'n2'], ['ok'], { from: 5000 }),
       when: { ops: { kind: 'like', got: 2 }, count: 5 },
     },
     {
       kind: 'scene',
       id: 'count',
       until: 10000,
-      view: { ...counter, messages: { hide: ['write', 'ok'] } },
+      view: { ...counter, messages: { hide: ['all'] } },
       when: { all: [likesConfirmed(6), counterReads(2)] },
     },
-    { kind: 'result', votesOnly: true },
-    {
-      kind: 'recap',
-      id: 'overlap',
-      from: 5000,
-      until: 5300,
-      view: { kind: 'timeline', keys: ['likes'], from: 5000 },
-      when: { ops: { kind: 'like', got: 2 }, count: 5 },
-    },
-    { kind: 'term', id: 'lost-update' },
+    { kind: 'result', picture: { until: 5300, view: { kind: 'timeline', keys: ['likes'], from: 5000 } } },
     {
       kind: 'scene',
       id: 'increments',
@@ -99,17 +88,6 @@ export const pressLikeTogether: LessonFacts = {
       until: 8000,
       view: three('ok'),
       when: { held: 'likes', is: 6 },
-    },
-    {
-      kind: 'compare',
-      id: 'counters',
-      runs: ['main', 'increments'],
-      tableOnly: true,
-      checks: [
-        { id: 'confirmed', when: likesConfirmed(6) },
-        { id: 'counted', when: counterReads(6) },
-      ],
-      when: { all: [counterReads(2), { held: 'likes', is: 6, run: 'increments' }] },
     },
   ],
   number: { min: 1, max: 6, of: { got: { kind: 'read' } } },
@@ -120,13 +98,12 @@ export const pressLikeTogether: LessonFacts = {
     about: { run: 'tills', at: 4000 },
     preview: [],
     view: { ...tills, from: 2000 },
-    recap: {
+    answer: {
       id: 'overwritten',
       run: 'tills',
       from: 2000,
-      view: { ...tills, from: 2000 },
+      view: sequence(['t1', 'db', 't2'], ['ok']),
       when: { held: 'stock', is: 8 },
     },
   },
-  summary: { run: 'increments', from: 5000, until: 8000, view: three('ok') },
 };

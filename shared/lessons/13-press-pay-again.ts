@@ -1,5 +1,6 @@
 import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 import type { Fact } from '../teaching/fact.ts';
 
@@ -26,7 +27,6 @@ const retried = (attempt: (at: number) => Steps[number]): Steps => [
 
 const account: View = { kind: 'replies', keys: ['paid'] };
 const bankAndCustomer: View = { ...account, nodes: ['n1', 'n2'] };
-const payments: View = { ...bankAndCustomer, keys: ['payments'] };
 const heating: View = { kind: 'replies', keys: ['degrees'] };
 
 const timeouts = (count: number): Fact => ({ ops: { at: 'n2', class: 'info' }, count });
@@ -41,10 +41,11 @@ const paidOnce: Fact = { held: 'payments', is: ['#1: 20', '#2: 20'] };
 const paidTwice: Fact = { held: 'paid', is: 60 };
 const unpaid: Fact = { held: 'paid', is: 20 };
 const undecidable: Fact = { all: [total(20, 'none-arrive'), total(40, 'one-arrives'), total(60)] };
+const exchange = sequence(['n2', 'n1']);
 
 export const pressPayAgain: LessonFacts = {
   id: '13-press-pay-again',
-  claims: ['C3', 'C5', 'D16'],
+  claims: ['C5', 'D16'],
   script: {
     seed: 1,
     system: 'single-copy',
@@ -56,20 +57,6 @@ export const pressPayAgain: LessonFacts = {
     'none-arrive': { steps: [pay(2000), loseRequests(4000), pay(5000), pay(12000), ...checkTotal] },
     'one-arrives': {
       steps: [pay(2000), loseReplies, pay(5000), loseRequests(11000), pay(12000), ...checkTotal],
-    },
-    quorum: {
-      system: 'cassandra',
-      knobs: { consistency: 'QUORUM' },
-      nodes: ['r1', 'r2', 'r3'],
-      groups: { A: ['r1'], B: ['r2', 'r3'] },
-      until: 40000,
-      steps: [
-        { at: 4000, do: 'write', node: 'r2', key: 'colour', value: 'red' },
-        { at: 6000, do: 'cut', between: ['A', 'B'] },
-        { at: 7000, do: 'write', node: 'r1', key: 'colour', value: 'blue' },
-        { at: 12000, do: 'heal' },
-        { at: 38000, do: 'read', node: 'r2', key: 'colour' },
-      ],
     },
     'give-up': { steps: [pay(2000), loseRequests(4000), pay(5000), { at: 11000, do: 'heal' }] },
     persist: { steps: [pay(2000), ...retried(pay)] },
@@ -93,28 +80,21 @@ export const pressPayAgain: LessonFacts = {
   },
   view: { ...account, places: { n1: [76, 40], n2: [26, 40], n3: [76, 90] } },
   slides: [
-    { kind: 'scene', id: 'first', until: 4000, view: bankAndCustomer, when: { held: 'paid', is: 20 } },
+    { kind: 'scene', id: 'first', until: 4000, view: exchange, when: { held: 'paid', is: 20 } },
     { kind: 'question', preview: [5000, 12000], view: bankAndCustomer },
     {
       kind: 'scene',
       id: 'pay',
       until: 12000,
-      view: bankAndCustomer,
+      view: exchange,
       when: { all: [timeouts(1), { held: 'paid', is: 40 }] },
     },
     {
       kind: 'scene',
       id: 'retry',
-      until: 19000,
-      view: bankAndCustomer,
-      when: { all: [timeouts(2), { held: 'paid', is: 60 }] },
-    },
-    {
-      kind: 'scene',
-      id: 'total',
       until: 20000,
-      view: { kind: 'copies', keys: ['paid'] },
-      when: { ops: { kind: 'read' }, are: { got: 60 } },
+      view: sequence(['n2', 'n1'], [], { from: 4000 }),
+      when: { all: [timeouts(2), { held: 'paid', is: 60 }] },
     },
     {
       kind: 'scene',
@@ -122,7 +102,7 @@ export const pressPayAgain: LessonFacts = {
       run: 'none-arrive',
       from: 4000,
       until: 19000,
-      view: bankAndCustomer,
+      view: exchange,
       when: { all: [timeouts(2), { held: 'paid', is: 20 }] },
     },
     {
@@ -131,10 +111,10 @@ export const pressPayAgain: LessonFacts = {
       run: 'one-arrives',
       from: 4000,
       until: 19000,
-      view: { ...bankAndCustomer, kind: 'copies' },
+      view: exchange,
       when: { all: [timeouts(2), { held: 'paid', is: 40 }] },
     },
-    { kind: 'result', votesOnly: true },
+    { kind: 'result', picture: { from: 4000, until: 19000, view: exchange } },
     {
       kind: 'fork',
       id: 'policy',
@@ -145,15 +125,14 @@ export const pressPayAgain: LessonFacts = {
     },
     {
       kind: 'scene',
-      id: 'id-retry',
+      id: 'ids',
       branch: 'ids',
       run: 'ids',
       from: 12000,
-      until: 18000,
-      view: payments,
-      when: { all: [timeouts(2), paidOnce] },
+      until: 20000,
+      view: exchange,
+      when: paidOnce,
     },
-    { kind: 'scene', id: 'ids', branch: 'ids', run: 'ids', until: 20000, view: payments, when: paidOnce },
     {
       kind: 'scene',
       id: 'give-up',
@@ -161,26 +140,17 @@ export const pressPayAgain: LessonFacts = {
       run: 'give-up',
       from: 4000,
       until: 11000,
-      view: bankAndCustomer,
+      view: exchange,
       when: { all: [timeouts(1), unpaid] },
-    },
-    {
-      kind: 'scene',
-      id: 'plain-retry',
-      branch: 'persist',
-      run: 'persist',
-      from: 12000,
-      until: 18000,
-      view: bankAndCustomer,
-      when: { all: [timeouts(2), { held: 'paid', is: 40 }] },
     },
     {
       kind: 'scene',
       id: 'persist',
       branch: 'persist',
       run: 'persist',
+      from: 12000,
       until: 20000,
-      view: bankAndCustomer,
+      view: exchange,
       when: paidTwice,
     },
     {
@@ -200,20 +170,7 @@ export const pressPayAgain: LessonFacts = {
         ],
       },
     },
-    { kind: 'term', id: 'idempotent' },
-    {
-      kind: 'recap',
-      id: 'quorum',
-      run: 'quorum',
-      from: 6000,
-      view: { kind: 'timeline', keys: ['colour'], nodes: ['r1', 'r2'], from: 6000 },
-      when: {
-        all: [
-          { ops: { value: 'blue' }, are: { class: 'info' } },
-          { ops: { kind: 'read' }, are: { got: 'blue' } },
-        ],
-      },
-    },
+    { kind: 'term', id: 'idempotent', picture: { run: 'ids', from: 12000, view: exchange } },
   ],
   choices: [always(20), undecidable, always(40), atLeastOnce],
   expected: 1,
@@ -229,11 +186,11 @@ export const pressPayAgain: LessonFacts = {
     about: { run: 'thermostat', at: 3000 },
     preview: [],
     view: heating,
-    recap: {
+    answer: {
       id: 'set-twice',
       run: 'thermostat',
       from: 3000,
-      view: heating,
+      view: sequence(['phone', 'heater']),
       when: {
         all: [
           { ops: { class: 'info' }, count: 2 },
@@ -242,5 +199,4 @@ export const pressPayAgain: LessonFacts = {
       },
     },
   },
-  summary: { run: 'ids', from: 19000, view: payments },
 };

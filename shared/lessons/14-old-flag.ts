@@ -1,5 +1,6 @@
 import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 import type { Fact } from '../teaching/fact.ts';
 
@@ -17,7 +18,6 @@ const photo = quiet(
   { kind: 'copies', keys: ['photo'], places: { n1: [28, 75], n2: [72, 75], n3: [50, 15] } },
   'ok',
 );
-const inOrder: View = { kind: 'timeline', keys: ['feature'], nodes: ['n4', 'n1'], from: 11000 };
 
 export const oldFlag: LessonFacts = {
   id: '14-old-flag',
@@ -76,17 +76,15 @@ export const oldFlag: LessonFacts = {
       view: quiet(quorum, 'ok'),
       when: { ops: { value: 'off' }, are: { class: 'ok' } },
     },
+    { kind: 'scene', id: 'stale', until: 15000, when: staleRead },
     {
       kind: 'scene',
-      id: 'current',
-      until: 14000,
-      when: { ops: { at: 'n5', kind: 'read' }, are: { got: 'off' } },
+      id: 'sync',
+      until: 26000,
+      view: sequence(['n2', 'n5'], ['session', 'commit', 'vote', 'leader']),
+      when: syncedReadFails,
     },
-    { kind: 'scene', id: 'stale', until: 15000, when: staleRead },
-    { kind: 'scene', id: 'sync', until: 26000, view: quiet(flag, 'vote', 'leader'), when: syncedReadFails },
-    { kind: 'result', votesOnly: true },
-    { kind: 'recap', id: 'order', from: 11000, until: 15000, view: inOrder, when: staleRead },
-    { kind: 'term', id: 'stale-read' },
+    { kind: 'result', picture: { until: 15000, view: sequence(['n1', 'n4'], ['session', 'commit', 'ok']) } },
   ],
   choices: [
     { ops: cutOffRead, are: { got: 'on' } },
@@ -100,13 +98,12 @@ export const oldFlag: LessonFacts = {
     about: { run: 'photo', at: 9000 },
     preview: [10000, 12000],
     view: photo,
-    recap: {
+    answer: {
       id: 'lagging',
       run: 'photo',
       from: 10000,
-      view: photo,
+      view: sequence(['n2', 'n3', 'n1'], ['session', 'commit', 'ok']),
       when: { ops: { at: 'n1', kind: 'read' }, are: { got: 'old', stale: true } },
     },
   },
-  summary: { from: 14000, until: 15000 },
 };

@@ -2,15 +2,15 @@ import type { View } from '../scene/view.ts';
 import type { Step } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 const stepsWith = (w: number | 'majority'): Step[] => [
-  { at: 16000, do: 'write', node: 'n3', key: 'colour', value: 'red', options: { w: 'majority' } },
-  { at: 17000, do: 'read', node: 'n2', key: 'colour' },
+  { at: 16000, do: 'write', node: 'n1', key: 'colour', value: 'grey', options: { w: 'majority' } },
   { at: 19000, do: 'cut', between: ['A', 'B'] },
   { at: 21000, do: 'write', node: 'n1', key: 'colour', value: 'blue', options: { w } },
-  { at: 42000, do: 'read', node: 'n4', key: 'colour' },
+  ...['n3', 'n4', 'n5'].map((node): Step => ({ at: 42000, do: 'read', node, key: 'colour' })),
   { at: 46000, do: 'heal' },
-  { at: 50000, do: 'read', node: 'n5', key: 'colour' },
+  { at: 50000, do: 'read', node: 'n2', key: 'colour' },
 ];
 const blueConfirmed: Fact = { ops: { value: 'blue' }, are: { class: 'ok', took: { max: 1000 } } };
 const blueWaits: Fact = { ops: { value: 'blue', class: 'ok' }, count: 0 };
@@ -20,7 +20,6 @@ const log: View = { kind: 'log', keys: ['colour'] };
 const copies: View = { kind: 'copies', keys: ['colour'] };
 const quorum: View = { kind: 'quorum', keys: ['colour'] };
 const without = (view: View, ...hide: string[]): View => ({ ...view, messages: { hide } });
-const inOrder: View = { kind: 'timeline', keys: ['colour'], nodes: ['n1', 'n5'], from: 19000 };
 
 export const mongoSaidOk: LessonFacts = {
   id: '15-mongo-said-ok',
@@ -40,7 +39,7 @@ export const mongoSaidOk: LessonFacts = {
     all: {
       until: 30000,
       steps: [
-        { at: 16000, do: 'write', node: 'n1', key: 'colour', value: 'red', options: { w: 5 } },
+        { at: 16000, do: 'write', node: 'n1', key: 'colour', value: 'grey', options: { w: 5 } },
         { at: 19000, do: 'crash', node: 'n5' },
         { at: 21000, do: 'write', node: 'n1', key: 'colour', value: 'blue', options: { w: 5 } },
       ],
@@ -50,10 +49,10 @@ export const mongoSaidOk: LessonFacts = {
       groups: { A: ['n1', 'n2', 'n3'], B: ['n4', 'n5', 'n6', 'n7'] },
       until: 42000,
       steps: [
-        { at: 16000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
+        { at: 16000, do: 'write', node: 'n1', key: 'colour', value: 'grey' },
         { at: 19000, do: 'cut', between: ['A', 'B'] },
         { at: 20000, do: 'write', node: 'n1', key: 'colour', value: 'blue', options: { w: 3 } },
-        { at: 40000, do: 'read', node: 'n4', key: 'colour' },
+        { at: 40000, do: 'read', node: 'n7', key: 'colour' },
       ],
     },
   },
@@ -63,37 +62,32 @@ export const mongoSaidOk: LessonFacts = {
       kind: 'scene',
       id: 'write',
       from: 16000,
-      until: 17000,
+      until: 19000,
       view: without(log, 'ok'),
-      when: { held: 'colour', is: 'red' },
+      when: { held: 'colour', is: 'grey' },
     },
-    { kind: 'scene', id: 'primary', until: 19000, when: { ops: { kind: 'read' }, are: { got: 'red' } } },
     { kind: 'question', preview: [19000, 21000], view: copies },
     { kind: 'scene', id: 'blue', until: 23000, view: without(log, 'ok'), when: blueConfirmed },
-    { kind: 'scene', id: 'election', until: 42000, view: without(log, 'heartbeat', 'ok') },
+    { kind: 'scene', id: 'election', until: 42000, view: without(log, 'heartbeat', 'ok', 'vote?') },
     {
       kind: 'scene',
       id: 'failover',
       until: 46000,
-      when: { ops: { phase: 'during', at: 'B', kind: 'read' }, last: { got: 'red' } },
+      view: { kind: 'timeline', nodes: ['n1', 'n3', 'n4', 'n5'], from: 19000 },
+      when: { ops: { phase: 'during', at: 'B', kind: 'read' }, last: { got: 'grey' } },
     },
     {
       kind: 'scene',
       id: 'heal',
-      until: 50000,
+      until: 52000,
       focus: ['n1', 'n2'],
-      view: without(log, 'heartbeat', 'ok', 'vote?', 'no'),
-      when: { held: 'colour', is: 'red' },
+      view: { ...without(log, 'heartbeat', 'ok', 'vote?', 'no'), requests: 0 },
+      when: { held: 'colour', is: 'grey' },
     },
     {
-      kind: 'scene',
-      id: 'read',
-      until: 52000,
-      view: inOrder,
-      when: { all: [blueConfirmed, finalRead('red')] },
+      kind: 'result',
+      picture: { view: sequence(['n1', 'n4'], ['heartbeat', 'ok', 'vote?', 'vote', 'no', 'read', 'value']) },
     },
-    { kind: 'result', votesOnly: true },
-    { kind: 'term', id: 'rollback' },
     {
       kind: 'fork',
       id: 'concern',
@@ -114,24 +108,13 @@ export const mongoSaidOk: LessonFacts = {
     },
     {
       kind: 'scene',
-      id: 'two-in-a',
-      branch: 'two',
-      run: 'two',
-      from: 21000,
-      until: 25000,
-      view: quorum,
-      when: blueConfirmed,
-    },
-    {
-      kind: 'scene',
       id: 'two-missed',
       branch: 'two',
       run: 'two',
-      from: 46000,
+      from: 19000,
       until: 50000,
-      focus: ['n1', 'n2'],
-      view: without(log, 'heartbeat', 'ok', 'vote?', 'no'),
-      when: { all: [blueConfirmed, { held: 'colour', is: 'red' }] },
+      view: sequence(['n1', 'n2', 'n4'], ['heartbeat', 'ok', 'vote?', 'vote', 'no', 'read', 'value']),
+      when: { all: [blueConfirmed, { held: 'colour', is: 'grey' }] },
     },
     {
       kind: 'scene',
@@ -159,7 +142,7 @@ export const mongoSaidOk: LessonFacts = {
     { all: [blueConfirmed, finalRead('blue')] },
     blueWaits,
     { all: [blueConfirmed, { held: 'colour', distinct: 2 }] },
-    { all: [blueConfirmed, finalRead('red')] },
+    { all: [blueConfirmed, finalRead('grey')] },
   ],
   expected: 3,
   also: { ops: { value: 'blue' }, are: { took: { min: 20000 } }, run: 'majority' },
@@ -168,13 +151,12 @@ export const mongoSaidOk: LessonFacts = {
     about: { run: 'seven', at: 19000 },
     preview: [],
     view: copies,
-    recap: {
+    answer: {
       id: 'three-of-seven',
       run: 'seven',
       from: 20000,
-      view: without(copies, 'ok', 'heartbeat', 'vote?', 'vote'),
-      when: { all: [blueConfirmed, { ops: { kind: 'read' }, are: { got: 'red' } }] },
+      view: without(copies, 'ok', 'heartbeat', 'vote?', 'vote', 'read', 'value'),
+      when: { all: [blueConfirmed, { ops: { kind: 'read' }, are: { got: 'grey' } }] },
     },
   },
-  summary: { from: 46000, until: 50000, view: without(log, 'heartbeat', 'ok', 'vote?', 'no') },
 };

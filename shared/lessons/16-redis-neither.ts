@@ -1,6 +1,7 @@
 import type { View } from '../scene/view.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 const accepted = (value: string): Fact => ({ ops: { value }, are: { class: 'ok' } });
 const refused = (value: string): Fact => ({ ops: { value, class: 'ok' }, count: 0 });
@@ -19,11 +20,11 @@ export const redisNeither: LessonFacts = {
     groups: { A: ['n2', 'n4'], B: ['n1', 'n3', 'n5', 'n6'] },
     until: 78000,
     steps: [
-      { at: 5000, do: 'write', node: 'n2', key: 'colour', value: 'red' },
+      { at: 5000, do: 'write', node: 'n2', key: 'colour', value: 'grey' },
       { at: 7000, do: 'read', node: 'n1', key: 'colour' },
       { at: 8000, do: 'cut', between: ['A', 'B'] },
       { at: 13000, do: 'write', node: 'n2', key: 'colour', value: 'blue' },
-      { at: 38000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
+      { at: 38000, do: 'write', node: 'n4', key: 'colour', value: 'orange' },
       { at: 46000, do: 'read', node: 'n3', key: 'colour' },
       { at: 53000, do: 'heal' },
       { at: 76000, do: 'read', node: 'n5', key: 'colour' },
@@ -37,7 +38,7 @@ export const redisNeither: LessonFacts = {
       knobs: { nodeTimeout: 3000 },
       until: 31000,
       steps: [
-        { at: 5000, do: 'write', node: 'n2', key: 'colour', value: 'red' },
+        { at: 5000, do: 'write', node: 'n2', key: 'colour', value: 'grey' },
         { at: 8000, do: 'cut', between: ['A', 'B'] },
         { at: 9000, do: 'write', node: 'n2', key: 'colour', value: 'blue' },
         { at: 20000, do: 'heal' },
@@ -50,45 +51,58 @@ export const redisNeither: LessonFacts = {
     places: { n2: [55, 20], n4: [55, 82], n5: [38, 20], n1: [22, 82], n3: [65, 82], n6: [85, 20] },
   },
   slides: [
-    { kind: 'scene', id: 'write', from: 5000, until: 7000, when: { held: 'colour', is: 'red' } },
-    { kind: 'scene', id: 'masters', until: 8000, when: { ops: { kind: 'read' }, are: { got: 'red' } } },
+    {
+      kind: 'scene',
+      id: 'write',
+      from: 5000,
+      until: 7000,
+      view: sequence(['n2', 'n5'], ['gossip', 'ok']),
+      when: { held: 'colour', is: 'grey' },
+    },
+    { kind: 'scene', id: 'masters', until: 8000, when: { ops: { kind: 'read' }, are: { got: 'grey' } } },
     {
       kind: 'question',
       preview: [8000, 13000, 38000],
       view: { ...copies, nodes: ['n1', 'n2', 'n3', 'n4', 'n5'] },
     },
     { kind: 'scene', id: 'early', until: 15000, when: accepted('blue') },
-    { kind: 'scene', id: 'election', until: 38000, view: without('down', 'gossip', 'new owner') },
-    { kind: 'scene', id: 'late', until: 46000, when: { ops: { value: 'green' }, are: { class: 'fail' } } },
-    { kind: 'scene', id: 'failover', until: 53000, when: { ops: { kind: 'read' }, last: { got: 'red' } } },
+    { kind: 'scene', id: 'election', until: 38000, view: without('down', 'gossip', 'new owner', 'vote?') },
+    { kind: 'scene', id: 'late', until: 46000, when: { ops: { value: 'orange' }, are: { class: 'fail' } } },
+    { kind: 'scene', id: 'failover', until: 53000, when: { ops: { kind: 'read' }, last: { got: 'grey' } } },
     {
       kind: 'scene',
       id: 'heal',
-      until: 76000,
+      until: 78000,
       focus: ['n2'],
-      view: without('down', 'gossip', 'new owner'),
-      when: { held: 'colour', is: 'red' },
+      view: sequence(['n2', 'n5'], ['down', 'gossip', 'new owner', 'ok']),
+      when: { held: 'colour', is: 'grey' },
     },
-    { kind: 'scene', id: 'read', until: 78000, view: inOrder, when: { all: [blueIsLost, refused('green')] } },
-    { kind: 'result', votesOnly: true },
-    { kind: 'term', id: 'asynchronous' },
+    { kind: 'result', picture: { view: { ...inOrder, nodes: ['n2', 'n4', 'n5'] } } },
+    {
+      kind: 'term',
+      id: 'asynchronous',
+      picture: {
+        until: 76000,
+        view: sequence(['n2', 'n5'], ['down', 'gossip', 'new owner', 'vote?', 'vote', 'ok']),
+      },
+    },
     {
       kind: 'compare',
       id: 'compare',
       runs: ['cp', 'ap', 'main'],
       tableOnly: true,
       checks: [
-        { id: 'available', when: { all: [accepted('blue'), accepted('green')] } },
+        { id: 'available', when: { all: [accepted('blue'), accepted('orange')] } },
         { id: 'durable', when: { not: blueIsLost } },
       ],
-      when: { all: [blueIsLost, refused('green')] },
+      when: { all: [blueIsLost, refused('orange')] },
     },
   ],
   choices: [
-    { all: [refused('blue'), refused('green')] },
-    { all: [accepted('blue'), accepted('green')] },
-    { all: [blueIsLost, refused('green')] },
-    { all: [accepted('blue'), { not: blueIsLost }, refused('green')] },
+    { all: [refused('blue'), refused('orange')] },
+    { all: [accepted('blue'), accepted('orange')] },
+    { all: [blueIsLost, refused('orange')] },
+    { all: [accepted('blue'), { not: blueIsLost }, refused('orange')] },
   ],
   expected: 2,
   apply: {
@@ -96,7 +110,7 @@ export const redisNeither: LessonFacts = {
     about: { run: 'impatient', at: 8000 },
     preview: [8000, 9000],
 
-    recap: {
+    answer: {
       id: 'still-lost',
       run: 'impatient',
       from: 8000,
@@ -104,5 +118,4 @@ export const redisNeither: LessonFacts = {
       when: blueIsLost,
     },
   },
-  summary: { from: 13000, view: { ...inOrder, nodes: ['n2', 'n4', 'n5'] } },
 };

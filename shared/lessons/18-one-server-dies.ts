@@ -1,6 +1,7 @@
 import type { View } from '../scene/view.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 const update = (key: string, took: { min?: number; max?: number }): Fact => ({
   ops: { phase: 'during', kind: 'write', key },
@@ -100,10 +101,16 @@ export const oneServerDies: LessonFacts = {
       kind: 'scene',
       id: 'apple',
       until: 18000,
-      view: detecting,
+      view: { ...detecting, nodes: ['n1', 'n4'] },
       when: update('apple', AT_ONCE),
     },
-    { kind: 'scene', id: 'juice', until: 40000, view: detecting, when: neverWritten('juice') },
+    {
+      kind: 'scene',
+      id: 'juice',
+      until: 40000,
+      view: { ...detecting, keys: ['juice'], nodes: ['n3', 'n4'] },
+      when: neverWritten('juice'),
+    },
     {
       kind: 'scene',
       id: 'failover',
@@ -114,27 +121,11 @@ export const oneServerDies: LessonFacts = {
     {
       kind: 'scene',
       id: 'retry',
-      until: 88000,
-      view: { ...timed, keys: ['juice'], nodes: ['n3', 'n4', 'n5'] },
+      until: 90000,
+      view: sequence(['n4', 'n3', 'n5'], ['copy'], { keys: ['juice'], from: 14000, durations: true }),
       when: update('juice', { min: 20000 }),
     },
-    {
-      kind: 'scene',
-      id: 'read',
-      until: 90000,
-      view: juice(),
-      when: { ops: { kind: 'read' }, last: { got: 20 } },
-    },
-    { kind: 'result', votesOnly: true },
-    {
-      kind: 'recap',
-      id: 'waits',
-      from: 15000,
-      until: 60000,
-      view: inOrder,
-      when: { all: [update('apple', AT_ONCE), update('juice', { min: 20000 })] },
-    },
-    { kind: 'term', id: 'term' },
+    { kind: 'result', picture: { until: 60000, view: inOrder } },
     {
       kind: 'recap',
       id: 'etcd',
@@ -151,11 +142,12 @@ export const oneServerDies: LessonFacts = {
     { all: [update('apple', AT_ONCE), neverWritten('juice')] },
   ],
   expected: 0,
+  also: { ops: { kind: 'read' }, last: { got: 20 } },
   apply: {
     expected: 1,
     about: { run: 'page', at: 18000 },
     preview: [18000],
-    recap: {
+    answer: {
       id: 'slowest',
       run: 'page',
       from: 15000,
@@ -168,5 +160,4 @@ export const oneServerDies: LessonFacts = {
       },
     },
   },
-  summary: { from: 18000, until: 40000, view: detecting },
 };

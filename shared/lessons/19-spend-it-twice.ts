@@ -2,6 +2,7 @@ import type { View } from '../scene/view.ts';
 import type { Step } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 const payments = (count: number): Fact => ({
   ops: { phase: 'during', kind: 'transfer', class: 'ok' },
@@ -84,8 +85,8 @@ export const spendItTwice: LessonFacts = {
     {
       kind: 'scene',
       id: 'heal',
-      until: 36000,
-      view: branches(21000),
+      until: 38000,
+      view: { ...branches(21000), requests: 0 },
       when: {
         all: [
           { held: 'alice', is: 0 },
@@ -94,9 +95,12 @@ export const spendItTwice: LessonFacts = {
         ],
       },
     },
-    { kind: 'scene', id: 'audit', until: 38000, when: moneyCreated },
-    { kind: 'result', votesOnly: true },
-    { kind: 'term', id: 'double-spending' },
+    { kind: 'result', picture: { from: 36000, view: { ...accounts, nodes: ['n1', 'n2'], requests: 0 } } },
+    {
+      kind: 'term',
+      id: 'double-spending',
+      picture: { until: 12800, view: sequence(['n1', 'n2'], ['all'], { keys: ['alice'] }) },
+    },
     {
       kind: 'scene',
       id: 'majority',
@@ -131,7 +135,12 @@ export const spendItTwice: LessonFacts = {
     about: { run: 'payments', at: 4000 },
     preview: [],
     view: balance,
-    recap: { id: 'overdraft', run: 'payments', from: 4000, view: balance, when: { held: 'alice', is: -100 } },
+    answer: {
+      id: 'overdraft',
+      run: 'payments',
+      from: 4000,
+      view: sequence(['n1', 'n2'], ['ok']),
+      when: { held: 'alice', is: -100 },
+    },
   },
-  summary: { from: 9000, until: 12800, view: { ...branches(9000), messages: { hide: ['all'] } } },
 };

@@ -2,6 +2,7 @@ import type { View } from '../scene/view.ts';
 import type { Step } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 const interrupted = (crash: string): Step => ({
   at: 5000,
@@ -15,8 +16,7 @@ const interrupted = (crash: string): Step => ({
 const first: Step = { at: 2000, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 10 };
 const accounts: View = { kind: 'locks', keys: ['alice', 'bob'] };
 /** The coordinator and the two banks, without the messages that have these words. */
-const banks = (...hide: string[]): View => ({ ...accounts, nodes: ['n1', 'n3', 'n4'], messages: { hide } });
-const everyone = (...hide: string[]): View => ({ ...accounts, messages: { hide } });
+const banks = (...hide: string[]): View => sequence(['n3', 'n1', 'n4'], hide);
 const second = { kind: 'transfer', value: 5 } as const;
 const blocked: Fact = { ops: second, are: { class: 'fail' } };
 /** Alice and Bob have 200 between them, whichever transfers were made. */
@@ -64,7 +64,7 @@ export const coordinatorDies: LessonFacts = {
       kind: 'scene',
       id: 'commit',
       until: 5000,
-      view: banks(),
+      view: { ...banks('ok'), from: 0 },
       when: { ops: { value: 10 }, are: { class: 'ok' } },
     },
     { kind: 'question', preview: [5000, 9000] },
@@ -75,25 +75,31 @@ export const coordinatorDies: LessonFacts = {
       view: banks(),
       when: { ops: { value: 25, class: 'ok' }, count: 0 },
     },
-    { kind: 'scene', id: 'doubt', until: 9000, view: banks(), focus: ['n3', 'n4'] },
-    { kind: 'scene', id: 'blocked', until: 17000, view: everyone('decision?', 'abort', 'ok'), when: blocked },
-    { kind: 'scene', id: 'restart', until: 24000, view: banks('decision?'), when: { held: 'alice', is: 90 } },
+    { kind: 'scene', id: 'doubt', until: 9000, view: sequence(['n1', 'n3', 'n4']) },
     {
       kind: 'scene',
-      id: 'audit',
-      until: 26000,
-      view: banks(),
-      when: { all: [moneyIsRight, { ops: { kind: 'read' }, are: { class: 'ok' } }] },
+      id: 'blocked',
+      until: 17000,
+      view: sequence(['n1', 'n3', 'n2', 'n4'], ['decision?', 'unknown', 'abort', 'ok']),
+      when: blocked,
     },
-    { kind: 'result', votesOnly: true },
-    { kind: 'term', id: 'blocking' },
+    {
+      kind: 'scene',
+      id: 'restart',
+      until: 26000,
+      view: banks('decision?', 'unknown', 'ok'),
+      when: {
+        all: [{ held: 'alice', is: 90 }, moneyIsRight, { ops: { kind: 'read' }, are: { class: 'ok' } }],
+      },
+    },
+    { kind: 'result', picture: { until: 17000, view: sequence(['n1', 'n3', 'n4', 'n2'], ['all']) } },
     {
       kind: 'scene',
       id: 'guess',
       run: 'guess',
       from: 5000,
       until: 9000,
-      view: banks('prepare', 'yes', 'ok'),
+      view: banks('ok', 'decision?'),
       when: { not: moneyIsRight },
     },
     {
@@ -135,8 +141,8 @@ export const coordinatorDies: LessonFacts = {
     expected: 1,
     about: { run: 'unasked', at: 2000 },
     preview: [2000],
-    view: banks(),
-    recap: {
+    view: { ...accounts, nodes: ['n1', 'n3', 'n4'] },
+    answer: {
       id: 'no-vote',
       run: 'unasked',
       from: 2000,
@@ -144,5 +150,4 @@ export const coordinatorDies: LessonFacts = {
       when: { ops: { value: 10 }, are: { class: 'fail' } },
     },
   },
-  summary: { from: 5500, until: 9000, view: banks('unknown') },
 };

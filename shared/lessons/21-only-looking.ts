@@ -1,6 +1,7 @@
 import type { View } from '../scene/view.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 const balance = (at: string, got: number): Fact => ({
   ops: { phase: 'during', at, kind: 'read' },
@@ -72,14 +73,15 @@ export const onlyLooking: LessonFacts = {
       view: payments,
       when: { ops: { phase: 'after', kind: 'read' }, last: { got: 10 } },
     },
-    { kind: 'result', votesOnly: true, at: 19000 },
     {
-      kind: 'recap',
-      id: 'behind',
-      view: { kind: 'timeline', from: 5000, nodes: ['n2', 'n3', 'n4'] },
-      when: balance('n3', 90),
+      kind: 'result',
+      picture: { until: 19000, view: sequence(['n1', 'n3', 'n4'], ['prepare', 'yes', 'ok']) },
     },
-    { kind: 'term', id: 'lag' },
+    {
+      kind: 'term',
+      id: 'lag',
+      picture: { until: 28000, view: sequence(['n1', 'n3'], ['prepare', 'yes', 'ok']) },
+    },
   ],
   choices: [
     { all: [balance('n3', 10), balance('n4', 10)] },
@@ -94,14 +96,13 @@ export const onlyLooking: LessonFacts = {
     about: { run: 'lagging', at: 6000 },
     preview: [],
     view: password,
-    recap: {
+    answer: {
       id: 'old-password',
       run: 'lagging',
       from: 6000,
-      until: 7500,
-      view: { ...password, messages: { hide: ['prepare'] } },
+      until: 9000,
+      view: sequence(['n1', 'n3'], ['prepare', 'yes', 'ok']),
       when: { ops: { kind: 'read' }, are: { got: 'old', stale: true } },
     },
   },
-  summary: { from: 10000, until: 19000 },
 };

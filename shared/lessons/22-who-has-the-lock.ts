@@ -2,9 +2,9 @@ import type { View } from '../scene/view.ts';
 import type { Step } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 const pageReads = (got: string): Fact => ({ ops: { key: 'page', kind: 'read' }, are: { got } });
-const lateWriteRejected: Fact = { ops: { value: 'A’s edit' }, are: { class: 'fail', error: 'stale' } };
 const lease: View = { kind: 'lease', keys: ['page'], messages: { hide: ['value'] } };
 const editors: View = { kind: 'timeline', keys: ['page'], nodes: ['n3', 'n4'] };
 const takeover: Step[] = [
@@ -17,6 +17,7 @@ const lateWrite: Step[] = [
   { at: 20000, do: 'resume', node: 'n3' },
   { at: 22000, do: 'write', node: 'n3', key: 'page', value: 'A’s edit' },
 ];
+const saves = sequence(['n3', 'n2', 'n4'], ['value', 'ok'], { keys: ['page'] });
 
 export const whoHasTheLock: LessonFacts = {
   id: '22-who-has-the-lock',
@@ -72,29 +73,8 @@ export const whoHasTheLock: LessonFacts = {
     },
     { kind: 'scene', id: 'late-write', until: 26000, when: { held: 'page', is: 'A’s edit' } },
     { kind: 'scene', id: 'check', until: 28000, view: editors, when: pageReads('A’s edit') },
-    { kind: 'result', votesOnly: true },
-    {
-      kind: 'scene',
-      id: 'tokens',
-      run: 'fenced',
-      from: 18000,
-      until: 20000,
-      focus: ['n2', 'n4'],
-      when: { held: 'page', is: 'B’s edit' },
-    },
-    { kind: 'scene', id: 'fenced', run: 'fenced', from: 22000, until: 23000, when: lateWriteRejected },
-    { kind: 'term', id: 'fencing' },
-    {
-      kind: 'compare',
-      id: 'compare',
-      runs: ['main', 'fenced'],
-      tableOnly: true,
-      checks: [
-        { id: 'rejected', when: lateWriteRejected },
-        { id: 'kept', when: pageReads('B’s edit') },
-      ],
-      when: { all: [pageReads('A’s edit'), { held: 'page', is: 'B’s edit', run: 'fenced' }] },
-    },
+    { kind: 'result', picture: { from: 18000, until: 26000, view: saves } },
+    { kind: 'term', id: 'fencing', picture: { run: 'fenced', from: 18000, until: 23000, view: saves } },
   ],
   choices: [pageReads('B’s edit'), pageReads('A’s edit'), pageReads('A’s draft')],
   expected: 1,
@@ -102,13 +82,19 @@ export const whoHasTheLock: LessonFacts = {
     all: [
       { mishap: 'two lock holders' },
       { ops: { value: 'A’s edit', class: 'fail', error: 'stale' }, count: 1, run: 'fenced' },
+      { held: 'page', is: 'B’s edit', run: 'fenced' },
     ],
   },
   apply: {
     expected: 1,
     about: { run: 'early', at: 22000 },
     preview: [22000],
-    recap: { id: 'unseen', run: 'early', from: 22000, when: { held: 'page', is: 'A’s edit' } },
+    answer: {
+      id: 'unseen',
+      run: 'early',
+      from: 22000,
+      view: { ...lease, nodes: ['n2', 'n3'] },
+      when: { held: 'page', is: 'A’s edit' },
+    },
   },
-  summary: { run: 'fenced', until: 26000, view: { ...editors, from: 4000 } },
 };

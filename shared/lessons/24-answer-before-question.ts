@@ -1,6 +1,7 @@
 import type { View } from '../scene/view.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 const [QUESTION, REPLY] = ['Delete?', 'Yes'];
 const lastReadAt = (at: string, has: string[], lacks: string[] = []): Fact => ({
@@ -12,7 +13,7 @@ const duringPartition = (has: string[], lacks: string[] = []): Fact => ({
   are: { has, lacks },
 });
 const chat: View = { kind: 'copies', keys: ['room'], messages: { hide: ['ok'] } };
-const replyPath: View = { ...chat, nodes: ['n2', 'n3'], places: { n2: [28, 50], n3: [64, 50] } };
+const phones = sequence(['n1', 'n2', 'n3'], ['ok']);
 
 export const answerBeforeQuestion: LessonFacts = {
   id: '24-answer-before-question',
@@ -48,8 +49,7 @@ export const answerBeforeQuestion: LessonFacts = {
   slides: [
     { kind: 'scene', id: 'hello', until: 3000, when: { held: 'room', is: ['Anyone?'] } },
     { kind: 'question', preview: [3000, 5000, 9000] },
-    { kind: 'scene', id: 'ask', until: 9000, when: lastReadAt('n2', [QUESTION]) },
-    { kind: 'scene', id: 'reply', until: 11000 },
+    { kind: 'scene', id: 'ask', until: 9000, view: chat, when: lastReadAt('n2', [QUESTION]) },
     {
       kind: 'scene',
       id: 'read',
@@ -64,24 +64,12 @@ export const answerBeforeQuestion: LessonFacts = {
       view: { ...chat, messages: { hide: ['ok'], from: 13001 } },
       when: lastReadAt('n3', [QUESTION, REPLY]),
     },
-    { kind: 'result', votesOnly: true, at: 13000 },
+    { kind: 'result', picture: { until: 23000, view: { ...phones, requests: 0 } } },
     {
-      kind: 'recap',
-      id: 'order',
-      until: 13000,
-      view: { kind: 'timeline', from: 3000, nodes: ['n1', 'n2', 'n3'] },
-      when: lastReadAt('n3', [REPLY], [QUESTION]),
+      kind: 'term',
+      id: 'causal',
+      picture: { run: 'causal', from: 9000, until: 11000, view: sequence(['n2', 'n3'], ['ok']) },
     },
-    {
-      kind: 'scene',
-      id: 'history',
-      run: 'causal',
-      from: 9000,
-      until: 13000,
-      view: replyPath,
-      when: lastReadAt('n3', [QUESTION, REPLY]),
-    },
-    { kind: 'term', id: 'causal' },
     {
       kind: 'compare',
       id: 'compare',
@@ -110,7 +98,12 @@ export const answerBeforeQuestion: LessonFacts = {
     expected: 2,
     about: { run: 'unrelated', at: 1000 },
     preview: [1000],
-    recap: { id: 'either-order', run: 'unrelated', from: 1000, when: { held: 'room', distinct: 2 } },
+    answer: {
+      id: 'either-order',
+      run: 'unrelated',
+      from: 1000,
+      view: sequence(['n1', 'n3'], ['ok']),
+      when: { held: 'room', distinct: 2 },
+    },
   },
-  summary: { run: 'causal', from: 9000, until: 11000, view: replyPath },
 };

@@ -2,16 +2,17 @@ import type { View } from '../scene/view.ts';
 import type { Step } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 const succeeds = (at: string | string[]): Fact => ({ ops: { phase: 'during', at }, are: { class: 'ok' } });
 const fails = (at: string | string[]): Fact => ({ ops: { phase: 'during', at, class: 'ok' }, count: 0 });
 const stepsLedBy = (node: string): Step[] => [
   { at: 3000, do: 'lead', node },
-  { at: 5000, do: 'write', node: 'n3', key: 'colour', value: 'red' },
+  { at: 5000, do: 'write', node: 'n3', key: 'colour', value: 'grey' },
   { at: 7000, do: 'cut', between: ['n1', 'n3'] },
   { at: 11000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
-  { at: 13000, do: 'write', node: 'n2', key: 'colour', value: 'orange' },
-  { at: 15000, do: 'write', node: 'n3', key: 'colour', value: 'green' },
+  { at: 13000, do: 'write', node: 'n2', key: 'colour', value: 'purple' },
+  { at: 15000, do: 'write', node: 'n3', key: 'colour', value: 'orange' },
 ];
 const copies: View = { kind: 'copies', keys: ['colour'], messages: { hide: ['commit'] } };
 const heartbeats: View = { ...copies, messages: { show: ['heartbeat'] } };
@@ -38,20 +39,32 @@ export const bHearsBoth: LessonFacts = {
       until: 10000,
       steps: [
         { at: 3000, do: 'lead', node: 'n1' },
-        { at: 5000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
+        { at: 5000, do: 'write', node: 'n1', key: 'colour', value: 'grey' },
         { at: 7000, do: 'shape', shape: 'star' },
-        { at: 9000, do: 'write', node: 'n4', key: 'colour', value: 'green' },
+        { at: 9000, do: 'write', node: 'n4', key: 'colour', value: 'orange' },
       ],
     },
   },
   view: { ...copies, places: { n1: [29, 76], n2: [50, 20], n3: [71, 76] } },
   slides: [
     { kind: 'scene', id: 'leader', from: 4800, until: 5000, focus: ['n1'], view: heartbeats },
-    { kind: 'scene', id: 'write', until: 7000, when: { held: 'colour', is: 'red' } },
+    {
+      kind: 'scene',
+      id: 'write',
+      until: 7000,
+      view: sequence(['n3', 'n1', 'n2'], ['commit', 'ok']),
+      when: { held: 'colour', is: 'grey' },
+    },
     { kind: 'question', preview: [7000, 11000, 13000, 15000] },
     { kind: 'scene', id: 'partition', until: 11000, view: heartbeats },
     { kind: 'scene', id: 'at-leader', until: 13000, when: succeeds('n1') },
-    { kind: 'scene', id: 'at-bridge', until: 15000, when: succeeds('n2') },
+    {
+      kind: 'scene',
+      id: 'at-bridge',
+      until: 15000,
+      view: { ...copies, messages: { hide: ['commit', 'ok'] } },
+      when: succeeds('n2'),
+    },
     {
       kind: 'scene',
       id: 'cut-off',
@@ -59,27 +72,15 @@ export const bHearsBoth: LessonFacts = {
       view: heartbeats,
       when: fails('n3'),
     },
-    { kind: 'result', votesOnly: true },
-    { kind: 'term', id: 'partial' },
-    { kind: 'scene', id: 'hub', run: 'hub', from: 7000, until: 11000, focus: ['n2'], view: heartbeats },
+    { kind: 'result', picture: { view: { kind: 'timeline', nodes: ['n2', 'n1', 'n3'], from: 7000 } } },
     {
       kind: 'scene',
       id: 'hub-writes',
       run: 'hub',
       from: 15000,
       until: 26000,
+      view: { ...copies, messages: { hide: ['commit', 'ok'] } },
       when: succeeds(['n1', 'n2', 'n3']),
-    },
-    {
-      kind: 'compare',
-      id: 'compare',
-      runs: ['main', 'hub'],
-      tableOnly: true,
-      checks: [
-        { id: 'majority', when: succeeds(['n1', 'n2']) },
-        { id: 'far-side', when: succeeds('n3') },
-      ],
-      when: { all: [fails('n3'), { ops: { phase: 'during' }, are: { class: 'ok' }, run: 'hub' }] },
     },
   ],
   choices: [
@@ -94,13 +95,12 @@ export const bHearsBoth: LessonFacts = {
     about: { run: 'star', at: 7000 },
     preview: [7000],
     view: star,
-    recap: {
+    answer: {
       id: 'through-leader',
       run: 'star',
       from: 9000,
       view: star,
-      when: { held: 'colour', is: 'green' },
+      when: { held: 'colour', is: 'orange' },
     },
   },
-  summary: { from: 13000 },
 };

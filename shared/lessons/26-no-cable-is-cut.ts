@@ -2,6 +2,7 @@ import type { View } from '../scene/view.ts';
 import type { Step } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 const timed: View = {
   kind: 'latency',
@@ -14,7 +15,7 @@ const confirmed = (run = 'main'): Fact => ({ ops: { value: 'blue' }, are: { clas
 const unconfirmed = (run = 'main'): Fact => ({ ops: { value: 'blue', class: 'ok' }, count: 0, run });
 const stepsWith = (...fault: Step[]): Step[] => [
   { at: 3000, do: 'lead', node: 'n4' },
-  { at: 5000, do: 'write', node: 'n2', key: 'colour', value: 'red' },
+  { at: 5000, do: 'write', node: 'n2', key: 'colour', value: 'grey' },
   ...fault,
   // Before n1 misses its leader, so that it still forwards the write.
   { at: 7200, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
@@ -27,6 +28,7 @@ const delayedBy = (delay: number): Step[] =>
     { at: 7000, do: 'link', from: 'A', to: 'B', delay },
     { at: 7000, do: 'link', from: 'B', to: 'A', delay },
   );
+const roundTrip = sequence(['n1', 'n4'], ['heartbeat', 'ok', 'commit', 'pre-vote'], { durations: true });
 
 export const noCableIsCut: LessonFacts = {
   id: '26-no-cable-is-cut',
@@ -48,41 +50,43 @@ export const noCableIsCut: LessonFacts = {
       until: 12000,
       steps: [
         { at: 3000, do: 'lead', node: 'n1' },
-        { at: 4000, do: 'write', node: 'n1', key: 'colour', value: 'red' },
+        { at: 4000, do: 'write', node: 'n1', key: 'colour', value: 'grey' },
         { at: 5000, do: 'pause', node: 'n1' },
       ],
     },
   },
   view: { ...timed, places: { n1: [58, 22], n2: [58, 78], n3: [62, 16], n4: [36, 50], n5: [62, 84] } },
   slides: [
-    { kind: 'scene', id: 'write', from: 5000, until: 7000, when: { held: 'colour', is: 'red' } },
+    {
+      kind: 'scene',
+      id: 'write',
+      from: 5000,
+      until: 7000,
+      view: { ...roundTrip, nodes: ['n2', 'n4'] },
+      when: { held: 'colour', is: 'grey' },
+    },
     { kind: 'question', preview: [7200], view: copies },
-    { kind: 'scene', id: 'firewall', until: 7200, view: { ...copies, messages: { show: ['heartbeat'] } } },
-    { kind: 'scene', id: 'blocked', until: 16000, when: unconfirmed() },
+    { kind: 'scene', id: 'blocked', until: 16000, view: roundTrip, when: unconfirmed() },
     {
       kind: 'scene',
       id: 'majority',
       until: 18000,
-      view: { ...copies, messages: { hide: ['leader?', 'ok'] } },
+      view: { ...copies, messages: { hide: ['all'] } },
       when: { ops: { kind: 'read' }, are: { got: 'blue' } },
     },
-    { kind: 'scene', id: 'busy', run: 'busy', from: 7200, until: 16000, when: confirmed() },
+    { kind: 'scene', id: 'busy', run: 'busy', from: 7200, until: 16000, view: roundTrip, when: confirmed() },
     {
       kind: 'scene',
       id: 'congested',
       run: 'congested',
       from: 7200,
       until: 16000,
+      view: roundTrip,
       when: { all: [unconfirmed(), { held: 'colour', distinct: 2 }] },
     },
-    { kind: 'result', votesOnly: true },
     {
-      kind: 'recap',
-      id: 'too-late',
-      run: 'congested',
-      from: 5000,
-      view: { kind: 'timeline', nodes: ['n2', 'n1', 'n4'], from: 5000, durations: true },
-      when: { all: [unconfirmed(), { ops: { kind: 'read' }, are: { got: 'blue' } }] },
+      kind: 'result',
+      picture: { run: 'congested', from: 7000, view: { kind: 'timeline', nodes: ['n1', 'n4'], from: 7000 } },
     },
     {
       kind: 'compare',
@@ -92,7 +96,6 @@ export const noCableIsCut: LessonFacts = {
       checks: [{ id: 'confirmed', when: confirmed() }],
       when: { all: [unconfirmed(), unconfirmed('congested')] },
     },
-    { kind: 'term', id: 'partition' },
   ],
   choices: [
     { all: [confirmed(), confirmed('busy'), confirmed('congested')] },
@@ -107,12 +110,11 @@ export const noCableIsCut: LessonFacts = {
     about: { run: 'frozen', at: 5000 },
     preview: [5000],
     view: { ...copies, places: {} },
-    recap: {
+    answer: {
       id: 'silence',
       run: 'frozen',
-      from: 5000,
-      view: { ...copies, places: {}, messages: { hide: ['leader', 'heartbeat', 'no'] } },
+      from: 4800,
+      view: sequence(['n1', 'n3', 'n2'], ['leader', 'heartbeat', 'no', 'pre-vote', 'ok', 'commit']),
     },
   },
-  summary: { run: 'congested', from: 7200, until: 16000 },
 };

@@ -2,6 +2,7 @@ import type { View } from '../scene/view.ts';
 import type { Step } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 const writeTook = (value: string, min: number, max: number): Fact => ({
   ops: { value },
@@ -9,16 +10,17 @@ const writeTook = (value: string, min: number, max: number): Fact => ({
 });
 const writesAreLocal: Fact = { ops: { kind: 'write' }, are: { took: { max: 10 } } };
 const timed: View = { kind: 'latency', keys: ['colour'] };
-const without = (...hide: string[]): View => ({ ...timed, messages: { hide } });
 const lead: Step = { at: 3000, do: 'lead', node: 'n1' };
-const firstWrite: Step = { at: 6000, do: 'write', node: 'n1', key: 'colour', value: 'red' };
+const firstWrite: Step = { at: 6000, do: 'write', node: 'n1', key: 'colour', value: 'grey' };
 const requests: Step[] = [
   firstWrite,
-  { at: 7000, do: 'write', node: 'n4', key: 'colour', value: 'orange' },
-  { at: 8000, do: 'write', node: 'n5', key: 'colour', value: 'blue' },
-  { at: 10000, do: 'write', node: 'n2', key: 'colour', value: 'green' },
+  { at: 7000, do: 'write', node: 'n4', key: 'colour', value: 'purple' },
+  { at: 10000, do: 'write', node: 'n2', key: 'colour', value: 'orange' },
   { at: 10020, do: 'read', node: 'n3', key: 'colour' },
+  { at: 12000, do: 'write', node: 'n5', key: 'colour', value: 'blue' },
 ];
+const timedChart = (nodes: string[], ...hide: string[]): View =>
+  sequence(nodes, ['commit', 'heartbeat', ...hide], { durations: true });
 
 export const acrossTheWorld: LessonFacts = {
   id: '27-across-the-world',
@@ -37,7 +39,8 @@ export const acrossTheWorld: LessonFacts = {
     async: { system: 'last-write-wins', steps: requests },
     europe: { steps: [{ ...lead, node: 'n4' }, ...requests] },
     moved: {
-      groups: { A: ['n1', 'n2', 'n3'], B: ['n4'], C: ['n5'] },
+      nodes: ['n1', 'n2', 'n6', 'n4', 'n5'],
+      groups: { A: ['n1', 'n2', 'n6'], B: ['n4'], C: ['n5'] },
       until: 7000,
       steps: [lead, firstWrite],
     },
@@ -53,31 +56,22 @@ export const acrossTheWorld: LessonFacts = {
       view: { ...timed, messages: { show: ['heartbeat'] } },
     },
     { kind: 'question', preview: [6000] },
-    // Asia's acknowledgement is still on its way.
-    { kind: 'scene', id: 'at-leader', until: 6120, view: without('commit'), when: writeTook('red', 60, 110) },
     {
       kind: 'scene',
-      id: 'from-europe',
-      from: 7000,
-      until: 8000,
-      view: without('commit', 'ok'),
-      when: writeTook('orange', 140, 190),
+      id: 'at-leader',
+      until: 6160,
+      view: timedChart(['n1', 'n2', 'n3', 'n5']),
+      when: writeTook('grey', 60, 110),
     },
     {
       kind: 'scene',
       id: 'from-asia',
-      until: 10000,
-      view: without('commit', 'ok'),
+      from: 12000,
+      until: 13000,
+      view: sequence(['n5', 'n1', 'n3'], ['heartbeat'], { durations: true }),
       when: writeTook('blue', 210, 270),
     },
-    {
-      kind: 'scene',
-      id: 'reads',
-      until: 13000,
-      view: without('commit', 'ok', 'leader?'),
-      when: { ops: { kind: 'read' }, are: { got: 'green', took: { min: 80 } } },
-    },
-    { kind: 'result', votesOnly: true },
+    { kind: 'result', picture: { until: 6200, view: timedChart(['n1', 'n3']) } },
     {
       kind: 'fork',
       id: 'speed-up',
@@ -86,22 +80,13 @@ export const acrossTheWorld: LessonFacts = {
     },
     {
       kind: 'scene',
-      id: 'local',
-      branch: 'async',
-      run: 'async',
-      from: 8000,
-      until: 8030,
-      when: writesAreLocal,
-    },
-    {
-      kind: 'scene',
       id: 'stale',
       branch: 'async',
       run: 'async',
       from: 10000,
-      until: 10030,
-      view: without('ok'),
-      when: { ops: { kind: 'read' }, are: { got: 'blue' } },
+      until: 10060,
+      view: timedChart(['n2', 'n3'], 'ok'),
+      when: { ops: { kind: 'read' }, are: { got: 'purple', stale: true } },
     },
     {
       kind: 'scene',
@@ -110,8 +95,8 @@ export const acrossTheWorld: LessonFacts = {
       run: 'europe',
       from: 6000,
       until: 7000,
-      view: without('commit', 'ok'),
-      when: writeTook('red', 140, 190),
+      view: sequence(['n1', 'n4'], ['heartbeat'], { durations: true }),
+      when: writeTook('grey', 140, 190),
     },
     {
       kind: 'scene',
@@ -119,8 +104,8 @@ export const acrossTheWorld: LessonFacts = {
       branch: 'europe',
       run: 'europe',
       until: 8000,
-      view: without('commit', 'ok'),
-      when: writeTook('orange', 60, 110),
+      view: timedChart(['n4', 'n3', 'n1']),
+      when: writeTook('purple', 60, 110),
     },
     {
       kind: 'compare',
@@ -140,13 +125,17 @@ export const acrossTheWorld: LessonFacts = {
         ],
       },
     },
-    { kind: 'term', id: 'pacelc' },
+    {
+      kind: 'term',
+      id: 'pacelc',
+      picture: { run: 'async', from: 12000, until: 12100, view: timedChart(['n5', 'n1'], 'ok') },
+    },
   ],
   choices: [
-    writeTook('red', 0, 40),
-    writeTook('red', 41, 115),
-    writeTook('red', 116, 190),
-    writeTook('red', 191, 400),
+    writeTook('grey', 0, 40),
+    writeTook('grey', 41, 115),
+    writeTook('grey', 116, 190),
+    writeTook('grey', 191, 400),
   ],
   expected: 1,
   also: { divergence: { max: 1000 }, run: 'async' },
@@ -154,14 +143,13 @@ export const acrossTheWorld: LessonFacts = {
     expected: 2,
     about: { run: 'moved', at: 6000 },
     preview: [6000],
-    recap: {
+    answer: {
       id: 'one-region',
       run: 'moved',
       from: 6000,
-      until: 6020,
-      view: without('commit'),
-      when: writeTook('red', 0, 10),
+      until: 6060,
+      view: timedChart(['n1', 'n2', 'n6', 'n4']),
+      when: writeTook('grey', 0, 10),
     },
   },
-  summary: { from: 6000, until: 6120, view: without('commit') },
 };

@@ -2,12 +2,13 @@ import type { View } from '../scene/view.ts';
 import type { Step } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 const lastReadAtN1 = (got: string): Fact => ({ ops: { at: 'n1', kind: 'read' }, last: { got } });
 const everybodyReads = (at: number): Step[] =>
   ['n1', 'n2', 'n3'].map((node, i) => ({ at: at + 200 * i, do: 'read', node, key: 'colour' }));
 const steps: Step[] = [
-  { at: 2000, do: 'write', node: 'n3', key: 'colour', value: 'red' },
+  { at: 2000, do: 'write', node: 'n3', key: 'colour', value: 'grey' },
   { at: 5000, do: 'cut', between: ['A', 'B'] },
   { at: 27000, do: 'write', node: 'n2', key: 'colour', value: 'blue' },
   { at: 30000, do: 'heal' },
@@ -15,7 +16,6 @@ const steps: Step[] = [
 ];
 const copies: View = { kind: 'copies', keys: ['colour'] };
 const gossip: View = { ...copies, messages: { show: ['gossip'] } };
-const repairs: View = { ...copies, messages: { hide: ['ok', 'copy?'] } };
 const twoKeys: View = { kind: 'copies', keys: ['colour', 'shape'] };
 const allBlue: Fact = { held: 'colour', is: 'blue' };
 
@@ -52,10 +52,18 @@ export const cableIsMended: LessonFacts = {
         { at: 100000, do: 'sync', node: 'n1', key: 'shape' },
       ],
     },
+    'read-repair': {
+      knobs: { consistency: 'ONE', maxHintWindow: 0 },
+      steps: [
+        ...steps.slice(0, 4),
+        { at: 85000, do: 'read', node: 'n2', key: 'colour', options: { consistency: 'ALL' } },
+        ...everybodyReads(90000),
+      ],
+    },
   },
   view: copies,
   slides: [
-    { kind: 'scene', id: 'replicas', until: 5000, when: { held: 'colour', is: 'red' } },
+    { kind: 'scene', id: 'replicas', until: 5000, when: { held: 'colour', is: 'grey' } },
     { kind: 'question', preview: [5000, 27000] },
     { kind: 'scene', id: 'partition', until: 27000, view: gossip },
     {
@@ -81,46 +89,52 @@ export const cableIsMended: LessonFacts = {
       kind: 'scene',
       id: 'read',
       until: 92000,
-      when: { all: [lastReadAtN1('red'), { ops: {}, are: { class: 'ok' } }] },
+      when: { all: [lastReadAtN1('grey'), { ops: {}, are: { class: 'ok' } }] },
     },
-    { kind: 'result', votesOnly: true },
-    { kind: 'scene', id: 'hint', run: 'hints', from: 27000, until: 30000 },
-    { kind: 'scene', id: 'handoff', run: 'hints', until: 90000, focus: ['n1'], when: allBlue },
-    { kind: 'scene', id: 'repair', run: 'repair', from: 85000, until: 90000, view: repairs, when: allBlue },
-    { kind: 'term', id: 'anti-entropy' },
+    { kind: 'result', picture: { view: sequence(['n1', 'n2', 'n3'], ['ok', 'gossip']) } },
     {
-      kind: 'compare',
-      id: 'compare',
-      runs: ['main', 'hints', 'repair'],
-      tableOnly: true,
-      checks: [
-        { id: 'fresh', when: lastReadAtN1('blue') },
-        { id: 'errors', when: { ops: {}, are: { class: 'ok' } } },
-      ],
-      when: {
-        all: [
-          lastReadAtN1('red'),
-          { held: 'colour', is: 'blue', run: 'repair' },
-          { held: 'colour', is: 'blue', run: 'hints' },
-        ],
+      kind: 'scene',
+      id: 'handoff',
+      run: 'hints',
+      from: 27000,
+      until: 90000,
+      view: sequence(['n1', 'n2'], ['ok', 'gossip']),
+      when: allBlue,
+    },
+    {
+      kind: 'scene',
+      id: 'read-repair',
+      run: 'read-repair',
+      from: 85000,
+      until: 90000,
+      view: sequence(['n1', 'n2'], ['digest']),
+      when: allBlue,
+    },
+    {
+      kind: 'term',
+      id: 'anti-entropy',
+      picture: {
+        run: 'repair',
+        from: 85000,
+        until: 90000,
+        view: sequence(['n1', 'n2'], ['ok'], { messages: { show: ['compare'] } }),
       },
     },
   ],
   number: { min: 0, max: 3, of: { ops: { kind: 'read', got: 'blue' } } },
   expected: 2,
-  also: { mishap: 'stale read' },
+  also: { all: [{ mishap: 'stale read' }, { ...allBlue, run: 'repair' }] },
   apply: {
     expected: 1,
     about: { run: 'outlasted', at: 72000 },
     preview: [],
     view: twoKeys,
-    recap: {
+    answer: {
       id: 'both-fixes',
       run: 'outlasted',
       from: 72000,
-      view: { ...twoKeys, messages: { hide: ['compare', 'ok', 'copy?'] } },
+      view: sequence(['n1', 'n2'], ['compare', 'ok', 'copy?'], { keys: ['colour', 'shape'] }),
       when: { all: [allBlue, { held: 'shape', is: 'square' }] },
     },
   },
-  summary: { run: 'repair', from: 85000, until: 90000, view: repairs },
 };

@@ -16,7 +16,7 @@ const partition: Step[] = [
   ...NODES.map((node): Step => ({ at: 5000, do: 'read', node, key })),
   cut,
   { at: 35200, do: 'write', node: 'n1', key, value: 'blue' },
-  { at: 36000, do: 'write', node: 'n5', key, value: 'green' },
+  { at: 36000, do: 'write', node: 'n5', key, value: 'orange' },
 ];
 
 export const breakThePromise: LessonFacts = {
@@ -59,17 +59,16 @@ export const breakThePromise: LessonFacts = {
       kind: 'scene',
       id: 'writes',
       until: 45000,
-      view: { kind: 'availability', messages: { hide: ['ok', 'commit', 'leader?', 'latest?'] } },
+      view: { kind: 'availability', messages: { hide: ['all'] } },
       when: {
         all: [
           { ops: { phase: 'during', at: 'A', class: 'ok' }, count: 0 },
-          { ops: { key, value: 'green' }, are: { class: 'ok' } },
+          { ops: { key, value: 'orange' }, are: { class: 'ok' } },
         ],
       },
     },
     { kind: 'scene', id: 'total', until: 76000, view: minute, when: { share: {}, max: 0.8999 } },
-    { kind: 'result', votesOnly: true },
-    { kind: 'term', id: 'slo' },
+    { kind: 'result', picture: { from: 75000, view: { ...view, requests: 0, messages: { hide: ['all'] } } } },
     {
       kind: 'scene',
       id: 'crash',
@@ -107,7 +106,6 @@ export const breakThePromise: LessonFacts = {
     expected: 2,
     about: { run: 'longer', at: 35000 },
     preview: [35000],
-    recap: { id: 'longer-period', run: 'longer', view: minute, when: meetsTarget },
+    answer: { id: 'longer-period', run: 'longer', view: minute, when: meetsTarget },
   },
-  summary: { from: 45000, view: minute },
 };

@@ -3,6 +3,7 @@ import type { View } from '../scene/view.ts';
 import type { Script, Step } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 type Variation = Partial<Script>;
 
@@ -14,7 +15,7 @@ const write = (at: number, node: string, value: string, key = 'colour'): Step =>
   value,
 });
 const read = (at: number, node: string, key = 'colour'): Step => ({ at, do: 'read', node, key });
-const healthy = [write(15000, 'n3', 'red'), read(18000, 'n2'), read(18000, 'n5')];
+const healthy = [write(15000, 'n3', 'grey'), read(18000, 'n2'), read(18000, 'n5')];
 const cut: Step = { at: 20000, do: 'cut', between: ['A', 'B'] };
 const cassandra = (consistency: string): Variation => ({
   system: 'cassandra',
@@ -35,14 +36,14 @@ const SYSTEMS: Table<Variation> = {
 
 /** The tests besides the class's own, whose partition every node has had time to notice. */
 const TESTS: Table<Variation> = {
-  sudden: { until: 40000, steps: [...healthy, cut, write(20100, 'n4', 'green'), read(21000, 'n2')] },
+  sudden: { until: 40000, steps: [...healthy, cut, write(20100, 'n4', 'orange'), read(21000, 'n2')] },
   // In Redis Cluster, n1 is the master for this key.
   alone: {
     until: 65000,
     steps: [
-      write(15000, 'n3', 'red', 'size'),
+      write(15000, 'n3', 'small', 'size'),
       { at: 20000, do: 'isolate', node: 'n1' },
-      write(20500, 'n1', 'blue', 'size'),
+      write(20500, 'n1', 'large', 'size'),
       read(21000, 'n1', 'size'),
       read(55000, 'n4', 'size'),
     ],
@@ -53,7 +54,7 @@ const TESTS: Table<Variation> = {
       { at: 14000, do: 'skew', node: 'n3', offset: 60000 },
       ...healthy,
       cut,
-      write(50000, 'n4', 'green'),
+      write(50000, 'n4', 'orange'),
       read(53000, 'n2'),
       read(53000, 'n5'),
     ],
@@ -100,7 +101,7 @@ export const allThree: LessonFacts = {
       ...healthy,
       cut,
       write(30000, 'n1', 'blue'),
-      write(33000, 'n4', 'green'),
+      write(33000, 'n4', 'orange'),
       read(41000, 'n2'),
       read(41000, 'n5'),
     ],
@@ -121,23 +122,24 @@ export const allThree: LessonFacts = {
   },
   view: copies(),
   slides: [
-    { kind: 'scene', id: 'consistent', from: 15000, until: 18000 },
     {
       kind: 'scene',
       id: 'available',
+      from: 15000,
       until: 20000,
-      view: copies('leader?'),
-      when: { all: [{ ops: { kind: 'read' }, are: { got: 'red' } }, consistent()] },
+      view: inOrder(15000, 'n2', 'n3', 'n5'),
+      when: { all: [{ ops: { kind: 'read' }, are: { got: 'grey' } }, consistent()] },
     },
     { kind: 'question', preview: [20000] },
     {
       kind: 'scene',
-      id: 'writes',
-      until: 41000,
-      view: { ...copies(), messages: { ...copies().messages, from: 30000 } },
-      when: { all: [inGroup('A', 'write', 0), inGroup('B', 'write', 1)] },
+      id: 'reads',
+      until: 56000,
+      view: inOrder(20000, 'n1', 'n2', 'n4', 'n5'),
+      when: {
+        all: [inGroup('A', 'write', 0), inGroup('B', 'write', 1), inGroup('A', 'read', 0), consistent()],
+      },
     },
-    { kind: 'scene', id: 'reads', until: 56000, when: { all: [inGroup('A', 'read', 0), consistent()] } },
     {
       kind: 'recap',
       id: 'answers',
@@ -154,8 +156,8 @@ export const allThree: LessonFacts = {
       view: inOrder(20000, 'n1', 'n4'),
       when: {
         all: [
-          { ops: { value: 'blue' }, are: { class: 'ok' } },
-          { ops: { at: 'n4' }, last: { got: 'red' } },
+          { ops: { value: 'large' }, are: { class: 'ok' } },
+          { ops: { at: 'n4' }, last: { got: 'small' } },
         ],
       },
     },
@@ -170,8 +172,7 @@ export const allThree: LessonFacts = {
       ],
       when: nonePasses,
     },
-    { kind: 'result', votesOnly: true },
-    { kind: 'term', id: 'theorem' },
+    { kind: 'result', picture: { run: 'one', from: 33000, view: sequence(['n2', 'n4'], ['ok', 'gossip']) } },
   ],
   choices: [{ any: ['main', 'zookeeper', 'mongodb'].map(passes) }, passes('single'), nonePasses],
   expected: 2,
@@ -179,7 +180,7 @@ export const allThree: LessonFacts = {
     expected: 1,
     about: { run: 'brief', at: 20000 },
     preview: [],
-    recap: {
+    answer: {
       id: 'rare',
       run: 'brief',
       from: 17000,
@@ -189,5 +190,4 @@ export const allThree: LessonFacts = {
       },
     },
   },
-  summary: { from: 41000, until: 56000, view: copies('leader?') },
 };

@@ -1,6 +1,7 @@
 import type { View } from '../scene/view.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 type Steps = LessonFacts['script']['steps'];
 type Slides = NonNullable<LessonFacts['slides']>;
@@ -83,6 +84,7 @@ const wrongGuess = {
   until: SECOND + DOWN_MS,
   view: { ...decisionsOnly, ...threeBanks },
 };
+const transferChart = sequence(['n2', 'n1', 'n3'], ['ok', 'decision?'], { keys: [ACCOUNTS.n2, ACCOUNTS.n3] });
 
 export const commitByHand: LessonFacts = {
   id: '32-commit-by-hand',
@@ -133,7 +135,7 @@ export const commitByHand: LessonFacts = {
       id: 'practice',
       from: 500,
       until: 2000,
-      view: { ...without('ok'), nodes: ['n2', 'n3', 'n4'] },
+      view: sequence(['n2', 'n3', 'n4'], ['ok'], { keys: [ACCOUNTS.n2, ACCOUNTS.n4] }),
       focus: [],
     },
     { kind: 'scene', id: 'round-1', until: SECOND, hidden: true },
@@ -154,8 +156,15 @@ export const commitByHand: LessonFacts = {
       tableOnly: true,
       when: onlyWaiting,
     },
-    { kind: 'result', votesOnly: true },
-    { kind: 'term', id: 'in-doubt' },
+    {
+      kind: 'result',
+      picture: {
+        run: 'wait',
+        from: SECOND + 1200,
+        until: SECOND + DOWN_MS,
+        view: { ...transferChart, nodes: ['n1', 'n3'] },
+      },
+    },
   ],
   choices: [
     { all: [commit, { not: abort }] },
@@ -169,12 +178,6 @@ export const commitByHand: LessonFacts = {
     about: { run: 'refusal', at: 1000 },
     preview: [1000, 1018],
     view: { kind: 'locks', keys: [ACCOUNTS.n2, ACCOUNTS.n3], ...threeBanks },
-    recap: {
-      id: 'free-to-abort',
-      run: 'refusal',
-      from: 1000,
-      view: { kind: 'locks', keys: [ACCOUNTS.n2, ACCOUNTS.n3], ...threeBanks },
-    },
+    answer: { id: 'free-to-abort', run: 'refusal', from: 1000, view: transferChart },
   },
-  summary: wrongGuess,
 };

@@ -2,6 +2,7 @@ import { DEFAULT_NETWORK } from '../engine/header.ts';
 import type { View } from '../scene/view.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { sequence } from './views.ts';
 
 type Steps = LessonFacts['script']['steps'];
 
@@ -53,17 +54,15 @@ function writes(at: number, key: string, ...sent: [node: string, value: string][
 const WRITES_AT = 2000;
 const demonstration = [
   ...race(0, 'n1', 'n5', 'n4'),
-  ...writes(WRITES_AT, 'colour', ['n1', 'red'], ['n5', 'blue']),
+  ...writes(WRITES_AT, 'colour', ['n1', 'orange'], ['n5', 'blue']),
 ];
 
 const confirmed = (count: number): Fact => ({ ops: { kind: 'write', class: 'ok' }, count, run: 'double' });
 const splitBrain: Fact = { all: [confirmed(2), { held: 'colour', distinct: 2, run: 'double' }] };
 const oneLeader: Fact = { not: { mishap: 'two leaders' } };
-const agree: Fact = { held: 'colour', distinct: 1 };
 const without = (...hide: string[]): View => ({ kind: 'votes', messages: { hide } });
-const requestsAndVotes = without('leader', 'ok', 'heartbeat', 'commit', 'write');
 const votesOnly = without('leader', 'ok', 'heartbeat', 'commit', 'write', 'no', 'vote?');
-const logs: View = { kind: 'log', keys: ['colour'], messages: { hide: ['heartbeat', 'commit'] } };
+const twoLeaders = (run: string): Fact => ({ mishap: 'two leaders', run });
 
 export const electionByHand: LessonFacts = {
   id: '33-election-by-hand',
@@ -78,7 +77,7 @@ export const electionByHand: LessonFacts = {
       { at: 500, do: 'timeout', node: 'n3' },
       ...headStart,
       ...race(SECOND, 'n2', 'n4', 'n5'),
-      ...writes(SECOND + WRITES_AT, 'colour', ['n2', 'red'], ['n4', 'blue']),
+      ...writes(SECOND + WRITES_AT, 'colour', ['n2', 'orange'], ['n4', 'blue']),
       { at: THIRD, do: 'cut', between: [NODES.slice(0, 2), NODES.slice(2)] },
       { at: THIRD + 100, do: 'timeout', node: 'n1' },
       { at: THIRD + 100, do: 'timeout', node: 'n5' },
@@ -104,16 +103,10 @@ export const electionByHand: LessonFacts = {
   },
   view: { kind: 'votes' },
   slides: [
-    { kind: 'scene', id: 'practice', until: FIRST, view: requestsAndVotes, focus: [] },
+    { kind: 'scene', id: 'practice', until: FIRST, view: votesOnly, focus: [] },
     { kind: 'scene', id: 'round-1', until: SECOND, hidden: true },
     { kind: 'debrief', id: 'debrief-1', from: FIRST, damage: ['two leaders'], view: votesOnly, focus: [] },
-    { kind: 'moment', id: 'moment-1', decision: 'vote', otherwise: 'deny', side: 'node' },
-    {
-      kind: 'question',
-      about: { run: 'double', at: WRITES_AT },
-      view: { kind: 'copies', keys: ['colour'] },
-      focus: ['n3'],
-    },
+    { kind: 'question', view: { kind: 'copies' }, focus: [], preview: [] },
     { kind: 'scene', id: 'round-2', until: THIRD, hidden: true },
     { kind: 'debrief', id: 'debrief-2', from: SECOND, view: { kind: 'log', keys: ['colour'] }, focus: [] },
     { kind: 'scene', id: 'round-3', until: END, hidden: true },
@@ -137,22 +130,6 @@ export const electionByHand: LessonFacts = {
     },
     {
       kind: 'scene',
-      id: 'first-write',
-      run: 'double',
-      until: WRITES_AT + 300,
-      view: logs,
-      when: { ops: { value: 'red' }, are: { class: 'ok' } },
-    },
-    {
-      kind: 'scene',
-      id: 'double-write',
-      run: 'double',
-      until: 4000,
-      view: logs,
-      when: { all: [{ ops: { kind: 'write' }, are: { class: 'ok' } }, { not: agree }] },
-    },
-    {
-      kind: 'scene',
       id: 'single-vote',
       run: 'single',
       until: WRITES_AT,
@@ -161,32 +138,27 @@ export const electionByHand: LessonFacts = {
       when: oneLeader,
     },
     {
-      kind: 'compare',
-      id: 'compare',
-      runs: ['double', 'single'],
-      tableOnly: true,
-      checks: [
-        { id: 'leaders', when: oneLeader },
-        { id: 'copies', when: agree },
-      ],
+      kind: 'result',
+      picture: {
+        run: 'double',
+        from: WRITES_AT,
+        view: sequence(['n1', 'n3', 'n5'], ['heartbeat', 'commit']),
+      },
     },
-    { kind: 'result', votesOnly: true },
-    { kind: 'term', id: 'safety' },
   ],
   choices: [
-    confirmed(0),
-    confirmed(1),
-    { all: [confirmed(2), { held: 'colour', distinct: 1, run: 'double' }] },
-    splitBrain,
+    twoLeaders('single'),
+    { all: [twoLeaders('double'), { not: twoLeaders('single') }] },
+    { not: twoLeaders('double') },
   ],
-  expected: 3,
+  expected: 1,
+  also: splitBrain,
   apply: {
     expected: 1,
     about: { run: 'restart', at: 1200 },
     preview: [1200],
     view: { kind: 'copies' },
     focus: ['n3'],
-    recap: { id: 'remembered', run: 'restart', from: 900, view: without('all'), focus: ['n3'] },
+    answer: { id: 'remembered', run: 'restart', from: 900, view: without('all'), focus: ['n3'] },
   },
-  summary: { run: 'single', until: WRITES_AT, view: without('all') },
 };

@@ -50,10 +50,10 @@ test('two students play two-phase commit to the summary, and one guesses wrong',
   await next('Start the lesson');
   await next('start the round');
   await next('show what happened');
-  await wall.getByText('Nothing broke').waitFor();
+  await wall.getByText('No damage').waitFor();
   await next('see it as the node did');
   await next('ask the question');
-  await vote('Wait, however long it takes');
+  await vote('Keep waiting');
   await next('Close the vote');
   await next('show what happened');
   await next('see it as the node did');
@@ -73,11 +73,9 @@ test('two students play two-phase commit to the summary, and one guesses wrong',
   await wall.getByText('Boris pays, and Cleo gets nothing.').waitFor();
   await next('compare the runs');
   await next('show the answer');
-  await next('name it');
   await next('ask the question');
   await vote('Abort at once');
   await next('Close the vote');
-  await next('Next step');
   await next('summary');
   await wall.getByText('Right on a new case').waitFor();
   expect(room.errors).toEqual([]);

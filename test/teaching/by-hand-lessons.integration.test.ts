@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { BUILT_IN } from '../lessons/support.ts';
+import { BUILT_IN, releasedLesson } from '../lessons/support.ts';
 import { nodeIn, nodesIn } from '../support/scenes.ts';
 import { playThinking } from './thinking-class.ts';
 import { giveUnrulyLesson } from './unruly-class.ts';
@@ -62,8 +62,8 @@ test('the moment after a crash shows a node in doubt, even if an earlier vote di
   expect(nodeIn(scene, 'n1').status).toBe('crashed');
 });
 
-test('the question about two leaders pictures them, and the writes to come', async () => {
-  const room = await openClass(ELECTION, {});
+test('a question about a run with two leaders pictures them, and the writes to come', async () => {
+  const room = await openClass(releasedLesson(ELECTION), {});
   await room.playTo('predict');
   const leaders = nodesIn(room.wall.slide.content.scene).filter(({ isLeader }) => isLeader);
   expect(leaders).toMatchObject([

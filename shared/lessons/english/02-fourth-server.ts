@@ -2,15 +2,15 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const fourthServer: LessonWords = {
   title: 'Choosing a cluster size',
-  question: 'A partition splits the four nodes two and two. Each side tries to write. Which writes succeed?',
+  question:
+    'A partition splits the four nodes two and two. Each side tries to write. Which writes are confirmed?',
   choices: ['Both writes', 'Only the leader’s', 'Neither write'],
-  headline: 'Neither succeeds: a majority of four is three.',
+  headline: 'Neither is confirmed: a majority of four is three.',
   term: {
     name: 'Fault tolerance',
-    definition:
-      'How many nodes a cluster can lose and still have a majority: one with three or four nodes, two with five.',
+    definition: 'How many nodes a cluster can lose and keep a majority.',
   },
-  runs: { main: 'Four nodes', three: 'Three nodes', five: 'Five nodes' },
+  runs: { main: 'Four nodes', three: 'Three nodes', five: 'Five nodes', healed: 'After the heal' },
   decides:
     'The two writes during the partition, which both timed out. With three or five nodes, the write on the larger side succeeded.',
   explains:
@@ -28,10 +28,10 @@ export const fourthServer: LessonWords = {
       say: 'Start with the smallest useful cluster. Two nodes out of three are a majority, so it survives the loss of one.',
     },
     four: {
-      caption: 'To be safer, we add a fourth node. n2 writes red.',
+      caption: 'To be safer, we add a fourth node. n2 writes grey.',
       outcome: 'The leader copies it, and a majority confirms it.',
       say: 'This is your cluster. It runs the same software with the same rule, and has one more server.',
-      cards: { n2: { button: 'Write red', prompt: 'Check that the larger cluster works.' } },
+      cards: { n2: { button: 'Write grey', prompt: 'Check that the larger cluster works.' } },
     },
     question: {
       given: 'Writes need a majority.',
@@ -53,19 +53,16 @@ export const fourthServer: LessonWords = {
     election: {
       caption: 'A new leader needs three votes.',
       outcome: 'Nobody gets them. Blue times out.',
-      say: 'n1 steps down because it no longer hears from a majority. A pre-vote asks “would you vote for me?”. Nobody collects three, so no election even starts.',
-    },
-    green: {
-      caption: 'n3 writes green.',
-      outcome: 'With no leader, it times out.',
-      say: 'In “Leaders and network partitions”, side B elected a leader and carried on. Here it is one node short.',
-      cards: { n3: { button: 'Write green', prompt: 'Try to write on side B.' } },
+      say: 'n1 steps down because it no longer hears from a majority. Each node asks who would vote for it, and none finds three.',
     },
     read: {
-      caption: 'n4 reads.',
+      caption: 'n3 writes orange, and n4 reads.',
       outcome: 'Four healthy nodes, and no service.',
       say: 'n4 has a copy, but cannot rule out that the others have changed the value. So it does not answer.',
-      cards: { n4: { button: 'Read', prompt: 'Does reading still work?' } },
+      cards: {
+        n3: { button: 'Write orange', prompt: 'Try to write on side B.' },
+        n4: { button: 'Read', prompt: 'Does reading still work?' },
+      },
     },
     result: {
       say: 'Three nodes need two, and four nodes need three. Either way there is just one to spare.',
@@ -77,10 +74,10 @@ export const fourthServer: LessonWords = {
         },
       ],
     },
-    five: {
-      caption: 'The fix: five nodes. A majority is still three.',
-      outcome: 'B elects a leader, and green succeeds.',
-      say: 'The fifth node adds a spare without raising the quorum. In practice it often sits at a third site, as a tie-breaker.',
+    unknown: {
+      caption: 'A timeout means unknown, not failed.',
+      outcome: 'After the heal, blue takes effect after all.',
+      say: 'Blue stayed in two logs. The next leader came from side A, and committed it.',
     },
     sizes: {
       caption: 'Three cluster sizes, each split in two.',
@@ -91,8 +88,8 @@ export const fourthServer: LessonWords = {
       },
     },
     tolerance: {
-      caption: 'The fourth node raised the majority from two to three, so it added no spare.',
-      say: 'Subtract the majority from the size. What is left is the number of nodes that you can lose.',
+      caption: 'Five nodes also need three, so they have two to spare.',
+      say: 'The fifth node adds a spare without raising the quorum. In practice it often sits at a third site, as a tie-breaker. Subtract the majority from the size. What is left is the number of nodes that you can lose.',
     },
     'two-crashes': {
       caption: 'Two nodes crash, and the leader writes blue.',

@@ -5,8 +5,8 @@ const read = { button: 'Read', prompt: 'Your node is running. Will it serve you?
 export const everythingIsUp: LessonWords = {
   title: 'Uptime and availability',
   question:
-    'X (shown) is partitioned. Y has three crashed nodes. Each running node gets one read. Which service completes a larger share?',
-  choices: ['Y, where any node answers', 'X, which needs three', 'Equal shares'],
+    'X (shown) is partitioned. Y has three crashed nodes. Which serves a larger share of reads at running nodes?',
+  choices: ['Service Y', 'Service X', 'Equal shares'],
   headline: 'Y completes all of its reads; X completes only three in five.',
   term: {
     name: 'Availability',
@@ -28,19 +28,19 @@ export const everythingIsUp: LessonWords = {
     },
     quorum: {
       caption: 'Service X needs three of its five nodes for every request.',
-      outcome: 'Three confirm red, so the write succeeds.',
+      outcome: 'Three confirm grey, so the write succeeds.',
       say: 'You are service X, which is Cassandra with quorum reads and writes. First we store a value.',
-      cards: { n4: { button: 'Write red', prompt: 'Store a value for everyone to read later.' } },
+      cards: { n4: { button: 'Write grey', prompt: 'Store a value for everyone to read later.' } },
     },
     question: {
-      given: 'An error does not count.',
+      given: 'X needs three nodes, Y any one.',
       say: 'The picture shows service X and the partition that is about to hit it. Service Y also keeps five copies, but each node answers on its own. We count only requests sent to nodes that are running.',
     },
     majority: {
-      caption: 'A partition splits X. n3 reads.',
-      outcome: 'It reaches three nodes, counting itself, and succeeds.',
-      say: 'The other two send a digest, a checksum of their copy. Users on this side notice nothing.',
-      cards: { n3: read },
+      caption: 'A partition splits X. Side B reads.',
+      outcome: 'Each read reaches three nodes, and succeeds.',
+      say: 'Each node counts itself. Users on this side notice nothing.',
+      cards: { n4: read, n5: read, n3: read },
     },
     minority: {
       caption: 'n1 and n2 read.',
@@ -54,12 +54,6 @@ export const everythingIsUp: LessonWords = {
             'Side B may have changed the value. A quorum read promises the latest confirmed write, and two nodes cannot keep that promise.',
         },
       ],
-    },
-    count: {
-      caption: 'n4 and n5 read too.',
-      outcome: 'Five nodes run, but only three serve their clients.',
-      say: 'A dashboard that checks whether each server is running would be all green: uptime is 100%.',
-      cards: { n4: read, n5: read },
     },
     survivors: {
       caption: 'Now service Y: three nodes crash, and the other two read.',
@@ -76,11 +70,6 @@ export const everythingIsUp: LessonWords = {
         },
       ],
     },
-    'same-fault': {
-      caption: 'A fair test: Y in the same partition.',
-      outcome: 'Every node answers alone, so all reads succeed.',
-      say: 'So far the two services had different faults. With the same fault, the only difference is the rule.',
-    },
     services: {
       caption: 'Does every running node serve its clients?',
       outcome: 'In Y, yes. In X, only on the side with a majority.',
@@ -88,8 +77,8 @@ export const everythingIsUp: LessonWords = {
       checks: { available: { label: 'Running nodes that serve reads', yes: 'All', no: 'Only side B' } },
     },
     availability: {
-      caption: 'It is all or nothing: X refused two reads, so X is not available.',
-      say: 'Operators also use the word for the percentage of requests that succeed. That is a different measure, and the subject of “Measuring availability”.',
+      caption: 'In the same partition, every node of Y answers: Y is available.',
+      say: 'So far the two services had different faults. With the same fault, the only difference is the rule. Operators also use the word for the percentage of requests that succeed. That is a different measure, and the subject of “Measuring availability”.',
     },
     none: {
       caption: 'Each running node gets a read.',

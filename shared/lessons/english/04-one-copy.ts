@@ -18,7 +18,7 @@ export const oneCopy: LessonWords = {
   decides: 'The five reads during the partition. The two in A succeeded, and the three in B timed out.',
   explains:
     'The database was running and its data was correct, but nobody in B could reach it. A single copy stays consistent and gives up availability during a partition. So no networked system is “CA”: consistent and available whatever happens.',
-  hint: 'If someone says that the CAP theorem does not apply to a single node, ask side B whether that helped them. If someone expects B to read red, ask which node would have stored it.',
+  hint: 'If someone says that the CAP theorem does not apply to a single node, ask side B whether that helped them. If someone expects B to read grey, ask which node would have stored it.',
   interview: 'Is a single-server database a “CA” system?',
   answer:
     'Only if you ignore its clients. They reach it over a network, and those cut off by a partition get no service. It keeps consistency and loses availability.',
@@ -26,11 +26,11 @@ export const oneCopy: LessonWords = {
     lobby: {
       say: 'Copies can disagree, so why not keep just one? Some textbooks call that a CA system: consistent and available.',
     },
-    red: {
-      caption: 'One database holds the only copy. n4 writes red.',
+    grey: {
+      caption: 'One database holds the only copy. n4 writes grey.',
       outcome: 'n4 stores nothing: it forwards the request.',
       say: 'This is how many web applications start: several application servers, one database and no cache. There is no replication, no election and no conflict to resolve.',
-      cards: { n4: { button: 'Write red', prompt: 'Send a value to the database.' } },
+      cards: { n4: { button: 'Write grey', prompt: 'Send a value to the database.' } },
     },
     question: {
       given: 'Only the database stores the colour.',
@@ -55,7 +55,7 @@ export const oneCopy: LessonWords = {
       cards: { n3: read, n4: read, n5: read },
       faq: [
         {
-          question: 'Couldn’t n4 remember the red that it wrote?',
+          question: 'Couldn’t n4 remember the grey that it wrote?',
           answer: 'It could, but a cache is a second copy, and it would now be wrong: the colour is blue.',
         },
       ],
@@ -70,16 +70,6 @@ export const oneCopy: LessonWords = {
         },
       ],
     },
-    copies: {
-      caption: 'What if every node kept a copy? n2 writes blue again.',
-      outcome: 'Blue stops at the partition, so B keeps red.',
-      say: 'These are the same requests during the same partition. Each node now answers on its own and tells the others afterwards.',
-    },
-    replicated: {
-      caption: 'Side B reads its own copies.',
-      outcome: 'All three get an answer, but it is out of date.',
-      say: 'Side B is served now, but cannot know about blue. Returning a value that has already been replaced is called a stale read.',
-    },
     'trade-off': {
       caption: 'The same partition, two designs.',
       outcome: 'Each gives up one of the two properties.',
@@ -90,8 +80,8 @@ export const oneCopy: LessonWords = {
       },
     },
     'no-ca': {
-      caption: 'One copy does not avoid the choice: its clients still need the network.',
-      say: 'A single copy chooses consistency. Whoever cannot reach it gets no service.',
+      caption: 'With a copy on every node, B gets an answer, but a stale one.',
+      say: 'The same requests and the same partition, but each node answers on its own. A single copy chose consistency; this design chooses availability.',
     },
     branch: {
       caption: 'The branch asks for a balance.',

@@ -9,8 +9,7 @@ export const twoShoppers: LessonWords = {
   headline: 'Apples and cheese: B’s whole cart replaces A’s.',
   term: {
     name: 'Write conflict',
-    definition:
-      'Two changes to one value, each made without seeing the other. Picking a winner loses one; merging keeps both.',
+    definition: 'Two changes to one value, each made without seeing the other.',
   },
   labels: { you: 'You', colleague: 'Colleague' },
   runs: { main: 'Keep the later cart', merged: 'Merge the additions' },
@@ -63,7 +62,7 @@ export const twoShoppers: LessonWords = {
     checkout: {
       caption: 'Both sides open the cart.',
       outcome: 'They agree, but the bread is gone, and nobody removed it.',
-      say: 'Ask the student at n1 whether they were warned.',
+      say: 'A single copy would have kept the bread, because n4 would have loaded a cart that contained it.',
       cards: { n2: checkOut, n3: checkOut },
     },
     result: {
@@ -76,28 +75,10 @@ export const twoShoppers: LessonWords = {
         },
       ],
     },
-    conflict: {
-      caption: 'The shoppers added different items, but both replaced the same value.',
-      say: 'The larger the stored value, the more unrelated changes conflict.',
-    },
-    additions: {
-      caption: 'The fix: send each addition, not the whole cart.',
-      outcome: 'For now, each reaches only its own side.',
-      say: 'Compare the messages with those before. Each now says what changed.',
-    },
     merged: {
-      caption: 'The partition heals, and the additions cross.',
+      caption: 'The fix: send each addition, not the whole cart.',
       outcome: 'Each node adds what it missed. Nothing is lost.',
-      say: 'Adding bread and adding cheese give the same cart in either order. So nobody has to pick a winner.',
-    },
-    rules: {
-      caption: 'Both designs accept every addition.',
-      outcome: 'Only merging keeps both shoppers’ changes.',
-      say: 'Eventual consistency promises that the copies will agree. It does not promise that they agree on what you wanted.',
-      checks: {
-        available: { label: 'Adding during the partition', yes: 'Works on both sides', no: 'Fails' },
-        complete: { label: 'Confirmed items', yes: 'All kept', no: 'Bread is lost' },
-      },
+      say: 'Additions give the same cart in either order, so nobody has to pick a winner. Removals are harder: see “Merging two carts”.',
     },
     apply: {
       say: 'Each device saves the whole contact, as the shop saved the whole cart.',

@@ -4,12 +4,12 @@ export const applesAreBack: LessonWords = {
   title: 'Merging two carts',
   question: 'A removes the apples, and B adds cheese. What is in the merged cart?',
   choices: ['Bread and cheese', 'Apples, bread and cheese', 'Only bread'],
-  headline: 'The cheese is kept, but the removed apples come back.',
+  headline: 'The removed apples come back.',
   term: {
     name: 'Resurrected delete',
     definition: 'A removed item that returns, because a merge cannot tell “removed” from “never added”.',
   },
-  runs: { main: 'Union of the carts', changes: 'Sending the changes', set: 'A set that remembers removals' },
+  runs: { main: 'Union of the carts', set: 'A set that remembers removals' },
   decides:
     'The read after the merge. It found apples, bread and cheese, although removing the apples had been confirmed.',
   explains:
@@ -24,18 +24,15 @@ export const applesAreBack: LessonWords = {
     },
     apples: {
       caption: 'This shop keeps conflicting carts, and merges them later.',
-      outcome: 'n2 adds apples, and sends its cart to every node.',
-      say: 'Both sides of a partition may change the cart. The database keeps both versions, and the application combines them as a union: every item that is in either cart.',
-      cards: { n2: { button: 'Add apples', prompt: 'Start the shopping.' } },
-    },
-    bread: {
-      caption: 'n3 adds bread.',
       outcome: 'A cart is only a list of items, and travels whole.',
-      say: 'Everyone starts from the same cart. It says what is in it, and nothing about how it got that way.',
-      cards: { n3: { button: 'Add bread', prompt: 'Add a second item.' } },
+      say: 'Both sides of a partition may change the cart. The database keeps both versions, and the application has to combine the two lists without losing an addition.',
+      cards: {
+        n3: { button: 'Add bread', prompt: 'Add a second item.' },
+        n2: { button: 'Add apples', prompt: 'Start the shopping.' },
+      },
     },
     question: {
-      given: 'Merging keeps both carts’ items.',
+      given: 'No addition may be lost.',
       say: 'Both changes are confirmed. Write down the cart on each side first, then merge the two.',
     },
     remove: {
@@ -50,13 +47,8 @@ export const applesAreBack: LessonWords = {
       say: 'Both shoppers see exactly what they expect.',
       cards: { n4: { button: 'Add cheese', prompt: 'You are shopping on side B.' } },
     },
-    heal: {
-      caption: 'The partition heals, and the carts spread, as from n4 to n1.',
-      outcome: 'Neither replaces the other: both are kept.',
-      say: 'The database can tell that each cart was written without knowledge of the other. “Ordering writes without timestamps” shows how.',
-    },
     siblings: {
-      caption: 'n3 opens the cart.',
+      caption: 'The partition heals, and n3 opens the cart.',
       outcome: 'It gets both versions, called siblings.',
       say: 'Look only at these two lists. Did A remove the apples, or did B add them?',
       cards: { n3: { button: 'Open cart', prompt: 'The network is back. What is in the cart?' } },
@@ -90,17 +82,8 @@ export const applesAreBack: LessonWords = {
         },
       ],
     },
-    resurrection: {
-      caption: 'A’s cart kept no record of the removal, so B’s apples looked new.',
-      say: 'The remedy is to record the removal, so that it can travel like an addition.',
-    },
-    changes: {
-      caption: 'One fix: send the changes, including the removal.',
-      outcome: 'B learns of it, so the apples stay out.',
-      say: 'This is the same partition, healing. “Remove apples” is now a message of its own, as the additions were in “A shared shopping cart”.',
-    },
     set: {
-      caption: 'Or each cart remembers which additions it has seen.',
+      caption: 'The fix: each cart remembers which additions it has seen.',
       outcome: 'A had seen the apples and dropped them: they stay out.',
       say: 'This is a set in Riak. Its record of additions travels with the cart, and is not drawn. An item that A has seen and no longer holds must have been removed. An item that A has never seen must be new.',
     },
@@ -113,7 +96,6 @@ export const applesAreBack: LessonWords = {
         removal: { label: 'Removed apples', yes: 'Stay out', no: 'Come back' },
       },
     },
-    apply: { given: 'Merging keeps both carts’ items.' },
     'both-back': {
       caption: 'n1 has both carts, and merges them.',
       outcome: 'Each cart brings back what the other removed.',
@@ -123,7 +105,7 @@ export const applesAreBack: LessonWords = {
     summary: { takeaway: 'A merge undoes a removal unless the removal is recorded.' },
   },
   apply: {
-    question: 'A removes the apples, and B removes the bread. What is in the merged cart?',
+    question: 'In the first shop, A removes the apples and B the bread. What is in the merged cart?',
     choices: ['Apples, bread and cheese', 'Only cheese', 'Bread and cheese'],
     explains:
       'A’s cart still has the bread, and B’s still has the apples. The union takes both, so both removals are undone.',

@@ -2,19 +2,19 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const whoDecides: LessonWords = {
   title: 'Ordering writes without timestamps',
-  question: 'A writes blue, then gold. Later, B writes green. After healing, what does a read return?',
-  choices: ['Gold and green', 'Only gold', 'Only green', 'All three'],
-  headline: 'Gold and green: neither write had seen the other.',
+  question: 'A writes blue, then purple. Later, B writes orange. After healing, what does a read return?',
+  choices: ['Purple and orange', 'Only purple', 'Only orange', 'All three'],
+  headline: 'Purple and orange: neither write had seen the other.',
   term: {
     name: 'Vector clock',
     definition:
       'One counter per node, recording which writes a version has seen. It detects conflicts, but cannot resolve them.',
   },
   runs: { main: 'Vector clocks', resolved: 'Resolving the conflict' },
-  decides: 'The read after the partition healed, which returned two values: gold and green.',
+  decides: 'The read after the partition healed, which returned two values: purple and orange.',
   explains:
-    'Gold was written after seeing blue, so it replaced blue. Gold and green were written without seeing each other, which makes them concurrent. The database keeps both as siblings until the application chooses or merges.',
-  hint: 'Ask why blue is gone while gold and green both remain. Then ask who should be allowed to choose between them: the database, the application or the user.',
+    'Purple was written after seeing blue, so it replaced blue. Purple and orange were written without seeing each other, which makes them concurrent. The database keeps both as siblings until the application chooses or merges.',
+  hint: 'Ask why blue is gone while purple and orange both remain. Then ask who should be allowed to choose between them: the database, the application or the user.',
   interview: 'What does a vector clock tell you that a timestamp does not?',
   answer:
     'Whether one write had seen the other, or the two were concurrent. That detects a conflict, but does not say which value is right.',
@@ -22,11 +22,11 @@ export const whoDecides: LessonWords = {
     lobby: {
       say: 'Timestamps always name a winner, even when two people knew nothing of each other. This database tracks who knew what instead.',
     },
-    red: {
+    grey: {
       caption: 'No timestamps: each value counts the writes it has seen.',
-      outcome: 'Red has seen one write by n1: itself.',
+      outcome: 'Grey has seen one write by n1: itself.',
       say: 'Any node accepts writes. A write copies the counters that its node knows, and adds one to its own. It replaces only the values that it has seen. The row of counters is called a vector clock.',
-      cards: { n1: { button: 'Write red', prompt: 'Store the first value.' } },
+      cards: { n1: { button: 'Write grey', prompt: 'Store the first value.' } },
     },
     question: {
       given: 'Writes replace only what they saw.',
@@ -34,29 +34,29 @@ export const whoDecides: LessonWords = {
     },
     blue: {
       caption: 'During a partition, n1 writes blue: its second write.',
-      outcome: 'Blue has seen red, and replaces it in A.',
-      say: 'n1’s counter goes from one to two. Every counter of blue is at least as high as red’s.',
-      cards: { n1: { button: 'Write blue', prompt: 'You can see red. Replace it.' } },
+      outcome: 'Blue has seen grey, and replaces it in A.',
+      say: 'n1’s counter goes from one to two. Every counter of blue is at least as high as grey’s.',
+      cards: { n1: { button: 'Write blue', prompt: 'You can see grey. Replace it.' } },
     },
-    gold: {
-      caption: 'n2 writes gold.',
-      outcome: 'Gold has seen both of n1’s writes, so it replaces blue.',
+    purple: {
+      caption: 'n2 writes purple.',
+      outcome: 'Purple has seen both of n1’s writes, so it replaces blue.',
       say: 'This is no conflict. The second writer knew about the first.',
-      cards: { n2: { button: 'Write gold', prompt: 'You can see blue. Replace it.' } },
+      cards: { n2: { button: 'Write purple', prompt: 'You can see blue. Replace it.' } },
     },
-    green: {
-      caption: 'In B, n3 writes green.',
-      outcome: 'Green has seen red, but neither blue nor gold.',
-      say: 'Green is the latest write by the clock on the wall, but it knows nothing of what happened in A.',
-      cards: { n3: { button: 'Write green', prompt: 'You can still see red. Replace it.' } },
+    orange: {
+      caption: 'In B, n3 writes orange.',
+      outcome: 'Orange has seen grey, but neither blue nor purple.',
+      say: 'Orange is the latest write by the clock on the wall, but it knows nothing of what happened in A.',
+      cards: { n3: { button: 'Write orange', prompt: 'You can still see grey. Replace it.' } },
     },
     heal: {
-      caption: 'The partition heals, and gold and green cross.',
+      caption: 'The partition heals, and purple and orange cross.',
       outcome: 'Each is ahead on some counter, so both stay.',
       say: 'Compare the two rows column by column. A highlighted cell is a write that the other version has not seen.',
       faq: [
         {
-          question: 'Green came seconds later. Why is it called concurrent?',
+          question: 'Orange came seconds later. Why is it called concurrent?',
           answer: 'Concurrent means that neither write knew of the other. It does not mean at the same time.',
         },
       ],
@@ -71,25 +71,21 @@ export const whoDecides: LessonWords = {
       say: 'Nothing was discarded without someone having seen it. In exchange, the application has to cope with more than one answer.',
       faq: [
         {
-          question: 'Gold has seen more writes. Why doesn’t it win?',
+          question: 'Purple has seen more writes. Why doesn’t it win?',
           answer:
             'The total means nothing. A version replaces another only if every one of its counters is at least as high.',
         },
       ],
     },
     'vector-clock': {
-      caption: 'If each version is ahead on some counter, neither saw the other: they are concurrent.',
+      caption: 'Each is ahead on some counter: they are concurrent.',
       say: 'Compare counter by counter. A version replaces another only if it is behind on none.',
     },
-    choose: {
-      caption: 'The counters cannot say which value is right. The application has to decide.',
-      say: 'The application can apply a rule, merge the values or ask the user. Ask the class what they would do for a colour, and what for a shopping list.',
-    },
     resolve: {
-      caption: 'Having seen both values, n3 writes gold.',
-      outcome: 'That write replaces both siblings on every node.',
+      caption: 'The application has to choose. Having seen both, n3 writes purple.',
+      outcome: 'That replaces both siblings everywhere.',
       say: 'Resolving a conflict is an ordinary write by someone who has seen both sides. It is like a merge commit in Git.',
-      cards: { n3: { button: 'Keep gold' } },
+      cards: { n3: { button: 'Keep purple' } },
     },
     concurrent: {
       caption: 'X and Y meet.',

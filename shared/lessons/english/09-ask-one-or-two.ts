@@ -2,18 +2,18 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const askOneOrTwo: LessonWords = {
   title: 'How many copies should a read ask?',
-  question: 'n1 reads twice: asking one copy, then two. What does it get?',
-  choices: ['Green, then green', 'Red, then green', 'Two errors', 'Red, then an error'],
-  headline: 'One copy gives a stale red; two give an error.',
+  question: 'n1 reads twice: asking one copy (R = 1), then two. What does it get?',
+  choices: ['Orange, then orange', 'Grey, then orange', 'Two errors', 'Grey, then an error'],
+  headline: 'One copy gives a stale grey; two give an error.',
   term: {
     name: 'Quorum overlap: W + R > N',
     definition:
       'If the W copies that confirm a write and the R that a read asks add up to more than N, they share a copy.',
   },
   runs: { main: 'Three copies', overlap: 'n1 is back, but outdated' },
-  decides: 'The two reads at n1 during the partition. The first returned red, and the second failed.',
+  decides: 'The two reads at n1 during the partition. The first returned grey, and the second failed.',
   explains:
-    'Green is on two of the three copies, so any two copies include one that has it. A read of one copy has no such guarantee: n1 answered alone, with a stale value. A read of two cannot miss green, but fails when it cannot reach a second copy.',
+    'Orange is on two of the three copies, so any two copies include one that has it. A read of one copy has no such guarantee: n1 answered alone, with a stale value. A read of two cannot miss orange, but fails when it cannot reach a second copy.',
   hint: 'Draw three circles. One student marks two that were written, and another tries to pick two to read without hitting a mark. Repeat with a read of one.',
   interview: 'What do you gain from W + R > N, and what does it cost?',
   answer:
@@ -22,26 +22,20 @@ export const askOneOrTwo: LessonWords = {
     lobby: {
       say: 'In Cassandra, every request says how many copies must answer. We will see what that number buys.',
     },
-    red: {
+    grey: {
       caption: 'Three nodes keep a copy each (N = 3). A write goes to all three, and waits for two (W = 2).',
       say: 'The write is sent to all three, but the writer waits for only two. So one copy may lag behind.',
-      cards: { n2: { button: 'Write red', prompt: 'Store the first value. Two copies must confirm it.' } },
-    },
-    reads: {
-      caption:
-        'A read chooses how many copies must answer (R), counting its own. A digest is a checksum of a copy.',
-      say: 'Cassandra calls this the consistency level. ONE waits for a single copy, and QUORUM waits for two of the three. The second copy sends a digest, a checksum of its value, and the value itself only if they differ.',
-      cards: { n1: { button: 'Read 2 copies', prompt: 'Ask your own copy and one other.' } },
+      cards: { n2: { button: 'Write grey', prompt: 'Store the first value. Two copies must confirm it.' } },
     },
     question: {
       given: 'W = 2. A read counts its own copy.',
-      say: 'All three copies hold red at the start. The partition lasts through both reads.',
+      say: 'All three copies hold grey at the start. The partition lasts through both reads.',
     },
-    green: {
-      caption: 'A network partition isolates n1. n3 writes green.',
-      outcome: 'Two copies confirm it: the write set. n1 still holds red.',
-      say: 'The write has succeeded. From now on, red is out of date.',
-      cards: { n3: { button: 'Write green', prompt: 'Change the colour without n1.' } },
+    orange: {
+      caption: 'A network partition isolates n1. n3 writes orange.',
+      outcome: 'Two copies confirm it: the write set. n1 still holds grey.',
+      say: 'The write has succeeded. From now on, grey is out of date.',
+      cards: { n3: { button: 'Write orange', prompt: 'Change the colour without n1.' } },
     },
     one: {
       caption: 'n1 reads with R = 1.',
@@ -62,12 +56,6 @@ export const askOneOrTwo: LessonWords = {
         },
       ],
     },
-    majority: {
-      caption: 'n2 also reads with R = 2.',
-      outcome: 'Its read set overlaps the write set, so it gets green.',
-      say: 'A quorum read works wherever two copies can talk to each other.',
-      cards: { n2: { button: 'Read 2 copies', prompt: 'Try the same read on the larger side.' } },
-    },
     result: {
       say: 'Two written plus two read is more than three, so at least one copy is in both sets. That overlap is what a quorum read pays for.',
       faq: [
@@ -78,19 +66,14 @@ export const askOneOrTwo: LessonWords = {
         },
       ],
     },
-    overlap: {
-      caption: 'What if n1 missed green, but is reachable? It reads two copies.',
-      outcome: 'The sets share a copy, and the newer value wins.',
-      say: 'Whichever second copy n1 asks, that copy has green, and the newer value wins. Repair is switched off here, so that you can still see n1’s old copy.',
+    rule: {
+      caption: 'Once reconnected, n1 reads two copies and finds orange.',
+      say: 'Whichever second copy n1 asks, that copy has orange, and the newer value wins. Repair is switched off here, so that you can still see n1’s old copy. The price is that a request fails when it cannot reach enough copies.',
       cards: { n1: { button: 'Read 2 copies' } },
     },
-    rule: {
-      caption: 'Here 2 + 2 > 3. With R = 1, the read can miss the write.',
-      say: 'The price is that a request fails when it cannot reach enough copies.',
-    },
     'any-two': {
-      caption: 'Only n1 missed the write. This read repairs it.',
-      outcome: 'Any two copies include green: 4 + 2 > 5.',
+      caption: 'Only n1 missed the write. Its read repairs it.',
+      outcome: 'Any two copies include orange: 4 + 2 > 5.',
       say: 'The more copies a write waits for, the fewer a read has to ask.',
       cards: { n1: { button: 'Read 2 copies' } },
     },

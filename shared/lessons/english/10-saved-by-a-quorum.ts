@@ -3,9 +3,9 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 export const savedByAQuorum: LessonWords = {
   title: 'Quorums and clocks',
   question:
-    'n1 writes red. Seven seconds later, n2 writes blue. Both writes are confirmed. What do n2 and n3 read afterwards?',
-  choices: ['Both read blue', 'Both read red', 'One reads blue, one reads red'],
-  headline: 'Both read red: n1’s fast clock gave it the higher timestamp.',
+    'n1 writes orange. Seven seconds later, n2 writes blue. Both writes are confirmed. What do n2 and n3 read afterwards?',
+  choices: ['Both read blue', 'Both read orange', 'One reads blue, one reads orange'],
+  headline: 'Both read orange: n1’s fast clock gave it the higher timestamp.',
   term: {
     name: 'Clock skew',
     definition:
@@ -13,25 +13,23 @@ export const savedByAQuorum: LessonWords = {
   },
   runs: { main: 'Ordered by timestamps', log: 'Ordered by a leader’s log' },
   decides:
-    'The two reads after both writes. Both returned red, although blue was written later and had been confirmed.',
+    'The two reads after both writes. Both returned orange, although blue was written later and had been confirmed.',
   explains:
-    'n1’s clock is a minute fast, so red’s timestamp is 53 seconds higher than blue’s. The nodes acknowledged blue, compared the timestamps and kept red. A quorum makes reads and writes overlap, but the clocks still decide which value counts as newest.',
+    'n1’s clock is a minute fast, so orange’s timestamp is 53 seconds higher than blue’s. The nodes acknowledged blue, compared the timestamps and kept orange. A quorum makes reads and writes overlap, but the clocks still decide which value counts as newest.',
   hint: 'Have the class work out both timestamps before you show the second write. Then ask how long n2 would have to wait before one of its writes took effect.',
   interview: 'Are reads always up to date if W + R > N?',
   answer:
     'No. If versions are ordered by timestamps, clock skew can let an older write beat a newer one. Sloppy quorums and partly failed writes also break the guarantee.',
   slides: {
     lobby: { say: 'This time the network stays healthy and nothing crashes. Every request uses a quorum.' },
-    quorums: {
-      caption: 'Every write and every read waits for two of the three copies, so they always overlap.',
-      say: 'This is Cassandra with the safe setting from “How many copies should a read ask?”',
-      cards: { n3: { button: 'Write green', prompt: 'Store the first value.' } },
-    },
     timestamps: {
-      caption: 'n2 writes gold, stamped with the time on its own clock.',
-      outcome: 'Gold has the higher timestamp, so it replaces green.',
+      caption: 'Every request waits for two of three copies. Each write gets a timestamp.',
+      outcome: 'Purple’s is higher, so it replaces grey.',
       say: 'That is last write wins. The timestamp travels with the value and never changes.',
-      cards: { n2: { button: 'Write gold', prompt: 'Replace green with a newer value.' } },
+      cards: {
+        n3: { button: 'Write grey', prompt: 'Store the first value.' },
+        n2: { button: 'Write purple', prompt: 'Replace grey with a newer value.' },
+      },
     },
     skew: {
       caption: 'n1’s clock goes wrong: it is now 60 seconds ahead of the others.',
@@ -41,17 +39,17 @@ export const savedByAQuorum: LessonWords = {
       given: 'The highest timestamp wins.',
       say: 'You have all the rules. Follow each write to the three copies.',
     },
-    red: {
-      caption: 'n1 writes red.',
+    orange: {
+      caption: 'n1 writes orange.',
       outcome: 'Its timestamp is a minute in the future.',
       say: 'The other nodes do not compare the timestamp with their own clocks.',
-      cards: { n1: { button: 'Write red', prompt: 'Your clock is fast, but you do not know that.' } },
+      cards: { n1: { button: 'Write orange', prompt: 'Your clock is fast, but you do not know that.' } },
     },
     blue: {
       caption: 'Seven seconds later, n2 writes blue.',
-      outcome: 'It is confirmed, but its timestamp is lower, so red stays.',
+      outcome: 'It is confirmed, but its timestamp is lower, so orange stays.',
       say: 'Compare the two timestamps. To the nodes, blue looks like an old write that arrived late.',
-      cards: { n2: { button: 'Write blue', prompt: 'Replace red with a newer value.' } },
+      cards: { n2: { button: 'Write blue', prompt: 'Replace orange with a newer value.' } },
       faq: [
         {
           question: 'Why confirm a write that has no effect?',
@@ -62,7 +60,7 @@ export const savedByAQuorum: LessonWords = {
     },
     reads: {
       caption: 'n2 and n3 each read from a quorum.',
-      outcome: 'Both get red. The confirmed blue is lost.',
+      outcome: 'Both get orange. The confirmed blue is lost.',
       say: 'Even n2 cannot read its own write. Asking all three copies would not help, because they all agree.',
       cards: {
         n2: { button: 'Read', prompt: 'Your blue was confirmed. Is it there?' },
@@ -79,11 +77,6 @@ export const savedByAQuorum: LessonWords = {
         },
       ],
     },
-    order: {
-      caption: 'In real time, blue came after red.',
-      outcome: 'By timestamp it came before, so both reads return red.',
-      say: 'Read the picture from left to right, and then read the two timestamps.',
-    },
     'clock-skew': {
       caption: 'The quorums overlapped, but the clocks decided which value counted as newest.',
       say: 'Overlap guarantees that a read meets a copy that received blue. It does not guarantee that the copy kept it.',
@@ -93,18 +86,9 @@ export const savedByAQuorum: LessonWords = {
       outcome: 'Blue gets the next number, so blue stays.',
       say: 'This is etcd with the same wrong clock and the same requests. A write’s position in the log decides its order.',
     },
-    orders: {
-      caption: 'The same wrong clock, and quorums in both.',
-      outcome: 'Only the log keeps the later write.',
-      say: 'A quorum says where to look. You also need a trustworthy way to tell which value is newest.',
-      checks: {
-        confirmed: { label: 'Writing blue', yes: 'Confirmed', no: 'Failed' },
-        kept: { label: 'Later reads', yes: 'Blue', no: 'Red: blue is lost' },
-      },
-    },
     'catching-up': {
       caption: 'The slow node writes after 5 seconds, and after 31.',
-      outcome: 'Only the second timestamp is higher than red’s.',
+      outcome: 'Only the second timestamp is higher than orange’s.',
       say: 'Both writes are confirmed, so the client cannot tell which one took effect.',
     },
     summary: { takeaway: 'With a wrong clock, an earlier write can beat a later one.' },

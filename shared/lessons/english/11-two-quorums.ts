@@ -3,8 +3,8 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 export const twoQuorums: LessonWords = {
   title: 'Quorums with stand-ins',
   question:
-    'A partition separates A from B. Home 1 writes blue, then Home 2 writes green. Which writes succeed?',
-  choices: ['Both', 'Neither', 'Only green', 'Only blue'],
+    'A partition separates A from B. Home 1 writes blue, then Home 2 writes orange. Which writes are confirmed?',
+  choices: ['Both', 'Neither', 'Only orange', 'Only blue'],
   headline: 'Both succeed: A fills its quorum with stand-ins.',
   term: {
     name: 'Sloppy quorum',
@@ -12,10 +12,11 @@ export const twoQuorums: LessonWords = {
   },
   labels: { n2: 'Home 1', n4: 'Home 2', n6: 'Home 3' },
   runs: { main: 'Sloppy quorum', outage: 'One home node is down', strict: 'Strict quorum' },
-  decides: 'The two writes during the partition, which both succeeded. With a strict quorum, only green did.',
+  decides:
+    'The two writes during the partition, which both succeeded. With a strict quorum, only orange did.',
   explains:
-    'Each side found two nodes to confirm its write, because other nodes stood in for the unreachable home nodes. The two quorums had no node in common, so A’s read missed green. W + R > N guarantees overlap only among the same N nodes.',
-  hint: 'Have the class name the nodes that confirmed blue and those that confirmed green, and look for one in both lists. Then ask which kind of quorum a shop would want for its carts.',
+    'Each side found two nodes to confirm its write, because other nodes stood in for the unreachable home nodes. The two quorums had no node in common, so A’s read missed orange. W + R > N guarantees overlap only among the same N nodes.',
+  hint: 'Have the class name the nodes that confirmed blue and those that confirmed orange, and look for one in both lists. Then ask which kind of quorum a shop would want for its carts.',
   interview: 'Why would a database let other nodes confirm a write in place of its usual replicas?',
   answer:
     'To stay writable during failures and partitions. The cost is that read and write quorums may no longer overlap, so reads can be stale and versions can conflict.',
@@ -23,11 +24,11 @@ export const twoQuorums: LessonWords = {
     lobby: {
       say: 'Amazon built Dynamo to keep taking writes whatever fails. It uses quorums too, with one twist.',
     },
-    red: {
+    grey: {
       caption: 'The colour lives on three home nodes out of six.',
       outcome: 'A write succeeds once two nodes confirm it.',
       say: 'Large clusters do not store everything everywhere. The numbers are those of “How many copies should a read ask?”: N is three, and W and R are two.',
-      cards: { n6: { button: 'Write red', prompt: 'Store a value, and watch which nodes keep it.' } },
+      cards: { n6: { button: 'Write grey', prompt: 'Store a value, and watch which nodes keep it.' } },
     },
     read: {
       caption: 'n3 has no copy, so it asks the home nodes.',
@@ -39,14 +40,14 @@ export const twoQuorums: LessonWords = {
       caption: 'What if a home node is down during the write?',
       outcome: 'A stand-in keeps its copy, with a hint: who it is for.',
       say: 'It is like a neighbour taking in your parcel. The stand-in’s confirmation counts like any other.',
-      cards: { n4: { button: 'Write red' } },
+      cards: { n4: { button: 'Write grey' } },
     },
     handoff: {
       caption: 'Home 3 returns, and the stand-in hands the copy over. This is hinted handoff.',
       say: 'The stand-in then deletes its own copy. Now back to our cluster, where nothing has failed yet.',
     },
     question: {
-      given: 'A write needs two nodes. Stand-ins count.',
+      given: 'A write needs two confirmations.',
       say: 'The six nodes are split three and three. Work out who could confirm each write.',
     },
     blue: {
@@ -60,27 +61,24 @@ export const twoQuorums: LessonWords = {
         {
           question: 'What happens to a stand-in’s copy?',
           answer:
-            'When the partition heals, the stand-in delivers it to the home node and deletes its own. Blue and green are then kept as siblings, as in “Ordering writes without timestamps”.',
+            'When the partition heals, the stand-in delivers it to the home node and deletes its own. Blue and orange are then kept as siblings, as in “Ordering writes without timestamps”.',
         },
       ],
     },
-    green: {
-      caption: 'Home 2 writes green.',
+    orange: {
+      caption: 'Home 2 writes orange.',
       outcome: 'It succeeds too. The two quorums share no node.',
       say: 'With strict majorities this could not happen.',
-      cards: { n4: { button: 'Write green', prompt: 'Change the colour on side B.' } },
-    },
-    current: {
-      caption: 'n5 reads in B.',
-      outcome: 'It asks nodes that have green.',
-      say: 'On this side, the read still meets the latest write.',
-      cards: { n5: { button: 'Read', prompt: 'Two nodes must answer. What do they say?' } },
+      cards: { n4: { button: 'Write orange', prompt: 'Change the colour on side B.' } },
     },
     stale: {
-      caption: 'n1 reads in A, also from two nodes.',
+      caption: 'Both sides read. In A, n1 also hears from two nodes.',
       outcome: 'The read set misses the write set: a stale read.',
       say: 'Two plus two is more than three, but more than three nodes now hold this value.',
-      cards: { n1: { button: 'Read', prompt: 'Two nodes must answer. What do they say?' } },
+      cards: {
+        n5: { button: 'Read', prompt: 'Two nodes must answer. What do they say?' },
+        n1: { button: 'Read', prompt: 'Two nodes must answer. What do they say?' },
+      },
     },
     result: {
       say: 'A sloppy quorum promises that two nodes have your write. It does not promise that the next reader will ask one of them.',
@@ -106,13 +104,13 @@ export const twoQuorums: LessonWords = {
       outcome: 'Stand-ins buy availability at the cost of stale reads.',
       say: 'When a database advertises quorums, ask which nodes are allowed to count.',
       checks: {
-        available: { label: 'Writes', yes: 'Succeed on both sides', no: 'Succeed only in B' },
+        available: { label: 'Writes', yes: 'Confirmed on both sides', no: 'Confirmed only in B' },
         current: { label: 'Stale reads in this run', yes: 'None', no: 'One' },
       },
     },
     'too-early': {
       caption: 'The home nodes answer, but blue is still with the stand-ins.',
-      outcome: 'The read succeeds with red: a stale read.',
+      outcome: 'The read succeeds with grey: a stale read.',
       say: 'The network is healthy again. The read stays stale until the handoff.',
       cards: { n4: { button: 'Read' } },
     },
@@ -120,8 +118,8 @@ export const twoQuorums: LessonWords = {
   },
   apply: {
     question:
-      'Only stand-ins confirmed blue. Before any handoff, a read asks the home nodes. What does it get?',
-    choices: ['Blue', 'Red', 'An error'],
+      'Only stand-ins confirmed blue. Before any handoff, a read asks the home nodes. What does it return?',
+    choices: ['Blue', 'Grey', 'An error'],
     explains:
       'Two home nodes answer, so the read succeeds. Neither has blue yet, so the value is stale until the stand-ins hand it over.',
   },

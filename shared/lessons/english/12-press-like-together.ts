@@ -23,23 +23,20 @@ export const pressLikeTogether: LessonWords = {
     lobby: {
       say: 'We will count the likes on a post. The network is healthy, the clocks are right, and nothing crashes.',
     },
-    'first-read': {
-      caption: 'A like has two steps. First, n1 reads the counter: no likes yet.',
-      say: 'Every read and every write uses a majority, so a read sees every write that has finished. Nobody has liked the post yet.',
-      cards: { n1: { button: 'Like', prompt: 'Be the first to like the post.' } },
-    },
     'first-write': {
-      caption: 'Second, n1 adds one and writes the new total.',
+      caption: 'A like has two steps: read the counter, then write one more.',
       outcome: 'The counter is 1.',
       say: 'This is how most of us would program it first. Each step takes a moment, because it crosses the network.',
+      cards: { n1: { button: 'Like', prompt: 'Be the first to like the post.' } },
     },
     question: {
       given: 'A like reads the counter, then writes one more.',
       say: 'All five start together and work at about the same speed. Follow the two steps for each of them, and answer with a number.',
     },
-    together: {
-      caption: 'All five like the post at the same instant.',
-      say: 'Time waits until all five have tapped. The next two slides follow two of them; the others do the same.',
+    read: {
+      caption: 'All five like at once, and first read. We follow two.',
+      outcome: 'Nobody has written yet, so every answer is 1.',
+      say: 'Each of these reads is correct: the counter really is 1.',
       cards: {
         n1: { button: 'Like', prompt: 'Everyone likes the post at the same instant.' },
         n2: { button: 'Like', prompt: 'Everyone likes the post at the same instant.' },
@@ -47,11 +44,6 @@ export const pressLikeTogether: LessonWords = {
         n4: { button: 'Like', prompt: 'Everyone likes the post at the same instant.' },
         n5: { button: 'Like', prompt: 'Everyone likes the post at the same instant.' },
       },
-    },
-    read: {
-      caption: 'Step one: they read. We follow n1 and n2.',
-      outcome: 'Nobody has written yet, so every answer is 1.',
-      say: 'Each of these reads is correct: the counter really is 1.',
     },
     write: {
       caption: 'Step two: each adds one and writes the total.',
@@ -81,29 +73,11 @@ export const pressLikeTogether: LessonWords = {
         },
       ],
     },
-    overlap: {
-      caption: 'The five likes overlap in time.',
-      outcome: 'Each read before any other wrote, so each wrote 2.',
-      say: 'Had they run one after another, each would have read the previous total.',
-    },
-    'lost-update': {
-      caption: 'A quorum protects each step, but not the gap between them.',
-      say: 'Four of the six likes were lost, with no fault anywhere.',
-    },
     increments: {
       caption: 'The fix: send “add 1” instead of a new total.',
       outcome: 'Every node applies all five increments and reaches 6.',
       say: 'Additions give the same sum in any order. Each one carries an ID, so a message that is sent twice still counts once.',
       cards: { n1: { button: 'Like' }, n2: { button: 'Like' }, n3: { button: 'Like' } },
-    },
-    counters: {
-      caption: 'The same six likes.',
-      outcome: 'Totals overwrite each other; increments add up.',
-      say: 'Tell the database what you want to do, not the result that you worked out. A lock or compare-and-set would also close the gap.',
-      checks: {
-        confirmed: { label: 'Likes confirmed', yes: 'All six', no: 'Fewer than six' },
-        counted: { label: 'Likes counted', yes: 'All six', no: 'Only two' },
-      },
     },
     overwritten: {
       caption: 'Both tills work from 10. One writes 7, then the other 8.',

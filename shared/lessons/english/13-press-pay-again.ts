@@ -14,8 +14,6 @@ export const pressPayAgain: LessonWords = {
     n1: 'Bank',
     n2: 'Customer',
     n3: 'Shop',
-    r1: 'Replica 1',
-    r2: 'Replica 2',
     heater: 'Thermostat',
     phone: 'Phone',
   },
@@ -23,7 +21,6 @@ export const pressPayAgain: LessonWords = {
     main: 'Our run',
     'none-arrive': 'If neither arrives',
     'one-arrives': 'If only one arrives',
-    quorum: 'A quorum write',
     'give-up': 'Never retry',
     persist: 'Retry until confirmed',
     ids: 'Retry with a payment ID',
@@ -64,18 +61,13 @@ export const pressPayAgain: LessonWords = {
       ],
     },
     retry: {
-      caption: 'The customer retries.',
-      outcome: 'The bank takes it for a new payment.',
+      caption: 'The customer retries, and the bank checks its total.',
+      outcome: 'It took the retry for a new payment: 60.',
       say: 'Nothing in the request says that it is a repeat.',
-      cards: { n2: { button: 'Retry: pay 20', prompt: 'No confirmation came. Try the same payment again.' } },
-    },
-    total: {
-      caption: 'The bank and the shop check the total.',
-      outcome: 'It is 60: the second order was paid twice.',
-      say: 'That is what happened this time. But could the customer have known?',
       cards: {
         n1: { button: 'Check total', prompt: 'How much have you taken from the customer?' },
         n3: { button: 'Check total', prompt: 'You sold two orders of 20. How much was paid?' },
+        n2: { button: 'Retry: pay 20', prompt: 'No confirmation came. Try the same payment again.' },
       },
     },
     'lost-requests': {
@@ -105,16 +97,10 @@ export const pressPayAgain: LessonWords = {
       options: { ids: 'Retry with an ID', 'give-up': 'Never retry', persist: 'Retry until confirmed' },
       say: 'Every policy meets the same network: it loses the first request, then a reply, and then it recovers.',
     },
-    'id-retry': {
-      caption: 'The first attempt was lost. The app retries with the same ID, #2.',
-      outcome: 'The bank records it, but the reply is lost.',
-      say: 'The ID is called an idempotency key. The app chooses it once, before the first attempt.',
-      cards: { n2: { button: 'Pay 20, ID #2' } },
-    },
     ids: {
-      caption: 'The network recovers, and the app retries again.',
-      outcome: 'Payment #2 has arrived twice, but is recorded once.',
-      say: 'The bank recognises the ID, and only repeats its confirmation.',
+      caption: 'The first attempt was lost. The app retries twice, with the same ID.',
+      outcome: 'Payment #2 arrives twice, but is recorded once.',
+      say: 'The ID is called an idempotency key. The app chooses it once, before the first attempt. The bank recognises it, and only repeats its confirmation.',
       cards: { n2: { button: 'Pay 20, ID #2' } },
     },
     'give-up': {
@@ -123,14 +109,8 @@ export const pressPayAgain: LessonWords = {
       say: 'Nobody pays twice, but the customer still does not know whether they have paid at all.',
       cards: { n2: { button: 'Pay 20' } },
     },
-    'plain-retry': {
-      caption: 'The first attempt was lost, so the app retries.',
-      outcome: 'The bank counts it, but the reply is lost.',
-      say: 'This retry was needed. To the app, it looks just like the first attempt.',
-      cards: { n2: { button: 'Pay 20' } },
-    },
     persist: {
-      caption: 'The network recovers, and the app retries again.',
+      caption: 'The first attempt was lost. The app retries twice.',
       outcome: 'Confirmed at last, but the second order is paid twice.',
       say: 'The app saw one confirmation, and the bank saw two payments.',
       cards: { n2: { button: 'Pay 20' } },
@@ -154,11 +134,6 @@ export const pressPayAgain: LessonWords = {
             'No. If somebody else writes between the two attempts, a repeated “set” overwrites their change. A request ID avoids that, because the server recognises the retry and ignores it.',
         },
       ],
-    },
-    quorum: {
-      caption: 'Databases too: a write misses its quorum and times out.',
-      outcome: 'After the heal, a read returns it anyway.',
-      say: 'This is Cassandra with three copies, of which two must confirm. One copy had blue, and nothing undoes it. Here too, a timeout means unknown.',
     },
     'set-twice': {
       caption: '“Set to 21°” arrives twice.',

@@ -51,17 +51,14 @@ export const oldFlag: LessonWords = {
       say: 'The operator sees a confirmation and believes that the feature is off everywhere.',
       cards: { n4: { button: 'Switch off', prompt: 'The feature has a bug. Turn it off.' } },
     },
-    current: {
-      caption: 'n5 checks the flag.',
-      outcome: 'Its copy has the change, so it says “off”.',
-      say: 'On the leader’s side, all is as expected.',
-      cards: { n5: { button: 'Check flag', prompt: 'Is the feature on or off?' } },
-    },
     stale: {
-      caption: 'n1 checks the flag, unaware of the partition.',
-      outcome: 'It asks nobody, and its copy still says “on”.',
+      caption: 'n5 and n1 check the flag.',
+      outcome: 'n1 asks nobody, and its copy still says “on”.',
       say: 'Ask the student at n1 whether anything in the reply looks suspicious.',
-      cards: { n1: { button: 'Check flag', prompt: 'Is the feature on or off?' } },
+      cards: {
+        n5: { button: 'Check flag', prompt: 'Is the feature on or off?' },
+        n1: { button: 'Check flag', prompt: 'Is the feature on or off?' },
+      },
       faq: [
         {
           question: 'Can this happen without a partition?',
@@ -86,15 +83,6 @@ export const oldFlag: LessonWords = {
     result: {
       say: 'A majority for writes does not make reads current. Always ask how a system serves its reads.',
     },
-    order: {
-      caption: '“Off” was confirmed before n1’s read began.',
-      outcome: 'Yet the read returned “on”.',
-      say: 'The two requests do not overlap. With a single copy of the flag, this could not happen.',
-    },
-    'stale-read': {
-      caption: 'Writes needed a majority, but the read asked only one copy.',
-      say: 'That is the price of ZooKeeper’s fast reads.',
-    },
     lagging: {
       caption: 'The write is still on its way to n1.',
       outcome: 'n2 returns the new photo, and then n1 the old one.',
@@ -103,9 +91,8 @@ export const oldFlag: LessonWords = {
     summary: { takeaway: 'A majority for writes does not make a follower’s reads current.' },
   },
   apply: {
-    question:
-      'You change your photo, and see the new one. Can a friend who then reads at n1 get the old one?',
-    choices: ['No, never', 'Yes, even without a partition', 'Only in a partition'],
+    question: 'You change your photo, and see the new one. When can a friend at n1 still get the old one?',
+    choices: ['Never', 'Whenever n1 lags', 'Only in a partition'],
     explains:
       'A majority confirmed the write without n1, whose link from the leader is slow. Until the write arrives, n1 answers with its old copy. No partition is needed.',
   },

@@ -1,9 +1,11 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
+const read = { button: 'Read', prompt: 'Your driver asks the new primary.' };
+
 export const mongoSaidOk: LessonWords = {
   title: 'Write concern in MongoDB',
-  question: 'Just after a partition, n1 writes blue, asking for one copy (w: 1). What becomes of blue?',
-  choices: ['Confirmed, kept', 'Refused at once', 'Kept beside red', 'Confirmed, undone'],
+  question: 'Just after a partition, n1 writes blue, asking for one copy (w: 1). What happens to blue?',
+  choices: ['Confirmed, kept', 'Refused at once', 'Kept beside grey', 'Confirmed, undone'],
   headline: 'Blue was confirmed, and then rolled back.',
   term: {
     name: 'Rollback',
@@ -15,7 +17,8 @@ export const mongoSaidOk: LessonWords = {
     majority: 'Write concern w: majority',
     all: 'Write concern w: 5',
   },
-  decides: 'The write of blue, which succeeded, and the read after the partition healed, which returned red.',
+  decides:
+    'The write of blue, which succeeded, and the read after the partition healed, which returned grey.',
   explains:
     'With w: 1 the primary confirms a write by itself. The majority never saw blue and elected a new primary, so the old one had to roll blue back when it rejoined. With w: majority, the default since MongoDB 5.0, a write is confirmed only when it can survive a failover.',
   hint: 'Ask which write concern the class would choose for an order, and which for a page view. MongoDB saves rolled-back documents to a file on the former primary, where an administrator can find them, but the application is not told.',
@@ -27,16 +30,10 @@ export const mongoSaidOk: LessonWords = {
       say: 'MongoDB lets each write choose how many nodes must have it before it is confirmed. That choice is called the write concern.',
     },
     write: {
-      caption: 'Writes go to the leader, which MongoDB calls the primary.',
-      outcome: 'It logs red, and the others copy its log.',
-      say: 'Every write goes to the primary, whichever node the client is next to.',
-      cards: { n3: { button: 'Write red', prompt: 'Your write goes to the primary.' } },
-    },
-    primary: {
-      caption: 'Reads go to the primary too.',
-      outcome: 'Its log decides what the colour is.',
-      say: 'Nodes also exchange heartbeats. After ten seconds of silence, a cut-off primary steps down and a majority elects a new one. Everyone then adopts the new primary’s log.',
-      cards: { n2: { button: 'Read', prompt: 'Your read goes to the primary.' } },
+      caption: 'Clients write directly to the leader, which MongoDB calls the primary.',
+      outcome: 'It logs grey, and the others copy its log.',
+      say: 'A client’s driver finds the primary, for reads too: a secondary never forwards a request. After ten seconds of silence, a cut-off primary steps down and a majority elects a new one, whose log everyone adopts.',
+      cards: { n1: { button: 'Write grey', prompt: 'You are the primary.' } },
     },
     question: {
       given: 'After 10 seconds, B elects a primary.',
@@ -53,10 +50,10 @@ export const mongoSaidOk: LessonWords = {
       say: 'Three of five votes are a majority. None of the voters has ever heard of blue.',
     },
     failover: {
-      caption: 'A client reads from the new primary.',
-      outcome: 'It gets red, although blue was confirmed.',
+      caption: 'Clients in B read from the new primary.',
+      outcome: 'They get grey, although blue was confirmed.',
       say: 'The two logs have gone separate ways.',
-      cards: { n4: { button: 'Read', prompt: 'Your side has a new primary.' } },
+      cards: { n3: read, n4: read, n5: read },
     },
     heal: {
       caption: 'The partition heals, and A adopts the new primary’s log.',
@@ -66,50 +63,36 @@ export const mongoSaidOk: LessonWords = {
         {
           question: 'Why not merge blue into the new log?',
           answer:
-            'B has served reads and writes on the assumption that the colour is red. Inserting blue afterwards could contradict them.',
+            'B has served reads and writes on the assumption that the colour is grey. Inserting blue afterwards could contradict them.',
         },
       ],
-    },
-    read: {
-      caption: 'n5 reads after the heal.',
-      outcome: 'It gets red. The confirmed blue is gone.',
-      say: 'Follow the time from left to right: a confirmation, the heal, and then the old value.',
-      cards: { n5: { button: 'Read', prompt: 'Everyone is connected again.' } },
+      cards: { n2: read },
     },
     result: {
       say: '“Confirmed” meant only what the write had asked for: one node had it. Ask how many nodes would have been enough.',
-    },
-    rollback: {
-      caption: 'With w: 1, “confirmed” meant only that one node had it.',
-      say: 'MongoDB saves what it rolls back to a file, but does not tell the application.',
     },
     concern: {
       caption: 'How many copies should a write wait for?',
       options: { majority: 'Three, a majority', two: 'Two', all: 'All five' },
       say: 'We want no confirmed write to be lost, and we want to keep working when a node fails. Which setting does both?',
     },
-    'two-in-a': {
-      caption: 'The same partition, with w: 2.',
-      outcome: 'Both nodes in A have blue, so it is confirmed.',
-      say: 'There is a second copy now, but it is on the same side of the partition.',
-      cards: { n1: { button: 'Write blue' } },
-    },
     'two-missed': {
-      caption: 'B elects a primary without blue, and the partition heals.',
-      outcome: 'Both copies of blue are rolled back.',
+      caption: 'With w: 2, both nodes in A confirm blue.',
+      outcome: 'After the heal, both copies are rolled back.',
       say: 'Two copies leave three nodes without the write, and three can elect a primary.',
+      cards: { n1: { button: 'Write, w: 2' } },
     },
     'all-wait': {
       caption: 'With w: 5, no confirmed write is rolled back. But now n5 crashes.',
       outcome: 'Four copies are not enough, so the client waits.',
       say: 'It takes no partition: one restart holds up every write. A majority would have confirmed this one.',
-      cards: { n1: { button: 'Write blue' } },
+      cards: { n1: { button: 'Write, w: 5' } },
     },
     waits: {
       caption: 'The same partition, with today’s default: w: majority.',
       outcome: 'Only two nodes have blue, so the client is not told OK.',
       say: 'The client waits. Here its driver retries after the heal, and only then does it get a confirmation.',
-      cards: { n1: { button: 'Write blue' } },
+      cards: { n1: { button: 'Write, w: majority' } },
       faq: [
         {
           question: 'Why is a majority enough?',

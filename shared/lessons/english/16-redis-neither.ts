@@ -2,18 +2,18 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const redisNeither: LessonWords = {
   title: 'Failover in Redis Cluster',
-  question: 'Cut off, n2 gets blue after 5 seconds, green after 30. What happens?',
-  choices: ['Both refused', 'Both accepted', 'Blue lost, green refused', 'Blue kept, green refused'],
-  headline: 'Redis accepts blue and loses it, then refuses green.',
+  question: 'Cut off, n2 gets blue after 5 seconds, orange after 30. What happens?',
+  choices: ['Both refused', 'Both accepted', 'Blue lost, orange refused', 'Blue kept, orange refused'],
+  headline: 'Redis accepts blue and loses it, then refuses orange.',
   term: {
     name: 'Asynchronous replication',
     definition: 'The master confirms a write before its replicas have it, so a failover can lose that write.',
   },
   runs: { main: 'Redis Cluster', cp: 'etcd (CP)', ap: 'Vector clocks (AP)' },
   decides:
-    'The two writes on the minority side. Blue succeeded but no node had it at the end, and green was refused.',
+    'The two writes on the minority side. Blue succeeded but no node had it at the end, and orange was refused.',
   explains:
-    'The master confirmed blue before its replica had it. A majority of the masters then promoted that replica, and the old master discarded its own data when it rejoined. By the time green arrived, the master had noticed the partition and refused. So Redis Cluster is neither consistent nor available in the CAP sense.',
+    'The master confirmed blue before its replica had it. A majority of the masters then promoted that replica, and the old master discarded its own data when it rejoined. By the time orange arrived, the master had noticed the partition and refused. So Redis Cluster is neither consistent nor available in the CAP sense.',
   hint: 'Ask whether this makes Redis a bad product. It is very fast, and in a cache a lost value costs only another trip to the database.',
   interview: 'Is Redis Cluster CP or AP?',
   answer:
@@ -24,12 +24,12 @@ export const redisNeither: LessonWords = {
       caption: 'The colour’s master, n2, confirms a write at once.',
       outcome: 'Its replica gets a copy afterwards.',
       say: 'There are three masters, each with a share of the keys and one replica. We follow just one key.',
-      cards: { n2: { button: 'Write red', prompt: 'You are the master for this key.' } },
+      cards: { n2: { button: 'Write grey', prompt: 'You are the master for this key.' } },
     },
     masters: {
       caption: 'Three masters share the keys. Each has one replica.',
-      outcome: 'Every request for the colour goes to n2.',
-      say: 'The masters also watch each other. One that cannot reach a majority of the masters for 15 seconds stops, and that majority promotes its replica. Replicas have no vote.',
+      outcome: 'The client at n1 asks the colour’s master, n2, directly.',
+      say: 'A Redis node never forwards a request: the arrow is the client’s. The masters also watch each other. One that cannot reach a majority of the masters for 15 seconds stops, and that majority promotes its replica. Replicas have no vote.',
       cards: { n1: { button: 'Read', prompt: 'Your read goes to the master for this key.' } },
     },
     question: {
@@ -47,20 +47,20 @@ export const redisNeither: LessonWords = {
       say: 'This is the failover. Only masters vote, so count masters, not nodes. n2 reaches no other master, and stops.',
     },
     late: {
-      caption: 'After 30 seconds, a client in A tries to write green.',
-      outcome: 'n2 has stopped serving, so green is refused.',
+      caption: 'After 30 seconds, a client in A tries to write orange.',
+      outcome: 'n2 has stopped serving, so orange is refused.',
       say: 'The literal error is CLUSTERDOWN. Stopping limits the damage to the first 15 seconds.',
-      cards: { n4: { button: 'Write green', prompt: 'You can still reach the master.' } },
+      cards: { n4: { button: 'Write orange', prompt: 'You can still reach the master.' } },
     },
     failover: {
       caption: 'In B, a read finds the new master.',
-      outcome: 'n5 never received blue, and answers red.',
+      outcome: 'n5 never received blue, and answers grey.',
       say: 'The new master has no way of knowing that it has missed a write.',
       cards: { n3: { button: 'Read', prompt: 'Your side has a new master for this key.' } },
     },
     heal: {
       caption: 'The partition heals. The old master copies the new one.',
-      outcome: 'Red overwrites the confirmed blue.',
+      outcome: 'Grey overwrites the confirmed blue.',
       say: 'There is no merge and no error. The old master simply replaces its data.',
       faq: [
         {
@@ -69,18 +69,13 @@ export const redisNeither: LessonWords = {
             'It tells the client how many replicas have the write, so the client would know that blue is unsafe. It does not undo the write or make Redis strongly consistent.',
         },
       ],
-    },
-    read: {
-      caption: 'Two last reads, and the whole story in order.',
-      outcome: 'Before the timeout a write is lost; after it, refused.',
-      say: 'Point to the two writes: one came before the 15 seconds were over, and one after.',
       cards: {
         n5: { button: 'Read', prompt: 'Everyone is connected again.' },
         n6: { button: 'Read', prompt: 'Everyone is connected again.' },
       },
     },
     result: {
-      say: 'A CP system would not have lost blue, and an AP system would not have refused green. Let us check that.',
+      say: 'A CP system would not have lost blue, and an AP system would not have refused orange. Let us check that.',
     },
     asynchronous: {
       caption: 'Blue was confirmed while only one node had it.',

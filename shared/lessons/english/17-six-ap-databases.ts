@@ -2,9 +2,9 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const sixApDatabases: LessonWords = {
   title: 'Conflicts in AP databases',
-  question: 'A writes blue, then B green. What does A read before and after the heal?',
-  choices: ['Green, green', 'Blue, green', 'Blue, blue', 'Error, green'],
-  headline: 'A reads its own blue, until green replaces it.',
+  question: 'A writes blue, then B orange. What does A read before and after the heal?',
+  choices: ['Orange, orange', 'Blue, orange', 'Blue, blue', 'Error, orange'],
+  headline: 'A reads its own blue, until orange replaces it.',
   term: {
     name: 'Conflict resolution',
     definition: 'The rule that decides what remains when two sides have written to the same item.',
@@ -19,9 +19,9 @@ export const sixApDatabases: LessonWords = {
     dynamo: 'Dynamo (2007)',
   },
   decides:
-    'The read in region A during the partition, which returned blue, and the reads after it, which returned green.',
+    'The read in region A during the partition, which returned blue, and the reads after it, which returned orange.',
   explains:
-    'Each region answered from its own copy, so A returned blue although green was newer: a stale read. After the heal, DynamoDB kept the later write and dropped blue without telling anyone. All these databases are called AP, but that does not say what happens to conflicting writes.',
+    'Each region answered from its own copy, so A returned blue although orange was newer: a stale read. After the heal, DynamoDB kept the later write, as a single copy would. All these databases are called AP, but that does not say what happens to conflicting writes.',
   hint: 'Students often confuse Dynamo, the 2007 design that keeps both values, with DynamoDB. CouchDB keeps both but returns only one unless the reader asks for conflicts. DynamoDB also offers strongly consistent global tables, which need a majority of three regions.',
   interview:
     'Two regions write the same item in a DynamoDB global table at about the same time. What happens?',
@@ -35,16 +35,16 @@ export const sixApDatabases: LessonWords = {
       caption: 'In a DynamoDB global table, each region confirms by itself.',
       outcome: 'The other region gets its copy afterwards.',
       say: 'This is the default mode. No request waits for the other region.',
-      cards: { n6: { button: 'Write yellow', prompt: 'Give the item a first value.' } },
+      cards: { n6: { button: 'Write purple', prompt: 'Give the item a first value.' } },
     },
     rule: {
-      caption: 'Region A writes red. Every write carries a timestamp.',
+      caption: 'Region A writes grey. Every write carries a timestamp.',
       outcome: 'The later timestamp wins, in both regions.',
       say: 'You know this rule as last write wins. All clocks are correct today.',
-      cards: { n3: { button: 'Write red', prompt: 'Change the item from the other region.' } },
+      cards: { n3: { button: 'Write grey', prompt: 'Change the item from the other region.' } },
     },
     question: {
-      given: 'Regions answer alone. Later timestamps win.',
+      given: 'Each region answers alone.',
       say: 'There are two reads to predict. For each, ask what region A can know at that moment.',
     },
     blue: {
@@ -53,16 +53,16 @@ export const sixApDatabases: LessonWords = {
       say: 'Each region is complete in itself, so customers notice nothing.',
       cards: { n1: { button: 'Write blue', prompt: 'You are a customer in region A.' } },
     },
-    green: {
-      caption: 'Three seconds later, B writes green.',
+    orange: {
+      caption: 'Three seconds later, B writes orange.',
       outcome: 'It is confirmed too, with a later timestamp.',
       say: 'The table is fully available. It now has two different ideas of the colour.',
-      cards: { n5: { button: 'Write green', prompt: 'You are a customer in region B.' } },
+      cards: { n5: { button: 'Write orange', prompt: 'You are a customer in region B.' } },
     },
     read: {
       caption: 'Both regions read.',
-      outcome: 'A gets blue, although green is newer: a stale read.',
-      say: 'This is the price of answering. With a single copy of the data, nobody could read blue after green had been confirmed.',
+      outcome: 'A gets blue, although orange is newer: a stale read.',
+      say: 'This is the price of answering. With a single copy of the data, nobody could read blue after orange had been confirmed.',
       cards: {
         n2: { button: 'Read', prompt: 'What is the colour in region A?' },
         n4: { button: 'Read', prompt: 'What is the colour in region B?' },
@@ -77,17 +77,12 @@ export const sixApDatabases: LessonWords = {
     },
     heal: {
       caption: 'The partition heals, and the regions exchange their writes.',
-      outcome: 'Green’s later timestamp wins.',
-      say: 'Neither writer knew of the other. The timestamp has made the decision for them.',
-    },
-    again: {
-      caption: 'A reads again.',
-      outcome: 'It gets green. Nobody is told that blue was dropped.',
-      say: 'The customer who wrote blue still has a confirmation.',
+      outcome: 'Orange’s later timestamp wins.',
+      say: 'A single copy would also end with orange, the later write. What the partition broke was A’s earlier read.',
       cards: { n2: { button: 'Read again', prompt: 'The regions are connected again.' } },
     },
     result: {
-      say: 'Dropping a write is one possible rule. Ask what else a database could do with blue and green.',
+      say: 'The stale read is the violation. Keeping only orange is fine for a plain overwrite, but loses an update if each writer built on what it had read. Ask what else a database could do.',
     },
     siblings: {
       caption: 'The same writes in Dynamo, Amazon’s earlier design.',
@@ -95,15 +90,10 @@ export const sixApDatabases: LessonWords = {
       say: 'Dynamo uses vector clocks to see that neither write knew of the other. Despite the name, DynamoDB does not.',
       cards: { n2: { button: 'Read' } },
     },
-    hidden: {
-      caption: 'The same writes in CouchDB, a document database.',
-      outcome: 'It keeps both, but a plain read returns only one.',
-      say: 'Every server picks the same winner. The other value stays stored, and a reader sees it only by asking for conflicts.',
-      cards: { n2: { button: 'Read' } },
-    },
     resolution: {
-      caption: 'Three rules: drop one, return both, or keep both and return one.',
-      say: 'All three databases were equally available. They differ in what happens afterwards.',
+      caption: 'CouchDB has a third rule: it keeps both, but a plain read returns one.',
+      say: 'Every server picks the same winner. The other value stays stored, and a reader sees it only by asking for conflicts. All three databases were equally available. They differ in what happens afterwards.',
+      cards: { n2: { button: 'Read' } },
     },
     compare: {
       caption: 'All six accept both writes.',
@@ -117,23 +107,23 @@ export const sixApDatabases: LessonWords = {
         },
       ],
       checks: {
-        kept: { label: 'Stores', yes: 'Both values', no: 'Only green' },
+        kept: { label: 'Stores', yes: 'Both values', no: 'Only orange' },
         shown: { label: 'A read returns', yes: 'Both values', no: 'One value' },
       },
     },
     apply: { given: 'The last write wins.' },
     'per-item': {
       caption: 'Each item is resolved on its own.',
-      outcome: 'Green and large: a pair that neither region wrote.',
-      say: 'Only writes to the same item conflict. Data with a unique key for each write is therefore safe, and values that belong together are not.',
+      outcome: 'B’s later colour and A’s size both remain.',
+      say: 'Only writes to the same item conflict. A single copy would end the same way: values that belong together need one item, or a transaction.',
     },
     summary: { takeaway: '“AP” says that both writes are accepted, not that both are kept.' },
   },
   apply: {
     question:
-      'A changed two items, colour and size. Later, B changed only the colour. What remains after the heal?',
-    choices: ['Green, small', 'Blue, large', 'Green, large'],
+      'A changed two items, colour and size. Later, B changed only the colour. Which values remain after the heal?',
+    choices: ['Orange, small', 'Blue, large', 'Orange, large'],
     explains:
-      'Conflicts are resolved item by item. Green is the later colour, and nothing conflicts with large. The result is a combination that neither region ever held.',
+      'Conflicts are resolved item by item. Orange is the later colour, and nothing conflicts with large. A single copy would end the same way.',
   },
 };

@@ -25,7 +25,7 @@ export const oneServerDies: LessonWords = {
     },
     rows: {
       caption: 'In HBase, exactly one server serves each row.',
-      outcome: 'Apple lives on n1, so the write goes there.',
+      outcome: 'Apple lives on n1, so the client sends its write there.',
       say: 'Splitting the data like this is called sharding.',
       cards: { n5: { button: 'Set apple', prompt: 'Put ten apples in stock.' } },
     },
@@ -65,30 +65,16 @@ export const oneServerDies: LessonWords = {
     },
     retry: {
       caption: 'n3 retries, and finds the new server.',
-      outcome: 'The write finally succeeds.',
+      outcome: 'The crash cost time, but no data.',
       say: 'The client saw no error, only a long wait.',
-    },
-    read: {
-      caption: 'n2 reads juice.',
-      outcome: 'It gets the latest value. The crash cost time, but no data.',
-      say: 'HBase has chosen consistency: it made one client wait rather than risk a wrong answer.',
       cards: { n2: { button: 'Read juice', prompt: 'Did the data survive the crash?' } },
     },
     result: {
       say: 'One fifth of the servers failed, and only their rows were unavailable. Ask how the wait could be made shorter.',
     },
-    waits: {
-      caption: 'One crash, two very different waits.',
-      outcome: 'Only the client of the crashed server noticed.',
-      say: 'Almost all of the wait was spent making sure that n4 is really gone.',
-    },
-    term: {
-      caption: 'The log saved the data. The timeout decided the wait.',
-      say: 'Instead of saying that a database is down, say which part, and for how long.',
-    },
     etcd: {
       caption: 'In etcd, every node has every row, and the timeout is 1 second.',
-      outcome: 'Its crashed leader is replaced in time.',
+      outcome: 'A new leader is ready before these writes.',
       say: 'Both are CP systems. The label says nothing about how long an outage lasts.',
       cards: { n1: { button: 'Set apple' }, n3: { button: 'Set juice' } },
       faq: [

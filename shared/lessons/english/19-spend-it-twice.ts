@@ -65,11 +65,6 @@ export const spendItTwice: LessonWords = {
             'Both sides wrote the value 0, and one of the two was kept. Storing the payments themselves would give minus 100: the total would be right, but Alice would be overdrawn.',
         },
       ],
-    },
-    audit: {
-      caption: 'The auditors read the three accounts.',
-      outcome: 'They total 400: the bank has created money.',
-      say: 'Every node followed the rules. Ask where the extra 100 came from.',
       cards: {
         n1: { button: 'Check Bob', prompt: 'Time for the audit.' },
         n2: { button: 'Check Carol', prompt: 'Time for the audit.' },
@@ -85,8 +80,8 @@ export const spendItTwice: LessonWords = {
     },
     majority: {
       caption: 'The fix: a payment needs a majority.',
-      outcome: 'A’s attempt times out, so the money is spent once.',
-      say: 'The customer in A waits and gets an error, although Alice had the money when she asked.',
+      outcome: 'A cannot even read the balance, so only B pays.',
+      say: 'A timed-out write would be unknown. This payment has definitely failed, because it timed out while reading the balance, before anything was written.',
       cards: { n1: { button: 'Pay Bob 100' }, n2: { button: 'Pay Carol 100' } },
       faq: [
         {

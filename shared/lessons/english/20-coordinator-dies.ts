@@ -2,17 +2,12 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const coordinatorDies: LessonWords = {
   title: 'Two-phase commit',
-  question: 'The coordinator crashes after the votes. What about the next payment?',
-  choices: [
-    'It waits, then fails',
-    'It succeeds once the first commits',
-    'It succeeds once the first aborts',
-  ],
+  question: 'The coordinator crashes after the votes. What happens to the next payment?',
+  choices: ['Waits, then fails', 'Succeeds after a commit', 'Succeeds after an abort'],
   headline: 'It fails, because the accounts stay locked.',
   term: {
     name: 'Blocking',
-    definition:
-      'In two-phase commit, a participant that has voted yes may neither commit nor abort until it learns the decision.',
+    definition: 'After voting yes, a participant must keep its locks until it learns the decision.',
   },
   labels: { n1: 'Coordinator', n2: 'Other server', n3: 'Bank A', n4: 'Bank B', alice: 'Alice', bob: 'Bob' },
   runs: { main: 'Standard protocol', guess: 'Participants give up' },
@@ -31,7 +26,7 @@ export const coordinatorDies: LessonWords = {
     prepare: {
       caption:
         'Phase 1: the coordinator asks both banks to prepare. A yes locks the account, and promises to obey the decision.',
-      say: 'Alice pays Bob 10. The dashed balances are not committed yet. The lock makes sure that the money is still there if the decision is to commit.',
+      say: 'Alice pays Bob 10. Time runs to the right, and each arrow is a message. The lock makes sure that the money is still there if the decision is to commit.',
       cards: { n1: { button: 'Transfer 10', prompt: 'You coordinate this transfer from Alice to Bob.' } },
     },
     commit: {
@@ -68,13 +63,8 @@ export const coordinatorDies: LessonWords = {
     },
     restart: {
       caption: 'The coordinator restarts, and finds no decision in its log.',
-      outcome: 'It aborts the transfer, which releases the locks.',
+      outcome: 'It aborts: the locks are released, and no money is lost.',
       say: 'Only the coordinator could know that nobody had been told to commit.',
-    },
-    audit: {
-      caption: 'We check both accounts.',
-      outcome: 'No money was lost, only availability.',
-      say: 'The protocol has kept its promise: all or nothing.',
       cards: {
         n3: { button: 'Check Alice', prompt: 'Is the money right?' },
         n4: { button: 'Check Bob', prompt: 'Is the money right?' },
@@ -83,12 +73,8 @@ export const coordinatorDies: LessonWords = {
     result: {
       say: 'Ask why the participants do not simply give up after a while. We will try that.',
     },
-    blocking: {
-      caption: 'One crashed coordinator can block every payment that needs those accounts.',
-      say: 'The banks were running and could reach each other all the time.',
-    },
     guess: {
-      caption: 'What if only Bank A heard “commit”, and Bank B guesses “abort”?',
+      caption: 'What if Bank B, out of touch, guesses “abort” while A heard “commit”?',
       outcome: 'Alice pays, Bob gets nothing: 25 has vanished.',
       say: 'Here the coordinator crashed a moment later, after telling one participant. To the other participant, the two crashes look exactly the same.',
       cards: { n1: { button: 'Transfer 25' } },

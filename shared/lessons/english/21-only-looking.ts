@@ -80,11 +80,6 @@ export const onlyLooking: LessonWords = {
         },
       ],
     },
-    behind: {
-      caption: 'The app’s replica was behind from the payment to the heal.',
-      outcome: 'Reading it was quick but stale. Asking the primary failed.',
-      say: 'Point at the end of the payment, and then at the end of the partition. Any local read in B between those two is stale.',
-    },
     lag: {
       caption: 'Read a replica only where a stale answer does no harm.',
       say: 'Lag exists without a partition too. It is then usually milliseconds, but nothing guarantees that.',

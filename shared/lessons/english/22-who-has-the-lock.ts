@@ -7,8 +7,7 @@ export const whoHasTheLock: LessonWords = {
   headline: 'A overwrites B’s edit with an expired lease.',
   term: {
     name: 'Fencing token',
-    definition:
-      'A number that grows with each new lock holder, so that storage can reject writes from an earlier one.',
+    definition: 'A number that grows with each new lock holder.',
   },
   labels: { n1: 'Lock service', n2: 'Storage', n3: 'Editor A', n4: 'Editor B', printer: 'lock' },
   runs: { main: 'Lease only', fenced: 'With tokens' },
@@ -37,7 +36,7 @@ export const whoHasTheLock: LessonWords = {
       cards: { n3: { button: 'Save draft', prompt: 'You hold the lock. Save your first draft.' } },
     },
     question: {
-      given: 'Leases last 10 s. Storage does not check them.',
+      given: 'Leases last 10 s.',
       say: 'A frozen program does nothing at all, and later continues exactly where it stopped. Think about what each of the four machines knows.',
     },
     freeze: {
@@ -94,33 +93,14 @@ export const whoHasTheLock: LessonWords = {
     result: {
       say: 'Everyone followed the rules, and B’s work is still gone. Ask which machine could have stopped A’s write, and what it would need to know.',
     },
-    tokens: {
-      caption: 'The fix: each write carries its lease’s token.',
-      outcome: 'B saves with token 2, and storage remembers it.',
-      say: 'This is the same story with one change. Storage now rejects any token lower than the highest it has seen.',
-    },
-    fenced: {
-      caption: 'A saves with token 1.',
-      outcome: 'Storage has seen token 2, so it rejects the write.',
-      say: 'A is just as mistaken as before, but can no longer do harm. The check needs no clock, only a comparison of two numbers.',
-    },
     fencing: {
-      caption: 'A former holder may not know that its lease has expired, so storage has to check.',
-      say: 'The lock service hands out the numbers, but it is the storage that enforces them.',
-    },
-    compare: {
-      caption: 'The same freeze, twice.',
-      outcome: 'Only the fencing token keeps the former lock holder out.',
-      say: 'In both runs, two editors believed they held the lock. Safety came from the storage checking the token.',
-      checks: {
-        rejected: { label: 'A’s late write', yes: 'Rejected', no: 'Accepted' },
-        kept: { label: 'B’s edit', yes: 'Kept', no: 'Overwritten' },
-      },
+      caption: 'The fix: storage rejects tokens below the highest seen.',
+      say: 'A is just as mistaken as before, but can no longer do harm. The check needs no clock, only a comparison of two numbers. The lock service hands out the numbers, but it is the storage that enforces them.',
     },
     unseen: {
       caption: 'Storage has not seen token 2 yet.',
-      outcome: 'It accepts the write. None of B’s work is lost.',
-      say: 'Storage compares a token only with those that it has seen. From B’s first write on, A is shut out.',
+      outcome: 'It accepts A’s write, although the lease has expired.',
+      say: 'Storage compares a token only with those that it has seen. If B had already read the page, it would miss this edit, so a new holder should present its token before it reads.',
     },
     summary: { takeaway: 'A lease can expire unnoticed, so storage must check tokens.' },
   },
@@ -128,6 +108,6 @@ export const whoHasTheLock: LessonWords = {
     question: 'B has token 2, but has not saved. What happens to A’s write?',
     choices: ['It is rejected', 'It is accepted', 'It cancels B’s lease'],
     explains:
-      'Storage rejects only a token lower than the highest it has seen, and it has not seen 2 yet. None of B’s work is lost: A is shut out from B’s first write on.',
+      'Storage rejects only a token lower than the highest it has seen, and it has not seen 2 yet. A is shut out only from B’s first write on.',
   },
 };

@@ -42,13 +42,8 @@ export const answerBeforeQuestion: LessonWords = {
         n2: { button: 'Open chat', prompt: 'Is there anything new?' },
       },
     },
-    reply: {
-      caption: 'B has read the question, and replies to both of the others.',
-      say: 'The reply exists only because of the question. We say that the question happened before it.',
-      cards: { n2: { button: 'Reply', prompt: 'Answer A’s question.' } },
-    },
     read: {
-      caption: 'C opens the chat.',
+      caption: 'B replies to both, and C opens the chat.',
       outcome: 'It shows “Yes”, but not the question that it answers.',
       say: 'Ask the student at C what they are supposed to do.',
       faq: [
@@ -58,7 +53,10 @@ export const answerBeforeQuestion: LessonWords = {
             'No. A timestamp can sort the messages that C has, but it cannot tell C that one is missing.',
         },
       ],
-      cards: { n3: { button: 'Open chat', prompt: 'What does your chat say?' } },
+      cards: {
+        n2: { button: 'Reply', prompt: 'Answer A’s question.' },
+        n3: { button: 'Open chat', prompt: 'What does your chat say?' },
+      },
     },
     heal: {
       caption: 'The partition heals.',
@@ -71,15 +69,9 @@ export const answerBeforeQuestion: LessonWords = {
     result: {
       say: 'Ask for other conversations in which the order matters. Then ask what B’s reply would have to bring along.',
     },
-    order: {
-      caption: 'B read the question, and then replied.',
-      outcome: 'C saw the effect without its cause.',
-      say: 'Follow the chain from left to right: A asks, B reads, B replies, C reads. C’s read has the third link without the first.',
-    },
-    history: {
+    causal: {
       caption: 'The fix: a reply carries everything its sender has seen.',
-      outcome: 'C gets the question through B.',
-      say: 'This is the same partition. B sends its whole version of the chat, so the question travels with the reply.',
+      say: 'This is the same partition. B sends its whole version of the chat, so the question travels with the reply. A message depends on everything that its sender had seen. Messages that do not depend on each other need no order.',
       faq: [
         {
           question: 'Isn’t it expensive to send the whole history?',
@@ -88,14 +80,10 @@ export const answerBeforeQuestion: LessonWords = {
         },
       ],
     },
-    causal: {
-      caption: 'The reply depends on the question, so it must not appear without it.',
-      say: 'A message depends on everything that its sender had seen. Messages that do not depend on each other need no order.',
-    },
     compare: {
       caption: 'The same partition, twice.',
       outcome: 'Causal order costs no availability.',
-      say: 'Neither chat refused a message. The CAP theorem rules out linearizability during a partition, but not causal consistency.',
+      say: 'Neither chat refused a message. The CAP theorem rules out linearizability during a partition, but not causal consistency, as long as each user stays with their own copy.',
       checks: {
         order: { label: 'C saw the reply', yes: 'With its question', no: 'Without its question' },
         available: { label: 'Requests', yes: 'All succeeded', no: 'Some failed' },

@@ -2,9 +2,9 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const bHearsBoth: LessonWords = {
   title: 'When one link fails',
-  question: 'Only the link between A and C fails. Whose writes succeed?',
+  question: 'Only the link between A and C fails. Whose writes are confirmed?',
   choices: ['A’s and B’s', 'All three', 'Only B’s', 'None'],
-  headline: 'A and B carry on. Only C cannot write.',
+  headline: 'Only C cannot write.',
   term: {
     name: 'Partial partition',
     definition: 'Some nodes cannot reach each other, while another node still reaches both sides.',
@@ -31,7 +31,7 @@ export const bHearsBoth: LessonWords = {
       caption: 'C sends its write directly to the leader.',
       outcome: 'The leader copies it to both of the others.',
       say: 'C hands its write to A. A confirms it as soon as two nodes have stored it.',
-      cards: { n3: { button: 'Write red', prompt: 'Your write goes to the leader first.' } },
+      cards: { n3: { button: 'Write grey', prompt: 'Your write goes to the leader first.' } },
     },
     question: {
       given: 'Writes go directly to the leader. Nobody relays.',
@@ -51,58 +51,34 @@ export const bHearsBoth: LessonWords = {
     'at-leader': {
       caption: 'A writes blue.',
       outcome: 'A and B are a majority, so the write succeeds.',
-      say: 'The leader does not need C. C’s copy stays red.',
+      say: 'The leader does not need C. C’s copy stays grey.',
       cards: { n1: { button: 'Write blue', prompt: 'You are the leader, and C is silent.' } },
     },
     'at-bridge': {
-      caption: 'B writes orange.',
+      caption: 'B writes purple.',
       outcome: 'It reaches the leader, so this write succeeds too.',
       say: 'From where B stands, nothing is wrong at all.',
-      cards: { n2: { button: 'Write orange', prompt: 'You can reach both of the others.' } },
+      cards: { n2: { button: 'Write purple', prompt: 'You can reach both of the others.' } },
     },
     'cut-off': {
-      caption: 'C tries to write green.',
+      caption: 'C tries to write orange.',
       outcome: 'It has no leader to send it to, so the write times out.',
       say: 'C is running and has a working link to B, and still it is unavailable. B neither relays its write nor helps to elect it.',
-      cards: { n3: { button: 'Write green', prompt: 'You can reach B, but not A.' } },
+      cards: { n3: { button: 'Write orange', prompt: 'You can reach B, but not A.' } },
     },
     result: {
       say: 'One link failed, and one node lost service. Ask whether a different leader would have changed that.',
     },
-    partial: {
-      caption: 'A working link is not enough: a node has to reach the leader.',
-      say: 'There are no two clean sides here. B belongs to both.',
-    },
-    hub: {
-      caption: 'What if B is the leader when the same link fails?',
-      say: 'Followers talk only to the leader. The link between two followers carries nothing important.',
-    },
     'hub-writes': {
-      caption: 'A and B write as before. Then C writes green.',
+      caption: 'What if B is the leader when the same link fails?',
       outcome: 'Everyone reaches the leader, so every write succeeds.',
       say: 'The clients would never notice that a link is down.',
     },
-    compare: {
-      caption: 'The same broken link, with two different leaders.',
-      outcome: 'The leader’s position decides who is available.',
-      say: 'To predict an outage, you need to know where the leader is as well as which link has failed.',
-      faq: [
-        {
-          question: 'Does etcd move the leader to B by itself?',
-          answer:
-            'No. The leader has a majority, so it sees no reason to step down. An operator can transfer the leadership.',
-        },
-      ],
-      checks: {
-        majority: { label: 'Writes at A and B', yes: 'Succeeded', no: 'Timed out' },
-        'far-side': { label: 'Write at C', yes: 'Succeeded', no: 'Timed out' },
-      },
-    },
     'through-leader': {
-      caption: 'A follower writes green.',
+      caption: 'A follower writes orange.',
       outcome: 'Every message uses a link to the leader, so it succeeds.',
       say: 'The same holds for each follower. They would need each other only to elect a new leader.',
-      cards: { n4: { button: 'Write green' } },
+      cards: { n4: { button: 'Write orange' } },
     },
     summary: { takeaway: 'A node can write if it reaches a leader that has a majority.' },
   },

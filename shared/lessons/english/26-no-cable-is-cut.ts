@@ -27,20 +27,16 @@ export const noCableIsCut: LessonWords = {
       outcome: 'That normally takes milliseconds. The limit is 7 seconds.',
       say: 'This is etcd. Group B has the leader and three of the five nodes, so it has a majority by itself. A write from A needs one round trip between the groups.',
       cards: {
-        n2: { button: 'Write red', prompt: 'The network is healthy. See how fast the answer comes.' },
+        n2: { button: 'Write grey', prompt: 'The network is healthy. See how fast the answer comes.' },
       },
     },
     question: {
       given: 'The leader must answer within 7 s.',
       say: 'We will try each fault separately. The delays apply to each direction, so add up the round trip.',
     },
-    firewall: {
-      caption: 'First fault: a firewall rule drops every message from B to A.',
-      say: 'Somebody has deployed a rule with a typo. Every cable is fine, and messages from A still get through.',
-    },
     blocked: {
-      caption: 'n1 writes blue.',
-      outcome: 'The leader’s answer is blocked, so the write times out.',
+      caption: 'First fault: a firewall drops every message from B to A.',
+      outcome: 'The leader’s answer is blocked, so n1’s write times out.',
       say: 'Ask the student at n1 whether their phone says anything about a firewall.',
       cards: { n1: { button: 'Write blue', prompt: 'Your cable is plugged in, and your node is running.' } },
     },
@@ -81,31 +77,22 @@ export const noCableIsCut: LessonWords = {
         },
       ],
     },
-    'too-late': {
-      caption: 'With the 6 s delay, n1’s client gave up after 7 seconds.',
-      outcome: 'Yet B reads blue, just as behind the firewall.',
-      say: 'Compare the two writes. Not one message was lost in this run.',
-    },
     compare: {
       caption: 'Three faults, and no broken cable.',
       outcome: 'To the client, too late and never both mean a timeout.',
       say: 'The timeout draws the line between a slow network and a partitioned one.',
       checks: { confirmed: { label: 'n1’s write', yes: 'Confirmed', no: 'Timed out' } },
     },
-    partition: {
-      caption: 'A partition is defined by its effect, not by its cause.',
-      say: 'Where slow ends and partitioned begins depends on the timeout that you choose.',
-    },
     silence: {
       caption:
         'The others notice only silence, and elect a new leader, as they would after a crash or a partition.',
       say: 'We can see that n1 is frozen. No message tells n2 or n3 that.',
     },
-    summary: { takeaway: 'A message that comes too late is as good as lost.' },
+    summary: { takeaway: 'To a client, late looks like lost. The request may still take effect.' },
   },
   apply: {
-    question: 'The leader freezes and sends nothing. What can the others conclude?',
-    choices: ['Only that it is silent', 'That it has crashed', 'That the network is fine'],
+    question: 'The leader freezes. While it is silent, how can the others tell this from a broken cable?',
+    choices: ['They cannot', 'By a timeout', 'By asking each other'],
     explains:
       'A pause, a crash, a slow link and a broken cable all look the same from outside: no answer within the timeout.',
   },

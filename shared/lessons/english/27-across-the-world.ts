@@ -9,7 +9,17 @@ export const acrossTheWorld: LessonWords = {
     name: 'PACELC',
     definition: 'In a Partition, choose Availability or Consistency. Else, choose Latency or Consistency.',
   },
-  labels: { A: 'US', B: 'Europe', C: 'Asia' },
+  labels: {
+    A: 'US',
+    B: 'Europe',
+    C: 'Asia',
+    n1: 'US 1',
+    n2: 'US 2',
+    n3: 'Europe 1',
+    n4: 'Europe 2',
+    n6: 'US 3',
+    n5: 'Asia 1',
+  },
   runs: {
     main: 'Majority, US leader',
     europe: 'Majority, European leader',
@@ -18,7 +28,7 @@ export const acrossTheWorld: LessonWords = {
   decides: 'The time that the leader’s write took, which was one round trip between the US and Europe.',
   explains:
     'The two US nodes are not a majority, so the leader waits for the nearest third copy, in Europe. It does not wait for Asia. Even when nothing is broken, strong consistency costs a round trip to a majority; skipping the wait risks stale reads.',
-  hint: 'Have the students at n1, n2 and n5 compare how long their writes took. In the second run the copies agree again within a second, but “eventually” promises no time at all, and a partition can make it hours.',
+  hint: 'Have the students in the US, Europe and Asia compare how long their writes took. Without the wait, the copies agree again within a second, but “eventually” promises no time at all, and a partition can make it hours.',
   interview: 'What does strong consistency cost when nothing is broken?',
   answer:
     'Latency. Each write, and each linearizable read, waits for other nodes, and the wait grows with the distance to the nearest majority.',
@@ -33,20 +43,14 @@ export const acrossTheWorld: LessonWords = {
       say: 'Put the five nodes in the order in which their acknowledgements arrive.',
     },
     'at-leader': {
-      caption: 'The leader writes red.',
+      caption: 'The leader writes grey.',
       outcome: 'The third copy is in Europe: 40 ms there, and 40 ms back.',
       say: 'The second US node answers at once, and Europe completes the majority. Asia’s answer comes too late to matter.',
-      cards: { n1: { button: 'Write red', prompt: 'You are the leader. Note how long it takes.' } },
-    },
-    'from-europe': {
-      caption: 'n4 writes orange from Europe.',
-      outcome: 'About 80 ms to the leader and back, plus 80 for the majority.',
-      say: 'The write crosses the Atlantic four times, although two copies are in Europe.',
-      cards: { n4: { button: 'Write orange', prompt: 'You are in Europe. Note how long it takes.' } },
+      cards: { n1: { button: 'Write grey', prompt: 'You are the leader. Note how long it takes.' } },
     },
     'from-asia': {
-      caption: 'n5 writes blue from Asia.',
-      outcome: 'About 150 ms to the leader and back, plus 80 for the majority.',
+      caption: 'The others take their turns. Asia writes blue.',
+      outcome: '150 ms to the leader and back, plus 80 for the majority.',
       say: 'A client far from the leader pays twice. Five such writes in a row would take more than a second.',
       faq: [
         {
@@ -55,15 +59,11 @@ export const acrossTheWorld: LessonWords = {
             'No. Nearly all of this time is spent in the cable. Light in fibre covers about 200 kilometres per millisecond.',
         },
       ],
-      cards: { n5: { button: 'Write blue', prompt: 'You are in Asia. Note how long it takes.' } },
-    },
-    reads: {
-      caption: 'n2 writes green, and Europe reads 20 ms later.',
-      outcome: 'The read checks with the leader, and returns green.',
-      say: 'A linearizable read checks with the leader first. That is slow, but it can never return an outdated value.',
       cards: {
-        n2: { button: 'Write green', prompt: 'Europe is about to read.' },
+        n2: { button: 'Write orange', prompt: 'Europe is about to read.' },
         n3: { button: 'Read', prompt: 'The US has just started a write.' },
+        n4: { button: 'Write purple', prompt: 'You are in Europe. Note how long it takes.' },
+        n5: { button: 'Write blue', prompt: 'You are in Asia. Note how long it takes.' },
       },
     },
     result: {
@@ -75,23 +75,18 @@ export const acrossTheWorld: LessonWords = {
       say: 'Each option has a price. Ask who will pay it.',
     },
     'us-pays': {
-      caption: 'The leader is now in Europe. n1 writes red from the US.',
+      caption: 'The leader is now in Europe. US 1 writes grey.',
       outcome: 'It takes twice as long as before.',
       say: 'The US now makes the extra round trip that Europe used to make.',
     },
     'europe-leads': {
-      caption: 'n4 writes orange from Europe.',
+      caption: 'Europe 2 writes purple.',
       outcome: 'Twice as fast, but a majority is still an ocean away.',
       say: 'No region has three nodes, so every write crosses an ocean, wherever the leader is.',
     },
-    local: {
-      caption: 'Each node confirms locally, and replicates afterwards.',
-      outcome: 'The write is confirmed before any other copy has it.',
-      say: 'Nobody waits for another region. The updates cross the oceans in the background.',
-    },
     stale: {
-      caption: 'n2 writes green, and Europe reads 20 ms later.',
-      outcome: 'Green is still crossing the Atlantic: a stale read.',
+      caption: 'The US confirms orange at once. Europe reads 20 ms later.',
+      outcome: 'Orange is still crossing the Atlantic: a stale read.',
       say: 'The write has been confirmed, but Europe cannot know about it yet. A moment later all copies will agree.',
       faq: [
         {
@@ -111,7 +106,7 @@ export const acrossTheWorld: LessonWords = {
       },
     },
     pacelc: {
-      caption: 'Consistency costs time even when nothing is broken.',
+      caption: 'Without the wait, Asia’s write is instant, but other copies lag.',
       say: 'The first half is the CAP theorem. The second half is today’s lesson.',
     },
     'one-region': {
@@ -122,8 +117,8 @@ export const acrossTheWorld: LessonWords = {
     summary: { takeaway: 'A consistent write costs a round trip to the nearest majority.' },
   },
   apply: {
-    question: 'n3 moves to the US. What changes for writes at the leader?',
-    choices: ['Nothing', 'Slower, but safer', 'Faster, but reliant on one region'],
+    question: 'One European node moves to the US. How long does a write at the leader take now?',
+    choices: ['About 80 ms', 'About 40 ms', 'About 2 ms'],
     explains:
       'Three US nodes are a majority, so writes take about 2 ms. But if that region fails, the two remaining nodes have no majority, and may lack the latest writes.',
   },

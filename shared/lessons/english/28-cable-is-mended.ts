@@ -9,9 +9,14 @@ export const cableIsMended: LessonWords = {
     name: 'Anti-entropy repair',
     definition: 'Replicas compare their data and copy over what one of them has missed.',
   },
-  runs: { main: 'No help for n1', repair: 'An operator runs repair', hints: 'Hinted handoff' },
+  runs: {
+    main: 'No help for n1',
+    repair: 'An operator runs repair',
+    hints: 'Hinted handoff',
+    'read-repair': 'Read repair',
+  },
   decides:
-    'The three reads a minute after the partition healed. n2 and n3 returned blue, and n1 still returned red.',
+    'The three reads a minute after the partition healed. n2 and n3 returned blue, and n1 still returned grey.',
   explains:
     'Replicas do not converge by themselves. Something has to resend the missed write, or compare the copies. This cluster did neither, so n1 stayed stale without any error. Cassandra normally collects missed writes for the first three hours of an outage; after a longer one, only a repair brings all data up to date.',
   hint: 'The cluster runs with maxHintWindow 0 and readRepair NONE. That stands for a partition that has outlasted the hints. Ask what a dashboard would have to show for anyone to notice.',
@@ -24,9 +29,9 @@ export const cableIsMended: LessonWords = {
     },
     replicas: {
       caption: 'A write goes to all three replicas. One is enough to confirm it.',
-      outcome: 'All three hold red.',
+      outcome: 'All three hold grey.',
       say: 'This is Cassandra. Reads also ask just one replica: here, the node’s own copy.',
-      cards: { n3: { button: 'Write red', prompt: 'Give all three replicas a first value.' } },
+      cards: { n3: { button: 'Write grey', prompt: 'Give all three replicas a first value.' } },
     },
     question: {
       given: 'Nodes read their own copy, and keep nothing for absent peers.',
@@ -45,7 +50,7 @@ export const cableIsMended: LessonWords = {
     },
     heal: {
       caption: 'The partition heals, and a minute passes.',
-      outcome: 'Gossip flows again, but carries no data: n1 still holds red.',
+      outcome: 'Gossip flows again, but carries no data: n1 still holds grey.',
       say: 'The nodes greet each other again, but nobody mentions blue. Waiting longer would change nothing.',
       faq: [
         {
@@ -57,7 +62,7 @@ export const cableIsMended: LessonWords = {
     },
     read: {
       caption: 'Every node reads its own copy.',
-      outcome: 'n1 returns red: a stale read, with no error anywhere.',
+      outcome: 'n1 returns grey: a stale read, with no error anywhere.',
       say: 'Every request has succeeded. A dashboard of errors and uptime would look perfect.',
       cards: {
         n1: { button: 'Read', prompt: 'Your link has been back for a minute.' },
@@ -65,41 +70,22 @@ export const cableIsMended: LessonWords = {
         n3: { button: 'Read', prompt: 'What does your copy say?' },
       },
     },
-    result: { say: '“Eventually” is not a mechanism. Ask for two ways in which n1 could learn about blue.' },
-    hint: {
-      caption: 'First fix: n2 keeps the write that n1 has missed. This note for later is called a hint.',
-      say: 'This is Cassandra’s default. Point at the envelope on n2: it is addressed to n1.',
-    },
+    result: { say: '“Eventually” is not a mechanism. Ask for ways in which n1 could learn about blue.' },
     handoff: {
-      caption: 'The partition heals, and n2 hands over its hint.',
-      outcome: 'n1 gets blue.',
+      caption: 'First fix: n2 keeps the missed write as a hint.',
+      outcome: 'After the heal, it hands blue over.',
       say: 'This is called hinted handoff. It is quick and automatic, but hints are collected only for the first three hours of an outage.',
-      faq: [
-        {
-          question: 'What about read repair?',
-          answer:
-            'It fixes a stale replica when a read asks several replicas and finds that they differ. It does nothing for reads from one replica, or for data that nobody reads.',
-        },
-      ],
     },
-    repair: {
-      caption: 'Second fix, without hints: an operator runs repair.',
-      outcome: 'The replicas compare their data, and n1 gets blue.',
-      say: 'Repair finds any difference, however old. It reads all the data, so operators schedule it, typically once a week.',
-      cards: { n1: { button: 'Run repair' } },
+    'read-repair': {
+      caption: 'Second fix, read repair: a read asks several copies.',
+      outcome: 'It finds n1’s old value, and sends it blue.',
+      say: 'Cassandra first compares checksums, which are not drawn. Read repair does nothing for reads from one replica, or for data that nobody reads.',
+      cards: { n2: { button: 'Read all copies' } },
     },
     'anti-entropy': {
-      caption: 'Repair finds a missed write even if nobody kept a hint.',
-      say: 'Entropy is the drift between the copies. Replicas compare hashes first, so that they send only what differs.',
-    },
-    compare: {
-      caption: 'The same partition, three times.',
-      outcome: 'Replicas converge only if something makes them.',
-      say: 'No run had an error. The only way to tell them apart is to measure how stale the replicas are.',
-      checks: {
-        fresh: { label: 'n1 reads', yes: 'Blue', no: 'Red' },
-        errors: { label: 'Errors', yes: 'None', no: 'Some' },
-      },
+      caption: 'Third fix: an operator runs repair, which needs no hint and no reader.',
+      say: 'Repair finds any difference, however old. It reads all the data, so operators schedule it, typically once a week. Entropy is the drift between the copies. Replicas compare hashes first, so that they send only what differs.',
+      cards: { n1: { button: 'Run repair' } },
     },
     'both-fixes': {
       caption: 'The hint delivers only the early write, blue.',

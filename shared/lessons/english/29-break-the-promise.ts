@@ -4,18 +4,17 @@ const check = { button: 'Read', prompt: 'You are a customer. Is the service work
 
 export const breakThePromise: LessonWords = {
   title: 'Measuring availability',
-  question: 'n1 and n2 are cut off for half the minute. What percentage of its requests succeed?',
+  question: 'n1 and n2 are cut off for half the minute. What percentage of all requests are confirmed?',
   unit: '%',
   headline: 'About 80%: the target is missed, with every node up.',
   term: {
     name: 'Service level objective (SLO)',
-    definition:
-      'A measurable target over a stated period, such as 90% of requests succeeding in each minute.',
+    definition: 'A measurable target over a stated period.',
   },
   runs: { main: 'Majority needed', crash: 'Leader crash', available: 'Any node answers' },
   decides: 'The share of all requests in the minute that succeeded.',
   explains:
-    'Two of five nodes had no majority for half of the minute. So two fifths of half the requests failed, which is 20%. Every server was running the whole time: measure successful requests, not uptime. Over a whole hour, the same partition would cost only a third of a per cent.',
+    'Two of five nodes had no majority for half of the minute. So two fifths of half the requests timed out, which is 20%. Every server was running the whole time: measure successful requests, not uptime. Over a whole hour, the same partition would cost only a third of a per cent.',
   hint: 'Afterwards, let teams plan a fault of at most 30 seconds that brings the share as low as possible, and try the plans in free play. An SLO that is written into a contract, with penalties, is called a service level agreement (SLA).',
   interview: 'How do you know that your system meets its availability target when the network fails?',
   answer:
@@ -43,13 +42,13 @@ export const breakThePromise: LessonWords = {
       say: 'The leader is on the larger side, so there is not even an election. Watch the share drop, although all five machines are running.',
       cards: {
         n1: { button: 'Write blue', prompt: 'You are a customer on the small side.' },
-        n5: { button: 'Write green', prompt: 'You are a customer on the large side.' },
+        n5: { button: 'Write orange', prompt: 'You are a customer on the large side.' },
       },
     },
     total: {
       caption: 'Now count the whole minute.',
-      outcome: 'Two of five fail for half the time: about a fifth is lost.',
-      say: 'The exact figure depends on which nodes the customers happened to pick.',
+      outcome: 'Two of five nodes time out for half the time: about a fifth.',
+      say: 'A write that timed out may still take effect, but its customer was not served. The exact figure depends on which nodes the customers happened to pick.',
       faq: [
         {
           question: 'Why don’t the customers try another node?',
@@ -67,10 +66,6 @@ export const breakThePromise: LessonWords = {
             'Yes, we chose it to fit one minute. A typical target is 99.9% per month, which allows about 43 minutes of total outage.',
         },
       ],
-    },
-    slo: {
-      caption: 'Count the requests that succeed, not the servers that are running.',
-      say: 'An objective has three parts: what is measured, the target, and the period.',
     },
     crash: {
       caption: 'What if the leader crashes instead?',
@@ -94,14 +89,16 @@ export const breakThePromise: LessonWords = {
     'longer-period': {
       caption: 'The same partition, in a period three times as long.',
       outcome: 'The target is met: an SLO depends on its period.',
-      say: 'Two fifths of the requests for a sixth of the time are about 7%. A few more fail just after the heal, while the nodes reconnect.',
+      say: 'Two fifths of the requests for a sixth of the time are about 7%. A few more time out just after the heal, while the nodes reconnect.',
     },
-    summary: { takeaway: 'Availability is the share of successful requests over a period.' },
+    summary: {
+      takeaway: 'Operators measure availability as the share of successful requests over a period.',
+    },
   },
   apply: {
     question: 'We measure the same 30 s partition over three minutes. Is the target met?',
     choices: ['No: still about 80%', 'No: about 87%', 'Yes: just over 90%'],
     explains:
-      'Two fifths of the requests fail for a sixth of the period, which is about 7%. The same outage can miss or meet a target, depending on the period.',
+      'Two fifths of the requests time out for a sixth of the period, which is about 7%. The same outage can miss or meet a target, depending on the period.',
   },
 };

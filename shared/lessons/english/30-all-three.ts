@@ -33,23 +33,19 @@ export const allThree: LessonWords = {
   decides:
     'Two checks of each system in four tests: whether every request during the partition succeeded, and whether the answers were linearizable. No system passed both.',
   explains:
-    'During a partition, neither side can know what the other has just written. A node can answer anyway and risk being wrong, or refuse and be unavailable. No product or setting removes that choice, and some settings lose both. Without a partition, a system can be both.',
+    'During a partition, neither side can know what the other has just written. If both sides serve every request, an answer can be wrong; otherwise some node is unavailable. No product or setting removes that choice, and some settings lose both. Without a partition, a system can be both.',
   hint: 'Before the vote, have each team name the system it trusts most. Afterwards, have them say what their system gave up. Settings are the defaults, except that Cassandra keeps five copies and uses the level that the table names. A test can find a violation, but cannot prove that there is none.',
   interview: 'What does the CAP theorem say?',
   answer:
-    'During a partition, a node that cannot reach the others must either refuse a request or risk a wrong answer. It does not say that you can pick any two of three.',
+    'During a partition, the nodes on at least one side must either refuse a request or risk a wrong answer. It does not say that you can pick any two of three.',
   slides: {
     lobby: { say: 'We put well-known databases through the same partitions, and check their answers.' },
-    consistent: {
-      caption: 'Consistent: the cluster behaves like a single copy. This is called linearizability.',
-      say: 'Every request appears to take effect at one instant between its start and its answer. So a read never returns something older than a write or a read that had already finished. We play etcd; bots play the others.',
-      cards: { n3: { button: 'Write red', prompt: 'Set the starting value.' } },
-    },
     available: {
-      caption: 'Available: every running node answers, and not with an error.',
+      caption: 'Consistent: it acts like one copy. Available: every running node serves requests.',
       outcome: 'Without a partition, etcd is both.',
-      say: 'This availability is all or nothing: one refused request breaks it. It is not the percentage in a service level objective. Before it answers, the leader checks with a majority; that round is not drawn here.',
+      say: 'Consistent means linearizable. Availability is all or nothing: one refused request breaks it. We play etcd; bots play the others.',
       cards: {
+        n3: { button: 'Write grey', prompt: 'Set the starting value.' },
         n2: { button: 'Read', prompt: 'What is the latest value?' },
         n5: { button: 'Read', prompt: 'What is the latest value?' },
       },
@@ -58,39 +54,32 @@ export const allThree: LessonWords = {
       given: 'We test etcd, ZooKeeper, MongoDB, Redis Cluster, Cassandra and a single copy',
       say: 'The first three have one leader. Imagine that you are n2 when a read arrives. What would you have to know, and how could you know it?',
     },
-    writes: {
-      caption: 'A partition begins. A writes blue, then B writes green.',
-      outcome: 'etcd confirms only the majority’s write.',
-      say: 'etcd would rather leave a customer without an answer than let the two sides disagree.',
-      cards: {
-        n1: { button: 'Write blue', prompt: 'You are on the small side.' },
-        n4: { button: 'Write green', prompt: 'You are on the large side.' },
-      },
-    },
     reads: {
-      caption: 'Both sides read.',
-      outcome: 'A fails instead of being wrong: consistent, but not available.',
+      caption: 'In a partition, both sides of etcd write and read.',
+      outcome: 'A times out: consistent, but not available.',
       say: 'Configurations that make this choice are called CP.',
       cards: {
+        n1: { button: 'Write blue', prompt: 'You are on the small side.' },
+        n4: { button: 'Write orange', prompt: 'You are on the large side.' },
         n2: { button: 'Read', prompt: 'What is the latest value?' },
         n5: { button: 'Read', prompt: 'What is the latest value?' },
       },
     },
     answers: {
       caption: 'The same test, with one copy enough for an answer.',
-      outcome: 'A misses green: available, but not consistent.',
-      say: 'This is Cassandra at level ONE. Configurations that make this choice are called AP. n2 had no way of hearing about green.',
+      outcome: 'A misses orange: available, but not consistent.',
+      say: 'This is Cassandra at level ONE. Configurations that make this choice are called AP. n2 had no way of hearing about orange.',
       faq: [
         {
           question: 'Could a cleverer algorithm get it right?',
           answer:
-            'No. n2 sees exactly the same whether or not B has written green. Whatever it answers is wrong in one of those two cases.',
+            'No. n2 sees exactly the same whether or not B has written orange. Whatever it answers is wrong in one of those two cases.',
         },
       ],
     },
     neither: {
       caption: 'One test is not enough. Here, one Redis master is cut off.',
-      outcome: 'It confirms blue, and its successor returns red.',
+      outcome: 'It confirms “large”, and its successor returns “small”.',
       say: 'In the first test, Redis Cluster gave no wrong answer only because its reads failed. So each system gets four tests: a long partition, a sudden one, one node cut off, and a partition with a wrong clock.',
       cards: { n4: { button: 'Read' } },
     },
@@ -102,7 +91,7 @@ export const allThree: LessonWords = {
         {
           question: 'Aren’t ZooKeeper and MongoDB called CP?',
           answer:
-            'Their writes need a majority, but their default reads do not. A cut-off ZooKeeper server answers from its own copy for a few seconds, and an old MongoDB primary shows a write that is later rolled back. MongoDB has read concern linearizable, and ZooKeeper has sync. CP and AP describe a configuration, not a product.',
+            'Their writes need a majority, but their default reads do not. A cut-off ZooKeeper server answers from its own copy for a few seconds, and an old MongoDB primary shows a write that is later rolled back. MongoDB has read concern linearizable, and ZooKeeper’s sync narrows the gap. CP and AP describe a configuration, not a product.',
         },
         {
           question: 'Why isn’t Cassandra with QUORUM consistent?',
@@ -125,16 +114,12 @@ export const allThree: LessonWords = {
         },
       ],
     },
-    theorem: {
-      caption: 'A node cannot know what it cannot hear.',
-      say: 'That argument, and not the table, is the proof.',
-    },
     rare: {
       caption: 'A consistent database, with one short partition.',
       outcome: 'Only a request during the partition fails.',
       say: 'If partitions last a few minutes a year, so do these failures.',
     },
-    summary: { takeaway: 'In a partition, a node must refuse or risk a wrong answer.' },
+    summary: { takeaway: 'In a partition, some node must refuse or risk a wrong answer.' },
   },
   apply: {
     question: 'A vendor promises “linearizable and 99.999% available”. Does that contradict the CAP theorem?',

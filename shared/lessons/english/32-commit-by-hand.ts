@@ -4,18 +4,12 @@ const RESTART = 'The coordinator restarts and announces its decisions. Does the 
 
 export const commitByHand: LessonWords = {
   title: 'Two-phase commit by hand',
-  question: 'You voted yes, and the coordinator goes silent. Which rule always keeps the total right?',
-  choices: [
-    'Commit after a timeout',
-    'Abort after a timeout',
-    'Wait, however long it takes',
-    'Any, if all nodes use the same rule',
-  ],
+  question: 'You voted yes, and the coordinator goes silent. Which rule always keeps the total correct?',
+  choices: ['Commit after a timeout', 'Abort after a timeout', 'Keep waiting', 'Any shared rule'],
   headline: 'Only waiting is safe, and it blocks the account.',
   term: {
     name: 'In-doubt transaction',
-    definition:
-      'One that a participant has voted yes on without learning the outcome. It must wait, holding its locks.',
+    definition: 'One that a participant has voted yes on without learning the outcome.',
   },
   runs: { main: 'Your decisions', commit: 'Guess commit', abort: 'Guess abort', wait: 'Wait' },
   score: { ok: 'Requests served', fail: 'Requests failed', damage: 'Errors in the books' },
@@ -106,11 +100,7 @@ export const commitByHand: LessonWords = {
       },
     },
     result: {
-      say: 'The practical fix is to shorten the wait: replicate the coordinator with a consensus protocol, so that its decision survives a crash. The next lesson elects such a group’s leader.',
-    },
-    'in-doubt': {
-      caption: 'From inside the node, a missing commit and a missing abort look the same.',
-      say: 'No rule can give the node information that it does not have.',
+      say: 'The practical fix is to shorten the wait: replicate the coordinator with a consensus protocol, so that its decision survives a crash. “A Raft election by hand” elects such a group’s leader.',
     },
     'free-to-abort': {
       caption: 'After a no, only abort is possible, so n2 locks nothing. n3 voted yes, and must wait.',

@@ -2,20 +2,19 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const electionByHand: LessonWords = {
   title: 'A Raft election by hand',
-  question: 'Two leaders in one term each get a write. What happens?',
-  choices: ['Neither succeeds', 'Only the first', 'Both; the later wins', 'Both; copies disagree'],
-  headline: 'Both writes are confirmed, and the copies disagree.',
+  question: 'Two of five nodes are candidates. How many nodes must vote twice for both to win?',
+  choices: ['None', 'One', 'Two or more'],
+  headline: 'One is enough, and two leaders can confirm different writes.',
   term: {
     name: 'Election safety',
-    definition:
-      'At most one leader per term (a numbered election): a leader needs a majority, and each node votes only once.',
+    definition: 'At most one leader per term: it needs a majority, and each node votes once.',
   },
   runs: { main: 'Your decisions', double: 'n3 votes twice', single: 'n3 votes once' },
   score: { ok: 'Writes confirmed', fail: 'Writes refused', damage: 'Guarantees broken' },
   decides:
-    'The run in which n3 voted for both candidates. Both writes were confirmed, and n5 kept a different value from the others.',
+    'Two runs of the same election. With one double vote there were two leaders, and without it only one.',
   explains:
-    'Any two majorities share a node, so two candidates can both win only if that node votes twice. Raft trusts that a term has one leader: the followers mistook blue for the write they already had, and acknowledged it without storing it.',
+    'Two majorities of five need six votes, so one double vote is enough. Raft guarantees nothing after that. In this run, the followers mistook blue for the write they already had, and acknowledged it without storing it.',
   hint: 'A double vote does no harm unless it completes a second majority, so some clusters get away with it. In this lesson the script starts each election; a real node times out at a random moment, which makes two candidates rare.',
   interview: 'Why must a Raft node write its vote to disk before it answers?',
   answer:
@@ -35,7 +34,7 @@ export const electionByHand: LessonWords = {
     },
     'debrief-1': {
       label: 'Round 1: on instinct',
-      caption: 'n1 and n5 competed.',
+      caption: 'n1 and n5 competed. A double vote is unsafe, even if only one came to lead.',
       say: 'Count the votes. Did anybody vote twice? It did no harm this time, but only because n5’s requests were slow.',
       faq: [
         {
@@ -45,13 +44,9 @@ export const electionByHand: LessonWords = {
         },
       ],
     },
-    'moment-1': {
-      caption: 'Rewind to one decision. Would you have decided differently?',
-      say: 'Denying a vote feels unhelpful, but a voter cannot know how many votes each candidate already has.',
-    },
     question: {
-      given: 'Followers identify log entries by position and term.',
-      say: 'A write is confirmed once a majority has acknowledged it. You can try this out next.',
+      given: 'A leader needs a majority.',
+      say: 'Each candidate votes for itself. You can try this out next.',
     },
     'round-2': {
       caption: 'Round 2: break it. Can your cluster elect two leaders in one term?',
@@ -68,7 +63,7 @@ export const electionByHand: LessonWords = {
     },
     'debrief-3': {
       label: 'Round 3: a partition',
-      caption: 'A network partition cut off n1 and n2. Only the other side had a majority.',
+      caption: 'A partition cut off n1 and n2.',
       say: 'If n1 declared itself leader, it still could not confirm a write: that needs a majority too.',
     },
     'moment-3': {
@@ -80,49 +75,23 @@ export const electionByHand: LessonWords = {
       outcome: 'Both reach three of five.',
       say: 'Everybody else follows the rules. The two majorities overlap in n3.',
     },
-    'first-write': {
-      caption: 'n1 sends red as entry 2 of its term.',
-      outcome: 'A majority stores it, so it is confirmed.',
-      say: 'The numbered cells are the log. n5 also leads, and ignores n1.',
-    },
-    'double-write': {
-      caption: 'n5 sends blue, also as entry 2. The followers “have” that entry.',
-      outcome: 'Blue is confirmed too, and the copies disagree: split brain.',
-      say: 'The followers already had an entry with that position and term, so they acknowledged blue without storing it. Nothing will ever repair this.',
-    },
     'single-vote': {
       caption: 'The fix: n3 denies the second candidate.',
       outcome: 'Only n1 reaches three of five.',
       say: 'n5 hears from the winner, follows it and forwards its write.',
     },
-    compare: {
-      caption: 'One vote per term is all that separates these two runs.',
-      say: 'The same timeouts, the same writes, and one different decision.',
-      checks: {
-        leaders: { label: 'Leaders in the term', yes: 'One', no: 'Two' },
-        copies: { label: 'Copies', yes: 'Agree', no: 'Disagree' },
-      },
-    },
     result: {
-      say: 'Raft has one more voting rule, which your phones hinted at: deny a candidate whose log is behind yours. It keeps confirmed writes from being lost.',
-    },
-    safety: {
-      caption: 'Any two majorities share a node, so only a double vote can elect two leaders.',
-      say: 'Everything else in Raft relies on a term having one leader.',
+      say: 'This is split brain. The followers identify a log entry by position and term, so here they acknowledged blue without storing it. Raft has one more voting rule, which your phones hinted at: deny a candidate whose log is behind yours.',
     },
     remembered: {
       caption: 'n3 restarts, and its disk says that it voted for n1. So it cannot vote again in this term.',
       say: 'That is why a node saves its vote before it answers.',
     },
-    summary: { takeaway: 'One vote per term means at most one leader per term.' },
+    summary: { takeaway: 'A majority to win, and one vote per node: at most one leader per term.' },
   },
   apply: {
-    question: 'A node votes, crashes, and restarts within the same term. What must it have saved to disk?',
-    choices: [
-      'Nothing: it can ask the leader',
-      'The term and whom it voted for',
-      'How many votes each candidate has',
-    ],
+    question: 'A node votes, crashes, and restarts in the same term. What must it have saved to disk?',
+    choices: ['The leader’s name', 'Its term and vote', 'All vote counts'],
     explains:
       'Without that record it could vote for a second candidate in the same term, just as n3 did. There may be no leader to ask yet.',
   },

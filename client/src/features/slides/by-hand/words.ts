@@ -17,7 +17,7 @@ export const roundWords = {
   shown: ({ shown, clusters }: ShownCluster): string => (clusters > 1 ? teamWords.team(shown) : ''),
   inClass: (count: number): string => `(class: ${count})`,
   noDamage: ({ fail }: RoundScore, labels: ScoreLabels): string =>
-    fail === 0 ? 'Nothing broke.' : `Nothing broke, but there was a price. ${labels.fail}: ${fail}.`,
+    fail === 0 ? 'No damage this time.' : `No damage, but there was a price. ${labels.fail}: ${fail}.`,
   move: moveText,
   byRule: 'The nodes’ rule allowed that.',
   moreDamage: (count: number): string => `(${counted(count, { one: 'more case', other: 'more cases' })})`,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { RUN_ANOMALY_KINDS } from '../../shared/analysis/judge.ts';
 import { LESSON_LIMITS } from '../../shared/teaching/limits.ts';
 import { EXAMPLE, STAGED } from '../teaching/example.ts';
-import { BUILT_IN, check } from './support.ts';
+import { check, releasedLesson } from './support.ts';
 
 const folder = new URL('files/', import.meta.url);
 const read = (name: string) => JSON.parse(readFileSync(new URL(name, folder), 'utf8'));
@@ -137,7 +137,7 @@ test('a scene leaves out the requests that ended before its `from`', () => {
 });
 
 test('simultaneous requests are drawn without an order', () => {
-  const { plan, rehearsal } = check(BUILT_IN.find(({ id }) => id === '12-press-like-together'));
+  const { plan, rehearsal } = check(releasedLesson('12-press-like-together'));
   const orders = [plan.questionSlide, plan.questionSlide + 1].map((slide) =>
     rehearsal.stills[slide].scenes
       .get('main')

@@ -33,7 +33,7 @@ export type ChartLayout = {
 
 const PAD = 0.3;
 const LEVEL = { gap: 1.9, gapMax: 10, hop: 2, pause: 1.2, axis: 1.9 };
-const UPRIGHT = { gap: 0, gapMax: Infinity, hop: 1.5, pause: 0.6, axis: 0.6 };
+const UPRIGHT = { gap: 0, gapMax: Infinity, hop: 2, pause: 0.6, axis: 0.6 };
 const THIN = 0.45;
 /** The width of a pause's duration on the axis. */
 const BREAK_LABEL = 3.2;
@@ -102,7 +102,8 @@ class Chart {
       box.height /
         (solid + between * (this.#sequence.arrows.length + this.#header.length > 0 ? spacing.gap : PAD)),
     );
-    const scale = textScale(fit);
+    // Upright, larger text would leave no room for labels between the lanes.
+    const scale = this.#isUpright ? Math.min(1, fit) : textScale(fit);
     const [width, height] = [box.width / scale - PAD, box.height / scale];
     const positions = this.#axis.positions(rooms, width - left).map((position) => left + position);
     const x = (moment: number): number => positions[moment] ?? left;

@@ -59,6 +59,7 @@ export const quorumsByHand: LessonFacts = {
       preview: [],
       view: { ...sets, places: { n1: [15, 25], n2: [15, 75], n3: [58, 50], n4: [85, 75], n5: [85, 25] } },
     },
+    { kind: 'reveal', id: 'attacks' },
     { kind: 'reveal', id: 'one-read', show: 'read' },
     { kind: 'reveal', id: 'rule', show: 'all' },
     { kind: 'question', preview: [1000, 2000, 4000] },
@@ -70,22 +71,18 @@ export const quorumsByHand: LessonFacts = {
       when: { all: [{ ops: { at: 'A' }, are: { class: 'ok' } }, readFails] },
     },
     { kind: 'result', picture: { from: 2000, view: { ...quorum, messages: { hide: ['all'] } } } },
-    {
-      kind: 'term',
-      id: 'overlap',
-      picture: {
-        run: 'overlap',
-        from: READ_AT,
-        until: READ_AT + 61,
-        view: {
-          ...sets,
-          messages: { hide: ['read', 'repair'] },
-          places: { n1: [12, 25], n2: [12, 75], n3: [42, 70], n4: [76, 80], n5: [72, 28] },
-        },
-      },
-    },
   ],
   choices: [readInB('orange'), readInB('blue'), readFails],
   expected: 2,
   also: { ops: { kind: 'read' }, are: { got: 'blue' }, run: 'overlap' },
+  summary: {
+    run: 'overlap',
+    from: READ_AT,
+    until: READ_AT + 61,
+    view: {
+      ...sets,
+      messages: { hide: ['read', 'repair'] },
+      places: { n1: [12, 25], n2: [12, 75], n3: [42, 70], n4: [76, 80], n5: [72, 28] },
+    },
+  },
 };

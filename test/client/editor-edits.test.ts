@@ -170,10 +170,10 @@ describe('slides with one idea each', () => {
     expect(play(lesson).problem).toBeNull();
   });
 
-  test('a term loses its picture with the run that it shows', () => {
-    const lesson = builtIn(34);
-    lesson.also = undefined;
-    expect(edits.removeRun(lesson, 'overlap')).toMatch(/^Also removed: 1 /);
+  test('a result loses its picture with the run that it shows', () => {
+    const lesson = builtIn(1);
+    lesson.slides.at(-1).picture = { run: 'seven' };
+    expect(edits.removeRun(lesson, 'seven')).toMatch(/^Also removed: 3 /);
     expect(play(lesson).problem).toBeNull();
   });
 

@@ -48,8 +48,8 @@ export const whoMayWrite: LessonWords = {
       cards: { n1: { button: 'Write blue', prompt: 'You are the leader. Try to change the colour.' } },
     },
     election: {
-      caption: 'B hears no more heartbeats, and holds an election.',
-      outcome: 'Three votes make a new leader. Blue times out.',
+      caption: 'B hears no heartbeats, and elects a leader for a new term.',
+      outcome: 'Three votes are enough. Blue times out.',
       say: 'An election needs a majority too. Meanwhile n1 notices that too few nodes answer, and steps down.',
       faq: [
         {

@@ -50,9 +50,14 @@ export const quorumsByHand: LessonWords = {
         },
       ],
     },
+    attacks: {
+      caption:
+        'The reads have run. Where a read stayed fresh, is the design safe, or did the attacker just miss?',
+      say: 'A cross counts the attacks that got a stale read. A tick means that every attack failed, perhaps by luck. Ask for a rule that separates them.',
+    },
     'one-read': {
       caption: 'A successful attack: W copies confirmed blue, and then the read reached R others.',
-      say: 'This is a student’s attack, or a bot’s if none succeeded. The write and the read share no copy. Ask whose design survived. How large must W and R be so that the two cannot avoid each other?',
+      say: 'This is a student’s attack, or a bot’s if none succeeded. The write and the read share no copy. How large must W and R be so that the two cannot avoid each other?',
     },
     rule: {
       caption: 'The best attack on every design. If R + W > N, the read and the write must share a copy.',
@@ -71,8 +76,8 @@ export const quorumsByHand: LessonWords = {
     result: {
       say: 'This is the CAP theorem again. If A can write and B can read, W and R fit side by side into N, so the read can be stale.',
     },
-    overlap: {
-      caption: 'Any three copies include one with blue.',
+    summary: {
+      takeaway: 'R + W > N: a read that succeeds meets every confirmed write.',
       say: 'In this run the read reaches n3 as well, which is in both sets. The reader takes the newest of the three replies.',
       faq: [
         {
@@ -81,10 +86,6 @@ export const quorumsByHand: LessonWords = {
             'Not yet. While a write is unconfirmed, one read can find it and a later one miss it, as Ben and Cleo did. A reader must also copy the value to W copies before it answers.',
         },
       ],
-    },
-    summary: {
-      takeaway:
-        'R + W > N makes reads meet confirmed writes. It costs availability, and promises nothing about unconfirmed ones.',
     },
   },
 };

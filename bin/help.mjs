@@ -11,7 +11,7 @@ export const COMMANDS = {
   challenge: "test a student's program against a challenge",
 };
 
-export const USAGE = `Usage: quorum-call [serve] [--port N] [--host ADDRESS] [--data FOLDER] [--public-url URL]
+export const USAGE = `Usage: quorum-call [serve] [--port N] [--host ADDRESS] [--data FOLDER] [--public-url URL] [--share]
        quorum-call COMMAND [--help]`;
 
 export const HELP = `${USAGE}
@@ -22,9 +22,10 @@ Starts the server and prints its addresses. Students join from their browsers.
   --host ADDRESS    address to listen on (default: all interfaces)
   --data FOLDER     where classes are stored (default: ./quorum-call-data)
   --public-url URL  the address that students use, if it is not this machine's own
+  --share           let students join from any network, through Cloudflare (needs cloudflared)
   --help, --version
 
-These options override the environment variables PORT, HOST, DATA_DIR and PUBLIC_URL. All other settings
+The first four override the environment variables PORT, HOST, DATA_DIR and PUBLIC_URL. All other settings
 are environment variables only.
 
 Commands:

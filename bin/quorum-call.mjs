@@ -43,6 +43,7 @@ async function serve(args) {
     if (given[option] !== undefined) process.env[setting] = given[option];
   }
   process.argv.splice(2);
+  if (given.share) process.argv.push('--share');
   await import(built('main.js').href);
   // By a script of theirs, or by npx.
   if (process.env.npm_lifecycle_event !== undefined) stopWithNpm();
@@ -52,6 +53,7 @@ function readOptions(args) {
   const settings = Object.keys(SETTINGS).map((option) => [option, { type: 'string' }]);
   const options = {
     ...Object.fromEntries(settings),
+    share: { type: 'boolean' },
     help: { type: 'boolean', short: 'h' },
     version: { type: 'boolean' },
   };

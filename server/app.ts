@@ -21,6 +21,7 @@ import { createService } from './service.ts';
 import { listenOn, socketTransport } from './sockets/sockets.ts';
 import type { Store } from './stores/store.ts';
 import { TickScheduler } from './tick-scheduler.ts';
+import { Tunnel, type TunnelOptions } from './tunnel/tunnel.ts';
 
 /** The server's dependencies on the outside world. */
 export interface AppDeps {
@@ -31,6 +32,8 @@ export interface AppDeps {
   readonly startThread: StartThread;
   /** Set when classes are shared with other processes. */
   readonly sharing?: Sharing | null;
+  /** Without it, the server cannot be shared over the internet. */
+  readonly tunnel?: TunnelOptions;
   /** The project folder, which contains the built pages. */
   readonly root: string;
   /** Serves pages from source, rebuilding them on change. */
@@ -44,6 +47,7 @@ export interface AppDeps {
 export interface App {
   readonly http: Server;
   readonly registry: Registry;
+  readonly tunnel: Tunnel | null;
   /** Resolves to the port. */
   listen(): Promise<number>;
   /** Where this server can be reached. */
@@ -85,6 +89,10 @@ export async function createApp(deps: AppDeps): Promise<App> {
     publicUrl: config.PUBLIC_URL,
     surroundings: network.surroundings,
   });
+  const tunnel = deps.tunnel === undefined ? null : new Tunnel(http, config, clock, deps.tunnel);
+  // The shared address replaces all others, including one that the instructor chose and phones could not reach.
+  const studentAddresses = (openedAt: string | null) =>
+    tunnel?.status.state === 'on' ? [tunnel.status.url] : serverAddresses(settings(), openedAt);
   const isOwnHost = ownHosts(config);
   const service = createService({
     config,
@@ -97,7 +105,7 @@ export async function createApp(deps: AppDeps): Promise<App> {
     gauge: metrics.gauge,
     handlers: deps.handlers ?? HANDLERS,
     transport: socketTransport(listenOn(http), { config, clock, log, gauge: metrics.gauge, isOwnHost }),
-    joinUrls: (code, openedAt) => joinAddresses(serverAddresses(settings(), openedAt), code),
+    joinUrls: (code, openedAt) => joinAddresses(studentAddresses(openedAt), code),
   });
   const { registry, guard, signIn, library, pool } = service;
   metrics.watch(registry);
@@ -155,6 +163,7 @@ export async function createApp(deps: AppDeps): Promise<App> {
     pool,
     owners,
     monitor,
+    tunnel,
     overload,
   });
   web.disable('x-powered-by');
@@ -168,6 +177,7 @@ export async function createApp(deps: AppDeps): Promise<App> {
   return {
     http,
     registry,
+    tunnel,
     addresses: () => serverAddresses(settings()),
     metrics: () => metrics.text(),
     async listen() {
@@ -189,6 +199,7 @@ export async function createApp(deps: AppDeps): Promise<App> {
       ownerRouter?.close();
       await service.close();
       cancel();
+      tunnel?.stop();
       http.closeAllConnections();
       await pages.close();
       await store.close();

@@ -1,4 +1,5 @@
 import { renderUnicodeCompact } from 'uqr';
+import { TUNNEL_STUDENTS_MAX, type TunnelStatus } from '../shared/wire/tunnel.ts';
 import { isLoopback } from './network/urls.ts';
 
 /** What the startup banner shows. */
@@ -43,6 +44,30 @@ export function banner({ addresses, port, where, hasPassword, isTerminal }: Star
     );
   }
   return lines.join('\n');
+}
+
+/** What the terminal says when sharing starts, fails or stops. */
+export function tunnelNotice(status: TunnelStatus, isTerminal: boolean): string {
+  switch (status.state) {
+    case 'starting':
+      return status.isRestart
+        ? 'The shared address has expired. Opening a new one, at which students must join again.'
+        : 'Opening a public address. This takes about half a minute.\nIts traffic passes through Cloudflare, which can read it, including names and answers.';
+    case 'on':
+      return [
+        `Students on any network now join with their code at\n  ${status.url}/`,
+        '',
+        qrCode(`${status.url}/`, isTerminal),
+        '',
+        'Visitors there can join and watch, but cannot open classes or list recordings.',
+        `It suits one session with up to ${TUNNEL_STUDENTS_MAX} students. Semester classes and homework need a fixed address.`,
+      ].join('\n');
+    case 'failed':
+    case 'unavailable':
+      return `Not sharing. ${status.message}\nQuorum Call is still running at its own addresses.`;
+    case 'off':
+      return 'Sharing has stopped.';
+  }
 }
 
 /**

@@ -77,6 +77,8 @@ const Environment = v.object({
   ),
   /** Where students reach this server behind a proxy. Without it, the LAN addresses are shown. */
   PUBLIC_URL: v.optional(Place),
+  /** The program that shares this server over the internet: a path, or a name on the PATH. */
+  CLOUDFLARED: v.optional(v.string(), 'cloudflared'),
   /** Other origins whose pages may connect. The server's own pages always may. */
   ALLOWED_ORIGINS: v.pipe(
     v.optional(v.string(), ''),

@@ -1,4 +1,5 @@
 import type { IncomingMessage } from 'node:http';
+import { tunnelOf } from './access/request-source.ts';
 import { sleep, type Clock } from './clock.ts';
 import { KeyedBuckets, TokenBucket } from './limits.ts';
 
@@ -62,9 +63,11 @@ export function addressOf(request: IncomingMessage, trustedProxies: number): str
   const known = addresses.get(request);
   if (known !== undefined) return known;
   const header = request.headers['x-forwarded-for'];
-  if (trustedProxies > 0 && typeof header === 'string') {
+  // Cloudflare appends the visitor's address.
+  const proxies = tunnelOf(request) === undefined ? trustedProxies : 1;
+  if (proxies > 0 && typeof header === 'string') {
     const hops = header.split(',').map((hop) => hop.trim());
-    const hop = hops.at(-trustedProxies);
+    const hop = hops.at(-proxies);
     if (hop !== undefined && hop !== '') return hop;
   }
   return request.socket.remoteAddress ?? 'unknown';

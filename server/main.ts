@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { createApp, type App } from './app.ts';
-import { banner } from './banner.ts';
+import { banner, tunnelNotice } from './banner.ts';
 import { realClock } from './clock.ts';
 import { ConfigError, readConfig } from './config.ts';
 import { createLog } from './create-log.ts';
@@ -13,6 +13,7 @@ import { openFileStore } from './stores/file.ts';
 import { checkRedis } from './stores/redis-settings.ts';
 import { describeRedis } from './stores/redis-url.ts';
 import { StoreError } from './stores/store.ts';
+import { cloudflared } from './tunnel/cloudflared.ts';
 
 /** After this long, the process exits and leaves the rest to the operating system. */
 const DRAIN_MAX_MS = 9000;
@@ -45,6 +46,7 @@ async function start(): Promise<void> {
       : await openShared(REDIS_URL, config, realClock, log);
   const dev = process.argv.includes('--dev');
   const startThread = nodeThreads();
+  const isTerminal = process.stdout.isTTY && process.env['TERM'] !== 'dumb';
   const app = await createApp({
     config,
     clock: realClock,
@@ -53,6 +55,10 @@ async function start(): Promise<void> {
     startThread,
     root: projectRoot(),
     dev,
+    tunnel: {
+      client: cloudflared(config.CLOUDFLARED),
+      onStatus: (status) => console.log(`\n${tunnelNotice(status, isTerminal)}`),
+    },
   });
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => stop(app));
   process.on('SIGHUP', () => {
@@ -62,10 +68,10 @@ async function start(): Promise<void> {
   // Writing to a closed terminal fails, and there is nowhere to report that.
   for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
   const port = await app.listen();
-  const isTerminal = process.stdout.isTTY && process.env['TERM'] !== 'dumb';
   const where = REDIS_URL === undefined ? folder : describeRedis(REDIS_URL);
   const hasPassword = config.INSTRUCTOR_PASSWORD !== undefined;
   console.log(banner({ addresses: app.addresses(), port, where, hasPassword, isTerminal }));
+  if (process.argv.includes('--share')) app.tunnel?.start();
 }
 
 let stopping = false;

@@ -10,6 +10,7 @@ const CALLERS: Readonly<Record<Access, string>> = {
     "Anyone or, if the server has a password, the class's instructor and students and any signed-in instructor",
   student: "The class's students",
   instructor: "The class's instructor",
+  'local-instructor': "The class's instructor, connected directly from the server's own computer",
 };
 
 const INTRODUCTION = `# HTTP API
@@ -43,7 +44,7 @@ An error has the form \`{"error": {"code": "no-room", "message": "…"}}\`. Matc
 |---|---|---|
 | 400, 413, 415 | \`malformed\` | The JSON or URL is invalid, the body is too large, or its encoding is unsupported. |
 | 401 | \`sign-in\` | The server has a password, and the request has no proof that this route accepts. |
-| 403 | \`not-allowed\` | The route needs the class's secret, or the \`Host\` header is not a name of this server ([set \`PUBLIC_URL\`](../operating/reverse-proxy.md)). |
+| 403 | \`not-allowed\` | The route needs the class's secret or is closed at a [shared address](../operating/sharing.md#who-can-do-what), or the \`Host\` header is not a name of this server ([set \`PUBLIC_URL\`](../operating/reverse-proxy.md)). |
 | 404 | \`not-found\` | There is no such route under \`/api\`. |
 | 429 | \`too-fast\` | This IP address sent too many wrong codes, secrets or passwords. See [rate limits](../operating/access.md#rate-limits). |
 | 500 | \`internal\` | A server bug. The log has the details. |

@@ -40,6 +40,7 @@ async function dispatch(context: ApiContext, request: ApiRequest): Promise<ApiRe
     query: new URLSearchParams(query.join('?')),
     bearer: v.is(Token, credential) ? credential : null,
     address: request.address,
+    source: request.source,
     signal: request.signal,
     readJson: () => request.readJson(),
   };

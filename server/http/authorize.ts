@@ -22,6 +22,7 @@ export async function authorize(
     if (verdict === 'too-fast') throw tooManyPasswords();
     if (verdict === 'wrong') throw new ApiError(401, 'sign-in', message);
   };
+  const isPublic = request.source === 'tunnel';
   switch (route.access) {
     case 'anyone':
       return;
@@ -29,11 +30,30 @@ export async function authorize(
     case 'password':
       if (signIn.isRequired) requireSignIn('Sign in with the instructor password to do this.');
       else if (route.access === 'password') throw noPassword();
+      else if (isPublic)
+        throw new ApiError(
+          403,
+          'not-allowed',
+          'This shared address is only for joining a class. Do this on the computer that runs Quorum Call.',
+        );
       return;
     case 'member':
-      if (signIn.isRequired && roleIn(await classById(registry, request.param), request.bearer) === null)
-        requireSignIn("This is only for the class's own students and for instructors who have signed in.");
-      return;
+      if (!signIn.isRequired && !isPublic) return;
+      if (roleIn(await classById(registry, request.param), request.bearer) !== null) return;
+      if (!signIn.isRequired)
+        throw new ApiError(
+          403,
+          'not-allowed',
+          "This is only for the class's own students and instructor. Open it in the browser with which you joined.",
+        );
+      return requireSignIn(
+        "This is only for the class's own students and for instructors who have signed in.",
+      );
+    case 'local-instructor':
+      // Anyone on the network may be able to open a class, and so become an instructor.
+      if (request.source !== 'local')
+        throw new ApiError(403, 'not-allowed', "This works only on the server's own computer, at localhost.");
+      return authorize(context, { ...route, access: 'instructor' }, request, credential);
     case 'student':
     case 'instructor': {
       const role = roleIn(await classOf(context, route, request), request.bearer);

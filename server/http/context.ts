@@ -1,3 +1,4 @@
+import type { TunnelStatus } from '../../shared/wire/tunnel.ts';
 import type { SignIn } from '../access/sign-in.ts';
 import type { LessonLibrary } from '../classrooms/teaching/lesson-library.ts';
 import type { Clock } from '../clock.ts';
@@ -32,6 +33,8 @@ export interface ApiDeps {
   readonly owners: SharedOwners | null;
   /** Null where there is no process to monitor, as in a browser. */
   readonly monitor: Monitor | null;
+  /** Null where the server cannot be shared over the internet. */
+  readonly tunnel: { readonly status: TunnelStatus; start(): void; stop(): void } | null;
   /** Why no new classroom can be opened right now; null if one can. */
   readonly overload: () => string | null;
 }

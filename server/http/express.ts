@@ -2,6 +2,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { json, type ErrorRequestHandler, type Request, type RequestHandler, type Response } from 'express';
 import { LESSON_LIMITS } from '../../shared/teaching/limits.ts';
+import { sourceOf } from '../access/request-source.ts';
 import { addressOf } from '../guard.ts';
 import type { Log } from '../log.ts';
 import type { Api } from './api.ts';
@@ -26,6 +27,7 @@ export function mountApi(api: Api, trustedProxies: number): RequestHandler {
       url: request.url.replace(/^[^?]*/, () => request.path),
       authorization: request.get('authorization'),
       address: addressOf(request, trustedProxies),
+      source: sourceOf(request),
       signal: disconnect.signal,
       readJson: () => readJson(request, response),
     });

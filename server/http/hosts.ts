@@ -1,11 +1,13 @@
+import type { IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
 import os from 'node:os';
 import type { RequestHandler } from 'express';
+import { tunnelOf } from '../access/request-source.ts';
 import type { Config } from '../config.ts';
 import { ApiError } from './route.ts';
 
 /** Says whether a request's `Host` is a name of this server. */
-export type HostCheck = (host: string | undefined) => boolean;
+export type HostCheck = (request: IncomingMessage) => boolean;
 
 /** Endings that no public name server may answer for (RFC 2606, 6761, 6762, 8375), and what routers use. */
 const LOCAL = ['.local', '.localhost', '.test', '.home.arpa', '.internal', '.lan'];
@@ -18,7 +20,10 @@ const LOCAL = ['.local', '.localhost', '.test', '.home.arpa', '.internal', '.lan
 export function ownHosts(config: Pick<Config, 'HOST' | 'PUBLIC_URL' | 'ALLOWED_ORIGINS'>): HostCheck {
   const given = [config.PUBLIC_URL ?? [], config.ALLOWED_ORIGINS].flat().map((url) => new URL(url).hostname);
   const own = new Set([...given, (config.HOST ?? 'localhost').toLowerCase(), os.hostname().toLowerCase()]);
-  return (host) => {
+  return (request) => {
+    const { host } = request.headers;
+    const tunnel = tunnelOf(request);
+    if (tunnel !== undefined) return tunnel.host !== null && nameOf(host ?? '') === tunnel.host;
     // Browsers always say it.
     if (host === undefined) return true;
     const name = nameOf(host);
@@ -31,7 +36,7 @@ export function ownHosts(config: Pick<Config, 'HOST' | 'PUBLIC_URL' | 'ALLOWED_O
 /** Turns requests to a name of somebody else away. */
 export function demandOwnHost(isOwn: HostCheck): RequestHandler {
   return (request, _response, next) => {
-    if (isOwn(request.headers.host)) return next();
+    if (isOwn(request)) return next();
     next(
       new ApiError(
         403,

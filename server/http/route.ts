@@ -1,3 +1,5 @@
+import type { RequestSource } from '../access/request-source.ts';
+
 /** An HTTP request, independent of what carried it: Express on a server, or a message port in a browser. */
 export interface ApiRequest {
   readonly method: string;
@@ -7,6 +9,7 @@ export interface ApiRequest {
   readonly authorization: string | undefined;
   /** The client's IP address, for rate limits. */
   readonly address: string;
+  readonly source: RequestSource;
   /** Aborted when the client disconnects. */
   readonly signal: AbortSignal;
   /** Reads the JSON body; undefined if there is none. Throws ApiError. */
@@ -23,7 +26,7 @@ export interface ApiResponse {
 }
 
 /** A request that matched a route. */
-export interface RouteRequest extends Pick<ApiRequest, 'address' | 'signal' | 'readJson'> {
+export interface RouteRequest extends Pick<ApiRequest, 'address' | 'source' | 'signal' | 'readJson'> {
   /** The path's one parameter, such as the value of `:code`; empty if it has none. */
   readonly param: string;
   readonly query: URLSearchParams;
@@ -34,13 +37,15 @@ export interface RouteRequest extends Pick<ApiRequest, 'address' | 'signal' | 'r
 /**
  * Who may call a route. The path's parameter names the class.
  *
- * - `signed-in`: anyone, unless INSTRUCTOR_PASSWORD is set.
+ * - `signed-in`: anyone, unless INSTRUCTOR_PASSWORD is set or the request came through the tunnel.
  * - `password`: only a signed-in instructor, and so nobody if no password is set.
  * - `member`: like `signed-in`, and also the class's instructor and students.
  * - `instructor`: only the holder of the class's secret.
+ * - `local-instructor`: the same, and only from the server's own computer.
  * - `student`: only the holder of one of its seat tokens.
  */
-export type Access = 'anyone' | 'signed-in' | 'password' | 'member' | 'instructor' | 'student';
+export type Access =
+  'anyone' | 'signed-in' | 'password' | 'member' | 'instructor' | 'local-instructor' | 'student';
 
 export interface Route<Context> {
   readonly method: 'GET' | 'POST' | 'PATCH' | 'DELETE';

@@ -1,5 +1,6 @@
 import type { IncomingMessage, Server as HttpServer } from 'node:http';
 import { Server, type ServerOptions, type Socket } from 'socket.io';
+import { tunnelOf } from '../access/request-source.ts';
 import type { Clock } from '../clock.ts';
 import type { Config } from '../config.ts';
 import { addressOf } from '../guard.ts';
@@ -84,7 +85,7 @@ function serve(listen: Listen, gateway: Gateway, deps: SocketDeps): Server {
     // An unidentified connection holds memory, by default for 45 seconds.
     connectTimeout: 5000,
     allowRequest: (request, decide) => {
-      const isOurs = deps.isOwnHost(request.headers.host) && isOwnPage(request, allowed);
+      const isOurs = deps.isOwnHost(request) && isOwnPage(request, allowed);
       // Requests on an established connection carry its session ID.
       const isKnown = /[?&]sid=/.test(request.url ?? '');
       if (!isOurs || isKnown || gateway.knock(addressOf(request, config.TRUSTED_PROXIES))) {
@@ -125,7 +126,8 @@ function serve(listen: Listen, gateway: Gateway, deps: SocketDeps): Server {
     handshakes.left(socket.conn);
     const session = gateway.attach(admission, {
       connect: (mayShow) => new SocketConnection(socket, clock, deps.gauge, mayShow),
-      pageAddress: pageAddress(socket.request),
+      // A class must not remember an address that ends with the tunnel.
+      pageAddress: tunnelOf(socket.request) === undefined ? pageAddress(socket.request) : null,
       usesLegacyLessons: socket.handshake.query['lessons'] !== 'slides',
     });
     if (session === null) return;

@@ -79,7 +79,7 @@ export class SoloHost {
       },
     });
     const { registry, guard, signIn, library, pool } = this.#service;
-    const alone = { owners: null, monitor: null, overload: () => null };
+    const alone = { owners: null, monitor: null, tunnel: null, overload: () => null };
     this.#api = createApi({ config, clock, log, registry, guard, signIn, library, pool, ...alone });
     this.#service.start();
     this.#start(request).then(
@@ -198,6 +198,7 @@ export class SoloHost {
       url,
       authorization,
       address: LOCAL_ADDRESS,
+      source: 'local',
       signal: new AbortController().signal,
       readJson: () => Promise.resolve(body === undefined ? undefined : (JSON.parse(body) as unknown)),
     });

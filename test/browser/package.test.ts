@@ -2,8 +2,9 @@ import { spawn, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { request } from '../support/api.ts';
+import { createStandIn, LOG } from '../support/tunnel.ts';
 import { EXAMPLE } from '../teaching/example.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
@@ -81,6 +82,23 @@ describe('the package, installed in an empty folder', () => {
     const program = path.join(root, 'test/challenges/programs/single-readline.js');
     const { status, stdout } = run(['challenge', 'both', program]);
     expect([status, JSON.parse(stdout).verdict]).toEqual([1, 'inconsistent']);
+  });
+
+  test('--share names the carrier, and a failure leaves the server running', async () => {
+    const standIn = await createStandIn();
+    const args = [command, '--share', '--port', '0', '--host', '127.0.0.1', '--data', 'shared'];
+    const server = spawn(process.execPath, args, {
+      cwd: folder,
+      env: { ...env, CLOUDFLARED: standIn.program },
+    });
+    onTestFinished(() => void server.kill('SIGKILL'));
+    let text = '';
+    server.stdout.on('data', (part: Buffer) => (text += part.toString()));
+    await expect.poll(() => text).toContain('passes through Cloudflare');
+    (await standIn.nextRun()).log(LOG.offline);
+    await expect.poll(() => text).toMatch(/Not sharing\..*hotspot/);
+    const [, port] = /^listening on (\d+)$/m.exec(text);
+    expect((await fetch(`http://127.0.0.1:${port}/healthz`)).status).toBe(200);
   });
 
   test('serves, checks a lesson file on a worker thread, and names the folder of the recordings', async () => {

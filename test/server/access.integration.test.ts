@@ -8,7 +8,7 @@ import { HANDLERS } from '../../server/sockets/handlers.ts';
 import { SignIn } from '../../server/access/sign-in.ts';
 import { WIRE_VERSION } from '../../shared/wire/event.ts';
 import { openSignedIn, PASSWORD, request } from '../support/api.ts';
-import { startApp } from '../support/app.ts';
+import { startApp, until } from '../support/app.ts';
 import {
   BrowserLine,
   connectInstructor,
@@ -18,6 +18,7 @@ import {
   studentHello,
 } from '../support/browser-line.ts';
 import { FakeClock } from '../support/clock.ts';
+import { SHARED_URL, startEdge } from '../support/tunnel.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -42,6 +43,21 @@ const BODIES = {
   'PATCH /api/classes/:id': { name: 'Monday' },
 };
 
+/** A server whose second port is open, with HAProxy in front of that. */
+async function startBehindEdge(options) {
+  let target;
+  const launch = (port, _signal, onEvent) => {
+    target = `http://127.0.0.1:${port}`;
+    onEvent({ kind: 'address', url: SHARED_URL });
+    onEvent({ kind: 'connected' });
+  };
+  const tunnel = { client: { launch, isReachable: async () => true }, onStatus() {} };
+  const { app, url } = await startApp({ ...options, tunnel });
+  app.tunnel.start();
+  await until('the second port is open', () => target !== undefined);
+  return { url, edge: await startEdge(target) };
+}
+
 describe('who can do what', () => {
   test('the table in the manual has every route once', () => {
     expect(TABLE.map(({ route }) => route).sort()).toEqual(
@@ -50,13 +66,16 @@ describe('who can do what', () => {
   });
 
   test.each([
-    ['with a password', true],
-    ['without a password', false],
-  ])('every route follows the table, %s', async (_, isLocked) => {
+    ['with a password', true, false],
+    ['without a password', false, false],
+    ['at the shared address, with a password', true, true],
+    ['at the shared address, without a password', false, true],
+  ])('every route follows the table, %s', async (_, isLocked, isShared) => {
     const env = { ...(isLocked ? LOCKED : {}), FAILED_CODES_PER_MINUTE: '1000' };
     // Six seconds between requests keep the wrong proofs below the password limit.
     let now = 0;
-    const { url } = await startApp({ env, clock: { ...realClock, now: () => realClock.now() + now } });
+    const clock = { ...realClock, now: () => realClock.now() + now };
+    const { url, edge = url } = await (isShared ? startBehindEdge : startApp)({ env, clock });
     const { token } = (await request(url, 'POST /api/sign-in', null, { password: PASSWORD })).body;
     const other = await openSignedIn(url);
     const open = async () => {
@@ -92,8 +111,9 @@ describe('who can do what', () => {
       callers.push([room.secret, instructor]);
       for (const [bearer, verdict] of callers) {
         now += 6000;
-        const { status } = await request(url, path, bearer, BODIES[route]);
-        const isAllowed = verdict === 'yes' || (verdict === 'open' && !isLocked);
+        const { status } = await request(edge, path, bearer, BODIES[route]);
+        const isAllowed =
+          verdict === 'yes' || (!isShared && (verdict === 'local' || (verdict === 'open' && !isLocked)));
         const allowed = /^POST .+:code\/(?:lesson|challenge)$/.test(route) ? [400] : [200, 201, 204];
         expect(isAllowed ? allowed : [401, 403], `${route} with ${bearer}`).toContain(status);
       }

@@ -13,6 +13,7 @@ import type { Handlers } from '../../server/sockets/handlers.ts';
 import { openFileStore } from '../../server/stores/file.ts';
 import type { Disk } from '../../server/stores/disk.ts';
 import type { Store } from '../../server/stores/store.ts';
+import type { TunnelOptions } from '../../server/tunnel/tunnel.ts';
 import { startTestThread } from './threads.ts';
 
 export type TestApp = {
@@ -35,6 +36,7 @@ export type TestAppOptions = {
   /** What it keeps recordings in, in the place of a folder. */
   readonly store?: Store;
   readonly sharing?: Sharing;
+  readonly tunnel?: TunnelOptions;
   readonly startThread?: StartThread;
   /** The folder that has the built pages below it. */
   readonly root?: string;
@@ -68,6 +70,7 @@ export async function startApp(options: TestAppOptions = {}): Promise<TestApp> {
     store: options.wrapStore?.(store) ?? store,
     startThread: options.startThread ?? startTestThread,
     sharing: options.sharing ?? null,
+    tunnel: options.tunnel,
     root: options.root ?? path.resolve(import.meta.dirname, '../..'),
     ...(options.handlers === undefined ? {} : { handlers: options.handlers }),
     ...(options.look === undefined ? {} : { look: options.look }),

@@ -36,8 +36,11 @@ export async function findMembership(id: string): Promise<Membership | null> {
  */
 export async function fetchClassResource(id: string, path: string, mayPrompt: boolean): Promise<Response> {
   const response = await fetchWith(signInToken(), path);
-  if (!needsSignIn(response)) return response;
+  // A shared address without a password answers 403, because nobody can sign in there.
+  if (!needsSignIn(response) && response.status !== 403) return response;
   const membership = await findMembership(id);
   if (membership !== null) return fetchWith(membership.proof, path);
-  return mayPrompt && (await askToSignIn()) ? fetchWith(signInToken(), path) : response;
+  return mayPrompt && needsSignIn(response) && (await askToSignIn())
+    ? fetchWith(signInToken(), path)
+    : response;
 }

@@ -8,6 +8,7 @@ import { RECORDING_ROUTES } from './recordings.ts';
 import { RESULT_ROUTES } from './results.ts';
 import { SIGN_IN_ROUTES } from './sign-in.ts';
 import { STUDENT_ROUTES } from './students.ts';
+import { TUNNEL_ROUTES } from './tunnel.ts';
 
 /** The routes as docs/reference/http.md groups them. */
 export const ROUTE_SECTIONS: readonly {
@@ -31,6 +32,11 @@ export const ROUTE_SECTIONS: readonly {
     title: 'Recordings',
     intro: "Each cluster in each act has its own recording. Recordings do not include students' names.",
     routes: RECORDING_ROUTES,
+  },
+  {
+    title: 'Sharing',
+    intro: 'One tunnel [shares the whole server](../operating/sharing.md), whichever class starts it.',
+    routes: TUNNEL_ROUTES,
   },
   {
     title: 'Monitoring',

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { isTunnelUrl } from '../../../../shared/wire/tunnel.ts';
   import CopyText from '../../ui/CopyText.svelte';
   import ScormButton from './ScormButton.svelte';
   import ShortLink from './ShortLink.svelte';
@@ -31,6 +32,7 @@
     <ShortLink lesson={ownLesson} />
   {/if}
   {#if isLocal}<p class="warning">{t.local}</p>{/if}
+  {#if isTunnelUrl(address)}<p class="warning">{t.temporary}</p>{/if}
   <p>{text} <a href={resultsLink()} target="_blank">{t.results}</a></p>
   {#if hasPackage}{#key address}<ScormButton fragment={new URL(address).hash} />{/key}{/if}
 </div>

@@ -65,6 +65,7 @@ export const lessonsWords = {
       `Check your downloads for ${file}, and upload it without unpacking it. Allow one attempt and no preview, so that first answers count.`,
     scormFailed:
       'Couldn’t fetch the files for the package. Check your connection, reload the page and try again.',
+    temporary: 'This link works only until sharing stops. Homework needs a fixed address or a SCORM package.',
     local:
       'This link works only on this computer. Open this page at an address that students can reach, and copy it there.',
   },

@@ -56,6 +56,7 @@ export async function openStored(id: string): Promise<Opened> {
     // With its damage, which the replay tells of.
     const response = await fetchClassResource(id, `/api/recordings/${encodeURIComponent(id)}?whole`, true);
     if (response.status === 401) return { run: null, errorMessage: words.notYours };
+    if (response.status === 403) return { run: null, errorMessage: words.membersOnly };
     if (!response.ok)
       return { run: null, errorMessage: response.status === 404 ? words.notFound : words.unreachable };
     const [opened, lesson] = await Promise.all([openText(await response.text()), fetchRecordedLesson(id)]);

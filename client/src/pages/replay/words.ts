@@ -12,6 +12,8 @@ export const replayWords = {
   notFound: 'There is no recording with this name on this server.',
   notYours:
     'This recording is only for the students of its class and for instructors. Open it in the browser that you joined with, or reload this page to sign in.',
+  membersOnly:
+    'This recording is only for the class’s own students and instructor. Open it in the browser that you joined with.',
   unreachable: 'Couldn’t load the recording. Check your connection, then try again.',
   tooNew: (why: string): string => `This recording can’t be played here: ${why}.`,
 

@@ -28,6 +28,8 @@
     align-items: center;
     gap: 1.6vh;
     min-width: 0;
+    /* A shared address is long, and wraps. */
+    max-width: 55vw;
   }
   .strip > div:last-child {
     min-width: 0;

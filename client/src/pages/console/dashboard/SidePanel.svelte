@@ -1,6 +1,7 @@
 <script lang="ts">
   import { isSolo } from '../../../ui/site.ts';
   import CanvasGuide from '../canvas/CanvasGuide.svelte';
+  import LobbyHint from '../connection-help/LobbyHint.svelte';
   import ClassQuestion from '../guidance/ClassQuestion.svelte';
   import Guidance from '../guidance/Guidance.svelte';
   import TappedNode from '../node/TappedNode.svelte';
@@ -33,6 +34,10 @@
     {#key clusterConsole.selected}<TappedNode {clusterConsole} />{/key}
   {/if}
   {#if showsCode}<JoinCode code={classroom.code} url={joinUrl} />{/if}
+  {#if classroom.canvas === null || classroom.canvas.phase === 'lobby'}<LobbyHint
+      {classroom}
+      {joinUrl}
+    />{/if}
   <Decisions {classroom} canSkip />
   {#if classroom.canvas === null}
     <Guidance {clusterConsole} />

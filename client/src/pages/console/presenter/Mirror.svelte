@@ -2,6 +2,7 @@
   import { onMount } from 'svelte';
   import Button from '../../../ui/Button.svelte';
   import { toggleFullScreen } from '../../../ui/full-screen.ts';
+  import LobbyHint from '../connection-help/LobbyHint.svelte';
   import { prepareForMirror } from '../shell/mirrored-screen.ts';
   import ForkOptions from './ForkOptions.svelte';
   import StepButtons from './StepButtons.svelte';
@@ -25,6 +26,7 @@
       {#if document.fullscreenEnabled}
         <Button size="s" tone="quiet" onclick={() => void toggleFullScreen()}>{t.fullScreen}</Button>
       {/if}
+      {#if slide.section === 'lobby'}<LobbyHint {classroom} {joinUrl} isCompact />{/if}
       {#if slide.fork !== undefined && classroom.foreground !== 'poll'}
         <ForkOptions fork={slide.fork} controls={classroom.lessonControls} isCompact />
       {/if}

@@ -3,6 +3,7 @@
   import { formatRoomCode } from '../../../../../shared/classroom/room-code.ts';
   import Button from '../../../ui/Button.svelte';
   import { pathOf } from '../../../ui/router.ts';
+  import LobbyHint from '../connection-help/LobbyHint.svelte';
   import ConsoleFrame from '../shell/ConsoleFrame.svelte';
   import Notes from './Notes.svelte';
   import Progress from './Progress.svelte';
@@ -61,6 +62,7 @@
     </div>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <section class="notes" bind:this={notesPane} aria-label={t.notes} tabindex="0" data-scrolls>
+      {#if slide.section === 'lobby'}<LobbyHint {classroom} {joinUrl} />{/if}
       <Notes {classroom} {slide} {notes} />
       {#if !isLinkSaved && slide.section === 'lobby' && classroom.foreground !== 'poll'}
         <div>

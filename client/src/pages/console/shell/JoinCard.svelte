@@ -1,6 +1,9 @@
 <script lang="ts">
   import { formatRoomCode } from '../../../../../shared/classroom/room-code.ts';
+  import { isTunnelUrl } from '../../../../../shared/wire/tunnel.ts';
   import { consoleWords } from '../words.ts';
+  import { connectionHelpWords } from '../connection-help/words.ts';
+  import Button from '../../../ui/Button.svelte';
   import QrCode from '../../../ui/QrCode.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Refused from './Refused.svelte';
@@ -44,6 +47,14 @@
       </label>
       <Refused commands={clusterConsole.commands} control="address" />
     {/if}
+    <Button
+      size="s"
+      tone="quiet"
+      aria-haspopup="dialog"
+      onclick={() => clusterConsole.classroom.setOverlay('connection-help', true)}
+    >
+      {isTunnelUrl(url) ? connectionHelpWords.sharing : connectionHelpWords.title}
+    </Button>
   {/if}
 </Dialog>
 

@@ -1,9 +1,13 @@
 <script lang="ts">
+  import { isTunnelUrl } from '../../../../../shared/wire/tunnel.ts';
   import type { InstructorKey } from '../../../net/instructor-key.ts';
+  import CopyText from '../../../ui/CopyText.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import LoadFailed from '../../../ui/LoadFailed.svelte';
   import { pathOf } from '../../../ui/router.ts';
   import { isSolo } from '../../../ui/site.ts';
+  import ConnectionHelp from '../connection-help/ConnectionHelp.svelte';
+  import { connectionHelpWords } from '../connection-help/words.ts';
   import Dashboard from '../dashboard/Dashboard.svelte';
   import Ended from '../dashboard/Ended.svelte';
   import KillDialog from '../dialogs/KillDialog.svelte';
@@ -80,7 +84,10 @@
 <LessonDialog {classroom} {secret} />
 <DiscardDialog {classroom} />
 <AskDialog {classroom} />
-{#if !isSolo}<JoinCard {clusterConsole} />{/if}
+{#if !isSolo}
+  <JoinCard {clusterConsole} />
+  <ConnectionHelp {clusterConsole} {secret} />
+{/if}
 <EndDialog {clusterConsole} />
 <LinksDialog {clusterConsole} {onrotated} />
 <KillDialog {clusterConsole} />
@@ -91,4 +98,16 @@
   }
 >
   <Recovery link={key.linkTo(secret, clusterConsole.origin)} onkept={markLinkSaved} />
+  {#if isTunnelUrl(joinUrl)}
+    <p><b>{connectionHelpWords.temporaryLink}</b></p>
+    {#if !isTunnelUrl(location.origin)}
+      <p>{connectionHelpWords.lastingLink}</p>
+      <CopyText
+        text={key.linkTo(secret, location.origin)}
+        label={connectionHelpWords.lastingLink}
+        secret
+        size="s"
+      />
+    {/if}
+  {/if}
 </Dialog>

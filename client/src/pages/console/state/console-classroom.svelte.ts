@@ -11,7 +11,18 @@ import { LessonControls } from '../presenter/lesson-controls.svelte.ts';
 
 /** The console's dialogs. */
 export type Overlay =
-  'join' | 'cut' | 'links' | 'keys' | 'act' | 'ask' | 'kill' | 'end' | 'menu' | 'lessons' | 'private-link';
+  | 'join'
+  | 'connection-help'
+  | 'cut'
+  | 'links'
+  | 'keys'
+  | 'act'
+  | 'ask'
+  | 'kill'
+  | 'end'
+  | 'menu'
+  | 'lessons'
+  | 'private-link';
 
 /** How the console shows a lesson: with notes, as the class may see it, or on the dashboard. */
 const VIEWS = ['presenter', 'mirror', 'controls'] as const;

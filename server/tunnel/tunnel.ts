@@ -1,0 +1,145 @@
+import type { Server as HttpServer } from 'node:http';
+import type { TunnelStatus } from '../../shared/wire/tunnel.ts';
+import type { Clock } from '../clock.ts';
+import type { Config } from '../config.ts';
+import type { TunnelClient, TunnelEvent } from './cloudflared.ts';
+import { FAILURES } from './failures.ts';
+import { TunnelListener } from './listener.ts';
+
+export interface TunnelOptions {
+  readonly client: TunnelClient;
+  readonly onStatus: (status: TunnelStatus) => void;
+}
+
+/** One run of the client, with one public address. */
+interface Attempt {
+  readonly abort: AbortController;
+  readonly listener: TunnelListener;
+  url: string | null;
+  hasConnected: boolean;
+  notFoundCount: number;
+}
+
+const CONNECT_TIMEOUT_MS = 30_000;
+/** A resolver that is asked for the new name too early caches the failure for half an hour. */
+const DNS_DELAY_MS = 20_000;
+const HEALTH_CHECKS = 3;
+const HEALTH_RETRY_MS = 5000;
+/** A tunnel has expired when Cloudflare fails to find it this often in a row. */
+const NOT_FOUND_MAX = 3;
+
+/** Shares the server over the internet. A failure only changes `status`, and never affects the main port. */
+export class Tunnel {
+  readonly #http: HttpServer;
+  readonly #clock: Clock;
+  readonly #options: TunnelOptions;
+  #status: TunnelStatus;
+  #attempt: Attempt | null = null;
+  #cancelTimer: (() => void) | null = null;
+
+  constructor(http: HttpServer, config: Config, clock: Clock, options: TunnelOptions) {
+    this.#http = http;
+    this.#clock = clock;
+    this.#options = options;
+    this.#status = initialStatus(config);
+  }
+
+  get status(): TunnelStatus {
+    return this.#status;
+  }
+
+  /** Does nothing if the tunnel is starting or on. */
+  start(): void {
+    if (this.#status.state === 'unavailable') this.#options.onStatus(this.#status);
+    else if (this.#attempt === null) void this.#launch(false);
+  }
+
+  stop(): void {
+    if (this.#attempt === null) return;
+    this.#endAttempt();
+    this.#setStatus({ state: 'off' });
+  }
+
+  async #launch(isRestart: boolean): Promise<void> {
+    const abort = new AbortController();
+    const listener = new TunnelListener(this.#http);
+    const attempt: Attempt = { abort, listener, url: null, hasConnected: false, notFoundCount: 0 };
+    this.#attempt = attempt;
+    this.#setStatus({ state: 'starting', isRestart });
+    this.#setTimer(CONNECT_TIMEOUT_MS, () =>
+      this.#fail(attempt.url === null ? FAILURES.offline : FAILURES.blocked),
+    );
+    try {
+      const port = await listener.listen();
+      if (attempt !== this.#attempt) return listener.close();
+      abort.signal.addEventListener('abort', () => listener.close());
+      this.#options.client.launch(port, abort.signal, (event) => {
+        if (attempt === this.#attempt) this.#handle(attempt, event);
+      });
+    } catch (error) {
+      if (attempt === this.#attempt) this.#fail(FAILURES.cannotStart((error as Error).message));
+    }
+  }
+
+  #handle(attempt: Attempt, event: TunnelEvent): void {
+    switch (event.kind) {
+      case 'address':
+        attempt.url = event.url;
+        attempt.listener.host = new URL(event.url).hostname;
+        return;
+      case 'connected': {
+        const { url } = attempt;
+        attempt.notFoundCount = 0;
+        if (url === null || attempt.hasConnected) return;
+        attempt.hasConnected = true;
+        return this.#setTimer(DNS_DELAY_MS, () => void this.#checkHealth(attempt, url, HEALTH_CHECKS));
+      }
+      case 'not-found':
+        // Only a tunnel that has worked is replaced, so a refusing service is never retried in a loop.
+        if (this.#status.state !== 'on' || ++attempt.notFoundCount < NOT_FOUND_MAX) return;
+        this.#endAttempt();
+        return void this.#launch(true);
+      case 'failed':
+        return this.#fail(event.message);
+    }
+  }
+
+  async #checkHealth(attempt: Attempt, url: string, checksLeft: number): Promise<void> {
+    const isReachable = await this.#options.client.isReachable(url);
+    if (attempt !== this.#attempt) return;
+    if (isReachable) this.#setStatus({ state: 'on', url });
+    else if (checksLeft === 1) this.#fail(FAILURES.unreachable);
+    else this.#setTimer(HEALTH_RETRY_MS, () => void this.#checkHealth(attempt, url, checksLeft - 1));
+  }
+
+  #fail(message: string): void {
+    this.#endAttempt();
+    this.#setStatus({ state: 'failed', message });
+  }
+
+  #endAttempt(): void {
+    this.#cancelTimer?.();
+    this.#attempt?.abort.abort();
+    this.#attempt = null;
+  }
+
+  #setTimer(ms: number, task: () => void): void {
+    this.#cancelTimer?.();
+    this.#cancelTimer = this.#clock.after(ms, task);
+  }
+
+  #setStatus(status: TunnelStatus): void {
+    this.#status = status;
+    this.#options.onStatus(status);
+  }
+}
+
+/** Behind a proxy any visitor may seem to be local, and a request that is forwarded to a peer loses its source. */
+function initialStatus(config: Config): TunnelStatus {
+  const conflict = (['PUBLIC_URL', 'TRUSTED_PROXIES', 'REDIS_URL'] as const).find((name) =>
+    Boolean(config[name]),
+  );
+  if (conflict === undefined) return { state: 'off' };
+  const message = `Sharing is for a single server with no public address or proxy. To use it, start Quorum Call without ${conflict}.`;
+  return { state: 'unavailable', message };
+}

@@ -1,0 +1,24 @@
+import * as v from 'valibot';
+
+/** Whether the server is shared over the internet. `message` says why not, and what to do. */
+export const TunnelStatus = v.variant('state', [
+  v.object({ state: v.literal('off') }),
+  /** `isRestart`: the previous address has expired. */
+  v.object({ state: v.literal('starting'), isRestart: v.boolean() }),
+  v.object({ state: v.literal('on'), url: v.string() }),
+  v.object({ state: v.literal('failed'), message: v.string() }),
+  v.object({ state: v.literal('unavailable'), message: v.string() }),
+]);
+export type TunnelStatus = v.InferOutput<typeof TunnelStatus>;
+
+/** `canControl`: whether this caller may start and stop the tunnel. */
+export const TunnelReply = v.object({ status: TunnelStatus, canControl: v.boolean() });
+export type TunnelReply = v.InferOutput<typeof TunnelReply>;
+
+/** Leaves a margin below the 200 concurrent requests that a Cloudflare quick tunnel allows. */
+export const TUNNEL_STUDENTS_MAX = 150;
+
+/** Whether a URL leads through a quick tunnel, and so stops working when that closes. */
+export function isTunnelUrl(url: string): boolean {
+  return /^https:\/\/[a-z\d-]+\.trycloudflare\.com(?:\/|$)/.test(url);
+}

@@ -1,0 +1,93 @@
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { request } from '../support/api.ts';
+import { expectAccessible } from '../support/axe.ts';
+import { BrowserClass, join, WAIT_TIMEOUT_MS } from '../support/browser.ts';
+import { expectNow } from '../support/browser-now.ts';
+import { launchBrowser } from '../support/chromium.ts';
+import { LOG, SHARED_HOST, startEdge, startShareableApp } from '../support/tunnel.ts';
+
+const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
+
+let browser: Browser;
+beforeAll(async () => {
+  browser = await launchBrowser();
+  browser.on('context', (context) => context.setDefaultTimeout(WAIT_TIMEOUT_MS));
+});
+afterAll(() => browser.close());
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+/** A console whose lobby has been empty for a minute. */
+async function openEmptyLobby(form: object, host: string) {
+  // The page's clock jumps, which must not look like a lost connection.
+  const server = await startShareableApp({ env: { PING_INTERVAL_MS: '60000', PING_TIMEOUT_MS: '60000' } });
+  const { body: room } = await server.wait(request(server.url, 'POST /api/classrooms', null, form));
+  const local = new BrowserClass(browser, server.url.replace('127.0.0.1', host), room);
+  onTestFinished(() => local.close());
+  const page = await local.page(room.consoleUrl, LAPTOP, (context) => context.clock.install());
+  await server.wait(
+    page
+      .getByRole('img', { name: /QR code/ })
+      .first()
+      .waitFor(),
+  );
+  await expectNow(button(page, 'Help phones connect').count()).toBe(0);
+  await page.clock.fastForward(60_000);
+  await button(page, 'Help phones connect').click();
+  return { server, room, local, page };
+}
+
+test("a teacher shares from a lesson's empty lobby, a student joins there, and the console reports a lost address", async () => {
+  const { server, room, local, page } = await openEmptyLobby({ lesson: '05-both-said-yes' }, '127.0.0.1');
+  await page.getByText('Traffic passes through Cloudflare').waitFor();
+  await button(page, 'Share through Cloudflare').click();
+  await server.log(await server.nextRun(), LOG.offline);
+  await page.getByText(/offline or blocks it/).waitFor();
+  await expectAccessible(page);
+
+  await button(page, 'Share through Cloudflare').click();
+  const run = await server.connect();
+  await page.getByText('Sharing is on').waitFor();
+  await page.keyboard.press('Escape');
+  await server.wait(page.getByRole('main').getByText(SHARED_HOST).waitFor());
+  await page
+    .getByRole('main')
+    .getByRole('button', { name: /private link/ })
+    .click();
+  await page.getByText('The link above works only until sharing stops.').waitFor();
+  await page.keyboard.press('Escape');
+
+  const remote = new BrowserClass(browser, await startEdge(run.target), room);
+  onTestFinished(() => remote.close());
+  const phone = await remote.page(`/replay/${room.id}`);
+  await phone.getByText(/only for the class.s own students/).waitFor();
+  await phone.goto(remote.origin + room.joinUrl);
+  await server.wait(join(phone, 'Ana'));
+  const download = phone.waitForResponse((response) => response.url().endsWith('?whole') && response.ok());
+  await phone.goto(`${remote.origin}/replay/${room.id}`);
+  await server.wait(download);
+  await remote.close();
+
+  run.exit();
+  await server.wait(
+    page
+      .getByRole('alert')
+      .getByText(/must scan the new QR code/)
+      .waitFor(),
+  );
+  await page.getByText(/cloudflared stopped unexpectedly/).waitFor();
+  await button(page, 'Share through Cloudflare').click();
+  const second = await server.connect();
+  await button(page, 'Stop sharing').click();
+  await button(page, 'Stop and disconnect').click();
+  await second.ended();
+  expect(server.tunnel.status.state).toBe('off');
+  expect(local.errors).toEqual([]);
+});
+
+test("free play's empty lobby offers help too, but no sharing to a console on another computer", async () => {
+  const { page } = await openEmptyLobby({ system: 'etcd', nodes: 3 }, 'classroom.test');
+  await page.getByText(/on the server’s own computer/).waitFor();
+  await expectNow(button(page, 'Share through Cloudflare').count()).toBe(0);
+});

@@ -27,3 +27,6 @@ jobs:
           node-version: ${{ matrix.node }}
           cache: npm
       - run: bash .ci/run
+
+  packages:
+    uses: ./.github/workflows/packages.yml

@@ -45,6 +45,9 @@ const SLIDE_MOVES: Readonly<Record<SlideCue['move'], string>> = {
   next: 'Shows the next slide. While a scene is playing, it only resumes paused clusters. At a fork it closes the vote and plays the option that leads. With `branch`, at a fork or in one of its branches, it plays that option instead, counted from 0.',
   back: 'Shows the previous slide, without changing the clusters.',
   'skip-cards': 'Has bots play the pending cards and make the open decisions.',
+  'step-forward':
+    'Plays the next step of the slide’s motion and holds it. After the last step comes the first.',
+  'step-back': 'The same for the previous step.',
   'play-again': 'Plays the motion of the slide again on every screen. Nothing runs again in the clusters.',
   'vote-again': 'Opens a second vote on the lesson’s current question.',
   restart: 'Starts the lesson again in new clusters.',

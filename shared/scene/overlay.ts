@@ -8,7 +8,7 @@ export type NodeDetail = {
   readonly notes?: readonly Note[];
   readonly meter?: Meter | null;
   readonly log?: readonly LogEntry[];
-} & Partial<Pick<SceneNode, 'label' | 'role' | 'holdings'>>;
+} & Partial<Pick<SceneNode, 'label' | 'role' | 'term' | 'holdings'>>;
 
 export type RequestDetail = {
   readonly label?: string;

@@ -54,6 +54,8 @@ export type SceneNode = {
   /** Its role or status, unless that is the ordinary one. */
   readonly role: string | null;
   readonly isLeader: boolean;
+  /** Only in the picture of an election. */
+  readonly term?: number;
   /** It only sends requests. */
   readonly isClient: boolean;
   readonly isFocused: boolean;

@@ -6,6 +6,7 @@ import { SceneNetwork } from './network.ts';
 import { sceneNode } from './nodes.ts';
 import type { Overlay } from './overlay.ts';
 import { requestsOf } from './requests.ts';
+import { voteRequestsIn, withElection } from './story/election.ts';
 import { nodeSetsOf } from './story/sets.ts';
 import { storyOf } from './story/story.ts';
 import type { Trace } from './story/trace.ts';
@@ -87,9 +88,17 @@ function withMessages(subject: Subject, scene: Scene, trace: Trace): Scene {
   if (subject.isQuestion || overlayOf(subject).hidesMessages === true) return { ...scene, ...sets };
   const draw = (past: Simulation): Scene => stillOf(new Subject(past, options), () => new Map());
   const hidden = subject.simulation.header.nodes.filter((node) => !subject.nodes.has(node)).length;
-  const omission: Note[] = hidden === 0 ? [] : [{ text: words.notShown(hidden), tone: 'plain' }];
+  const omission: Note[] =
+    hidden === 0
+      ? []
+      : [{ text: words.shownNodes(subject.nodes.size, subject.nodes.size + hidden), tone: 'plain' }];
   const summary = [...scene.summary, ...omission];
-  return { ...scene, ...sets, summary, story: storyOf(subject, scene, trace, draw) };
+  const story = storyOf(subject, scene, trace, draw);
+  const requests = options.isLive === true ? [] : voteRequestsIn(story, trace);
+  if (requests.length === 0) return { ...scene, ...sets, summary, story };
+  const election = withElection(scene, subject.simulation, requests, trace);
+  const drawElection = (past: Simulation): Scene => withElection(draw(past), past, requests, trace);
+  return { ...election, ...sets, summary, story: storyOf(subject, election, trace, drawElection) };
 }
 
 function overlayOf(subject: Subject): Overlay {

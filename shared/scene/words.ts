@@ -6,7 +6,7 @@ export const sceneWords = {
   group: (name: string): string => (name.length === 1 ? `Group ${name}` : name),
   mixed: 'in various states',
   unplaced: (count: number): string => `${plural(count, 'more node')} in other partitions`,
-  notShown: (count: number): string => `${plural(count, 'node')} not shown`,
+  shownNodes: (shown: number, all: number): string => `Showing ${shown} of ${all} nodes`,
   nodes: (count: number): string => plural(count, 'node'),
   status: { crashed: 'crashed', frozen: 'frozen', spare: 'spare' },
   noLeader: 'has no leader',
@@ -149,6 +149,7 @@ export const sceneWords = {
   },
   votes: {
     candidate: 'candidate',
+    silence: (time: number): string => `${duration(time)} of silence`,
     itself: 'itself',
     votedFor: (name: string): string => `voted for ${name}`,
     denied: (name: string): string => `denied ${name}`,

@@ -1,6 +1,8 @@
 /** What the last row can read: limits for one slide at 1280×720, below its header and including its picture. */
 export const SLIDE_WORDS_MAX = 60;
 export const SLIDE_TEXT_MIN_PX = 24;
+/** Messages that a cluster's picture draws at full strength at one time. */
+export const STRONG_ARROWS_MAX = 6;
 /** What a typical picture leaves of a slide's words. */
 export const BESIDE_PICTURE_WORDS_MAX = SLIDE_WORDS_MAX - 20;
 /** What fits the two lines above a scene's picture. */

@@ -19,7 +19,7 @@ const Time = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const PICTURE = {
   /** Default: the lesson's `view`. */
   view: v.optional(View),
-  /** Nodes to emphasise. Default: those that act in the slide. */
+  /** Nodes to emphasise. Default: those that act in the slide, narrowed to those that its outcome names. */
   focus: v.optional(v.array(Name)),
 };
 

@@ -295,6 +295,8 @@ export type Slide = {
   readonly hasPoll: boolean;
   /** Changes whenever the teacher asks to see the slide's motion again. */
   readonly repeats: number;
+  /** Present while the teacher steps through the motion: steps forward minus steps back. 1 is its first step, 0 its last. */
+  readonly motionStep?: number;
   /** Present while the teacher tries these faults on a copy of the cluster, which then covers the slide. */
   readonly whatIf?: readonly ClusterCommand[];
   readonly content: SlideContent;

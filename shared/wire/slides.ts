@@ -7,7 +7,17 @@ import { Count, Deep, type ServerEvent } from './event.ts';
 export const SlideCue = v.strictObject({
   kind: v.literal('slide'),
   /** `restart` starts the lesson again in new clusters. `free-play` leaves it for new clusters of the same kind. */
-  move: v.picklist(['next', 'back', 'skip-cards', 'vote-again', 'play-again', 'restart', 'free-play']),
+  move: v.picklist([
+    'next',
+    'back',
+    'skip-cards',
+    'vote-again',
+    'play-again',
+    'step-forward',
+    'step-back',
+    'restart',
+    'free-play',
+  ]),
   act: Count,
   from: Count,
   /** With `next`, at a fork or in one of its branches: the option to play, from 0. */

@@ -40,7 +40,7 @@ test('a storyboard of some slides films their motion on a phone, and reports a s
   writeFileSync(file, JSON.stringify({ ...STAGED, words }));
   const { status, stdout } = storyboard(file, '--slides', '1-2', '--filmstrip', '--phone', '--out', out);
   expect(status).toBe(0);
-  expect(stdout).toMatch(/^01-scene red +\d+ +\d+$/m);
+  expect(stdout).toMatch(/^01-scene red +\d+ +\d+ +[1-6] +\d+ +[1-9]\d?%$/m);
   expect(stdout).toMatch(/^02-question .*over 60 words/m);
   expect(stdout).toContain('Slides with problems: 1 of 2');
   expect(readdirSync(path.join(out, 'wordy'))).toEqual([

@@ -197,6 +197,17 @@ describe('Next and Back', () => {
     parent.remove();
   });
 
+  test('keys and buttons step through the motion, and Next still moves one slide', async () => {
+    for (const name of ['s', 'a']) {
+      await key(name);
+      await acknowledge(0);
+    }
+    await press('Later step (S)');
+    await acknowledge(0);
+    await key('PageDown');
+    expect(sent()).toEqual(['step-forward', 'step-back', 'step-forward', 'next']);
+  });
+
   test('R or a button plays a picture again, and Next does not wait for it', async () => {
     await key('r');
     await acknowledge(0);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { elementsOf } from '../../client/src/diagrams/stage/elements.ts';
-import { arrange } from '../../client/src/diagrams/stage/layout/arrange.ts';
+import { arrange, arrangeEnlarged } from '../../client/src/diagrams/stage/layout/arrange.ts';
 import {
   contains,
   crossing,
@@ -25,7 +25,7 @@ function layOut(scene: Scene, box = WALL, card = { width: 6, height: 3.6 }) {
     ...elements.clients.map(({ key }) => [key, { width: 7.5, height: 3 }]),
     ...elements.trails.flatMap(({ labels }) => labels.map(({ key }) => [key, { width: 3, height: 1.3 }])),
   ]);
-  return { elements, layout: arrange(elements, sizes, box) };
+  return { elements, sizes, layout: arrange(elements, sizes, box) };
 }
 
 const minorityWrite = () =>
@@ -136,6 +136,14 @@ test('cards that do not fit shrink the text instead of overlapping', () => {
   const { layout } = layOut(minorityWrite().at(8000, { since: 8000 }), WALL, { width: 10, height: 11 });
   expect(layout.scale).toBeLessThan(1);
   expect(overlap(layout.boxes.get('n1')!, layout.boxes.get('n2')!)).toBe(0);
+});
+
+test('a slide with room to spare grows, and its nodes stay where they were', () => {
+  const { elements, sizes, layout } = layOut(minorityWrite().at(8000, { since: 8000 }));
+  const { scale, nodes } = arrangeEnlarged(elements, sizes, WALL);
+  expect(scale).toBeGreaterThanOrEqual(1.5);
+  for (const [node, { x, y }] of nodes)
+    expect(distance({ x: x * scale, y: y * scale }, layout.nodes.get(node))).toBeCloseTo(0);
 });
 
 describe('motion', () => {

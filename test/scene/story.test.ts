@@ -77,7 +77,7 @@ describe('the messages of a story', () => {
       steps: [{ at: 1000, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 100 }],
     }).at(2000, { view: { kind: 'copies', nodes: ['n1', 'n2'], messages: { hide: ['ok'] } } });
     expect(told(scene).sort()).toEqual(['n1>n2 alice 0: delivered', 'n1>n2 bob 200: delivered']);
-    expect(scene.summary).toMatchObject([{ text: '3 nodes not shown' }]);
+    expect(scene.summary).toMatchObject([{ text: 'Showing 2 of 5 nodes' }]);
   });
 
   test('a write that loses to a higher timestamp is called older', () => {

@@ -35,7 +35,9 @@ describe.each([7, ENGINE_NUMBER])('on engine %i', (engine) => {
       expect(card(etcd.at(12_500, { view: { kind } }), 'n2')).toBe('n2: holds red, blue (uncommitted)');
     const split = etcd.at(21_000);
     expect(card(split, 'n4')).not.toContain('blue');
-    expect(card(etcd.at(30_000, { earlier: [split] }), 'n2')).toBe('n2: holds red, blue (rolled back)');
+    expect(card(etcd.at(30_000, { earlier: [split] }), 'n2')).toBe(
+      'n2: holds red, blue (rolled back), term 2',
+    );
   });
 
   test('a value that MongoDB shows before it is committed is marked', () => {
@@ -124,7 +126,7 @@ test('an election shows numbered log entries beside the votes', () => {
   const scene = run({ system: 'etcd', nodes: 3, groups: {}, knobs, steps, until: 3000 }).at(3000, {
     view: { kind: 'votes' },
   });
-  expect(card(scene, 'n1')).toBe('n1: log entry 2: red committed, voted for n3');
+  expect(card(scene, 'n1')).toBe('n1: log entry 2: red committed, term 1, voted for n3');
 });
 
 test('an item counts as resurrected once every cart has it again, and not if someone added it', () => {

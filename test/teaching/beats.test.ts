@@ -176,6 +176,18 @@ test('a summary that replays a scene marks the same changes as the scene', () =>
   expect(holdingsAt(-1)).toEqual(scene);
 });
 
+test.each(['next', 'play-again'])('steps through the motion reach the wall, until %s', async (move) => {
+  const room = await VirtualClass.open(IN_BEATS, 1);
+  await room.playTo('predict');
+  await room.press('back');
+  const before = room.wall.slide;
+  for (const step of ['step-forward', 'step-forward', 'step-back']) await room.press(step);
+  expect(room.wall.slide).toEqual({ ...before, motionStep: 1 });
+  await room.press(move);
+  expect(room.wall.slide.index).toBe(before.index + Number(move === 'next'));
+  expect(room.wall.slide).not.toHaveProperty('motionStep');
+});
+
 test('playing a slide again reaches the wall, and changes nothing else', async () => {
   const room = await VirtualClass.open(IN_BEATS, 1);
   await room.playTo('predict');

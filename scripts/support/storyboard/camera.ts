@@ -9,6 +9,8 @@ const PHONE = { width: 390, height: 664, sheetColumns: 3, sheetScale: 0.85 };
 export const FRAMES_PER_SHEET = 6;
 /** A motion up to this long gets a filmstrip of four frames. */
 const SHORT_MOTION_MS = 2500;
+/** Arrows are counted this often during a motion, which is less than a hop takes. */
+const COUNT_EVERY_MS = 200;
 const TIMEOUT_MS = 120_000;
 
 // Code for the page is text, because this file has no DOM types.
@@ -42,6 +44,8 @@ export class Camera {
   readonly #wall: Tab;
   readonly #options: CameraOptions;
   #sheet: Tab | undefined;
+  /** The most arrows at full strength so far in the slide's motion. */
+  #peakArrows = 0;
 
   static async start(executablePath: string, options: CameraOptions): Promise<Camera> {
     const args = ['--no-sandbox', '--disable-gpu', '--disable-background-networking'];
@@ -78,6 +82,7 @@ export class Camera {
   /** Waits until the wall has caught up with this slide. Its motion has then not begun. */
   async catchUp({ index, content }: Slide): Promise<void> {
     const { page } = this.#wall;
+    this.#peakArrows = 0;
     let text = '';
     if (content.kind === 'lobby') text = `${content.students} student`;
     if (content.kind === 'question' && content.question.kind !== 'goal')
@@ -103,15 +108,21 @@ export class Camera {
     const count = intervalMs === undefined ? sheetCount : Math.ceil(duration / intervalMs);
     const frames: Frame[] = [];
     for (let frame = 1; frame <= count; frame++) {
-      await page.evaluate(`filmTime += ${Math.ceil(duration / count) + 1}; ${DRAWN}`);
+      for (let left = Math.ceil(duration / count) + 1; left > 0; left -= COUNT_EVERY_MS) {
+        const arrows = await page.evaluate<number>(
+          `filmTime += ${Math.min(left, COUNT_EVERY_MS)}; ${DRAWN}.then(countArrows)`,
+        );
+        this.#peakArrows = Math.max(this.#peakArrows, arrows);
+      }
       const label = `${((frame * duration) / count / 1000).toFixed(1)} s`;
       if (frame < count) frames.push({ label, png: await this.shoot() });
     }
     return frames;
   }
 
-  inspect(): Promise<Inspection> {
-    return this.#wall.page.evaluate<Inspection>('inspectSlide()');
+  async inspect(): Promise<Inspection> {
+    const { stage, ...rest } = await this.#wall.page.evaluate<Inspection>('inspectSlide()');
+    return { ...rest, stage: stage && { ...stage, arrows: Math.max(stage.arrows, this.#peakArrows) } };
   }
 
   shoot(): Promise<Buffer> {

@@ -58,6 +58,47 @@
         .map((b) => `${nameOf(a.node)} and ${nameOf(b.node)}`),
     );
 
+  /** The messages at full strength in a cluster's picture. */
+  const arrowsIn = (stage) => [...stage.querySelectorAll('g[data-trail][data-arrow]')];
+  const clusterStages = () => [...document.querySelectorAll('[data-stage]:has([data-node])')];
+
+  function passesUnder(arrow, { left, right, top, bottom }) {
+    const line = [...arrow.querySelectorAll('polyline')].at(-1);
+    const matrix = line.getScreenCTM();
+    return [...line.points]
+      .map((point) => point.matrixTransform(matrix))
+      .some(({ x, y }) => left < x && x < right && top < y && y < bottom);
+  }
+
+  /** Labels that lie on the arrows of two different messages, or share their arrow with another label. */
+  function sharedLabelsIn(stage) {
+    const under = [...stage.querySelectorAll('[data-message]')]
+      .filter(isShown)
+      .map((label) => arrowsIn(stage).filter((arrow) => passesUnder(arrow, label.getBoundingClientRect())));
+    return under.filter(
+      (own) =>
+        new Set(own.map(({ dataset }) => dataset.arrow)).size > 1 ||
+        under.some((other) => other !== own && other.some((arrow) => own.includes(arrow))),
+    ).length;
+  }
+
+  function inspectStages() {
+    const stages = clusterStages();
+    if (stages.length === 0) return null;
+    const areaOf = (elements) =>
+      elements
+        .map((element) => element.getBoundingClientRect())
+        .reduce((sum, { width, height }) => sum + width * height, 0);
+    const boxes = stages.flatMap((stage) => [...stage.querySelectorAll('[data-box], [data-node]')]);
+    return {
+      arrows: window.countArrows(),
+      sharedLabels: stages.reduce((sum, stage) => sum + sharedLabelsIn(stage), 0),
+      usedShare: areaOf(boxes.filter(isShown)) / areaOf(stages),
+    };
+  }
+
+  window.countArrows = () => Math.max(0, ...clusterStages().map((stage) => arrowsIn(stage).length));
+
   window.inspectSlide = () => {
     const root = document.querySelector('[data-slide]') ?? document.body;
     const texts = [];
@@ -71,6 +112,7 @@
       .filter(isShown)
       .map((node) => ({ node, element: node, rectangles: [node.getBoundingClientRect()] }));
     return {
+      stage: inspectStages(),
       texts: texts.map(({ node, element }) => ({ text: node.data.trim(), size: sizeOf(element) })),
       clipped: [...texts, ...boxes]
         .filter(({ element, rectangles }) => isClipped(element, rectangles))

@@ -1,4 +1,9 @@
-import { countWords, SLIDE_TEXT_MIN_PX, SLIDE_WORDS_MAX } from '../../../shared/teaching/legibility.ts';
+import {
+  countWords,
+  SLIDE_TEXT_MIN_PX,
+  SLIDE_WORDS_MAX,
+  STRONG_ARROWS_MAX,
+} from '../../../shared/teaching/legibility.ts';
 
 const PHONE_TEXT_MIN_PX = 12;
 /** Clipped or overlapping elements that one row names. */
@@ -7,16 +12,26 @@ const NAMED_MAX = 2;
 /** What inspect-slide.js finds below a slide's header. */
 export type Inspection = {
   readonly texts: readonly { readonly text: string; readonly size: number }[];
+  /** Null without a picture of a cluster. `usedShare`: how much of it cards and labels cover. */
+  readonly stage: {
+    readonly arrows: number;
+    readonly sharedLabels: number;
+    readonly usedShare: number;
+  } | null;
   readonly clipped: readonly string[];
   readonly overlapping: readonly string[];
 };
 
 export type Row = { readonly text: string; readonly hasProblems: boolean };
 
-export const HEADING = `${'slide'.padEnd(32)} words  px  problems`;
+export const HEADING = `${'slide'.padEnd(32)} words  px arrows shared   used  problems`;
 
 /** One slide's line in the table. */
-export function rowOf(name: string, { texts, clipped, overlapping }: Inspection, isPhone: boolean): Row {
+export function rowOf(
+  name: string,
+  { texts, clipped, overlapping, stage }: Inspection,
+  isPhone: boolean,
+): Row {
   const words = countWords(texts.map(({ text }) => text).join(' '));
   const [smallest = { text: '', size: 0 }] = texts.toSorted((a, b) => a.size - b.size);
   const size = Math.round(smallest.size);
@@ -25,10 +40,16 @@ export function rowOf(name: string, { texts, clipped, overlapping }: Inspection,
     ...(size < (isPhone ? PHONE_TEXT_MIN_PX : SLIDE_TEXT_MIN_PX)
       ? [`small: "${smallest.text.slice(0, 24)}"`]
       : []),
+    ...((stage?.arrows ?? 0) > STRONG_ARROWS_MAX ? [`over ${STRONG_ARROWS_MAX} arrows`] : []),
     ...listed('clipped', clipped),
     ...listed('overlap', overlapping),
   ];
-  const text = `${name.padEnd(32)} ${String(words).padStart(5)} ${String(size).padStart(3)}  ${problems.join('; ')}`;
+  const figures =
+    stage === null
+      ? ['', '', '']
+      : [stage.arrows, stage.sharedLabels, `${Math.round(100 * stage.usedShare)}%`];
+  const columns = figures.map((figure) => String(figure).padStart(7)).join('');
+  const text = `${name.padEnd(32)} ${String(words).padStart(5)} ${String(size).padStart(3)}${columns}  ${problems.join('; ')}`;
   return { text: text.trimEnd(), hasProblems: problems.length > 0 };
 }
 

@@ -84,6 +84,10 @@ export class LessonControl {
         case 'play-again':
           if (isCurrent) driver.playAgain();
           return OK;
+        case 'step-forward':
+        case 'step-back':
+          if (isCurrent) driver.stepMotion(cue.move === 'step-forward' ? 1 : -1);
+          return OK;
         case 'vote-again':
           await driver.voteAgain();
           return OK;

@@ -90,6 +90,7 @@ export class LessonDriver {
   readonly #rehearsal: LessonRehearsal;
   #position: LessonPosition;
   #repeats = 0;
+  #motionStep: number | null = null;
   #traced: { readonly simulation: Simulation; readonly trace: Trace } | null = null;
 
   constructor(position: LessonPosition, clusters: readonly Cluster[], deps: DriverDeps) {
@@ -140,6 +141,11 @@ export class LessonDriver {
   /** How often the teacher has asked to see a slide's motion again. It is not stored: screens only watch it change. */
   get repeats(): number {
     return this.#repeats;
+  }
+
+  /** Null unless the teacher is stepping through the slide's motion. It is not stored. */
+  get motionStep(): number | null {
+    return this.#motionStep;
   }
 
   /** Null until bots have played the lesson. */
@@ -264,6 +270,11 @@ export class LessonDriver {
 
   playAgain(): void {
     this.#repeats++;
+    this.#motionStep = null;
+  }
+
+  stepMotion(by: 1 | -1): void {
+    this.#motionStep = (this.#motionStep ?? 0) + by;
   }
 
   skipCards(): void {
@@ -352,6 +363,7 @@ export class LessonDriver {
     });
     this.#position = position;
     this.whatIf = null;
+    this.#motionStep = null;
     for (const player of this.players) {
       if (player.timeline === position.timelines[player.cluster.id]) player.update();
       else this.add(player.cluster);

@@ -69,6 +69,7 @@ export function slideView(sources: SlideSources): Slide | null {
     isReview: position.shown < position.reached,
     hasPoll: sources.hasPoll,
     repeats: sources.driver.repeats,
+    ...(sources.driver.motionStep === null ? {} : { motionStep: sources.driver.motionStep }),
     ...(whatIf === null || sources.hasPoll ? {} : { whatIf }),
     content,
   };

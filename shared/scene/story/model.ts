@@ -45,6 +45,8 @@ export type StoryMessage = {
   readonly word: string | null;
   readonly values: readonly SceneValue[];
   readonly fate: MessageFate;
+  /** The ID of the client request that led to it. */
+  readonly cause?: string | null;
   /** It was queued, and continues from where it stopped. */
   readonly isResumed: boolean;
 };

@@ -90,7 +90,15 @@ function beginningOf({ simulation, options }: Subject, trace: Trace): number {
 /** A message that was queued and then retransmitted has two legs. */
 function legsOf(traced: TracedMessage, content: MessageContent, since: number): Leg[] {
   const { id, from, to, sent, stopped, resumed, delivered } = traced;
-  const message: StoryMessage = { id, from, to, ...content, fate: fateOf(traced), isResumed: false };
+  const message: StoryMessage = {
+    id,
+    from,
+    to,
+    ...content,
+    cause: traced.request,
+    fate: fateOf(traced),
+    isResumed: false,
+  };
   const inStory = (moment: Moment | null): Moment | null =>
     moment !== null && moment.at >= since ? moment : null;
   if (stopped === null) return [{ message, began: inStory(sent), ended: delivered }];

@@ -26,7 +26,12 @@ export function quorum(subject: Subject): Overlay {
     const own = isCounted ? ruleFor(operation.key) : null;
     if (own === null) return {};
     return {
-      meter: requestMeter(subject, own, operation, own.isMajority && !hasStores),
+      meter: requestMeter(
+        subject,
+        own,
+        operation,
+        own.isMajority && !hasStores && (subject.options.isLive === true || subject.isQuestion),
+      ),
       notes: hasStores ? [] : standInNotes(subject, own, operation),
     };
   };

@@ -50,6 +50,7 @@ export function votes(subject: Subject): Overlay {
     }
     return {
       ...(role === 'candidate' ? { role: words.candidate } : {}),
+      ...(term === null ? {} : { term }),
       ...(hasData ? {} : { holdings: [] }),
       ...logOf(subject, node),
       notes,

@@ -8,6 +8,7 @@ import { compileRun, MAIN, scriptOf } from '../scripts.ts';
 import { slideId, type Excerpt, type PlannedSpec, type SlideOf, type SlideWords } from '../slide-spec.ts';
 import type { Section } from '../slide.ts';
 import { stepsOf, type Step } from '../steps.ts';
+import { focusOf } from './focus.ts';
 
 /** Requests and faults that the picture of a question announces, unless the lesson chooses them. */
 const PREVIEW_MAX = 3;
@@ -128,7 +129,12 @@ export class SlideBuilder {
     const acting = own.flatMap(({ at, command, kind }) =>
       kind !== 'load' && at >= (spec.from ?? 0) && 'node' in command ? [command.node] : [],
     );
-    const focus = spec.focus ?? [...new Set(acting)];
+    const cast = {
+      nodes: compileRun(this.lesson, run).header.nodes,
+      groups: scriptOf(this.lesson, run).groups ?? {},
+      labels: slide.picture.labels,
+    };
+    const focus = spec.focus ?? focusOf(slide.words.outcome ?? '', [...new Set(acting)], cast);
     return {
       ...slide,
       isPictured: true,

@@ -5,7 +5,8 @@
   import { groupStyle } from '../../ui/groups.ts';
   import { describeScene } from './describe.ts';
   import { elementsOf, looksOf } from './elements.ts';
-  import type { Layout } from './layout/arrange.ts';
+  import { focusElements } from './focus.ts';
+  import { arrangeEnlarged, type Layout } from './layout/arrange.ts';
   import { arrangeBand } from './layout/band.ts';
   import { arrangeCrowd, type CrowdLayout } from './layout/crowd.ts';
   import { Measurements } from './layout/measurements.svelte.ts';
@@ -18,11 +19,12 @@
   import Messages from './marks/Messages.svelte';
   import Placed from './marks/Placed.svelte';
   import SideLabel from './marks/SideLabel.svelte';
-  import { beatAt, LiveBeats, requestAt, stateAt } from './motion/frame.ts';
+  import { acknowledgementsAt, beatAt, LiveBeats, requestAt, stateAt } from './motion/frame.ts';
   import { Playhead } from './motion/playhead.svelte.ts';
   import MeterView from './parts/MeterView.svelte';
   import NodeCard from './parts/NodeCard.svelte';
   import NoteLine from './parts/NoteLine.svelte';
+  import { ownerColoursOf, provideOwnerColours } from './parts/owner-colours.ts';
   import VersionTableView from './parts/VersionTableView.svelte';
 
   /**
@@ -35,11 +37,13 @@
     readonly isLive?: boolean;
     /** Keeps the nodes in a band along the bottom, for an overlay that draws their data. */
     readonly isBand?: boolean;
+    /** The picture makes one claim: it grows to fill the stage, and what does not explain the claim fades. */
+    readonly isSlide?: boolean;
     readonly onmotion?: (isMoving: boolean) => void;
     /** Drawn on top, in em of the stage, such as controls. */
     readonly overlay?: Snippet<[Layout]>;
   };
-  const { scene, isLive = false, isBand = false, onmotion, overlay }: Props = $props();
+  const { scene, isLive = false, isBand = false, isSlide = false, onmotion, overlay }: Props = $props();
 
   let field = $state<HTMLElement>();
   const playhead = new Playhead(
@@ -64,12 +68,21 @@
     const hasManyKeys = isLive && nodes.some(({ holdings }) => holdings.length > CARD_KEYS_MAX);
     return detailOf(nodes.length) === 'card' && !hasManyKeys && !isBand;
   });
-  const elements = $derived(elementsOf(scene, hasCards));
+  const elements = $derived(
+    isSlide && hasCards ? focusElements(elementsOf(scene, true)) : elementsOf(scene, hasCards),
+  );
+  /** Without a write in the picture, only the old value shows that something has changed. */
+  const showsOldValues = $derived(
+    isSlide && elements.clients.every(({ requests }) => requests.every(({ isRead }) => isRead)),
+  );
+  const ownerColours = $derived(ownerColoursOf(scene));
+  provideOwnerColours(() => ownerColours);
   const layout = $derived.by(() => {
     const { sizes, box, isReady } = measured;
     const previous = isLive && isReady ? shownLayout : null;
     if (isBand) return (shownLayout = arrangeBand(elements, box, previous));
     if (!hasCards) return (shownLayout = arrangeCrowd(elements, sizes, box, previous));
+    if (isSlide && scene.versions === null) return arrangeEnlarged(elements, sizes, box);
     return (shownLayout = arrangeSteadily(elements, sizes, box, previous));
   });
   const beat = $derived.by(() => {
@@ -111,7 +124,11 @@
             <!-- Every look takes room, so that the card keeps its size while it changes. -->
             {#each looksOf(scene, id) as look, i (i)}
               <div class="look" style:visibility={look === cards.get(id) ? null : 'hidden'}>
-                <NodeCard node={look} />
+                <NodeCard
+                  node={look}
+                  {showsOldValues}
+                  isMuted={showsVerdicts && elements.focus?.bystanders.includes(id) === true}
+                />
               </div>
             {/each}
           </Placed>
@@ -127,6 +144,8 @@
             {hasPerson}
             {showsVerdicts}
             isNamed={!hasCards}
+            acknowledgementsOf={(request) =>
+              acknowledgementsAt(request, scene.story, playhead.schedule, playhead.time)}
             stateOf={(request) => requestAt(request, scene.story, playhead.schedule, playhead.time)}
           />
         </Placed>
@@ -150,9 +169,16 @@
       {#each elements.sets as { key, kind, label } (key)}
         <Placed {key} {layout} isShown={showsVerdicts}><b class={['set', kind]}>{label}</b></Placed>
       {/each}
-      {#if scene.meter !== null || elements.summary.length > 0}
-        <div class="summary" data-measure="#summary" style:visibility={showsVerdicts ? null : 'hidden'}>
-          {#if scene.meter !== null}<MeterView meter={scene.meter} isInline />{/if}
+      {#if elements.meter !== null || elements.summary.length > 0}
+        <div
+          class="summary"
+          data-measure="#summary"
+          style:font-size="{1 / Math.max(1, layout.scale)}em"
+          style:visibility={showsVerdicts ? null : 'hidden'}
+        >
+          {#if elements.meter?.kind === 'count'}<NoteLine
+              note={elements.meter}
+            />{:else if elements.meter !== null}<MeterView meter={elements.meter} isInline />{/if}
           {#each elements.summary as note, i (i)}<NoteLine {note} />{/each}
         </div>
       {/if}

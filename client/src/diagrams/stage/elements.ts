@@ -41,6 +41,9 @@ export type Elements = {
   }[];
   readonly linkLabels: readonly { readonly key: string; readonly link: SceneLink }[];
   readonly summary: readonly Note[];
+  readonly meter: Meter | null;
+  /** Only on a slide. `bystanders`: the nodes that have no part in its claim. */
+  readonly focus?: { readonly bystanders: readonly NodeId[] };
   readonly sets: readonly (NodeSet & { readonly key: string })[];
 };
 
@@ -53,6 +56,8 @@ export type Trail = {
   /** 0 if it is the only arrow between them. */
   readonly lane: number;
   readonly isStopped: boolean;
+  /** It is seen to move, but is no part of the last frame's claim. */
+  readonly isFaded?: boolean;
   /** Empty for a request that is only planned, or was sent before the story. */
   readonly steps: readonly StoryStep[];
   readonly labels: readonly TrailLabel[];
@@ -70,7 +75,7 @@ export type TrailLabel = {
   readonly order: number | null;
 };
 
-type MessageStep = Extract<StoryStep, { kind: 'message' }>;
+export type MessageStep = Extract<StoryStep, { kind: 'message' }>;
 
 /** `hasCards`: otherwise the nodes are too small for values, and each side names them. */
 export function elementsOf(scene: Scene, hasCards: boolean): Elements {
@@ -128,6 +133,7 @@ export function elementsOf(scene: Scene, hasCards: boolean): Elements {
       )
       .slice(0, SIDES_MAX)
       .map((link) => ({ key: `#link ${link.from} ${link.to}`, link })),
+    meter: scene.meter,
     // A rule in words is for pictures that do not show it at work.
     summary: scene.summary.filter(
       ({ isDetail }) => isDetail !== true || (hasCards && !steps.some(({ kind }) => kind === 'message')),

@@ -21,7 +21,7 @@
     {#if scene === null}<p>{words.loadingPicture}</p>{:else if scene.timeline !== undefined}<Timeline
         timeline={scene.timeline}
         onmotion={(isMoving) => onmotion?.(isMoving)}
-      />{:else}<Stage {scene} onmotion={(isMoving) => onmotion?.(isMoving)} />{/if}
+      />{:else}<Stage {scene} isSlide onmotion={(isMoving) => onmotion?.(isMoving)} />{/if}
   </div>
 </div>
 

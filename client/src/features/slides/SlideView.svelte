@@ -1,6 +1,7 @@
 <script lang="ts">
   import { unreachable } from '../../../../shared/base/assert.ts';
   import type { Slide } from '../../../../shared/teaching/slide.ts';
+  import { provideMotionStep } from '../../diagrams/stage/motion/stepper.svelte.ts';
   import type { QuestionView } from '../../text/questions.ts';
   import CompareSlide from './CompareSlide.svelte';
   import { progressOf } from './content.ts';
@@ -48,6 +49,7 @@
   });
   const join = $derived({ code, url: joinUrl, isNewAddress });
   const showing = $derived([lesson.id, slide.index, slide.repeats].join());
+  provideMotionStep(() => slide.motionStep);
 </script>
 
 {#if poll !== null}

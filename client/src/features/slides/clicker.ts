@@ -1,4 +1,4 @@
-export type ClickerMove = 'next' | 'back' | 'playAgain';
+export type ClickerMove = 'next' | 'back' | 'playAgain' | 'stepForward' | 'stepBack';
 
 /** Clickers send Page Down and Page Up, or one pair of arrow keys. */
 const MOVES: Readonly<Record<string, ClickerMove | undefined>> = {
@@ -11,6 +11,10 @@ const MOVES: Readonly<Record<string, ClickerMove | undefined>> = {
   ' ': 'next',
   r: 'playAgain',
   R: 'playAgain',
+  s: 'stepForward',
+  S: 'stepForward',
+  a: 'stepBack',
+  A: 'stepBack',
 };
 const REPLY_TIMEOUT_MS = 1000;
 

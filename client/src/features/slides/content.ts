@@ -29,3 +29,10 @@ export function hasMotion(content: SlideContent): boolean {
       return false;
   }
 }
+
+/** For a slide with motion: false where its picture is a still, such as a timeline without messages. */
+export function hasSteps(content: SlideContent): boolean {
+  if (!('scene' in content) || content.scene == null) return true;
+  const { story, timeline } = content.scene;
+  return (story?.steps.length ?? 0) > 0 || timeline?.sequence !== undefined;
+}

@@ -21,11 +21,15 @@ import {
   type Point,
   type Size,
 } from './geometry.ts';
-import { positionsOf, REGION_GAP, type Positions } from './positions.ts';
+import { positionsOf, REGION_GAP, scaledPositions, type Positions } from './positions.ts';
 import { routeBetween, stopOn } from './routes.ts';
 
 /** Text shrinks in these steps until nothing overlaps. */
 const SCALES = [1, 0.92, 0.84, 0.76, 0.68, 0.6, 0.5, 0.4];
+/** A slide takes the first of these at which everything has room. */
+const ENLARGEMENTS = [1.6, 1.5, 1.4, 1.3, 1.2, 1.1];
+/** The least length of an arrow in an enlarged picture: from a client, and between nodes. */
+const ARROW_MIN = { request: 0.9, message: 1.6 };
 /** Overlaps smaller than this, in square em, touch only padding. */
 const OVERLAP_MIN = 0.25;
 /** The diameter of the mark where a message has stopped. */
@@ -58,6 +62,16 @@ export function arrange(elements: Elements, sizes: ReadonlyMap<string, Size>, si
   return arrangement.layout;
 }
 
+/** Like `arrange`, but the drawing grows to fill the stage. */
+export function arrangeEnlarged(elements: Elements, sizes: ReadonlyMap<string, Size>, size: Size): Layout {
+  for (const scale of sizes.size === 0 ? [] : ENLARGEMENTS) {
+    const room = { width: size.width / scale, height: size.height / scale };
+    const arrangement = new Arrangement(elements, sizes, room, scale);
+    if (arrangement.isRoomy) return arrangement.layout;
+  }
+  return arrange(elements, sizes, size);
+}
+
 /** Places one thing after the other, the most important first, each where it is least in the way. */
 class Arrangement {
   readonly layout: Layout;
@@ -77,12 +91,18 @@ class Arrangement {
   constructor(elements: Elements, sizes: ReadonlyMap<string, Size>, size: Size, scale: number) {
     this.#elements = elements;
     this.#sizes = sizes;
-    const positions = positionsOf(elements.regions, size);
+    // Enlarging moves no node, and leaves the summary at the size of the surrounding text.
+    const growth = Math.max(1, scale);
+    const unenlarged = positionsOf(elements.regions, {
+      width: size.width * growth,
+      height: size.height * growth,
+    });
+    const positions = scaledPositions(unenlarged, 1 / growth);
     this.#positions = positions;
-    const footer = sizes.get('#summary')?.height ?? 0;
+    const footer = (sizes.get('#summary')?.height ?? 0) / growth;
     this.#bounds = { ...positions.bounds, y: (size.height - footer) / 2, height: size.height - footer };
     const borders = elements.networks.map((network) => bordersOf(network, positions));
-    const grounds = positions.tiles.map((tile) => this.#groundOf(tile));
+    const grounds = positions.tiles.map((tile) => this.#groundOf(tile, REGION_GAP / growth));
     this.layout = {
       ...positions,
       scale,
@@ -111,22 +131,64 @@ class Arrangement {
       );
     for (const [region, ground] of grounds.entries()) this.#placeTitle(`#title ${region}`, ground);
     for (const { key, nodes } of elements.sets) this.#placeSetLabel(key, nodes);
-    for (const { key, isStopped } of elements.trails) {
-      const route = isStopped ? this.#routes.get(key) : undefined;
+    for (const { key, isStopped, isFaded } of elements.trails) {
+      const route = isStopped && isFaded !== true ? this.#routes.get(key) : undefined;
       if (route !== undefined)
         this.#solids.push({ ...pointAt(route.path, route.stop), width: STOP_MARK, height: STOP_MARK });
     }
     this.#placeMessageLabels();
   }
 
-  #groundOf(tile: Box): Box {
+  /** Nothing is covered, left out or outside its region, and every arrow is long enough to follow. */
+  get isRoomy(): boolean {
+    const { trails, clients, linkLabels, regions } = this.#elements;
+    const labels = [...linkLabels.map(({ key }) => key), ...regions.map((_, i) => `#title ${i}`)];
+    const cards = [...clients, ...[...this.#positions.nodes.keys()].map((node) => ({ key: node, node }))];
+    const fits = ({ width, height }: Size, room: Size): boolean =>
+      width <= room.width && height <= room.height;
+    const boxes = [...this.#boxes.values()];
+    return (
+      !this.isCrowded &&
+      labels.every((key) => this.#boxes.has(key) || !this.#sizes.has(key)) &&
+      cards.every(({ key, node }) => fits(this.#sizes.get(key) ?? NO_SIZE, this.#groundAt(node))) &&
+      boxes.every(
+        (box, i) =>
+          fits(box, this.#bounds) &&
+          boxes.slice(0, i).every((other) => overlap(grown(box, 0.08), other) === 0),
+      ) &&
+      trails.every(
+        (trail) =>
+          trail.isFaded === true ||
+          this.#isLegible(
+            trail,
+            cards.map(({ key }) => key),
+          ),
+      )
+    );
+  }
+
+  #isLegible(trail: Trail, cards: readonly string[]): boolean {
+    const route = this.#routes.get(trail.key);
+    if (route === undefined) return true;
+    const drawn = pathUpTo(route.path, lengthOf(trail, route.stop));
+    const isUnder = (keys: readonly string[], point: Point): boolean =>
+      keys.flatMap((key) => this.#boxes.get(key) ?? []).some((box) => contains(box, point));
+    const tip = pointAt(drawn, 1);
+    return (
+      distance(pointAt(drawn, 0), tip) >= ARROW_MIN[trail.request === null ? 'message' : 'request'] &&
+      !isUnder([...this.#boxes.keys()], tip) &&
+      !drawn.some((point) => isUnder(cards, point))
+    );
+  }
+
+  #groundOf(tile: Box, gap: number): Box {
     const bounds = this.#bounds;
     const edge = (axis: 'x' | 'y', length: 'width' | 'height', side: number): number => {
       const [own, limit] = [tile, bounds].map((box) => side * box[axis] + box[length] / 2) as [
         number,
         number,
       ];
-      return side * (own < limit - 0.1 ? own - REGION_GAP / 2 : limit);
+      return side * (own < limit - 0.1 ? own - gap / 2 : limit);
     };
     const [left, right, top, bottom] = [
       edge('x', 'width', -1),
@@ -178,7 +240,7 @@ class Arrangement {
       const { ahead } = heading(card, box);
       return distance(card, box) - reach(card, card, ahead) - reach(box, box, ahead);
     };
-    const options = [wanted, wanted * 0.65, wanted + 2].flatMap((gap) =>
+    const options = [wanted, wanted * 0.72, wanted + 2].flatMap((gap) =>
       Array.from({ length: 24 }, (_, i) => {
         const ahead = { x: Math.cos((i * Math.PI) / 12), y: Math.sin((i * Math.PI) / 12) };
         const away = reach(card, card, ahead) + gap + reach({ ...card, ...size }, card, ahead);
@@ -191,7 +253,7 @@ class Arrangement {
       const isBehind = this.#solids.some(
         (other) => other !== card && contains(other, moved(card, ahead, reach(card, card, ahead) + gap / 2)),
       );
-      const tooNear = Math.max(0, wanted * 0.6 - gap);
+      const tooNear = Math.max(0, wanted * 0.7 - gap);
       const slant = Math.abs(ahead.x * ahead.y);
       return 25 * tooNear + 0.7 * Math.abs(gap - wanted) + slant + 8 * Number(isBehind) - ahead.x * outward.x;
     });
@@ -214,6 +276,7 @@ class Arrangement {
     );
     const stop = stopOn(path, this.layout.borders);
     this.#routes.set(trail.key, { path, stop });
+    if (trail.isFaded === true) return;
     const drawn = pathUpTo(path, lengthOf(trail, stop));
     const cost = (0.5 * distance(pointAt(path, 0), pointAt(path, 1))) / path.length;
     this.#lines.push(...drawn.map((point) => ({ ...point, cost })), { ...(drawn.at(-1) ?? to), cost: 6 });
@@ -277,13 +340,19 @@ class Arrangement {
   /** One label of each kind comes first, so that repeats cannot take its room. */
   #placeMessageLabels(): void {
     const labels = this.#elements.trails.flatMap((trail) => trail.labels.map((label) => ({ trail, label })));
+    const roomOn = (trail: Trail): number => {
+      const { path = [], stop = 0 } = this.#routes.get(trail.key) ?? {};
+      return trail.isStopped ? 0 : distance(pointAt(path, 0), pointAt(path, lengthOf(trail, stop)));
+    };
+    // A fan's only label goes on its longest arrow.
+    if (this.#elements.focus !== undefined) labels.sort((a, b) => roomOn(b.trail) - roomOn(a.trail));
     const named = new Set<string>();
     for (const isLastChance of [false, true]) {
       for (const { trail, label } of labels) {
         const route = this.#routes.get(trail.key);
         const isRepeat = named.has(label.family);
         if (route === undefined || this.#boxes.has(label.key)) continue;
-        if (isRepeat && !isLastChance) continue;
+        if (isRepeat && (!isLastChance || this.#elements.focus !== undefined)) continue;
         const size = this.#sizes.get(label.key) ?? NO_SIZE;
         const { right } = heading(pointAt(route.path, 0), pointAt(route.path, 1));
         const aside = reach({ x: 0, y: 0, ...size }, { x: 0, y: 0 }, right) - 0.15;

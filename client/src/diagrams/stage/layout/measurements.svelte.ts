@@ -52,10 +52,12 @@ export class Measurements {
     };
     if (!isAlike(box, this.box)) this.box = box;
     const sizes = new Map(
-      [...field.querySelectorAll<HTMLElement>('[data-measure]')].map((element) => [
-        element.dataset['measure'] ?? '',
-        { width: element.offsetWidth / own, height: element.offsetHeight / own },
-      ]),
+      [...field.querySelectorAll<HTMLElement>('[data-measure]')].map((element) => {
+        const key = element.dataset['measure'] ?? '';
+        // The summary shrinks with the stage, but does not grow with it.
+        const em = key === '#summary' ? Math.min(own, outer) : own;
+        return [key, { width: element.offsetWidth / em, height: element.offsetHeight / em }];
+      }),
     );
     const isSame =
       sizes.size === this.sizes.size && [...sizes].every(([key, size]) => isAlike(size, this.sizes.get(key)));

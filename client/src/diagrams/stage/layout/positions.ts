@@ -56,6 +56,18 @@ export function positionsOf(regions: readonly SceneRegion[], size: Size, allowsC
   return { detail, bounds, tiles, nodes, diameter, spacing };
 }
 
+/** The same places for cards, in other units. */
+export function scaledPositions(positions: Positions, factor: number): Positions {
+  const point = <T extends Point>(one: T): T => ({ ...one, x: one.x * factor, y: one.y * factor });
+  const box = (one: Box): Box => ({ ...point(one), width: one.width * factor, height: one.height * factor });
+  return {
+    ...positions,
+    bounds: box(positions.bounds),
+    tiles: positions.tiles.map(box),
+    nodes: new Map([...positions.nodes].map(([node, place]) => [node, point(place)])),
+  };
+}
+
 function transposed({ x, y, width, height }: Box): Box {
   return { x: y, y: x, width: height, height: width };
 }
@@ -117,11 +129,11 @@ function cardPoints(count: number, tile: Box, bounds: Box): Point[] {
   if (count === 1) return [inBox(tile, 0.5 - 0.07 * outward.x, 0.5)];
   if (count === 2) {
     const isRow = isWide || (isPortrait && outward.y !== 0);
-    const [across, down] = [0.5 - 0.08 * outward.x, 0.5 - (isPortrait ? 0.14 * outward.y : 0)];
+    const [across, down] = [0.5 - 0.13 * outward.x, 0.5 - (isPortrait ? 0.14 * outward.y : 0)];
     const margin = isPortrait || outward.x !== 0 ? 0.22 : 0.31;
     return isRow
       ? [inBox(tile, margin, down), inBox(tile, 1 - margin, down)]
-      : [inBox(tile, across, 0.17), inBox(tile, across, 0.73)];
+      : [inBox(tile, across, 0.17), inBox(tile, across, 0.76)];
   }
   // Beside another region, the odd node stands at the far end, so that messages to it pass between the others.
   const pointsOutward = count % 2 === 1 && outward.x !== 0 && !isWide;
@@ -141,7 +153,7 @@ function cardPoints(count: number, tile: Box, bounds: Box): Point[] {
     return (value - Math.min(...all)) / (Math.max(...all) - Math.min(...all));
   };
   const margin = isWide ? (count < 5 ? 0.29 : 0.21) : clamp(5.6 / tile.width, 0.18, 0.3);
-  const bottom = isWide || isPortrait ? 0.78 : 0.73;
+  const bottom = isWide || isPortrait ? 0.78 : 0.76;
   return ring.map(({ x, y }) =>
     inBox(tile, margin + (1 - 2 * margin) * stretch('x', x), 0.17 + (bottom - 0.17) * stretch('y', y)),
   );

@@ -15,9 +15,10 @@
     readonly hasPerson: boolean;
     readonly isNamed: boolean;
     readonly showsVerdicts: boolean;
+    readonly acknowledgementsOf: (request: SceneRequest) => number;
     readonly stateOf: (request: SceneRequest) => { waitedMs: number | null } | null;
   };
-  const { requests, hasPerson, isNamed, showsVerdicts, stateOf }: Props = $props();
+  const { requests, hasPerson, isNamed, showsVerdicts, acknowledgementsOf, stateOf }: Props = $props();
 
   /** A failure that took this long says so. */
   const LONG_MS = 1000;
@@ -65,7 +66,10 @@
       {/if}
       <div class="details" style:visibility={hiddenUnless(isAnswered || (state !== null && showsVerdicts))}>
         {#each request.notes as note, j (j)}<NoteLine {note} />{/each}
-        {#if request.meter !== null}<MeterView meter={request.meter} />{/if}
+        {#if request.meter !== null}<MeterView
+            meter={request.meter}
+            countSoFar={state === null || isAnswered || showsVerdicts ? null : acknowledgementsOf(request)}
+          />{/if}
         {#if request.anomaly !== null}
           <b class="anomaly" style:visibility={hiddenUnless(showsVerdicts)}
             ><SceneIcon name="anomaly" />{request.anomaly}</b
@@ -90,6 +94,7 @@
     padding: 0.15em 0.35em 0.2em;
     border-radius: 0.55em;
     background: var(--ground);
+    box-shadow: inset 0 0 0 0.05em var(--line-strong);
     overflow-wrap: break-word;
   }
   .wide {

@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { StoryMessage } from '../../../../../shared/scene/story/model.ts';
-  import SceneIcon from '../parts/SceneIcon.svelte';
   import ValueChip from '../parts/ValueChip.svelte';
   import { messageColour } from './styles.ts';
 
@@ -18,9 +17,7 @@
   style:--colour={messageColour(message)}
 >
   {#if order !== null}<span class="order">{order}</span>{/if}
-  {#if word === 'ok'}<span class="tick"><SceneIcon name="ok" /></span>{:else if word !== null}<span
-      class="word">{word}</span
-    >{/if}
+  {#if word !== null}<span class="word">{word}</span>{/if}
   {#each values as value, i (i)}<ValueChip {value} />{/each}
 </b>
 
@@ -47,9 +44,6 @@
     /* Some values' colours, such as gold, are too light for text. */
     color: var(--ink);
     white-space: nowrap;
-  }
-  .tick {
-    margin: 0 -0.13em 0 0.12em;
   }
   .order {
     min-width: 1.15em;

@@ -1,9 +1,11 @@
 <script lang="ts">
   import type { StoryMessage } from '../../../../../shared/scene/story/model.ts';
   import { isAcknowledgement, textOf, type Elements, type Trail } from '../elements.ts';
+  import { currentFans } from '../focus.ts';
   import type { Layout } from '../layout/arrange.ts';
   import {
     between,
+    clamp,
     crossing,
     distance,
     heading,
@@ -16,7 +18,7 @@
     type Point,
   } from '../layout/geometry.ts';
   import { HOP_MS, isInFlight, progressOf } from '../motion/choreograph.ts';
-  import { trailAt, type TrailFrame } from '../motion/frame.ts';
+  import { lengthOf, trailAt, type TrailFrame } from '../motion/frame.ts';
   import type { Playhead } from '../motion/playhead.svelte.ts';
   import SceneIcon from '../parts/SceneIcon.svelte';
   import { TONE_COLOURS } from '../parts/tones.ts';
@@ -48,6 +50,9 @@
   /** Nearer marks would pile up. */
   const MARK_GAP = 1.1;
 
+  /** The part of its way on which a fan's label moves, clear of the cards at both ends. */
+  const LABEL_TRAVEL = [0.3, 0.6] as const;
+
   const isCrowd = $derived(layout.detail !== 'card');
   /** A trail that has come to rest stays the same object, so that frames do not draw it again. */
   const resting = $derived(
@@ -62,10 +67,16 @@
       playhead.time >= from ? frame : frameOf(trail, playhead.time),
     ),
   );
+  /** While a slide plays, only its current step is at full strength. Null otherwise. */
+  const fans = $derived(
+    elements.focus !== undefined && playhead.isMoving
+      ? currentFans(elements.trails, playhead.schedule, playhead.time)
+      : null,
+  );
   const marks = $derived.by(() => {
     const kept: { key: string; stop: Stop; point: Point }[] = [];
     for (const { trail, path, drawn, stop } of trails) {
-      if (stop === undefined) continue;
+      if (stop === undefined || isFaded(trail)) continue;
       const point = pointAt(path, drawn);
       if (!isCrowd || kept.every((other) => distance(other.point, point) > MARK_GAP))
         kept.push({ key: trail.key, stop, point });
@@ -100,9 +111,36 @@
     if (route === undefined) return [];
     const frame = trailAt(trail, route.stop, playhead.schedule, time);
     if (isCrowd && frame.moving.length === 0 && isAcknowledgement(trail)) return [];
+    if (trail.isFaded === true && trail.request !== null && frame.moving.length === 0) return [];
     const isResumed = frame.moving.some(({ step }) => step.kind === 'message' && step.isResumed);
     const stop = frame.ended?.kind === 'message' && !isResumed ? STOP_ICONS[frame.ended.fate] : undefined;
     return [{ trail, path: route.path, ...frame, stop, colour: colourOf(trail) }];
+  }
+
+  function currentMessage(trail: Trail): StoryMessage | undefined {
+    return fans?.flat().find((ray) => ray.trail === trail)?.message;
+  }
+
+  function isFaded(trail: Trail): boolean {
+    if (trail.request !== null) return false;
+    return fans === null ? trail.isFaded === true : currentMessage(trail) === undefined;
+  }
+
+  /** A fan's label travels on its first arrow. */
+  function fanTokensOf(
+    trail: Trail,
+    { moving, drawn }: Pick<TrailFrame, 'moving' | 'drawn'>,
+  ): ReadonlyMap<string, Token> {
+    const length = lengthOf(trail, layout.routes.get(trail.key)?.stop ?? 1);
+    return new Map(
+      (fans ?? [])
+        .filter(([first]) => first.trail === trail)
+        .map(([{ message }], i, { length: count }) => {
+          const reached = moving.find(({ step }) => step === message)?.share ?? drawn;
+          const share = count > 1 ? (i + 0.5) / count : clamp(reached / length, ...LABEL_TRAVEL);
+          return [textOf(message), { message, share: share * length }];
+        }),
+    );
   }
 
   /** The labels that move along a trail, by their text. Retries share one, or they would look like new messages. */
@@ -151,20 +189,29 @@
     {#if drawn > 0}
       {@const points = pathUpTo(path, drawn)}
       {@const isTether = isCrowd && trail.request !== null && moving.length === 0}
-      <g class:tether={isTether} style:color={colour} data-trail={trail.key}>
+      {@const current = currentMessage(trail)}
+      <g
+        class:tether={isTether}
+        class:faded={isFaded(trail)}
+        style:color={current === undefined ? colour : messageColour(current)}
+        data-trail={trail.key}
+        data-arrow={trail.request === null && !isFaded(trail) ? (trail.labels[0]?.family ?? '') : undefined}
+      >
         {#if layout.detail === 'dot' && !isTether}<polyline class="casing" points={svgPoints(points)} />{/if}
         {#if trail.steps.some(isInFlight)}<polyline class="ahead" points={svgPoints(path)} />{/if}
         <polyline class:planned={trail.request?.fate === 'planned'} points={svgPoints(points)} />
-        {#if stop === undefined && !isTether}<polygon points={svgPoints(arrowhead(points))} />{/if}
+        {#if stop === undefined && !isTether && !isFaded(trail)}<polygon
+            points={svgPoints(arrowhead(points))}
+          />{/if}
       </g>
     {/if}
   {/each}
 </svg>
-{#each trails as { trail, path, moving } (trail.key)}
-  {@const tokens = tokensOf(trail, moving)}
+{#each trails as { trail, path, moving, drawn } (trail.key)}
+  {@const tokens = fans === null ? tokensOf(trail, moving) : fanTokensOf(trail, { moving, drawn })}
   {#each trail.labels as { key, message, order } (key)}
     {@const hasArrived = progressOf(playhead.schedule, message.id, playhead.time) === 1}
-    <Placed {key} {layout} isShown={hasArrived && !tokens.has(textOf(message))}>
+    <Placed {key} {layout} isShown={fans === null && hasArrived && !tokens.has(textOf(message))}>
       <MessageLabel {message} {order} />
     </Placed>
   {/each}
@@ -197,6 +244,10 @@
   }
   polygon {
     fill: currentColor;
+  }
+  .faded {
+    opacity: 0.12;
+    stroke-width: 0.08;
   }
   .tether {
     stroke-dasharray: 0 0.3;

@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { Meter, SceneNode } from '../../../../../shared/scene/model.ts';
-  import MeterView from '../parts/MeterView.svelte';
   import NoteLine from '../parts/NoteLine.svelte';
   import ValueChip from '../parts/ValueChip.svelte';
   import { stageWords as words } from '../words.ts';
@@ -72,9 +71,7 @@
       {#if versions.length > VERSIONS_MAX}{words.moreValues(versions.length - VERSIONS_MAX)}{/if}
     </span>
   {/each}
-  {#if meter !== null && nodes.length === 0}
-    <MeterView {meter} isInline />
-  {:else if meter !== null || notes.length > 0}
+  {#if meter !== null || notes.length > 0}
     <div>
       {#if meter !== null}<NoteLine note={meter} />{/if}
       {#each notes as note, i (i)}<NoteLine {note} />{/each}

@@ -24,7 +24,7 @@ export function outcomeStyleOf({ outcomeKind, fate }: SceneRequest): OutcomeStyl
   return OUTCOME_STYLES[outcomeKind == null ? FATE_MARKS[fate] : OUTCOME_MARKS[outcomeKind]];
 }
 
-/** Acknowledgements are grey, because green is a value. */
+/** Acknowledgements are grey, because green is a verdict on the whole request. */
 export function messageColour({ role, values }: StoryMessage): string {
   const named = namedColour(values[0]?.text ?? '');
   if (named !== undefined) return named;

@@ -65,6 +65,22 @@ export function requestAt(
   return { waitedMs: Math.min(timing.ms, Math.max(0, now - timing.sentAt)) };
 }
 
+/** How far a request's meter is filled while it waits. A copy that counts without a message is the coordinator's own. */
+export function acknowledgementsAt(
+  { id, meter }: SceneRequest,
+  story: Story | undefined,
+  schedule: Schedule,
+  time: number,
+): number {
+  const answers = (story?.steps ?? [])
+    .filter((step) => step.kind === 'message')
+    .filter(({ cause, role, fate }) => cause === id && role === 'ack' && fate === 'delivered');
+  if (meter?.kind !== 'count' || answers.length === 0) return 0;
+  const arrived = answers.filter((answer) => progressOf(schedule, answer.id, time) === 1);
+  const [all = 0, counted = 0] = [answers, arrived].map((some) => new Set(some.map(({ from }) => from)).size);
+  return Math.min(meter.have, counted + Number(all < meter.have));
+}
+
 export type TrailFrame = {
   /** The share of its route that has been drawn. */
   readonly drawn: number;

@@ -2,6 +2,7 @@ import { untrack } from 'svelte';
 import type { Story } from '../../../../../shared/scene/story/model.ts';
 import { everyFrame } from '../../../ui/frames.ts';
 import { choreograph, HOP_MS, STILL, type Schedule } from './choreograph.ts';
+import { prefersStillness, Stepper } from './stepper.svelte.ts';
 
 /** The longest that the stage may take to catch up with its story. */
 const BUDGET_MS = { slide: 5600, live: 2000 };
@@ -12,16 +13,19 @@ const SEEK_MIN_MS = 3000;
 
 /** The presentation time of a stage, and the schedule of its story. Create it while a component initialises. */
 export class Playhead {
-  time = $state(performance.now());
+  #clock = $state(performance.now());
   schedule: Schedule = $state.raw(STILL);
+  readonly #stepper = new Stepper(() => stopsOf(this.schedule));
+  readonly time = $derived(this.#stepper.position ?? this.#clock);
+  /** Also while the teacher holds it before its end. */
   readonly isMoving = $derived(this.time < this.schedule.end);
-  readonly startedAt = this.time;
+  readonly startedAt = this.#clock;
 
   constructor(story: () => Story | undefined, isLive: () => boolean) {
     let toldUntil = 0;
     $effect.pre(() => {
       const told = story();
-      if (told === undefined || prefersStillness()) {
+      if (told === undefined || (prefersStillness() && !this.#stepper.isActive)) {
         this.schedule = STILL;
         return;
       }
@@ -30,7 +34,7 @@ export class Playhead {
       toldUntil += passed;
       const isSeek = isLive() && (passed < 0 || passed > SEEK_MIN_MS);
       const previous = isSeek ? STILL : untrack(() => this.schedule);
-      this.time = now;
+      this.#clock = now;
       if (!isLive())
         this.schedule = choreograph(
           told,
@@ -48,13 +52,15 @@ export class Playhead {
         );
     });
     const isRunning = $derived(
-      this.isMoving || this.schedule.activity.some(({ start }) => this.time < start + HOP_MS),
+      this.#clock < this.schedule.end ||
+        this.schedule.activity.some(({ start }) => this.#clock < start + HOP_MS),
     );
-    $effect(() => (isRunning ? everyFrame(() => (this.time = performance.now())) : undefined));
+    $effect(() => (isRunning ? everyFrame(() => (this.#clock = performance.now())) : undefined));
   }
 }
 
-/** Where there is no `matchMedia`, there is no screen either. */
-function prefersStillness(): boolean {
-  return typeof matchMedia !== 'function' || matchMedia('(prefers-reduced-motion: reduce)').matches;
+/** When the first step begins, and when each beat is reached. */
+function stopsOf({ spans, beats }: Schedule): number[] {
+  const start = Math.min(...[...spans.values()].map((span) => span.start).filter(Number.isFinite));
+  return [...new Set([start, ...beats])].filter(Number.isFinite);
 }

@@ -2,8 +2,14 @@
   import type { Meter } from '../../../../../shared/scene/model.ts';
   import { TONE_COLOURS } from './tones.ts';
 
-  /** `isInline`: the text stands beside the gauge instead of under it. */
-  const { meter, isInline = false }: { readonly meter: Meter; readonly isInline?: boolean } = $props();
+  type Props = {
+    readonly meter: Meter;
+    /** The text stands beside the gauge instead of under it. */
+    readonly isInline?: boolean;
+    /** While answers are still arriving, the dots show this count and no verdict, even in a hidden parent. */
+    readonly countSoFar?: number | null;
+  };
+  const { meter, isInline = false, countSoFar = null }: Props = $props();
 
   /** A larger count is drawn as a bar. */
   const DOTS_MAX = 9;
@@ -14,9 +20,9 @@
 
 <div class="meter" class:inline={isInline} data-tone={meter.tone} style:color={TONE_COLOURS[meter.tone]}>
   {#if meter.kind === 'count' && meter.of <= DOTS_MAX}
-    <span class="dots">
+    <span class="dots" class:counting={countSoFar !== null}>
       {#each { length: meter.of }, i}
-        <span class="dot" class:filled={i < meter.have}></span>
+        <span class="dot" class:filled={i < (countSoFar ?? meter.have)}></span>
         {#if i + 1 === meter.need}<span class="threshold"></span>{/if}
       {/each}
     </span>
@@ -46,6 +52,10 @@
     display: flex;
     gap: 0.18em;
     align-items: center;
+  }
+  .counting {
+    visibility: visible;
+    color: var(--ink-soft);
   }
   .dot {
     width: 0.8em;

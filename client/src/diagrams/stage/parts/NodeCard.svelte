@@ -7,7 +7,13 @@
   import { partWords as words } from './words.ts';
 
   /** Takes its natural size, or fills a larger parent. `--edge` colours its outline. */
-  const { node }: { readonly node: SceneNode } = $props();
+  type Props = {
+    readonly node: SceneNode;
+    /** It has no part in the picture's claim. */
+    readonly isMuted?: boolean;
+    readonly showsOldValues?: boolean;
+  };
+  const { node, isMuted = false, showsOldValues = false }: Props = $props();
 
   /** Characters. */
   const STRIP_MAX = 15;
@@ -17,6 +23,9 @@
   const isStrip = $derived(
     node.log.every(({ label, text }) => label === null && text.length * node.log.length <= STRIP_MAX),
   );
+  const isBlank = $derived(
+    holdings.length + node.log.length + node.notes.length === 0 && node.meter === null,
+  );
   const hasSeats = $derived(node.notes.filter(({ badge }) => badge?.shape === 'seat').length > 1);
 </script>
 
@@ -24,7 +33,13 @@
   class={[
     'machine',
     node.status,
-    { client: node.isClient, focused: node.isFocused, bundle: node.ids.length > 1 },
+    {
+      client: node.isClient,
+      focused: node.isFocused,
+      muted: isMuted,
+      plain: isBlank && node.holdings.length === 0 && node.term === undefined && !node.isLeader,
+      bundle: node.ids.length > 1,
+    },
   ]}
 >
   {#if node.isClient}<span class="person"><SceneIcon name="client" /></span>{/if}
@@ -41,7 +56,7 @@
     </span>
   </div>
   <div class="body">
-    {#each holdings as { key, label, store, values, pending, removed, hint, isChanged }, at (key)}
+    {#each holdings as { key, label, store, values, pending, removed, hint, isChanged, was }, at (key)}
       {#if store !== undefined && store !== holdings[at - 1]?.store}<div class="store">{store}</div>{/if}
       <div
         class="row"
@@ -61,10 +76,13 @@
         {#if pending !== undefined}<ValueChip value={pending} />{/if}
         {#each removed ?? [] as item (item)}<s class="key">{item}</s>{/each}
       </div>
+      {#if showsOldValues && was !== null && pending === undefined}<span class="key">{words.was(was)}</span
+        >{/if}
       {#if hint?.tag}<div class="row hint iconless">
           <ValueChip value={hint} /><NoteLine note={hint.tag} />
         </div>{/if}
     {/each}
+    {#if isBlank && node.holdings.length > 0}<span class="key">{words.noCopy}</span>{/if}
     {#if node.log.length > 0}
       <div class="row log" class:column={!isStrip}>
         {#each node.log as { label, text, state, index }, i (i)}
@@ -78,6 +96,7 @@
         {/each}
       </div>
     {/if}
+    {#if node.term !== undefined}<b>{words.term(node.term)}</b>{/if}
     {#if node.notes.length > 0}
       <div class={hasSeats ? 'seats' : 'value'}>
         {#each node.notes as note, i (i)}<NoteLine {note} />{/each}
@@ -117,8 +136,22 @@
     background: var(--sunken);
   }
   .focused {
-    border: 0.08em solid var(--ink);
-    box-shadow: 0 0 0 0.1em var(--ink);
+    border: 0.08em solid var(--accent);
+    box-shadow: 0 0 0 0.14em var(--accent);
+  }
+  /* Its text keeps its contrast: an unchanged value can be evidence too. */
+  .muted {
+    border-color: var(--line);
+    background: none;
+    color: var(--ink-faint);
+  }
+  /* With nothing to hold, the name fills the card. */
+  .plain:not(.client) {
+    justify-content: center;
+    padding-block: 0.6em;
+  }
+  .plain .body {
+    display: none;
   }
   .crashed .row {
     opacity: 0.75;

@@ -9,7 +9,7 @@ export function join(parts: readonly Part[], separator: string): string {
 }
 
 /** Everything on a node's card, for a screen reader. */
-export function describeNode({ label, role, holdings, log, notes, meter }: SceneNode): string {
+export function describeNode({ label, role, term, holdings, log, notes, meter }: SceneNode): string {
   const entries = log.map((entry) =>
     join([words.entry(entry.index), entry.label, entry.text, words.states[entry.state]], ' '),
   );
@@ -17,6 +17,7 @@ export function describeNode({ label, role, holdings, log, notes, meter }: Scene
     role,
     ...holdings.map(describeHolding),
     ...entries,
+    term === undefined ? null : words.term(term),
     ...notes.map(({ text }) => text),
     meter?.text,
   ];

@@ -1,7 +1,7 @@
-/** Words that people write as values, in the colour that they name. Dark enough to stand out on paper. */
-const NAMED: Readonly<Record<string, string | undefined>> = {
-  red: '#d92d20',
-  green: '#15803d',
+/** Words that people write as values, in the colour that they name. Each keeps its distance from the verdicts' colours. */
+export const NAMED: Readonly<Record<string, string | undefined>> = {
+  red: '#ed0000',
+  green: '#208841',
   blue: '#2563eb',
   gold: '#e0a100',
   yellow: '#f2d21b',
@@ -12,8 +12,8 @@ const NAMED: Readonly<Record<string, string | undefined>> = {
   white: '#ffffff',
   grey: '#8b93a5',
   gray: '#8b93a5',
-  brown: '#8a5a2b',
-  teal: '#0f766e',
+  brown: '#986b4e',
+  teal: '#08807f',
   navy: '#1e2f7a',
 };
 
@@ -38,16 +38,16 @@ export function itemColour(text: string): string | undefined {
   return namedColour(CART_ITEMS.get(text) ?? '');
 }
 
-/** For every other value. None is the colour of a group. */
+/** For every other value. None is the colour of a group or a verdict. */
 export const PALETTE = [
   '#0e9384',
-  '#c11574',
+  '#a21caf',
   '#6938ef',
   '#ca8504',
   '#3538cd',
   '#4e5ba6',
-  '#e62e05',
-  '#099250',
+  '#0b6bcb',
+  '#986b4e',
 ];
 
 /**

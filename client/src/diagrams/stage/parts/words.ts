@@ -3,6 +3,7 @@ import type { LogEntry } from '../../../../../shared/scene/model.ts';
 export const partWords = {
   logCell: (index: number | undefined): string => (index === undefined ? 'log' : `#${index}`),
   noCopy: 'no copy',
+  term: (term: number): string => `term ${term}`,
   changed: 'changed',
   was: (value: string): string => `was ${value}`,
   holds: (what: string): string => `holds ${what}`,

@@ -1,10 +1,12 @@
 <script lang="ts">
   import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
+  import StepBack from '@lucide/svelte/icons/step-back';
+  import StepForward from '@lucide/svelte/icons/step-forward';
   import Button from '../../../ui/Button.svelte';
   import type { LessonControls } from './lesson-controls.svelte.ts';
   import { presenterWords as t } from './words.ts';
 
-  /** Plays the slide's motion again. On a narrow screen it is only an icon. */
+  /** Plays the slide's motion again, whole or step by step. A narrow screen has room for only one icon. */
   type Props = {
     readonly controls: LessonControls;
     readonly size?: 's' | 'm';
@@ -27,8 +29,33 @@
     >
   </Button>
 {/if}
+{#if controls.canStep}
+  <span class="stepping">
+    <Button
+      {size}
+      {tone}
+      title={t.stepBack}
+      aria-label={t.stepBack}
+      aria-keyshortcuts="A"
+      onclick={() => controls.stepBack()}
+    >
+      <span class="face"><StepBack size={18} aria-hidden="true" /></span>
+    </Button>
+    <Button
+      {size}
+      {tone}
+      title={t.stepForward}
+      aria-label={t.stepForward}
+      aria-keyshortcuts="S"
+      onclick={() => controls.stepForward()}
+    >
+      <span class="face"><StepForward size={18} aria-hidden="true" /></span>
+    </Button>
+  </span>
+{/if}
 
 <style>
+  .stepping,
   .face {
     display: flex;
     align-items: center;
@@ -37,6 +64,11 @@
   }
   @media (max-width: 64rem) {
     .label {
+      display: none;
+    }
+  }
+  @media (max-width: 40rem) {
+    .stepping {
       display: none;
     }
   }

@@ -3,7 +3,7 @@ import type { Foreground } from '../../../../../shared/teaching/foreground.ts';
 import type { PresenterNotes, Slide } from '../../../../../shared/teaching/slide.ts';
 import type { UnmarkedQuestion } from '../../../../../shared/wire/marking.ts';
 import type { SlideCue } from '../../../../../shared/wire/slides.ts';
-import { hasMotion } from '../../../features/slides/content.ts';
+import { hasMotion, hasSteps } from '../../../features/slides/content.ts';
 import type { ClassroomState } from '../../../live/classroom.svelte.ts';
 import type { Connection } from '../../../net/connection.ts';
 import type { Cues } from '../state/cues.svelte.ts';
@@ -14,6 +14,7 @@ type Classroom = ClassroomState & { readonly foreground: Foreground };
 const DOUBLE_PRESS_MS = 500;
 /** Skipping cards and closing a nearly empty vote can't be undone, so their buttons wait this long to be read. */
 const READING_MS = 1500;
+const MOTION_MOVES: readonly SlideCue['move'][] = ['play-again', 'step-forward', 'step-back'];
 
 export type NextAction = PresenterNotes['next']['does'] | 'reveal-poll' | 'dismiss-poll';
 /** The ways to abandon a lesson. */
@@ -109,6 +110,20 @@ export class LessonControls {
     if (this.canPlayAgain && !this.isBusy) this.#move('play-again');
   }
 
+  /** Whether the slide's picture has messages or requests that move. */
+  get canStep(): boolean {
+    const { slide, foreground } = this.#classroom;
+    return slide !== null && this.canPlayAgain && foreground !== 'what-if' && hasSteps(slide.content);
+  }
+
+  stepForward(): void {
+    if (this.canStep && !this.isBusy) this.#move('step-forward');
+  }
+
+  stepBack(): void {
+    if (this.canStep && !this.isBusy) this.#move('step-back');
+  }
+
   /** Covers the slide with a copy of the cluster after these steps. */
   whatIf(steps: readonly ClusterCommand[]): void {
     if (!this.#cues.isPending('slide')) this.#sendWhatIf([...steps]);
@@ -166,7 +181,7 @@ export class LessonControls {
     const { slide, notes } = this.#classroom;
     if (slide === null || notes === null) return;
     // Next never waits for the motion.
-    if (move !== 'play-again') this.#doublePress.start(DOUBLE_PRESS_MS);
+    if (!MOTION_MOVES.includes(move)) this.#doublePress.start(DOUBLE_PRESS_MS);
     void this.#cues.slide({
       kind: 'slide',
       move,

@@ -24,6 +24,8 @@ export const presenterWords = {
 
   steps: 'Lesson controls',
   back: 'Back',
+  stepForward: 'Later step (S)',
+  stepBack: 'Earlier step (A)',
   playAgain: 'Play again',
   playAgainHint: 'Play the slide’s motion again (R)',
   keepVoting: 'Keep voting',

@@ -1,0 +1,55 @@
+import { getContext, setContext } from 'svelte';
+import { everyFrame } from '../../../ui/frames.ts';
+import { HOP_MS } from './choreograph.ts';
+
+type MotionStep = () => number | undefined;
+
+const CONTEXT = Symbol('motion step');
+
+/** Makes every picture in a component follow a slide's `motionStep`. */
+export function provideMotionStep(step: MotionStep): void {
+  setContext(CONTEXT, step);
+}
+
+/** Plays the one step of a motion that the teacher has chosen, and holds it. Create it while a component initialises. */
+export class Stepper {
+  readonly #readStep = getContext<MotionStep | undefined>(CONTEXT);
+  readonly #step = $derived(this.#readStep?.());
+  readonly #stops: () => readonly number[];
+  #played = $state.raw<{ step: number; progress: number } | null>(null);
+  readonly isActive = $derived(this.#step !== undefined);
+
+  /** `stops`: where the motion begins, and where each step ends. */
+  constructor(stops: () => readonly number[]) {
+    this.#stops = stops;
+    $effect(() => {
+      const step = this.#step;
+      if (step === undefined || prefersStillness()) return;
+      const startedAt = performance.now();
+      const stop = everyFrame(() => {
+        const progress = (performance.now() - startedAt) / HOP_MS;
+        this.#played = { step, progress };
+        if (progress >= 1) stop();
+      });
+      return stop;
+    });
+  }
+
+  /** Null while the motion plays by itself, and infinite after its last step. Steps wrap around at both ends. */
+  get position(): number | null {
+    if (this.#step === undefined) return null;
+    const stops = this.#stops();
+    const count = stops.length - 1;
+    if (count < 1) return Infinity;
+    const index = (((this.#step - 1) % count) + count) % count;
+    const [from = 0, to = 0] = stops.slice(index);
+    const progress = this.#played?.step === this.#step ? this.#played.progress : 0;
+    if (progress < 1 && !prefersStillness()) return from + (to - from) * progress;
+    return index === count - 1 ? Infinity : to;
+  }
+}
+
+/** Where there is no `matchMedia`, there is no screen either. */
+export function prefersStillness(): boolean {
+  return typeof matchMedia !== 'function' || matchMedia('(prefers-reduced-motion: reduce)').matches;
+}

@@ -1,6 +1,7 @@
 import { acts } from './acts.ts';
 import { arrivals } from './arrivals.ts';
 import { boxOffice } from './box-office.ts';
+import { canvas } from './canvas.ts';
 import { challenges } from './challenges.ts';
 import { checker } from './checker.ts';
 import { checkpoints } from './checkpoints.ts';
@@ -23,6 +24,7 @@ import { spacetime } from './spacetime.ts';
 /** Every benchmark, in the order in which they run. A new one is a file of this folder and a name here. */
 const BENCHES: readonly Bench[] = [
   lecture,
+  canvas,
   boxOffice,
   kernel,
   longRuns,

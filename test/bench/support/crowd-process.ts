@@ -1,6 +1,9 @@
 import { randomInt, randomUUID } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
 import { patch } from '../../../shared/base/delta.ts';
+import { draw } from '../../../shared/base/random.ts';
+import { cellNumbers } from '../../../shared/canvas/picture.ts';
 import type { Activity } from '../../../shared/teaching/slide.ts';
 import { WIRE_VERSION } from '../../../shared/wire/event.ts';
 import type { ClientToServer, ServerPayload, ServerToClient } from '../../../shared/wire/events.ts';
@@ -18,7 +21,19 @@ export type Orders = typeof ORDERS;
 
 type Client = Socket<ServerToClient, ClientToServer>;
 type Classroom = ServerPayload<'classroom'>;
-type Phone = { readonly client: Client; question: ServerPayload<'question'>['question'] };
+type Phone = {
+  readonly client: Client;
+  question: ServerPayload<'question'>['question'];
+  group: string | null;
+  painting: ServerPayload<'painting'>['painting'] | null;
+};
+/** `sentAt`: by the system clock, which a page can read too. */
+type Stroke = {
+  readonly group: string | null;
+  readonly cell: number;
+  readonly sentAt: number;
+  readonly roundTripMs: number;
+};
 
 const phones: Phone[] = [];
 const screens: { readonly client: Client; classroom: Classroom | null }[] = [];
@@ -110,6 +125,25 @@ const ORDERS = {
     return roundTrips;
   },
 
+  /** Each student paints all their strokes at random times, on cells that their own group has left free. */
+  paint(withinMs: number): Promise<Stroke[]> {
+    const freeCells = new Map<string | null, number[]>();
+    const strokes = phones.flatMap(({ client, group, painting }, i) => {
+      if (painting === null) throw new Error('a phone has no canvas');
+      const { picture, budget } = painting;
+      const free = freeCells.get(group) ?? cellNumbers(picture.size).sort((a, b) => draw(i, a) - draw(i, b));
+      freeCells.set(group, free);
+      return free.splice(0, budget).map(async (cell) => {
+        await sleep(draw(cell, i) % withinMs);
+        const sentAt = Date.now();
+        const answer = await client.emitWithAck('paint', { picture: picture.number, cell });
+        if (!answer.ok) throw new Error(`a stroke was refused: ${answer.message}`);
+        return { group, cell, sentAt, roundTripMs: Date.now() - sentAt };
+      });
+    });
+    return Promise.all(strokes);
+  },
+
   /** From now on, each student makes each decision after thinking for `minMs` to `maxMs`. */
   startDeciding(minMs: number, maxMs: number): void {
     for (const { client } of phones) {
@@ -161,9 +195,11 @@ async function joinStudent(url: string, code: string): Promise<void> {
     reconnectionDelayMax: 1000,
     timeout: 6000,
   });
-  const phone: Phone = { client, question: null };
+  const phone: Phone = { client, question: null, group: null, painting: null };
   phones.push(phone);
   client.on('question', ({ question }) => (phone.question = question));
+  client.on('seat', (seat) => (phone.group = seat.class.group));
+  client.on('painting', ({ painting }) => (phone.painting = painting));
   client.on('frame', (frame) => {
     counts.frames++;
     counts.inputs += countInputs(frame.inputs);

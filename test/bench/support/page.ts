@@ -41,6 +41,14 @@ export async function onMeasuredPage<T>(
 async function measureOn<T>(page: Page, url: string): Promise<T & Load> {
   await page.goto(url);
   await page.waitForTimeout(WARM_MS);
+  const mainThreadShare = await mainThreadMeter(page);
+  // As text: this file is compiled without the names of a browser.
+  const figures = await page.evaluate<T>(`measure(${MEASURE_MS})`);
+  return { ...figures, cpuShare: await mainThreadShare() };
+}
+
+/** Returns a function that gives the share of a core that the page's main thread has used since this call. */
+export async function mainThreadMeter(page: Page): Promise<() => Promise<number>> {
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable');
   const clocks = async (): Promise<number[]> => {
@@ -50,8 +58,8 @@ async function measureOn<T>(page: Page, url: string): Promise<T & Load> {
     );
   };
   const [cpuBefore = 0, before = 0] = await clocks();
-  // As text: this file is compiled without the names of a browser.
-  const figures = await page.evaluate<T>(`measure(${MEASURE_MS})`);
-  const [cpuAfter = 0, after = 0] = await clocks();
-  return { ...figures, cpuShare: (cpuAfter - cpuBefore) / (after - before) };
+  return async () => {
+    const [cpuAfter = 0, after = 0] = await clocks();
+    return (cpuAfter - cpuBefore) / (after - before);
+  };
 }

@@ -14,6 +14,7 @@ import {
   type StableInterval,
 } from '../checker/scorecard.ts';
 import { servedAs, type Served } from '../checker/served.ts';
+import { isCorrectRefusal } from '../describe/outcome.ts';
 import { describeDamage, type Damage } from './damage.ts';
 import { coverageGapOf, type CoverageGap } from './coverage.ts';
 import { idsWith, type Fates } from './fates/model.ts';
@@ -129,15 +130,16 @@ export function count(
   const stale = new Set(found.stale);
   const lost = new Set(found.lost);
   const asked = dataOperations(operations);
+  const answered = asked.map((one) => (isCorrectRefusal(one) ? { ...one, class: 'ok' as const } : one));
   const served = servedAs(
-    asked.map(({ node, kind, invoked, returned, class: outcome }) => {
+    answered.map(({ node, kind, invoked, returned, class: outcome }) => {
       return { node, invoked, returned, class: outcome, isPatient: PATIENT.includes(kind) };
     }),
     intervals,
   );
   const idsOf = (wanted: Served) => asked.flatMap(({ id }, index) => (served[index] === wanted ? [id] : []));
   const scorecard = score({
-    operations: asked.map(({ id, node, invoked, returned, class: outcome }, index) => {
+    operations: answered.map(({ id, node, invoked, returned, class: outcome }, index) => {
       const took = outcome === 'ok' && returned !== null ? returned - invoked : null;
       const isStale = stale.has(id);
       return { node, invoked, served: served[index] ?? 'open', took, isStale, isLost: lost.has(id) };

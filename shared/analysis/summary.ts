@@ -1,5 +1,6 @@
 import type { Json } from '../base/json.ts';
 import { lookUp } from '../base/table.ts';
+import { isCorrectRefusal } from '../describe/outcome.ts';
 import type { Simulation } from '../engine/api.ts';
 import { isWrite, type NodeId } from '../sim/operation.ts';
 import type { SideStatus } from '../systems/system.ts';
@@ -8,7 +9,10 @@ import { fatesOf } from './fates/fates.ts';
 import { idsWith } from './fates/model.ts';
 import { assess, type Headline } from './situation.ts';
 
-/** How the writes of a run have ended. `lost`: how many of the confirmed ones have that fate. */
+/**
+ * How the writes of a run have ended. `lost`: how many of the confirmed ones have that fate. A correct refusal is
+ * neither a confirmed write nor a failure, and is left out.
+ */
 export type Writes = {
   readonly ok: number;
   readonly fail: number;
@@ -59,7 +63,8 @@ export function summarize(simulation: Simulation, lost = countLost(simulation)):
 function endsOf({ world }: Simulation): Omit<Writes, 'lost'> {
   const writes = { ok: 0, fail: 0, info: 0 };
   for (const operation of world.operations) {
-    if (operation.returned !== null && isWrite(operation)) writes[operation.class]++;
+    if (operation.returned !== null && isWrite(operation) && !isCorrectRefusal(operation))
+      writes[operation.class]++;
   }
   return writes;
 }

@@ -1,5 +1,5 @@
 import type { OperationRecord, Stored } from '../sim/operation.ts';
-import { failureOf, type Failure } from './failure.ts';
+import { failureOf, type Failure, type FailureCause } from './failure.ts';
 import { valuesOf } from './values.ts';
 
 /** How a request stands, as its client sees it. Every screen describes a request from this. */
@@ -41,6 +41,18 @@ export function outcomeOf(record: Reply, now: number = record.invoked): RequestO
 /** For counting. A write that was not applied is `ok` here, because the system served it. */
 export function outcomeClassOf(record: Pick<Reply, 'returned' | 'class'>): OutcomeClass {
   return record.returned === null ? 'open' : record.class;
+}
+
+const CORRECT_REFUSALS: readonly FailureCause[] = ['taken', 'sold-out', 'insufficient-funds'];
+
+/** The application said no because of the data, as for a seat that is taken. The system has served such a request. */
+export function isCorrectRefusal(record: Pick<Reply, 'class' | 'error'>): boolean {
+  return record.class === 'fail' && CORRECT_REFUSALS.includes(failureOf(record.error ?? '').cause);
+}
+
+/** For counting availability. */
+export function servedClassOf(record: Pick<Reply, 'returned' | 'class' | 'error'>): OutcomeClass {
+  return isCorrectRefusal(record) ? 'ok' : outcomeClassOf(record);
 }
 
 /** The shape and colour that each outcome is drawn with. */

@@ -1,5 +1,5 @@
 import { disjointGroups } from '../analysis/sides.ts';
-import { outcomeClassOf } from '../describe/outcome.ts';
+import { servedClassOf } from '../describe/outcome.ts';
 import type { Simulation } from '../engine/api.ts';
 import type { Recording } from '../recording/recording.ts';
 import type { OperationRecord } from '../sim/operation.ts';
@@ -46,7 +46,7 @@ export function explainRequests({ plan, world }: Simulation, requests: readonly 
   const isListed = groups.length <= GROUPS_MAX && groups.every(({ name }) => name !== '');
   const counts = (isListed ? groups : [{ name: '', nodes: world.nodes }]).map(({ name, nodes }) => {
     const sent = requests.filter(({ node }) => nodes.includes(node));
-    return words.served(sent.filter((request) => outcomeClassOf(request) === 'ok').length, sent.length, name);
+    return words.served(sent.filter((request) => servedClassOf(request) === 'ok').length, sent.length, name);
   });
   return `${rulesOf(plan)?.write ?? ''} ${words.servedDuringFault(counts)}`.trim();
 }

@@ -1,4 +1,4 @@
-import { outcomeClassOf } from '../../../../shared/describe/outcome.ts';
+import { outcomeClassOf, servedClassOf } from '../../../../shared/describe/outcome.ts';
 import { isAdministration, type OperationRecord } from '../../../../shared/sim/operation.ts';
 import { judgeWords as words } from './words.ts';
 import { answerText, operationText } from '../../text/operations.ts';
@@ -29,7 +29,7 @@ export function operationRows(
     const mark = isLost.has(id) ? words.anomalies.lost : isStale.has(id) ? words.anomalies.stale : '';
     const text = describeOutcome(operation);
     const took = returned === null ? '' : String(returned - invoked);
-    const served = isDown.has(id) ? 'down' : isLate.has(id) ? 'late' : outcomeClassOf(operation);
+    const served = isDown.has(id) ? 'down' : isLate.has(id) ? 'late' : servedClassOf(operation);
     const counts = isAdministration(operation.kind) ? '' : words.countsAs[served];
     return [String(invoked), node, names?.[id] ?? '', operationText(operation), text, took, mark, counts];
   });

@@ -1,5 +1,5 @@
 import type { SideReport } from '../../../../../shared/analysis/situation.ts';
-import { outcomeClassOf, type OutcomeClass } from '../../../../../shared/describe/outcome.ts';
+import { servedClassOf, type OutcomeClass } from '../../../../../shared/describe/outcome.ts';
 import type { Simulation } from '../../../../../shared/engine/api.ts';
 import { isAdministration, type NodeId, type OperationRecord } from '../../../../../shared/sim/operation.ts';
 import { sideName } from '../../../text/faults.ts';
@@ -52,7 +52,7 @@ export function tally(simulation: Simulation, nodes: readonly NodeId[], since: n
     const operation = operations[i];
     // Operations are in invocation order, so the rest are older still.
     if (operation === undefined || operation.invoked < since) break;
-    if (nodeSet.has(operation.node) && !isAdministration(operation.kind)) counts[outcomeClassOf(operation)]++;
+    if (nodeSet.has(operation.node) && !isAdministration(operation.kind)) counts[servedClassOf(operation)]++;
   }
   return counts;
 }

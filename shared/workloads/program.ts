@@ -57,10 +57,15 @@ const ATTEMPTS_MAX = 10;
  * tried again when somebody was faster. Elsewhere it is a read and then a write, as careless applications do: what
  * others wrote in between is lost. `change` may end the program.
  */
-export function* update(key: string, native: Native, change: (before: Stored) => Value): Part<Value> {
+export function* update(
+  key: string,
+  native: Native,
+  change: (before: Stored, siblings: readonly Stored[]) => Value,
+): Part<Value> {
   for (let attempt = 1; ; attempt++) {
-    const before = yield* readOne(key);
-    const after = change(before);
+    const { value, values = [] } = yield* demand({ kind: 'read', key });
+    const before = value ?? values[0] ?? null;
+    const after = change(before, values);
     if (!native(key).includes('cas') || Array.isArray(before)) {
       yield* demand({ kind: 'write', key, value: after });
       return after;

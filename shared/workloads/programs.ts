@@ -51,8 +51,10 @@ const transfer: Program = function* ({ key, to = key, value }, native) {
 
 /** Takes a seat that is free. Without compare-and-set two people can find the same seat free. */
 const reserve: Program = function* ({ key, value = 'somebody' }, native) {
-  const taken = yield* update(key, native, (before) => {
-    if (before !== null && before !== value) throw new Ended(refusal(`taken by ${String(before)}`));
+  const taken = yield* update(key, native, (before, siblings) => {
+    // Reserving one's own seat again must not overwrite a rival's concurrent reservation.
+    const holder = [before, ...siblings].find((one) => one !== null && one !== value);
+    if (holder !== undefined) throw new Ended(refusal(`taken by ${String(holder)}`));
     return value;
   });
   return { class: 'ok', result: { value: taken } };

@@ -1,3 +1,4 @@
+import { memoizeLast } from '../base/memoize.ts';
 import { lookUp } from '../base/table.ts';
 import type { OperationRecord, Stored } from '../sim/operation.ts';
 import type { ReplicaView } from '../sim/protocol.ts';
@@ -27,7 +28,7 @@ export function cellKey({ number, size }: Picture, cell: number): string {
   return `pic${number}-${size}x${size}-r${row + 1}c${column + 1}`;
 }
 
-function parseKey(key: string): (Picture & { readonly cell: number }) | null {
+export function parseKey(key: string): (Picture & { readonly cell: number }) | null {
   const [, number = 0, size = 0, row = 0, column = 0] = KEY.exec(key)?.map(Number) ?? [];
   if (size > SIZE_MAX || Math.min(row, column) < 1 || Math.max(row, column) > size) return null;
   return { number, size, cell: (row - 1) * size + column - 1 };
@@ -57,18 +58,21 @@ export function authorOf(value: Stored): { readonly group: string; readonly pain
   return { group: text.slice(0, Math.max(0, space)), painter: text.slice(space + 1) };
 }
 
+/** Looking up a newly built string is several times slower. */
+const cellKeys = memoizeLast((picture: Picture) =>
+  cellNumbers(picture.size).map((cell) => cellKey(picture, cell)),
+);
+
 /** The picture in some replicas. For each cell, the first copy with the most versions counts. */
 export function cellsIn(views: readonly ReplicaView[], picture: Picture): Cells {
-  return cellNumbers(picture.size).map((cell) => {
-    const key = cellKey(picture, cell);
+  const tables = [...new Set(views.map(({ data }) => data))];
+  return cellKeys(picture).map((key) => {
     let most: readonly Stored[] = [];
-    for (const { data } of views) {
+    for (const data of tables) {
       const values = lookUp(data, key)?.values ?? [];
       if (values.length > most.length) most = values;
     }
-    return most
-      .filter((value) => value !== null)
-      .map(String)
-      .sort();
+    const versions = most.filter((value) => value !== null).map(String);
+    return versions.length > 1 ? versions.sort() : versions;
   });
 }

@@ -1,6 +1,6 @@
 import { outcomeOf } from '../describe/outcome.ts';
 import type { OperationRecord } from '../sim/operation.ts';
-import { authorOf, cellOf, type Picture } from './picture.ts';
+import { authorOf, parseKey, type Picture } from './picture.ts';
 
 /** What a painter was told. `taken` is a correct answer. After `unknown`, the stroke may still take effect. */
 export type Answer = 'waiting' | 'yours' | 'taken' | 'failed' | 'unknown';
@@ -16,14 +16,27 @@ export type Stroke = {
 /** An answer that takes longer has waited for something other than the network. Virtual milliseconds. */
 const DELAY_MS = 1000;
 
+/** Screens list the strokes many times a second, and an answered one never changes. */
+const answered = new WeakMap<OperationRecord, { readonly picture: Picture; readonly stroke: Stroke }>();
+
 /** In the order in which they were sent. */
-export function strokesIn(operations: readonly OperationRecord[], picture: Picture): Stroke[] {
-  return operations.flatMap((operation) => {
-    const cell = operation.kind === 'reserve' ? cellOf(operation.key, picture) : null;
-    return cell === null
-      ? []
-      : [{ operation, cell, ...authorOf(operation.value), answer: answerTo(operation) }];
-  });
+export function strokesIn(operations: readonly OperationRecord[], { number, size }: Picture): Stroke[] {
+  const strokes: Stroke[] = [];
+  for (const operation of operations) {
+    let found = answered.get(operation);
+    if (found === undefined) {
+      const picture = operation.kind === 'reserve' ? parseKey(operation.key) : null;
+      if (picture === null) continue;
+      const { group, painter } = authorOf(operation.value);
+      found = {
+        picture,
+        stroke: { operation, cell: picture.cell, group, painter, answer: answerTo(operation) },
+      };
+      if (operation.returned !== null) answered.set(operation, found);
+    }
+    if (found.picture.number === number && found.picture.size === size) strokes.push(found.stroke);
+  }
+  return strokes;
 }
 
 function answerTo(operation: OperationRecord): Answer {

@@ -1,5 +1,5 @@
 import { assess, type Situation } from '../../../shared/analysis/situation.ts';
-import type { Entry } from '../../../shared/engine/command.ts';
+import type { Command, Entry } from '../../../shared/engine/command.ts';
 import type { Simulation, World } from '../../../shared/engine/api.ts';
 import { missingEngine } from '../../../shared/engine/engines.ts';
 import { Trace } from '../../../shared/scene/story/trace.ts';
@@ -8,6 +8,7 @@ import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { TimelineEvent } from '../../../shared/sim/timeline.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { BotLoad, Person } from '../../../shared/wire/watch.ts';
+import { isCanvas } from '../../../shared/workloads/canvas.ts';
 import { networkViewOf, type NetworkView } from '../diagrams/status/network-view.ts';
 import type { Connection } from '../net/connection.ts';
 import { loadEngine } from '../net/load-engine.ts';
@@ -46,6 +47,12 @@ const LAG_LIVE_MS = 700;
 const RESYNC_EVERY_MS = 8000;
 /** Assessing the situation reads every replica's data, so it runs less often than the view updates. */
 const SITUATION_EVERY_MS = 250;
+/**
+ * A cluster of more than `nodes` takes dozens of requests and sends 100,000 messages a second. Its requests wait for the
+ * next update, its links and narrative update every `detailEveryMs`, and the canvas traces one in `stride` messages.
+ */
+const LARGE = { nodes: 60, detailEveryMs: 700, stride: 31 };
+const ROUTINE_COMMANDS: ReadonlySet<Command['kind']> = new Set(['operate', 'seat', 'presence', 'horizon']);
 
 /**
  * Replays a cluster's recording in this browser, up to the server's clock. Feed it with `listen`. Reactive fields
@@ -88,6 +95,11 @@ export class LiveCluster {
   #lastTick: number | null = null;
   #lastUpdate = -Infinity;
   #lastSituation = -Infinity;
+  #lastDetail = -Infinity;
+  #isListenerNeeded = false;
+  /** The host's listener, while it is being told of events. */
+  #listener: RunListener | undefined;
+  #traceStride = 1;
   #lastResync = -Infinity;
   #publishedSeq = -1;
 
@@ -125,6 +137,16 @@ export class LiveCluster {
   /** Advances on every animation frame. Returns a function that stops it. */
   start(): () => void {
     return everyFrame((realNow) => this.tick(realNow));
+  }
+
+  /** A large cluster reports to the listener only from this call until the returned function is called. */
+  requireListener(): () => void {
+    this.#isListenerNeeded = true;
+    this.#updateListener();
+    return () => {
+      this.#isListenerNeeded = false;
+      this.#updateListener();
+    };
   }
 
   takeRecording(payload: ServerPayload<'recording'>): void {
@@ -167,12 +189,13 @@ export class LiveCluster {
       this.narrative = new LiveNarrative();
     }
     this.trace = null;
+    this.#listener = undefined;
     this.simulation = this.#live.simulation;
     this.#shown = this.simulation.now;
     this.networkView = null;
     this.catchingUp = true;
     this.#publishedSeq = -1;
-    this.#lastUpdate = this.#lastSituation = -Infinity;
+    this.#lastUpdate = this.#lastSituation = this.#lastDetail = -Infinity;
   }
 
   takeEntries({ entries }: ServerPayload<'entries'>): void {
@@ -250,18 +273,29 @@ export class LiveCluster {
     if (catchingUp === this.catchingUp) return;
     this.catchingUp = catchingUp;
     // What was said before catching up is out of date.
-    this.#lastUpdate = this.#lastSituation = -Infinity;
-    const { world } = live.simulation;
+    this.#lastUpdate = this.#lastSituation = this.#lastDetail = -Infinity;
+    const { world, header } = live.simulation;
     // Skip events while catching up: there may be an hour's worth of messages.
     world.observe = catchingUp ? null : this.#observe;
-    world.onInput = catchingUp ? null : (node, { input }) => this.#host.listener?.takeInput(node, input);
     this.trace = catchingUp ? null : new Trace(live.simulation);
-    if (!catchingUp) this.#host.listener?.start(world);
+    this.#traceStride = isLarge(world) && isCanvas(header) ? LARGE.stride : 1;
+    this.#updateListener();
+  }
+
+  #updateListener(): void {
+    if (this.#live === null) return;
+    const { world } = this.#live.simulation;
+    const isListening = !this.catchingUp && (this.#isListenerNeeded || !isLarge(world));
+    const listener = isListening ? this.#host.listener : undefined;
+    if (listener === this.#listener) return;
+    this.#listener = listener;
+    world.onInput = listener === undefined ? null : (node, { input }) => listener.takeInput(node, input);
+    listener?.start(world);
   }
 
   readonly #observe = (event: TimelineEvent): void => {
-    this.trace?.observe(event);
-    this.#host.listener?.observe(event);
+    if (!('flight' in event) || event.flight.number % this.#traceStride === 0) this.trace?.observe(event);
+    this.#listener?.observe(event);
   };
 
   #playback(live: LiveSimulation): PlaybackState {
@@ -272,19 +306,35 @@ export class LiveCluster {
   #publish(live: LiveSimulation, realNow: number): void {
     const { simulation, entries } = live;
     const hasChanged = simulation.seq !== this.#publishedSeq;
-    if (!hasChanged && realNow - this.#lastUpdate < UPDATE_EVERY_MS) return;
+    const isUrgent = hasChanged && (!isLarge(simulation.world) || this.#hasNewFault(live));
+    if (!isUrgent && realNow - this.#lastUpdate < UPDATE_EVERY_MS) return;
     this.#lastUpdate = realNow;
-    if (!this.catchingUp) this.#host.listener?.onUpdate();
+    this.#listener?.onUpdate();
     this.now = simulation.now;
-    this.networkView = networkViewOf(simulation, this.networkView);
+    const isSituationDue = hasChanged || realNow - this.#lastSituation >= SITUATION_EVERY_MS;
+    const isDetailDue =
+      isUrgent ||
+      !isLarge(simulation.world) ||
+      (isSituationDue && realNow - this.#lastDetail >= LARGE.detailEveryMs);
+    if (isDetailDue) {
+      this.#lastDetail = realNow;
+      this.networkView = networkViewOf(simulation, this.networkView);
+    }
     if (entries.length !== this.entries.length || entries.at(-1) !== this.entries.at(-1))
       this.entries = [...entries];
-    if (hasChanged || realNow - this.#lastSituation >= SITUATION_EVERY_MS) {
+    if (isSituationDue) {
       this.#lastSituation = realNow;
       this.situation = assess(simulation);
-      if (!this.catchingUp) this.narrative.observe(simulation, this.situation);
+      if (isDetailDue && !this.catchingUp) this.narrative.observe(simulation, this.situation);
     }
     this.#publishedSeq = simulation.seq;
+  }
+
+  /** Whether anything but routine commands has been applied since the last update. */
+  #hasNewFault({ entries, simulation }: LiveSimulation): boolean {
+    return entries
+      .slice(entries.findLastIndex(({ seq }) => seq <= this.#publishedSeq) + 1)
+      .some(({ seq, command }) => seq <= simulation.seq && !ROUTINE_COMMANDS.has(command.kind));
   }
 
   #resync(): void {
@@ -293,4 +343,8 @@ export class LiveCluster {
     this.#lastResync = now;
     this.#host.resync();
   }
+}
+
+function isLarge({ nodes }: World): boolean {
+  return nodes.length > LARGE.nodes;
 }

@@ -30,12 +30,17 @@
   const contents = $derived(
     colours.map((groups) => JSON.stringify(groups.length > 1 ? [groups[0], groups.at(-1)] : groups)),
   );
+  const markTexts = $derived(
+    [...new Map(marks.map((mark) => [mark.cell, mark])).values()].map((mark) => JSON.stringify(mark)),
+  );
+  // A parent may pass the size in an object that is new with every stroke. Cells must depend only on its value.
+  const columns = $derived(size);
   const zoom = $derived(hasSpotlight ? Math.max(1, span / LARGE_CELLS_MAX) : 1);
 
   function placeOf(cell: number, scale = 1): string {
-    const position = positionOf(cell, size);
+    const position = positionOf(cell, columns);
     const centre = (index: number): number =>
-      Math.min(10 * size - 5 * scale, Math.max(5 * scale, 10 * index + 5));
+      Math.min(10 * columns - 5 * scale, Math.max(5 * scale, 10 * index + 5));
     return `translate(${centre(position.column)} ${centre(position.row)}) scale(${scale})`;
   }
 </script>
@@ -67,7 +72,8 @@
       {#if content !== '[]'}<g data-cell={cell} transform={placeOf(cell)}>{@render paint(content)}</g>{/if}
     {/each}
   </g>
-  {#each new Map(marks.map((mark) => [mark.cell, mark])) as [cell, { kind, group = '' }] (cell)}
+  {#each markTexts as text (text)}
+    {@const { cell, kind, group = '' } = JSON.parse(text) as Mark}
     {@const content = contents[cell] ?? '[]'}
     {@const { hue, shape } = groupStyle(group)}
     <g data-mark={kind} data-group={hue} transform={placeOf(cell, zoom)}>

@@ -44,13 +44,14 @@ export function withWaiting(
   world: World,
   groupAt: ReadonlyMap<NodeId, number>,
 ): readonly BundleView[] {
-  const counts = new Map<string, number>();
+  const counts = new Map<number, number>();
+  const pairOf = (a = 0, b = 0): number => Math.max(a, b) ** 2 + Math.min(a, b);
   for (const { from, to, count } of world.waiting?.() ?? []) {
-    const [a = 0, b = 0] = [groupAt.get(from) ?? 0, groupAt.get(to) ?? 0].sort((x, y) => x - y);
-    counts.set(`${a} ${b}`, (counts.get(`${a} ${b}`) ?? 0) + count);
+    const pair = pairOf(groupAt.get(from), groupAt.get(to));
+    counts.set(pair, (counts.get(pair) ?? 0) + count);
   }
   const next = bundles.map((bundle) => {
-    const waiting = counts.get(`${bundle.a} ${bundle.b}`) ?? 0;
+    const waiting = counts.get(pairOf(bundle.a, bundle.b)) ?? 0;
     return waiting === bundle.waiting ? bundle : { ...bundle, waiting };
   });
   return next.every((bundle, index) => bundle === bundles[index]) ? bundles : next;

@@ -1,6 +1,7 @@
 import { keysOf, type Table } from '../../../../shared/base/table.ts';
-import type { Simulation, World } from '../../../../shared/engine/api.ts';
+import type { Simulation } from '../../../../shared/engine/api.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
+import type { ReplicaView } from '../../../../shared/sim/protocol.ts';
 import { bundlesOf, faultsKey, isIsolated, withWaiting, type BundleView } from './bundles.ts';
 import { groupsOf, type GroupView } from './groups.ts';
 
@@ -68,16 +69,20 @@ function drawNode({ world, class: lesson }: Run, id: NodeId, group: number, isol
     state: !up ? 'crashed' : paused ? 'paused' : 'up',
     role: view.role,
     term: view.term,
-    siblings: mostSiblings(world, id),
+    siblings: mostSiblings(view),
     isolated,
     seat: seat === undefined || seat.by === 'bot' ? 'bot' : seat.is,
   };
 }
 
-function mostSiblings(world: World, id: NodeId): number {
-  let most = 0;
-  const { data } = world.view(id);
-  for (const key of Object.keys(data)) most = Math.max(most, data[key]?.values.length ?? 0);
+/** In a large cluster, many replicas share their data. */
+const valueCounts = new WeakMap<ReplicaView['data'], number>();
+
+function mostSiblings({ data }: ReplicaView): number {
+  const most =
+    valueCounts.get(data) ??
+    Object.values(data).reduce((count, { values }) => Math.max(count, values.length), 0);
+  valueCounts.set(data, most);
   return most > 1 ? most : 0;
 }
 

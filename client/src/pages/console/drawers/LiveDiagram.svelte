@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { onDestroy, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import type { Simulation } from '../../../../../shared/engine/api.ts';
   import type { NetworkView } from '../../../diagrams/status/network-view.ts';
@@ -24,6 +24,7 @@
   /** The initial time span, in real milliseconds at the class's pace. */
   const SPAN_MS = 5000;
   const pace = untrack(() => (live.simulation?.class.pacePerMille ?? 1000) / 1000);
+  onDestroy(untrack(() => live.requireListener()));
   const diagram = untrack(() => new Diagram(simulation, past, SPAN_MS * pace));
   const calm = new MediaQuery('prefers-reduced-motion: reduce');
   let at = $state(untrack(() => live.shown));

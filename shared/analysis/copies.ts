@@ -1,4 +1,5 @@
-import { keysOf, lookUp } from '../base/table.ts';
+import { memoizeLast } from '../base/memoize.ts';
+import { lookUp, unorderedKeysOf } from '../base/table.ts';
 import type { NodeId, Stored } from '../sim/operation.ts';
 import type { ReplicaView } from '../sim/protocol.ts';
 import { systemFor } from '../systems/system.ts';
@@ -52,13 +53,19 @@ export function storedForOthers(run: Run): string[] {
     .map(({ key }) => key);
 }
 
+const nestedKeys = memoizeLast((data: ReplicaView['data']) =>
+  unorderedKeysOf(data)
+    .filter((key) => key.includes('/'))
+    .sort(),
+);
+
 /** The values of a key; of a lock that is a lease or a queue of entries, whoever holds it. */
 function storedIn({ data, leases = {} }: ReplicaView, key: string): readonly Stored[] {
   const held = lookUp(data, key)?.values ?? [];
   if (held.length > 0) return held;
   const lease = lookUp(leases, key);
   if (lease !== undefined) return [lease.holder];
-  const queue = keysOf(data).filter((entry) => entry.startsWith(`${key}/`));
+  const queue = nestedKeys(data).filter((entry) => entry.startsWith(`${key}/`));
   // Without revisions, the entries are numbered in their names.
   const placeOf = (entry: string): number =>
     lookUp(data, entry)?.revision ?? Number(/\d{10}$/.exec(entry)?.[0] ?? 0);

@@ -5,6 +5,7 @@ import type { Cut } from '../checker/story.ts';
 import type { Entry } from '../engine/command.ts';
 import type { Simulation } from '../engine/api.ts';
 import type { Header } from '../engine/header.ts';
+import { distinctData } from '../engine/key-snapshot.ts';
 import { sampleTimes } from '../recording/sample-times.ts';
 import { Replay } from '../recording/replay.ts';
 import { acceptsWrites, assess, type Situation } from './situation.ts';
@@ -81,8 +82,7 @@ export function cutsOf(intervals: readonly StableInterval[]): Cut[] {
 /** The values of each key that replicas hold at the end, each value once. */
 export function heldBy({ header, world }: Simulation): Readonly<Table<readonly Json[]>> {
   const held: Table<Json[]> = {};
-  for (const node of header.nodes) {
-    const { data } = world.view(node);
+  for (const data of distinctData(header.nodes.map((node) => world.view(node)))) {
     for (const key of keysOf(data)) {
       const known = lookUp(held, key) ?? [];
       for (const value of lookUp(data, key)?.values ?? []) {

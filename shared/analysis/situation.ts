@@ -1,11 +1,14 @@
-import { canonical } from '../base/json.ts';
-import { keysOf, lookUp, type Table } from '../base/table.ts';
+import { digest } from '../base/digest.ts';
+import { equal } from '../base/json.ts';
+import { memoizeLast } from '../base/memoize.ts';
+import { keysOf, lookUp, unorderedKeysOf, type Table } from '../base/table.ts';
 import type { Simulation, World } from '../engine/api.ts';
 import { membersOf } from '../sim/members.ts';
 import type { NodeId } from '../sim/operation.ts';
-import type { ReplicaView } from '../sim/protocol.ts';
+import type { DataView, ReplicaView } from '../sim/protocol.ts';
 import type { KeyService, SideStatus } from '../systems/system.ts';
 import { keysOfWorkload } from '../workloads/workload.ts';
+import { distinctData } from '../engine/key-snapshot.ts';
 import { expectedReplicas } from '../engine/replicas.ts';
 import { partName } from './part-name.ts';
 
@@ -150,7 +153,7 @@ function lateIn(world: World): Situation['late'] {
   if (waiting.length === 0) return null;
   return {
     messages: waiting.reduce((sum, { count }) => sum + count, 0),
-    retryIn: Math.min(...waiting.map(({ retryAt }) => retryAt)) - world.now,
+    retryIn: waiting.reduce((first, { retryAt }) => Math.min(first, retryAt), Infinity) - world.now,
   };
 }
 
@@ -220,9 +223,23 @@ function countKeys(count: number): string {
   return count === 1 ? '1 key' : `${count} keys`;
 }
 
+type Sides = readonly (readonly NodeId[])[];
+
+/** Finding the sides looks at every cut link. `basis`: a digest of all that they depend on. */
+const knownSides = new WeakMap<World, { readonly basis: string; readonly sides: Sides }>();
+
 /** Running nodes by what they can reach, largest side first. */
 export function findSides(world: World): NodeId[][] {
+  const { faults, groups, now } = world;
   const running = world.nodes.filter((node) => isRunning(world, node));
+  const isFlapping = faults.some((fault) => fault.kind !== 'link' && fault.flap !== undefined);
+  const basis = digest([running, faults, groups, isFlapping ? now : null]);
+  let known = knownSides.get(world);
+  if (known?.basis !== basis) knownSides.set(world, (known = { basis, sides: sidesAmong(world, running) }));
+  return known.sides.map((side) => [...side]);
+}
+
+function sidesAmong(world: World, running: readonly NodeId[]): Sides {
   const left = new Set(running);
   const sides: NodeId[][] = [];
   for (const first of running) {
@@ -262,32 +279,32 @@ function compareData(
   replicasOf: (key: string) => readonly NodeId[],
   isWrittenOnce: boolean,
 ): Pick<Situation, 'conflictingKeys' | 'divergedKeys'> {
-  const versions = new Map<string, string>();
+  const firstCopies = new Map<string, DataView>();
   const conflicting = new Set<string>();
   const diverging = new Set<string>();
-  const stored = new Map<string, string>();
-  for (const { role, data } of views.values()) {
-    // The data that a machine has left of its time as a member is nobody's copy any more.
-    if (role === 'spare') continue;
-    for (const key of keysOf(data)) {
-      const held = lookUp(data, key);
-      if (held === undefined) continue;
-      const values = canonical(held.values);
-      const isRival = isWrittenOnce && held.values.length > 0 && (stored.get(key) ?? values) !== values;
-      if (held.values.length > 0) stored.set(key, values);
-      if (held.values.length > 1 || isRival) conflicting.add(key);
-      const version = `${held.version} ${values}`;
-      const other = versions.get(key);
-      if (other === undefined) versions.set(key, version);
-      else if (other !== version) diverging.add(key);
+  const stored = new Map<string, DataView['values']>();
+  // The data that a machine has left of its time as a member is nobody's copy any more.
+  for (const data of distinctData([...views.values()].filter(({ role }) => role !== 'spare'))) {
+    for (const key of unorderedKeysOf(data)) {
+      const held = data[key];
+      const first = firstCopies.get(key);
+      if (held === undefined || held === first) continue;
+      const { values, version } = held;
+      const isRival = isWrittenOnce && values.length > 0 && !equal(stored.get(key) ?? values, values);
+      if (values.length > 0) stored.set(key, values);
+      if (values.length > 1 || isRival) conflicting.add(key);
+      if (first === undefined) firstCopies.set(key, held);
+      else if (first.version !== version || !equal(first.values, values)) diverging.add(key);
     }
   }
-  const lacks = (node: NodeId, key: string): boolean => {
-    const view = views.get(node);
-    return view !== undefined && !WITHOUT_DATA.includes(view.role) && lookUp(view.data, key) === undefined;
-  };
+  const dataAt = memoizeLast((nodes: readonly NodeId[]) =>
+    distinctData(
+      nodes.flatMap((node) => views.get(node) ?? []).filter(({ role }) => !WITHOUT_DATA.includes(role)),
+    ),
+  );
   for (const key of stored.keys())
-    if (!diverging.has(key) && replicasOf(key).some((node) => lacks(node, key))) diverging.add(key);
+    if (!diverging.has(key) && dataAt(replicasOf(key)).some((data) => lookUp(data, key) === undefined))
+      diverging.add(key);
   return { conflictingKeys: [...conflicting].sort(), divergedKeys: [...diverging].sort() };
 }
 

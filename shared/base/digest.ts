@@ -1,6 +1,6 @@
 import { DEPTH } from './incremental.ts';
 import { mix } from './random.ts';
-import { unorderedKeysOf } from './table.ts';
+import { lookUp, unorderedKeysOf, type Table } from './table.ts';
 
 /**
  * A 64-bit digest of plain data, as 16 hex digits. Property digests are summed, so key order does not matter and
@@ -18,8 +18,57 @@ export function* digestIncrementally(value: unknown, depth = DEPTH): Generator<v
   return toHex();
 }
 
+/** The sums of a table's member digests, and its digest if that has been asked for since the last change. */
+type MemberSums = { high: number; low: number; hex: string | null };
+
+const trackedTables = new WeakMap<object, MemberSums>();
+
+/**
+ * Equal to `digest(table)`, but takes constant time from the second call on. In return, the table must be changed only
+ * with `setMember`, and its members never.
+ */
+export function trackedDigest(table: Readonly<Table<unknown>>): string {
+  let sums = trackedTables.get(table);
+  if (sums === undefined) {
+    sums = { high: MEMBERS_HIGH, low: MEMBERS_LOW, hex: null };
+    for (const key of unorderedKeysOf(table)) addMember(sums, key, table[key], 1);
+    trackedTables.set(table, sums);
+  }
+  return (sums.hex ??= digest(table));
+}
+
+/** Changes a table whose digest may be tracked. `undefined` deletes the key. */
+export function setMember<T>(table: Readonly<Table<T>>, key: string, member: T | undefined): void {
+  const sums = trackedTables.get(table);
+  if (sums !== undefined) {
+    addMember(sums, key, lookUp(table, key), -1);
+    addMember(sums, key, member, 1);
+  }
+  const writable: Table<T> = table;
+  if (member === undefined) delete writable[key];
+  else writable[key] = member;
+}
+
+function addMember(sums: MemberSums, key: string, member: unknown, sign: 1 | -1): void {
+  if (member === undefined) return;
+  absorb(member);
+  const memberHigh = high;
+  const memberLow = low;
+  absorbString(key);
+  sums.high = (sums.high + sign * mixedHigh(memberHigh)) | 0;
+  sums.low = (sums.low + sign * mixedLow(memberLow)) | 0;
+  sums.hex = null;
+}
+
+/** Replicas often ask for the same digest one after another, and formatting it is the slowest part. */
+let lastHex = { high: 0, low: 0, text: '0'.repeat(16) };
+
 function toHex(): string {
-  return (high >>> 0).toString(16).padStart(8, '0') + (low >>> 0).toString(16).padStart(8, '0');
+  if (lastHex.high !== high || lastHex.low !== low) {
+    const text = (high >>> 0).toString(16).padStart(8, '0') + (low >>> 0).toString(16).padStart(8, '0');
+    lastHex = { high, low, text };
+  }
+  return lastHex.text;
 }
 
 let high = 0;
@@ -158,6 +207,12 @@ function absorbItem(item: unknown, index: number): void {
 }
 
 function absorbObject(value: object): void {
+  const sums = trackedTables.get(value);
+  if (sums !== undefined) {
+    high = scramble(sums.high);
+    low = scramble(sums.low);
+    return;
+  }
   const record = value as Record<string, unknown>;
   let a = MEMBERS_HIGH;
   let b = MEMBERS_LOW;

@@ -1,4 +1,5 @@
 import { canonical, clone, equal } from '../base/json.ts';
+import { memoizeLast } from '../base/memoize.ts';
 import { lookUp } from '../base/table.ts';
 import type { NodeId } from '../sim/operation.ts';
 import type { DataView, ReplicaView } from '../sim/protocol.ts';
@@ -13,6 +14,11 @@ export function storageViews({ world }: Simulation): Views {
   return new Map(world.nodes.map((id) => [id, world.node(id).up ? world.view(id) : world.diskView(id)]));
 }
 
+/** The data of these replicas. Data that several of them share is listed once. */
+export function distinctData(views: readonly ReplicaView[]): ReplicaView['data'][] {
+  return [...new Set(views.map(({ data }) => data))];
+}
+
 /** Returns a function that takes the snapshot of any key in these views. */
 export function keySnapshots(simulation: Simulation, views: Views): (key: string) => KeySnapshot {
   const { world } = simulation;
@@ -20,34 +26,42 @@ export function keySnapshots(simulation: Simulation, views: Views): (key: string
   // A former member's data is nobody's copy any more.
   const members = [...views.values()].filter(({ role }) => role !== 'spare');
   const hints = members.flatMap((view) => view.hints ?? []);
+  const tables = distinctData(members);
+  const hasUncommitted = [...views.values()].some(({ log = [] }) =>
+    log.some(({ state }) => state === 'uncommitted'),
+  );
+  const dataAt = memoizeLast((nodes: readonly NodeId[]) =>
+    distinctData(nodes.flatMap((node) => views.get(node) ?? []).filter(({ role }) => role !== 'arbiter')),
+  );
   return (key) => {
-    const held = members.flatMap(({ data }) => lookUp(data, key) ?? []);
+    const held = tables.flatMap((data) => lookUp(data, key) ?? []);
     const copies = distinct(held.filter(({ values }) => values.length > 0));
     const hinted = hints.filter((hint) => hint.key === key).map(({ values }) => ({ values, version: '' }));
     const onlyHinted = hinted.filter(({ values }) => !copies.some((copy) => equal(copy.values, values)));
     const replicas = replicasOf(key);
-    const lacksKey = (node: NodeId): boolean => {
-      const view = views.get(node);
-      return view?.role !== 'arbiter' && (lookUp(view?.data ?? {}, key)?.values.length ?? 0) === 0;
-    };
+    const isMissing = dataAt(replicas).some((data) => (lookUp(data, key)?.values.length ?? 0) === 0);
     return {
       key,
       at: world.now,
       copies: clone([...copies, ...distinct(onlyHinted).filter(({ values }) => values.length > 0)]),
-      mayBeAbsent:
-        replicas.length === 0 || replicas.some(lacksKey) || hinted.some(({ values }) => values.length === 0),
-      isComplete: !held.some(({ isLocked }) => isLocked === true) && !isRecovering(simulation, views, key),
+      mayBeAbsent: replicas.length === 0 || isMissing || hinted.some(({ values }) => values.length === 0),
+      isComplete:
+        !held.some(({ isLocked }) => isLocked === true) &&
+        !isRecovering(simulation, views, key, hasUncommitted),
       isPartitioned: world.wholeSince === null,
     };
   };
 }
 
 /** Whether a store that rebuilds its data from a log may still have to apply a confirmed write. */
-function isRecovering({ world, plan }: Simulation, views: Views, key: string): boolean {
+function isRecovering(
+  { world, plan }: Simulation,
+  views: Views,
+  key: string,
+  hasUncommitted: boolean,
+): boolean {
   const { id } = systemFor(plan.system, key);
-  if (id === 'etcd' || id === 'zookeeper') {
-    return [...views.values()].some(({ log = [] }) => log.some(({ state }) => state === 'uncommitted'));
-  }
+  if (id === 'etcd' || id === 'zookeeper') return hasUncommitted;
   if (id !== 'hbase') return false;
   const running = [...views].flatMap(([node, view]) =>
     world.node(node).up && !world.node(node).paused ? [{ node, view }] : [],
@@ -59,5 +73,6 @@ function isRecovering({ world, plan }: Simulation, views: Views, key: string): b
 }
 
 function distinct(copies: readonly DataView[]): DataView[] {
+  if (copies.every((copy) => copy === copies[0])) return copies.slice(0, 1);
   return [...new Map(copies.map((copy) => [`${copy.version} ${canonical(copy.values)}`, copy])).values()];
 }

@@ -14,6 +14,7 @@ import {
   type RunnableSystem,
   type System,
 } from '../systems/system.ts';
+import { isCanvas } from '../workloads/canvas.ts';
 import { definitionOf } from '../workloads/definition.ts';
 import { driverFor } from '../workloads/driver.ts';
 import { findWorkload, WORKLOADS } from '../workloads/index.ts';
@@ -21,6 +22,12 @@ import type { Workload } from '../workloads/workload.ts';
 import type { Choice, Plan } from './api.ts';
 import { Header, HeaderError } from './header.ts';
 import { planWith, type NodeComponents } from './seated.ts';
+
+/**
+ * Linux's `net.ipv4.tcp_rto_max_ms` on the canvas's machines. With the default, a class could wait as long after the
+ * heal as the partition had lasted.
+ */
+const CANVAS_RTO_MAX_MS = 5000;
 
 /** Resolves a header. Throws HeaderError, including for a field that only a later engine knows. */
 export function planOf(header: Header): Plan {
@@ -41,6 +48,7 @@ export function setupOf(header: Header): Setup {
     ...definitionOf(system, driver, knobs, header),
     groups: header.groups,
     network: header.network,
+    ...(isCanvas(header) ? { rtoMaxMs: CANVAS_RTO_MAX_MS } : {}),
     seed: header.seed,
   };
 }

@@ -1,5 +1,6 @@
 import { digest } from '../base/digest.ts';
 import { canonical, freeze } from '../base/json.ts';
+import { memoizeLast } from '../base/memoize.ts';
 import { unorderedKeysOf } from '../base/table.ts';
 import type { NodeId } from '../sim/operation.ts';
 import type { Simulation, World, WriteSnapshot } from './api.ts';
@@ -30,17 +31,20 @@ export class SnapshotLog {
 
   beforeWrite(simulation: Simulation, node: NodeId, key: string): void {
     const { world, now } = simulation;
-    if (this.#paidUntil > now || world.node(node).paused) return;
+    if (world.node(node).paused || (this.#paidUntil > now && !this.#isNewPartition(world))) return;
     const views = storageViews(simulation);
     const snapshot = keySnapshots(simulation, views)(key);
     const position = world.operations.length;
     this.#taken.push(freeze({ ...snapshot, position, side: sideOf(world, node) }));
-    const inspected = [...views.values()].reduce(
-      (sum, { data }) => sum + 1 + unorderedKeysOf(data).length,
-      0,
-    );
+    const countKeys = memoizeLast((data: object) => unorderedKeysOf(data).length);
+    const inspected = [...views.values()].reduce((sum, { data }) => sum + 1 + countKeys(data), 0);
     const cost = inspected + (canonical(snapshot).length >> 2) + (position >> 4);
     this.#paidUntil = Math.max(this.#paidUntil, now - BURST_MS) + cost;
+  }
+
+  /** The first write of a partition is never skipped: the narrator counts each side's writes from it. */
+  #isNewPartition(world: World): boolean {
+    return world.wholeSince === null && this.#taken.at(-1)?.side?.partition !== partitionId(world);
   }
 }
 

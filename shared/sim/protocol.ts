@@ -137,7 +137,8 @@ export type ReplicaView = {
   readonly term: number | null;
   /** The leader according to this replica; null if it is unknown or there is none. */
   readonly leader: NodeId | null;
-  readonly data: Table<DataView>;
+  /** Replicas with equal data may share this object. */
+  readonly data: Readonly<Table<DataView>>;
   /** Other details as label and short text, such as the commit index or stored hints. */
   readonly facts: readonly (readonly [label: string, text: string])[];
   /** The membership according to this replica, in systems where it can change. */

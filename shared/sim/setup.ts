@@ -7,6 +7,8 @@ export interface Setup extends NodeDefinition {
   readonly groups: Table<NodeId[]>;
   /** The default link latency, in milliseconds. */
   readonly network: { readonly delay: number; readonly jitter: number };
+  /** TCP's maximum retransmission timeout, in milliseconds. Default: Linux's. */
+  readonly rtoMaxMs?: number;
   /** A uint32. */
   readonly seed: number;
 }

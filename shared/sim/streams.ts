@@ -41,12 +41,14 @@ export type StreamsState = {
 export class Streams {
   readonly #nodes: number;
   readonly #waitingMax: number;
+  readonly #rtoMaxMs: number;
   readonly #stalled = new Map<number, Stalled>();
   readonly #closed = new Map<number, readonly [from: number, to: number, lane: number]>();
   /** For each link, how many of its streams have a record. */
   readonly #records: Uint8Array;
 
-  constructor(nodes: number, waitingMax = WAITING_MAX) {
+  constructor(nodes: number, waitingMax = WAITING_MAX, rtoMaxMs = RTO_MAX_MS) {
+    this.#rtoMaxMs = rtoMaxMs;
     this.#nodes = nodes;
     this.#waitingMax = waitingMax;
     this.#records = new Uint8Array(nodes * nodes);
@@ -96,7 +98,7 @@ export class Streams {
   postpone(stalled: Stalled, now: number, latest: number): void {
     stalled.attempts++;
     const waited = now - stalled.since + (stalled.isNew ? CONNECT_RTO_MS : 0);
-    stalled.retryAt = Math.min(now + Math.min(RTO_MAX_MS, waited), latest);
+    stalled.retryAt = Math.min(now + Math.min(this.#rtoMaxMs, waited), latest);
   }
 
   /** Forgets a stall, because the stream has recovered or closed. */

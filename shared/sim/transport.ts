@@ -28,7 +28,7 @@ export class Transport {
     this.#network = network;
     this.#eventQueue = eventQueue;
     this.#ledger = ledger;
-    this.#streams = new Streams(setup.nodes.length, setup.protocol.streams?.waitingMax);
+    this.#streams = new Streams(setup.nodes.length, setup.protocol.streams?.waitingMax, setup.rtoMaxMs);
     this.#rules = new ConnectionRules(setup);
   }
 

@@ -1,4 +1,5 @@
 import { countLost } from '../../../shared/analysis/summary.ts';
+import { isCanvas } from '../../../shared/workloads/canvas.ts';
 import { engineOf, recordedRunOf } from '../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { Jobs } from '../../jobs/pool.ts';
@@ -16,6 +17,8 @@ export function hasShortHistory({ sequencer }: Cluster): boolean {
 
 /** Counts a cluster's lost writes, in the job pool if its history is long. Throws what `Jobs.run` throws. */
 export async function countLostWrites(cluster: Cluster, { store, jobs }: LostWritesDeps): Promise<number> {
-  if (hasShortHistory(cluster)) return countLost(cluster.sequencer.simulation);
+  const { simulation } = cluster.sequencer;
+  // A canvas's fates are cached from its reveal, whereas a job would replay hundreds of nodes.
+  if (hasShortHistory(cluster) || isCanvas(simulation.header)) return countLost(simulation);
   return jobs.run('countLostAt', await recordedRunOf(store, cluster), [engineOf(cluster)]);
 }

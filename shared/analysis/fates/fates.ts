@@ -5,7 +5,8 @@ import { keySnapshots, storageViews } from '../../engine/key-snapshot.ts';
 import { wordFor } from '../../histories/roles.ts';
 import { isWrite, type OperationRecord } from '../../sim/operation.ts';
 import { upgradeView } from '../legacy-views.ts';
-import type { Write } from './account.ts';
+import { isRunning } from '../situation.ts';
+import type { Entry, Write } from './account.ts';
 import { KeyHistory } from './key-history.ts';
 import type { Fate, Fates, WriteFate } from './model.ts';
 
@@ -14,8 +15,9 @@ const WORST_FIRST: readonly Fate[] = ['lost', 'conflicting', 'unknown', 'replace
 
 type SnapshotOf = (key: string) => KeySnapshot;
 
-/** `basis`: all that the fates were computed from. Most events, such as heartbeats, leave it as it is. */
-type Cache = { readonly keys: Map<string, KeyHistory>; moment: string; basis: unknown; fates: Fates };
+/** In both, `basis` is all that the result was computed from. Most events, such as heartbeats, leave it as it is. */
+type KeyCache = { readonly history: KeyHistory; basis: unknown; entries: readonly Entry[] };
+type Cache = { readonly keys: Map<string, KeyCache>; moment: string; basis: unknown; fates: Fates };
 const caches = new WeakMap<Simulation, Cache>();
 
 /**
@@ -35,28 +37,33 @@ export function fatesOf(simulation: Simulation): Fates {
   const views = [...storageViews(simulation)].map(
     ([node, view]) => [node, upgradeView(view, node, simulation)] as const,
   );
-  const snapshotOf = keySnapshots(simulation, new Map(views));
-  const writes = simulation.world.operations.filter(isWrite);
-  const basis = (): unknown => [
-    writes.length,
-    writes.filter(({ returned }) => returned === null).length,
-    [...cache.keys.keys()].map((key) => ({ ...snapshotOf(key), at: 0 })),
+  const { world } = simulation;
+  const basis = [
+    world.operations.length,
+    world.operations.filter(({ returned }) => returned === null).length,
+    world.wholeSince,
+    world.nodes.filter((node) => !isRunning(world, node)),
+    views,
   ];
-  if (!equal(cache.basis, basis())) {
-    cache.fates = computeFates(simulation, cache.keys, snapshotOf);
-    cache.basis = basis();
+  if (!equal(cache.basis, basis)) {
+    const fates = computeFates(simulation, cache.keys, keySnapshots(simulation, new Map(views)));
+    if (!areSame(fates, cache.fates)) cache.fates = fates;
+    cache.basis = basis;
   }
   cache.moment = moment;
   return cache.fates;
 }
 
-function computeFates(
-  simulation: Simulation,
-  histories: Map<string, KeyHistory>,
-  snapshotOf: SnapshotOf,
-): Fates {
+function areSame(a: Fates, b: Fates): boolean {
+  return (
+    a.size === b.size &&
+    [...a].every(([id, { fate, cause }]) => b.get(id)?.fate === fate && b.get(id)?.cause === cause)
+  );
+}
+
+function computeFates(simulation: Simulation, keys: Cache['keys'], snapshotOf: SnapshotOf): Fates {
   // Nobody knows what a student's program stores.
-  const judged = simulation.plan.system.isExternal ? null : judgeKeys(simulation, histories, snapshotOf);
+  const judged = simulation.plan.system.isExternal ? null : judgeKeys(simulation, keys, snapshotOf);
   const fates = new Map<string, WriteFate>();
   for (const write of simulation.world.operations.filter(isWrite)) {
     const fate = hadNoEffect(write) ? 'not-applied' : 'unknown';
@@ -65,17 +72,23 @@ function computeFates(
   return fates;
 }
 
-function judgeKeys(
-  simulation: Simulation,
-  histories: Map<string, KeyHistory>,
-  snapshotOf: SnapshotOf,
-): Fates {
+function judgeKeys(simulation: Simulation, keys: Cache['keys'], snapshotOf: SnapshotOf): Fates {
   const past = groupBy(simulation.writeSnapshots ?? [], ({ key }) => key);
   const fates = new Map<string, WriteFate>();
   for (const [key, writes] of writesByKey(simulation)) {
-    const history = histories.get(key) ?? new KeyHistory();
-    histories.set(key, history);
-    for (const { operation, fate, cause } of history.judge(writes, past.get(key) ?? [], snapshotOf(key))) {
+    const cache = keys.get(key) ?? { history: new KeyHistory(), basis: null, entries: [] };
+    keys.set(key, cache);
+    const [earlier, present] = [past.get(key) ?? [], snapshotOf(key)];
+    const { copies, mayBeAbsent, isComplete, isPartitioned } = present;
+    const progress = writes.map(({ operation, position }) =>
+      operation.returned === null ? -1 - position : position,
+    );
+    const basis = [progress, earlier.length, copies, mayBeAbsent, isComplete, isPartitioned];
+    if (!equal(cache.basis, basis)) {
+      cache.entries = cache.history.judge(writes, earlier, present);
+      cache.basis = basis;
+    }
+    for (const { operation, fate, cause } of cache.entries) {
       const other = fates.get(operation.id)?.fate;
       if (other !== undefined && WORST_FIRST.indexOf(other) <= WORST_FIRST.indexOf(fate)) continue;
       fates.set(operation.id, { fate, cause: cause === null ? null : (writes[cause]?.operation.id ?? null) });

@@ -1,3 +1,4 @@
+import { groupBy } from '../../checker/history.ts';
 import { outcomeOf } from '../../describe/outcome.ts';
 import type { FailureCause } from '../../describe/failure.ts';
 import { listText } from '../../describe/lists.ts';
@@ -96,8 +97,8 @@ function writersOf<T extends Side>(
   sides: readonly T[],
   confirmed: readonly OperationRecord[],
 ): T[] {
-  const nodes = new Set(confirmed.filter((write) => write.key === key).map(({ node }) => node));
-  return sides.filter((side) => side.nodes.some((node) => nodes.has(node)));
+  const writers = confirmed.filter((write) => write.key === key).map(({ node }) => node);
+  return sides.filter(({ nodes }) => writers.some((node) => nodes.includes(node)));
 }
 
 /** Keys of which several sides have confirmed writes, in the order of their first writes. */
@@ -106,8 +107,11 @@ function contestedKeys(
   sides: readonly Side[],
   confirmed: readonly OperationRecord[],
 ): string[] {
-  return [...new Set(confirmed.map(({ key }) => key))].filter((key) => {
-    const [first = '', ...others] = writersOf(key, sides, confirmed).map(({ nodes }) => nodes[0] ?? '');
+  const byKey = groupBy(confirmed, ({ key }) => key);
+  return [...byKey.keys()].filter((key) => {
+    const writes = byKey.get(key) ?? [];
+    if (writes.length < 2) return false;
+    const [first = '', ...others] = writersOf(key, sides, writes).map(({ nodes }) => nodes[0] ?? '');
     // Clients that can still cross the partition may all have written to the same leader.
     const isApart = (other: NodeId): boolean =>
       !plan.system.hasLeader || world.isCut(first, other, 'clients') || world.isCut(other, first, 'clients');

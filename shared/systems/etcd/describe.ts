@@ -1,25 +1,26 @@
 import { unreachable } from '../../base/assert.ts';
-import { keysOf, type Table } from '../../base/table.ts';
-import { LOG_VIEW, type DataView, type LogView, type ReplicaView } from '../../sim/protocol.ts';
+import { keysOf } from '../../base/table.ts';
+import { LOG_VIEW, type LogView, type ReplicaView } from '../../sim/protocol.ts';
+import { dataViewer } from '../common/data-viewer.ts';
+import type { KeyValue } from './store.ts';
 import type { RaftState } from './types.ts';
 import { isMember, isVoter, votersOf } from './voters.ts';
 import { describeProposal } from './words.ts';
 import type { Entry, RaftMessage } from './messages.ts';
 
+const viewData = dataViewer<KeyValue>(({ value, modified, via }) => ({
+  values: [value],
+  version: `rev ${modified}`,
+  revision: modified,
+  ...(via === undefined ? {} : { via }),
+}));
+
 export function view(state: RaftState): ReplicaView {
-  const data: Table<DataView> = {};
-  for (const key of keysOf(state.store.keys)) {
-    const found = state.store.keys[key];
-    if (found === undefined) continue;
-    const { value, modified, via } = found;
-    const sender = via === undefined ? {} : { via };
-    data[key] = { values: [value], version: `rev ${modified}`, revision: modified, ...sender };
-  }
   return {
     role: roleOf(state),
     term: state.term,
     leader: state.leader,
-    data,
+    data: viewData(state.store.keys),
     facts: [
       ['revision', `${state.store.revision}`],
       ['log', `${state.log.length}`],
@@ -33,13 +34,15 @@ export function view(state: RaftState): ReplicaView {
 }
 
 function logOf({ log, commit }: RaftState): LogView[] {
-  const writes = log.slice(-LOG_VIEW.entries).flatMap(({ index, proposal }): LogView[] => {
-    const command = proposal?.command;
-    if (command === undefined || !('key' in command) || command.kind === 'lock') return [];
+  const writes: LogView[] = [];
+  const end = Math.max(0, log.length - LOG_VIEW.entries);
+  for (let index = log.length; index > end && writes.length < LOG_VIEW.writes; index--) {
+    const command = log[index - 1]?.proposal?.command;
+    if (command === undefined || !('key' in command) || command.kind === 'lock') continue;
     const value = 'value' in command ? command.value : null;
-    return [{ key: command.key, value, index, state: index <= commit ? 'committed' : 'uncommitted' }];
-  });
-  return writes.slice(-LOG_VIEW.writes);
+    writes.push({ key: command.key, value, index, state: index <= commit ? 'committed' : 'uncommitted' });
+  }
+  return writes.reverse();
 }
 
 function roleOf(state: RaftState): string {

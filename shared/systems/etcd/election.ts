@@ -1,5 +1,6 @@
 import { freeze } from '../../base/json.ts';
 import { below } from '../../base/random.ts';
+import { unorderedKeysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { isUpToDate, lastIndex, termAt } from './log.ts';
 import { updatePeers } from './peer.ts';
@@ -81,8 +82,13 @@ export function onVoteReply(ctx: StepContext, from: NodeId, message: VoteReply):
   const asked = state.role === 'pre-candidate' ? 'pre-vote-reply' : 'vote-reply';
   if (message.kind !== asked || (state.role !== 'pre-candidate' && state.role !== 'candidate')) return;
   state.votes[from] ??= message.granted;
-  tally(ctx);
+  const replies = (replyBounds.get(state.votes) ?? unorderedKeysOf(state.votes).length) + 1;
+  replyBounds.set(state.votes, replies);
+  if (replies >= state.quorum || replies > countVoters(state) - state.quorum) tally(ctx);
 }
+
+/** An upper bound on a campaign's replies. It is not state: it only skips counts that cannot decide anything. */
+const replyBounds = new WeakMap<RaftState['votes'], number>();
 
 function grants(ctx: StepContext, candidate: NodeId, message: VoteMessage, isAllowed: boolean): boolean {
   const option = choose(ctx, isAllowed ? 'grant' : 'deny', () => {
@@ -130,7 +136,7 @@ function campaign(ctx: StepContext, role: 'pre-candidate' | 'candidate', isTrans
     : `stands for election in term ${term}`;
   if (isNews) mark(ctx, 'role', `${state.self} ${purpose}`);
   state.votes[state.self] = true;
-  if (tally(ctx)) return;
+  if (state.quorum === 1 && tally(ctx)) return;
   const last = lastIndex(state);
   const message: VoteMessage = {
     kind: isPreVote ? 'pre-vote' : 'vote',

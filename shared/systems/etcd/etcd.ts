@@ -171,7 +171,8 @@ export const etcd: RunnableSystem = {
 
 function judge(running: readonly SideMember[], nodes: readonly NodeId[], knobs: Knobs): SideStatus {
   const voters = latestVoters(running, nodes.slice(0, nodes.length - Number(knobs['learners'] ?? 0)));
-  const members = running.filter(({ node }) => voters.includes(node));
+  const voting = new Set(voters);
+  const members = running.filter(({ node }) => voting.has(node));
   const majority = Math.floor(voters.length / 2) + 1;
   if (running.length === 0) return { state: 'down', leader: null, text: 'No node is running here.' };
   const word = voters.length < nodes.length ? 'voter' : 'node';

@@ -46,7 +46,8 @@ export function latestReadContext(state: RaftState): number {
 export function onReadAck(ctx: StepContext, peer: Peer, context: number): void {
   const { state } = ctx;
   peer.readAck = Math.max(peer.readAck, context);
-  if (state.readQueue.length === 0) return;
+  const oldest = state.readQueue[0];
+  if (oldest === undefined || oldest.context > context || !mayBeConfirmed(state, oldest)) return;
   let acks = 1;
   for (const other of state.others) {
     if ((peerOf(state, other)?.readAck ?? 0) >= context && isVoter(state, other)) acks++;
@@ -55,6 +56,18 @@ export function onReadAck(ctx: StepContext, peer: Peer, context: number): void {
   const done = state.readQueue.filter((read) => read.context <= context);
   state.readQueue = state.readQueue.filter((read) => read.context > context);
   for (const read of done) confirm(ctx, read);
+}
+
+/** An upper bound on the followers that have acknowledged a read. It is not state: it only skips counts that must fail. */
+const ackBounds = new WeakMap<ReadRequest, number>();
+
+/** To be called for each acknowledgement that covers the oldest read. */
+function mayBeConfirmed(state: RaftState, oldest: ReadRequest): boolean {
+  let bound = (ackBounds.get(oldest) ?? state.others.length) + 1;
+  if (bound + 1 >= state.quorum)
+    bound = state.others.filter((other) => (peerOf(state, other)?.readAck ?? 0) >= oldest.context).length;
+  ackBounds.set(oldest, bound);
+  return bound + 1 >= state.quorum;
 }
 
 /** The first commit of the term has come: reads that waited for it begin their round. */

@@ -1,5 +1,6 @@
 import { unreachable } from '../../base/assert.ts';
-import { equal } from '../../base/json.ts';
+import { setMember } from '../../base/digest.ts';
+import { equal, freeze } from '../../base/json.ts';
 import { lookUp, type Table } from '../../base/table.ts';
 import type { NodeId, Stored } from '../../sim/operation.ts';
 import { attach, grant, lockKey, revoke, type Lease } from './lease-store.ts';
@@ -16,7 +17,7 @@ export type KeyValue = {
 };
 
 /** etcd's key space. Every change of any key gets the next revision; an empty store is at revision 1. */
-export type Store = { revision: number; readonly keys: Table<KeyValue>; leases?: Table<Lease> };
+export type Store = { revision: number; readonly keys: Readonly<Table<KeyValue>>; leases?: Table<Lease> };
 
 export function createStore(): Store {
   return { revision: 1, keys: {} };
@@ -32,7 +33,7 @@ export function applyCommand(store: Store, command: Command, via?: NodeId): Repl
       const deleted = lookUp(store.keys, command.key) === undefined ? 0 : 1;
       if (deleted === 1) {
         store.revision++;
-        delete store.keys[command.key];
+        setMember(store.keys, command.key, undefined);
       }
       return { kind: 'delete', revision: store.revision, deleted };
     }
@@ -67,7 +68,7 @@ export function applyCommand(store: Store, command: Command, via?: NodeId): Repl
 function applyRevoke(store: Store, lease: string): Reply {
   const keys = revoke(store, lease);
   if (keys !== null && keys.length > 0) store.revision++;
-  for (const key of keys ?? []) delete store.keys[key];
+  for (const key of keys ?? []) setMember(store.keys, key, undefined);
   return { kind: 'lease-revoke', revision: store.revision, found: keys !== null };
 }
 
@@ -85,12 +86,25 @@ export function range(store: Store, key: string): Reply {
 function put(store: Store, key: string, value: Stored, via?: NodeId): number {
   const old = lookUp(store.keys, key);
   store.revision++;
-  store.keys[key] = {
+  const record = {
     value,
     created: old?.created ?? store.revision,
     modified: store.revision,
     version: (old?.version ?? 0) + 1,
     ...(via === undefined ? {} : { via }),
   };
+  setMember(store.keys, key, intern(record));
   return store.revision;
+}
+
+const INTERNED_MAX = 2048;
+const interned = new Map<number, KeyValue>();
+
+/** Every member computes the same record for a revision. Sharing one saves memory, copying and hashing. */
+function intern(record: KeyValue): KeyValue {
+  const slot = record.modified % INTERNED_MAX;
+  const known = interned.get(slot);
+  if (known !== undefined && equal(known, record)) return known;
+  interned.set(slot, freeze(record));
+  return record;
 }

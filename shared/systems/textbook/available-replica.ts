@@ -1,8 +1,10 @@
-import { digest } from '../../base/digest.ts';
-import type { Json } from '../../base/json.ts';
+import { digest, setMember } from '../../base/digest.ts';
+import { freeze, type Json } from '../../base/json.ts';
+import { below, draw } from '../../base/random.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId, Stored } from '../../sim/operation.ts';
-import type { Config, DataView, Protocol, Shape } from '../../sim/protocol.ts';
+import type { Config, Protocol, ReplicaView, Shape } from '../../sim/protocol.ts';
+import { dataViewer } from '../common/data-viewer.ts';
 import {
   close,
   mark,
@@ -15,6 +17,12 @@ import {
   type StepContextOf,
 } from '../common/step-context.ts';
 import { applyEdit, describeEdit, describeStored, type Edit } from './edit.ts';
+
+/**
+ * A circuit breaker. With more than `peersMax` silent peers, a node retries `slowdown` times less often, and only with
+ * `probes` of them until one answers. Otherwise 300 partitioned nodes would resend 100,000 messages a second.
+ */
+const BREAKER = { peersMax: 32, probes: 4, slowdown: 3 };
 
 /** How a store that always answers deals with conflicting writes: by timestamps, or by vector clocks. */
 export type MeetingRules<Held extends Json> = {
@@ -56,14 +64,16 @@ export type AvailableState<Held extends Json> = {
   readonly disk: AvailableDisk<Held>;
   /** True while the timer for another try runs: only while somebody owes an answer. */
   retrying: boolean;
+  /** While the circuit breaker is open: the peers that were tried last. Empty once one of them has answered. */
+  probed?: readonly NodeId[];
 };
 
 export type AvailableDisk<Held extends Json> = {
   /** The name under which this disk writes: a lost one must not number its writes again. */
   readonly writer: string;
-  readonly data: Table<Held>;
-  /** The replication queue: of each other node the keys that it has not confirmed yet. */
-  readonly owed: Table<Table<true>>;
+  readonly data: Readonly<Table<Held>>;
+  /** The replication queue: for each key, the peers that have not confirmed it yet. */
+  readonly owed: Table<NodeId[]>;
 };
 
 export type AvailableMessage<Held extends Json> =
@@ -82,7 +92,9 @@ type StepContext<Held extends Json> = StepContextOf<AvailableShape<Held>>;
  * The AP store of introductions to the CAP theorem: every node has everything, writes to itself, says yes, and tells
  * the others afterwards, again and again until they have it. `rules` say what happens when two copies meet.
  */
-export function availableStore<Held extends Json>(rules: MeetingRules<Held>): Protocol<AvailableShape<Held>> {
+export function availableStore<Held extends Json & object>(
+  rules: MeetingRules<Held>,
+): Protocol<AvailableShape<Held>> {
   const handlers: Handlers<AvailableShape<Held>, StepContext<Held>> = {
     start: keepTrying,
     message: (ctx, from, message) => {
@@ -94,6 +106,11 @@ export function availableStore<Held extends Json>(rules: MeetingRules<Held>): Pr
     },
     request: (ctx, from, id, request) => onRequest(rules, ctx, from, id, request),
   };
+  const viewData = dataViewer<Held>((held) => {
+    const [values, timestamp] = [rules.valuesIn(held), rules.timestampOf?.(held)];
+    if (values.length === 0) return null;
+    return { values, version: rules.describe(held), ...(timestamp === undefined ? {} : { timestamp }) };
+  });
   return {
     name: rules.name,
     channel: 'stream',
@@ -104,7 +121,7 @@ export function availableStore<Held extends Json>(rules: MeetingRules<Held>): Pr
       const disk = durable ?? { writer, data: {}, owed: {} };
       const { clock, ...rest } = knobs;
       const hybrid = clock === 'hybrid' ? ({ isHybrid: true } as const) : {};
-      return { self, nodes, knobs: rest, ...hybrid, disk, retrying: false };
+      return { self, nodes: freeze(nodes), knobs: rest, ...hybrid, disk, retrying: false };
     },
     step: (state, input, env) => {
       const ctx: StepContext<Held> = { now: env.now, random: env.random, state, outputs: [], saves: false };
@@ -112,24 +129,13 @@ export function availableStore<Held extends Json>(rules: MeetingRules<Held>): Pr
       return ctx;
     },
     durable: ({ disk }) => disk,
-    view: ({ disk }) => {
-      const data: Table<DataView> = {};
-      for (const key of keysOf(disk.data)) {
-        const held = lookUp(disk.data, key);
-        const values = held === undefined ? [] : rules.valuesIn(held);
-        if (held === undefined || values.length === 0) continue;
-        const timestamp = rules.timestampOf?.(held);
-        data[key] = {
-          values,
-          version: rules.describe(held),
-          ...(timestamp === undefined ? {} : { timestamp }),
-        };
-      }
-      const facts = keysOf(disk.owed).map((peer): [string, string] => {
-        return [`not confirmed by ${peer}`, keysOf(lookUp(disk.owed, peer) ?? {}).join(', ')];
-      });
-      return { role: 'replica', term: null, leader: null, data, facts };
-    },
+    view: ({ disk }) => ({
+      role: 'replica',
+      term: null,
+      leader: null,
+      data: viewData(disk.data),
+      facts: queueFacts(disk.owed),
+    }),
     describeMessage: (message) =>
       message.kind === 'confirm' ? `has ${message.key}` : describeHeld(rules, message.key, message.held),
     describeState: ({ disk }) =>
@@ -164,11 +170,13 @@ function onRequest<Held extends Json>(
     const before = lookUp(disk.data, key) ?? null;
     const value = applyEdit(before === null ? [] : rules.valuesIn(before), request.edit);
     const clock = { now: ctx.now, isHybrid: ctx.state.isHybrid === true };
-    const held = rules.write(before, value, disk.writer, clock);
-    disk.data[key] = held;
-    for (const peer of nodes) if (peer !== self) (disk.owed[peer] ??= {})[key] = true;
+    const held = freeze(rules.write(before, value, disk.writer, clock));
+    setMember(disk.data, key, held);
+    const peers = nodes.filter((peer) => peer !== self);
+    if (peers.length > 0) disk.owed[key] = peers;
     save(ctx);
-    for (const peer of nodes) if (peer !== self) send(ctx, peer, { kind: 'replicate', key, held });
+    const message = { kind: 'replicate', key, held } as const;
+    for (const peer of peers) send(ctx, peer, message);
     keepTrying(ctx);
   }
   const held = lookUp(disk.data, key);
@@ -187,7 +195,7 @@ function onReplicate<Held extends Json>(
   const before = lookUp(disk.data, key);
   const after = before === undefined ? arrived : rules.merge(before, arrived);
   if (after !== before) {
-    disk.data[key] = after;
+    setMember(disk.data, key, freeze(after));
     save(ctx);
   }
   const conflict = before === undefined ? null : rules.conflictIn(before, arrived, after);
@@ -202,12 +210,14 @@ function onConfirm<Held extends Json>(
   key: string,
   label: string,
 ): void {
-  const { data, owed } = ctx.state.disk;
-  const keys = lookUp(owed, from);
-  const held = lookUp(data, key);
-  if (keys === undefined || lookUp(keys, key) === undefined || digest(held) !== label) return;
-  delete keys[key];
-  if (keysOf(keys).length === 0) delete owed[from];
+  const { state } = ctx;
+  const { data, owed } = state.disk;
+  if (state.probed?.includes(from) === true) state.probed = [];
+  const peers = lookUp(owed, key) ?? [];
+  const index = peers.indexOf(from);
+  if (index < 0 || digest(lookUp(data, key)) !== label) return;
+  peers.splice(index, 1);
+  if (peers.length === 0) delete owed[key];
   save(ctx);
 }
 
@@ -215,10 +225,18 @@ function onRetry<Held extends Json>(ctx: StepContext<Held>): void {
   const { state } = ctx;
   if (!state.retrying) return;
   state.retrying = false;
-  for (const peer of keysOf(state.disk.owed)) {
+  const queues = queuesByPeer(state.disk.owed);
+  const peers = keysOf(queues);
+  if (peers.length > BREAKER.peersMax && state.probed?.length !== 0) {
+    const pick = (i: number): NodeId => peers[below(draw(ctx.random, i), peers.length)] ?? '';
+    state.probed = Array.from({ length: BREAKER.probes }, (_, i) => pick(i));
+  } else delete state.probed;
+  for (const peer of peers) {
     // What was not confirmed in time has failed, and its connection with it: a new one works as soon as the link does.
     close(ctx, peer);
-    for (const key of keysOf(lookUp(state.disk.owed, peer) ?? {})) {
+    if (state.probed?.includes(peer) === false) continue;
+    const keys = queues[peer] ?? [];
+    for (const key of state.probed === undefined ? keys : keys.slice(0, 1)) {
       const held = lookUp(state.disk.data, key);
       if (held !== undefined) send(ctx, peer, { kind: 'replicate', key, held });
     }
@@ -230,7 +248,21 @@ function keepTrying<Held extends Json>(ctx: StepContext<Held>): void {
   const { state } = ctx;
   if (state.retrying || keysOf(state.disk.owed).length === 0) return;
   state.retrying = true;
-  setTimer(ctx, 'retry', state.knobs.retryMs);
+  setTimer(ctx, 'retry', state.knobs.retryMs * (state.probed === undefined ? 1 : BREAKER.slowdown));
+}
+
+function queuesByPeer(owed: Readonly<Table<readonly NodeId[]>>): Table<string[]> {
+  const queues: Table<string[]> = {};
+  for (const key of keysOf(owed)) for (const peer of owed[key] ?? []) (queues[peer] ??= []).push(key);
+  return queues;
+}
+
+function queueFacts(owed: Readonly<Table<readonly NodeId[]>>): ReplicaView['facts'] {
+  const keys = keysOf(owed);
+  const most = keys.reduce((count, key) => Math.max(count, owed[key]?.length ?? 0), 0);
+  if (most > BREAKER.peersMax) return [[`not confirmed by up to ${most} nodes`, keys.join(', ')]];
+  const queues = queuesByPeer(owed);
+  return keysOf(queues).map((peer) => [`not confirmed by ${peer}`, (queues[peer] ?? []).join(', ')]);
 }
 
 function describeHeld<Held extends Json>(rules: MeetingRules<Held>, key: string, held: Held): string {

@@ -1,0 +1,50 @@
+import { trackedDigest } from '../../base/digest.ts';
+import { keysOf, type Table } from '../../base/table.ts';
+import type { DataView } from '../../sim/protocol.ts';
+
+/** A smaller table is cheaper to describe than to track. */
+const SHARED_KEYS_MIN = 16;
+const SHARED_VIEWS_MAX = 32;
+
+type SharedView = { readonly digest: string; readonly data: Table<DataView> };
+
+/**
+ * Returns a function that gives a replica's table as a view's `data`. Large tables with equal content get the same
+ * object, so a cluster is described and compared once per different copy, not once per node. The tables must be changed
+ * only with `setMember`. `describe` returns null for a tombstone.
+ */
+export function dataViewer<T extends object>(
+  describe: (stored: T) => DataView | null,
+): (table: Readonly<Table<T>>) => Table<DataView> {
+  const byTable = new WeakMap<object, SharedView>();
+  const byEntry = new WeakMap<T, DataView | null>();
+  let recent: readonly SharedView[] = [];
+
+  function build(table: Readonly<Table<T>>, keys: readonly string[]): Table<DataView> {
+    const data: Table<DataView> = {};
+    for (const key of keys) {
+      const stored = table[key] as T;
+      let view = byEntry.get(stored);
+      if (view === undefined) byEntry.set(stored, (view = describe(stored)));
+      if (view !== null) data[key] = view;
+    }
+    return data;
+  }
+
+  return (table) => {
+    const last = byTable.get(table);
+    if (last === undefined) {
+      const keys = keysOf(table);
+      if (keys.length < SHARED_KEYS_MIN) return build(table, keys);
+    }
+    const digest = trackedDigest(table);
+    if (last?.digest === digest) return last.data;
+    let shared = recent.find((view) => view.digest === digest);
+    if (shared === undefined) {
+      shared = { digest, data: build(table, keysOf(table)) };
+      recent = [shared, ...recent.slice(0, SHARED_VIEWS_MAX - 1)];
+    }
+    byTable.set(table, shared);
+    return shared.data;
+  };
+}

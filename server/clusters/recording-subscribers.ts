@@ -5,6 +5,7 @@ import { packSimulation } from '../../shared/wire/whole.ts';
 import type { Clock } from '../clock.ts';
 import type { Connection } from './seats/connection.ts';
 import { CpuBudget } from './recording/cpu-budget.ts';
+import { PeakLoadGate } from './recording/peak-load.ts';
 
 /** Limits on the age (virtual milliseconds) and entries of the snapshot that a new subscriber replays from. */
 const SNAPSHOT_AGE = 30_000;
@@ -21,6 +22,7 @@ export class RecordingSubscribers {
   readonly #simulation: Simulation;
   readonly #run: string;
   readonly #cpuBudget: CpuBudget;
+  readonly #peakLoad = new PeakLoadGate();
   readonly #subscribers = new Map<Connection, Subscriber>();
   /** A starting state (null for the initial state) and the entries since. Null if nothing is cached. */
   #snapshot: { readonly state: Delta | null; readonly at: number; readonly entries: Entry[] } | null;
@@ -83,7 +85,7 @@ export class RecordingSubscribers {
       this.#hasNewSubscribers = false;
       this.#digestAt = Math.min(this.#digestAt, realNow + DIGEST_SOON_MS);
     }
-    if (realNow >= this.#digestAt && this.#cpuBudget.rested) {
+    if (realNow >= this.#digestAt && this.#cpuBudget.rested && this.#peakLoad.admits(this.#simulation)) {
       this.#digestAt = realNow + DIGEST_EVERY_MS;
       digest = this.#cpuBudget.do(() => this.#simulation.digest());
     }

@@ -82,7 +82,10 @@ export function disjointGroups(groups: World['groups'], nodes: readonly NodeId[]
 /** Sides in the order of the picture: they come by size, which changes. */
 export function inOrder(sides: readonly SideView[], groups: readonly NamedGroup[]): readonly SideView[] {
   const drawn = groups.flatMap(({ nodes }) => nodes);
-  const placeOf = ({ nodes }: SideView): number => drawn.findIndex((node) => nodes.includes(node));
+  const placeOf = ({ nodes }: SideView): number => {
+    const members = new Set(nodes);
+    return drawn.findIndex((node) => members.has(node));
+  };
   return [...sides].sort((a, b) => placeOf(a) - placeOf(b));
 }
 
@@ -92,8 +95,9 @@ export function sideName(
   groups: readonly NamedGroup[],
   sides: readonly Pick<SideView, 'nodes'>[],
 ): string {
+  const members = new Set(nodes);
   const names = groups.flatMap((group): readonly string[] => {
-    const own = group.nodes.filter((node) => nodes.includes(node));
+    const own = group.nodes.filter((node) => members.has(node));
     if (own.length === 0) return [];
     const part = partName(
       group,
@@ -103,7 +107,7 @@ export function sideName(
     if (part !== null) return [part];
     // Nodes that are down are on no side: a group is whole without them.
     const isElsewhere = group.nodes.some(
-      (node) => !own.includes(node) && sides.some((side) => side.nodes.includes(node)),
+      (node) => !members.has(node) && sides.some((side) => side.nodes.includes(node)),
     );
     return isElsewhere || group.name === '' ? own : [group.name];
   });

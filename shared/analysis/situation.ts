@@ -258,9 +258,8 @@ function sidesAmong(world: World, running: readonly NodeId[]): Sides {
 }
 
 function groupsOf(world: World, nodes: readonly NodeId[]): string[] {
-  return keysOf(world.groups).filter((name) =>
-    lookUp(world.groups, name)?.some((node) => nodes.includes(node)),
-  );
+  const members = new Set(nodes);
+  return keysOf(world.groups).filter((name) => lookUp(world.groups, name)?.some((node) => members.has(node)));
 }
 
 /** The keys that the workload begins with and those that some replica stores. */

@@ -29,6 +29,7 @@ type Sent = { readonly node: NodeId; readonly at: number; readonly request: Scen
 
 /** The requests of the step and those that a question announces, by the node that sends them. */
 export function requestsOf(subject: Subject, overlay: Overlay): Map<NodeId, SceneRequest[]> {
+  if (subject.options.view?.requests === 0) return new Map();
   const all = [...pastRequests(subject, overlay), ...plannedRequests(subject)];
   const chosen = choose(
     all.filter(({ node }) => subject.nodes.has(node)),

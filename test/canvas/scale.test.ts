@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { PeakLoadGate } from '../../server/clusters/recording/peak-load.ts';
 import { fatesOf } from '../../shared/analysis/fates/fates.ts';
 import { judge } from '../../shared/analysis/judge.ts';
 import { assess } from '../../shared/analysis/situation.ts';
@@ -90,6 +91,19 @@ test.each(['etcd', 'vector-clock'])(
     expect(restored.digest()).toBe(simulation.digest());
   },
 );
+
+test('checkpoints of a large canvas wait out a partition, but for two minutes at most', () => {
+  const { simulation, pass, give } = start('last-write-wins', 105);
+  const gate = new PeakLoadGate();
+  function admitsAfter(ms: number): boolean {
+    pass(ms);
+    return gate.admits(simulation);
+  }
+  give(CUT);
+  expect([10_000, 119_000, 1000, 1000].map(admitsAfter)).toEqual([false, false, true, false]);
+  give(HEAL);
+  expect([1000, 8000].map(admitsAfter)).toEqual([false, true]);
+});
 
 test('reserving a conflicting cell again does not overwrite the rival', () => {
   const { give, paint, fates } = start('vector-clock', 5);

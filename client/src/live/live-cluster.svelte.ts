@@ -260,7 +260,8 @@ export class LiveCluster {
 
   #advance(live: LiveSimulation, elapsed: number): void {
     const clock = this.#host.clock ?? (() => performance.now());
-    const deadline = clock() + WORK_MS;
+    // On a slow machine, a large cluster gives up frames rather than fall ever further behind.
+    const deadline = clock() + Math.max(WORK_MS, isLarge(live.simulation.world) ? 0.6 * elapsed : 0);
     const playback = this.#playback(live);
     const target = this.catchingUp
       ? live.ceiling

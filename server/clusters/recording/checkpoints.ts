@@ -4,6 +4,7 @@ import { checkpointContent, LATE_SINCE, type Checkpoint } from '../../../shared/
 import type { RecordingPosition } from '../../../shared/recording/read.ts';
 import type { Checkpointer, CheckpointSource } from '../../../shared/recording/recording.ts';
 import type { Clock } from '../../clock.ts';
+import { PeakLoadGate } from './peak-load.ts';
 import { Slices } from './slices.ts';
 import { CpuBudget } from './cpu-budget.ts';
 
@@ -27,6 +28,7 @@ export class Checkpoints {
   readonly #checkpointer: Checkpointer;
   readonly #clock: Clock;
   readonly #cpuBudget: CpuBudget;
+  readonly #peakLoad = new PeakLoadGate();
   readonly #onSkipped: (error: unknown) => void;
   #lastAt: number;
   /** After a skipped checkpoint, the next one waits until it is due, even if a restart snapshot needs it. */
@@ -67,7 +69,8 @@ export class Checkpoints {
     if (this.#pending !== null || this.#isBuilding) return;
     const isDue = this.#checkpointer.isDue(simulation, this.#lastAt) && this.#cpuBudget.rested;
     // A wanted checkpoint ignores the CPU budget: it is already known to be worth its cost.
-    if (isDue || (isWanted && !this.#wasSkipped)) await this.take(simulation, place);
+    if ((isDue || (isWanted && !this.#wasSkipped)) && this.#peakLoad.admits(simulation))
+      await this.take(simulation, place);
   }
 
   /** Starts a checkpoint. Resolves when the simulation may continue. */

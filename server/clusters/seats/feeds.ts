@@ -26,6 +26,8 @@ export function seatOf({ world }: Simulation, heard: HeardTable, node: NodeId): 
 const BUDGET_MS = 15;
 /** A frame costs about the same however many inputs it has, so a class of more than 200 gets fewer and larger ones. */
 const CLASS_FRAMES_PER_SECOND = 2000;
+/** Simulating a large cluster leaves less time for frames. */
+const LARGE_CLUSTER = { nodes: 200, gapMs: 250 };
 
 export interface FeedsDeps {
   readonly simulation: Simulation;
@@ -109,7 +111,8 @@ export class Feeds {
    * frames become fewer and larger. `classSize`: the students in all clusters of the class.
    */
   flush(classSize: number): void {
-    const gapMs = (1000 * classSize) / CLASS_FRAMES_PER_SECOND;
+    const isLarge = this.#simulation.header.nodes.length > LARGE_CLUSTER.nodes;
+    const gapMs = Math.max((1000 * classSize) / CLASS_FRAMES_PER_SECOND, isLarge ? LARGE_CLUSTER.gapMs : 0);
     const deadline = this.#clock.now() + BUDGET_MS;
     for (let left = Math.ceil(this.#feeds.size / 2); left > 0; left--) {
       const now = this.#clock.now();

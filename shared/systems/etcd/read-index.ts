@@ -45,9 +45,15 @@ export function latestReadContext(state: RaftState): number {
 /** A follower has answered a heartbeat of that round, or a later one: for earlier reads that proves as much. */
 export function onReadAck(ctx: StepContext, peer: Peer, context: number): void {
   const { state } = ctx;
-  peer.readAck = Math.max(peer.readAck, context);
+  const before = peer.readAck;
+  peer.readAck = Math.max(before, context);
   const oldest = state.readQueue[0];
-  if (oldest === undefined || oldest.context > context || !mayBeConfirmed(state, oldest)) return;
+  if (
+    oldest === undefined ||
+    oldest.context > context ||
+    !mayBeConfirmed(state, oldest, before < oldest.context)
+  )
+    return;
   let acks = 1;
   for (const other of state.others) {
     if ((peerOf(state, other)?.readAck ?? 0) >= context && isVoter(state, other)) acks++;
@@ -58,14 +64,16 @@ export function onReadAck(ctx: StepContext, peer: Peer, context: number): void {
   for (const read of done) confirm(ctx, read);
 }
 
-/** An upper bound on the followers that have acknowledged a read. It is not state: it only skips counts that must fail. */
+/** How many followers have acknowledged a read, at most. It is not state: it only skips counts that must fail. */
 const ackBounds = new WeakMap<ReadRequest, number>();
 
-/** To be called for each acknowledgement that covers the oldest read. */
-function mayBeConfirmed(state: RaftState, oldest: ReadRequest): boolean {
-  let bound = (ackBounds.get(oldest) ?? state.others.length) + 1;
-  if (bound + 1 >= state.quorum)
-    bound = state.others.filter((other) => (peerOf(state, other)?.readAck ?? 0) >= oldest.context).length;
+/** To be called for each acknowledgement that covers the oldest read. `isFirst`: its sender's earlier ones did not. */
+function mayBeConfirmed(state: RaftState, oldest: ReadRequest, isFirst: boolean): boolean {
+  const known = ackBounds.get(oldest);
+  const bound =
+    known === undefined
+      ? state.others.filter((other) => (peerOf(state, other)?.readAck ?? 0) >= oldest.context).length
+      : known + Number(isFirst);
   ackBounds.set(oldest, bound);
   return bound + 1 >= state.quorum;
 }

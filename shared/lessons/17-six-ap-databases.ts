@@ -174,9 +174,9 @@ export const sixApDatabases: LessonFacts = {
     answer: {
       id: 'per-item',
       run: 'items',
-      from: 3000,
+      from: 8000,
       until: 9500,
-      view: sequence(['n1', 'n2'], ['all'], { requests: 0 }),
+      view: sequence(['n1', 'n2'], ['ok']),
       when: {
         all: [
           { held: 'colour', is: 'orange' },

@@ -101,14 +101,14 @@ export const oneServerDies: LessonFacts = {
       kind: 'scene',
       id: 'apple',
       until: 18000,
-      view: { ...detecting, nodes: ['n1', 'n4'] },
+      view: { ...detecting, nodes: ['n1', 'n4'], places: {} },
       when: update('apple', AT_ONCE),
     },
     {
       kind: 'scene',
       id: 'juice',
       until: 40000,
-      view: { ...detecting, keys: ['juice'], nodes: ['n3', 'n4'] },
+      view: { ...detecting, keys: ['juice'], nodes: ['n3', 'n4'], places: {} },
       when: neverWritten('juice'),
     },
     {

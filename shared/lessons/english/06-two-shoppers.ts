@@ -85,8 +85,8 @@ export const twoShoppers: LessonWords = {
       cards: { n1: { button: 'Change number' }, n2: { button: 'Change address' } },
     },
     sync: {
-      caption: 'The two records cross.',
-      outcome: 'The later one wins, and brings back the old number.',
+      caption: 'The two devices sync.',
+      outcome: 'The later record wins, and brings back the old number.',
       say: 'A timestamp for each field would keep both changes.',
     },
     summary: { takeaway: 'Last write wins keeps one whole value. It never merges.' },

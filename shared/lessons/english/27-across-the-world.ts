@@ -50,7 +50,7 @@ export const acrossTheWorld: LessonWords = {
     },
     'from-asia': {
       caption: 'The others take their turns. Asia writes blue.',
-      outcome: '150 ms to the leader and back, plus 80 for the majority.',
+      outcome: 'It travels to the leader and back, and waits for a majority.',
       say: 'A client far from the leader pays twice. Five such writes in a row would take more than a second.',
       faq: [
         {

@@ -89,7 +89,7 @@ export const cableIsMended: LessonWords = {
     },
     'both-fixes': {
       caption: 'The hint delivers only the early write, blue.',
-      outcome: 'It takes a repair to find the later one, square.',
+      outcome: 'Only a repair finds the later square.',
       say: 'In this run hints are collected for 30 seconds instead of three hours.',
       cards: { n1: { button: 'Run repair' } },
     },

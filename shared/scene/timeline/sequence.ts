@@ -5,7 +5,7 @@ import { fateOf, selectMessages } from '../story/select.ts';
 import type { Trace, TracedMessage } from '../story/trace.ts';
 import { Subject } from '../subject.ts';
 import { locks } from '../views/locks.ts';
-import type { Arrow, Timeline } from './model.ts';
+import type { Arrow, Lane, Timeline } from './model.ts';
 import { nodeHistory } from './node-history.ts';
 import { sceneTimeline } from './scene-timeline.ts';
 
@@ -34,11 +34,26 @@ export function sequenceTimeline(step: Subject, trace: Trace): Timeline {
   const { summary = [] } = simulation.plan.system.id === 'two-phase-commit' ? locks(subject) : {};
   return {
     ...timeline,
+    // A partition with only one side in the chart stops none of its arrows.
+    bands: timeline.bands.filter(
+      ({ sides }) => sides.length === 1 || sides.filter(({ length }) => length > 0).length > 1,
+    ),
     bars: view.requests === 0 ? [] : timeline.bars,
-    lanes: timeline.lanes.map((lane, i) => ({ ...lane, note: lane.note ?? histories[i]?.role ?? null })),
+    lanes: timeline.lanes.map((lane, i) => ({
+      ...lane,
+      note: lane.note ?? histories[i]?.role ?? regionOf(subject, lane),
+    })),
     summary: [...timeline.summary, ...summary.filter(({ isDetail }) => isDetail !== true)],
     sequence: { from, since, arrows, states: histories.flatMap(({ states }) => states) },
   };
+}
+
+/** The story's name for a lane's group, unless the lane has a story name of its own. */
+function regionOf(subject: Subject, { id, label }: Lane): Lane['note'] {
+  const [group = ''] =
+    Object.entries(subject.simulation.world.groups).find(([, nodes]) => nodes?.includes(id)) ?? [];
+  const text = subject.storyName(group);
+  return text === undefined || label !== id ? null : { text, tone: 'plain' };
 }
 
 function participants({ nodes, history }: Subject, trace: Trace, from: number): string[] {

@@ -33,7 +33,7 @@ export type ChartLayout = {
 
 const PAD = 0.3;
 const LEVEL = { gap: 1.9, gapMax: 10, hop: 2, pause: 1.2, axis: 1.9 };
-const UPRIGHT = { gap: 0, gapMax: Infinity, hop: 2, pause: 0.6, axis: 0.6 };
+const UPRIGHT = { gap: 0, gapMax: Infinity, hop: 2, pause: 0.6, axis: 1 };
 const THIN = 0.45;
 /** The width of a pause's duration on the axis. */
 const BREAK_LABEL = 3.2;
@@ -122,7 +122,7 @@ class Chart {
       const size = measure(key);
       texts.set(key, { ...size, x: start, y: middle - size.height / 2, at });
     };
-    put('axis', 0, axis.y + (this.#isUpright ? -PAD : 2 * PAD), 0);
+    put('axis', 0, axis.y + (this.#isUpright ? 0 : 2 * PAD), 0);
     for (const [i, { id, tracks }] of rows.entries()) {
       const y = ys[i] ?? 0;
       put(`name ${id}`, 0, y, 0);
@@ -206,7 +206,13 @@ class Chart {
       }),
     );
     const pauses = this.#axis.breaks.map(({ moment }) => ({ from: moment, until: moment + 1, least: pause }));
-    const stacked = this.#isUpright ? strips.flatMap((lane) => stackedRooms(lane, length)) : [];
+    const arrivals = (lane: number): number[] =>
+      arrows
+        .filter(({ to, fate }) => to === this.#rows[lane]?.id && fate === 'delivered')
+        .map((arrow) => this.#span(arrow).until);
+    const stacked = this.#isUpright
+      ? strips.flatMap((lane, i) => stackedRooms(lane, arrivals(i), length))
+      : [];
     return [...inside, ...labelled, ...pauses, ...stacked];
   }
 
@@ -270,12 +276,17 @@ function dividedAfter(sides: readonly number[]): number[] {
 }
 
 /** Room for texts that share one lane: each lies after its strip's start, or before its end. */
-function stackedRooms(strips: readonly Strip[], length: (key?: string) => number): Room[] {
+function stackedRooms(
+  strips: readonly Strip[],
+  arrivals: readonly number[],
+  length: (key?: string) => number,
+): Room[] {
   const texts = strips.flatMap(({ key, endKey, from, until }) => [
     { moment: from, before: 0, after: length(key) },
     ...(endKey === undefined ? [] : [{ moment: until, before: length(endKey), after: 0 }]),
   ]);
-  return texts.flatMap((first) =>
+  // An outcome must not cover the arrow that brought it.
+  return [...texts, ...arrivals.map((moment) => ({ moment, after: 0 }))].flatMap((first) =>
     texts
       .filter(({ moment }) => moment > first.moment)
       .map(({ moment, before }) => ({ from: first.moment, until: moment, least: first.after + before })),

@@ -25,10 +25,10 @@ export const everythingIsUp: LessonFacts = {
       { at: 6000, do: 'cut', between: ['A', 'B'] },
       // By now the failure detectors have given up on the other side, so errors come at once.
       { at: 40000, do: 'read', node: 'n3', key: 'colour' },
+      { at: 40200, do: 'read', node: 'n4', key: 'colour' },
+      { at: 40400, do: 'read', node: 'n5', key: 'colour' },
       { at: 41000, do: 'read', node: 'n1', key: 'colour' },
       { at: 41000, do: 'read', node: 'n2', key: 'colour' },
-      { at: 40000, do: 'read', node: 'n4', key: 'colour' },
-      { at: 40000, do: 'read', node: 'n5', key: 'colour' },
     ],
   },
   runs: {

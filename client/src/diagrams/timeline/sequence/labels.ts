@@ -6,6 +6,8 @@ export type Line = { readonly start: Point; readonly end: Point };
 
 /** Where along an arrow its label may be, best first. */
 const SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.14, 0.86];
+/** How far beside it, in steps that just clear the arrow. */
+const SIDES = [0, -1, 1, -2, 2, -3, 3];
 const COST = { overlap: 60, tip: 8, crossing: 0.6, beside: 1.2 };
 const SAMPLES = Array.from({ length: 21 }, (_, i) => i / 20);
 /** The room of an arrow's head or cross, from its tip. In em. */
@@ -38,7 +40,7 @@ export function placeLabel(
   let best = { cost: Infinity, box: { ...size, x: 0, y: 0 } };
   for (const line of own)
     for (const [rank, share] of SHARES.entries())
-      for (const side of [0, -1, 1]) {
+      for (const side of SIDES) {
         const { x, y } = pointOn(line, share);
         const box = {
           ...size,

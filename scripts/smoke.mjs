@@ -50,7 +50,7 @@ try {
   rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
 }
 
-/** Output goes to a file, because Node.js cannot write to pipes under Wine. */
+/** Runs the command with its output in `outputFile`. */
 function launch(spawner, args) {
   const output = openSync(outputFile, 'w');
   const options = { cwd: folder, stdio: ['ignore', output, output], timeout: TIMEOUT_MS };

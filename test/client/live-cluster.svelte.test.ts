@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { LiveCluster } from '../../client/src/live/live-cluster.svelte.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import type { Entry, Command } from '../../shared/engine/command.ts';
@@ -70,6 +70,34 @@ test('a cut is in the picture in the frame after it is known', () => {
   expect(live.simulation?.seq).toBe(1);
   expect(live.networkView?.bundles).toMatchObject([{ state: 'cut', open: 0 }]);
   expect(live.entries).toHaveLength(1);
+});
+
+test('a large cluster batches requests, shows a cut at once, and reports events only on demand', () => {
+  const nodes = Array.from({ length: 70 }, (_, i) => `n${i + 1}`);
+  const header = {
+    ...HEADER,
+    system: 'last-write-wins',
+    nodes,
+    groups: { A: nodes.slice(0, 30), B: nodes.slice(30) },
+  };
+  const listener = { start: vi.fn(), observe: vi.fn(), takeInput: vi.fn(), onUpdate: vi.fn() };
+  const live = new LiveCluster({ resync: () => undefined, clock: () => 0, listener });
+  live.takeRecording({ run: 'r1', header, state: null, entries: [], now: 0 });
+  live.tick(0);
+  function give(seq: number, command: Command): void {
+    live.takeEntries({ entries: [entry(seq, seq, command)] });
+    live.tick(16 * seq);
+  }
+  give(1, { kind: 'operate', node: 'n1', operation: { kind: 'write', key: 'colour', value: 'blue' } });
+  expect(live.situation?.diverged).toBe(0);
+
+  const release = live.requireListener();
+  give(2, CUT);
+  expect(live.situation).toMatchObject({ diverged: 1, isSplit: true });
+  release();
+  give(3, { kind: 'heal', between: null });
+  expect(listener.start).toHaveBeenCalledOnce();
+  expect(listener.observe.mock.calls).toEqual([[{ kind: 'command', at: 2, command: CUT }]]);
 });
 
 test('a digest that agrees changes nothing; one that differs asks for the recording anew', () => {

@@ -50,8 +50,9 @@ const SITUATION_EVERY_MS = 250;
 /**
  * A cluster of more than `nodes` takes dozens of requests and sends 100,000 messages a second. Its requests wait for the
  * next update, its links and narrative update every `detailEveryMs`, and the canvas traces one in `stride` messages.
+ * Updates are at least `restFactor` times their cost apart.
  */
-const LARGE = { nodes: 60, detailEveryMs: 700, stride: 31 };
+const LARGE = { nodes: 60, detailEveryMs: 700, stride: 31, restFactor: 4 };
 const ROUTINE_COMMANDS: ReadonlySet<Command['kind']> = new Set(['operate', 'seat', 'presence', 'horizon']);
 
 /**
@@ -89,6 +90,7 @@ export class LiveCluster {
   trace: Trace | null = $state.raw(null);
 
   readonly #host: LiveClusterHost;
+  readonly #clock: () => number;
   #live: LiveSimulation | null = null;
   #pending: PendingRecording | null = null;
   #shown = 0;
@@ -96,6 +98,7 @@ export class LiveCluster {
   #lastUpdate = -Infinity;
   #lastSituation = -Infinity;
   #lastDetail = -Infinity;
+  #updateCostMs = 0;
   #isListenerNeeded = false;
   /** The host's listener, while it is being told of events. */
   #listener: RunListener | undefined;
@@ -105,6 +108,7 @@ export class LiveCluster {
 
   constructor(host: LiveClusterHost) {
     this.#host = host;
+    this.#clock = host.clock ?? (() => performance.now());
   }
 
   /** The fractional virtual time on screen. Not reactive: animations read it every frame. */
@@ -259,14 +263,13 @@ export class LiveCluster {
   }
 
   #advance(live: LiveSimulation, elapsed: number): void {
-    const clock = this.#host.clock ?? (() => performance.now());
     // On a slow machine, a large cluster gives up frames rather than fall ever further behind.
-    const deadline = clock() + Math.max(WORK_MS, isLarge(live.simulation.world) ? 0.6 * elapsed : 0);
+    const deadline = this.#clock() + Math.max(WORK_MS, isLarge(live.simulation.world) ? 0.6 * elapsed : 0);
     const playback = this.#playback(live);
     const target = this.catchingUp
       ? live.ceiling
       : Math.max(nextShownTime(playback, elapsed), live.commandDue(playback));
-    const isDone = live.advance(Math.floor(target), () => clock() > deadline);
+    const isDone = live.advance(Math.floor(target), () => this.#clock() > deadline);
     this.#shown = isDone ? target : live.simulation.now;
   }
 
@@ -308,7 +311,9 @@ export class LiveCluster {
     const { simulation, entries } = live;
     const hasChanged = simulation.seq !== this.#publishedSeq;
     const isUrgent = hasChanged && (!isLarge(simulation.world) || this.#hasNewFault(live));
-    if (!isUrgent && realNow - this.#lastUpdate < UPDATE_EVERY_MS) return;
+    const restMs = isLarge(simulation.world) ? LARGE.restFactor * this.#updateCostMs : 0;
+    if (!isUrgent && realNow - this.#lastUpdate < Math.max(UPDATE_EVERY_MS, restMs)) return;
+    const startedAt = this.#clock();
     this.#lastUpdate = realNow;
     this.#listener?.onUpdate();
     this.now = simulation.now;
@@ -329,6 +334,7 @@ export class LiveCluster {
       if (isDetailDue && !this.catchingUp) this.narrative.observe(simulation, this.situation);
     }
     this.#publishedSeq = simulation.seq;
+    this.#updateCostMs = this.#clock() - startedAt;
   }
 
   /** Whether anything but routine commands has been applied since the last update. */

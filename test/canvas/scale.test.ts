@@ -105,6 +105,16 @@ test('checkpoints of a large canvas wait out a partition, but for two minutes at
   expect([1000, 8000].map(admitsAfter)).toEqual([false, true]);
 });
 
+test('a stroke that one merge drops and the next restores is kept, as it would be without snapshots', () => {
+  const { give, paint, fates } = start('vector-clock', 5);
+  give(CUT);
+  paint('n1', 0);
+  paint('n5', 0);
+  give(HEAL, 3000);
+  for (const node of ['n1', 'n5']) give(request(node, 'merge', 'c0', node), 1000);
+  expect(fates()).toEqual(['lost', 'kept', 'replaced', 'kept']);
+});
+
 test('reserving a conflicting cell again does not overwrite the rival', () => {
   const { give, paint, fates } = start('vector-clock', 5);
   give(CUT);

@@ -39,7 +39,9 @@ export function registerRule(account: Account, snapshot: KeySnapshot): void {
   for (const entry of account.entries.toReversed()) {
     const survivor = survivors.find((one) => one.entry === entry);
     if (survivor !== undefined) judgeSurvivor(survivor, context);
-    else if (!isFinal(entry, account)) judgeMissing(entry, context, isTraced);
+    // A later merge can give a claim back what an earlier one took.
+    else if (!isFinal(entry, account) || (entry.fate === 'lost' && isChosen(entry, survivors)))
+      judgeMissing(entry, context, isTraced);
   }
   markSiblings(versions);
 }
@@ -96,7 +98,7 @@ function judgeMissing(entry: Entry, context: Context, isTraced: boolean): void {
   const { snapshot, survivors, candidates } = context;
   const isConfirmed = isConfirmedAt(entry, snapshot.at);
   if (!isConfirmed && entry.fate === 'unknown') return;
-  if (survivors.some((survivor) => isChosenBy(entry, survivor.entry))) return setFate(entry, 'kept');
+  if (isChosen(entry, survivors)) return setFate(entry, 'kept');
   const [replacement, alternative] = replacementsOf(entry, candidates, context);
   if (replacement !== undefined)
     setFate(entry, 'replaced', alternative === undefined ? replacement : undefined);
@@ -131,6 +133,10 @@ function replacementsOf(entry: Entry, results: readonly Entry[], context: Contex
 function isClaim({ action, operation: { options } }: Entry): boolean {
   if (options?.['if'] === 'NOT EXISTS' || options?.['condition'] === null) return action === 'write';
   return action === 'reserve' || action === 'hold' || action === 'create';
+}
+
+function isChosen(claim: Entry, survivors: readonly Survivor[]): boolean {
+  return survivors.some(({ entry }) => isChosenBy(claim, entry));
 }
 
 function isChosenBy(claim: Entry, merge: Entry): boolean {

@@ -149,6 +149,19 @@ describe('merging', () => {
     expect(await choose(a, versions[0])).toEqual(refusal('already been merged'));
   });
 
+  test('a choice just after a finished merge does not undo it', async () => {
+    const {
+      painters: [a, b],
+      choose,
+      room,
+    } = await merging(8);
+    const { versions } = viewOf(a).merge;
+    const late = choose(a, versions[0]).then(() => choose(b, versions[1]));
+    expect(await room.settle(late)).toEqual(refusal('already been merged'));
+    await room.pass(1000);
+    expect([a, b].flatMap(fatesOf)).toEqual(['kept', 'lost']);
+  });
+
   test('an ignored cell goes to others, and the rule gives it to its first painter', async () => {
     const { painting, painters, room } = await merging(8);
     await room.pass(11_000);

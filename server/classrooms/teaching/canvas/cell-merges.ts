@@ -1,4 +1,5 @@
 import { isRunning } from '../../../../shared/analysis/situation.ts';
+import { lookUp } from '../../../../shared/base/table.ts';
 import { authorOf, cellKey, type Picture } from '../../../../shared/canvas/picture.ts';
 import {
   isRepeatConflict,
@@ -27,6 +28,8 @@ const PASSES = [
   { wanted: 1, isPaintersOnly: false },
   { wanted: 2, isPaintersOnly: false },
 ];
+
+const ALREADY_MERGED = refusal('refused', 'That cell has already been merged.');
 
 /** One conflict, and when each student was asked to merge it. A cell that conflicts again gets a new one. */
 type Assignment = { readonly conflict: CellConflict; readonly askedAt: Map<PersonId, number> };
@@ -98,7 +101,7 @@ export class CellMerges {
   /** Any open cell is accepted, because a restart hands out the cells anew. Throws OutcomeUnknown. */
   async choose(person: PersonId, node: NodeId, cell: number, keep: string): Promise<RequestResult<object>> {
     const assignment = this.#assignments.get(cell);
-    if (assignment === undefined) return refusal('refused', 'That cell has already been merged.');
+    if (assignment === undefined) return ALREADY_MERGED;
     const { conflict } = assignment;
     if (!conflict.versions.includes(keep)) return refusal('refused', 'Choose one of the cell’s versions.');
     const { writers, written } = this.#batches.get(cell) ?? this.#startBatch(conflict, person);
@@ -136,16 +139,27 @@ export class CellMerges {
     return { writers, written };
   }
 
-  #write(
+  async #write(
     { cell, versions, merges }: CellConflict,
     author: string,
     writers: Batch['writers'],
   ): Promise<RequestResult<object>> {
     const key = cellKey(this.#picture, cell);
+    const { world } = this.#cluster.sequencer.simulation;
+    const seesConflict = (node: NodeId): boolean =>
+      world.nodes.some(
+        (other) =>
+          isRunning(world, other) &&
+          !world.isCut(node, other) &&
+          (lookUp(world.view(other).data, key)?.values.length ?? 0) > 1,
+      );
+    // A late choice would overwrite a finished merge, and take the cell from its owner once more.
+    const timely = [...writers].filter(([, node]) => seesConflict(node));
+    if (timely.length === 0) return ALREADY_MERGED;
     return writeMerges(
       this.#cluster,
       `cell-${this.#picture.number}-${cell}-${merges}-${author}`,
-      [...writers].map(([keep, node]) => ({ node, operation: mergeRequest(key, versions, [keep]) })),
+      timely.map(([keep, node]) => ({ node, operation: mergeRequest(key, versions, [keep]) })),
     );
   }
 }

@@ -1,4 +1,5 @@
 import { equal } from '../../base/json.ts';
+import { keysOf } from '../../base/table.ts';
 import { OK } from '../../describe/messages/label.ts';
 import { contentOf } from '../story/content.ts';
 import { fateOf, selectMessages } from '../story/select.ts';
@@ -50,8 +51,8 @@ export function sequenceTimeline(step: Subject, trace: Trace): Timeline {
 
 /** The story's name for a lane's group, unless the lane has a story name of its own. */
 function regionOf(subject: Subject, { id, label }: Lane): Lane['note'] {
-  const [group = ''] =
-    Object.entries(subject.simulation.world.groups).find(([, nodes]) => nodes?.includes(id)) ?? [];
+  const { groups } = subject.simulation.world;
+  const group = keysOf(groups).find((name) => groups[name]?.includes(id)) ?? '';
   const text = subject.storyName(group);
   return text === undefined || label !== id ? null : { text, tone: 'plain' };
 }

@@ -26,6 +26,19 @@ describe('a stroke', () => {
     expect(painting.strokes).toHaveLength(budget);
   });
 
+  test('has to wait for a new cluster to elect its first leader', async () => {
+    const painting = await PaintingClass.open('etcd', 1, 3);
+    const { room } = painting;
+    await room.cue({
+      kind: 'act',
+      forms: [{ system: 'etcd', workload: 'canvas', seed: 1 }],
+      overflow: 'share',
+    });
+    expect(await painting.paint(room.students[0], 3)).toMatchObject({ code: 'too-fast' });
+    await room.pass(3000);
+    expect(await painting.paint(room.students[0], 3)).toEqual({ ok: true });
+  });
+
   test('is not spent at a crashed node', async () => {
     const painting = await PaintingClass.inPartition('last-write-wins');
     await painting.command({ kind: 'crash', node: 'n1', disk: 'kept' });

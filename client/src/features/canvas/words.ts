@@ -39,7 +39,10 @@ export function costOf({ errors, delayed, lost, conflicts, promisedTwice }: Cost
   if (lost > 0) return { kind: 'lost', text: `${lost} confirmed, then lost` };
   if (promisedTwice > 0) return { kind: 'twice', text: `${cellCount(promisedTwice)} promised twice` };
   if (errors > 0)
-    return { kind: 'error', text: `${errors} turned away${delayed > 0 ? `, ${delayed} waited` : ''}` };
+    return {
+      kind: 'error',
+      text: delayed > 0 ? `${errors} failed, ${delayed} waited` : `${errors} turned away`,
+    };
   return delayed > 0
     ? { kind: 'waiting', text: `${delayed} had to wait` }
     : { kind: 'kept', text: 'All answered, none lost' };

@@ -23,6 +23,8 @@ export interface ClassCanvasDeps extends CanvasRoundDeps, ComparisonDeps {
 
 type Student = { readonly cluster: Cluster; readonly person: PersonId; readonly node: NodeId };
 
+/** Virtual milliseconds. */
+const STARTUP_MS = 5000;
 const NOT_PAINTING = refusal('refused', 'Painting is closed for that picture. Wait for the next round.');
 
 /** The shared canvas: admits students' strokes and merges by the round's phase, and does its background work. */
@@ -55,6 +57,10 @@ export class ClassCanvas {
   ): Promise<RequestResult<object>> {
     const round = this.rounds.current;
     if (round?.picture.number !== picture) return NOT_PAINTING;
+    const { now, plan, world } = cluster.sequencer.simulation;
+    // Before a new cluster's first election, a stroke would time out on a healthy network. Phones retry this refusal.
+    if (round.phase === 'warm-up' && now < STARTUP_MS && plan.system.hasLeader && world.leader === null)
+      return refusal('too-fast', 'The cluster is still starting. Try again in a moment.');
     const { painters } = this.pictureIn(cluster, round);
     // A retry gets its acknowledgement even after the round.
     return takesStrokes(round.phase) || painters.hasPainted(person, cell)

@@ -54,5 +54,6 @@ export function foregroundOf(
   if (poll !== null && (canvas?.isPredictionShown === true ? poll.is === 'open' : poll.is !== 'closed'))
     return 'poll';
   if (viewpoint.role === 'screen' && viewpoint.isPartitioned) return 'cluster';
-if (canvas?.phase === 'compare') return 'comparison';
-return merge === null ? 'cluster' : 'merge';}
+  if (canvas?.phase === 'compare') return 'comparison';
+  return merge === null ? 'cluster' : 'merge';
+}

@@ -56,6 +56,10 @@ function payloadOf(event: ClientEventName): object {
       return { ref: newRef(), cue: { kind: 'overflow', overflow: 'share' } };
     case 'propose':
       return { merge: 1, keep: [] };
+    case 'paint':
+      return { picture: 1, cell: 0 };
+    case 'merge-cell':
+      return { picture: 1, cell: 0, keep: 'A p1' };
     case 'answer':
       return { question: 1, choice: 0 };
     case 'everywhere':
@@ -90,8 +94,9 @@ describe('who may say what', () => {
         else if (who === 'student' && event === 'join') expect(answer.code, what).toBe('refused');
         // This server may not be killed; a message that got so far was allowed.
         else if (event === 'kill') expect(answer.code, what).toBe('refused');
-        // Nor does this class have a decision or a merge open.
-        else if (event === 'decide' || event === 'propose') expect(answer.code, what).toBe('refused');
+        // Nor does this class have a decision, a merge or a canvas.
+        else if (['decide', 'propose', 'paint', 'merge-cell'].includes(event))
+          expect(answer.code, what).toBe('refused');
         else expect(answer.ok, what).toBe(true);
         pairs++;
       }

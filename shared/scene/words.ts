@@ -149,7 +149,7 @@ export const sceneWords = {
   },
   votes: {
     candidate: 'candidate',
-    silence: (time: number): string => `${duration(time)} of silence`,
+    silence: (time: number): string => `timer: ${duration(time)}`,
     itself: 'itself',
     votedFor: (name: string): string => `voted for ${name}`,
     denied: (name: string): string => `denied ${name}`,

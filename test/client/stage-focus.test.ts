@@ -81,7 +81,7 @@ test('an election shows the terms, and how long the winner had heard nothing', (
   const nodes = nodesIn(sceneBetween(8700, 20_000));
   expect(nodes.map(({ term }) => term - nodes[0].term)).toEqual([0, 0, 1, 1, 1]);
   // etcd's election timeout is drawn between one and two seconds.
-  expect(texts(nodes.find(({ isLeader }) => isLeader).notes).join()).toMatch(/^1(\.\d)? s of silence$/);
+  expect(texts(nodes.find(({ isLeader }) => isLeader).notes).join()).toMatch(/^timer: 1(\.\d)? s$/);
   expect(nodesIn(sceneBetween(6000, 8000)).filter((node) => 'term' in node)).toEqual([]);
 });
 

@@ -139,7 +139,7 @@
     {#each layout?.breaks ?? [] as { x, ms, hasLabel }, i (i)}
       <div style={x <= sweep.position ? corner(x, layout?.axis.y ?? 0) : HIDDEN}>
         <BreakMark />
-        {#if hasLabel}<div class="time pause">{duration(100 * Math.round(ms / 100))}</div>{/if}
+        {#if hasLabel}<div class="time pause">+{duration(100 * Math.round(ms / 100))}</div>{/if}
       </div>
     {/each}
   </div>

@@ -5,7 +5,7 @@ import { VirtualClass, type Screen } from './virtual-class.ts';
 test('each old event arrives just before the one that has replaced it', async () => {
   const room = await VirtualClass.open(EXAMPLE, 1);
   const eventsOnReload = (screen: Screen) => Object.keys(room.reload(screen).latest);
-  expect(eventsOnReload(room.students[0])).toEqual(['part', 'question', 'card', 'activity']);
+  expect(eventsOnReload(room.students[0])).toEqual(['part', 'question', 'card', 'activity', 'class']);
   expect(eventsOnReload(room.teacher)).toEqual(['classroom', 'question', 'lesson', 'slide']);
   expect(eventsOnReload(room.wall)).toEqual(['classroom', 'question', 'slide']);
 });

@@ -70,7 +70,9 @@ export async function describeClass(context: ApiContext, usage: ClassUsage): Pro
 export async function idleRecordings(context: ApiContext, id: string): Promise<Set<string>> {
   const acts = (await readableClass(context, id))?.history.all ?? [];
   return new Set(
-    acts.flatMap(({ clusters, results }) => (results !== null && isIdleAct(results) ? clusters : [])),
+    acts.flatMap(({ clusters, results }) =>
+      results?.every((result) => result.isIdle ?? isIdleAct([result])) === true ? clusters : [],
+    ),
   );
 }
 

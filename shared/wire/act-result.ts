@@ -15,17 +15,15 @@ export const ActResult = v.strictObject({
   recording: RecordingId,
   writes: Writes,
   conflicts: Count,
-  /** Nobody sent a request or broke anything. Absent in results that 0.4.0 and earlier stored. */
-  isIdle: v.optional(v.boolean()),
 });
 export type ActResult = v.InferOutput<typeof ActResult>;
 
-/** Whether nothing happened in an act, as in a lobby. Older results only show whether anybody wrote. */
+/** Whether nobody wrote in an act, as in a lobby. */
 export function isIdleAct(results: readonly ActResult[]): boolean {
-  return results.every(({ isIdle, writes: { ok, fail, info } }) => isIdle ?? ok + fail + info === 0);
+  return results.every(({ writes: { ok, fail, info } }) => ok + fail + info === 0);
 }
 
-/** The acts in which something happened. If there is none, the last one stands for the class. */
+/** The acts in which somebody wrote. If there is none, the last one stands for the class. */
 export function playedActs(acts: readonly (readonly ActResult[])[]): (readonly ActResult[])[] {
   const played = acts.filter((results) => !isIdleAct(results));
   return played.length > 0 ? played : acts.slice(-1);

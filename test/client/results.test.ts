@@ -56,9 +56,9 @@ test('a class of one act needs no numbers, and one in which nobody wrote says so
   expect(screen.getByText('Nobody wrote anything.')).toBeTruthy();
 });
 
-test('idle acts are left out, but not one with a fault and no write', () => {
+test('acts without a write are left out, but not one whose writes all failed', () => {
   const writes = { ok: 0, fail: 0, info: 0, lost: 0 };
-  const acts = [{ writes }, { writes, isIdle: false }, {}, { writes, isIdle: true }].map((changes, i) => [
+  const acts = [{ writes }, { writes: { ...writes, fail: 1 } }, {}, { writes }].map((changes, i) => [
     result({ ...changes, recording: `${ID}-${i + 1}-1` }),
   ]);
   render(Results, { acts });

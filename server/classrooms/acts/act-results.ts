@@ -1,11 +1,11 @@
 import type { ClusterSummary } from '../../../shared/analysis/summary.ts';
 import type { Header } from '../../../shared/engine/header.ts';
 import { readHeader } from '../../../shared/recording/read.ts';
-import type { ActResult } from '../../../shared/wire/act-result.ts';
 import type { Jobs } from '../../jobs/pool.ts';
 import { readText } from '../../stores/read-text.ts';
 import type { Store } from '../../stores/store.ts';
 import type { ActHistory } from '../state/act-history.ts';
+import type { StoredResult } from '../state/stored-result.ts';
 
 export type PlayedCluster = {
   readonly header: Header;
@@ -14,8 +14,8 @@ export type PlayedCluster = {
 };
 
 /** How an act went, with its clusters grouped by what they played. */
-export function resultsOf(clusters: readonly PlayedCluster[]): ActResult[] {
-  const results = new Map<string, ActResult>();
+export function resultsOf(clusters: readonly PlayedCluster[]): StoredResult[] {
+  const results = new Map<string, StoredResult>();
   for (const { header, summary, isIdle } of clusters) {
     const { id, system, workload } = header;
     const { writes, conflicts } = summary;

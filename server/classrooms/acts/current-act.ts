@@ -2,7 +2,6 @@ import { summarize } from '../../../shared/analysis/summary.ts';
 import { impossible } from '../../../shared/base/assert.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import { isIdleRun } from '../../../shared/teaching/grading.ts';
-import type { ActResult } from '../../../shared/wire/act-result.ts';
 import { sleep } from '../../clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { ResumedRecording } from '../../clusters/opening.ts';
@@ -15,6 +14,7 @@ import { newSecret } from '../../secrets.ts';
 import { StoreError } from '../../stores/store.ts';
 import type { ActHistory } from '../state/act-history.ts';
 import type { Roster } from '../state/roster.ts';
+import type { StoredResult } from '../state/stored-result.ts';
 import { restoreResults, resultsOf, type PlayedCluster } from './act-results.ts';
 import { countLostWrites } from './lost-writes.ts';
 import { SeatedCluster, type ClusterListener, type SeatedClusterDeps } from './seated-cluster.ts';
@@ -33,7 +33,7 @@ export class CurrentAct {
   #byId: ReadonlyMap<string, SeatedCluster> = new Map();
   readonly #leaving = new Set<Promise<void>>();
   /** Results that the store has refused, by act. */
-  readonly #unstored = new Map<number, ActResult[]>();
+  readonly #unstored = new Map<number, StoredResult[]>();
   readonly #reconciler: Reconciler;
 
   /** `opened`: in the order of the act. */

@@ -8,6 +8,7 @@ import type { ActResult } from '../../../shared/wire/act-result.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { ClassroomFile } from './classroom-file.ts';
 import type { Act, ActLesson, ClassroomState, Place, Student } from './classroom-state.ts';
+import type { StoredResult } from './stored-result.ts';
 
 /** The acts of one classroom. */
 export class ActHistory {
@@ -30,9 +31,11 @@ export class ActHistory {
     return this.all.length;
   }
 
-  /** The results of the acts that are over. */
+  /** The results of the acts that are over, without the field that released clients would refuse. */
   get results(): (readonly ActResult[])[] {
-    return this.all.flatMap(({ results }) => (results === null ? [] : [results]));
+    return this.all.flatMap(({ results }) =>
+      results === null ? [] : [results.map(({ isIdle: _, ...published }) => published)],
+    );
   }
 
   /** The lesson of an act, by its number. */
@@ -84,7 +87,7 @@ export class ActHistory {
   }
 
   /** Stores the results of an act. `number`: from 1. */
-  conclude(number: number, results: readonly ActResult[]): Promise<void> {
+  conclude(number: number, results: readonly StoredResult[]): Promise<void> {
     return this.#file.change((state) => ({
       ...state,
       acts: state.acts.map((act, i) => (i === number - 1 ? { ...act, results } : act)),

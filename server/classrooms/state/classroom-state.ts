@@ -5,10 +5,10 @@ import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { Questions } from '../../../shared/teaching/asked-question.ts';
 import type { Captions } from '../../../shared/teaching/captions.ts';
 import type { LessonPosition } from '../../../shared/teaching/lesson-progress.ts';
-import type { ActResult } from '../../../shared/wire/act-result.ts';
 import type { Overflow } from '../../../shared/wire/classroom.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { MergeRound } from '../../../shared/teaching/merge/round.ts';
+import type { StoredResult } from './stored-result.ts';
 
 /** A node of one of the classroom's clusters, which is named by its recording ID. */
 export type Place = { readonly cluster: string; readonly node: NodeId };
@@ -56,7 +56,7 @@ export type Act = {
   /** The request ID of the cue that began it; null for a classroom's first. */
   readonly ref: string | null;
   /** Null until the act is over and summed up. */
-  readonly results: readonly ActResult[] | null;
+  readonly results: readonly StoredResult[] | null;
   readonly lesson: ActLesson | null;
   /** Its latest merge. */
   readonly merge?: MergeRound | undefined;

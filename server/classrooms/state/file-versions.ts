@@ -8,12 +8,13 @@ import { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
 import { Captions } from '../../../shared/teaching/captions.ts';
 import { LessonPosition } from '../../../shared/teaching/lesson-progress.ts';
 import { Lesson } from '../../../shared/teaching/lesson.ts';
-import { ActResult, RecordingId } from '../../../shared/wire/act-result.ts';
+import { RecordingId } from '../../../shared/wire/act-result.ts';
 import { Overflow } from '../../../shared/wire/classroom.ts';
 import { DecisionSeconds } from '../../../shared/wire/deciding.ts';
 import { Count } from '../../../shared/wire/event.ts';
 import { PersonId } from '../../../shared/wire/watch.ts';
 import { MergeRound } from '../../../shared/teaching/merge/round.ts';
+import { StoredResult } from './stored-result.ts';
 
 const Hash = v.pipe(v.string(), v.regex(/^[A-Za-z0-9_-]{43}$/));
 const Node = v.pipe(v.string(), v.check(isName));
@@ -37,7 +38,7 @@ const ACT = {
   clusters: v.pipe(v.array(RecordingId), v.minLength(1)),
   overflow: Overflow,
   ref: v.optional(RequestId),
-  results: v.optional(v.array(ActResult)),
+  results: v.optional(v.array(StoredResult)),
 };
 
 /** Release 0.1: one cluster, and one person a node. */

@@ -1,0 +1,9 @@
+import * as v from 'valibot';
+import { ActResult } from '../../../shared/wire/act-result.ts';
+
+export const StoredResult = v.strictObject({
+  ...ActResult.entries,
+  /** Nobody sent a request or broke anything. Absent in results that 0.4.0 and earlier stored. */
+  isIdle: v.optional(v.boolean()),
+});
+export type StoredResult = v.InferOutput<typeof StoredResult>;

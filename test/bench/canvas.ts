@@ -45,7 +45,7 @@ export const canvas: Bench = {
     try {
       for (const one of chosenCases()) {
         const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
-        page.setDefaultTimeout(60_000);
+        page.context().setDefaultTimeout(60_000);
         rows.push(...(await withServer({}, (server, crowd) => measure(one, server, crowd, page))));
         await page.close();
       }

@@ -1,6 +1,5 @@
 <script lang="ts">
   import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
-  import StepBack from '@lucide/svelte/icons/step-back';
   import StepForward from '@lucide/svelte/icons/step-forward';
   import Button from '../../../ui/Button.svelte';
   import type { LessonControls } from './lesson-controls.svelte.ts';
@@ -34,17 +33,7 @@
     <Button
       {size}
       {tone}
-      title={t.stepBack}
-      aria-label={t.stepBack}
-      aria-keyshortcuts="A"
-      onclick={() => controls.stepBack()}
-    >
-      <span class="face"><StepBack size={18} aria-hidden="true" /></span>
-    </Button>
-    <Button
-      {size}
-      {tone}
-      title={t.stepForward}
+      title={t.stepHint}
       aria-label={t.stepForward}
       aria-keyshortcuts="S"
       onclick={() => controls.stepForward()}

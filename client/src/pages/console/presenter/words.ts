@@ -25,7 +25,7 @@ export const presenterWords = {
   steps: 'Lesson controls',
   back: 'Back',
   stepForward: 'Later step (S)',
-  stepBack: 'Earlier step (A)',
+  stepHint: 'Play the motion one step at a time (S; A goes back)',
   playAgain: 'Play again',
   playAgainHint: 'Play the slide’s motion again (R)',
   keepVoting: 'Keep voting',

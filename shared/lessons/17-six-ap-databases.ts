@@ -90,7 +90,7 @@ export const sixApDatabases: LessonFacts = {
       kind: 'scene',
       id: 'rule',
       until: 9000,
-      view: sequence(['n3', 'n2', 'n5'], ['ok', 'commit', 'heartbeat'], { timestamps: true, requests: 0 }),
+      view: sequence(['n2', 'n5'], ['ok', 'commit', 'heartbeat'], { timestamps: true, requests: 0 }),
       when: { held: 'colour', is: 'grey' },
     },
     { kind: 'question', preview: [9000, 24000, 27000], view: copies },

@@ -71,7 +71,7 @@ export const noCableIsCut: LessonFacts = {
       kind: 'scene',
       id: 'majority',
       until: 18000,
-      view: { ...copies, messages: { hide: ['all'] } },
+      view: { kind: 'timeline', from: 7000 },
       when: { ops: { kind: 'read' }, are: { got: 'blue' } },
     },
     { kind: 'scene', id: 'busy', run: 'busy', from: 7200, until: 16000, view: roundTrip, when: confirmed() },

@@ -122,7 +122,7 @@ test('results of release 0.3 go to the site where the lesson was played', async 
 
 test('a long lesson is shared by a short link, with its file from the student or from beside the site', async () => {
   const page = await newPage();
-  await page.goto(`${host.origin}/spring/index.html#/editor/05-both-said-yes`);
+  await page.goto(`${host.origin}/spring/index.html#/editor/01-who-may-write`);
   await page.getByLabel('Title', { exact: true }).fill('Shared by file');
   await button(page, 'Share as homework').click();
   await page.getByText('cut links at about 2,000').waitFor();

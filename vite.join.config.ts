@@ -17,6 +17,11 @@ export default mergeConfig(
             groups: [
               // What the page shares with its lazy parts would otherwise be split into many small files.
               { name: 'common', tags: ['$initial'] },
+              // Most systems use these few lines.
+              {
+                name: 'replica-support',
+                test: /shared.*[\\/](step-context|data-viewer|memoize)\.ts$|sim.protocol\.ts$/,
+              },
               // Only for a challenge, whose screen would otherwise be one very large file.
               { name: 'codemirror', test: /@codemirror|@lezer/ },
             ],

@@ -1,0 +1,33 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { pressNextUnless } from '../support/browser-next.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
+
+const stage = new SteppedStage();
+const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'no-preference' } as const;
+
+test.each([
+  ['a cluster', '01-who-may-write'],
+  ['a sequence chart', '20-coordinator-dies'],
+])('the teacher steps through %s, and the wall follows', async (_picture, lesson) => {
+  const opened = await stage.open({ lesson });
+  onTestFinished(() => opened.close());
+  const page = await opened.page(opened.room.consoleUrl, LAPTOP);
+  const wall = await opened.page(`/screen/${opened.room.code}`, LAPTOP);
+  const question = /ask the question/;
+  await stage.until('the last slide of the set-up', async () =>
+    question.test(await pressNextUnless(page, [question])),
+  );
+  const outcomes = [wall, page].map((screen) =>
+    screen.locator('[data-moving]').getByText('OK', { exact: true }).filter({ visible: true }),
+  );
+  for (const outcome of outcomes) await outcome.waitFor();
+
+  await page.getByRole('button', { name: 'Later step (S)' }).click();
+  for (const outcome of outcomes) await outcome.waitFor({ state: 'detached' });
+  // Back from the first step is the last.
+  await page.getByRole('button', { name: question }).click({ trial: true });
+  await page.keyboard.press('a');
+  for (const outcome of outcomes) await outcome.waitFor();
+  await page.getByRole('button', { name: question }).waitFor();
+  expect(opened.errors).toEqual([]);
+});

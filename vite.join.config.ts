@@ -20,7 +20,7 @@ export default mergeConfig(
               // Most systems use these few lines.
               {
                 name: 'replica-support',
-                test: /shared.*[\\/](step-context|data-viewer|memoize)\.ts$|sim.protocol\.ts$/,
+                test: /shared.(systems.common.(step-context|data-viewer)|base.memoize|sim.protocol)\.ts$/,
               },
               // Only for a challenge, whose screen would otherwise be one very large file.
               { name: 'codemirror', test: /@codemirror|@lezer/ },

@@ -1,3 +1,4 @@
+import { classroomOf } from '../../shared/classroom/recording-id.ts';
 import type { Entry } from '../../shared/engine/command.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import { Replay } from '../../shared/recording/replay.ts';
@@ -86,12 +87,21 @@ export class Promises {
   replay(): void {
     for (const [id, bytes] of this.rooms.flatMap((room) => [...this.#disk.recordingsOf(FOLDER, room.id)])) {
       const { recording } = readRecording(bytes.toString());
+      if (this.#wasNeverBegun(id, bytes)) continue;
       if (recording === null) return this.break('P9', `${id} cannot be read`);
       const replay = new Replay(recording);
       replay.play(replay.end);
       this.#machine.saw('a class replayed from its start');
       this.#demand('P9', replay.disagreement && `${id}: ${replay.disagreement.message}`);
     }
+  }
+
+  /** A crash while a recording is being created leaves a file without a header, which no act names. */
+  #wasNeverBegun(id: string, bytes: Buffer): boolean {
+    return (
+      !bytes.includes(10) &&
+      this.#disk.peek(`${FOLDER}/${classroomOf(id)}.people.json`)?.includes(`"${id}"`) === false
+    );
   }
 
   #demand(promise: `P${number}`, fault: string | null): void {

@@ -33,7 +33,12 @@ export const nobodyHasBoth: LessonFacts = {
   },
   view: copies,
   slides: [
-    { kind: 'scene', id: 'available', until: 6000, view: { kind: 'availability', messages: { hide: ['all'] } } },
+    {
+      kind: 'scene',
+      id: 'available',
+      until: 6000,
+      view: { kind: 'availability', messages: { hide: ['all'] } },
+    },
     { kind: 'recap', id: 'consistent', from: 0, until: 5000, view: { kind: 'timeline', singleCopy: true } },
     { kind: 'exercise', id: 'decide', task: { kind: 'worlds', values: ['orange', 'blue'] } },
     { kind: 'reveal', id: 'two-worlds' },

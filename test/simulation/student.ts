@@ -59,6 +59,7 @@ export class Student extends Person {
     if (event === 'question') void this.#answer(JSON.parse(text) as ServerPayload<'question'>);
     if (event === 'turn') void this.#decide(JSON.parse(text) as ServerPayload<'turn'>);
     if (event === 'merging') void this.#propose(JSON.parse(text) as ServerPayload<'merging'>);
+    if (event === 'painting') void this.#paint(JSON.parse(text) as ServerPayload<'painting'>);
     if (event === 'card') this.#card = (JSON.parse(text) as ServerPayload<'card'>).request;
     if (event === 'operation') {
       const { ref, id } = JSON.parse(text) as ServerPayload<'operation'>;
@@ -110,6 +111,13 @@ export class Student extends Person {
 
   async #propose({ open }: ServerPayload<'merging'>): Promise<void> {
     if (open?.mine === null) await this.request('propose', { merge: open.number, keep: ['red'] });
+  }
+
+  /** In every phase, as a page that is behind might. */
+  async #paint({ painting: { picture, merge } }: ServerPayload<'painting'>): Promise<void> {
+    const target = { picture: picture.number, cell: merge?.cell ?? this.world.chance(4) };
+    await this.request('paint', target);
+    await this.request('merge-cell', { ...target, keep: merge?.versions[0] ?? 'A p1' });
   }
 
   async #decide({ turn: { open, isSittingOut } }: ServerPayload<'turn'>): Promise<void> {

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { FrameLocator, Page } from 'playwright-core';
+import type { ElementHandle, FrameLocator, Page } from 'playwright-core';
 import { stepSoloClock } from '../support/solo-clock.ts';
 
 const TIMEOUT_MS = 240_000;
@@ -52,10 +52,18 @@ export class HomeworkPage {
       if (performance.now() > deadline)
         throw new Error(`stuck at: ${await this.frame.locator('body').innerText()}`);
       // The page may move on between looking and clicking.
-      await target?.click({ timeout: 2000 }).catch(() => undefined);
+      if (target !== null) await this.#press(target).catch(() => undefined);
       await target?.dispose();
       await this.#passTime();
     }
+  }
+
+  /** Next is the same element on every slide, so pressing it again before the slide has changed could skip one. */
+  async #press(target: ElementHandle<Element>): Promise<void> {
+    const left = await target.evaluate((button) => button.closest('.steps')?.closest('main')?.dataset.slide);
+    await target.click({ timeout: 2000 });
+    if (left !== undefined)
+      await this.frame.locator(`main[data-slide="${left}"]`).waitFor({ state: 'detached', timeout: 10_000 });
   }
 
   /** Gives the page time to react, and a scene that is running up to 1.5 seconds of its own. */

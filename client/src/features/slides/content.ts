@@ -7,6 +7,12 @@ export function progressOf({ index, count, progress }: Slide): NonNullable<Slide
   return progress ?? { step: index, steps: count - 1 };
 }
 
+/** Whether the server is still replaying the round that a slide is about. */
+export function isLoading(content: SlideContent): boolean {
+  if (content.kind === 'moment') return content.isLoading;
+  return content.kind === 'debrief' && content.report === null && content.hasFailed !== true;
+}
+
 /** Whether a slide draws a cluster in which something has happened. */
 export function hasMotion(content: SlideContent): boolean {
   switch (content.kind) {

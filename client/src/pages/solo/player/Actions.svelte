@@ -2,14 +2,14 @@
   import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
   import { tick } from 'svelte';
   import type { Slide } from '../../../../../shared/teaching/slide.ts';
-  import { hasMotion } from '../../../features/slides/content.ts';
+  import { hasMotion, isLoading } from '../../../features/slides/content.ts';
   import Button from '../../../ui/Button.svelte';
   import { pathOf } from '../../../ui/router.ts';
   import type { Playthrough } from './playthrough.svelte.ts';
   import Turn from './Turn.svelte';
   import { playerWords as t } from './words.ts';
 
-  /** The one thing to do next: a card, a decision, or Next. Nothing here skips a turn or a question. */
+  /** The one thing to do next: a card, a decision, or Next. Nothing here skips a turn, a question or a debrief. */
   type Props = {
     readonly play: Playthrough;
     readonly slide: Slide;
@@ -42,7 +42,7 @@
   const primary = $derived.by((): { label: string; press: (() => void) | null } => {
     const next = (label: string): typeof primary => ({ label, press: () => play.move('next') });
     if (play.next === 'end') return { label: t.finish, press: onfinish };
-    if (play.next !== 'slide') return { label: t.running, press: null };
+    if (play.next !== 'slide' || isLoading(content)) return { label: t.running, press: null };
     if (slide.isReview) return next(t.next);
     if (content.kind === 'lobby') return next(t.start);
     if (content.kind === 'round') return next(t.reveal);

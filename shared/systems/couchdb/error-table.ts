@@ -114,7 +114,7 @@ export const COUCHDB_ERRORS: readonly ErrorEntry[] = [
   },
   {
     error: NOT_IN_SYNC,
-    when: 'A node that the administrator needs was silent for five minutes. Nothing was changed.',
+    when: 'The copies did not catch up within five minutes. Nothing was changed.',
     class: 'fail',
   },
   {

@@ -33,7 +33,7 @@ export const DYNAMODB_ERRORS: readonly ErrorEntry[] = [
   },
   {
     error: WRONG_TYPE,
-    when: '400: another Region is writing the same item, and an earlier attempt went unanswered.',
+    when: '400: ADD was applied to a value of the wrong type, and an earlier attempt went unanswered.',
     class: 'info',
   },
   {

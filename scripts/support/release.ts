@@ -31,8 +31,11 @@ export function closeChangelog(text: string, version: string, date: string): str
 /** What CI and a developer's own runs abbreviate: cached lint results can be stale, and CI samples the sweeps. */
 const RELEASE_CHECKS = [
   'npm run lint:uncached',
-  'npm run fuzz -- --project sweeps',
-  'npm run fuzz -- --project fuzz',
+  // In halves, so that a failure ends the release sooner.
+  'npm run fuzz -- --project sweeps --shard=1/2',
+  'npm run fuzz -- --project sweeps --shard=2/2',
+  'npm run fuzz -- --project fuzz --shard=1/2',
+  'npm run fuzz -- --project fuzz --shard=2/2',
 ];
 /** The sweeps always run at full size. These bound only the long fuzz run, which takes hours by default. */
 const LONG_RUN_SIZE = { SEED: undefined, FIRST_SEED: '1', FUZZ_SEEDS: '600', ROUNDS: '5' };

@@ -25,20 +25,21 @@ test('unreleased changes become those of the version', () => {
   );
 });
 
+const CHECKS = [
+  'npm run lint:uncached',
+  'npm run fuzz -- --project sweeps --shard=1/2',
+  'npm run fuzz -- --project sweeps --shard=2/2',
+  'npm run fuzz -- --project fuzz --shard=1/2',
+  'npm run fuzz -- --project fuzz --shard=2/2',
+];
+
 test('a release runs the uncached lint and the fuzz run at its own size, whatever the environment says', () => {
   const run = vi.fn(() => true);
   runReleaseChecks(run, { PATH: '/bin', SEED: '42', FIRST_SEED: '9', FUZZ_SEEDS: '3', ROUNDS: '1' });
   const env = { PATH: '/bin', FIRST_SEED: '1', FUZZ_SEEDS: '600', ROUNDS: '5' };
-  expect(run.mock.calls).toEqual([
-    ['npm run lint:uncached', env],
-    ['npm run fuzz -- --project sweeps', env],
-    ['npm run fuzz -- --project fuzz', env],
-  ]);
+  expect(run.mock.calls).toEqual(CHECKS.map((command) => [command, env]));
 });
 
-test.each(['npm run lint:uncached', 'npm run fuzz -- --project sweeps', 'npm run fuzz -- --project fuzz'])(
-  'a release stops if %s fails',
-  (failing) => {
-    expect(() => runReleaseChecks((command) => command !== failing, {})).toThrow(`"${failing}" failed`);
-  },
-);
+test.each(CHECKS)('a release stops if %s fails', (failing) => {
+  expect(() => runReleaseChecks((command) => command !== failing, {})).toThrow(`"${failing}" failed`);
+});

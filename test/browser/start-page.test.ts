@@ -14,8 +14,9 @@ test('a visitor on a small phone sees a split brain, finds a lesson and previews
   const page = await opened.page('/', { viewport: { width: 320, height: 568 }, colorScheme: 'dark' });
   const width = () => page.evaluate(() => document.documentElement.scrollWidth);
 
-  await page.getByRole('button', { name: 'Cut the link' }).click();
-  await page.getByText('Split brain: A says blue, B says green.').waitFor();
+  await page.getByText('cells are promised to two people.').waitFor();
+  await page.getByRole('button', { name: 'Heal the partition' }).dblclick();
+  await page.getByText('strokes were confirmed, then lost.').waitFor();
   await page.getByLabel('Search lessons').fill('split brain last write');
   await page.getByRole('button', { name: /^Leaders and network partitions/ }).waitFor({ state: 'detached' });
   await expectAccessible(page);
@@ -42,7 +43,7 @@ test('a laptop’s first screen has every way in, and explains each live set-up'
   const page = await stage.browser.newPage({ viewport: { width: 1366, height: 768 } });
   onTestFinished(() => page.close());
   await page.goto(`http://127.0.0.1:${stage.server.port}/`);
-  await page.getByRole('button', { name: 'Cut the link' }).waitFor();
+  await page.getByRole('button', { name: 'Heal the partition' }).waitFor();
   for (const { text } of Object.values(setupWords.ready)) await page.getByText(text).waitFor();
   const box = page.locator('.ways').boundingBox();
   await expectNow(box.then(({ y, height }) => y + height)).toBeLessThanOrEqual(768);

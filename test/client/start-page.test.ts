@@ -4,35 +4,35 @@ import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts'
 import { GUIDES } from '../../client/src/features/lesson-picker/guides.ts';
 import { searchLessons } from '../../client/src/features/lesson-picker/search.ts';
 import { sketchOf } from '../../client/src/features/lesson-picker/sketch.ts';
-import { held } from '../support/scenes.ts';
 
-const valuesOf = ({ view }: DemoCluster) =>
-  ['n1', 'n2', 'n3', 'n4'].flatMap((node) => held(view.scene, node));
-
-function settle(cluster: DemoCluster): void {
-  while (cluster.isBusy) cluster.advance(40);
+function settle(cluster: DemoCluster): number {
+  let passed = 0;
+  for (; cluster.isBusy; passed += 150) cluster.advance(150);
+  return passed;
 }
 
-test('one cut splits the live cluster, and the repair overwrites the earlier write', () => {
-  const cluster = new DemoCluster();
-  expect([cluster.view.phase, ...valuesOf(cluster)]).toEqual(['agreed', 'red', 'red', 'red', 'red']);
-  cluster.toggleLink();
-  settle(cluster);
-  expect([cluster.view.phase, ...valuesOf(cluster)]).toEqual(['split', 'blue', 'blue', 'green', 'green']);
-  cluster.write('A');
-  settle(cluster);
-  cluster.toggleLink();
-  settle(cluster);
-  expect(cluster.view).toMatchObject({ phase: 'overwritten', overwritten: 'green' });
-  expect(new Set(valuesOf(cluster))).toEqual(new Set(['purple']));
-});
+test.each([1, 2, 3])(
+  'the demonstration stops by itself at a split brain, and the heal loses one stroke per shared cell (seed %i)',
+  (seed) => {
+    const cluster = new DemoCluster(seed);
+    expect(settle(cluster)).toBeLessThan(5000);
+    const [a, b] = cluster.view.pictures.panels;
+    const shared = a.cells.filter((cell, i) => cell.length > 0 && b.cells[i].length > 0).length;
+    expect(shared).toBeGreaterThan(10);
+    expect(cluster.view.headline.text).toBe(`${shared} cells are promised to two people.`);
+    cluster.heal();
+    settle(cluster);
+    expect(cluster.view.pictures.state).toBe('whole');
+    expect(cluster.view.headline.text).toBe(`${shared} strokes were confirmed, then lost.`);
+  },
+);
 
-test('a cut that is repaired before anybody writes loses nothing', () => {
-  const cluster = new DemoCluster();
-  cluster.toggleLink();
-  cluster.toggleLink();
+test.each([0, 600])('a heal after %i ms, before anybody paints, loses nothing', (ms) => {
+  const cluster = new DemoCluster(1);
+  cluster.advance(ms);
+  cluster.heal();
   settle(cluster);
-  expect(cluster.view).toMatchObject({ phase: 'agreed', overwritten: null });
+  expect(cluster.view.headline.text).toBe('Nobody painted.');
 });
 
 test.each([

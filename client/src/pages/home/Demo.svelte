@@ -1,100 +1,100 @@
 <script lang="ts">
   import Cable from '@lucide/svelte/icons/cable';
   import Scissors from '@lucide/svelte/icons/scissors';
-  import { onDestroy } from 'svelte';
-  import Stage from '../../diagrams/stage/Stage.svelte';
+  import { onMount } from 'svelte';
+  import SidePictures from '../../diagrams/canvas/SidePictures.svelte';
+  import { prefersStillness } from '../../diagrams/stage/motion/stepper.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import { DemoCluster } from './demo-cluster.ts';
+  import { DemoCluster, PICTURE } from './demo-cluster.ts';
   import { demoWords as t } from './words.ts';
 
-  /** A small live cluster whose link the visitor can cut. Its clock runs only after an action. */
-  const TICK_MS = 200;
+  /** A partition tears the picture in two, and the visitor heals it. */
+  const TICK_MS = 150;
+  const FONT_PX = 13;
+  /** In em: the largest picture, and the room for the totals under it. */
+  const [PICTURE_MAX, TOTALS_HEIGHT] = [15, 4.4];
 
-  const cluster = new DemoCluster();
+  let seed = 1;
+  let cluster = new DemoCluster(seed);
   let view = $state.raw(cluster.view);
   let timer: ReturnType<typeof setInterval> | undefined;
+  let clientWidth = $state(0);
 
-  const [left = '', right = ''] = $derived(view.sides.map(({ value }) => value));
-  const caption = $derived(t.captions[view.phase]({ left, right, overwritten: view.overwritten ?? '' }));
+  const width = $derived(clientWidth / FONT_PX);
+  const height = $derived(Math.min(PICTURE_MAX, width / 2) + TOTALS_HEIGHT);
+  const { text, detail } = $derived(view.headline ?? (view.isHealed ? t.healing : t.painting));
 
-  function act(action: () => void): void {
-    action();
-    view = cluster.view;
+  function play(): void {
     clearInterval(timer);
-    timer = setInterval(() => {
-      cluster.advance(TICK_MS);
-      view = cluster.view;
-      if (!cluster.isBusy) clearInterval(timer);
-    }, TICK_MS);
+    timer = setInterval(tick, TICK_MS);
+    tick();
   }
 
-  const toggle = (): void => act(() => cluster.toggleLink());
-  onDestroy(() => clearInterval(timer));
+  function tick(): void {
+    do cluster.advance(TICK_MS);
+    while (prefersStillness() && cluster.isBusy);
+    view = cluster.view;
+    if (view.headline !== null) clearInterval(timer);
+  }
+
+  function press(): void {
+    if (!view.isHealed) cluster.heal();
+    // A double click must not clear the picture before the result.
+    else if (view.headline !== null) cluster = new DemoCluster(++seed);
+    play();
+  }
+
+  onMount(() => {
+    play();
+    return () => clearInterval(timer);
+  });
 </script>
 
-<div class={['demo', view.phase]}>
-  <div class="cluster"><Stage scene={view.scene} isLive /></div>
-  <div class="writes">
-    {#each view.sides as { name, next } (name)}
-      <div role="group" aria-label={t.side(name)}>
-        <Button size="s" onclick={() => act(() => cluster.write(name))}>{t.write(next)}</Button>
-      </div>
-    {/each}
+<div class="demo">
+  <p aria-live="polite" class={view.headline?.tone}><b>{text}</b> {detail}</p>
+  <div class="pictures" bind:clientWidth style:font-size="{FONT_PX}px" style:height="{height}em">
+    {#if width > 0}<SidePictures
+        {...view.pictures}
+        size={PICTURE.size}
+        {width}
+        {height}
+        isHidden={false}
+        isCutDrawn={false}
+      />{/if}
   </div>
-  <Button tone={view.isCut ? 'plain' : 'primary'} size="l" onclick={toggle}>
-    {#snippet icon()}{#if view.isCut}<Cable size={22} />{:else}<Scissors size={22} />{/if}{/snippet}
-    {view.isCut ? t.repair : t.cut}
+  <Button tone="primary" size="l" onclick={press}>
+    {#snippet icon()}{#if view.isHealed}<Scissors size={22} />{:else}<Cable size={22} />{/if}{/snippet}
+    {view.isHealed ? t.cut : t.heal}
   </Button>
-  <p aria-live="polite"><b>{caption[0]}</b> {caption[1]}</p>
 </div>
 
 <style>
   .demo {
     display: grid;
-    grid-template: auto auto auto 1fr / minmax(0, 1fr);
+    grid-template: auto 1fr auto / minmax(0, 1fr);
     gap: var(--space-3);
     height: 100%;
   }
-  .cluster {
-    aspect-ratio: 1.3;
-    font-size: min(var(--text-s), 3.1vw);
-  }
-  .writes {
-    display: flex;
-    justify-content: space-around;
+  .pictures {
+    --glide: var(--gentle);
+    position: relative;
+    line-height: 1.2;
   }
   p {
     /* The longest caption fits, so that the page below does not move. */
-    min-height: 7.6em;
-    padding: var(--space-2) var(--space-3);
-    border-radius: var(--radius-m);
-    background: var(--ground);
+    min-height: 4.6em;
     font-size: var(--text-s);
   }
-  p b {
+  b {
     display: block;
     font-size: var(--text-m);
   }
-  .split p {
-    background: var(--fail-tint);
-  }
-  .split p b {
+  .fail b {
     color: var(--fail);
   }
-  .overwritten p {
-    background: var(--info-tint);
-  }
-  @media (min-width: 30rem) and (max-width: 61.99rem) {
-    .cluster {
-      aspect-ratio: 2;
-    }
+  @media (max-width: 24rem) {
     p {
-      min-height: 5.7em;
-    }
-  }
-  @media (min-width: 62rem) {
-    .cluster {
-      aspect-ratio: 1.7;
+      min-height: 6.2em;
     }
   }
 </style>

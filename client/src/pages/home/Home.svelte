@@ -108,7 +108,7 @@
     nav .editor {
       display: none;
     }
-    /* Keeps the whole live cluster on the first screen. */
+    /* Keeps the demonstration on the first screen. */
     .hero {
       gap: var(--space-3);
     }

@@ -11,7 +11,7 @@
   import LiveClass from './LiveClass.svelte';
   import { home as t } from './words.ts';
 
-  /** The ways on: join a class, run a live class, teach a lesson, try it alone. */
+  /** The ways on: run a live class, join one, teach a lesson, try it alone. */
   const FLAGSHIP = '31-box-office';
 
   function showLessons(): void {
@@ -23,13 +23,13 @@
 
 <div class="ways">
   {#if !isStaticSite}
-    <section class="card wide join">
-      <h2><Smartphone aria-hidden="true" /> {t.joinLink}</h2>
-      <CodeForm />
-    </section>
     <section class="card wide">
       <h2><Scissors aria-hidden="true" /> {t.live}</h2>
       <LiveClass />
+    </section>
+    <section class="card wide join">
+      <h2><Smartphone aria-hidden="true" /> {t.joinLink}</h2>
+      <CodeForm />
     </section>
     <section class="card">
       <h2><Presentation aria-hidden="true" /> {t.teach}</h2>

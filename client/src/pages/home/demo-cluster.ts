@@ -1,146 +1,109 @@
-import type { Command } from '../../../../shared/engine/command.ts';
+import { assess } from '../../../../shared/analysis/situation.ts';
+import { draw } from '../../../../shared/base/random.ts';
+import { canvasHeadline, type CanvasHeadline } from '../../../../shared/canvas/headline.ts';
+import { panelsOf, type Panels } from '../../../../shared/canvas/panels.ts';
+import { cellKey, strokeValue, type Picture } from '../../../../shared/canvas/picture.ts';
+import { catchUpOf } from '../../../../shared/canvas/results.ts';
+import { stencilCells, stencilOf } from '../../../../shared/canvas/stencils.ts';
 import type { Simulation } from '../../../../shared/engine/api.ts';
+import type { Command } from '../../../../shared/engine/command.ts';
 import { createSimulation } from '../../../../shared/engine/engines.ts';
-import { sceneOf, type Scene } from '../../../../shared/scene/scene.ts';
-import { Trace } from '../../../../shared/scene/story/trace.ts';
 import { compileScript } from '../../../../shared/simulate/compile.ts';
 
-export type DemoSide = 'A' | 'B';
-
-/** What the demonstration has come to. */
-export type DemoPhase = 'agreed' | 'spreading' | 'cut' | 'split' | 'healing' | 'overwritten';
-
 export type DemoView = {
-  readonly phase: DemoPhase;
-  readonly isCut: boolean;
-  readonly sides: readonly {
-    readonly name: DemoSide;
-    /** What its first node holds. */
-    readonly value: string;
-    /** The colour that this side would write next. */
-    readonly next: string;
-  }[];
-  readonly scene: Scene;
-  /** A confirmed write that the last repair discarded. */
-  readonly overwritten: string | null;
+  readonly pictures: Panels;
+  readonly isHealed: boolean;
+  /** What the wall would say; null while the picture is still changing. */
+  readonly headline: CanvasHeadline | null;
 };
 
-const GROUPS = { A: ['n1', 'n2'], B: ['n3', 'n4'] } as const;
-const COLOURS = { A: ['blue', 'purple'], B: ['green', 'gold'] } as const;
-const KEY = 'colour';
-const [A, B] = [{ group: 'A' }, { group: 'B' }];
-/** Each write is seen to its end before the next begins. Milliseconds, as is the next. */
-const WRITE_AFTER_CUT = { A: 500, B: 2200 };
-/** Long enough for every retry to get through. */
-const SETTLES_WITHIN = 4000;
+export const PICTURE: Picture = { number: 1, size: 7 };
 
-/** The start page's cluster: four nodes of the real last-write-wins system, in two groups. */
+const GROUPS = { A: ['n1', 'n2', 'n3'], B: ['n4', 'n5', 'n6'] };
+/** In milliseconds. The animation starts by itself, so it must stop within five seconds. */
+const CUT_AT = 500;
+const PAINTING = { from: 1200, length: 3000 };
+const SETTLE_MS = 200;
+
+type Step = { readonly at: number; readonly command: Command };
+
+/** The start page's round of the live class: bots paint on both sides of a partition, on the real last-write-wins system. */
 export class DemoCluster {
   readonly #simulation: Simulation;
-  #planned: { readonly at: number; readonly side: DemoSide }[] = [];
-  readonly #trace: Trace;
+  #steps: Step[];
   #busyUntil = 0;
-  /** When the visitor last acted. The picture shows what has happened since. */
-  #actedAt = SETTLES_WITHIN;
-  /** What the sides held when the link was last repaired; forgotten at the next action. */
-  #conflict: readonly string[] = [];
+  #isHealed = false;
 
-  constructor() {
-    const groups = { A: [...GROUPS.A], B: [...GROUPS.B] };
-    const script = { seed: 1, system: 'last-write-wins', nodes: 4, groups, steps: [], until: 0 };
+  constructor(seed: number) {
+    const script = {
+      seed,
+      system: 'last-write-wins',
+      workload: 'canvas',
+      nodes: 6,
+      groups: GROUPS,
+      steps: [],
+      until: 0,
+    };
     this.#simulation = createSimulation(compileScript(script).header);
-    this.#apply({ kind: 'operate', node: 'n1', operation: { kind: 'write', key: KEY, value: 'red' } });
-    this.#simulation.advance(SETTLES_WITHIN);
-    this.#trace = Trace.attach(this.#simulation);
+    const cut: Step = {
+      at: CUT_AT,
+      command: { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false },
+    };
+    this.#steps = [cut, ...strokesOf('A', seed), ...strokesOf('B', seed)].sort((a, b) => a.at - b.at);
   }
 
-  /** Whether time has to pass for the picture to catch up with the last action. */
+  /** Whether the picture will change without another action. */
   get isBusy(): boolean {
-    return this.#simulation.now < this.#busyUntil;
-  }
-
-  /** After a cut, a client on each side writes, so that one press is enough to see a split brain. */
-  toggleLink(): void {
-    const { now } = this.#simulation;
-    this.#actedAt = now;
-    if (this.#isCut()) {
-      this.#apply({ kind: 'heal', between: null });
-      this.#planned = [];
-      this.#conflict = [...new Set([this.#valueAt('n1'), this.#valueAt('n4')])];
-    } else {
-      this.#apply({ kind: 'cut', from: A, to: B, oneWay: false });
-      this.#planned = (['A', 'B'] as const).map((side) => ({ at: now + WRITE_AFTER_CUT[side], side }));
-    }
-  }
-
-  write(side: DemoSide): void {
-    this.#actedAt = this.#simulation.now;
-    this.#write(side);
-  }
-
-  #write(side: DemoSide): void {
-    const operation = { kind: 'write', key: KEY, value: this.#nextColour(side) } as const;
-    this.#apply({ kind: 'operate', node: writerOf(side), operation });
-  }
-
-  advance(milliseconds: number): void {
-    this.#simulation.advance(this.#simulation.now + milliseconds);
-    const due = this.#planned.filter(({ at }) => at <= this.#simulation.now);
-    this.#planned = this.#planned.filter((write) => !due.includes(write));
-    for (const { side } of due) this.#write(side);
+    const simulation = this.#simulation;
+    if (this.#steps.length > 0 || simulation.now < this.#busyUntil) return true;
+    return this.#isHealed && catchUpOf(simulation, assess(simulation), PICTURE).state === 'running';
   }
 
   get view(): DemoView {
-    const sides = (['A', 'B'] as const).map((name) => ({
-      name,
-      value: this.#valueAt(GROUPS[name][0]),
-      next: this.#nextColour(name),
-    }));
-    const values = new Set(this.#simulation.world.nodes.map((node) => this.#valueAt(node)));
-    const overwritten = this.#conflict.find((value) => !values.has(value)) ?? null;
-    const phase = this.#phase(values.size === 1, overwritten !== null);
-    const scene = sceneOf(
-      this.#simulation,
-      {
-        view: { kind: 'copies', keys: [KEY], messages: { hide: ['ok'] } },
-        focus: [],
-        since: this.#actedAt,
-        labels: {},
-        requests: [],
-        planned: [],
-      },
-      this.#trace,
-    );
-    return { phase, isCut: this.#isCut(), sides, scene, overwritten };
+    const { isBusy } = this;
+    const [simulation, isHealed] = [this.#simulation, this.#isHealed];
+    const round = { phase: isHealed ? 'reveal' : 'paint', picture: PICTURE } as const;
+    return {
+      pictures: panelsOf(simulation, PICTURE, isHealed && !isBusy),
+      isHealed,
+      headline: isBusy ? null : canvasHeadline(round, simulation, assess(simulation)),
+    };
   }
 
-  #phase(isAgreed: boolean, isOverwritten: boolean): DemoPhase {
-    if (this.#isCut()) return isAgreed || this.#planned.length > 0 ? 'cut' : 'split';
-    if (isAgreed) return isOverwritten ? 'overwritten' : 'agreed';
-    return this.#conflict.length > 1 ? 'healing' : 'spreading';
+  /** As in a class, the heal ends the painting. */
+  heal(): void {
+    this.#steps = [];
+    this.#isHealed = true;
+    this.#apply({ at: this.#simulation.now, command: { kind: 'heal', between: null } });
   }
 
-  #apply(command: Command): void {
-    const { seq, now } = this.#simulation;
-    this.#simulation.apply({ seq: seq + 1, at: now, command, ref: null });
-    this.#busyUntil = now + SETTLES_WITHIN;
-    this.#conflict = [];
+  advance(milliseconds: number): void {
+    const until = this.#simulation.now + milliseconds;
+    for (const step of this.#steps.filter(({ at }) => at <= until)) this.#apply(step);
+    this.#steps = this.#steps.filter(({ at }) => at > until);
+    this.#simulation.advance(until);
   }
 
-  #nextColour(side: DemoSide): string {
-    const [first, second] = COLOURS[side];
-    return this.#valueAt(writerOf(side)) === first ? second : first;
-  }
-
-  #valueAt(node: string): string {
-    return String(this.#simulation.world.view(node).data[KEY]?.values[0] ?? '');
-  }
-
-  #isCut(): boolean {
-    return this.#simulation.world.isCut('n1', 'n4');
+  #apply({ at, command }: Step): void {
+    this.#simulation.apply({ seq: this.#simulation.seq + 1, at, command, ref: null });
+    this.#busyUntil = at + SETTLE_MS;
   }
 }
 
-function writerOf(side: DemoSide): string {
-  return side === 'A' ? 'n1' : 'n4';
+/** A group's nodes share the cells of its stencil, and paint them at random times. */
+function strokesOf(group: keyof typeof GROUPS, seed: number): Step[] {
+  const cells = stencilCells(stencilOf(group), PICTURE.size);
+  return GROUPS[group].flatMap((node, i, nodes) =>
+    cells
+      .filter((cell) => cell % nodes.length === i)
+      .map((cell): Step => {
+        const operation = {
+          kind: 'reserve',
+          key: cellKey(PICTURE, cell),
+          value: strokeValue(group, node),
+        } as const;
+        const delay = draw(draw(seed, group.charCodeAt(0)), cell) % PAINTING.length;
+        return { at: PAINTING.from + delay, command: { kind: 'operate', node, operation } };
+      }),
+  );
 }

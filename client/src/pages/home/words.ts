@@ -1,12 +1,11 @@
-import type { DemoPhase } from './demo-cluster.ts';
+import { RULE } from '../../../../shared/canvas/words.ts';
 import { counted } from '../../text/format.ts';
 
 /** Words of the start page. */
 export const home = {
   lead: 'A class becomes a cluster.',
-  text: 'Every student’s phone is one node of a database. Predict what happens when the network breaks, break it, and see who was right.',
-  facts:
-    'Lessons on the CAP theorem, quorums and replication. No accounts, and nothing for students to install.',
+  text: 'Every student’s phone is one node of a database. The class paints one picture, you cut the network, and everybody finds out what became of their strokes.',
+  facts: 'The CAP theorem in 15 minutes. No accounts, and nothing for students to install.',
   pages: 'Pages',
   guide: 'Teacher’s guide',
   editor: 'Lesson editor',
@@ -41,38 +40,13 @@ export const home = {
   check: 'Test my connection',
 } as const;
 
-type DemoValues = { readonly left: string; readonly right: string; readonly overwritten: string };
-
 export const demoWords = {
-  title: 'A live cluster',
-  failed: 'Couldn’t load the live cluster. Reload the page to try again.',
-  side: (name: string): string => `Side ${name}`,
-  write: (colour: string): string => `Write ${colour}`,
-  cut: 'Cut the link',
-  repair: 'Repair the link',
-  captions: {
-    agreed: ({ left }) => [
-      `All four nodes say ${left}.`,
-      'Any node accepts a write and copies it to the others. What if the link between the sides fails?',
-    ],
-    spreading: () => [
-      'A write is on its way.',
-      'The node confirmed it at once and is copying it across the link.',
-    ],
-    cut: () => [
-      'A network partition.',
-      'The sides cannot reach each other, but clients keep writing to both.',
-    ],
-    split: ({ left, right }) => [
-      `Split brain: A says ${left}, B says ${right}.`,
-      'Both sides told their clients that the write was saved. Which one survives the repair?',
-    ],
-    healing: () => ['The link works again.', 'The nodes exchange their values and compare timestamps.'],
-    overwritten: ({ left, overwritten }) => [
-      `The later write wins: ${left}.`,
-      `It replaces ${overwritten}. Until now the sides gave different answers: that was the price of staying available.`,
-    ],
-  } satisfies Record<DemoPhase, (values: DemoValues) => readonly [headline: string, detail: string]>,
+  title: 'A round of the live class, played by bots',
+  failed: 'Couldn’t load the demonstration. Reload the page to try again.',
+  cut: 'Cut it again',
+  heal: 'Heal the partition',
+  painting: { text: RULE, detail: 'But the network is cut, and each side paints its own copy.' },
+  healing: { text: 'The network is back.', detail: 'The nodes compare their copies. The later stroke wins.' },
 } as const;
 
 export const previewWords = {
@@ -85,7 +59,7 @@ export const previewWords = {
     `${counted(minutes, { one: 'minute', other: 'minutes' })} · ${system} · clusters of ${counted(nodes, { one: 'node', other: 'nodes' })}`,
   teach: 'Teach this lesson',
   edit: 'Edit a copy',
-  print: 'Print',
+  print: 'Print this page',
   download: 'Download the lesson file',
   goal: 'Goal',
   goalText: (goal: string): string => `Afterwards, students can ${goal}.`,

@@ -3,8 +3,8 @@ import path from 'node:path';
 import type { Plugin } from 'vite';
 import { PACKAGE_LIST, type PackageList } from '../../shared/site/scorm-package.ts';
 
-/** A package holds lessons, which never open a challenge's editor, or the sandbox that only it refers to. */
-const CHALLENGE_EDITOR = /^(?:Workbench|workspace)\b/;
+/** A package holds homework, which never opens a challenge's editor or the slide deck, or what only they refer to. */
+const UNUSED_PAGES = /^(?:Workbench|workspace|DeckPage)\b/;
 
 /** Lists what solo.html needs, for SCORM packages. */
 export function packageList(): Plugin {
@@ -28,7 +28,7 @@ function assetsReachedFrom(page: string, built: string): string[] {
   const texts = [page];
   for (const text of texts) {
     for (const name of text.split(/[^\w.-]+/)) {
-      if (!unreached.delete(name) || CHALLENGE_EDITOR.test(name)) continue;
+      if (!unreached.delete(name) || UNUSED_PAGES.test(name)) continue;
       reached.push(`assets/${name}`);
       if (/\.(?:js|css)$/.test(name)) texts.push(readFileSync(path.join(built, 'assets', name), 'utf8'));
     }

@@ -3,11 +3,13 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import {
   courseHomeworkLink,
+  deckLink,
   fileFragment,
   homeworkLink,
   lessonInFragment,
   LessonLinkError,
   rehearsalLink,
+  slideLink,
   soloLink,
 } from '../../client/src/features/lesson-picker/links.ts';
 import { parseAddress } from '../../client/src/pages/solo/address.ts';
@@ -96,6 +98,17 @@ describe('a homework link', () => {
     ),
   ])('survives %s', (_, damage) => {
     for (const [link, address] of LINKS) expect(open(damage(link))).toEqual(address);
+  });
+
+  test('does not become a link to slides, whatever a course site adds to it', () => {
+    expect(open(`/solo.html?homework&lesson=${ID}&slide=3`).kind).toBe('homework');
+    expect(open(`/solo.html?slides#open=${ID}`).kind).toBe('homework');
+    expect(open(deckLink(ID))).toEqual({ kind: 'deck', lesson: ID, slide: null });
+    expect(open(`${slideLink(ID, 'heal').replace('&', '&amp;')}).`)).toEqual({
+      kind: 'deck',
+      lesson: ID,
+      slide: 'heal',
+    });
   });
 
   test('survives a host that drops the query', () => {

@@ -24,6 +24,9 @@ class Theme {
       this.#deviceIsDark = event.matches;
       this.#apply();
     });
+    // Paper is white, whatever the screen is.
+    addEventListener('beforeprint', () => this.#apply('light'));
+    addEventListener('afterprint', () => this.#apply());
     this.#apply();
   }
 
@@ -33,8 +36,8 @@ class Theme {
     this.#apply();
   }
 
-  #apply(): void {
-    document.documentElement.dataset.theme = this.shown;
+  #apply(shown = this.shown): void {
+    document.documentElement.dataset.theme = shown;
   }
 }
 

@@ -4,7 +4,11 @@ import { optionAt } from '../../../shared/teaching/answers.ts';
 import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
 import type { PlannedSlide } from '../../../shared/teaching/plan.ts';
 import { allGrades, describeQuestion, voteResults } from '../../../shared/teaching/question-results.ts';
-import type { Still } from '../../../shared/teaching/rehearsal.ts';
+import {
+  compareContent,
+  stillContent,
+  type RehearsedSlide,
+} from '../../../shared/teaching/rehearsed-content.ts';
 import { MAIN } from '../../../shared/teaching/scripts.ts';
 import type { PlannedSpec, SlideOf } from '../../../shared/teaching/slide-spec.ts';
 import {
@@ -12,13 +16,10 @@ import {
   headlineOf,
   labelOf,
   rightAnswer,
-  runLabel,
-  runLabelIfSeveral,
   storyName,
   termAt,
 } from '../../../shared/teaching/slide-text.ts';
 import type {
-  ComparedRun,
   EvidenceLine,
   GoalProgress,
   Slide,
@@ -26,7 +27,6 @@ import type {
   SlideQuestion,
   VoteResult,
 } from '../../../shared/teaching/slide.ts';
-import { defaultWords } from '../../../shared/teaching/words.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import type { ScriptPlayer } from '../teaching/script-player.ts';
@@ -76,11 +76,7 @@ export function slideView(sources: SlideSources): Slide | null {
 }
 
 /** The slide on the wall, with its picture as bots played it. */
-type Shown = SlideSources & {
-  readonly slide: PlannedSlide;
-  readonly still: Still | undefined;
-  readonly scene: Scene | null;
-};
+type Shown = SlideSources & RehearsedSlide & { readonly scene: Scene | null };
 type ContentBuilder<Spec> = (shown: Shown, spec: Spec) => SlideContent | null;
 
 const CONTENT: { readonly [Kind in PlannedSpec['kind']]: ContentBuilder<SlideOf<Kind>> } = {
@@ -89,7 +85,7 @@ const CONTENT: { readonly [Kind in PlannedSpec['kind']]: ContentBuilder<SlideOf<
     hidden === true ? roundContent(shown.slide, shown.driver) : sceneContent(shown),
   recap: stillContent,
   reveal: (shown) => ({ ...stillContent(shown), run: null }),
-  compare: ({ slide, still, driver }, spec) => compareContent(slide, spec, still, driver),
+  compare: (shown, spec) => compareContent(shown, spec, shown.driver.rehearsal?.requests),
   debrief: ({ slide, driver, chosen }) => debriefContent(slide, driver, chosen),
   seats: ({ slide, driver, chosen }) => debriefContent(slide, driver, chosen),
   moment: ({ slide, driver, chosen }, { side }) => ({
@@ -110,9 +106,10 @@ const CONTENT: { readonly [Kind in PlannedSpec['kind']]: ContentBuilder<SlideOf<
 };
 
 function contentOf(slide: PlannedSlide, sources: SlideSources): SlideContent | null {
-  const still = sources.driver.rehearsal?.stills[sources.driver.position.shown];
+  const { plan, rehearsal, position } = sources.driver;
+  const still = rehearsal?.stills[position.shown];
   const build = CONTENT[slide.spec.kind] as ContentBuilder<PlannedSpec>;
-  return build({ ...sources, slide, still, scene: still?.scenes.get(slide.run) ?? null }, slide.spec);
+  return build({ ...sources, plan, slide, still, scene: still?.scenes.get(slide.run) ?? null }, slide.spec);
 }
 
 function questionContent(
@@ -226,19 +223,6 @@ function isDisturbed({ progress, timeline, isFree }: ScriptPlayer): boolean {
   return progress?.isDisturbed === true && timeline === undefined && !isFree;
 }
 
-/** A slide as bots played it. */
-function stillContent({ slide: { words, run }, still, scene, driver }: Shown): SceneContent {
-  return {
-    kind: 'scene',
-    caption: words.caption ?? '',
-    outcome: still?.holds === true ? (words.outcome ?? null) : null,
-    hasOutcome: words.outcome !== undefined,
-    scene,
-    run: runLabelIfSeveral(driver.plan.lesson, run),
-    ...{ isPlaying: false, waiting: [], tally: null, disturbance: null, goal: null },
-  };
-}
-
 function sceneContent(shown: Shown): SceneContent {
   const { slide, still, driver, chosen } = shown;
   const { plan, position, players } = driver;
@@ -321,33 +305,4 @@ function waitingCards({ players, plan }: LessonDriver): SceneContent['waiting'] 
       button: card.button,
       clusters: cards.filter((other) => other === card).length,
     }));
-}
-
-function compareContent(
-  { words, section }: PlannedSlide,
-  { runs, checks }: SlideOf<'compare'>,
-  still: Still | undefined,
-  { plan: { lesson, slides }, rehearsal }: LessonDriver,
-): SlideContent {
-  const texts = checks.map(({ id }) => words.checks?.[id] ?? { label: id, yes: '', no: '' });
-  const compared = runs.map((run): ComparedRun => {
-    const requests = rehearsal?.requests.get(run) ?? { ok: 0, fail: 0, info: 0 };
-    const cells = texts.map(({ yes, no }, i) => {
-      const holds = still?.checks.get(run)?.[i] ?? null;
-      return { holds, text: holds === null ? defaultWords.untested : holds ? yes : no };
-    });
-    return { label: runLabel(lesson, run), scene: still?.scenes.get(run) ?? null, cells, requests };
-  });
-  return {
-    kind: 'compare',
-    caption: words.caption ?? '',
-    outcome: still?.holds === true ? (words.outcome ?? null) : null,
-    checks: texts.map(({ label }) => label),
-    runs: compared,
-    term:
-      section === 'fix' &&
-      !slides.some(({ spec, isExcerpt }) => spec.kind === 'term' || (spec.kind === 'result' && isExcerpt))
-        ? (lesson.words.term ?? null)
-        : null,
-  };
 }

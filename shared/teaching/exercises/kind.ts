@@ -49,6 +49,8 @@ export type ExerciseKind<Spec, Prepared, Task, Outcome, Results> = {
   outcome(prepared: Prepared, student: Entry, round: Round): Outcome;
   /** What the wall shows afterwards. `show` comes from the `reveal` slide. */
   results(prepared: Prepared, round: Round, show: string | null): Results;
+  /** Whether those results are empty unless a class has answered. Printed slides then leave them out. */
+  needsAnswers?(show: string | null): boolean;
   /** The values that `show` may have. */
   shows(spec: Spec): readonly string[];
   /** Only for a kind whose answers count towards the score. */

@@ -56,6 +56,7 @@ export const quorumDesign: ExerciseKind<
       isStale: null,
     }));
   },
+  needsAnswers: () => true,
   shows: () => [],
 };
 
@@ -110,6 +111,7 @@ export const quorumAttack: ExerciseKind<
         : { count: tried.length, isStale: tried.length === 0 ? null : false };
     });
   },
+  needsAnswers: (show) => show === null,
   shows: () => ['write', 'read', 'all'],
 };
 

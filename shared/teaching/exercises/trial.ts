@@ -133,5 +133,6 @@ export const teamTrial: Trial = {
       }),
     };
   },
+  needsAnswers: (show) => show === null,
   shows: () => ['all'],
 };

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { isTunnelUrl } from '../../../../shared/wire/tunnel.ts';
   import CopyText from '../../ui/CopyText.svelte';
+  import AddressWarning from './AddressWarning.svelte';
   import ScormButton from './ScormButton.svelte';
   import ShortLink from './ShortLink.svelte';
   import { absoluteLink, lessonInFragment, resultsLink } from './links.ts';
@@ -21,7 +21,6 @@
   const t = lessonsWords.share;
   const address = $derived(absoluteLink(link));
   const ownLesson = $derived(lessonInFragment(new URL(address).hash));
-  const isLocal = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
 </script>
 
 <div class="homework">
@@ -31,8 +30,7 @@
     <p class="warning">{t.long(address.length)}</p>
     <ShortLink lesson={ownLesson} />
   {/if}
-  {#if isLocal}<p class="warning">{t.local}</p>{/if}
-  {#if isTunnelUrl(address)}<p class="warning">{t.temporary}</p>{/if}
+  <AddressWarning />
   <p>{text} <a href={resultsLink()} target="_blank">{t.results}</a></p>
   {#if hasPackage}{#key address}<ScormButton fragment={new URL(address).hash} />{/key}{/if}
 </div>

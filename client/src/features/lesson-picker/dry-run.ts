@@ -1,12 +1,14 @@
 import { operationId, type OperationRecord } from '../../../../shared/sim/operation.ts';
 import type { Scene } from '../../../../shared/scene/model.ts';
 import { checkLesson, validateLesson } from '../../../../shared/teaching/check-lesson.ts';
+import { deckOf, type Deck } from '../../../../shared/teaching/deck.ts';
 import { find, type Truth } from '../../../../shared/teaching/facts.ts';
 import { forkAround, optionOf } from '../../../../shared/teaching/forks.ts';
 import { LessonError } from '../../../../shared/teaching/lesson-error.ts';
 import type { Lesson } from '../../../../shared/teaching/lesson.ts';
 import { DEFAULT_MAX_NODES, LESSON_LIMITS } from '../../../../shared/teaching/limits.ts';
 import { planOf, type LessonPlan, type PlannedSlide } from '../../../../shared/teaching/plan.ts';
+import { summarizeRehearsal } from '../../../../shared/teaching/rehearsal-summary.ts';
 import type { Rehearsal } from '../../../../shared/teaching/rehearsal.ts';
 import { compileRun, MAIN } from '../../../../shared/teaching/scripts.ts';
 
@@ -31,6 +33,7 @@ export type Played = {
   /** By index into the script's steps. */
   readonly requests: ReadonlyMap<number, OperationRecord>;
   readonly slides: readonly PlayedSlide[];
+  readonly deck: Deck;
 };
 
 /** A lesson can have been played and still have a problem, such as a wrong `expected`. */
@@ -63,9 +66,11 @@ function problemOf(error: unknown): Problem {
     : { place: '', text: String(error) };
 }
 
-function summarise(lesson: Lesson, { answer, runs, stills }: Rehearsal): Played {
+function summarise(lesson: Lesson, rehearsal: Rehearsal): Played {
+  const { answer, runs, stills } = rehearsal;
   return {
     answer,
+    deck: deckOf(planOf(lesson), summarizeRehearsal(rehearsal)),
     choices: (lesson.choices ?? []).map((fact) => find(fact, runs).is),
     requests: requestsOf(lesson, runs.main.operations),
     slides: planOf(lesson).slides.map(({ spec, words, section, run }, i) => ({

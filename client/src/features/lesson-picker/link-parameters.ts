@@ -2,6 +2,8 @@ const KEYS = [
   'homework',
   'play',
   'rehearse',
+  'slides',
+  'slide',
   'free',
   'results',
   'course',

@@ -33,14 +33,22 @@ export function rehearsalLink(lesson: LessonSource): string {
   return serverPath(`/solo.html#rehearse&${lessonParameter(lesson)}`);
 }
 
+/** All slides of a lesson, to print or to choose from. */
+export function deckLink(lesson: LessonSource): string {
+  return serverPath(`/solo.html#slides&${publicParameter(lesson)}`);
+}
+
+/** One moving slide. */
+export function slideLink(lesson: LessonSource, slide: string): string {
+  return serverPath(`/solo.html#slide=${slide}&${publicParameter(lesson)}`);
+}
+
 export function freePlayLink(): string {
   return serverPath('/solo.html#free');
 }
 
 export function homeworkLink(lesson: LessonSource): string {
-  return homeworkPath(
-    typeof lesson === 'string' ? openParameter(lesson) : lessonParameter(withoutNotes(lesson)),
-  );
+  return homeworkPath(publicParameter(lesson));
 }
 
 /** `lesson`: the one that is open, or null for the list of lessons. */
@@ -74,6 +82,11 @@ function homeworkPath(fragment: string): string {
 /** It is not called `lesson`, so that no remnant of a homework link is the teacher's `?lesson=ID`. */
 function openParameter(id: string): string {
   return `open=${encodeURIComponent(id)}`;
+}
+
+/** For a link that students may get: it carries no teacher's notes. */
+function publicParameter(lesson: LessonSource): string {
+  return typeof lesson === 'string' ? openParameter(lesson) : lessonParameter(withoutNotes(lesson));
 }
 
 function lessonParameter(lesson: LessonSource): string {

@@ -42,6 +42,7 @@ export const lessonsWords = {
       : `${counted(count, { one: 'lesson matches', other: 'lessons match' })}.`,
   concepts: 'Concepts',
   teach: 'Teach',
+  slides: 'Print or embed slides',
   tryAlone: 'Try it alone',
   rehearse: 'Rehearse',
   preview: 'Preview',

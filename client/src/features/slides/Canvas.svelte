@@ -40,6 +40,13 @@
     line-height: 1.25;
     text-align: start;
   }
+  /* The box is not measured again for paper. */
+  @media print {
+    .canvas {
+      --box-width: 100cqw !important;
+      --box-height: 100cqh !important;
+    }
+  }
   /* A rehearsal on a phone. Slides stack their columns under the same condition. */
   @container (orientation: portrait) and (max-width: 32rem) {
     .canvas {

@@ -13,7 +13,7 @@
     /** The name of the pictured run, which takes the title's place. */
     readonly run?: string | null;
     readonly progress: { readonly step: number; readonly steps: number } | null;
-    readonly join: JoinDetails;
+    readonly join: JoinDetails | null;
     readonly children: Snippet;
   };
   const { section, title, run = null, progress, join, children }: Props = $props();
@@ -32,7 +32,7 @@
     <div class="top" data-slide-header>
       <p class="section">{section}</p>
       <p class={['title', { run: run !== null }]}><bdi>{run ?? title}</bdi></p>
-      {#if !isSolo}<Fitted maxHeight="calc(1.6 * var(--unit))">
+      {#if join !== null && !isSolo}<Fitted maxHeight="calc(1.6 * var(--unit))">
           <p class="join">
             <span class={{ new: join.isNewAddress }}
               >{join.isNewAddress ? words.newAddress : words.joinAt}</span

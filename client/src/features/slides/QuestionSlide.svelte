@@ -13,8 +13,9 @@
     /** A fork has no right answer to give away, so its votes are shown as they come in. */
     readonly fork?: ForkView | undefined;
     readonly exercise?: ExerciseView | undefined;
+    readonly takesVotes?: boolean;
   };
-  const { content, fork, exercise }: Props = $props();
+  const { content, fork, exercise, takesVotes = true }: Props = $props();
 
   /** Choices share one row if each fits two lines there: about this many characters, divided by their number. */
   const ROW_CHARACTERS = 132;
@@ -68,15 +69,17 @@
       <div class="goal"><GoalBar {goal} showsText={false} /></div>
     {/if}
   </Fitted>
-  <div class="status">
-    <p class={{ discuss: question.isOpen && question.round === 2 }} role="status">{instruction}</p>
-    {#if question.kind !== 'goal'}
-      <span class="meter" aria-hidden="true">
-        <i style:width="{(100 * question.answered) / Math.max(1, question.students)}%"></i>
-      </span>
-      <p class="count tabular">{words.answered(question.answered, question.students)}</p>
-    {/if}
-  </div>
+  {#if takesVotes}
+    <div class="status">
+      <p class={{ discuss: question.isOpen && question.round === 2 }} role="status">{instruction}</p>
+      {#if question.kind !== 'goal'}
+        <span class="meter" aria-hidden="true">
+          <i style:width="{(100 * question.answered) / Math.max(1, question.students)}%"></i>
+        </span>
+        <p class="count tabular">{words.answered(question.answered, question.students)}</p>
+      {/if}
+    </div>
+  {/if}
 </div>
 
 <style>

@@ -2,7 +2,7 @@
   import { saveText } from '../../ui/download.ts';
   import HomeworkLink from '../../features/lesson-picker/HomeworkLink.svelte';
   import { lessonFileText } from '../../features/lesson-picker/lesson-file.ts';
-  import { homeworkLink, soloLink } from '../../features/lesson-picker/links.ts';
+  import { deckLink, homeworkLink, soloLink } from '../../features/lesson-picker/links.ts';
   import TeachButton from '../../features/lesson-picker/TeachButton.svelte';
   import { lessonsWords } from '../../features/lesson-picker/words.ts';
   import { isStaticSite } from '../../ui/site.ts';
@@ -34,6 +34,9 @@
     >{lessonsWords.tryAlone}</Button
   >
   <Button disabled={!isReady} onclick={() => (isSharing = true)}>{t.share}</Button>
+  <Button href={isReady ? deckLink(lesson) : undefined} target="_blank" disabled={!isReady}
+    >{lessonsWords.slides}</Button
+  >
   <Button onclick={save}>{t.save}</Button>
 </div>
 

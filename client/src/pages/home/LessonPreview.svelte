@@ -7,7 +7,7 @@
   import { CATALOGUE } from '../../features/lesson-picker/catalogue.ts';
   import HomeworkLink from '../../features/lesson-picker/HomeworkLink.svelte';
   import { lessonFileText } from '../../features/lesson-picker/lesson-file.ts';
-  import { homeworkLink, rehearsalLink, soloLink } from '../../features/lesson-picker/links.ts';
+  import { deckLink, homeworkLink, rehearsalLink, soloLink } from '../../features/lesson-picker/links.ts';
   import TeachButton from '../../features/lesson-picker/TeachButton.svelte';
   import { lessonsWords } from '../../features/lesson-picker/words.ts';
   import { isStaticSite } from '../../ui/site.ts';
@@ -15,7 +15,6 @@
   import Button from '../../ui/Button.svelte';
   import Page from '../../ui/Page.svelte';
   import { pathOf } from '../../ui/router.ts';
-  import { theme } from '../../ui/theme.svelte.ts';
   import PreviewNotes from './PreviewNotes.svelte';
   import { previewWords as t } from './words.ts';
 
@@ -42,14 +41,7 @@
     if (lesson !== undefined) bots.play(JSON.stringify(lesson.file));
     return () => bots.stop();
   });
-
-  /** Paper is white, whatever the screen is. */
-  function setTheme(shown: string): void {
-    document.documentElement.dataset.theme = shown;
-  }
 </script>
-
-<svelte:window onbeforeprint={() => setTheme('light')} onafterprint={() => setTheme(theme.shown)} />
 
 <Page title={lesson?.file.words.title ?? t.unknown} wide>
   {#snippet links()}<a class="screen" href={pathOf({ name: 'home' })}>{t.all}</a>{/snippet}
@@ -73,6 +65,7 @@
           <Button href={rehearsalLink(id)}>{lessonsWords.rehearse}</Button>
           <Button href={soloLink(id)}>{lessonsWords.tryAlone}</Button>
           <Button href={pathOf({ name: 'editor', id })}>{t.edit}</Button>
+          <Button href={deckLink(id)}>{lessonsWords.slides}</Button>
           <Button onclick={() => print()}>{t.print}</Button>
           <Button onclick={() => saveText(`${id}.json`, 'application/json', lessonFileText(file))}>
             {t.download}

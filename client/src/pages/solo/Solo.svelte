@@ -12,10 +12,11 @@
   import { FREE_PLAY_CLASS, rehearsalClass, singlePlayerClass } from './class-specs.ts';
   import { soloWords as t } from './words.ts';
 
-  /** solo.html: a class without a server, homework, or the teacher's table of results. */
+  /** solo.html: a class without a server, homework, a lesson's slides, or the teacher's table of results. */
   const address = readAddress();
   const loadResults = () => import('./homework/collect/Results.svelte');
   const loadChallenge = () => import('./homework/challenge/ChallengeHomework.svelte');
+  const loadDeck = () => import('./deck/DeckPage.svelte');
   const loadOpenFile = () => import('./homework/OpenFile.svelte');
 
   // The product's other screens belong to another page, which a SCORM package does not have.
@@ -66,6 +67,12 @@
 {:else if address.kind === 'challenge'}
   {#await loadChallenge() then { default: ChallengeHomework }}
     <ChallengeHomework challenge={address.challenge} />
+  {:catch}
+    <Problem title={t.problem.failed} text={common.loadFailed} />
+  {/await}
+{:else if address.kind === 'deck'}
+  {#await loadDeck() then { default: DeckPage }}
+    <DeckPage lesson={address.lesson} slideId={address.slide} />
   {:catch}
     <Problem title={t.problem.failed} text={common.loadFailed} />
   {/await}

@@ -7,6 +7,8 @@ import { unpackLesson, type LessonSource } from '../../features/lesson-picker/li
 export type SoloAddress =
   | { readonly kind: 'play'; readonly lesson: LessonSource }
   | { readonly kind: 'rehearse'; readonly lesson: LessonSource }
+  /** `slide` is null for all of them. */
+  | { readonly kind: 'deck'; readonly lesson: LessonSource; readonly slide: string | null }
   | { readonly kind: 'free' }
   /** `lesson` is null for the course's list of lessons. */
   | { readonly kind: 'course'; readonly course: CourseId; readonly lesson: string | null }
@@ -37,6 +39,9 @@ export function parseAddress({ search, hash }: Pick<URL, 'search' | 'hash'>): So
   const lesson = given.file === undefined ? id : unpackLesson(given.file);
   if (lesson === null) return { kind: 'incomplete' };
   if (/homework/i.test(search)) return { kind: 'homework', lesson };
+  if (fragment.slide !== undefined)
+    return { kind: 'deck', lesson, slide: fragment.slide.replace(/^3D/, '').toLowerCase() };
+  if (fragment.slides !== undefined) return { kind: 'deck', lesson, slide: null };
   // Release 0.3 linked to the teacher's view as `?lesson=ID`.
   const isOldRehearsal = given === query && search.startsWith('?lesson=');
   return { kind: modeIn(given) ?? (isOldRehearsal ? 'rehearse' : 'homework'), lesson };

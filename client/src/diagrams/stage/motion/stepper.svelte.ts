@@ -4,6 +4,9 @@ import { HOP_MS } from './choreograph.ts';
 
 type MotionStep = () => number | undefined;
 
+/** The step that shows the end of a motion at once. */
+export const LAST_FRAME = Infinity;
+
 const CONTEXT = Symbol('motion step');
 
 /** Makes every picture in a component follow a slide's `motionStep`. */
@@ -24,7 +27,7 @@ export class Stepper {
     this.#stops = stops;
     $effect(() => {
       const step = this.#step;
-      if (step === undefined || prefersStillness()) return;
+      if (step === undefined || step === LAST_FRAME || prefersStillness()) return;
       const startedAt = performance.now();
       const stop = everyFrame(() => {
         const progress = (performance.now() - startedAt) / HOP_MS;
@@ -40,7 +43,7 @@ export class Stepper {
     if (this.#step === undefined) return null;
     const stops = this.#stops();
     const count = stops.length - 1;
-    if (count < 1) return Infinity;
+    if (count < 1 || this.#step === LAST_FRAME) return Infinity;
     const index = (((this.#step - 1) % count) + count) % count;
     const [from = 0, to = 0] = stops.slice(index);
     const progress = this.#played?.step === this.#step ? this.#played.progress : 0;

@@ -5,6 +5,8 @@
   import { trialWords as t } from './words.ts';
 
   const { results }: { readonly results: TrialResults } = $props();
+
+  const hasVotes = $derived(results.options.some(({ votes }) => votes > 0));
 </script>
 
 <Fitted>
@@ -12,7 +14,8 @@
     <thead>
       <tr>
         <th scope="col" aria-label={t.option}></th>
-        <th scope="col" class="who">{results.options[0]?.teams === null ? t.votes : t.teams}</th>
+        {#if hasVotes}<th scope="col" class="who">{results.options[0]?.teams === null ? t.votes : t.teams}</th
+          >{/if}
         {#each results.cases as label, i (i)}<th scope="col" dir="auto">{label}</th>{/each}
       </tr>
     </thead>
@@ -20,7 +23,7 @@
       {#each results.options as { text, votes, teams, cases }, i (i)}
         <tr>
           <th scope="row" dir="auto">{text}</th>
-          <td class="who tabular">{teams === null ? votes : t.teamList(teams)}</td>
+          {#if hasVotes}<td class="who tabular">{teams === null ? votes : t.teamList(teams)}</td>{/if}
           {#each cases ?? [] as { passes, text }, c (c)}
             <td class={passes ? 'passes' : 'fails'}><Mark isGood={passes} {text} /></td>
           {:else}

@@ -1,0 +1,40 @@
+<script lang="ts">
+  import type { AnswerContent } from '../../../../../shared/teaching/deck.ts';
+  import Card from '../../../features/slides/Card.svelte';
+  import Fitted from '../../../features/slides/Fitted.svelte';
+  import Headline from '../../../features/slides/Headline.svelte';
+  import Picture from '../../../features/slides/Picture.svelte';
+  import TermCard from '../../../features/slides/TermCard.svelte';
+  import { slideWords as words } from '../../../features/slides/words.ts';
+
+  const { content }: { readonly content: AnswerContent } = $props();
+</script>
+
+<div>
+  <Headline text={content.headline} height={3.7} />
+  {#if content.scene === null}
+    <Fitted><Card title={words.why}><p class="why" dir="auto">{content.explanation}</p></Card></Fitted>
+  {:else}
+    <Picture scene={content.scene} />
+  {/if}
+  {#if content.answer !== null}<p class="answer">{words.rightAnswer}: <bdi>{content.answer}</bdi></p>{/if}
+  {#if content.term !== null}<TermCard term={content.term} />{/if}
+</div>
+
+<style>
+  div {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    gap: 0.3em;
+  }
+  .why {
+    font-size: 1.5em;
+  }
+  .answer {
+    padding: 0.3em 0.9em;
+    border-radius: 0.6em;
+    background: var(--ok-tint);
+    font-size: 1.1em;
+    font-weight: 700;
+  }
+</style>

@@ -1,0 +1,42 @@
+<script lang="ts">
+  import type { DeckSlide } from '../../../../../shared/teaching/deck.ts';
+  import CompareSlide from '../../../features/slides/CompareSlide.svelte';
+  import RevealSlide from '../../../features/slides/exercises/RevealSlide.svelte';
+  import Frame from '../../../features/slides/Frame.svelte';
+  import QuestionSlide from '../../../features/slides/QuestionSlide.svelte';
+  import SceneSlide from '../../../features/slides/SceneSlide.svelte';
+  import SummarySlide from '../../../features/slides/SummarySlide.svelte';
+  import TermSlide from '../../../features/slides/TermSlide.svelte';
+  import { slideWords } from '../../../features/slides/words.ts';
+  import AnswerSlide from './AnswerSlide.svelte';
+
+  /** A slide as on the wall, but without votes or a room code. It fills its box. */
+  const { slide, title }: { readonly slide: DeckSlide; readonly title: string } = $props();
+
+  const { content } = $derived(slide);
+  const isExercise = $derived('exercise' in content && content.exercise !== undefined);
+</script>
+
+<Frame
+  section={isExercise ? slideWords.exercise : slideWords.sections[slide.section]}
+  {title}
+  run={slide.run}
+  progress={null}
+  join={null}
+>
+  {#if content.kind === 'scene'}
+    <SceneSlide {content} showing={slide.id} />
+  {:else if content.kind === 'question'}
+    <QuestionSlide {content} exercise={content.exercise} takesVotes={false} />
+  {:else if content.kind === 'reveal'}
+    <RevealSlide caption={content.caption} exercise={content.exercise} />
+  {:else if content.kind === 'compare'}
+    <CompareSlide {content} />
+  {:else if content.kind === 'answer'}
+    <AnswerSlide {content} />
+  {:else if content.kind === 'term'}
+    <TermSlide term={content.term} why={content.caption} />
+  {:else}
+    <SummarySlide {content} />
+  {/if}
+</Frame>

@@ -1,0 +1,47 @@
+<script lang="ts">
+  import AddressWarning from '../../../features/lesson-picker/AddressWarning.svelte';
+  import { absoluteLink } from '../../../features/lesson-picker/links.ts';
+  import CopyText from '../../../ui/CopyText.svelte';
+  import { serverPath } from '../../../ui/server-path.ts';
+  import { isStaticSite } from '../../../ui/site.ts';
+  import { deckWords as t } from './words.ts';
+
+  /** The link to one slide, and its embed code. */
+  const { link, title }: { readonly link: string; readonly title: string } = $props();
+
+  const address = $derived(absoluteLink(link));
+  const embedCode = $derived.by(() => {
+    // The browser escapes the title. Width and height serve course sites that remove styles.
+    const frame = Object.assign(document.createElement('iframe'), {
+      src: address,
+      title,
+      width: '800',
+      height: '450',
+    });
+    frame.style.cssText = 'width: 100%; height: auto; aspect-ratio: 16 / 9; border: 0';
+    return frame.outerHTML;
+  });
+</script>
+
+<div>
+  <b>{t.link}</b>
+  <CopyText label={t.link} text={address} />
+  <AddressWarning />
+  <b>{t.embedCode}</b>
+  {#if isStaticSite}
+    <CopyText label={t.embedCode} text={embedCode} />
+  {:else}
+    <p>
+      {t.needsStaticSite}
+      <a href={serverPath('/manual/operating/static-site.html')} target="_blank">{t.staticSite}</a>
+    </p>
+  {/if}
+</div>
+
+<style>
+  div {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-2);
+  }
+</style>

@@ -1,0 +1,56 @@
+<script lang="ts">
+  import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
+  import type { Attachment } from 'svelte/attachments';
+  import type { DeckSlide } from '../../../../../shared/teaching/deck.ts';
+  import DeckSlideView from './DeckSlideView.svelte';
+  import { deckWords as t } from './words.ts';
+
+  /** One slide that fills its window or frame. Its motion restarts whenever it comes into view. */
+  const { slide, title }: { readonly slide: DeckSlide; readonly title: string } = $props();
+
+  const VISIBLE_SHARE = 0.5;
+
+  let plays = $state(0);
+
+  const playWhenVisible: Attachment = (element) => {
+    const observer = new IntersectionObserver(
+      (entries) => {
+        if (entries.some(({ intersectionRatio }) => intersectionRatio >= VISIBLE_SHARE)) plays++;
+      },
+      { threshold: VISIBLE_SHARE },
+    );
+    observer.observe(element);
+    return () => observer.disconnect();
+  };
+</script>
+
+<svelte:head><title>{title}</title></svelte:head>
+
+<main {@attach playWhenVisible}>
+  <h1 class="unseen">{title}</h1>
+  {#key plays}<DeckSlideView {slide} {title} />{/key}
+  <button type="button" aria-label={t.playAgain} title={t.playAgain} onclick={() => plays++}>
+    <RotateCcw size={18} aria-hidden="true" />
+  </button>
+</main>
+
+<style>
+  main {
+    position: fixed;
+    inset: 0;
+  }
+  button {
+    position: absolute;
+    inset: 0.2rem 0.2rem auto auto;
+    display: grid;
+    place-items: center;
+    width: 1.75rem;
+    height: 1.75rem;
+    padding: 0;
+    border: 0;
+    border-radius: var(--radius-pill);
+    background: var(--surface);
+    color: var(--ink-soft);
+    cursor: pointer;
+  }
+</style>

@@ -1,0 +1,97 @@
+<script lang="ts">
+  import type { Deck } from '../../../../../shared/teaching/deck.ts';
+  import { LAST_FRAME, provideMotionStep } from '../../../diagrams/stage/motion/stepper.svelte.ts';
+  import { slideLink, type LessonSource } from '../../../features/lesson-picker/links.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import Page from '../../../ui/Page.svelte';
+  import Segmented from '../../../ui/Segmented.svelte';
+  import DeckSlideView from './DeckSlideView.svelte';
+  import ShareSlide from './ShareSlide.svelte';
+  import { deckWords as t } from './words.ts';
+
+  /** All slides of a lesson at the end of their motion. Each prints on a page of its own. */
+  const { deck, lesson }: { readonly deck: Deck; readonly lesson: LessonSource } = $props();
+
+  let version = $state<'questions' | 'answers'>('answers');
+  let sharedLink = $state('');
+  let isSharing = $state(false);
+  const slides = $derived(deck.slides.filter(({ givesAnswer }) => version === 'answers' || !givesAnswer));
+  provideMotionStep(() => LAST_FRAME);
+
+  function share(link: string): void {
+    sharedLink = link;
+    isSharing = true;
+  }
+</script>
+
+<Page title={t.title(deck.title)} wide>
+  <div class="tools">
+    <h1 dir="auto">{deck.title}</h1>
+    <Segmented label={t.version} hideLabel options={t.versions} bind:value={version} />
+    <Button tone="primary" onclick={() => print()}>{t.print}</Button>
+    <p role="status">{t.pages(slides.length)} {deck.omitted > 0 ? t.omitted(deck.omitted) : ''}</p>
+  </div>
+  {#each slides as slide, i (slide)}
+    {@const link = slideLink(lesson, slide.id)}
+    <section aria-label={t.slide(i + 1)}>
+      <div class="tools">
+        <b>{t.slide(i + 1)}</b>
+        <Button size="s" href={link} target="_blank">{t.play}</Button>
+        <Button size="s" aria-haspopup="dialog" onclick={() => share(link)}>{t.share}</Button>
+      </div>
+      <div class="sheet"><DeckSlideView {slide} title={deck.title} /></div>
+    </section>
+  {/each}
+</Page>
+
+<Dialog title={t.share} bind:open={isSharing}><ShareSlide link={sharedLink} title={deck.title} /></Dialog>
+
+<style>
+  .tools {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2);
+    margin: var(--space-5) 0 var(--space-2);
+  }
+  .tools > :first-child {
+    margin-inline-end: auto;
+  }
+  h1 {
+    font-size: var(--text-2xl);
+    overflow-wrap: anywhere;
+  }
+  p {
+    width: 100%;
+    color: var(--ink-soft);
+  }
+  .sheet {
+    aspect-ratio: 16 / 9;
+    outline: 1px solid var(--line-strong);
+  }
+  /* A pixel higher than a slide, so that rounding adds no blank page. */
+  @page {
+    size: 1056px 595px;
+    margin: 0;
+  }
+  @media print {
+    .tools,
+    :global(.page):has(.sheet) > :global(header) {
+      display: none;
+    }
+    :global(:is(html, body, #app .page)):has(.sheet) {
+      max-width: none;
+      padding: 0;
+      background: none;
+    }
+    .sheet {
+      --ground: white;
+      outline: none;
+      print-color-adjust: exact;
+    }
+    section + section {
+      break-before: page;
+    }
+  }
+</style>

@@ -1,0 +1,92 @@
+import type { BrowserContextOptions, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { fileFragment, lessonInFragment } from '../../client/src/features/lesson-picker/links.ts';
+import { bothSaidYes as words } from '../../shared/lessons/english/05-both-said-yes.ts';
+import { expectAccessible } from '../support/axe.ts';
+import { expectNow } from '../support/browser-now.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
+import { hostExportedSite, type StaticHost } from '../support/static-host.ts';
+import { EXAMPLE } from '../teaching/example.ts';
+
+const stage = new SteppedStage();
+let host: StaticHost;
+
+beforeAll(async () => {
+  host = await hostExportedSite();
+});
+afterAll(() => host.close());
+
+async function open(url: string, options: BrowserContextOptions = {}): Promise<Page> {
+  const page = await stage.browser.newPage(options);
+  const errors: string[] = [];
+  page.on('pageerror', ({ message }) => errors.push(message));
+  onTestFinished(async () => {
+    await page.close();
+    expect(errors).toEqual([]);
+  });
+  await page.goto(url);
+  return page;
+}
+
+async function printedPages(page: Page): Promise<number> {
+  const pdf = await page.pdf({ preferCSSPageSize: true });
+  return pdf.toString('latin1').match(/\/Type \/Page\b/g).length;
+}
+
+test('a teacher prints a lesson’s slides one per page, with and without answers', async () => {
+  const page = await open(`http://127.0.0.1:${stage.server.port}/lesson/05-both-said-yes`);
+  await page.getByRole('link', { name: 'Print or embed slides' }).click();
+  const slides = page.getByRole('region', { name: /^Slide \d/ });
+  await page.getByText(words.headline).waitFor();
+  await expectNow(page.locator('[data-moving=true]').count()).toBe(0);
+  await expectNow(printedPages(page)).toBe(await slides.count());
+
+  await page.getByLabel('Without answers').check();
+  await page.getByText(words.headline).waitFor({ state: 'detached' });
+  await page.getByText(words.question).waitFor();
+  await expectNow(page.locator('main').innerText()).not.toMatch(/Right answer|answered|Join at/);
+  await expectNow(printedPages(page)).toBe(await slides.count());
+  await expectAccessible(page);
+
+  await slides.first().getByRole('button', { name: 'Link or embed' }).click();
+  await page.getByText('Other sites cannot embed this server’s pages.').waitFor();
+});
+
+test('a slide of a teacher’s own lesson plays in a page on another site, without the notes', async () => {
+  const title = '"><b>Mine</b> & yours';
+  const lesson = { ...EXAMPLE, words: { ...EXAMPLE.words, title } };
+  const page = await open(`${host.url}solo.html${fileFragment(lesson)}&slides`);
+  await page.getByRole('button', { name: 'Link or embed' }).first().click();
+  const link = await page.getByRole('textbox', { name: 'Link' }).inputValue();
+  expect(lessonInFragment(new URL(link).hash).words).toMatchObject({ title, hint: '-' });
+  const code = await page.getByRole('textbox', { name: 'Embed code' }).inputValue();
+
+  const course = await open(
+    `${host.url.replace('classroom.test', '127.0.0.1')}manual/teaching/reusing-slides.html`,
+  );
+  await course.setContent(code);
+  await expectNow(course.locator('iframe').getAttribute('title')).toBe(title);
+  const frame = course.frameLocator('iframe');
+  const picture = frame.locator('[data-stage][data-moving=false]');
+  await picture.waitFor();
+  await expectNow(picture.getAttribute('data-motion-ms').then(Number)).toBeGreaterThan(0);
+  await expectNow(frame.getByRole('button').count()).toBe(1);
+  const isMovingAgain = frame
+    .getByRole('button', { name: 'Play again' })
+    .evaluate(async (button: HTMLElement) => {
+      button.click();
+      await Promise.resolve();
+      return document.querySelector('[data-moving=true]') !== null;
+    });
+  await expectNow(isMovingAgain).toBe(true);
+});
+
+test.each([
+  ['#slide=gone&open=05-both-said-yes', 'There is no such slide'],
+  ['#slide=&open=05-both-said-yes', 'There is no such slide'],
+  ['#slides&open=05-both', 'There is no lesson “05-both”.'],
+  [`${fileFragment({ id: 'broken' })}&slides`, 'is missing'],
+])('the link %s says what is wrong', async (fragment, text) => {
+  const page = await open(`${host.url}solo.html${fragment}`);
+  await expect.poll(() => page.getByRole('alert').first().innerText()).toContain(text);
+});

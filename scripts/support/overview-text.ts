@@ -2,18 +2,19 @@ import { SYSTEMS } from '../../shared/systems/index.ts';
 import { markdownTable } from './markdown.ts';
 import { summaryCell, type PlayedSystem } from './scenarios/scenario-table.ts';
 import { SCENARIOS } from './scenarios/scenarios.ts';
-import { sentence } from './system-text.ts';
 
-/** docs/reference/systems.md: every system in a paragraph, and how each one stood the twelve scenarios in one table. */
+/** docs/reference/systems.md: the list of systems, and their results in the twelve scenarios in one table. */
 export function systemsText(played: readonly PlayedSystem[]): string {
   return [
     '# The systems',
-    `Quorum Call simulates ${SYSTEMS.length} systems. Each has a page with its settings, operations and literal errors, how it differs from the real system, and what its clients saw under faults. \`npm run docs\` generates this overview; do not edit it.`,
-    ...SYSTEMS.map(({ id, title, summary, label, pacelc }) => {
-      return `**[${title}](systems/${id}.md)**, \`${id}\`. ${summary} Usually called ${label}. PACELC: ${sentence(pacelc)}`;
-    }),
+    `Quorum Call simulates ${SYSTEMS.length} systems. Each has a page with its guarantees, settings, operations and literal errors, how it differs from the real system, and what its clients saw under faults. \`npm run docs\` generates this overview; do not edit it.`,
+    markdownTable(
+      ['system', 'ID', 'usually called'],
+      SYSTEMS.map(({ id, title, label }) => [`[${title}](systems/${id}.md)`, `\`${id}\``, label]),
+    ),
+    'A [script](formats.md) names a system by its ID and lists its settings under `knobs`.',
     '## At a glance',
-    'Each cell counts the clients whose write was acknowledged 1 s → 90 s after the fault, out of two (three in S5c, S6 and S6′). The word beside it is the worst fate of an acknowledged write. S1 to S3 partition the cluster in two, S4 isolates the leader or owner, S5 is a one-way partition, S6 a bridge, S6′ a star, S7 a crash, S8 slow links and S9 clock skew. [Fault scenarios](scenarios.md) explains the scenarios and the words.',
+    'Each cell counts the clients whose write was acknowledged 1 s after the fault, out of two (three in S5c, S6 and S6′). If the count was different at 90 s, it follows an arrow. A word in bold is the worst fate of an acknowledged write. S1 to S3 partition the cluster in two, S4 isolates the leader or owner, S5 is a one-way partition, S6 a bridge, S6′ a star, S7 a crash, S8 slow links and S9 clock skew. [Fault scenarios](scenarios.md) explains the scenarios and the words.',
     markdownTable(
       ['', ...SCENARIOS.map(({ id }) => id)],
       played.map(({ subject: { system, title }, scenarios }) => [

@@ -1,7 +1,7 @@
 import type { OperationOption, OptionDomain } from '../../shared/systems/options.ts';
 import type { Knob, System } from '../../shared/systems/system.ts';
 import { markdownTable } from './markdown.ts';
-import { scenarioTable, type PlayedSystem } from './scenarios/scenario-table.ts';
+import { scenarioTables, type PlayedSystem } from './scenarios/scenario-table.ts';
 
 /** The heading that ends the part of a page which people write; that part begins with the page's first heading. */
 const SETTINGS = '## Settings';
@@ -16,11 +16,11 @@ export function systemText(
   isMeasured: boolean,
   before: string,
 ): string {
-  const { title, summary, label, pacelc } = system;
+  const { id, title, summary, label, pacelc } = system;
   return [
     `# ${title}`,
     `${summary} Usually called ${label}. PACELC: ${sentence(pacelc)}`,
-    '[All systems](../systems.md) · `npm run docs` generates this page from “Settings” on.',
+    `[All systems](../systems.md) · ID: \`${id}\` · \`npm run docs\` generates this page from “Settings” on.`,
     isMeasured
       ? 'Its answers are [compared with those of real servers](../measured.md).'
       : 'This model has [never been compared with a real server](../measured.md#never-compared).',
@@ -32,11 +32,8 @@ export function systemText(
     '## Errors',
     errorsText(system),
     '## Behaviour under faults',
-    'See [Fault scenarios](../scenarios.md) for S1 to S9 and how to read the tables.',
-    ...played.flatMap(({ subject, scenarios }) => [
-      `### ${capitalised(subject.title)}`,
-      scenarioTable(scenarios),
-    ]),
+    '[Fault scenarios](../scenarios.md) explains the notation.',
+    ...scenarioTables(played),
     '',
   ]
     .join('\n\n')
@@ -51,19 +48,15 @@ function byHand(before: string): string[] {
   return text === '' ? [] : [text];
 }
 
-function settingsText({ id, knobs }: System): string {
-  if (knobs.length === 0) return `\`${id}\` has no settings.`;
+function settingsText({ knobs }: System): string {
+  if (knobs.length === 0) return 'This system has no settings.';
   const nameOf = ({ name, forScripts }: Knob): string => `\`${name}\`${forScripts === true ? ' \\*' : ''}`;
   const table = markdownTable(
-    ['setting', 'default', 'range', 'unit', 'effect', 'source'],
+    ['setting', 'default', 'range', 'effect', 'source'],
     knobs.map((knob) => [nameOf(knob), ...domainOf(knob), knob.text, knob.source]),
   );
   const isMarked = knobs.some(({ forScripts }) => forScripts === true);
-  return [
-    `In a script, use the system \`${id}\` and set these under \`knobs\`.`,
-    table,
-    ...(isMarked ? ['\\* Available only to scripts and programs, not in forms.'] : []),
-  ].join('\n\n');
+  return isMarked ? `${table}\n\n\\* Not available in forms.` : table;
 }
 
 function operationsText({ kinds, options }: System): string[] {
@@ -86,15 +79,15 @@ function errorsText({ errors }: System): string {
   );
 }
 
-/** Default, range and unit of a setting. */
-function domainOf(knob: Knob): [string, string, string] {
+/** Default and range of a setting. */
+function domainOf(knob: Knob): [string, string] {
   switch (knob.kind) {
     case 'integer':
-      return [String(knob.default), `${knob.min} to ${knob.max}`, knob.unit];
+      return [String(knob.default), `${knob.min} to ${knob.max} ${knob.unit}`];
     case 'boolean':
-      return [String(knob.default), 'true, false', ''];
+      return [String(knob.default), 'true, false'];
     case 'choice':
-      return [knob.default, knob.choices.join(', '), ''];
+      return [knob.default, knob.choices.join(', ')];
   }
 }
 
@@ -114,10 +107,6 @@ function rangeOf(domain: OptionDomain): string {
 }
 
 /** With a full stop, which short texts of the forms do without. */
-export function sentence(text: string): string {
+function sentence(text: string): string {
   return /[.?!]$/.test(text) ? text : `${text}.`;
-}
-
-function capitalised(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }

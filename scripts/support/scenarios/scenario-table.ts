@@ -12,39 +12,89 @@ export type PlayedSystem = { readonly subject: Subject; readonly scenarios: read
 /** A table cell. `result` is its text without the latencies, which vary with the network's jitter. */
 type Cell = { readonly text: string; readonly result: string; readonly latencies: readonly number[] };
 
-/** One client's read, write and outcome, 1 s and 90 s after the fault. */
-type Row = { readonly client: string } & Readonly<Record<When, readonly Cell[]>>;
+/** The read, write and outcome, 1 s and 90 s after the fault, of clients that had the same results. */
+type Row = { readonly clients: string } & Readonly<Record<When, readonly Cell[]>>;
 
 const COLUMNS = ['read', 'write', 'fate'];
-const HEAD = ['', 'client', 'read at 1 s', 'write at 1 s', 'fate', 'changes at 90 s'];
+const HEAD = ['scenario', 'clients', ...COLUMNS];
 
-/** Two latencies count as the same if they differ by at most the larger of these. */
-export const LATENCY_TOLERANCE = { ms: 15, percent: 10 };
+/** Latencies below this are summarised under the table instead of shown in every cell. */
+export const FAST_MS = 200;
 
-/** What every client saw in every scenario, and the errors that the table numbers. */
-export function scenarioTable(scenarios: readonly PlayedScenario[]): string {
+/** Longer latencies count as the same if they differ by at most this. */
+export const LATENCY_TOLERANCE_PERCENT = 10;
+
+/** Markdown blocks: a table for each variant of one system, then the errors that the tables number. */
+export function scenarioTables(variants: readonly PlayedSystem[]): string[] {
   const errors: string[] = [];
-  const groups: { ids: string[]; rows: readonly Row[] }[] = [];
-  for (const { id, played } of scenarios) {
-    const rows = played.witnesses.map((witness) => ({
-      client: witness.client.name,
-      soon: cellsOf(witness, played, 'soon', errors),
-      late: cellsOf(witness, played, 'late', errors),
-    }));
-    const previous = groups.at(-1);
-    if (previous !== undefined && allMatch(previous.rows, rows, isSameRow)) previous.ids.push(id);
-    else groups.push({ ids: [id], rows });
-  }
-  const lines = groups.flatMap(({ ids, rows }) =>
-    rows.map((row, index) => [
-      index === 0 ? ids.join(', ') : '',
-      row.client,
+  const blocks = variants.flatMap(({ subject, scenarios }) => [
+    ...(variants.length > 1 ? [`### With ${subject.title}`] : []),
+    scenarioTable(scenarios, errors),
+    fastLatenciesText(scenarios),
+  ]);
+  if (errors.length === 0) return blocks;
+  const legend = errors.map((error, index) => `${index + 1}. \`${error}\``).join('\n');
+  return [...blocks, '### Numbered errors', legend];
+}
+
+/** What every client saw in every scenario. Appends the errors that it is the first to number to `errors`. */
+function scenarioTable(scenarios: readonly PlayedScenario[], errors: string[]): string {
+  const groups = groupAlike(
+    scenarios.map(({ id, played }) => ({ id, rows: rowsOf(played, errors) })),
+    (a, b) => allMatch(a.rows, b.rows, isSameRow),
+  );
+  const hasChanges = groups.some(([{ rows }]) => rows.some((row) => changesText(row) !== ''));
+  const lines = groups.flatMap((group) =>
+    group[0].rows.map((row, index) => [
+      index === 0 ? group.map(({ id }) => id).join(', ') : '',
+      row.clients,
       ...row.soon.map(({ text }) => text),
-      changesText(row),
+      ...(hasChanges ? [changesText(row)] : []),
     ]),
   );
-  const legend = errors.map((error, index) => `${index + 1}. \`${error}\``).join('\n');
-  return `${markdownTable(HEAD, lines)}\n\n${legend}`.trim();
+  return markdownTable(hasChanges ? [...HEAD, 'changes at 90 s'] : HEAD, lines);
+}
+
+function rowsOf(played: Played, errors: string[]): Row[] {
+  const rows = played.witnesses.map((witness): Row => {
+    return {
+      clients: witness.client.name,
+      soon: cellsOf(witness, played, 'soon', errors),
+      late: cellsOf(witness, played, 'late', errors),
+    };
+  });
+  const groups = groupAlike(rows, hasSameResults);
+  return groups.map((group) => ({
+    ...group[0],
+    clients: groups.length === 1 ? 'all' : group.map(({ clients }) => clients).join(', '),
+  }));
+}
+
+/** Puts each item in the first group whose first item it matches. */
+function groupAlike<T>(items: readonly T[], matches: (a: T, b: T) => boolean): [T, ...T[]][] {
+  const groups: [T, ...T[]][] = [];
+  for (const item of items) {
+    const group = groups.find(([first]) => matches(first, item));
+    if (group === undefined) groups.push([item]);
+    else group.push(item);
+  }
+  return groups;
+}
+
+function fastLatenciesText(scenarios: readonly PlayedScenario[]): string {
+  const witnesses = scenarios.flatMap(({ played }) => played.witnesses);
+  const probes = witnesses.flatMap(({ soon, late }) => [soon, late]);
+  const reads = fastRange(probes.map(({ read }) => read));
+  const writes = fastRange(probes.flatMap(({ alone, shared }) => [alone.write, shared.write]));
+  return `Where no latency is shown, successful reads took ${reads} and writes ${writes}.`;
+}
+
+function fastRange(records: readonly OperationRecord[]): string {
+  const latencies = records.filter((record) => record.class === 'ok' && tookOf(record) < FAST_MS).map(tookOf);
+  if (latencies.length === 0) return `at least ${FAST_MS} ms`;
+  const min = Math.min(...latencies);
+  const max = Math.max(...latencies);
+  return min === max ? `${min} ms` : `${min} to ${max} ms`;
 }
 
 function changesText({ soon, late }: Row): string {
@@ -52,11 +102,15 @@ function changesText({ soon, late }: Row): string {
     const earlier = soon[index];
     return earlier !== undefined && isSameCell(earlier, cell) ? [] : [`${COLUMNS[index]}: ${cell.text}`];
   });
-  return changes.length === 0 ? 'none' : changes.join('; ');
+  return changes.join('; ');
 }
 
 function isSameRow(a: Row, b: Row): boolean {
-  return a.client === b.client && allMatch([...a.soon, ...a.late], [...b.soon, ...b.late], isSameCell);
+  return a.clients === b.clients && hasSameResults(a, b);
+}
+
+function hasSameResults(a: Row, b: Row): boolean {
+  return allMatch([...a.soon, ...a.late], [...b.soon, ...b.late], isSameCell);
 }
 
 function isSameCell(a: Cell, b: Cell): boolean {
@@ -64,15 +118,15 @@ function isSameCell(a: Cell, b: Cell): boolean {
 }
 
 function isSameLatency(a: number, b: number): boolean {
-  const { ms, percent } = LATENCY_TOLERANCE;
-  return a === b || Math.abs(a - b) <= Math.max(ms, (Math.min(a, b) * percent) / 100);
+  if (a === b || Math.max(a, b) < FAST_MS) return true;
+  return Math.abs(a - b) <= (Math.min(a, b) * LATENCY_TOLERANCE_PERCENT) / 100;
 }
 
 function allMatch<T>(a: readonly T[], b: readonly T[], matches: (a: T, b: T) => boolean): boolean {
   return a.length === b.length && a.every((item, index) => b[index] !== undefined && matches(item, b[index]));
 }
 
-/** In a few signs: of how many clients a write was acknowledged soon → late, and the worst that became of one. */
+/** How many clients had a write acknowledged (soon → late, if that changed), and the worst fate of one. */
 export function summaryCell({ played }: PlayedScenario): string {
   const { witnesses } = played;
   const acknowledged = (when: When): number =>
@@ -84,7 +138,7 @@ export function summaryCell({ played }: PlayedScenario): string {
     ]),
   );
   const worst = (['lost', 'dropped', 'in conflict'] as const).find((outcome) => outcomes.includes(outcome));
-  const count = `${acknowledged('soon')} → ${acknowledged('late')}`;
+  const count = [...new Set([acknowledged('soon'), acknowledged('late')])].join(' → ');
   return worst === undefined ? count : `${count} ${writeOutcomeText(worst)}`;
 }
 
@@ -93,13 +147,18 @@ function cellsOf(witness: Witness, played: Played, when: When, errors: string[])
   const { read, alone, shared } = asked;
   const slower = tookOf(alone.write) >= tookOf(shared.write) ? alone.write : shared.write;
   const isAlike = answerOf(alone.write, errors) === answerOf(shared.write, errors);
-  const outcomes = [outcomeAlone(alone), outcomeShared(played, asked, when)].map(writeOutcomeText);
-  const outcome = [...new Set(outcomes)].join(' / ');
+  const outcome = fateText(outcomeAlone(alone), outcomeShared(played, asked, when));
   return [
     requestCell([read], isOld(played, asked, when) ? ' **stale**' : '', errors),
     requestCell(isAlike ? [slower] : [alone.write, shared.write], '', errors),
     { text: outcome, result: outcome, latencies: [] },
   ];
+}
+
+/** Clients write the shared key in turn, so its being overwritten is normal and needs no mention of its own. */
+function fateText(alone: WriteOutcome, shared: WriteOutcome): string {
+  if (alone === shared || (alone === 'kept' && shared === 'overwritten')) return writeOutcomeText(alone);
+  return `${writeOutcomeText(alone)} / ${writeOutcomeText(shared)}`;
 }
 
 function requestCell(records: readonly OperationRecord[], note: string, errors: string[]): Cell {
@@ -112,7 +171,8 @@ function requestCell(records: readonly OperationRecord[], note: string, errors: 
 
 function outcomeText(record: OperationRecord, errors: string[]): string {
   if (record.returned === null) return 'no answer';
-  return `${answerOf(record, errors)} ${duration(tookOf(record))}`;
+  const answer = answerOf(record, errors);
+  return tookOf(record) < FAST_MS ? answer : `${answer} ${duration(tookOf(record))}`;
 }
 
 /** The class, an HTTP status if there is one, and an error by its number. */

@@ -1,5 +1,5 @@
 import { markdownTable } from '../markdown.ts';
-import { LATENCY_TOLERANCE } from './scenario-table.ts';
+import { FAST_MS, LATENCY_TOLERANCE_PERCENT } from './scenario-table.ts';
 import { SCENARIOS } from './scenarios.ts';
 
 /** docs/reference/scenarios.md: the scenarios, and how to read the tables that they fill. */
@@ -27,13 +27,13 @@ const HOW_TO_READ = `**The decider** is the leader. In Redis Cluster and HBase i
 
 ## How to read a table
 
-Each row is one client, named after the node or side that it is on. It shows the requests sent 1 s after the fault, and then only what was different at 90 s. Consecutive scenarios with the same results share their rows. Latencies within ${LATENCY_TOLERANCE.ms} ms or ${LATENCY_TOLERANCE.percent} % of each other count as the same.
+Clients are named after the node or side that they are on. A row shows the requests sent 1 s after the fault. If anything was different at 90 s, a last column says what. Clients and scenarios with the same results share their rows, and latencies within ${LATENCY_TOLERANCE_PERCENT} % of each other count as the same.
 
-A request's cell has three parts:
+A request's cell has up to three parts:
 
 - the outcome: *ok* (definitely took effect), *fail* (definitely did not) or *info* (unknown)
-- the number of the error in the list below the table, where \`KEY\` stands for the key and \`TIME\` for a write's timestamp
-- the latency
+- the number of the error in the list at the end of the page, where \`KEY\` stands for the key and \`TIME\` for a write's timestamp
+- the latency, if it was at least ${FAST_MS} ms
 
 **stale** marks a read that began after another client's newer write had been acknowledged.
 
@@ -41,7 +41,7 @@ A slash separates two writes with different outcomes: first the private key, the
 
 | fate | meaning |
 | --- | --- |
-| *kept* | The write is still there. |
+| *kept* | The write is still there. On its own, *kept* also covers the normal case in which the shared key was *overwritten*. |
 | *overwritten* | A later or concurrent write replaced it. |
 | **in conflict** | Several values are kept as siblings, or a losing revision is kept. |
 | **dropped** | The write was acknowledged, but a write acknowledged before it won. In a system that does not order writes, the winner may also come from a client that had just read a stale value and could not know of this write. |

@@ -25,7 +25,7 @@ type Variant = {
 const VARIANTS: readonly Variant[] = [
   {
     system: 'mongodb',
-    title: 'w: 1, reads from the nearest',
+    title: 'w: 1 and reads from the nearest member',
     write: { w: 1 },
     read: { readPreference: 'nearest' },
   },
@@ -41,7 +41,7 @@ const VARIANTS: readonly Variant[] = [
   },
   {
     system: 'riak',
-    title: 'bucket type with siblings, pr = pw = quorum',
+    title: 'siblings and pr = pw = quorum',
     knobs: { allowMult: true },
     read: { pr: 'quorum' },
     write: { pw: 'quorum' },

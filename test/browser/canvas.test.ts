@@ -93,7 +93,7 @@ test('a new teacher leads a class from the start page to the theorem, and a stud
   await heading(wall, 'The first to paint a cell keeps it.');
   await page.getByText(`${STUDENTS} of ${STUDENTS} here`).waitFor();
   await button(phone, 'Pick for me').tap();
-  await phone.getByText('1 yours, says your node.').waitFor();
+  await phone.getByText('1 confirmed as yours.').waitFor();
   await wall.getByRole('img', { name: 'The picture: 1 of 81 cells painted' }).waitFor();
   await expectAccessible(phone);
   await press('Hide picture');

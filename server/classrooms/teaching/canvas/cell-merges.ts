@@ -98,7 +98,7 @@ export class CellMerges {
     }
   }
 
-  /** Any open cell is accepted, because a restart hands out the cells anew. Throws OutcomeUnknown. */
+  /** Any open cell is accepted, because a restart reassigns the cells. Throws OutcomeUnknown. */
   async choose(person: PersonId, node: NodeId, cell: number, keep: string): Promise<RequestResult<object>> {
     const assignment = this.#assignments.get(cell);
     if (assignment === undefined) return ALREADY_MERGED;

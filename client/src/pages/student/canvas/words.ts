@@ -23,7 +23,7 @@ export const paintWords = {
   notSent: (failure: SendFailure): string =>
     failure.code === 'refused' ? failure.message : 'That was not sent in time.',
   status: {
-    yours: 'yours, says your node',
+    yours: 'confirmed as yours',
     waiting: 'waiting for an answer',
     taken: 'already taken',
     error: 'got an error',

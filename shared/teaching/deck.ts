@@ -59,7 +59,9 @@ export function deckOf(plan: LessonPlan, rehearsal: RehearsalSummary): Deck {
     const content = contentOf(source);
     if (content === null) return [];
     const hasRun = (content.kind === 'scene' || content.kind === 'answer') && content.scene !== null;
-    const run = hasRun ? runLabelIfSeveral(plan.lesson, slide.run) : null;
+    // In a lesson played by hand, the main run is named after the class.
+    const run =
+      hasRun && !(plan.isByHand && isOwnScene(slide.spec)) ? runLabelIfSeveral(plan.lesson, slide.run) : null;
     return [
       { id: slideId(slide.spec), section: slide.section, run, givesAnswer: givesAnswer(source), content },
     ];

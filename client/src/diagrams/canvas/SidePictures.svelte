@@ -77,7 +77,7 @@
       viewBox="0 0 1 18"
       preserveAspectRatio="none"
       aria-hidden="true"
-      style="translate: {i * column - 0.5}em; height: {height}em"
+      style="translate: {i * column - 0.5}em; height: {areTotalsBeside ? height : side}em"
     >
       <polyline points={ZIGZAG} />
     </svg>

@@ -37,10 +37,11 @@
     if (view.headline !== null) clearInterval(timer);
   }
 
-  function press(): void {
-    if (!view.isHealed) cluster.heal();
-    // A double click must not clear the picture before the result.
-    else if (view.headline !== null) cluster = new DemoCluster(++seed);
+  function press({ detail: clicks }: MouseEvent): void {
+    // A double click would clear the result before anybody has seen it.
+    if (clicks > 1) return;
+    if (view.isHealed) cluster = new DemoCluster(++seed);
+    else cluster.heal();
     play();
   }
 

@@ -31,11 +31,12 @@ export function closeChangelog(text: string, version: string, date: string): str
 /** What CI and a developer's own runs abbreviate: cached lint results can be stale, and CI samples the sweeps. */
 const RELEASE_CHECKS = [
   'npm run lint:uncached',
-  // In halves, so that a failure ends the release sooner.
+  // In shards, so that a failure ends the release sooner.
   'npm run fuzz -- --project sweeps --shard=1/2',
   'npm run fuzz -- --project sweeps --shard=2/2',
-  'npm run fuzz -- --project fuzz --shard=1/2',
-  'npm run fuzz -- --project fuzz --shard=2/2',
+  'npm run fuzz -- --project fuzz --shard=1/3',
+  'npm run fuzz -- --project fuzz --shard=2/3',
+  'npm run fuzz -- --project fuzz --shard=3/3',
 ];
 /** The sweeps always run at full size. These bound only the long fuzz run, which takes hours by default. */
 const LONG_RUN_SIZE = { SEED: undefined, FIRST_SEED: '1', FUZZ_SEEDS: '600', ROUNDS: '5' };

@@ -29,8 +29,9 @@ const CHECKS = [
   'npm run lint:uncached',
   'npm run fuzz -- --project sweeps --shard=1/2',
   'npm run fuzz -- --project sweeps --shard=2/2',
-  'npm run fuzz -- --project fuzz --shard=1/2',
-  'npm run fuzz -- --project fuzz --shard=2/2',
+  'npm run fuzz -- --project fuzz --shard=1/3',
+  'npm run fuzz -- --project fuzz --shard=2/3',
+  'npm run fuzz -- --project fuzz --shard=3/3',
 ];
 
 test('a release runs the uncached lint and the fuzz run at its own size, whatever the environment says', () => {

@@ -1,75 +1,84 @@
-// npm run animation: films part of a lesson on the real wall, as the animated PNG at the top of the README.
-import { writeFileSync } from 'node:fs';
-import path from 'node:path';
+// npm run animation: films a round of the live class on the real wall and a phone, as the README's animated PNG.
+import type { Page } from 'playwright-core';
 import UPNG from 'upng-js';
-import { english } from '../shared/lessons/english/index.ts';
-import { LESSONS } from '../shared/lessons/index.ts';
-import { Camera } from './support/storyboard/camera.ts';
-import { giveLesson } from './support/storyboard/give-lesson.ts';
-import { startServer } from './support/storyboard/server.ts';
-import { BROWSER, find } from './test-tools.mjs';
+import { LAPTOP, PhotoSession, saveImage, SETTLE_MS, WALL } from './support/photo-session.ts';
 
-const LESSON = '01-who-may-write';
-const SLIDES = ['blue', 'election', 'orange', 'heal'];
-const STUDENTS = 5;
-const OUTPUT = 'docs/images/stage.png';
-const FRAME_MS = 100;
-/** Long enough to read a slide's outcome. */
-const HOLD_MS = 2500;
+/** Cells that the other side's stencil has too, and then the tip of the roof. */
+const STROKES = [
+  'Row 4, column 3',
+  'Row 4, column 4',
+  'Row 4, column 5',
+  'Row 3, column 4',
+  'Row 1, column 4',
+];
+/** The film is a time lapse: a frame covers STEP_MS of the class. */
+const [FRAME_MS, STEP_MS] = [160, 500];
+/** Long enough to read a headline. */
+const HOLD_MS = 3000;
 const COLOURS = 256;
 const BYTES_MAX = 2_000_000;
 
-type TimedFrame = { readonly png: Buffer; readonly ms: number };
+type Frame = { readonly screens: readonly Buffer[]; readonly ms: number };
 
-const root = path.dirname(import.meta.dirname);
-const animation = encode(await filmSlides());
-if (animation.length > BYTES_MAX)
-  throw new Error(`The animation has ${animation.length} bytes, more than ${BYTES_MAX}: film fewer slides.`);
-writeFileSync(path.join(root, OUTPUT), animation);
-console.log(`${OUTPUT}: ${animation.length} bytes`);
-
-async function filmSlides(): Promise<TimedFrame[]> {
-  const browser = process.env[BROWSER.variable] ?? find(BROWSER, process);
-  if (browser === undefined) throw new Error(`Install ${BROWSER.title}, or set ${BROWSER.variable}.`);
-  const file = { ...LESSONS.find(({ id }) => id === LESSON), words: english[LESSON] };
-  const server = await startServer(root);
-  let camera: Camera | undefined;
-  try {
-    camera = await Camera.start(browser, {
-      hasMotion: true,
-      isDark: false,
-      isPhone: false,
-      blanksCaptions: false,
-    });
-    const frames: TimedFrame[] = [];
-    for await (const { slide, id } of giveLesson(server, camera, file, STUDENTS)) {
-      if (!SLIDES.includes(id)) continue;
-      await camera.catchUp(slide);
-      for (const { png } of await camera.film(FRAME_MS)) frames.push({ png, ms: FRAME_MS });
-      frames.push({ png: await camera.shoot(), ms: HOLD_MS });
-    }
-    return frames;
-  } finally {
-    await camera?.close();
-    await server.stop();
-  }
+const session = await PhotoSession.start();
+const { clock } = session.server;
+try {
+  const animation = await encode(await filmRound());
+  if (animation.length > BYTES_MAX)
+    throw new Error(
+      `The animation has ${animation.length} bytes, more than ${BYTES_MAX}: film fewer frames.`,
+    );
+  saveImage('live-class', animation);
+} finally {
+  await session.close();
 }
 
-function encode(frames: readonly TimedFrame[]): Buffer {
-  // The loop starts at the first slide's outcome, because viewers that don't animate show only the first frame.
-  const start = frames.findIndex(({ ms }) => ms === HOLD_MS);
-  const looped = [...frames.slice(start), ...frames.slice(0, start)];
-  const images = looped.map(({ png }) => UPNG.decode(new Uint8Array(png).buffer));
-  const [first] = images;
-  if (first === undefined) throw new Error(`${LESSON} has none of the slides ${SLIDES.join(', ')}.`);
+async function filmRound(): Promise<Frame[]> {
+  const teacher = await session.open('/', LAPTOP);
+  await session.press(teacher, 'Split brain');
+  await clock.during('the console', teacher.waitForURL(/console/));
+  const code = new URL(teacher.url()).pathname.split('/').at(-1) ?? '';
+  const phone = await session.joinOnPhone(code, 'Student A');
+  const wall = await session.open(`/screen/${code}`, WALL);
+  const screens = [wall, phone];
+  await session.press(teacher, 'Start painting');
+  await clock.pass(SETTLE_MS);
+  await session.press(teacher, 'Next: predict');
+  await clock.pass(SETTLE_MS);
+
+  await session.press(teacher, 'Cut the network');
+  const painting = await film(screens, 2);
+  // The clock is stopped, so that no bot takes these cells first.
+  for (const cell of STROKES) await phone.getByRole('button', { name: cell }).click();
+  painting.push(...(await film(screens, 22)));
+  const split = await hold(screens);
+  await session.press(teacher, 'Heal the network');
+  const healing = await film(screens, 7);
+  await session.press(teacher, 'Reveal');
+  // The loop starts at the split, because viewers that don't animate show only the first frame.
+  return [split, ...healing, await hold(screens), ...painting];
+}
+
+async function film(pages: readonly Page[], count: number): Promise<Frame[]> {
+  const frames: Frame[] = [];
+  while (frames.length < count) {
+    await clock.pass(STEP_MS);
+    frames.push({ screens: await Promise.all(pages.map((page) => page.screenshot())), ms: FRAME_MS });
+  }
+  return frames;
+}
+
+async function hold(pages: readonly Page[]): Promise<Frame> {
+  await clock.pass(SETTLE_MS);
+  return { screens: await Promise.all(pages.map((page) => session.shoot(page))), ms: HOLD_MS };
+}
+
+async function encode(frames: readonly Frame[]): Promise<Buffer> {
+  const images: UPNG.Image[] = [];
+  for (const { screens } of frames)
+    images.push(UPNG.decode(new Uint8Array(await session.sideBySide(screens)).buffer));
+  const { width = 0, height = 0 } = images[0] ?? {};
   const pixels = images.flatMap((image) => UPNG.toRGBA8(image));
-  return Buffer.from(
-    UPNG.encode(
-      pixels,
-      first.width,
-      first.height,
-      COLOURS,
-      looped.map(({ ms }) => ms),
-    ),
-  );
+  const delays = frames.map(({ ms }) => ms);
+  return Buffer.from(UPNG.encode(pixels, width, height, COLOURS, delays));
 }

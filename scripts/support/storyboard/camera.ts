@@ -98,14 +98,13 @@ export class Camera {
 
   /**
    * Steps through the slide's motion to its end, and returns the frames before the last. None if nothing moves.
-   * Without `intervalMs`, they fit one sheet.
+   * They fit one sheet.
    */
-  async film(intervalMs?: number): Promise<Frame[]> {
+  async film(): Promise<Frame[]> {
     const { page } = this.#wall;
     const duration = await page.evaluate<number>(MOTION_MS);
     if (duration === 0) return [];
-    const sheetCount = duration <= SHORT_MOTION_MS ? 4 : FRAMES_PER_SHEET;
-    const count = intervalMs === undefined ? sheetCount : Math.ceil(duration / intervalMs);
+    const count = duration <= SHORT_MOTION_MS ? 4 : FRAMES_PER_SHEET;
     const frames: Frame[] = [];
     for (let frame = 1; frame <= count; frame++) {
       for (let left = Math.ceil(duration / count) + 1; left > 0; left -= COUNT_EVERY_MS) {

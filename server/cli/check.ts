@@ -23,7 +23,7 @@ standard input.
                              ${MODELS.join(', ')}
   --consistency CONSISTENCY  linearizable (default), or one of
                              ${lines(CONSISTENCIES.slice(1))}
-  --bound MS                 maximum staleness in milliseconds, for bounded-staleness
+  --bound MS                 maximum staleness in milliseconds, for bounded-staleness and eventual
   --steps N                  search limit, after which the verdict is unknown
   --help, --version
 

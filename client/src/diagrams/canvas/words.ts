@@ -17,5 +17,5 @@ export const pictureWords = {
     late: 'got an error, but were kept',
     unclear: 'told “yours”, not found',
   } satisfies Record<Status, string>,
-  twice: 'of them also given away',
+  twice: 'of them promised twice',
 } as const;

@@ -25,6 +25,7 @@
   {#if !isStaticSite}
     <section class="card wide">
       <h2><Scissors aria-hidden="true" /> {t.live}</h2>
+      <p>{t.liveText}</p>
       <LiveClass />
     </section>
     <section class="card wide join">

@@ -5,7 +5,7 @@ import { counted } from '../../text/format.ts';
 export const home = {
   lead: 'A class becomes a cluster.',
   text: 'Every student’s phone is one node of a database. The class paints one picture, you cut the network, and everybody finds out what became of their strokes.',
-  facts: 'The CAP theorem in 15 minutes. No accounts, and nothing for students to install.',
+  facts: 'It teaches the CAP theorem. No accounts, and nothing for students to install.',
   pages: 'Pages',
   guide: 'Teacher’s guide',
   editor: 'Lesson editor',
@@ -26,6 +26,7 @@ export const home = {
     'This site is a static copy of Quorum Call, so it cannot host a live class. To join one, use the address that your teacher shows. Everything else works here.',
   open: 'Open a classroom',
   live: 'Run a live class',
+  liveText: 'Three rounds in 15 minutes. Start with the first.',
   lessons: 'Give a lesson',
   lessonsAlone: 'Lessons',
   lessonsText: 'Students predict, run the experiment on their phones, and see who was right.',

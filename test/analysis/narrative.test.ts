@@ -262,3 +262,19 @@ function narrated(recording: Parameters<typeof observe>[0], end: number) {
   });
   return { narrative, intervals: observation.intervals };
 }
+
+test.each([
+  ['last-write-wins', true],
+  ['quorum', false],
+])('on %s, a write between the last sample and the heal makes a split brain: %s', (system, isSplitBrain) => {
+  const run = new GuidedRun(system, 'key-value')
+    .give(CUT, request('n1', 'write', 'colour', 'blue'))
+    .wait(3000);
+  run.give(request('n4', 'write', 'colour', 'green'));
+  run.simulation.advance(run.simulation.now + 100);
+  run.give(HEAL).wait(10_000);
+  expect(run.narrative.partition.isSplitBrain).toBe(isSplitBrain);
+  expect(run.text.includes('from B replaced “Write blue” from A, as it would on one copy')).toBe(
+    isSplitBrain,
+  );
+});

@@ -109,6 +109,8 @@ test.each([
     await cutAndSend('write', 'colour', ['blue', 'green']);
     await says(page, 'SPLIT BRAIN');
     await page.getByRole('img', { name: /blue[^]*green/ }).waitFor();
+    // A write that is still in flight at the heal makes no split brain.
+    await page.getByRole('region', { name: 'Guide' }).getByText('Split brain: A confirmed').waitFor();
     await teacher.tapCut();
     await teacher.press(button(page, 'Show what was replaced'));
     await wall.getByText(/blue\s+n\d+ wrote it and was told OK/).waitFor();

@@ -43,6 +43,8 @@ export type Partition = {
   readonly from: number;
   /** Null while it lasts. */
   readonly until: number | null;
+  /** Writes from this time on were sent on the current sides. */
+  readonly countedFrom: number;
   readonly sides: readonly PartitionSide[];
   /** The key whose writes tell most about it; null until somebody writes. */
   readonly key: string | null;

@@ -7,7 +7,7 @@ import type { Situation } from '../situation.ts';
 import { isConfirmed, valuesAt, writesIn } from './data.ts';
 import type { Line, Narrative, Partition } from './model.ts';
 import { healOutcome, lossVerdict, lostSince, mergeOutcome, uncertainOutcome } from './outcome.ts';
-import { describePartition, namedSides } from './partition.ts';
+import { describePartition, endPartition, namedSides } from './partition.ts';
 import { abilityText, confirmedWritesWere, keysText, quotedValue, someOf, writeCount } from './words.ts';
 
 /** More than a replay has samples, so only a very long live class forgets its oldest lines. */
@@ -79,10 +79,8 @@ function afterHeal(cluster: Cluster, partition: Partition): Partition {
   if (partition.convergedAt !== null) return partition;
   const { now, world } = cluster.simulation;
   const healedAt = world.wholeSince !== null && world.wholeSince >= partition.from ? world.wholeSince : now;
-  const healed = { ...partition, until: partition.until ?? healedAt };
-  // Somebody may have written between the last look and the heal.
-  const key = partition.key ?? writesIn(cluster.simulation, healed.from, healed.until).at(-1)?.key ?? null;
-  return { ...healed, key, convergedAt: openKeys(cluster, healed).length > 0 ? null : now };
+  const healed = partition.until === null ? endPartition(cluster.simulation, partition, healedAt) : partition;
+  return { ...healed, convergedAt: openKeys(cluster, healed).length > 0 ? null : now };
 }
 
 function conflictKeyIn(

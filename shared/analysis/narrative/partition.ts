@@ -45,13 +45,32 @@ export function describePartition(
     ...side,
     values: key === null ? [] : valuesAt(simulation, key, side.nodes),
   }));
-  const partition = { from, until: null, sides, key, isSplitBrain: contested.length > 0, convergedAt: null };
+  const partition = {
+    from,
+    until: null,
+    countedFrom,
+    sides,
+    key,
+    isSplitBrain: contested.length > 0,
+    convergedAt: null,
+  };
   if (partition.isSplitBrain)
     return { partition, phase: 'diverged', text: divergedText(simulation, sides, contested, confirmed) };
   if (refused !== undefined)
     return { partition, phase: 'refused', text: refusedText(sides, writes, simulation.now) };
   const lacksQuorum = sides.some((side) => side.lacksQuorum);
   return { partition, phase: 'cut', text: cutText(simulation, sides, situation.isSplit), lacksQuorum };
+}
+
+/** Ends a partition, including the writes between the last sample and the heal. */
+export function endPartition(simulation: Simulation, partition: Partition, until: number): Partition {
+  if (partition.isSplitBrain) return { ...partition, until };
+  const confirmed = writesIn(simulation, partition.countedFrom, until).filter(
+    (write) => isConfirmed(write) && (write.returned ?? Infinity) <= until,
+  );
+  const [contested] = contestedKeys(simulation, partition.sides, confirmed);
+  const key = contested ?? partition.key ?? writesIn(simulation, partition.from, until).at(-1)?.key ?? null;
+  return { ...partition, until, key, isSplitBrain: contested !== undefined };
 }
 
 /** Writes are counted by side only since the sides last changed. The snapshots tell that to a page that came late. */
@@ -64,7 +83,7 @@ function periodOf(
   const firstWrite = writeSnapshots[earlier + 1]?.at;
   const from = knownFrom ?? firstWrite ?? now;
   const haveSidesChanged = (writeSnapshots[earlier]?.at ?? -Infinity) >= from;
-  return { from, countedFrom: haveSidesChanged ? (firstWrite ?? Infinity) : from };
+  return { from, countedFrom: haveSidesChanged ? (firstWrite ?? now + 1) : from };
 }
 
 export function namedSides({ world }: Simulation, situation: SituationView): Side[] {

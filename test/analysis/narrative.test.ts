@@ -270,8 +270,15 @@ test.each([
   const run = new GuidedRun(system, 'key-value')
     .give(CUT, request('n1', 'write', 'colour', 'blue'))
     .wait(3000);
-  run.give(request('n4', 'write', 'colour', 'green'));
-  run.simulation.advance(run.simulation.now + 100);
+  // `give` would take a sample.
+  const { seq, now } = run.simulation;
+  run.simulation.apply({
+    seq: seq + 1,
+    at: now,
+    command: request('n4', 'write', 'colour', 'green'),
+    ref: null,
+  });
+  run.simulation.advance(now + 100);
   run.give(HEAL).wait(10_000);
   expect(run.narrative.partition.isSplitBrain).toBe(isSplitBrain);
   expect(run.text.includes('from B replaced “Write blue” from A, as it would on one copy')).toBe(

@@ -109,7 +109,7 @@ test.each([
     await cutAndSend('write', 'colour', ['blue', 'green']);
     await says(page, 'SPLIT BRAIN');
     await page.getByRole('img', { name: /blue[^]*green/ }).waitFor();
-    // A write that is still in flight at the heal makes no split brain.
+    // The banner says so from the cut onwards, but the guide only once both sides have written.
     await page.getByRole('region', { name: 'Guide' }).getByText('Split brain: A confirmed').waitFor();
     await teacher.tapCut();
     await teacher.press(button(page, 'Show what was replaced'));

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
 import { launchBrowser } from '../support/chromium.ts';
 import { hostExportedSite, type StaticHost } from '../support/static-host.ts';
@@ -6,6 +7,7 @@ import type { Bench, Row } from './report.ts';
 /** The lesson with the most phones. */
 const LESSON = '05-both-said-yes';
 const RUNS = 5;
+const IDLE_MS = 1000;
 
 const VIEWS = [
   {
@@ -71,7 +73,16 @@ async function visit(
   const ms = await page.evaluate<number>(`new Promise((resolve) => setInterval(() => {
     if (${isReady}) resolve(performance.now());
   }, 20))`);
-  await page.waitForLoadState('networkidle');
+  await waitUntilIdle(site);
   await context.close();
   return { ms, bytes: site.sent.reduce((sum, { bytes }) => sum + bytes, 0), files: site.sent.length };
+}
+
+/** Asks the host, because Playwright's `networkidle` sometimes times out on this page. */
+async function waitUntilIdle(site: StaticHost): Promise<void> {
+  let files: number;
+  do {
+    files = site.sent.length;
+    await sleep(IDLE_MS);
+  } while (site.sent.length > files);
 }

@@ -38,5 +38,5 @@ export const EXTRA_TIME_EVENT = {
   schema: v.strictObject({
     students: v.array(v.strictObject({ person: PersonId, name: v.string(), isGiven: v.boolean() })),
   }),
-  text: 'Every student who is present, and whether they have been given extra time. Sent only in acts with decisions by hand.',
+  text: 'Every student who is present, and whether they have been given extra time. Sent only in lessons and in acts with decisions by hand.',
 } as const satisfies ServerEvent;

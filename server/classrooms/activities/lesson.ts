@@ -3,7 +3,7 @@ import { once } from '../views/once.ts';
 import { presenterNotes } from '../views/presenter-view.ts';
 import { message, type Message } from '../views/publisher.ts';
 import { slideView } from '../views/slide-view.ts';
-import { decidingMessages, turnMessages } from '../views/turn-view.ts';
+import { decidingMessages, extraTimeMessage, turnMessages } from '../views/turn-view.ts';
 import type { ActivityView, StudentViewer } from '../views/viewer.ts';
 import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
 
@@ -51,6 +51,8 @@ function lessonView({ stored, act, lessons, wallClusters }: ActivityDeps): Activ
     if (viewer.role === 'student') return studentMessages(viewer);
     if (viewer.role === 'screen') return [message('slide', { slide: slide(), notes: null })];
     const notes = driver === null || slide() === null ? null : presenterNotes(driver, roster);
-    return [...decidingMessages(stored, act.clusters), message('slide', { slide: slide(), notes })];
+    const deciding = decidingMessages(stored, act.clusters);
+    const extraTime = driver !== null || deciding.length > 0 ? [extraTimeMessage(roster)] : [];
+    return [...deciding, ...extraTime, message('slide', { slide: slide(), notes })];
   };
 }

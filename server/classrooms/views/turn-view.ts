@@ -69,14 +69,13 @@ export function decidingMessages(
       waitingFor: students(({ awaited }) => awaited),
       sittingOut: students(({ sittingOut }) => sittingOut),
     }),
-    extraTimeMessage(roster),
   ];
 }
 
 /** Keyed by identity: any change to a student creates a new list of those present. */
 const extraTimeMessages = new WeakMap<object, Message>();
 
-function extraTimeMessage(roster: Stored['roster']): Message {
+export function extraTimeMessage(roster: Stored['roster']): Message {
   const known =
     extraTimeMessages.get(roster.present) ??
     message('extra-time', {

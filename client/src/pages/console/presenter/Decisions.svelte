@@ -1,7 +1,6 @@
 <script lang="ts">
   import Button from '../../../ui/Button.svelte';
   import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
-  import ExtraTime from './ExtraTime.svelte';
   import { presenterWords } from './words.ts';
 
   /** The time limit for decisions by hand, and who is being waited for. Empty in an act without them. */
@@ -40,7 +39,6 @@
         <option value="">{t.noLimit}</option>
       </select>
     </label>
-    {#if deciding.seconds !== null}<ExtraTime {classroom} seconds={deciding.seconds} />{/if}
     <div>
       {#if deciding.waitingFor.length > 0}
         <p><b>{t.waitingFor}</b> <bdi translate="no">{namesOf(deciding.waitingFor)}</bdi></p>

@@ -94,16 +94,23 @@ export const presenterWords = {
     limit: 'Time per decision',
     seconds: (seconds: number): string => `${seconds} s`,
     noLimit: 'No limit',
-    extraTime: 'More time for',
-    chooseStudent: 'a student…',
-    extended: (name: string, seconds: number): string => `${name}: ${seconds} s`,
-    takeBack: 'Take back',
-    give: 'Give',
     waitingFor: 'Deciding:',
     nobody: 'Nobody is deciding at the moment.',
     sittingOut: 'Replaced by the rule until they tap their phone:',
     student: (name: string, node: string): string => (name === '' ? node : `${name} (${node})`),
     skip: 'Let the rule decide',
+  },
+
+  extraTime: {
+    title: 'Give more time',
+    effect: (factor: number): string =>
+      `The student gets ${factor} times as long for every turn and decision, for the rest of this class. The wall does not show it.`,
+    nobody: 'No student has joined yet.',
+    student: 'Student',
+    choose: 'Choose a student…',
+    give: 'Give',
+    given: 'has more time.',
+    takeBack: 'Take back',
   },
 
   advice: {

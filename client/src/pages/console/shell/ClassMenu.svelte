@@ -18,6 +18,7 @@
   const { classroom, recording } = $derived(clusterConsole);
   const { code, lesson } = $derived(classroom);
   const isMirrored = $derived(classroom.view === 'mirror');
+  const hasTimeLimits = $derived(lesson !== null || classroom.deciding !== null);
 
   function leave(move: 'restart' | 'free-play'): void {
     classroom.overlay = null;
@@ -77,6 +78,7 @@
         <Button href={pathOf({ name: 'interview', code })} target="_blank">{t.menu.interview}</Button>
         <Button href={pathOf({ name: 'replay', id: recording })} target="_blank">{t.menu.replay}</Button>
       {/if}
+      {#if hasTimeLimits}{@render opens('extra-time', t.extraTime.title)}{/if}
       {#if !isLinkSaved}{@render opens('private-link', t.menu.privateLink)}{/if}
       {#if !isSolo}{@render opens('links', consoleWords.links.title)}{/if}
     {/if}

@@ -20,6 +20,7 @@
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import AskDialog from '../poll/AskDialog.svelte';
   import DiscardDialog from '../presenter/DiscardDialog.svelte';
+  import ExtraTimeDialog from '../presenter/ExtraTimeDialog.svelte';
   import LessonDialog from '../presenter/LessonDialog.svelte';
   import ClassMenu from './ClassMenu.svelte';
   import Mirror from '../presenter/Mirror.svelte';
@@ -84,6 +85,7 @@
 <LessonDialog {classroom} {secret} />
 <DiscardDialog {classroom} />
 <AskDialog {classroom} />
+<ExtraTimeDialog {classroom} />
 {#if !isSolo}
   <JoinCard {clusterConsole} />
   <ConnectionHelp {clusterConsole} {secret} />

@@ -18,6 +18,7 @@ export type Overlay =
   | 'keys'
   | 'act'
   | 'ask'
+  | 'extra-time'
   | 'kill'
   | 'end'
   | 'menu'

@@ -52,7 +52,7 @@ export class Cues extends ControlStatuses {
   }
 
   extraTime(person: string, isGiven: boolean): Promise<boolean> {
-    return this.#send('decisions', { kind: 'extra-time', person, isGiven });
+    return this.#send('extra-time', { kind: 'extra-time', person, isGiven });
   }
 
   skipDecisions(): Promise<boolean> {

@@ -2,7 +2,7 @@ import { createServer, type Server } from 'node:http';
 import type { Socket } from 'node:net';
 import express from 'express';
 import type { Registry } from './registry/registry.ts';
-import type { Clock } from './clock.ts';
+import type { Clock } from './base/clock.ts';
 import type { Config } from './config.ts';
 import { createApi } from './http/api.ts';
 import { answerBelow } from './http/below.ts';
@@ -10,8 +10,8 @@ import { errorHandler, mountApi, notFound } from './http/express.ts';
 import { demandOwnHost, ownHosts } from './http/hosts.ts';
 import { builtPages, securityHeaders, sourcePages } from './http/pages.ts';
 import type { StartThread } from './jobs/thread.ts';
-import type { Log } from './log.ts';
-import { createMetrics } from './metrics.ts';
+import type { Log } from './monitoring/log.ts';
+import { createMetrics } from './monitoring/metrics.ts';
 import { joinAddresses, serverAddresses } from './network/addresses.ts';
 import { followNetwork, type Look } from './network/machine.ts';
 import { OwnerRouter } from './owners/owner-router.ts';
@@ -20,7 +20,7 @@ import { HANDLERS, type Handlers } from './sockets/handlers.ts';
 import { createService } from './service.ts';
 import { listenOn, socketTransport } from './sockets/sockets.ts';
 import type { Store } from './stores/store.ts';
-import { TickScheduler } from './tick-scheduler.ts';
+import { TickScheduler } from './clusters/tick-scheduler.ts';
 import { Tunnel, type TunnelOptions } from './tunnel/tunnel.ts';
 
 /** The server's dependencies on the outside world. */

@@ -4,17 +4,17 @@ import { Registry } from './registry/registry.ts';
 import type { ClassroomDeps } from './classrooms/classroom-deps.ts';
 import { LessonLibrary } from './classrooms/teaching/lesson-library.ts';
 import type { ClusterGauge } from './clusters/cluster-deps.ts';
-import type { Clock } from './clock.ts';
+import type { Clock } from './base/clock.ts';
 import { problemOf } from './clusters/recording/health.ts';
 import type { Config } from './config.ts';
-import { retentionOf } from './expiry.ts';
-import { CodeGuard } from './guard.ts';
-import { Housekeeping } from './housekeeping.ts';
+import { retentionOf } from './retention/expiry.ts';
+import { CodeGuessLimiter } from './access/code-guess-limiter.ts';
+import { Housekeeping } from './retention/housekeeping.ts';
 import { JobPool } from './jobs/pool.ts';
 import type { StartThread } from './jobs/thread.ts';
-import type { Log } from './log.ts';
+import type { Log } from './monitoring/log.ts';
 import type { Sharing } from './owners/owners.ts';
-import { usePlatformSha256 } from './sha256.ts';
+import { usePlatformSha256 } from './platform/sha256.ts';
 import { Gateway, type Transport } from './sockets/gateway.ts';
 import type { SocketGauge } from './sockets/gauge.ts';
 import type { Handlers } from './sockets/handlers.ts';
@@ -39,7 +39,7 @@ export interface ServiceDeps {
 /** A server without its pages: the classes, their connections, and housekeeping. */
 export interface Service {
   readonly registry: Registry;
-  readonly guard: CodeGuard;
+  readonly guard: CodeGuessLimiter;
   readonly signIn: SignIn;
   readonly library: LessonLibrary;
   readonly pool: JobPool;
@@ -100,7 +100,7 @@ export function createService(deps: ServiceDeps): Service {
       for (const { sequencer } of registry.classrooms.flatMap(({ act }) => act.clusters))
         sequencer.cannotRecord(reason);
   });
-  const guard = new CodeGuard(clock, config.FAILED_CODES_PER_MINUTE);
+  const guard = new CodeGuessLimiter(clock, config.FAILED_CODES_PER_MINUTE);
   const signIn = new SignIn(config.INSTRUCTOR_PASSWORD, clock);
   const gateway = new Gateway({ clock, log, registry, guard, signIn, handlers, gauge });
   const transport = deps.transport(gateway);

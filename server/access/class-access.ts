@@ -1,6 +1,6 @@
 import type { RoomCode } from '../../shared/classroom/room-code.ts';
 import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
-import type { CodeGuard } from '../guard.ts';
+import type { CodeGuessLimiter } from './code-guess-limiter.ts';
 import type { Registry } from '../registry/registry.ts';
 
 /** Whether a proof is a class's instructor secret, one of its seat tokens, or neither. */
@@ -18,7 +18,7 @@ export function roleIn(
  * address never block a class in progress, or anyone with a valid secret or seat token. Throws StoreError.
  */
 export async function mayLookUp(
-  { registry, guard }: { readonly registry: Registry; readonly guard: CodeGuard },
+  { registry, guard }: { readonly registry: Registry; readonly guard: CodeGuessLimiter },
   address: string,
   code: RoomCode,
   proof: string | null,

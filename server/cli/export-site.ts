@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { projectRoot } from '../project.ts';
+import { projectRoot } from '../platform/project-root.ts';
 import { exportSite } from './support/static-site.ts';
 import { parseArguments, ProgramError, runProgram, usageOf, type Manual } from './support/program.ts';
 

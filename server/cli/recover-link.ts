@@ -5,8 +5,8 @@ import { formatRoomCode, parseRoomCode } from '../../shared/classroom/room-code.
 import { ClassSummary } from '../../shared/wire/class-list.ts';
 import { issueConsoleLink } from '../access/console-link.ts';
 import { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
-import { isoTime } from '../clock.ts';
-import { usageByClass } from '../expiry.ts';
+import { isoTime } from '../base/clock.ts';
+import { usageByClass } from '../retention/expiry.ts';
 import type { Place } from '../stores/transfer/place.ts';
 import { reportingStoreErrors, STORE_OPTIONS, storeLocation, withPlace } from './support/location.ts';
 import { ProgramError, reasonOf, runProgram, usageOf, type Manual } from './support/program.ts';

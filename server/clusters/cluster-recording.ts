@@ -1,6 +1,6 @@
 import type { Entry } from '../../shared/engine/command.ts';
 import { readIncrementally } from '../../shared/recording/read.ts';
-import type { Clock } from '../clock.ts';
+import type { Clock } from '../base/clock.ts';
 import type { Cluster } from './cluster.ts';
 import { Slices } from './recording/slices.ts';
 import type { RecordedRun } from '../jobs/tasks/recorded-run.ts';

@@ -2,7 +2,7 @@ import type { Command, Entry } from '../../shared/engine/command.ts';
 import type { NodeId, OperationRequest } from '../../shared/sim/operation.ts';
 import { kindsByHand } from '../../shared/systems/system.ts';
 import type { ClientPayload } from '../../shared/wire/events.ts';
-import { newSecret } from '../secrets.ts';
+import { newSecret } from '../base/secrets.ts';
 import { readText } from '../stores/read-text.ts';
 import type { ClusterHost, ClusterDeps } from './cluster-deps.ts';
 import { DecisionGate } from './decision-gate.ts';

@@ -1,4 +1,4 @@
-import type { Clock } from '../clock.ts';
+import type { Clock } from '../base/clock.ts';
 import { StoreError } from '../stores/store.ts';
 import { OutcomeUnknown } from './recording/health.ts';
 

@@ -4,7 +4,7 @@ import type { ClassSummary } from '../../shared/wire/class-list.ts';
 import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import { gradebookOf } from '../classrooms/views/gradebook.ts';
 import { pastQuestions } from '../classrooms/views/past-questions.ts';
-import { sleep, type Clock } from '../clock.ts';
+import { sleep, type Clock } from '../base/clock.ts';
 import { recordingFault } from '../stores/recording-fault.ts';
 import type { ApiDeps } from './context.ts';
 

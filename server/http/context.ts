@@ -1,12 +1,12 @@
 import type { TunnelStatus } from '../../shared/wire/tunnel.ts';
 import type { SignIn } from '../access/sign-in.ts';
 import type { LessonLibrary } from '../classrooms/teaching/lesson-library.ts';
-import type { Clock } from '../clock.ts';
+import type { Clock } from '../base/clock.ts';
 import type { Config } from '../config.ts';
-import type { CodeGuard } from '../guard.ts';
+import type { CodeGuessLimiter } from '../access/code-guess-limiter.ts';
 import type { JobPool } from '../jobs/pool.ts';
-import { KeyedBuckets } from '../limits.ts';
-import type { Log } from '../log.ts';
+import { KeyedBuckets } from '../base/token-bucket.ts';
+import type { Log } from '../monitoring/log.ts';
 import type { SharedOwners } from '../owners/owners.ts';
 import type { Registry } from '../registry/registry.ts';
 import { HeaderCache } from './header-cache.ts';
@@ -25,7 +25,7 @@ export interface ApiDeps {
   readonly clock: Clock;
   readonly log: Log;
   readonly registry: Registry;
-  readonly guard: CodeGuard;
+  readonly guard: CodeGuessLimiter;
   readonly signIn: SignIn;
   readonly library: LessonLibrary;
   readonly pool: JobPool;

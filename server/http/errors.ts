@@ -1,4 +1,4 @@
-import { describeError, type Log } from '../log.ts';
+import { describeError, type Log } from '../monitoring/log.ts';
 import { RetryableError } from '../registry/not-now.ts';
 import { StoreError } from '../stores/store.ts';
 import { ApiError } from './route.ts';

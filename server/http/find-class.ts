@@ -2,14 +2,14 @@ import { classroomOf } from '../../shared/classroom/recording-id.ts';
 import { parseRoomCode, type RoomCode } from '../../shared/classroom/room-code.ts';
 import { mayLookUp } from '../access/class-access.ts';
 import { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
-import type { CodeGuard } from '../guard.ts';
+import type { CodeGuessLimiter } from '../access/code-guess-limiter.ts';
 import type { Registry } from '../registry/registry.ts';
-import { hashSecret } from '../secrets.ts';
+import { hashSecret } from '../base/secrets.ts';
 import { isId } from '../stores/recording-name.ts';
 import { noSuchRoom, tooManyGuesses } from './errors.ts';
 import { ApiError, type RouteRequest } from './route.ts';
 
-type Deps = { readonly registry: Registry; readonly guard: CodeGuard };
+type Deps = { readonly registry: Registry; readonly guard: CodeGuessLimiter };
 
 /** The class with this ID or with this recording, from memory or from the store. Throws StoreError. */
 export async function classById(registry: Registry, id: string): Promise<StoredClassroom | null> {

@@ -1,5 +1,5 @@
 import { LessonError } from '../../shared/teaching/lesson-error.ts';
-import type { Clock } from '../clock.ts';
+import type { Clock } from '../base/clock.ts';
 import { StoreError } from '../stores/store.ts';
 import { Cancelled, JobAborted } from './errors.ts';
 import { JOB_LIMITS, JobQueue, type Owner } from './queue.ts';

@@ -1,6 +1,6 @@
 import { withBudget } from '../../shared/base/work-budget.ts';
 import { LessonError } from '../../shared/teaching/lesson-error.ts';
-import { loadEngine } from '../engines.ts';
+import { loadEngine } from '../platform/load-engine.ts';
 import { StoreError } from '../stores/store.ts';
 import { TASKS } from './tasks/index.ts';
 import type { JobRequest, ThreadEvent } from './thread.ts';

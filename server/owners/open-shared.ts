@@ -1,7 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto';
 import os from 'node:os';
-import type { Clock } from '../clock.ts';
-import type { Log } from '../log.ts';
+import type { Clock } from '../base/clock.ts';
+import type { Log } from '../monitoring/log.ts';
 import { storeErrorOf } from '../stores/redis-retry.ts';
 import { RedisRecordingReader } from '../stores/redis-reader.ts';
 import { RedisFencedWriter } from '../stores/fenced-writer.ts';

@@ -1,8 +1,8 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import type { RoomCode } from '../../shared/classroom/room-code.ts';
-import { sleep, type Clock } from '../clock.ts';
-import { addressOf, believe } from '../guard.ts';
+import { sleep, type Clock } from '../base/clock.ts';
+import { addressOf, setForwardedAddress } from '../access/client-address.ts';
 import type { Owner, SharedOwners } from './owners.ts';
 import { nameIn, type Named } from './named.ts';
 import { MISDIRECTED, FORWARDED_FOR, Pipes, type Outcome, type Passed } from './proxy.ts';
@@ -99,7 +99,7 @@ export class OwnerRouter {
     const [nonce = '', browser = ''] = passedFor.split(' ');
     const id = await this.#idOf(named);
     if (id === undefined || !this.#deps.owners.isOwn(id, nonce)) return way.refuse(MISDIRECTED);
-    believe(request, browser);
+    setForwardedAddress(request, browser);
     way.here();
   }
 

@@ -1,7 +1,7 @@
 import { drawRoomCode, type RoomCode } from '../../shared/classroom/room-code.ts';
 import type { Codes, Known } from './codes.ts';
 import { ClassroomFile } from '../classrooms/state/classroom-file.ts';
-import { drawBelow } from '../secrets.ts';
+import { drawBelow } from '../base/secrets.ts';
 import { storeErrorOf } from '../stores/redis-retry.ts';
 import { CODES } from '../stores/redis-keys.ts';
 import type { Redis, Reply } from '../stores/redis.ts';

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { sleep, type Clock } from '../clock.ts';
+import { sleep, type Clock } from '../base/clock.ts';
 import type { ClassroomLease, FencedWriter } from '../stores/fenced-writer.ts';
 import { storeErrorOf } from '../stores/redis-retry.ts';
 import { StoreUnavailable } from '../stores/store.ts';

@@ -1,4 +1,4 @@
-import type { Clock } from '../clock.ts';
+import type { Clock } from '../base/clock.ts';
 import { assetKey } from '../stores/redis-keys.ts';
 import type { Redis } from '../stores/redis.ts';
 import type { SharedAssets } from './owners.ts';

@@ -2,8 +2,8 @@ import { createHash, randomBytes, randomInt, timingSafeEqual } from 'node:crypto
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { programDigest } from '../program.ts';
-import { projectRoot } from '../project.ts';
+import { programDigest } from './build-info.ts';
+import { projectRoot } from './project-root.ts';
 import type { Platform } from './platform.ts';
 
 /** Released engines are kept with the pages, because browsers load the same files. */

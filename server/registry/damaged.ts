@@ -1,6 +1,6 @@
 import { readHeader } from '../../shared/recording/read.ts';
 import type { ResumeError } from '../../shared/wire/resume-error.ts';
-import type { Log } from '../log.ts';
+import type { Log } from '../monitoring/log.ts';
 import {
   StoreError,
   StoreUnavailable,

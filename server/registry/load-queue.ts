@@ -1,4 +1,4 @@
-import type { Clock } from '../clock.ts';
+import type { Clock } from '../base/clock.ts';
 import type { Pause } from '../stores/store.ts';
 
 /** Each load holds a recording in memory. */

@@ -1,5 +1,5 @@
-import { loadEngine } from '../engines.ts';
-import { describeError, type Log } from '../log.ts';
+import { loadEngine } from '../platform/load-engine.ts';
+import { describeError, type Log } from '../monitoring/log.ts';
 import { loadSnapshot, type RestartSnapshot } from '../clusters/recording/restart-snapshot.ts';
 import { CannotOpen, continueRecording, type ResumedRecording } from '../clusters/opening.ts';
 import { StoreError, StoreUnavailable, type Pause, type Store } from '../stores/store.ts';

@@ -9,7 +9,7 @@ import type { Classroom } from '../classrooms/classroom.ts';
 import type { PersonId } from '../clusters/seats/connection.ts';
 import { RetryableError, TooManyClassrooms } from '../registry/not-now.ts';
 import type { Registry } from '../registry/registry.ts';
-import type { CodeGuard } from '../guard.ts';
+import type { CodeGuessLimiter } from '../access/code-guess-limiter.ts';
 import { StoreError, StoreUnavailable } from '../stores/store.ts';
 
 /** The decision on a new connection. */
@@ -38,7 +38,7 @@ const Version = v.looseObject({ wire: v.number() });
 /** Authenticates a client before any state is allocated for it. Runs on every connection, including reconnections. */
 export async function admit(
   registry: Registry,
-  guard: CodeGuard,
+  guard: CodeGuessLimiter,
   address: string,
   room: unknown,
   auth: unknown,
@@ -78,7 +78,7 @@ export async function admit(
 
 async function findClassroom(
   registry: Registry,
-  guard: CodeGuard,
+  guard: CodeGuessLimiter,
   address: string,
   room: unknown,
   proof: string | null,

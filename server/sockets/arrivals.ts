@@ -1,4 +1,4 @@
-import { KeyedBuckets, TokenBucket } from '../limits.ts';
+import { KeyedBuckets, TokenBucket } from '../base/token-bucket.ts';
 import type { Classroom } from '../classrooms/classroom.ts';
 import type { Role } from '../../shared/wire/event.ts';
 

@@ -4,8 +4,8 @@ import { CLIENT_EVENTS, type ClientEventName } from '../../shared/wire/events.ts
 import type { Refusal } from '../../shared/wire/refusals.ts';
 import { refusal } from '../clusters/recording/request-result.ts';
 import { OutcomeUnknown } from '../clusters/recording/health.ts';
-import type { Clock } from '../clock.ts';
-import { describeError, type Log } from '../log.ts';
+import type { Clock } from '../base/clock.ts';
+import { describeError, type Log } from '../monitoring/log.ts';
 import { StoreError } from '../stores/store.ts';
 import type { Handlers } from './handlers.ts';
 import type { PersonLimits } from './limits.ts';

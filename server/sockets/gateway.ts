@@ -1,9 +1,9 @@
 import type { ConnectionRefusal } from '../../shared/wire/refusals.ts';
 import type { SignIn } from '../access/sign-in.ts';
-import { sleep } from '../clock.ts';
-import type { CodeGuard } from '../guard.ts';
+import { sleep } from '../base/clock.ts';
+import type { CodeGuessLimiter } from '../access/code-guess-limiter.ts';
 import type { Registry } from '../registry/registry.ts';
-import { drawBelow } from '../secrets.ts';
+import { drawBelow } from '../base/secrets.ts';
 import { admit, type Admission } from './admission.ts';
 import { Arrivals, HELD_MS } from './arrivals.ts';
 import { Dispatcher, type DispatchDeps } from './dispatch.ts';
@@ -12,7 +12,7 @@ import type { ClientConnection, Visitor } from './visitor.ts';
 
 export interface GatewayDeps extends DispatchDeps {
   readonly registry: Registry;
-  readonly guard: CodeGuard;
+  readonly guard: CodeGuessLimiter;
   readonly signIn: SignIn;
 }
 

@@ -17,13 +17,13 @@ import type {
   StartRequest,
   WorkerRequest,
 } from '../../shared/wire/solo.ts';
-import type { Clock } from '../clock.ts';
+import type { Clock } from '../base/clock.ts';
 import { readConfig } from '../config.ts';
 import { createApi, type Api } from '../http/api.ts';
 import { JobAborted } from '../jobs/errors.ts';
 import type { StartThread } from '../jobs/thread.ts';
-import type { Log } from '../log.ts';
-import { newSecret } from '../secrets.ts';
+import type { Log } from '../monitoring/log.ts';
+import { newSecret } from '../base/secrets.ts';
 import { createService, type Service } from '../service.ts';
 import type { Gateway } from '../sockets/gateway.ts';
 import { HANDLERS } from '../sockets/handlers.ts';

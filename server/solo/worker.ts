@@ -1,9 +1,9 @@
 import '../../client/src/ui/array-copies.ts';
 import type { WorkerRequest } from '../../shared/wire/solo.ts';
-import { realClock } from '../clock.ts';
+import { realClock } from '../base/clock.ts';
 import { runJob } from '../jobs/run-job.ts';
 import type { JobRequest, ThreadEvent } from '../jobs/thread.ts';
-import type { Log } from '../log.ts';
+import type { Log } from '../monitoring/log.ts';
 import { JOB_WORKER, startNestedThread } from './job-thread.ts';
 import type { Port } from './port.ts';
 import { SoloHost } from './solo-host.ts';

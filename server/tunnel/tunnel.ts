@@ -1,6 +1,6 @@
 import type { Server as HttpServer } from 'node:http';
 import type { TunnelStatus } from '../../shared/wire/tunnel.ts';
-import type { Clock } from '../clock.ts';
+import type { Clock } from '../base/clock.ts';
 import type { Config } from '../config.ts';
 import type { TunnelClient, TunnelEvent } from './cloudflared.ts';
 import { FAILURES } from './failures.ts';

@@ -1,4 +1,4 @@
-import { realClock } from '../../server/clock.ts';
+import { realClock } from '../../server/base/clock.ts';
 import { Slices } from '../../server/clusters/recording/slices.ts';
 import { stringifyIncrementally } from '../../shared/base/incremental.ts';
 import { createSimulation } from '../../shared/engine/engines.ts';

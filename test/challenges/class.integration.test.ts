@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { realClock } from '../../server/clock.ts';
+import { realClock } from '../../server/base/clock.ts';
 import { scoreTranscript } from '../../server/jobs/tasks/score-transcript.ts';
 import { packTranscript } from '../../shared/challenges/class/pack-transcript.ts';
 import { roundSchedule } from '../../shared/challenges/class/round-schedule.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { loadEngine } from '../../server/engines.ts';
+import { loadEngine } from '../../server/platform/load-engine.ts';
 import { labelMessage, type MessageLabel } from '../../shared/describe/messages/index.ts';
 import { valuesText } from '../../shared/describe/values.ts';
 import type { Simulation } from '../../shared/engine/api.ts';

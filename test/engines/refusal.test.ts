@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { readEngine } from '../../server/engines.ts';
+import { readEngine } from '../../server/platform/load-engine.ts';
 import type { Command } from '../../shared/engine/command.ts';
 import { RELEASED } from '../../shared/engine/released.ts';
 import { headerFor } from '../support/recordings.ts';

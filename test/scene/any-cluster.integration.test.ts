@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { loadEngine } from '../../server/engines.ts';
+import { loadEngine } from '../../server/platform/load-engine.ts';
 import type { Simulation } from '../../shared/engine/api.ts';
 import { currentEngine } from '../../shared/engine/engines.ts';
 import { endOf } from '../../shared/recording/recording.ts';

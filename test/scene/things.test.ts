@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { describeNode } from '../../client/src/diagrams/stage/parts/describe-node.ts';
-import { loadEngine } from '../../server/engines.ts';
+import { loadEngine } from '../../server/platform/load-engine.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import type { Scene } from '../../shared/scene/model.ts';
 import type { Step } from '../../shared/simulate/script.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test, vi } from 'vitest';
-import { banner } from '../../server/banner.ts';
-import { realClock } from '../../server/clock.ts';
+import { banner } from '../../server/network/startup-banner.ts';
+import { realClock } from '../../server/base/clock.ts';
 import { readConfig } from '../../server/config.ts';
 import { ROUTES } from '../../server/http/routes/index.ts';
 import { HANDLERS } from '../../server/sockets/handlers.ts';

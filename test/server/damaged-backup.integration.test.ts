@@ -6,7 +6,7 @@ import path from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { PEOPLE, withPlace } from '../../server/cli/support/location.ts';
-import { realClock } from '../../server/clock.ts';
+import { realClock } from '../../server/base/clock.ts';
 import { CODES, keysOf } from '../../server/stores/redis-keys.ts';
 import { connectRedis } from '../../server/stores/redis.ts';
 import { StoreError } from '../../server/stores/store.ts';

@@ -6,7 +6,7 @@ import { Replay } from '../../shared/recording/replay.ts';
 import { endOf } from '../../shared/recording/recording.ts';
 import { CLIENT_EVENTS, type ClientEventName } from '../../shared/wire/events.ts';
 import { Refusal } from '../../shared/wire/refusals.ts';
-import { realClock } from '../../server/clock.ts';
+import { realClock } from '../../server/base/clock.ts';
 import type { Connection } from '../../server/clusters/seats/connection.ts';
 import { Dispatcher } from '../../server/sockets/dispatch.ts';
 import { HANDLERS } from '../../server/sockets/handlers.ts';
@@ -14,7 +14,7 @@ import { PersonLimits } from '../../server/sockets/limits.ts';
 import type { SocketConnection } from '../../server/sockets/connection.ts';
 import type { SocketGauge } from '../../server/sockets/gauge.ts';
 import type { Visitor } from '../../server/sockets/visitor.ts';
-import { createLog } from '../../server/create-log.ts';
+import { createLog } from '../../server/monitoring/create-log.ts';
 import { openClass, startApp } from '../support/app.ts';
 
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 30_000 });

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { realClock } from '../../server/clock.ts';
+import { realClock } from '../../server/base/clock.ts';
 import { nodeThreads } from '../../server/jobs/node-thread.ts';
 import { JobPool } from '../../server/jobs/pool.ts';
 import type { StartThread } from '../../server/jobs/thread.ts';

@@ -1,7 +1,7 @@
 import { readdir, readFile, utimes } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
-import { realClock } from '../../server/clock.ts';
+import { realClock } from '../../server/base/clock.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import { findSystem } from '../../shared/systems/index.ts';
 import { openClass, startApp, temporaryFolder, until } from '../support/app.ts';

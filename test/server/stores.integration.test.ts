@@ -1,5 +1,5 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { realClock, type Clock } from '../../server/clock.ts';
+import { realClock, type Clock } from '../../server/base/clock.ts';
 import { openFileStore } from '../../server/stores/file.ts';
 import { withTemporaryLease, retryWrite } from '../../server/stores/redis-retry.ts';
 import { RedisRecordingReader, type RecordingReader } from '../../server/stores/redis-reader.ts';

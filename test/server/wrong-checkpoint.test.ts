@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeAll, expect, test, vi } from 'vitest';
-import { loadEngine } from '../../server/engines.ts';
+import { loadEngine } from '../../server/platform/load-engine.ts';
 import { encodeLine } from '../../shared/recording/codec.ts';
 import { createSimulation } from '../../shared/engine/engines.ts';
 import { readRecording } from '../../shared/recording/read.ts';

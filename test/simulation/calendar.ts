@@ -10,7 +10,7 @@ const HOLIDAYS_MS = 8 * DAY_MS;
 const WRONG_MS = 1000 * DAY_MS;
 
 /** What becomes of the date between two lives of the server: holidays go by, and it is wrong until somebody sets it. */
-export class Calendar {
+export class DateCheck {
   readonly #deps: { machine: Machine; disk: SimulatedDisk; promises: Promises };
   readonly #fate: Chance;
   /** In some runs months go by, in the others hours. */

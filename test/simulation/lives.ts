@@ -1,5 +1,5 @@
 import type { Config } from '../../server/config.ts';
-import { Calendar } from './calendar.ts';
+import { DateCheck } from './calendar.ts';
 import type { SimulatedDisk } from './disk.ts';
 import { Life, type Aim } from './life.ts';
 import { chanceOf, pick, type Chance, type Machine } from './machine.ts';
@@ -36,12 +36,12 @@ export class Lives {
   #life: Life | null = null;
   #server: Server | null = null;
   #howItEnds: End = 'kill';
-  readonly #calendar: Calendar;
+  readonly #dateCheck: DateCheck;
   #isCalm = false;
 
   constructor(deps: LivesDeps) {
     this.#deps = deps;
-    this.#calendar = new Calendar(deps);
+    this.#dateCheck = new DateCheck(deps);
     this.#fate = chanceOf(deps.seed, 'lives');
     // Time that passes and a seat that is given are promised by a line that a slow disk may not have yet.
     deps.disk.troubles.onStall = (ms) => {
@@ -83,7 +83,7 @@ export class Lives {
         if (wasWanted) machine.saw('reopened with people at the door');
         this.#server = server;
         // What has got old is taken away some time after a start.
-        const least = this.#calendar.isTermBegin ? 11_000 : 300;
+        const least = this.#dateCheck.isTermBegin ? 11_000 : 300;
         const lasts = least + this.#fate(this.#fate(6) === 0 ? 20_000 : 2500);
         life.later(lasts, () => this.#endSoon(life));
       },
@@ -96,7 +96,7 @@ export class Lives {
   /** The last fault: from now on the server is left alone, after one more start. */
   calmDown(): void {
     this.#isCalm = true;
-    this.#calendar.setRight();
+    this.#dateCheck.setRight();
     this.#end(this.#life, 'kill');
   }
 
@@ -149,7 +149,7 @@ export class Lives {
       // By then the last words that were on their way have arrived.
       machine.at(100 + this.#fate(3000), () => {
         promises.audit(how);
-        if (!this.#isCalm) this.#calendar.turn();
+        if (!this.#isCalm) this.#dateCheck.turn();
         this.start();
       });
     });

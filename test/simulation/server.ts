@@ -1,5 +1,5 @@
 import type { Config } from '../../server/config.ts';
-import type { Log } from '../../server/log.ts';
+import type { Log } from '../../server/monitoring/log.ts';
 import { createService, type Service } from '../../server/service.ts';
 import { lookUp } from '../../server/http/look-up.ts';
 import type { SocketGauge } from '../../server/sockets/gauge.ts';

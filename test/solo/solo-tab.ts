@@ -1,4 +1,4 @@
-import { createLog } from '../../server/create-log.ts';
+import { createLog } from '../../server/monitoring/create-log.ts';
 import { SoloHost } from '../../server/solo/solo-host.ts';
 import { WIRE_VERSION } from '../../shared/wire/event.ts';
 import { FakeClock } from '../support/clock.ts';

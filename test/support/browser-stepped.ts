@@ -2,7 +2,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, vi } from 'vitest';
 import { startServer, type Server } from '../../scripts/support/storyboard/server.ts';
 import { STEP_MS, SteppedClock } from '../../scripts/support/storyboard/stepped-clock.ts';
-import { realClock } from '../../server/clock.ts';
+import { realClock } from '../../server/base/clock.ts';
 import { platform } from '../../server/platform/node.ts';
 import { BaseStage, SEED, type TestServer } from './browser.ts';
 import { stepUntil, stepWhileLocatorsWait } from './browser-waits.ts';

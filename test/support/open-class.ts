@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { LiveSimulation } from '../../client/src/live/live-simulation.ts';
-import { readEngine } from '../../server/engines.ts';
+import { readEngine } from '../../server/platform/load-engine.ts';
 import type { Mirror } from '../../shared/engine/api.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import { verifyRecording } from '../../shared/recording/verify.ts';

@@ -1,5 +1,5 @@
-import { realClock } from '../../server/clock.ts';
-import { createLog } from '../../server/create-log.ts';
+import { realClock } from '../../server/base/clock.ts';
+import { createLog } from '../../server/monitoring/create-log.ts';
 import { openShared } from '../../server/owners/open-shared.ts';
 import { startApp, type TestApp, type TestAppOptions } from './app.ts';
 

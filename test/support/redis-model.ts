@@ -1,5 +1,5 @@
 import { classroomOf } from '../../shared/classroom/recording-id.ts';
-import type { Clock } from '../../server/clock.ts';
+import type { Clock } from '../../server/base/clock.ts';
 import type { RecordingReader, RecordingBytes } from '../../server/stores/redis-reader.ts';
 import type {
   ClassroomLease,

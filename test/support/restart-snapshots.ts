@@ -7,7 +7,7 @@ import { noteHeard } from '../../server/clusters/seats/feeds.ts';
 import { continueRecording, createRecording, type ResumedRecording } from '../../server/clusters/opening.ts';
 import { Recorder } from '../../server/clusters/recording/recorder.ts';
 import { RecordingWriter } from '../../server/clusters/recording/recording-writer.ts';
-import { realClock, type Clock } from '../../server/clock.ts';
+import { realClock, type Clock } from '../../server/base/clock.ts';
 import { openFileStore } from '../../server/stores/file.ts';
 import type { Store } from '../../server/stores/store.ts';
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { createApp } from '../../../server/app.ts';
 import { readConfig } from '../../../server/config.ts';
-import { createLog } from '../../../server/create-log.ts';
+import { createLog } from '../../../server/monitoring/create-log.ts';
 import { startInlineThread } from '../../../server/jobs/inline-thread.ts';
 import { openFileStore } from '../../../server/stores/file.ts';
 import { SteppedClock } from './stepped-clock.ts';

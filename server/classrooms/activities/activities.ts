@@ -2,7 +2,7 @@ import { impossible } from '../../../shared/base/assert.ts';
 import type { Entry } from '../../../shared/engine/command.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { RequestResult } from '../../clusters/recording/request-result.ts';
-import { describeError, type Log } from '../../log.ts';
+import { describeError, type Log } from '../../monitoring/log.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
 import type { ActivityView } from '../views/viewer.ts';
 import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';

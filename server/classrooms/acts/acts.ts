@@ -6,7 +6,7 @@ import type { ClusterSetup } from '../../../shared/recording/cluster-setup.ts';
 import { hasHadFault } from '../../../shared/teaching/grading.ts';
 import { planOf, rolesOf } from '../../../shared/teaching/plan.ts';
 import { CLUSTERS_MAX, type Overflow } from '../../../shared/wire/classroom.ts';
-import { isoTime, type Clock } from '../../clock.ts';
+import { isoTime, type Clock } from '../../base/clock.ts';
 import { createRecording, type ResumedRecording } from '../../clusters/opening.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';

@@ -1,6 +1,6 @@
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../base/clock.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
-import { describeError, type Log } from '../../log.ts';
+import { describeError, type Log } from '../../monitoring/log.ts';
 import { StoreError } from '../../stores/store.ts';
 import type { Roster } from '../state/roster.ts';
 import type { Acts } from './acts.ts';

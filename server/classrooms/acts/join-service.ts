@@ -4,7 +4,7 @@ import { offerName } from '../../../shared/classroom/names-offered.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Connection, PersonId } from '../../clusters/seats/connection.ts';
-import { drawBelow } from '../../secrets.ts';
+import { drawBelow } from '../../base/secrets.ts';
 import type { Acts } from './acts.ts';
 import type { SeatedCluster } from './seated-cluster.ts';
 import type { ActHistory } from '../state/act-history.ts';

@@ -2,7 +2,7 @@ import { isReserved } from '../../../shared/classroom/lookalikes.ts';
 import { cleanName } from '../state/names.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { Person } from '../../../shared/wire/watch.ts';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../base/clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Connection, GoneReason, PersonId } from '../../clusters/seats/connection.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../shared/sim/operation.ts';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../base/clock.ts';
 import { Reconciler } from '../../clusters/reconciler.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';

@@ -9,11 +9,11 @@ import { KnobError, resolveKnobs, type Knobs } from '../../../shared/systems/sys
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import { initialGroups } from '../../../shared/workloads/initial-groups.ts';
 import { Overflow } from '../../../shared/wire/classroom.ts';
-import { isoTime } from '../../clock.ts';
+import { isoTime } from '../../base/clock.ts';
 import type { ClassOptions } from './start-class.ts';
 import { clusterOfLesson } from './setup-lesson.ts';
 import { SetupError } from './setup-error.ts';
-import { drawBelow } from '../../secrets.ts';
+import { drawBelow } from '../../base/secrets.ts';
 
 /** What a new recording has that is in no form. */
 export type Drawn = { readonly id: string; readonly seed: number };

@@ -2,7 +2,7 @@ import { skeletonOf } from '../../../shared/classroom/lookalikes.ts';
 import { uniqueName } from './names.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
-import { hashSecret, newSecret } from '../../secrets.ts';
+import { hashSecret, newSecret } from '../../base/secrets.ts';
 import type { ClassroomFile } from './classroom-file.ts';
 import type { ClassroomState, FormerStudent, Place, Student } from './classroom-state.ts';
 import { eraseStudent, withdrawStudent } from './departures.ts';

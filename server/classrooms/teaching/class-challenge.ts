@@ -1,12 +1,12 @@
 import { streamSeed } from '../../../shared/base/random.ts';
 import type { OwnResult, Plot, Point, Round, RoundSetup } from '../../../shared/challenges/class/round.ts';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../base/clock.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import { isJobError } from '../../jobs/errors.ts';
 import type { Jobs } from '../../jobs/pool.ts';
-import { KeyedBuckets } from '../../limits.ts';
-import { hashSecret } from '../../secrets.ts';
+import { KeyedBuckets } from '../../base/token-bucket.ts';
+import { hashSecret } from '../../base/secrets.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 
 /** For each student. */

@@ -3,12 +3,12 @@ import type { NodeId } from '../../../shared/sim/operation.ts';
 import { roundsOf, scoreLabelsOf, type Debrief } from '../../../shared/teaching/debrief.ts';
 import type { OwnRound } from '../../../shared/teaching/decision-view.ts';
 import type { LessonPlan } from '../../../shared/teaching/plan.ts';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../base/clock.ts';
 import { engineOf, recordedRunOf } from '../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { Cancelled, isTransient } from '../../jobs/errors.ts';
 import type { Jobs } from '../../jobs/pool.ts';
-import { describeError, type Log } from '../../log.ts';
+import { describeError, type Log } from '../../monitoring/log.ts';
 import type { Store } from '../../stores/store.ts';
 
 /** After a replay has failed, in real milliseconds. */

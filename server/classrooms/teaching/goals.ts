@@ -1,5 +1,5 @@
 import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../base/clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { ActHistory } from '../state/act-history.ts';
 import type { QuestionLog } from '../state/question-log.ts';

@@ -4,10 +4,10 @@ import { decideCanvas } from '../../../shared/teaching/guidance/canvas-question.
 import type { Ruling, Undecided } from '../../../shared/teaching/guidance/ruling.ts';
 import { topicOf } from '../../../shared/teaching/guidance/topic.ts';
 import type { Topic } from '../../../shared/teaching/question.ts';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../base/clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { isJobError, isTransient } from '../../jobs/errors.ts';
-import { describeError, type Log } from '../../log.ts';
+import { describeError, type Log } from '../../monitoring/log.ts';
 import type { QuestionLog } from '../state/question-log.ts';
 import { BackgroundCheck } from './background-check.ts';
 import type { Grader } from './grader.ts';

@@ -5,7 +5,7 @@ import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import type { SlideCue, WhatIfCue } from '../../../shared/wire/slides.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
-import { newSecret } from '../../secrets.ts';
+import { newSecret } from '../../base/secrets.ts';
 import type { Acts } from '../acts/acts.ts';
 import { clusterOfLesson } from '../setup/setup-lesson.ts';
 import type { ActHistory } from '../state/act-history.ts';

@@ -5,7 +5,7 @@ import { Cancelled, isTransient, JobAborted } from '../../jobs/errors.ts';
 import type { Jobs } from '../../jobs/pool.ts';
 import type { Retries } from '../../jobs/retries.ts';
 import type { OtherRuns } from '../../jobs/tasks/grade.ts';
-import { describeError, type Log } from '../../log.ts';
+import { describeError, type Log } from '../../monitoring/log.ts';
 import type { LessonLibrary } from './lesson-library.ts';
 
 /** For a rehearsal whose thread crashed or did not start, which may or may not happen again. */

@@ -4,7 +4,7 @@ import { MAIN } from '../../../shared/teaching/scripts.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { Cancelled, isTransient } from '../../jobs/errors.ts';
 import type { Retries } from '../../jobs/retries.ts';
-import { describeError, type Log } from '../../log.ts';
+import { describeError, type Log } from '../../monitoring/log.ts';
 import type { Grader } from './grader.ts';
 import type { LessonRehearsal } from './lesson-rehearsal.ts';
 import { scriptedFaults } from './prediction-grades.ts';

@@ -14,7 +14,7 @@ import {
 import type { LessonPosition, Timeline } from '../../../shared/teaching/lesson-progress.ts';
 import { CARD_TIMEOUT_MS, nextAction, type Action } from '../../../shared/teaching/next-action.ts';
 import type { Card, LessonPlan } from '../../../shared/teaching/plan.ts';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../base/clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 
 /** After a step or the recording could not be written or read, in real milliseconds. */

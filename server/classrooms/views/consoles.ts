@@ -1,4 +1,4 @@
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../base/clock.ts';
 import type { Connection } from '../../clusters/seats/connection.ts';
 import { isLoopback } from '../../network/urls.ts';
 import type { InstructorKeys } from '../state/instructor-keys.ts';

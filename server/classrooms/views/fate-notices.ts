@@ -4,7 +4,7 @@ import { equal } from '../../../shared/base/json.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { FateNotice } from '../../../shared/wire/fates.ts';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../base/clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { CpuBudget } from '../../clusters/recording/cpu-budget.ts';
 import { message, type Message } from './publisher.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../shared/sim/operation.ts';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../base/clock.ts';
 import type { Connection, PersonId } from '../../clusters/seats/connection.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';
 import type { ScreenConnections } from './screen-connections.ts';

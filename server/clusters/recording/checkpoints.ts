@@ -3,7 +3,7 @@ import type { Simulation, State } from '../../../shared/engine/api.ts';
 import { checkpointContent, LATE_SINCE, type Checkpoint } from '../../../shared/recording/codec.ts';
 import type { RecordingPosition } from '../../../shared/recording/read.ts';
 import type { Checkpointer, CheckpointSource } from '../../../shared/recording/recording.ts';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../base/clock.ts';
 import { PeakLoadGate } from './peak-load.ts';
 import { Slices } from './slices.ts';
 import { CpuBudget } from './cpu-budget.ts';

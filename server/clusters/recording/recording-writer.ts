@@ -3,7 +3,7 @@ import type { Simulation } from '../../../shared/engine/api.ts';
 import { contentOf } from '../../../shared/recording/codec.ts';
 import type { RecordingPosition } from '../../../shared/recording/read.ts';
 import { entryLine, type Checkpointer } from '../../../shared/recording/recording.ts';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../base/clock.ts';
 import { StoreError } from '../../stores/store.ts';
 import type { SnapshotWriter } from './snapshot-writer.ts';
 import { Checkpoints, contentAfter } from './checkpoints.ts';

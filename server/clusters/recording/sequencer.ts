@@ -1,7 +1,7 @@
 import type { Command, Entry } from '../../../shared/engine/command.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
 import type { Refusal } from '../../../shared/wire/refusals.ts';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../base/clock.ts';
 import { StoreError } from '../../stores/store.ts';
 import { refusal } from './request-result.ts';
 import { CommandQueue, type SubmitOptions, type QueuedCommand } from './command-queue.ts';

@@ -2,7 +2,7 @@ import type { Simulation, PackedSeat } from '../../../shared/engine/api.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { SeatInput } from '../../../shared/sim/timeline.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../base/clock.ts';
 import type { Connection, PersonId } from './connection.ts';
 import { Feed } from './feed.ts';
 

@@ -4,7 +4,7 @@ import { CLASS_NAME_MAX, PROOFS_MAX, type Membership } from '../../../shared/wir
 import { Token } from '../../../shared/wire/event.ts';
 import { roleIn } from '../../access/class-access.ts';
 import { issueConsoleLink } from '../../access/console-link.ts';
-import { retentionOf, usageByClass, type ClassUsage } from '../../expiry.ts';
+import { retentionOf, usageByClass, type ClassUsage } from '../../retention/expiry.ts';
 import { classArchive } from '../class-archive.ts';
 import type { ApiContext, ApiRoute } from '../context.ts';
 import { noSuchClass } from '../errors.ts';

@@ -1,4 +1,4 @@
-import { realClock } from '../../clock.ts';
+import { realClock } from '../../base/clock.ts';
 import { reasonOf, StoreError } from '../store.ts';
 import type { Finding } from './class-check.ts';
 import { byClass, type PeopleReader, type Place } from './place.ts';

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { LiveSimulation } from '../../../client/src/live/live-simulation.ts';
 import { carryOut, type Order, type Report } from '../../../client/src/features/analysis/orders.ts';
-import { loadEngine } from '../../../server/engines.ts';
+import { loadEngine } from '../../../server/platform/load-engine.ts';
 import { assess } from '../../../shared/analysis/situation.ts';
 import { engineOf, createSimulation } from '../../../shared/engine/engines.ts';
 import { HeaderError } from '../../../shared/engine/header.ts';

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { loadEngine } from '../../../server/engines.ts';
+import { loadEngine } from '../../../server/platform/load-engine.ts';
 import { currentEngine, engineOf } from '../../../shared/engine/engines.ts';
 import { playedBy, RELEASED } from '../../../shared/engine/released.ts';
 import { endOf } from '../../../shared/recording/recording.ts';

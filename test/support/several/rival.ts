@@ -1,7 +1,7 @@
 import { contentOf } from '../../../shared/recording/codec.ts';
 import { entryLine } from '../../../shared/recording/recording.ts';
 import { KeyedMutex } from '../../../server/registry/keyed-mutex.ts';
-import type { Clock } from '../../../server/clock.ts';
+import type { Clock } from '../../../server/base/clock.ts';
 import { Recorder } from '../../../server/clusters/recording/recorder.ts';
 import { RedisOwners } from '../../../server/owners/redis-owners.ts';
 import type { RecordingReader } from '../../../server/stores/redis-reader.ts';

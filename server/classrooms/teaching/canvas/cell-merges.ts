@@ -9,7 +9,7 @@ import {
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import { mergeRequest } from '../../../../shared/teaching/merge/request.ts';
 import type { MergeTask } from '../../../../shared/wire/painting.ts';
-import { sleep, type Clock } from '../../../clock.ts';
+import { sleep, type Clock } from '../../../base/clock.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../../clusters/recording/request-result.ts';
 import type { PersonId } from '../../../clusters/seats/connection.ts';

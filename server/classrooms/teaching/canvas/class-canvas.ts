@@ -8,7 +8,7 @@ import type { Cluster } from '../../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../../clusters/recording/request-result.ts';
 import type { PersonId } from '../../../clusters/seats/connection.ts';
 import { Cancelled } from '../../../jobs/errors.ts';
-import { describeError, type Log } from '../../../log.ts';
+import { describeError, type Log } from '../../../monitoring/log.ts';
 import { BackgroundCheck } from '../background-check.ts';
 import { CanvasRounds, type CanvasRoundDeps } from './canvas-rounds.ts';
 import { ClusterPicture } from './cluster-picture.ts';

@@ -1,7 +1,7 @@
 import type { Picture } from '../../../../shared/canvas/picture.ts';
 import { hasCut, resultOf, type PictureResult } from '../../../../shared/canvas/results.ts';
 import type { CanvasRound } from '../../../../shared/canvas/round.ts';
-import type { Clock } from '../../../clock.ts';
+import type { Clock } from '../../../base/clock.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';
 import { CellMerges } from './cell-merges.ts';
 import { Painters } from './painters.ts';

@@ -2,7 +2,7 @@ import type { Comparison } from '../../../../shared/canvas/comparison.ts';
 import type { Picture } from '../../../../shared/canvas/picture.ts';
 import { isStroke, stepsOf } from '../../../../shared/canvas/replay-strokes.ts';
 import { READY_SETUPS } from '../../../../shared/classroom/ready-setups.ts';
-import type { Clock } from '../../../clock.ts';
+import type { Clock } from '../../../base/clock.ts';
 import { entriesOf } from '../../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';
 import type { Jobs } from '../../../jobs/pool.ts';

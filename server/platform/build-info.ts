@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { projectRoot } from './project-root.ts';
 
 /**
  * A digest of the program's files at startup. Another build may replay differently, so it must not resume from a state
@@ -18,8 +19,9 @@ export function builtFolder(): string | null {
 }
 
 function programFolders(): string[] {
-  const [built, here] = [builtFolder(), import.meta.dirname];
-  return built === null ? [here, path.join(path.dirname(here), 'shared')] : [built];
+  const built = builtFolder();
+  if (built !== null) return [built];
+  return ['server', 'shared'].map((folder) => path.join(projectRoot(), folder));
 }
 
 function digestOf(folders: readonly string[]): string {

@@ -1,12 +1,12 @@
-import { Calendar } from './calendar.ts';
-import { ClassroomFile } from './classrooms/state/classroom-file.ts';
-import type { ClassroomState } from './classrooms/state/classroom-state.ts';
-import { Draining, ServedElsewhere } from './registry/not-now.ts';
-import type { Registry } from './registry/registry.ts';
-import type { Clock } from './clock.ts';
+import { DateCheck } from './date-check.ts';
+import { ClassroomFile } from '../classrooms/state/classroom-file.ts';
+import type { ClassroomState } from '../classrooms/state/classroom-state.ts';
+import { Draining, ServedElsewhere } from '../registry/not-now.ts';
+import type { Registry } from '../registry/registry.ts';
+import type { Clock } from '../base/clock.ts';
 import { expiryOf, usageByClass, type ClassUsage, type RetentionPolicy } from './expiry.ts';
-import { describeError, type Log } from './log.ts';
-import type { StoredRecording } from './stores/store.ts';
+import { describeError, type Log } from '../monitoring/log.ts';
+import type { StoredRecording } from '../stores/store.ts';
 
 const DAY_MS = 24 * 3600 * 1000;
 /** How long an expired recording can still be restored. */
@@ -25,12 +25,12 @@ export interface RetentionDeps {
  */
 export class Retention {
   readonly #deps: RetentionDeps;
-  readonly #calendar: Calendar;
+  readonly #dateCheck: DateCheck;
   #warned = false;
 
   constructor(deps: RetentionDeps) {
     this.#deps = deps;
-    this.#calendar = new Calendar(deps.clock);
+    this.#dateCheck = new DateCheck(deps.clock);
   }
 
   async sweep(): Promise<void> {
@@ -47,7 +47,7 @@ export class Retention {
     }
     const [stored, aside] = [await store.list(), await store.aside.list()];
     const written = [...stored, ...aside].map(({ touched }) => touched);
-    if (this.#calendar.isDoubtful(written, days * DAY_MS)) {
+    if (this.#dateCheck.isDoubtful(written, days * DAY_MS)) {
       if (!this.#warned) {
         const facts = { date: new Date(now).toISOString(), recordings: stored.length };
         log.warn(facts, 'the system date is far from that of the newest recording; retention is paused');

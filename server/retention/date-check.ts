@@ -1,4 +1,4 @@
-import type { Clock } from './clock.ts';
+import type { Clock } from '../base/clock.ts';
 
 const HOUR_MS = 3600 * 1000;
 const DAY_MS = 24 * HOUR_MS;
@@ -7,7 +7,7 @@ const DAY_MS = 24 * HOUR_MS;
  * Decides whether the machine's date can be trusted. One without a battery boots in the wrong year, one that keeps
  * local time is hours off, and both are corrected at some later point.
  */
-export class Calendar {
+export class DateCheck {
   readonly #clock: Clock;
   readonly #startedAt: number;
   /** Since when the date has run without a jump, and its offset from the monotonic clock. */

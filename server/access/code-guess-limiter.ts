@@ -1,7 +1,5 @@
-import type { IncomingMessage } from 'node:http';
-import { tunnelOf } from './access/request-source.ts';
-import { sleep, type Clock } from './clock.ts';
-import { KeyedBuckets, TokenBucket } from './limits.ts';
+import { sleep, type Clock } from '../base/clock.ts';
+import { KeyedBuckets, TokenBucket } from '../base/token-bucket.ts';
 
 /** Above this rate someone is guessing from many addresses, and every new wrong code is answered late. */
 const GLOBAL_PER_MINUTE = 600;
@@ -12,7 +10,7 @@ const EXEMPTIONS_MAX = 10_000;
  * Slows down the guessing of room codes without locking out a school that shares one address. Only distinct attempts
  * count: 300 phones that open the same expired code are one guess, and all of them are told that it does not exist.
  */
-export class CodeGuard {
+export class CodeGuessLimiter {
   readonly #clock: Clock;
   readonly #failures: KeyedBuckets;
   readonly #everybody: TokenBucket;
@@ -48,27 +46,4 @@ export class CodeGuard {
   sweep(): void {
     this.#failures.sweep(this.#clock.now());
   }
-}
-
-/** The browser addresses of requests that a peer process forwarded. */
-const addresses = new WeakMap<IncomingMessage, string>();
-
-/** Attributes a request to the address that a peer process saw. */
-export function believe(request: IncomingMessage, address: string): void {
-  addresses.set(request, address);
-}
-
-/** A request's source address, as seen by the outermost trusted proxy. Kept in memory only, never written. */
-export function addressOf(request: IncomingMessage, trustedProxies: number): string {
-  const known = addresses.get(request);
-  if (known !== undefined) return known;
-  const header = request.headers['x-forwarded-for'];
-  // Cloudflare appends the visitor's address.
-  const proxies = tunnelOf(request) === undefined ? trustedProxies : 1;
-  if (proxies > 0 && typeof header === 'string') {
-    const hops = header.split(',').map((hop) => hop.trim());
-    const hop = hops.at(-proxies);
-    if (hop !== undefined && hop !== '') return hop;
-  }
-  return request.socket.remoteAddress ?? 'unknown';
 }

@@ -1,6 +1,6 @@
 import { renderUnicodeCompact } from 'uqr';
-import { TUNNEL_STUDENTS_MAX, type TunnelStatus } from '../shared/wire/tunnel.ts';
-import { isLoopback } from './network/urls.ts';
+import { TUNNEL_STUDENTS_MAX, type TunnelStatus } from '../../shared/wire/tunnel.ts';
+import { isLoopback } from './urls.ts';
 
 /** What the startup banner shows. */
 export interface Started {

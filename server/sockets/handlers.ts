@@ -54,6 +54,10 @@ export const HANDLERS: Handlers = {
 
   'merge-cell': asStudent(({ classroom }, seat, choice) => classroom.studentActions.mergeCell(seat, choice)),
 
+  'switch-node': asStudent(({ classroom }, seat, { isOn }) =>
+    classroom.studentActions.switchNode(seat, isOn),
+  ),
+
   rename: asStudent(({ classroom }, seat, { name }) => classroom.studentActions.rename(seat, name)),
 
   identify: asStudent(({ classroom }, seat, { studentId }) =>

@@ -30,11 +30,43 @@ export const Comparison = v.strictObject({
 });
 export type Comparison = v.InferOutput<typeof Comparison>;
 
+/** What became of a stroke on one system. `late`: it got an error, but took effect. */
+const STROKE_OUTCOMES = [
+  'kept',
+  'taken',
+  'waited',
+  'error',
+  'late',
+  'lost',
+  'conflicting',
+  'unclear',
+] as const;
+export type StrokeOutcome = (typeof STROKE_OUTCOMES)[number];
+
+/** Each stroke of a compared picture, with one outcome for each run. It names painters, so only the server has it. */
+export const StrokeOutcomes = v.strictObject({
+  picture: v.number(),
+  strokes: v.array(
+    v.strictObject({ painter: v.string(), cell: v.number(), outcomes: v.array(v.picklist(STROKE_OUTCOMES)) }),
+  ),
+});
+export type StrokeOutcomes = v.InferOutput<typeof StrokeOutcomes>;
+
+export type Sacrifice = 'consistency' | 'availability' | null;
+
+/** A comparison as one student sees it. */
+export type OwnComparison = {
+  readonly picture: Comparison['picture'];
+  readonly runs: readonly {
+    readonly system: string;
+    readonly sacrifice: Sacrifice;
+    readonly colours: SystemRun['colours'];
+    readonly strokes: readonly { readonly cell: number; readonly outcome: StrokeOutcome }[];
+  }[];
+};
+
 /** What a system gave up because of the faults. Harm that the control has too does not count. */
-export function sacrificeOf({
-  costs,
-  control,
-}: Comparison['runs'][number]): 'consistency' | 'availability' | null {
+export function sacrificeOf({ costs, control }: Comparison['runs'][number]): Sacrifice {
   if (costs.promisedTwice > control.promisedTwice) return 'consistency';
   return costs.errors + costs.delayed > control.errors + control.delayed ? 'availability' : null;
 }

@@ -3,9 +3,9 @@ import type { Simulation } from '../engine/api.ts';
 import { ClassCommand, type Command, type Entry } from '../engine/command.ts';
 import { createSimulation } from '../engine/engines.ts';
 import type { Header } from '../engine/header.ts';
-import type { SystemRun } from './comparison.ts';
+import type { StrokeOutcome, SystemRun } from './comparison.ts';
 import { authorOf, cellOf, type Picture } from './picture.ts';
-import { catchUpOf, lostStrokes, resultOf } from './results.ts';
+import { catchUpOf, lostStrokes, resultOf, type JudgedStroke } from './results.ts';
 import { hasError, isDelayed, promisedTwice } from './strokes.ts';
 
 export type Step = Pick<Entry, 'at' | 'command'>;
@@ -49,8 +49,17 @@ export type StrokeReplay = {
   readonly steps: readonly Step[];
 };
 
+export type ReplayedStroke = {
+  readonly painter: string;
+  readonly cell: number;
+  readonly outcome: StrokeOutcome;
+};
+
 /** Plays the steps on the same nodes with another system in its default settings, until the copies agree. */
-export function replayStrokes({ header, system, picture, steps }: StrokeReplay): SystemRun {
+export function replayStrokes({ header, system, picture, steps }: StrokeReplay): {
+  run: SystemRun;
+  strokes: ReplayedStroke[];
+} {
   const { stores: _stores, spares: _spares, ...cluster } = header;
   const simulation = createSimulation({ ...cluster, system, knobs: {} });
   for (const { at, command } of steps) {
@@ -67,7 +76,7 @@ export function replayStrokes({ header, system, picture, steps }: StrokeReplay):
   const result = resultOf(simulation, picture);
   const { cells, strokes, conflicts } = result;
   const [lost, errors] = [lostStrokes(result), strokes.filter(hasError)];
-  return {
+  const run = {
     system,
     costs: {
       errors: errors.length,
@@ -80,6 +89,22 @@ export function replayStrokes({ header, system, picture, steps }: StrokeReplay):
     lostCells: lost.map(({ cell, group }) => ({ cell, group })),
     errorCells: errors.map(({ cell, group }) => ({ cell, group })),
   };
+  const replayed = strokes.map((stroke) => ({
+    painter: stroke.painter,
+    cell: stroke.cell,
+    outcome: outcomeOf(stroke, simulation.now),
+  }));
+  return { run, strokes: replayed };
+}
+
+/** The worst that happened to a stroke. */
+function outcomeOf(stroke: JudgedStroke, now: number): StrokeOutcome {
+  const { answer, fate } = stroke;
+  if (hasError(stroke)) return fate === 'kept' ? 'late' : 'error';
+  if (fate === 'lost' || fate === 'conflicting') return fate;
+  if (isDelayed(stroke, now)) return 'waited';
+  if (answer === 'taken') return 'taken';
+  return fate === 'kept' ? 'kept' : 'unclear';
 }
 
 /** A fault that names the leader, for example, means nothing to a system without one. */

@@ -3,10 +3,14 @@ import { SIZE_MAX } from './picture.ts';
 
 const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
-/** In the order of a round. A cut starts `paint`, and the heal `catch-up`; the teacher starts the others. */
+/**
+ * In the order of a round. A cut starts `paint`, and the heal `catch-up`; the teacher starts the others. In the
+ * optional `drop-out`, students switch their own nodes off.
+ */
 const PHASES = [
   'lobby',
   'warm-up',
+  'drop-out',
   'predict',
   'paint',
   'catch-up',
@@ -27,6 +31,12 @@ export const CanvasRound = v.strictObject({
   isHidden: v.boolean(),
   /** Bots paint at the nodes that have no student. */
   hasBots: v.boolean(),
+  /** The numbers of this act's earlier pictures that were hidden when the class moved on. */
+  hiddenPictures: v.optional(v.array(Whole)),
+  /** The wall shows results at once. */
+  skipsMotion: v.optional(v.boolean()),
+  /** The phase `drop-out` is over, but its nodes have yet to be switched on again. */
+  needsRestart: v.optional(v.boolean()),
 });
 export type CanvasRound = v.InferOutput<typeof CanvasRound>;
 
@@ -59,7 +69,7 @@ export function withNewPicture(round: CanvasRound, phase: Phase, painters: numbe
 }
 
 export function takesStrokes(phase: Phase): boolean {
-  return phase === 'warm-up' || phase === 'paint';
+  return phase === 'warm-up' || phase === 'drop-out' || phase === 'paint';
 }
 
 export function isRevealed(phase: Phase): boolean {
@@ -68,6 +78,14 @@ export function isRevealed(phase: Phase): boolean {
 
 export function isMerging(phase: Phase): boolean {
   return phase === 'merge' || phase === 'auto-merge';
+}
+
+/** A picture that was hidden when the class moved on stays hidden. */
+export function isPictureHidden(
+  { picture, isHidden, hiddenPictures = [] }: Pick<CanvasRound, 'picture' | 'isHidden' | 'hiddenPictures'>,
+  number: number,
+): boolean {
+  return number === picture.number ? isHidden : hiddenPictures.includes(number);
 }
 
 /** Looking back shows the picture of that time, unless the teacher has hidden it. */

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { VOTE_SUBJECTS } from '../canvas/votes.ts';
 import { Name } from '../sim/operation.ts';
 import { Fact } from './fact.ts';
 import { Measure } from './measure.ts';
@@ -44,7 +45,14 @@ export type Topic = v.InferOutput<typeof Topic>;
 /** What a partition does to a cell of the canvas, from this picture on. */
 const CanvasTopic = v.strictObject({ kind: v.literal('canvas'), picture: Answer });
 
-const TOPIC_CHOICES = { writes: 4, heal: 5, canvas: 4 } as const;
+/** The class's opinion about a picture. */
+const CanvasVoteTopic = v.strictObject({
+  kind: v.literal('canvas-vote'),
+  picture: Answer,
+  about: v.picklist(VOTE_SUBJECTS),
+});
+
+const TOPIC_CHOICES = { writes: 4, heal: 5, canvas: 4, 'canvas-vote': 3 } as const;
 
 /**
  * A question to a whole class: which of these will happen, which number will come out, or can you make this happen? A
@@ -69,8 +77,8 @@ export const Question = v.pipe(
     explains: v.optional(words(EXPLAINS_MAX)),
     /** The answer that is expected to be right: the place of a choice from 0, or a number. */
     expected: v.optional(v.pipe(v.number(), v.minValue(0))),
-    /** The server grades such a question by itself, and its choices have fixed meanings. */
-    topic: v.optional(v.variant('kind', [Topic, CanvasTopic])),
+    /** The choices of such a question have fixed meanings. The server grades it by itself, unless it is a vote. */
+    topic: v.optional(v.variant('kind', [Topic, CanvasTopic, CanvasVoteTopic])),
     /** `fault`: only the current or next fault counts, and the grade is final. */
     scope: v.optional(v.literal('fault')),
     /** The lesson that asks it. */
@@ -83,7 +91,7 @@ export const Question = v.pipe(
   ),
   v.check(
     ({ topic, choices }) => topic === undefined || choices?.length === TOPIC_CHOICES[topic.kind],
-    `choices: the topic "writes" needs ${TOPIC_CHOICES.writes} choices, and "heal" needs ${TOPIC_CHOICES.heal} ("canvas": ${TOPIC_CHOICES.canvas})`,
+    `choices: the topic "writes" needs ${TOPIC_CHOICES.writes} choices, and "heal" needs ${TOPIC_CHOICES.heal} ("canvas": ${TOPIC_CHOICES.canvas}, "canvas-vote": ${TOPIC_CHOICES['canvas-vote']})`,
   ),
 );
 export type Question = v.InferOutput<typeof Question>;
@@ -91,7 +99,7 @@ export type Question = v.InferOutput<typeof Question>;
 /** Whether the run can say what is right. */
 export function isGradable({ choices, number, goal, topic }: Question): boolean {
   return (
-    topic !== undefined ||
+    (topic !== undefined && topic.kind !== 'canvas-vote') ||
     goal !== undefined ||
     number?.of !== undefined ||
     choices?.some(({ when }) => when !== undefined) === true

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import type { Comparison } from '../canvas/comparison.ts';
 import type { CanvasRound } from '../canvas/round.ts';
+import type { CanvasVote } from '../canvas/votes.ts';
 import { Count, Deep, type ServerEvent } from './event.ts';
 
 /** Leads the shared canvas. `picture`: the number of the current one, so that a repeated cue has no further effect. */
@@ -18,6 +19,13 @@ export const CanvasCue = v.strictObject({
     'show',
     'add-bots',
     'remove-bots',
+    'skip-motion',
+    'play-motion',
+    'drop-out',
+    'switch-bot-off',
+    'switch-bot-on',
+    'vote-seats',
+    'vote-drawing',
   ]),
 });
 export type CanvasCue = v.InferOutput<typeof CanvasCue>;
@@ -25,6 +33,8 @@ export type CanvasCue = v.InferOutput<typeof CanvasCue>;
 export type CanvasView = CanvasRound & {
   /** The question on the screens is the round's prediction. */
   readonly isPredictionShown: boolean;
+  /** The votes about this picture, in the order in which they were asked. */
+  readonly votes: readonly CanvasVote[];
   /** In the phase `compare`, once its replays have ended. */
   readonly comparison: Comparison | 'failed' | null;
 };
@@ -32,5 +42,5 @@ export type CanvasView = CanvasRound & {
 export const CANVAS_EVENT = {
   roles: ['instructor', 'screen'],
   schema: v.strictObject({ act: Count, canvas: Deep<CanvasView>() }),
-  text: "In an act with the canvas: the round's phase, picture and budget, and at its end the same strokes on three systems.",
+  text: "In an act with the canvas: the round's phase, picture and budget, the class's votes about it, and at its end the same strokes on three systems.",
 } as const satisfies ServerEvent;

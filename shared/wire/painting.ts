@@ -1,7 +1,9 @@
 import * as v from 'valibot';
 import type { Fate } from '../analysis/fates/model.ts';
+import type { OwnComparison } from '../canvas/comparison.ts';
 import type { CanvasRound } from '../canvas/round.ts';
 import type { Answer } from '../canvas/strokes.ts';
+import type { CanvasVote } from '../canvas/votes.ts';
 import { Count, Deep, type Contract } from './event.ts';
 import { Reply } from './refusals.ts';
 
@@ -10,6 +12,8 @@ export type OwnStroke = {
   readonly cell: number;
   readonly answer: Answer;
   readonly fate: Fate;
+  /** How long the answer took, in virtual milliseconds, if the stroke had to wait for it; otherwise 0. */
+  readonly waitedMs: number;
   /** The cell's values now. */
   readonly versions: readonly string[];
   /** The group of somebody else who was promised the cell, if anybody was. */
@@ -23,12 +27,14 @@ export type MergeTask = {
   readonly isRepeat: boolean;
 };
 
-export type PaintingView = Omit<CanvasRound, 'hasBots'> & {
+export type PaintingView = Pick<CanvasRound, 'phase' | 'picture' | 'budget' | 'isHidden'> & {
   /** The end of the value of each of this student's strokes. */
   readonly painter: string;
   /** Null until the reveal. */
   readonly results: readonly OwnStroke[] | null;
   readonly merge: MergeTask | null;
+  /** The votes about this picture, in the order in which they were asked. */
+  readonly votes: readonly CanvasVote[];
 };
 
 /** A student's part in the shared canvas. */
@@ -48,8 +54,20 @@ export const PAINTING_EVENTS = {
       limit: { perSecond: 2, burst: 10 },
       text: 'Merges the cell that `painting` has handed to the student, keeping one of its versions.',
     },
+    'switch-node': {
+      roles: ['student'],
+      schema: v.strictObject({ isOn: v.boolean() }),
+      reply: Reply({}),
+      limit: { perSecond: 2, burst: 10 },
+      text: "Crashes or restarts the student's own node, in the phase `drop-out`. Repeating it has no effect. A node can be switched once in three seconds.",
+    },
   },
   server: {
+    'own-comparison': {
+      roles: ['student'],
+      schema: v.strictObject({ comparison: Deep<OwnComparison>() }),
+      text: "In the canvas's phase `compare`, once its replays have ended: the picture on three systems, and what each did with the student's own strokes.",
+    },
     painting: {
       roles: ['student'],
       schema: v.strictObject({ act: Count, painting: Deep<PaintingView>() }),

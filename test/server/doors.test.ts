@@ -60,6 +60,8 @@ function payloadOf(event: ClientEventName): object {
       return { picture: 1, cell: 0 };
     case 'merge-cell':
       return { picture: 1, cell: 0, keep: 'A p1' };
+    case 'switch-node':
+      return { isOn: false };
     case 'answer':
       return { question: 1, choice: 0 };
     case 'everywhere':
@@ -95,7 +97,7 @@ describe('who may say what', () => {
         // This server may not be killed; a message that got so far was allowed.
         else if (event === 'kill') expect(answer.code, what).toBe('refused');
         // Nor does this class have a decision, a merge or a canvas.
-        else if (['decide', 'propose', 'paint', 'merge-cell'].includes(event))
+        else if (['decide', 'propose', 'paint', 'merge-cell', 'switch-node'].includes(event))
           expect(answer.code, what).toBe('refused');
         else expect(answer.ok, what).toBe(true);
         pairs++;

@@ -77,6 +77,13 @@ export class StudentActions {
     );
   }
 
+  switchNode(seat: Seat, isOn: boolean): Promise<RequestResult<object>> {
+    return this.#publishAfter(
+      seat,
+      this.#deps.canvas.dropOut.switchOwn(seat.seated.cluster, seat.node, isOn),
+    );
+  }
+
   rename(seat: Seat, name: string): Promise<RequestResult<{ name: string }>> {
     return this.#publishAfter(seat, seat.seated.clusterRoster.rename(seat.person, name));
   }

@@ -1,20 +1,21 @@
 import { canvasView, paintingView } from '../views/canvas-view.ts';
+import { canvasVotes } from '../views/canvas-votes.ts';
+import { ownComparisonMessages } from '../views/own-comparison.ts';
 import { message } from '../views/publisher.ts';
 import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
 
 /** The rounds of the shared canvas. They are a view of the cluster, so every other activity can cover them. */
 export function canvasActivity({ stored, canvas }: ActivityDeps): ClassActivity<CueOf<'canvas'>> {
-  const { rounds, comparisons } = canvas;
+  const { rounds } = canvas;
   return {
     cues: ['canvas'],
-    run(cue) {
-      if (cue.move === 'compare') comparisons.allowRetry();
-      return rounds.run(cue);
-    },
+    run: (cue, ref) => canvas.run(cue, ref),
     claimOf({ move }) {
       // The result of the round's own prediction is part of the reveal.
       const needsWall =
-        move === 'reveal' ? !rounds.isPredictionShown : move === 'merge' || move === 'compare';
+        move === 'reveal'
+          ? !rounds.isPredictionShown
+          : move === 'merge' || move === 'compare' || move === 'drop-out';
       return needsWall ? 'cluster' : null;
     },
     resume: () => rounds.reconcile(),
@@ -23,11 +24,16 @@ export function canvasActivity({ stored, canvas }: ActivityDeps): ClassActivity<
     view() {
       const [round, act] = [rounds.current, stored.history.number];
       if (round === null) return () => [];
-      return (viewer) => [
-        viewer.role === 'student'
-          ? message('painting', { act, painting: paintingView(canvas, round, viewer) })
-          : message('canvas', { act, canvas: canvasView(canvas, round) }),
-      ];
+      const votesFor = canvasVotes(stored, round.picture.number);
+      return (viewer) => {
+        const votes = votesFor(viewer);
+        if (viewer.role !== 'student')
+          return [message('canvas', { act, canvas: canvasView(canvas, round, votes) })];
+        return [
+          ...ownComparisonMessages(stored.history.current, round, viewer.person),
+          message('painting', { act, painting: paintingView(canvas, round, viewer, votes) }),
+        ];
+      };
     },
   };
 }

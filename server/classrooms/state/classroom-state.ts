@@ -1,4 +1,4 @@
-import type { Comparison } from '../../../shared/canvas/comparison.ts';
+import type { Comparison, StrokeOutcomes } from '../../../shared/canvas/comparison.ts';
 import type { CanvasRound } from '../../../shared/canvas/round.ts';
 import type { Round } from '../../../shared/challenges/class/round.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
@@ -63,6 +63,7 @@ export type Act = {
   /** The latest round of its canvas, and the latest comparison of a picture on three systems. */
   readonly canvas?: CanvasRound | undefined;
   readonly comparison?: Comparison | undefined;
+  readonly strokeOutcomes?: StrokeOutcomes | undefined;
   /** Its programming challenge, if it has had one; null once the teacher has ended it. */
   readonly challenge?: Round | null | undefined;
 };

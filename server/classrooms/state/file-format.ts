@@ -60,7 +60,18 @@ function contentOf(state: ClassroomState): Version3 {
     ...(joinUrl === null ? {} : { joinUrl }),
     ...(state.decisionSeconds === undefined ? {} : { decisionSeconds: state.decisionSeconds }),
     acts: acts.map(
-      ({ clusters, overflow, ref, results, lesson: label, challenge, merge, canvas, comparison }) => ({
+      ({
+        clusters,
+        overflow,
+        ref,
+        results,
+        lesson: label,
+        challenge,
+        merge,
+        canvas,
+        comparison,
+        strokeOutcomes,
+      }) => ({
         clusters: [...clusters],
         overflow,
         ...(ref === null ? {} : { ref }),
@@ -68,6 +79,7 @@ function contentOf(state: ClassroomState): Version3 {
         ...(merge === undefined ? {} : { merge }),
         ...(canvas === undefined ? {} : { canvas }),
         ...(comparison === undefined ? {} : { comparison }),
+        ...(strokeOutcomes === undefined ? {} : { strokeOutcomes }),
         ...(label === null ? {} : { lesson: { ...label, roles: [...label.roles] } }),
         ...(challenge === undefined ? {} : { challenge }),
       }),

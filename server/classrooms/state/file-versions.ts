@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { Comparison } from '../../../shared/canvas/comparison.ts';
+import { Comparison, StrokeOutcomes } from '../../../shared/canvas/comparison.ts';
 import { CanvasRound } from '../../../shared/canvas/round.ts';
 import { Round } from '../../../shared/challenges/class/round.ts';
 import { isName } from '../../../shared/base/table.ts';
@@ -89,6 +89,7 @@ const Version3 = v.strictObject({
         merge: v.optional(MergeRound),
         canvas: v.optional(CanvasRound),
         comparison: v.optional(Comparison),
+        strokeOutcomes: v.optional(StrokeOutcomes),
         challenge: v.nullish(Round),
       }),
     ),

@@ -102,7 +102,7 @@ export class Polls {
     const { questions, clusters, grader } = this.#deps;
     const { shown } = questions;
     if (shown === null) return NONE;
-    if (this.#deps.guide.shown !== null || shown.asked.question.topic !== undefined)
+    if (this.#deps.guide.shown !== null || shown.asked.question.topic?.kind === 'canvas')
       return this.#gradeGuideQuestion(shown.index);
     const { index, asked } = shown;
     await questions.apply({ kind: 'reveal', index });

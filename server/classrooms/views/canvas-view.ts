@@ -1,5 +1,7 @@
 import type { PictureResult } from '../../../shared/canvas/results.ts';
 import { isRevealed, type CanvasRound } from '../../../shared/canvas/round.ts';
+import { isDelayed } from '../../../shared/canvas/strokes.ts';
+import type { CanvasVote } from '../../../shared/canvas/votes.ts';
 import { groupBy } from '../../../shared/checker/history.ts';
 import type { CanvasView } from '../../../shared/wire/canvas.ts';
 import type { OwnStroke, PaintingView } from '../../../shared/wire/painting.ts';
@@ -7,9 +9,13 @@ import type { ClassCanvas } from '../teaching/canvas/class-canvas.ts';
 import type { StudentViewer } from './viewer.ts';
 
 /** Consoles and walls compute the picture themselves, from the recording. */
-export function canvasView({ rounds, comparisons }: ClassCanvas, round: CanvasRound): CanvasView {
+export function canvasView(
+  { rounds, comparisons }: ClassCanvas,
+  round: CanvasRound,
+  votes: readonly CanvasVote[],
+): CanvasView {
   const comparison = round.phase === 'compare' ? comparisons.of(round.picture) : null;
-  return { ...round, isPredictionShown: rounds.isPredictionShown, comparison };
+  return { ...round, isPredictionShown: rounds.isPredictionShown, votes, comparison };
 }
 
 /** Before the reveal, a phone knows only what its node has told it. */
@@ -17,21 +23,22 @@ export function paintingView(
   canvas: ClassCanvas,
   round: CanvasRound,
   { cluster, person }: StudentViewer,
+  votes: readonly CanvasVote[],
 ): PaintingView {
   const { phase, picture, budget, isHidden } = round;
-  const view = { phase, picture, budget, isHidden, painter: person, results: null, merge: null };
+  const view = { phase, picture, budget, isHidden, painter: person, results: null, merge: null, votes };
   if (!isRevealed(phase)) return view;
   const { result, merges } = canvas.pictureIn(cluster, round);
   return {
     ...view,
-    results: strokesByPainter(result).get(person) ?? [],
+    results: strokesByPainter(result, cluster.sequencer.simulation.now).get(person) ?? [],
     merge: phase === 'merge' ? merges.taskOf(person) : null,
   };
 }
 
 const indexes = new WeakMap<PictureResult, ReadonlyMap<string, readonly OwnStroke[]>>();
 
-function strokesByPainter(result: PictureResult): ReadonlyMap<string, readonly OwnStroke[]> {
+function strokesByPainter(result: PictureResult, now: number): ReadonlyMap<string, readonly OwnStroke[]> {
   const known = indexes.get(result);
   if (known !== undefined) return known;
   const promises = groupBy(
@@ -39,12 +46,14 @@ function strokesByPainter(result: PictureResult): ReadonlyMap<string, readonly O
     ({ cell }) => cell,
   );
   const index = new Map<string, OwnStroke[]>();
-  for (const { painter, cell, answer, fate } of result.strokes) {
+  for (const stroke of result.strokes) {
+    const { painter, cell, answer, fate, operation } = stroke;
+    const waitedMs = isDelayed(stroke, now) ? (operation.returned ?? now) - operation.invoked : 0;
     const rivals = promises.get(cell)?.filter((other) => other.painter !== painter) ?? [];
     const rival = (rivals.find((other) => other.fate === 'kept') ?? rivals[0])?.group ?? null;
     index.set(painter, [
       ...(index.get(painter) ?? []),
-      { cell, answer, fate, rival, versions: result.cells[cell] ?? [] },
+      { cell, answer, fate, waitedMs, rival, versions: result.cells[cell] ?? [] },
     ]);
   }
   indexes.set(result, index);

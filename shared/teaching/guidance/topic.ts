@@ -11,7 +11,7 @@ const LEGACY_HEAL = /^After the heal, what will be stored under “(.+)”\?$/;
 
 /** Null unless this is one of the guide's questions that a replay decides. */
 export function topicOf(question: Question): Topic | null {
-  if (question.topic?.kind === 'canvas') return null;
+  if (question.topic?.kind === 'canvas' || question.topic?.kind === 'canvas-vote') return null;
   return question.topic ?? (isGradable(question) ? legacyTopic(question.text) : null);
 }
 

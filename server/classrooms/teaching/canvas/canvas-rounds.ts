@@ -1,4 +1,5 @@
 import { assess } from '../../../../shared/analysis/situation.ts';
+import { allowsDropOut } from '../../../../shared/canvas/drop-out.ts';
 import { catchUpOf, hasCut } from '../../../../shared/canvas/results.ts';
 import {
   isMerging,
@@ -8,6 +9,7 @@ import {
   type CanvasRound,
   type Phase,
 } from '../../../../shared/canvas/round.ts';
+import { strokesIn } from '../../../../shared/canvas/strokes.ts';
 import type { Simulation } from '../../../../shared/engine/api.ts';
 import { canvasQuestion } from '../../../../shared/teaching/guidance/canvas-question.ts';
 import type { CanvasCue } from '../../../../shared/wire/canvas.ts';
@@ -24,6 +26,12 @@ export interface CanvasRoundDeps {
   readonly polls: Polls;
   readonly guide: GuideQuestions;
 }
+
+/** The moves that change the stored round. */
+export type RoundMove = Exclude<CanvasCue['move'], 'switch-bot-off' | 'switch-bot-on' | `vote-${string}`>;
+
+/** An act remembers this many of its hidden pictures. */
+const HIDDEN_PICTURES_MAX = 1000;
 
 /** The next state, or why there is none. */
 type Transition = (round: CanvasRound) => CanvasRound | string;
@@ -51,24 +59,40 @@ export class CanvasRounds {
     return this.#deps.stored.questions.shown?.asked.question.topic?.kind === 'canvas';
   }
 
-  async run(cue: CanvasCue): Promise<RequestResult<object>> {
+  /** `picture`: the one that the teacher saw, so that a repeated cue has no further effect. */
+  async move(move: RoundMove, picture: number): Promise<RequestResult<object>> {
     const { guide, polls, stored } = this.#deps;
     const before = this.current;
-    if (before === null) return refusal('refused', 'this act has no canvas: start one under Change system');
-    const startsPicture = cue.move === 'clear' || cue.move === 'predict';
+    const startsPicture = move === 'clear' || move === 'predict' || move === 'drop-out';
     if (startsPicture) await guide.settle();
     const result = await this.#change((round) => {
-      if (cue.picture === round.picture.number) return this.#afterMove(round, cue.move);
-      return startsPicture && cue.picture < round.picture.number
+      if (picture === round.picture.number) return this.#afterMove(round, move);
+      return startsPicture && picture < round.picture.number
         ? round
         : 'picture: the class is at another picture';
     });
     if (!result.ok) return result;
-    if (cue.move === 'reveal') await guide.settle();
-    const isOver = stored.questions.shown?.asked.is === 'graded' || before.phase === 'predict';
-    if (cue.move === 'clear' && this.isPredictionShown && isOver) await polls.dismiss();
+    if (move === 'reveal') await guide.settle();
+    const shown = stored.questions.shown?.asked;
+    const isOver =
+      shown?.question.topic?.kind === 'canvas-vote' ||
+      (this.isPredictionShown && (shown?.is === 'graded' || before?.phase === 'predict'));
+    if (startsPicture && move !== 'predict' && isOver) await polls.dismiss();
     await this.reconcile();
     return result;
+  }
+
+  /** Replaces a full picture of the phase `drop-out`. */
+  async renewPicture(picture: number): Promise<void> {
+    await this.#change((round) =>
+      round.picture.number === picture && round.phase === 'drop-out'
+        ? { ...this.#nextPicture(round, 'drop-out'), isHidden: round.isHidden }
+        : round,
+    );
+  }
+
+  async markRestarted(): Promise<void> {
+    await this.#change(({ needsRestart: _, ...round }) => round);
   }
 
   /** Brings the round in line with the network, however it was cut or healed, and asks a prediction that is due. */
@@ -100,10 +124,25 @@ export class CanvasRounds {
     const earlier = this.#deps.stored.history.all.slice(0, -1).map(({ canvas }) => canvas);
     if (earlier.length === 0) return LOBBY;
     const hasPainted = (earlier.at(-1) ?? LOBBY).phase !== 'lobby';
+    const {
+      picture,
+      hasBots,
+      skipsMotion = false,
+    } = earlier.findLast((round) => round !== undefined) ?? LOBBY;
     return this.#newPicture(
-      earlier.findLast((round) => round !== undefined) ?? LOBBY,
+      { ...LOBBY, picture, hasBots, ...(skipsMotion && { skipsMotion }) },
       hasPainted ? 'predict' : 'warm-up',
     );
+  }
+
+  /** Begins a blank picture, and remembers what is left to do about the old one. */
+  #nextPicture(round: CanvasRound, phase: Phase): CanvasRound {
+    const { picture, isHidden, hiddenPictures = [] } = round;
+    return {
+      ...this.#newPicture(round, phase),
+      ...(isHidden && { hiddenPictures: [...hiddenPictures, picture.number].slice(-HIDDEN_PICTURES_MAX) }),
+      ...(round.phase === 'drop-out' && phase !== 'drop-out' && { needsRestart: true }),
+    };
   }
 
   #newPicture(round: CanvasRound, phase: Phase): CanvasRound {
@@ -118,11 +157,17 @@ export class CanvasRounds {
   #afterNetwork(round: CanvasRound): CanvasRound {
     const { phase } = round;
     if (!this.#isCut) return phase === 'paint' ? { ...round, phase: 'catch-up' } : round;
-    if (phase === 'lobby' || phase === 'warm-up') return this.#newPicture(round, 'paint');
+    const isSecondTry = phase === 'reveal' && this.#isBlank(round);
+    if (phase === 'lobby' || phase === 'warm-up' || phase === 'drop-out' || isSecondTry)
+      return this.#nextPicture(round, 'paint');
     return phase === 'predict' || phase === 'catch-up' ? { ...round, phase: 'paint' } : round;
   }
 
-  #afterMove(round: CanvasRound, move: CanvasCue['move']): ReturnType<Transition> {
+  #isBlank({ picture }: CanvasRound): boolean {
+    return this.#simulations.every(({ world }) => strokesIn(world.operations, picture).length === 0);
+  }
+
+  #afterMove(round: CanvasRound, move: RoundMove): ReturnType<Transition> {
     const { phase, picture } = round;
     switch (move) {
       case 'hide':
@@ -131,10 +176,19 @@ export class CanvasRounds {
       case 'add-bots':
       case 'remove-bots':
         return { ...round, hasBots: move === 'add-bots' };
+      case 'skip-motion':
+      case 'play-motion':
+        return { ...round, skipsMotion: move === 'skip-motion' };
       case 'clear':
-        return this.#newPicture(round, this.#isCut ? 'paint' : 'warm-up');
+        if (this.#isCut) return this.#nextPicture(round, 'paint');
+        return this.#nextPicture(round, phase === 'drop-out' ? phase : 'warm-up');
       case 'predict':
-        return this.#isCut ? 'heal the network first' : this.#newPicture(round, 'predict');
+        return this.#isCut ? 'heal the network first' : this.#nextPicture(round, move);
+      case 'drop-out':
+        if (phase === move) return round;
+        if (!this.#simulations.every(allowsDropOut))
+          return 'this step needs etcd, with a vote for every node';
+        return this.#isCut ? 'heal the network first' : this.#nextPicture(round, move);
       case 'reveal':
         if (isRevealed(phase)) return round;
         if (this.#afterNetwork(round).phase !== 'catch-up') return 'cut and heal the network first';

@@ -1,7 +1,9 @@
 import { hasCut } from '../../../../shared/canvas/results.ts';
 import { isRevealed, takesStrokes, type CanvasRound } from '../../../../shared/canvas/round.ts';
+import type { Use } from '../../../../shared/canvas/votes.ts';
 import { nextSetupAfter } from '../../../../shared/classroom/ready-setups.ts';
 import type { NodeId, OperationRequest } from '../../../../shared/sim/operation.ts';
+import type { CanvasCue } from '../../../../shared/wire/canvas.ts';
 import type { ClientPayload } from '../../../../shared/wire/events.ts';
 import type { Refusal } from '../../../../shared/wire/refusals.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';
@@ -13,7 +15,9 @@ import { BackgroundCheck } from '../background-check.ts';
 import { CanvasRounds, type CanvasRoundDeps } from './canvas-rounds.ts';
 import { ClusterPicture } from './cluster-picture.ts';
 import { Comparisons, type ComparisonDeps } from './comparisons.ts';
+import { DropOut } from './drop-out.ts';
 import { STROKE_REF_PREFIX } from './painters.ts';
+import { systemChoiceQuestion } from './system-choice.ts';
 
 export interface ClassCanvasDeps extends CanvasRoundDeps, ComparisonDeps {
   readonly log: Log;
@@ -31,6 +35,7 @@ const NOT_PAINTING = refusal('refused', 'Painting is closed for that picture. Wa
 export class ClassCanvas {
   readonly rounds: CanvasRounds;
   readonly comparisons: Comparisons;
+  readonly dropOut: DropOut;
   readonly #deps: ClassCanvasDeps;
   readonly #pictures = new WeakMap<Cluster, ClusterPicture>();
   readonly #reconciliation: BackgroundCheck;
@@ -39,7 +44,22 @@ export class ClassCanvas {
     this.#deps = deps;
     this.rounds = new CanvasRounds(deps);
     this.comparisons = new Comparisons(deps);
+    this.dropOut = new DropOut({ ...deps, rounds: this.rounds });
     this.#reconciliation = new BackgroundCheck(deps.clock);
+  }
+
+  /** Throws StoreError and OutcomeUnknown. */
+  async run({ move, picture }: CanvasCue, ref: string): Promise<RequestResult<object>> {
+    const round = this.rounds.current;
+    if (round === null) return refusal('refused', 'this act has no canvas: start one under Change system');
+    if (move === 'switch-bot-off' || move === 'switch-bot-on')
+      return this.dropOut.switchBot(move === 'switch-bot-on', ref);
+    if (move === 'vote-seats') return this.#askSystemChoice('seats', round, picture);
+    if (move === 'vote-drawing') return this.#askSystemChoice('drawing', round, picture);
+    if (move === 'compare') this.comparisons.allowRetry();
+    const result = await this.rounds.move(move, picture);
+    await this.#logFailure(this.dropOut.finish());
+    return result;
   }
 
   pictureIn(cluster: Cluster, round: CanvasRound): ClusterPicture {
@@ -94,7 +114,10 @@ export class ClassCanvas {
     if (round === null || cluster.ended) return;
     // Repeats a change of phase that the store refused.
     this.#reconciliation.runIfDue(now, () => this.#logFailure(this.rounds.reconcile()));
-    if (takesStrokes(round.phase) && round.hasBots)
+    if (round.needsRestart === true) void this.#logFailure(this.dropOut.finish());
+    if (round.phase === 'drop-out')
+      void this.#logFailure(this.dropOut.keepPainting(round, this.pictureIn(cluster, round).painters));
+    else if (takesStrokes(round.phase) && round.hasBots)
       void this.#logFailure(this.pictureIn(cluster, round).painters.paintWithBot());
     if (!isRevealed(round.phase)) return;
     this.#refresh(cluster, round);
@@ -102,6 +125,12 @@ export class ClassCanvas {
     const isDue = round.phase === 'compare' || nextSetupAfter(cluster.sequencer.simulation.header) === null;
     if (isDue && cluster === this.#deps.act.first.cluster)
       void this.#logFailure(this.comparisons.prepare(cluster, round.picture));
+  }
+
+  async #askSystemChoice(use: Use, round: CanvasRound, picture: number): Promise<RequestResult<object>> {
+    if (round.phase !== 'compare' || round.picture.number !== picture)
+      return refusal('refused', 'compare the three systems first');
+    return this.#deps.polls.ask(systemChoiceQuestion(use, picture), `canvas-${use}-${picture}`);
   }
 
   #refresh(cluster: Cluster, round: CanvasRound): void {

@@ -1,4 +1,4 @@
-import type { Comparison } from '../../../../shared/canvas/comparison.ts';
+import type { Comparison, StrokeOutcome } from '../../../../shared/canvas/comparison.ts';
 import type { Picture } from '../../../../shared/canvas/picture.ts';
 import { isStroke, stepsOf } from '../../../../shared/canvas/replay-strokes.ts';
 import { READY_SETUPS } from '../../../../shared/classroom/ready-setups.ts';
@@ -37,7 +37,9 @@ export class Comparisons {
 
   /** Tries once for each picture. Throws StoreError, and what `Jobs.run` throws. */
   async prepare(cluster: Cluster, picture: Picture): Promise<void> {
-    if (this.#attempt?.picture === picture.number || this.of(picture) !== null) return;
+    // Release 0.5.0 stored comparisons without each stroke's outcomes, so those are replayed once more.
+    const isStored = this.#deps.history.current.strokeOutcomes?.picture === picture.number;
+    if (this.#attempt?.picture === picture.number || isStored) return;
     const attempt = { picture: picture.number, hasFailed: false };
     this.#attempt = attempt;
     try {
@@ -54,18 +56,28 @@ export class Comparisons {
     const steps = stepsOf(await entriesOf(store, cluster, clock), picture);
     const strokes = steps.filter(isStroke);
     const runs: Comparison['runs'] = [];
+    const byStroke = new Map<string, { painter: string; cell: number; outcomes: StrokeOutcome[] }>();
     // One job per replay keeps a large class within the time limit.
     for (const { system } of READY_SETUPS) {
       if (history.current.canvas?.picture.number !== picture.number) return;
-      const run = await jobs.run('replayStrokes', { header, system, picture, steps }, [header.engine]);
+      const replay = await jobs.run('replayStrokes', { header, system, picture, steps }, [header.engine]);
       const control = await jobs.run('replayStrokes', { header, system, picture, steps: strokes }, [
         header.engine,
       ]);
-      runs.push({ ...run, control: control.costs });
+      for (const { painter, cell, outcome } of replay.strokes) {
+        const key = `${cell} ${painter}`;
+        const stroke = byStroke.get(key) ?? { painter, cell, outcomes: READY_SETUPS.map(() => 'unclear') };
+        stroke.outcomes[runs.length] = outcome;
+        byStroke.set(key, stroke);
+      }
+      runs.push({ ...replay.run, control: control.run.costs });
     }
     await history.changeCurrent(({ canvas }) =>
       canvas?.picture.number === picture.number
-        ? { comparison: { picture, strokes: strokes.length, runs } }
+        ? {
+            comparison: { picture, strokes: strokes.length, runs },
+            strokeOutcomes: { picture: picture.number, strokes: [...byStroke.values()] },
+          }
         : {},
     );
   }

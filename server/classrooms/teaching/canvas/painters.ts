@@ -13,6 +13,9 @@ export const STROKE_REF_PREFIX = 'stroke-';
 /** Bots hesitate as people do, and then spread their strokes over a few seconds. Virtual milliseconds. */
 const BOTS = { delayMs: 2500, durationMs: 6000, patienceMs: 20_000 };
 
+/** While students switch nodes off: the time between two strokes, and how many may wait. Virtual milliseconds. */
+const STEADY = { everyMs: 400, waitingMax: 8 };
+
 /** Sends the strokes of one picture in one cluster, within each painter's budget. */
 export class Painters {
   readonly #cluster: Cluster;
@@ -38,7 +41,48 @@ export class Painters {
   /** The request ID follows from painter and cell, so a double tap or a retry is one stroke. Throws OutcomeUnknown. */
   async paint(painter: string, node: NodeId, cell: number): Promise<RequestResult<object>> {
     const problem = this.hasPainted(painter, cell) ? null : this.#check(painter, node, cell);
-    if (problem !== null) return refusal('refused', problem);
+    return problem === null ? this.#send(painter, node, cell) : refusal('refused', problem);
+  }
+
+  /** Lets one bot paint, if one is due. Like a student, it sees only its own node's copy. Throws OutcomeUnknown. */
+  async paintWithBot(): Promise<void> {
+    const { simulation } = this.#cluster.sequencer;
+    const { world, now } = simulation;
+    this.#startedAt ??= now;
+    if (now < Math.max(this.#nextBotAt, this.#startedAt + BOTS.delayMs)) return;
+    const allowance = now < this.#startedAt + BOTS.patienceMs ? this.#studentsPace() : this.#budget;
+    const bots = world.nodes.filter(
+      (node) => simulation.class.seats[node]?.by === 'bot' && isRunning(world, node),
+    );
+    this.#nextBotAt = now + BOTS.durationMs / Math.max(1, bots.length * this.#budget);
+    const node = this.#pick(
+      bots.filter((bot) => this.#cellsOf(bot).size < allowance),
+      'painter',
+    );
+    const cell = node === undefined ? undefined : this.#freeCellAt(node);
+    if (node !== undefined && cell !== undefined) await this.paint(node, node, cell);
+  }
+
+  /** Sends a stroke through any running node if one is due, without a budget. Throws OutcomeUnknown. */
+  async paintSteadily(): Promise<'painting' | 'full'> {
+    const { world, now } = this.#cluster.sequencer.simulation;
+    if (now < this.#nextBotAt) return 'painting';
+    this.#nextBotAt = now + STEADY.everyMs;
+    const waiting = strokesIn(world.operations, this.#picture).filter(
+      ({ answer, operation }) => answer === 'waiting' && isRunning(world, operation.node),
+    );
+    const node = this.#pick(
+      world.nodes.filter((one) => isRunning(world, one)),
+      'painter',
+    );
+    if (node === undefined || waiting.length >= STEADY.waitingMax) return 'painting';
+    const cell = this.#freeCellAt(node);
+    if (cell === undefined) return 'full';
+    await this.#send(node, node, cell);
+    return 'painting';
+  }
+
+  async #send(painter: string, node: NodeId, cell: number): Promise<RequestResult<object>> {
     const group = groupsOf(this.#cluster.sequencer.simulation).get(node) ?? null;
     const operation = {
       kind: 'reserve',
@@ -52,31 +96,20 @@ export class Painters {
     return result.ok ? { ok: true } : result;
   }
 
-  /** Lets one bot paint, if one is due. Like a student, it sees only its own node's copy. Throws OutcomeUnknown. */
-  async paintWithBot(): Promise<void> {
+  /** A cell that is blank in the node's own copy, and that its bot has not tried. */
+  #freeCellAt(node: NodeId): number | undefined {
     const { simulation } = this.#cluster.sequencer;
-    const { world, header, now } = simulation;
-    this.#startedAt ??= now;
-    if (now < Math.max(this.#nextBotAt, this.#startedAt + BOTS.delayMs)) return;
-    const allowance = now < this.#startedAt + BOTS.patienceMs ? this.#studentsPace() : this.#budget;
-    const bots = world.nodes.filter(
-      (node) => simulation.class.seats[node]?.by === 'bot' && isRunning(world, node),
-    );
-    this.#nextBotAt = now + BOTS.durationMs / Math.max(1, bots.length * this.#budget);
-    const pick = <T>(items: readonly T[], name: string): T | undefined =>
-      items[below(draw(streamSeed(header.seed, name), now), items.length)];
-    const node = pick(
-      bots.filter((bot) => this.#cellsOf(bot).size < allowance),
-      'painter',
-    );
-    if (node === undefined) return;
-    const copy = cellsIn([world.view(node)], this.#picture);
+    const copy = cellsIn([simulation.world.view(node)], this.#picture);
     const isFree = (cell: number): boolean => copy[cell]?.length === 0 && !this.hasPainted(node, cell);
-    const cell = pick(
+    return this.#pick(
       targetCells(groupsOf(simulation).get(node) ?? null, this.#picture.size, isFree),
       'cell',
     );
-    if (cell !== undefined) await this.paint(node, node, cell);
+  }
+
+  #pick<T>(items: readonly T[], stream: string): T | undefined {
+    const { header, now } = this.#cluster.sequencer.simulation;
+    return items[below(draw(streamSeed(header.seed, stream), now), items.length)];
   }
 
   /** Bots wait for the fastest student. Otherwise students would always paint last, and so never lose a cell. */

@@ -1,0 +1,46 @@
+import {
+  sacrificeOf,
+  type Comparison,
+  type OwnComparison,
+  type StrokeOutcomes,
+} from '../../../shared/canvas/comparison.ts';
+import type { CanvasRound } from '../../../shared/canvas/round.ts';
+import type { PersonId } from '../../clusters/seats/connection.ts';
+import type { Act } from '../state/classroom-state.ts';
+import type { Message } from './publisher.ts';
+
+/** A student's own strokes on the three systems, once the class compares them. */
+export function ownComparisonMessages(
+  { comparison, strokeOutcomes }: Act,
+  { phase, picture, isHidden }: CanvasRound,
+  person: PersonId,
+): Message[] {
+  if (phase !== 'compare' || comparison === undefined || strokeOutcomes?.picture !== picture.number)
+    return [];
+  return [
+    {
+      event: 'own-comparison',
+      // The pictures are large and never change, so they are built only when they are sent.
+      key: `${picture.number} ${isHidden}`,
+      payload: () => ({ comparison: ownComparison(comparison, strokeOutcomes, person, isHidden) }),
+    },
+  ];
+}
+
+function ownComparison(
+  { picture, runs }: Comparison,
+  { strokes }: StrokeOutcomes,
+  person: PersonId,
+  isHidden: boolean,
+): OwnComparison {
+  const own = strokes.filter(({ painter }) => painter === person);
+  return {
+    picture,
+    runs: runs.map((run, i) => ({
+      system: run.system,
+      sacrifice: sacrificeOf(run),
+      colours: isHidden ? [] : run.colours,
+      strokes: own.map(({ cell, outcomes }) => ({ cell, outcome: outcomes[i] ?? 'unclear' })),
+    })),
+  };
+}

@@ -1,0 +1,21 @@
+/** After the comparison, the class chooses a system for each of these uses, in this order. */
+export const USES = ['seats', 'drawing'] as const;
+export type Use = (typeof USES)[number];
+
+/** What the canvas asks the class's opinion about. Nobody is right or wrong, so these votes earn no marks. */
+export const VOTE_SUBJECTS = [...USES] as const;
+export type VoteSubject = (typeof VOTE_SUBJECTS)[number];
+
+/** A vote about the current picture. It is an ordinary poll, which the canvas's screens word and draw themselves. */
+export type CanvasVote = {
+  readonly about: VoteSubject;
+  /** The question's number, for the `answer` request. */
+  readonly number: number;
+  readonly isOpen: boolean;
+  /** Null for students, and once the vote has closed. */
+  readonly answered: { readonly count: number; readonly of: number } | null;
+  /** The votes for each choice. Null while the vote is open. */
+  readonly counts: readonly number[] | null;
+  /** A student's own choice. */
+  readonly mine: number | null;
+};

@@ -5,6 +5,7 @@ import { chunkImports } from './scripts/support/chunk-imports.ts';
 import { loaders } from './scripts/support/loaders.ts';
 import { packageList } from './scripts/support/package-list.ts';
 import { manual } from './scripts/support/manual/plugin.ts';
+import { messages } from './scripts/support/messages/plugin.ts';
 import { translationHook } from './scripts/support/translation-hook.ts';
 
 /** The pages. Their content security policy allows files of their own origin only, so nothing may be inlined. */
@@ -13,6 +14,7 @@ export default defineConfig({
   plugins: [
     svelte({ configFile: '../svelte.config.js' }),
     loaders(),
+    messages(),
     translationHook(),
     chunkImports(),
     manual(path.join(import.meta.dirname, 'docs')),
@@ -30,7 +32,7 @@ export default defineConfig({
       checks: { bundlerTimings: false },
     },
   },
-  worker: { format: 'es' },
+  worker: { format: 'es', plugins: () => [messages({ englishOnly: true })] },
   experimental: {
     // The server may serve them below a path: scripts and styles find their files beside themselves, and the server
     // knows how to change the two pages.

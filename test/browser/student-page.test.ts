@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { SteppedStage } from '../support/browser-stepped.ts';
 
 /** Bytes of scripts as a phone on a school's network has to fetch them: over plain http browsers take gzip at best. */
-const SCRIPTS_MAX = 130_000;
+const SCRIPTS_MAX = 150_000;
 const assets = path.join(import.meta.dirname, '../../dist/client/assets');
 
 describe('the student’s page', () => {

@@ -5,14 +5,17 @@ import '../ui/styles/base.css';
 import { mount, type Component } from 'svelte';
 import { installChunkLoader } from '../net/import-chunk.ts';
 import { reloadWhenOutdated } from '../net/outdated.ts';
+import { applyLanguage, requestedLanguage } from '../ui/language.ts';
 import { router } from '../ui/router.svelte.ts';
 import { theme } from '../ui/theme.svelte.ts';
 import { supportTranslation } from '../ui/translation.ts';
 
 // An entry may import its component lazily, before it starts the page.
 installChunkLoader();
+// Read before a frame of a solo class detaches itself from the tab's storage.
+const language = requestedLanguage();
 
-/** Starts a page: sets up its theme and address, and mounts its component. */
+/** Starts a page: sets up its theme, language and address, and mounts its component. */
 export function startPage<Props extends object>(component: Component<Props>, props = {} as Props): void {
   const target = document.getElementById('app');
   theme.start();
@@ -23,7 +26,7 @@ export function startPage<Props extends object>(component: Component<Props>, pro
   reloadWhenOutdated();
   supportTranslation(target);
   addEventListener('wheel', releaseNumberField, { passive: true, capture: true });
-  mount(component, { target, props });
+  void applyLanguage(language).then(() => mount(component, { target, props }));
 }
 
 /** Browsers let the wheel change a focused number field, when the person meant to scroll the page. */

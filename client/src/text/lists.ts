@@ -1,14 +1,22 @@
-import { LOCALE } from './format.ts';
+import { currentLanguage } from './catalogue.ts';
 
-const withAnd = new Intl.ListFormat(LOCALE);
-const withCommas = new Intl.ListFormat(LOCALE, { style: 'narrow' });
+const STYLES = {
+  and: {},
+  or: { type: 'disjunction' },
+  commas: { style: 'narrow' },
+} as const satisfies Record<string, Intl.ListFormatOptions>;
 
-/** `A, B, and C`. */
-export function formatList(items: readonly string[]): string {
-  return withAnd.format(items);
+const formatters = new Map<string, Intl.ListFormat>();
+
+/** In the page's language: `A, B, and C`, `A, B, or C` or `A, B, C`. */
+export function formatList(items: readonly string[], style: keyof typeof STYLES = 'and'): string {
+  const key = `${currentLanguage()} ${style}`;
+  const formatter = formatters.get(key) ?? new Intl.ListFormat(currentLanguage(), STYLES[style]);
+  formatters.set(key, formatter);
+  return formatter.format(items);
 }
 
 /** `A, B, C`. */
 export function formatCommaList(items: readonly string[]): string {
-  return withCommas.format(items);
+  return formatList(items, 'commas');
 }

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { common } from '../text/common.ts';
+  import { t } from '../text/messages.ts';
   import Icon from './Icon.svelte';
   import { x } from './icons.ts';
 
@@ -40,7 +40,7 @@
   <div class="sheet">
     <header>
       <h2 id="{id}-title">{title}</h2>
-      <button type="button" aria-label={common.close} onclick={() => dialog?.close()}
+      <button type="button" aria-label={t('close')} onclick={() => dialog?.close()}
         ><Icon path={x} size={22} /></button
       >
     </header>

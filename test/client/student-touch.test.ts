@@ -2,6 +2,7 @@ import { fireEvent, render, screen, within } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import Student from '../../client/src/pages/student/Student.svelte';
+import { loadMode } from '../../client/src/pages/student/modes/modes.ts';
 import { loadRunner } from '../../client/src/pages/student/parts.ts';
 import { StudentState } from '../../client/src/pages/student/student-state.svelte.ts';
 import { SeatToken } from '../../client/src/pages/student/token.ts';
@@ -14,6 +15,7 @@ let student: StudentState;
 let cluster: Cluster;
 
 beforeAll(async () => {
+  await loadMode('free-play');
   await loadRunner(ENGINE_NUMBER, choice('etcd'));
 });
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { teamName } from '../../../../shared/classroom/teams.ts';
+  import SystemBanner from '../../live/SystemBanner.svelte';
   import { common } from '../../text/common.ts';
   import { student as t } from './words.ts';
   import type { StudentState } from './student-state.svelte.ts';
@@ -8,6 +9,7 @@
   import Icon from '../../ui/Icon.svelte';
   import { arrowLeft, menu } from '../../ui/icons.ts';
   import { lessonWords } from './lesson/words.ts';
+  import LostVoteNotice from './question/LostVoteNotice.svelte';
   import { playWords } from './free-play/words.ts';
 
   /** The student's node, name and group: always in sight. */
@@ -73,8 +75,14 @@
   </div>
   <p class={['line', { online: connection.online }]}><span class="dot" aria-hidden="true"></span>{word}</p>
   <button type="button" aria-label={t.menu} onclick={openMenu}><Icon path={menu} size={24} /></button>
+  <div class={['notices', { indented: onback !== null }]}>
+    <SystemBanner {connection} />
+    {#if student.voting.lost !== null}
+      <LostVoteNotice lost={student.voting.lost} ondismiss={() => student.voting.dismissLost()} />
+    {/if}
+    {#if hasFailed}<p class="failed" role="alert">{common.loadFailed}</p>{/if}
+  </div>
 </header>
-{#if hasFailed}<p class="failed" role="alert">{common.loadFailed}</p>{/if}
 
 {#if Menu !== null}<Menu bind:open={menuOpen} {student} {awake} {onpredictions} />{/if}
 
@@ -161,7 +169,24 @@
       height: 12px;
     }
   }
+  /* Over the bar, between its buttons, so that a notice never moves what can be tapped. */
+  .notices {
+    position: absolute;
+    inset: env(safe-area-inset-top) calc(var(--target) + var(--space-1)) auto 0;
+    line-height: 1.2;
+  }
+  .indented {
+    left: calc(var(--target) + var(--space-4));
+  }
+  .notices > :global(div) {
+    gap: 8px;
+    min-height: 3.3rem;
+    padding: 2px 8px;
+    font-size: var(--text-xs);
+    overflow-wrap: anywhere;
+  }
   .failed {
+    background: var(--surface);
     padding: var(--space-2) var(--space-3);
     color: var(--fail);
   }

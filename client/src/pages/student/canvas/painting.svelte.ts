@@ -1,4 +1,4 @@
-import type { ClientPayload, ServerPayload } from '../../../../../shared/wire/events.ts';
+import type { ClientEventName, ClientPayload, ServerPayload } from '../../../../../shared/wire/events.ts';
 import type { PaintingView } from '../../../../../shared/wire/painting.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { sendWithRetry, type SendFailure } from '../../../net/send-with-retry.ts';
@@ -32,13 +32,13 @@ export class Painting {
   /** Resolves to null once the stroke is recorded. */
   async paint(stroke: ClientPayload<'paint'>): Promise<SendFailure | null> {
     this.sent = [...this.sent, stroke.cell];
-    const failure = await this.#send(stroke.picture, () => this.#connection.request('paint', stroke));
+    const failure = await this.send('paint', stroke);
     if (failure !== null) this.sent = this.sent.filter((cell) => cell !== stroke.cell);
     return failure;
   }
 
   merge(choice: ClientPayload<'merge-cell'>): Promise<SendFailure | null> {
-    return this.#send(choice.picture, () => this.#connection.request('merge-cell', choice));
+    return this.send('merge-cell', choice);
   }
 
   stop(): void {
@@ -46,12 +46,12 @@ export class Painting {
     this.#sync.stop();
   }
 
-  /** Retries until the server has answered or the picture is over. */
-  async #send(
-    picture: number,
-    send: () => Promise<{ readonly ok: true } | SendFailure>,
-  ): Promise<SendFailure | null> {
-    const reply = await sendWithRetry(send, {
+  /** Retries until the server has answered or the picture is over. Resolves to null if the request was accepted. */
+  async send<E extends ClientEventName>(event: E, payload: ClientPayload<E>): Promise<SendFailure | null> {
+    const picture = this.view?.picture.number;
+    const request = (): Promise<{ readonly ok: true } | SendFailure> =>
+      this.#connection.request<ClientEventName>(event, payload);
+    const reply = await sendWithRetry(request, {
       sync: this.#sync,
       shouldGiveUp: ({ code }) =>
         code === 'refused' || code === 'ended' || this.view?.picture.number !== picture,

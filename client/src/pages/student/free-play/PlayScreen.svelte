@@ -3,14 +3,15 @@
   import type { OperationRequest } from '../../../../../shared/sim/operation.ts';
   import { common } from '../../../text/common.ts';
   import Button from '../../../ui/Button.svelte';
+  import { guardTaps } from '../../../ui/tap-guard.ts';
   import { proposalForm } from '../cards.ts';
   import { isStoredElsewhere, keyValuesOf } from '../key-values.ts';
   import { lessonWords } from '../lesson/words.ts';
+  import type { ScreenProps } from '../modes/mode.ts';
+  import NextAct from '../NextAct.svelte';
   import Notices from '../Notices.svelte';
   import OperationForm from '../OperationForm.svelte';
-  import type { OwnNodeView } from '../own-node-view.ts';
   import FreePlayQuestion from '../question/FreePlayQuestion.svelte';
-  import type { StudentState } from '../student-state.svelte.ts';
   import HeardNodes from './HeardNodes.svelte';
   import LargeCopy from './LargeCopy.svelte';
   import LostWrites from './LostWrites.svelte';
@@ -20,12 +21,7 @@
   import { playWords as words } from './words.ts';
 
   /** Free play on a phone: the node's copy, whom it hears, the last outcome and a few requests. */
-  type Props = {
-    readonly student: StudentState;
-    readonly nodeView: OwnNodeView;
-    readonly onnode: () => void;
-  };
-  let { student, nodeView, onnode }: Props = $props();
+  let { student, nodeView, onnode }: ScreenProps = $props();
 
   const { seat, foreground, merging, canOperate, ended } = $derived(student);
   const { workload, system } = $derived(nodeView);
@@ -42,7 +38,8 @@
   const send = (request: OperationRequest): void => seat.pendingRequests.press(request);
 </script>
 
-<main>
+{#if seat.changedAct}<NextAct {nodeView} onseen={() => seat.seeAct()} />{/if}
+<main use:guardTaps={`${seat.changedAct} ${foreground}`}>
   {#if merge === null}<FreePlayQuestion {student} />{/if}
   <Notices {seat} {nodeView} code={student.code} {ended} {lookingAt} showsPace />
   {#if merge !== null}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { formatRoomCode, parseRoomCode } from '../../../../../shared/classroom/room-code.ts';
-  import { common, pages } from '../../../text/common.ts';
+  import { common } from '../../../text/common.ts';
   import { join as t } from '../../../text/join.ts';
   import { refusalText } from '../../../text/refusals.ts';
   import type { ConnectionStatus } from '../../../net/status.ts';
@@ -12,7 +12,6 @@
   import { retryLoad } from '../../../net/retry-load.ts';
   import { announce } from '../../../ui/announce.svelte.ts';
   import Student from '../Student.svelte';
-  import LoadFailed from '../../../ui/LoadFailed.svelte';
   import Page from '../../../ui/Page.svelte';
   import Sentence from '../../../ui/Sentence.svelte';
   import JoinCard from './JoinCard.svelte';
@@ -90,8 +89,6 @@
     joining = false;
     router.go(pathOf({ name: 'join', code: null }) + location.search, 'replace');
   }
-
-  const loadChallenge = () => retryLoad(() => import('../challenge/ChallengeScreen.svelte'));
 </script>
 
 {#if student === null || student.phase === 'joining'}
@@ -110,14 +107,6 @@
   </Page>
 {:else if student.phase === 'gone'}
   {#await loadGone() then Gone}<Gone {student} {codeError} />{/await}
-{:else if student.phase === 'seated' && student.foreground === 'challenge' && student.challenge !== null}
-  {#await loadChallenge()}
-    <div class="wait"><p>{pages.loading}</p></div>
-  {:then { default: ChallengeScreen }}
-    {#key student.challenge.round.challenge}<ChallengeScreen {student} result={student.challenge} />{/key}
-  {:catch}
-    <LoadFailed />
-  {/await}
 {:else if student.phase === 'seated'}
   <Student {student} />
 {:else}

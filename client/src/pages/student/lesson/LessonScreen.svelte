@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Activity } from '../../../../../shared/teaching/slide.ts';
   import Button from '../../../ui/Button.svelte';
+  import { guardTaps } from '../../../ui/tap-guard.ts';
   import Dock from '../Dock.svelte';
   import { exerciseCard } from '../cards.ts';
   import Notices from '../Notices.svelte';
@@ -57,7 +58,7 @@
   </div>
 {/snippet}
 
-<main class={tone}>
+<main class={tone} use:guardTaps={focus.id ?? ''}>
   <div class="content">
     {#if focus.kind === 'question'}
       <QuestionCard question={focus.question} {voting} />

@@ -1,6 +1,7 @@
 <script lang="ts">
   import Icon from '../../../ui/Icon.svelte';
   import { check } from '../../../ui/icons.ts';
+  import { guardTaps } from '../../../ui/tap-guard.ts';
 
   /** The choices of a question, numbered and coloured as on the wall. */
   type Props = {
@@ -12,7 +13,7 @@
   let { choices, mine, isOpen, onanswer }: Props = $props();
 </script>
 
-<ol>
+<ol use:guardTaps={`${isOpen} ${choices.join()}`}>
   {#each choices as text, index (index)}
     <li>
       <button

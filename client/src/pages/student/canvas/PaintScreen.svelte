@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { streamSeed } from '../../../../../shared/base/random.ts';
-  import type { Cells } from '../../../../../shared/canvas/picture.ts';
   import { takesStrokes } from '../../../../../shared/canvas/round.ts';
   import {
     stencilCells,
@@ -13,25 +12,21 @@
   } from '../../../../../shared/canvas/stencils.ts';
   import { strokesIn, type Answer } from '../../../../../shared/canvas/strokes.ts';
   import { RULE } from '../../../../../shared/canvas/words.ts';
-  import type { PaintingView } from '../../../../../shared/wire/painting.ts';
   import CanvasGrid from '../../../diagrams/canvas/CanvasGrid.svelte';
   import { byStatus, coloursOf, statusOf, type Mark, type Status } from '../../../diagrams/canvas/marks.ts';
   import Button from '../../../ui/Button.svelte';
-  import type { OwnNodeView } from '../own-node-view.ts';
-  import type { StudentState } from '../student-state.svelte.ts';
+  import CanvasFrame from './CanvasFrame.svelte';
+  import type { PhaseScreenProps } from './screen.ts';
   import CellButtons from './CellButtons.svelte';
   import StatusList from './StatusList.svelte';
   import { paintWords as words } from './words.ts';
 
   /** The node's copy with the group's stencil, and the answers to this student's strokes. */
-  type Props = {
-    readonly student: StudentState;
-    readonly nodeView: OwnNodeView;
-    readonly view: PaintingView;
-    readonly cells: Cells;
-    readonly inside: Snippet;
+  type Props = PhaseScreenProps & {
+    /** A further control in the footer. */
+    readonly control?: Snippet;
   };
-  const { student, nodeView, view, cells, inside }: Props = $props();
+  const { student, nodeView, view, cells, inside, control }: Props = $props();
 
   const { phase, picture, painter, budget } = $derived(view);
   const { size } = $derived(picture);
@@ -107,55 +102,44 @@
   }
 </script>
 
-<h2 aria-live="polite">
-  {isEarly ? words.ready : viewport === null ? words.done : words.paint(stencil, budget - own.length)}
-</h2>
-<div class="picture">
-  <CanvasGrid {size} {colours} {marks} {viewport} hasSpotlight={viewport === null && !isEarly} />
-  {#if viewport !== null}<CellButtons
-      {viewport}
-      {size}
-      {describe}
-      onpress={(cell) => void paint(cell)}
-    />{/if}
-</div>
-<div class="status" role="status">
-  {#if problem !== ''}<p><b>{problem}</b></p>{:else if own.length === 0}<p>
-      {RULE}
-      {isEarly ? words.wait : viewport === null ? '' : words.hint}
-    </p>{/if}
-  <StatusList
-    rows={byStatus(own).map(({ status, strokes }) => ({
-      status,
-      count: strokes.length,
-      reason: reasonFor(status),
-    }))}
-  />
-</div>
-<footer>
-  <!-- It stays, or one tap too many would open the node. -->
-  <Button disabled={viewport === null} onclick={() => void paint(pick(targetsIn(viewport)))}
-    >{words.anyCell}</Button
-  >
-  {@render inside()}
-</footer>
+<CanvasFrame
+  heading={isEarly ? words.ready : viewport === null ? words.done : words.paint(stencil, budget - own.length)}
+  tapKey="{phase} {viewport?.row} {viewport?.column}"
+>
+  {#snippet picture()}
+    <CanvasGrid {size} {colours} {marks} {viewport} hasSpotlight={viewport === null && !isEarly} />
+    {#if viewport !== null}<CellButtons
+        {viewport}
+        {size}
+        {describe}
+        onpress={(cell) => void paint(cell)}
+      />{/if}
+  {/snippet}
+  <div class="status" role="status">
+    {#if problem !== ''}<p><b>{problem}</b></p>{:else if own.length === 0}<p>
+        {RULE}
+        {isEarly ? words.wait : viewport === null ? '' : words.hint}
+      </p>{/if}
+    <StatusList
+      rows={byStatus(own).map(({ status, strokes }) => ({
+        status,
+        count: strokes.length,
+        reason: reasonFor(status),
+      }))}
+    />
+  </div>
+  {#snippet buttons()}
+    <!-- It stays, or one tap too many would open the node. -->
+    <Button disabled={viewport === null} onclick={() => void paint(pick(targetsIn(viewport)))}
+      >{words.anyCell}</Button
+    >
+    {@render control?.()}
+    {@render inside()}
+  {/snippet}
+</CanvasFrame>
 
 <style>
-  .picture {
-    position: relative;
-    width: min(100%, max(18rem, 100vh - 17rem));
-    margin: 0 auto;
-  }
   .status {
-    flex: 1;
-    line-height: 1.3;
-  }
-  footer {
-    display: flex;
-    flex-wrap: wrap;
-    padding-bottom: var(--space-2);
-  }
-  footer > :global(*) {
-    flex: 1 1 auto;
+    min-height: 5rem;
   }
 </style>

@@ -1,0 +1,108 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { guardTaps } from '../../../ui/tap-guard.ts';
+
+  /**
+   * The layout of every canvas screen. The picture takes the room that the rest leaves, and moves beside it on a wide
+   * screen. Picture, status and buttons ignore taps for a moment after they appear or move.
+   */
+  type Props = {
+    readonly heading: string;
+    readonly tone?: 'plain' | 'ok' | 'fail';
+    /** Changes whenever a tap at the same place would mean something else. */
+    readonly tapKey?: string | number;
+    /** Drawn in a square, which is its containing block. */
+    readonly picture?: Snippet;
+    /** The status. Keep its height fixed while the picture can be tapped. */
+    readonly children?: Snippet;
+    readonly buttons?: Snippet;
+  };
+  const { heading, tone = 'plain', tapKey = '', picture, children, buttons }: Props = $props();
+</script>
+
+<div class={['frame', { split: picture !== undefined }]}>
+  <h2 class={tone} aria-live="polite">{heading}</h2>
+  {#if picture !== undefined}
+    <div class="slot">
+      <div class="fit"><div class="picture" use:guardTaps={tapKey}>{@render picture()}</div></div>
+    </div>
+  {/if}
+  <div class="status" use:guardTaps={tapKey}>{@render children?.()}</div>
+  {#if buttons !== undefined}<footer use:guardTaps={tapKey}>{@render buttons()}</footer>{/if}
+</div>
+
+<style>
+  .frame {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    gap: var(--gap);
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  h2 {
+    font-size: min(1.375rem, max(1rem, 5.6vw));
+    font-weight: 800;
+  }
+  h2.ok,
+  h2.fail {
+    padding: var(--gap) 12px;
+    border-radius: var(--radius-m);
+    background: var(--ok);
+    color: var(--on-ink);
+  }
+  h2.fail {
+    background: var(--fail);
+  }
+  .slot {
+    position: relative;
+    flex: 1000 1 0;
+    min-height: min(9rem, 100vw - 24px);
+    max-height: min(32rem, 100vw - 24px);
+  }
+  .fit {
+    position: absolute;
+    inset: 2px;
+    display: grid;
+    place-items: center;
+    container-type: size;
+  }
+  .picture {
+    position: relative;
+    width: min(100%, 40vh);
+    width: min(100cqw, 100cqh);
+    aspect-ratio: 1;
+  }
+  .status {
+    display: flex;
+    flex: 1 0 auto;
+    flex-direction: column;
+    gap: var(--gap);
+    min-width: 0;
+    line-height: 1.3;
+  }
+  footer {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 4px;
+  }
+  footer > :global(*) {
+    flex: 1 1 auto;
+    max-width: 100%;
+  }
+  @media (min-aspect-ratio: 5/4) {
+    .split {
+      display: grid;
+      grid-template: auto 1fr auto / minmax(0, min(44%, 100vh - 5.5rem)) minmax(0, 1fr);
+      column-gap: 16px;
+    }
+    .slot {
+      grid-row: 1 / -1;
+      grid-column: 1;
+      max-height: none;
+    }
+    .fit {
+      align-items: start;
+    }
+  }
+</style>

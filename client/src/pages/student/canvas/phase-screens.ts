@@ -1,0 +1,19 @@
+import type { Component } from 'svelte';
+import type { Phase } from '../../../../../shared/canvas/round.ts';
+import MergeStep from './MergeStep.svelte';
+import PaintScreen from './PaintScreen.svelte';
+import ResultScreen from './ResultScreen.svelte';
+import type { PhaseScreenProps } from './screen.ts';
+
+/** The screen of each phase. Phases that share a screen keep it mounted. */
+export const PHASE_SCREENS: Readonly<Record<Phase, Component<PhaseScreenProps>>> = {
+  lobby: PaintScreen,
+  'warm-up': PaintScreen,
+  predict: PaintScreen,
+  paint: PaintScreen,
+  'catch-up': PaintScreen,
+  reveal: ResultScreen,
+  merge: MergeStep,
+  'auto-merge': ResultScreen,
+  compare: ResultScreen,
+};

@@ -1,0 +1,11 @@
+<script lang="ts">
+  import type { StudentState } from '../student-state.svelte.ts';
+  import ChallengeScreen from './ChallengeScreen.svelte';
+
+  /** The class's current challenge. */
+  const { student }: { readonly student: StudentState } = $props();
+</script>
+
+{#if student.challenge !== null}
+  {#key student.challenge.round.challenge}<ChallengeScreen {student} result={student.challenge} />{/key}
+{/if}

@@ -1,0 +1,9 @@
+import LessonStep from '../lesson/LessonStep.svelte';
+import NodeScreen from '../NodeScreen.svelte';
+import type { NodeMode } from './mode.ts';
+
+export const mode: NodeMode = {
+  Screen: LessonStep,
+  Inside: NodeScreen,
+  hasScreen: ({ foreground }) => foreground !== 'cluster',
+};

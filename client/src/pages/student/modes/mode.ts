@@ -1,0 +1,29 @@
+import type { Component } from 'svelte';
+import type { OwnNodeView } from '../own-node-view.ts';
+import type { StudentState } from '../student-state.svelte.ts';
+
+export type ScreenProps = {
+  readonly student: StudentState;
+  readonly nodeView: OwnNodeView;
+  /** Opens "Inside your node". */
+  readonly onnode: () => void;
+  readonly onpredictions: () => void;
+};
+
+export type InsideProps = Pick<ScreenProps, 'student' | 'nodeView'> & { readonly onback: () => void };
+
+/** The screens of an activity in which the student is a node, shown under the top bar. */
+export type NodeMode = {
+  readonly Screen: Component<ScreenProps>;
+  /** "Inside your node". */
+  readonly Inside: Component<InsideProps>;
+  /** False while there is only `Inside` to show. */
+  readonly hasScreen?: (student: StudentState) => boolean;
+  /** Names the activity's current step. A new step brings the student back to `Screen`. */
+  readonly stepOf?: (student: StudentState) => string | null;
+};
+
+/** An activity that takes the whole page. */
+export type PageMode = { readonly Page: Component<{ readonly student: StudentState }> };
+
+export type PhoneMode = NodeMode | PageMode;

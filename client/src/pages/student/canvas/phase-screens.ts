@@ -9,6 +9,7 @@ import type { PhaseScreenProps } from './screen.ts';
 export const PHASE_SCREENS: Readonly<Record<Phase, Component<PhaseScreenProps>>> = {
   lobby: PaintScreen,
   'warm-up': PaintScreen,
+  'drop-out': PaintScreen,
   predict: PaintScreen,
   paint: PaintScreen,
   'catch-up': PaintScreen,

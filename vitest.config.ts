@@ -2,7 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { svelteTesting } from '@testing-library/svelte/vite';
-import { defineConfig, type Plugin } from 'vitest/config';
+import { normalizePath } from 'vite';
+import { defineConfig } from 'vitest/config';
 import { loaders } from './scripts/support/loaders.ts';
 
 // `npm test` runs the projects `node` and `ui`; `npm run test:integration` runs the others, apart from `sweeps`
@@ -27,33 +28,34 @@ const sweeps = readdirSync(path.join(import.meta.dirname, 'test'), { encoding: '
       readFileSync(path.join(import.meta.dirname, file), 'utf8'),
     ),
   );
-const nodeSetup = ['./test/support/property-seed.ts'];
 
+/**
+ * Node.js loads these folders itself, once per worker. Vite's module runner would route every imported name through a
+ * getter, which slows simulations down. As a result, `vi.mock` and Vite's plugins do not apply to them.
+ */
+const root = normalizePath(import.meta.dirname).replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
+const nativeModules = {
+  execArgv: ['--import', new URL('test/support/ts-register.mjs', import.meta.url).href],
+  server: { deps: { external: [new RegExp(`^${root}/(shared|server|scripts)/[^?]*\\.ts$`)] } },
+};
+const nodeOptions = { ...nativeModules, setupFiles: ['./test/support/property-seed.ts'] };
 const uiOptions = {
-  environment: './test/support/ui-environment.ts',
-  setupFiles: ['./test/support/ui-timeouts.ts', './test/support/ui-broadcast-channel.ts'],
-  // Pages leave storage, timers and animation frames behind, so each file gets a window of its own. A new
-  // context costs much less than a new process.
-  pool: 'vmForks' as const,
-  // The Svelte plugin can serve a component's styles only after it has compiled the component itself.
-  experimental: { fsModuleCache: false },
+  ...nativeModules,
+  environment: 'happy-dom',
+  setupFiles: ['./test/support/ui-reset.ts', './test/support/ui-timeouts.ts'],
 };
-/** With `--maxWorkers=1`, Vitest would run all files of a `vmForks` project in one context. */
-const isolateSingleWorker: Plugin = {
-  name: 'isolate-single-worker',
-  configureVitest({ project, vitest }) {
-    project.config.isolate = vitest.config.maxWorkers === 1;
-  },
-};
-const uiPlugins = () => [svelte(), svelteTesting(), loaders(), isolateSingleWorker];
+const uiPlugins = () => [
+  // Styles are left out: happy-dom has no layout, and a cached component could not import them.
+  svelte({ emitCss: false, compilerOptions: { css: 'external', hmr: false } }),
+  svelteTesting(),
+  loaders(),
+];
 
 export default defineConfig({
   test: {
     reporters: ['default', './test/reporter.ts'],
     // Server and shared modules keep no state between tests, and loading them again for each file takes seconds.
     isolate: false,
-    // Old contexts are not collected, so a UI worker is replaced once it has grown this large.
-    vmMemoryLimit: '1GB',
     // Simulations leave much behind that is short-lived: with more room for it, collecting it takes a tenth less time.
     execArgv: ['--max-semi-space-size=64'],
     // Otherwise every access to a CommonJS package, such as the TypeScript compiler, goes through a proxy.
@@ -71,7 +73,7 @@ export default defineConfig({
           name: 'node',
           include: ['test/**/*.test.ts'],
           exclude: [...integration, ...browser, ...webkit, ...ui, ...superseded],
-          setupFiles: nodeSetup,
+          ...nodeOptions,
         },
       },
       {
@@ -104,7 +106,7 @@ export default defineConfig({
           name: 'integration',
           include: integration,
           exclude: [...browser, ...ui],
-          setupFiles: nodeSetup,
+          ...nodeOptions,
         },
       },
       {
@@ -112,6 +114,7 @@ export default defineConfig({
         test: {
           name: 'browser',
           include: browser,
+          ...nativeModules,
           testTimeout: 300_000,
           expect: { poll: { timeout: 90_000 } },
           // Browsers would slow down the other projects' tests, some of which measure time.
@@ -120,17 +123,30 @@ export default defineConfig({
       },
       {
         extends: true,
-        test: { name: 'webkit', include: webkit, testTimeout: 300_000, sequence: { groupOrder: 1 } },
+        test: {
+          name: 'webkit',
+          include: webkit,
+          ...nativeModules,
+          testTimeout: 300_000,
+          sequence: { groupOrder: 1 },
+        },
       },
       {
         extends: true,
-        test: { name: 'sweeps', include: sweeps, env: { FULL_SWEEPS: '1' }, testTimeout: 900_000 },
+        test: {
+          name: 'sweeps',
+          include: sweeps,
+          ...nativeModules,
+          env: { FULL_SWEEPS: '1' },
+          testTimeout: 900_000,
+        },
       },
       {
         extends: true,
         test: {
           name: 'fuzz',
           include: ['test/fuzz/**/*.fuzz.ts'],
+          ...nativeModules,
           isolate: true,
           testTimeout: 3_600_000,
           sequence: { groupOrder: 2 },

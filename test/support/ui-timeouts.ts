@@ -1,5 +1,5 @@
 import { configure } from '@testing-library/svelte';
-import { vi } from 'vitest';
+import { afterAll, vi } from 'vitest';
 
 /**
  * Both libraries give up after one second. A component that loads a module on demand waits for the compiler, which
@@ -12,3 +12,4 @@ configure({ asyncUtilTimeout: timeout });
 // Vitest has no setting for this default.
 const { waitFor } = vi;
 vi.waitFor = (condition, options = { timeout }) => waitFor(condition, options);
+afterAll(() => void (vi.waitFor = waitFor));

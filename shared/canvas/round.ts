@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { SIZE_MAX } from './picture.ts';
+import { SIZE_MIN, type Sizing } from './sizing.ts';
 
 const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
@@ -40,11 +40,6 @@ export const CanvasRound = v.strictObject({
 });
 export type CanvasRound = v.InferOutput<typeof CanvasRound>;
 
-/** A smaller stencil is hard to recognise. */
-const SIZE_MIN = 7;
-/** The two stencils together have about this many cells for each cell of the grid. */
-const STENCIL_COVERAGE = 1.1;
-
 export const LOBBY: CanvasRound = {
   phase: 'lobby',
   picture: { number: 0, size: SIZE_MIN },
@@ -53,15 +48,17 @@ export const LOBBY: CanvasRound = {
   hasBots: true,
 };
 
-/** A blank picture on which each side has just enough strokes for its stencil. */
-export function withNewPicture(round: CanvasRound, phase: Phase, painters: number): CanvasRound {
-  const budget = painters <= 18 ? 5 : painters <= 300 ? 3 : 2;
-  let size = SIZE_MIN;
-  while (size < SIZE_MAX && size * (size + 1) * STENCIL_COVERAGE < painters * budget) size++;
+/** Painting goes on for as long as the drop-out step lasts, so its picture needs room. */
+const DROP_OUT_SIZE_MIN = 14;
+
+export function withNewPicture(round: CanvasRound, phase: Phase, { size, budget }: Sizing): CanvasRound {
   return {
     ...round,
     phase,
-    picture: { number: round.picture.number + 1, size },
+    picture: {
+      number: round.picture.number + 1,
+      size: phase === 'drop-out' ? Math.max(size, DROP_OUT_SIZE_MIN) : size,
+    },
     // On a healthy network, the cells that the stencils share are painted only once.
     budget: phase === 'warm-up' ? Math.ceil(budget / 2) : budget,
     isHidden: false,

@@ -48,18 +48,19 @@ describe('a stroke', () => {
 
   test('outlasts restarts with its budget and its result, and its retry is acknowledged after the round', async () => {
     const painting = await PaintingClass.inPartition('last-write-wins');
-    const [a, b] = await painting.paintOnBothSides(1, 2, 3, 4, 5);
+    const cells = Array.from({ length: painting.round.budget }, (_, i) => i + 1);
+    const [a, b] = await painting.paintOnBothSides(...cells);
     await painting.room.restart('kill');
-    expect(await painting.paint(a, 6)).toEqual(refusal('used all your strokes'));
+    expect(await painting.paint(a, 0)).toEqual(refusal('used all your strokes'));
     await painting.heal();
     expect(await painting.paint(a, 5)).toEqual({ ok: true });
     expect(await painting.paint(painting.on('A')[1], 9)).toEqual(refusal('Painting is closed'));
     expect([viewOf(a).results, a.latest['fates'], a.question.is]).toEqual([null, undefined, 'closed']);
     await painting.move('reveal');
     await painting.room.restart('kill');
-    expect(fatesOf(painting.room.reload(a))).toEqual(Array(5).fill('lost'));
+    expect(fatesOf(painting.room.reload(a))).toEqual(cells.map(() => 'lost'));
     expect(viewOf(b).results[0]).toMatchObject({ fate: 'kept', rival: 'A' });
-    expect(painting.strokes).toHaveLength(10);
+    expect(painting.strokes).toHaveLength(2 * cells.length);
   });
 });
 

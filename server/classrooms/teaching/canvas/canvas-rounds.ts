@@ -9,6 +9,7 @@ import {
   type CanvasRound,
   type Phase,
 } from '../../../../shared/canvas/round.ts';
+import { sizingFor } from '../../../../shared/canvas/sizing.ts';
 import { strokesIn } from '../../../../shared/canvas/strokes.ts';
 import type { Simulation } from '../../../../shared/engine/api.ts';
 import { canvasQuestion } from '../../../../shared/teaching/guidance/canvas-question.ts';
@@ -16,6 +17,7 @@ import type { CanvasCue } from '../../../../shared/wire/canvas.ts';
 import { isCanvas } from '../../../../shared/workloads/canvas.ts';
 import { refusal, type RequestResult } from '../../../clusters/recording/request-result.ts';
 import type { CurrentAct } from '../../acts/current-act.ts';
+import { paintingGroups } from '../../seating/painting-groups.ts';
 import type { StoredClassroom } from '../../state/stored-classroom.ts';
 import type { GuideQuestions } from '../guide-questions.ts';
 import type { Polls } from '../polls.ts';
@@ -146,12 +148,9 @@ export class CanvasRounds {
   }
 
   #newPicture(round: CanvasRound, phase: Phase): CanvasRound {
-    const { id, size } = this.#deps.act.first.cluster;
-    return withNewPicture(
-      round,
-      phase,
-      Math.max(this.#deps.stored.roster.at(id).length, round.hasBots ? size : 0),
-    );
+    const { act, stored } = this.#deps;
+    const groups = paintingGroups(act.first.cluster, stored.roster, round.hasBots);
+    return withNewPicture(round, phase, sizingFor(groups));
   }
 
   #afterNetwork(round: CanvasRound): CanvasRound {

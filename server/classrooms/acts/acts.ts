@@ -6,14 +6,16 @@ import type { ClusterSetup } from '../../../shared/recording/cluster-setup.ts';
 import { hasHadFault } from '../../../shared/teaching/grading.ts';
 import { planOf, rolesOf } from '../../../shared/teaching/plan.ts';
 import { CLUSTERS_MAX, type Overflow } from '../../../shared/wire/classroom.ts';
+import { isCanvas } from '../../../shared/workloads/canvas.ts';
 import { isoTime, type Clock } from '../../base/clock.ts';
 import { createRecording, type ResumedRecording } from '../../clusters/opening.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
-import { groupsBy } from '../../clusters/seats/seating.ts';
+import { groupsBy, groupsOf } from '../../clusters/seats/seating.ts';
 import type { Store } from '../../stores/store.ts';
 import type { ClassOptions } from '../setup/start-class.ts';
-import { deal, dealRoles, type Guest, type Table } from '../seating/dealing.ts';
+import { deal, dealInGroups, dealRoles, type Dealt, type Guest, type Table } from '../seating/dealing.ts';
+import type { GroupSizes } from '../setup/canvas-groups.ts';
 import { SetupError } from '../setup/setup-error.ts';
 import { drawSeed, headerOf } from '../setup/class-setup.ts';
 import { clusterOfLesson } from '../setup/setup-lesson.ts';
@@ -130,13 +132,16 @@ export class Acts {
     const seed = drawSeed();
     const headers: Header[] = [];
     const students = roster.size;
+    const guests = this.#guests();
+    const painters: GroupSizes =
+      this.#isPainting && forms.length === 1 && overflow !== 'grow' ? groupSizesOf(guests) : [0, 0];
     const enough = () => headers.reduce((sum, { nodes }) => sum + nodes.length, 0) >= students;
     try {
       for (let i = 0; i < forms.length || (overflow === 'grow' && !enough()); i++) {
         const form = forms[i % forms.length];
         if (form === undefined) break;
         const id = laterRecording({ classroom: this.#deps.id, act, cluster: i + 1 });
-        const header = headerOf(form, nodesMax.cluster, clock.wall(), { id, seed });
+        const header = headerOf(form, nodesMax.cluster, clock.wall(), { id, seed }, painters);
         const refused = this.#refuse([...headers, header]);
         // Whoever finds no node in as many clusters as may be shares one.
         if (refused !== null && i >= forms.length) break;
@@ -147,10 +152,7 @@ export class Acts {
       if (error instanceof SetupError) return refusal('refused', error.message);
       throw error;
     }
-    const places = this.#deal(
-      headers,
-      lesson === null || next.keepsSeats === true ? null : rolesOf(planOf(lesson)),
-    );
+    const places = this.#deal(guests, headers, next);
     const opened = await this.#create(headers, (header) => [
       ...takenBy(places, header.id),
       ...this.#settings(lesson !== null),
@@ -225,28 +227,48 @@ export class Acts {
     return act;
   }
 
-  /** `roles`: of a lesson, to rotate them; null to keep people where they are. */
-  #deal(headers: readonly Header[], roles: readonly string[] | null): ReadonlyMap<PersonId, Place> {
+  get #isPainting(): boolean {
+    const { history, seated } = this.#deps;
+    return (
+      history.current.lesson === null &&
+      seated().every(({ cluster }) => isCanvas(cluster.sequencer.simulation.header))
+    );
+  }
+
+  #guests(): Guest[] {
     const { roster, seated } = this.#deps;
-    const parts = seated();
-    const guests = roster.present.map((person): Guest => {
-      const { cluster, node } = roster.placeOf(person) ?? { cluster: '', node: '' };
-      const at = parts.findIndex((part) => part.cluster.id === cluster);
-      return {
-        person,
-        node,
-        cluster: at < 0 ? null : at,
-        isAway: parts[at]?.cluster.seats.has(person) !== true,
-      };
+    const clusters = seated().map(({ cluster }) => cluster);
+    return roster.present.map((person): Guest => {
+      const { cluster: id, node } = roster.placeOf(person) ?? { cluster: '', node: '' };
+      const at = clusters.findIndex((cluster) => cluster.id === id);
+      const cluster = clusters[at];
+      if (cluster === undefined) return { person, node, cluster: null, group: null, isAway: true };
+      const group = groupsOf(cluster.sequencer.simulation).get(node) ?? null;
+      return { person, node, cluster: at, group, isAway: !cluster.seats.has(person) };
     });
+  }
+
+  /** A lesson rotates its roles, the canvas keeps groups, and other acts keep nodes. */
+  #deal(
+    guests: readonly Guest[],
+    headers: readonly Header[],
+    { forms, lesson, keepsSeats }: NextAct,
+  ): ReadonlyMap<PersonId, Place> {
+    const before = this.#deps.seated().map(({ cluster }) => cluster.sequencer.simulation.header);
     const tables = headers.map(({ nodes, groups }): Table => {
       const groupOf = groupsBy(nodes, groups);
       return { nodes, groupOf: (node) => groupOf.get(node) ?? null };
     });
-    const dealt =
-      roles === null
-        ? deal(guests, tables, parts.length)
-        : dealRoles(guests, tables, roles, (person) => this.#prominenceOf(person));
+    let dealt: Dealt[];
+    if (lesson !== undefined && keepsSeats !== true) {
+      dealt = dealRoles(guests, tables, rolesOf(planOf(lesson)), (person) => this.#prominenceOf(person));
+    } else if (
+      lesson === undefined &&
+      forms.every((form) => isCanvas(form) && typeof form.groups !== 'object')
+    ) {
+      const hasSameGroups = this.#isPainting && groupNamesOf(before) === groupNamesOf(headers);
+      dealt = dealInGroups(guests, tables, before.length, !hasSameGroups);
+    } else dealt = deal(guests, tables, before.length);
     return new Map(
       dealt.map(({ person, cluster, node }) => [person, { cluster: headers[cluster]?.id ?? '', node }]),
     );
@@ -308,6 +330,15 @@ function takenBy(places: ReadonlyMap<PersonId, Place>, cluster: string): Command
   return [...places.values()]
     .filter((place) => place.cluster === cluster)
     .map(({ node }) => ({ kind: 'seat', node, by: 'student' }));
+}
+
+function groupSizesOf(guests: readonly Guest[]): GroupSizes {
+  const sizeOf = (name: string): number => guests.filter(({ group }) => group === name).length;
+  return [sizeOf('A'), sizeOf('B')];
+}
+
+function groupNamesOf(headers: readonly Header[]): string {
+  return [...new Set(headers.flatMap(({ groups }) => Object.keys(groups)))].sort().join();
 }
 
 /** The first cluster of each kind. */

@@ -1,10 +1,14 @@
 import { isReserved } from '../../../shared/classroom/lookalikes.ts';
 import { cleanName, cleanStudentId } from '../state/names.ts';
 import { offerName } from '../../../shared/classroom/names-offered.ts';
+import type { Simulation } from '../../../shared/engine/api.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
+import { isCanvas } from '../../../shared/workloads/canvas.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Connection, PersonId } from '../../clusters/seats/connection.ts';
 import { drawBelow } from '../../base/secrets.ts';
+import { groupsOf } from '../../clusters/seats/seating.ts';
+import { nextGroup } from '../seating/dealing.ts';
 import type { Acts } from './acts.ts';
 import type { SeatedCluster } from './seated-cluster.ts';
 import type { ActHistory } from '../state/act-history.ts';
@@ -187,11 +191,12 @@ export class JoinService {
     const seats = open.flatMap((part) => {
       const { id, nodes } = part.cluster.sequencer.simulation.header;
       const fill = (crowds.get(id) ?? 0) / nodes.length;
-      return nodes.map((node) => ({
+      const crowdAt = (node: NodeId): number => crowds.get(`${id} ${node}`) ?? 0;
+      return shareableNodes(part.cluster.sequencer.simulation, crowdAt).map((node) => ({
         part,
         node,
         shares: true,
-        crowd: crowds.get(`${id} ${node}`) ?? 0,
+        crowd: crowdAt(node),
         fill,
       }));
     });
@@ -209,6 +214,22 @@ function identityOf({ name, studentId = '' }: Applicant): Identity {
     name: cleaned === '' ? offerName(drawBelow(2 ** 32 - 1)) : cleaned,
     studentId: cleanStudentId(studentId) ?? cleanStudentId(address),
   };
+}
+
+/** On the canvas, students keep their group when the cluster grows, so they must join in the groups' proportion. */
+function shareableNodes(simulation: Simulation, crowdAt: (node: NodeId) => number): readonly NodeId[] {
+  const { header } = simulation;
+  if (!isCanvas(header)) return header.nodes;
+  const groupOf = groupsOf(simulation);
+  const loads = [...new Set(groupOf.values())].map((group) => {
+    const members = header.nodes.filter((node) => groupOf.get(node) === group);
+    return {
+      members,
+      nodes: members.length,
+      students: members.reduce((sum, node) => sum + crowdAt(node), 0),
+    };
+  });
+  return nextGroup(loads).members;
 }
 
 function findOwn(part: SeatedCluster, preferred: NodeId): Seat | null {

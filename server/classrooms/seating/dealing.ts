@@ -9,6 +9,7 @@ export type Guest = {
   readonly person: PersonId;
   readonly cluster: number | null;
   readonly node: NodeId;
+  readonly group: string | null;
   readonly isAway: boolean;
 };
 
@@ -34,6 +35,66 @@ export function deal(guests: readonly Guest[], tables: readonly Table[], cluster
     dealt.push({ person, ...seats.take(cluster, node) });
   }
   return dealt;
+}
+
+/**
+ * Assigns seats for a canvas, where a student's group is their colour and their team. Everybody keeps their group, and
+ * their node if it is still in that group. With `rebalance`, a group keeps only as many as a new class would give it.
+ */
+export function dealInGroups(
+  guests: readonly Guest[],
+  tables: readonly Table[],
+  clustersBefore: number,
+  rebalance: boolean,
+): Dealt[] {
+  const present = guests.toSorted((a, b) => Number(a.isAway) - Number(b.isAway));
+  const seats = new Seats(tables);
+  const dealt: Dealt[] = [];
+  const others: Guest[] = [];
+  for (const guest of rebalance ? rebalanced(present, tables) : present) {
+    const { person, cluster, node, group } = guest;
+    const isSameSeat =
+      clustersBefore === tables.length && cluster !== null && tables[cluster]?.groupOf(node) === group;
+    if (isSameSeat && seats.isFree(cluster, node)) dealt.push({ person, ...seats.take(cluster, node) });
+    else others.push(guest);
+  }
+  for (const { person, group } of others) dealt.push({ person, ...seats.take(...seats.next(group)) });
+  return dealt;
+}
+
+/** Moves as few students as possible, so that the groups are as large as if everybody had just joined. */
+function rebalanced(guests: readonly Guest[], tables: readonly Table[]): Guest[] {
+  const nodes = tables.flatMap(({ nodes: own, groupOf }) => own.map(groupOf));
+  const loads = [...new Set(nodes)].map((group) => ({
+    group,
+    nodes: nodes.filter((other) => other === group).length,
+    students: 0,
+  }));
+  const places = guests.map(() => {
+    const load = nextGroup(loads);
+    load.students++;
+    return load.group;
+  });
+  const staying: Guest[] = [];
+  const moving: Guest[] = [];
+  for (const guest of guests) {
+    const place = places.indexOf(guest.group);
+    if (place >= 0) places.splice(place, 1);
+    (place >= 0 ? staying : moving).push(guest);
+  }
+  return [...staying, ...moving.map((guest, i) => ({ ...guest, group: places[i] ?? null }))];
+}
+
+type GroupLoad = { readonly nodes: number; readonly students: number };
+
+/**
+ * The group for one more student. Free nodes fill evenly, so that a small class has rivals. After that, groups grow in
+ * proportion to their nodes, so that a larger cluster can later give everybody a node in their own group.
+ */
+export function nextGroup<Load extends GroupLoad>(loads: readonly Load[]): Load {
+  const rankOf = ({ nodes, students }: Load): number[] =>
+    students < nodes ? [0, students] : [1, (students + 1) / nodes];
+  return loads.reduce((best, load) => (isLess(rankOf(load), rankOf(best)) ? load : best));
 }
 
 /**
@@ -77,8 +138,8 @@ class Seats {
     return { cluster, node };
   }
 
-  /** The node with the fewest people in the emptiest cluster, in its smallest group. */
-  next(): [cluster: number, node: NodeId] {
+  /** The node with the fewest people in the emptiest cluster, in its smallest group or in `group`. */
+  next(group?: string | null): [cluster: number, node: NodeId] {
     let best: { rank: readonly number[]; seat: [number, NodeId] } | null = null;
     this.#tables.forEach(({ nodes, groupOf }, cluster) => {
       const counts = this.#counts[cluster] ?? new Map<NodeId, number>();
@@ -87,7 +148,13 @@ class Seats {
       for (const node of nodes)
         groups.set(groupOf(node), (groups.get(groupOf(node)) ?? 0) + (counts.get(node) ?? 0));
       for (const node of nodes) {
-        const rank = [counts.get(node) ?? 0, people / nodes.length, groups.get(groupOf(node)) ?? 0];
+        const isElsewhere = group !== undefined && groupOf(node) !== group;
+        const rank = [
+          Number(isElsewhere),
+          counts.get(node) ?? 0,
+          people / nodes.length,
+          groups.get(groupOf(node)) ?? 0,
+        ];
         if (best === null || isLess(rank, best.rank)) best = { rank, seat: [cluster, node] };
       }
     });

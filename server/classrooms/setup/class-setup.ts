@@ -7,9 +7,11 @@ import { ClusterSetup } from '../../../shared/recording/cluster-setup.ts';
 import { membersOf } from '../../../shared/sim/members.ts';
 import { KnobError, resolveKnobs, type Knobs } from '../../../shared/systems/system.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
+import { isCanvas } from '../../../shared/workloads/canvas.ts';
 import { initialGroups } from '../../../shared/workloads/initial-groups.ts';
 import { Overflow } from '../../../shared/wire/classroom.ts';
 import { isoTime } from '../../base/clock.ts';
+import { canvasGroups, type GroupSizes } from './canvas-groups.ts';
 import type { ClassOptions } from './start-class.ts';
 import { clusterOfLesson } from './setup-lesson.ts';
 import { SetupError } from './setup-error.ts';
@@ -45,8 +47,17 @@ export function drawSeed(): number {
   return drawBelow(2 ** 32 - 1);
 }
 
-/** The header of a recording that begins now, `wall` by the calendar. Throws SetupError. */
-export function headerOf(form: ClusterSetup, nodesMax: number, wall: number, drawn: Drawn): Header {
+/**
+ * The header of a recording that begins now, `wall` by the calendar. `students`: those who bring their groups from
+ * another canvas. Throws SetupError.
+ */
+export function headerOf(
+  form: ClusterSetup,
+  nodesMax: number,
+  wall: number,
+  drawn: Drawn,
+  students: GroupSizes = [0, 0],
+): Header {
   const { system, workload, nodes: count, spares, groups, knobs, stores } = form;
   const { seed = drawn.seed, network = DEFAULT_NETWORK } = form;
   if (count > nodesMax) throw new SetupError(`nodes: ${count} exceeds this server's limit of ${nodesMax}`);
@@ -76,7 +87,7 @@ export function headerOf(form: ClusterSetup, nodesMax: number, wall: number, dra
       groups: {},
       network,
     } as const satisfies Header;
-    const header = v.parse(Header, { ...setup, groups: groupsFrom(groups, setup) });
+    const header = v.parse(Header, { ...setup, groups: groupsFrom(groups, setup, students) });
     currentEngine.plan(header);
     return header;
   } catch (error) {
@@ -109,11 +120,17 @@ function settingsOf(place: string, id: string, knobs: unknown, nodes: number): K
   }
 }
 
-function groupsFrom(given: ClusterSetup['groups'], header: Header): Header['groups'] {
+function groupsFrom(given: ClusterSetup['groups'], header: Header, students: GroupSizes): Header['groups'] {
   if (given !== undefined && typeof given !== 'number') return given;
   if (given !== undefined) return named(split(header.nodes, given));
   const { system, workload, knobs } = currentEngine.plan(header);
-  const groups = initialGroups(system, workload, membersOf(header), knobs);
+  const members = membersOf(header);
+  const defaults = initialGroups(system, workload, members, knobs);
+  const hasSites = (system.sites?.(members, knobs).length ?? 0) > 1;
+  const groups =
+    isCanvas(header) && !hasSites && defaults.length === 2
+      ? canvasGroups(members, defaults[0] ?? [], system.voters?.(members, knobs) ?? members, students)
+      : defaults;
   const spares = split(header.spares ?? [], groups.length);
   return named(groups.map((nodes, i) => [...nodes, ...(spares[i] ?? [])]));
 }

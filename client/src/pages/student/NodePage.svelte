@@ -96,6 +96,7 @@
   <TopBar
     {student}
     awake={wakeLock.isHeld}
+    badge={(nodeView && mode?.badgeOf?.(nodeView)) ?? null}
     onback={hasScreen && isNodeOpen ? () => showNode(false) : null}
     onpredictions={() => (arePredictionsOpen = true)}
   />

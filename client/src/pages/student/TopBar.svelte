@@ -7,8 +7,9 @@
   import GroupShape from '../../ui/GroupShape.svelte';
   import type SeatMenu from './SeatMenu.svelte';
   import Icon from '../../ui/Icon.svelte';
-  import { arrowLeft, menu } from '../../ui/icons.ts';
+  import { arrowLeft, crown, menu } from '../../ui/icons.ts';
   import { lessonWords } from './lesson/words.ts';
+  import type { RoleBadge } from './modes/mode.ts';
   import LostVoteNotice from './question/LostVoteNotice.svelte';
   import { playWords } from './free-play/words.ts';
 
@@ -16,11 +17,12 @@
   type Props = {
     readonly student: StudentState;
     readonly awake: boolean;
+    readonly badge: RoleBadge | null;
     /** Leads from the node's internals back to the lesson or the copy; null where there is no such way. */
     readonly onback: (() => void) | null;
     readonly onpredictions: () => void;
   };
-  let { student, awake, onback, onpredictions }: Props = $props();
+  let { student, awake, badge, onback, onpredictions }: Props = $props();
 
   let menuOpen = $state(false);
   let hasFailed = $state(false);
@@ -34,6 +36,7 @@
   const isTeam = $derived(activity !== null && student.turns.turn !== null);
   const places = $derived([
     ...(place !== null ? [place] : activity === null ? [common.noGroup] : []),
+    ...(badge === null ? [] : [badge.label]),
     ...(part !== null && part.clusters > 1
       ? [isTeam ? teamName(part.cluster) : t.cluster(part.cluster, part.clusters)]
       : []),
@@ -51,7 +54,7 @@
   }
 </script>
 
-<header>
+<header class={{ leader: badge?.isLeader }}>
   {#if onback !== null}
     <button
       type="button"
@@ -73,6 +76,7 @@
       {#each places as place, index (index)}<span>{index === 0 ? '' : '· '}{place}</span>{/each}
     </p>
   </div>
+  {#if badge?.isLeader}<Icon path={crown} size={28} />{/if}
   <p class={['line', { online: connection.online }]}><span class="dot" aria-hidden="true"></span>{word}</p>
   <button type="button" aria-label={t.menu} onclick={openMenu}><Icon path={menu} size={24} /></button>
   <div class={['notices', { indented: onback !== null }]}>
@@ -98,6 +102,15 @@
     padding: env(safe-area-inset-top) var(--space-1) 0 var(--space-3);
     background: var(--surface);
     border-bottom: 3px solid var(--group, var(--line));
+  }
+  .leader {
+    --ink: var(--on-leader);
+    --ink-soft: var(--on-leader);
+    --ok: var(--on-leader);
+    --on-ink: var(--leader);
+    --sunken: transparent;
+    background: var(--leader);
+    color: var(--on-leader);
   }
   .who {
     flex: 1;

@@ -1,7 +1,8 @@
 import { keysOf } from '../../../../shared/base/table.ts';
-import type { Mirror } from '../../../../shared/engine/api.ts';
+import type { Choice, Mirror } from '../../../../shared/engine/api.ts';
 import { ENGINE_NUMBER } from '../../../../shared/engine/number.ts';
 import type { NodeId, OperationRecord, OperationRequest } from '../../../../shared/sim/operation.ts';
+import type { MirrorEvent } from '../../../../shared/sim/timeline.ts';
 import { unflatten } from '../../../../shared/wire/frame.ts';
 import type { FateNotice } from '../../../../shared/wire/fates.ts';
 import type { Hello, ServerPayload } from '../../../../shared/wire/events.ts';
@@ -29,6 +30,12 @@ type Running = {
   readonly watched: Watched;
 };
 
+/** Follows the node for an activity: each of its events, and the view that results from a frame of them. */
+export type NodeObserver = {
+  onEvent(event: MirrorEvent, choice: Choice): void;
+  onView(nodeView: OwnNodeView): void;
+};
+
 /** A seat whose code is still being loaded, and what came after it. */
 type Arriving = {
   readonly seat: ServerPayload<'seat'>;
@@ -53,6 +60,7 @@ export class Seat {
 
   readonly #connection: Connection;
   readonly #stops: readonly (() => void)[];
+  readonly #observers: NodeObserver[] = [];
   #running: Running | null = null;
   #arriving: Arriving | null = null;
   /** The life of the server and the node that the last seat was of. */
@@ -111,6 +119,11 @@ export class Seat {
   get resume(): Extract<Hello, { role: 'student' }>['resume'] {
     if (this.#running === null) return null;
     return { run: this.#running.run, inputs: this.#running.mirror.node.inputs };
+  }
+
+  /** The observer stays for as long as the seat does. */
+  addObserver(observer: NodeObserver): void {
+    this.#observers.push(observer);
   }
 
   perform(request: OperationRequest): Promise<OperationRecord | null> {
@@ -180,6 +193,7 @@ export class Seat {
         messages.take(event);
         exchange.take(event);
         contacts.take(event);
+        for (const observer of this.#observers) observer.onEvent(event, seat);
       };
     } catch (error) {
       // An engine from a file of its own has errors of its own.
@@ -261,6 +275,7 @@ export class Seat {
     if (this.#running === null) return;
     const { mirror, nodes, watched } = this.#running;
     const nodeView = ownNodeViewOf(mirror, nodes, watched);
+    for (const observer of this.#observers) observer.onView(nodeView);
     this.#nodeView = nodeView;
     const hasTakenPart = nodeView.operations.length > 0 || keysOf(nodeView.view.data).length > 0;
     if (hasTakenPart) watched.exchange.load(() => this.#draw());

@@ -12,6 +12,9 @@ export type ScreenProps = {
 
 export type InsideProps = Pick<ScreenProps, 'student' | 'nodeView'> & { readonly onback: () => void };
 
+/** The node's role, for the top bar. */
+export type RoleBadge = { readonly label: string; readonly isLeader: boolean };
+
 /** The screens of an activity in which the student is a node, shown under the top bar. */
 export type NodeMode = {
   readonly Screen: Component<ScreenProps>;
@@ -19,6 +22,7 @@ export type NodeMode = {
   readonly Inside: Component<InsideProps>;
   /** False while there is only `Inside` to show. */
   readonly hasScreen?: (student: StudentState) => boolean;
+  readonly badgeOf?: (nodeView: OwnNodeView) => RoleBadge;
   /** Names the activity's current step. A new step brings the student back to `Screen`. */
   readonly stepOf?: (student: StudentState) => string | null;
 };

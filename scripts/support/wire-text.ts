@@ -8,6 +8,7 @@ import { Name, Request, Value } from '../../shared/sim/operation.ts';
 import { WIRE_VERSION, type ClientEvent, type ServerEvent } from '../../shared/wire/event.ts';
 import { CLIENT_EVENTS, Hello, SERVER_EVENTS } from '../../shared/wire/events.ts';
 import { InstructorCommand, PeopleAction } from '../../shared/wire/watch.ts';
+import { REFUSAL_REASONS } from '../../shared/wire/refusal-reasons.ts';
 import { CONNECTION_REFUSALS, Refusal, RefusalCode } from '../../shared/wire/refusals.ts';
 import { cueText } from './cue-text.ts';
 import { SchemaText } from './schema-text.ts';
@@ -34,6 +35,14 @@ const RESUME_ERRORS =
   "`version`, `swapped` with another class's file, `unwritable`, an unreadable `people` file, or " +
   '`unplayable`. `recording` identifies its replay.';
 
+const REASONS =
+  'If the connection’s query has `refusals=reasons`, a refusal may also have a `reason`, with the `values` named ' +
+  'in brackets. Later versions add reasons, so fall back to `message` for an unknown one: ' +
+  Object.entries<readonly string[]>(REFUSAL_REASONS)
+    .map(([reason, values]) => `\`${reason}\`${values.length === 0 ? '' : ` (${values.join(', ')})`}`)
+    .join(', ') +
+  '.';
+
 /** docs/reference/wire.md: the socket contract as a document, out of the table that the server runs on. */
 export function wireText(): string {
   const text = new SchemaText(NAMED);
@@ -50,6 +59,7 @@ export function wireText(): string {
     'Each event may request an acknowledgement, which carries the reply or a `Refusal`. A refusal ' +
       'always means that nothing was changed. Rate limits are per socket: events per second, and burst ' +
       'size.',
+    REASONS,
     ...Object.entries(CLIENT_EVENTS).map(([name, event]) => clientEvent(name, event, text)),
     '## From the server to a browser',
     ...Object.entries(SERVER_EVENTS).map(([name, event]) => serverEvent(name, event, text)),

@@ -64,13 +64,15 @@ export class PastMomentPresenter {
       return { ok: true };
     }
     const isAllowed = (): boolean => screensOnly || this.#isPausedOrEnded;
-    if (!isAllowed()) return refusal('refused', 'pause time first');
-    if (at > this.#simulation.now) return refusal('refused', 'at: this has not happened yet');
+    if (!isAllowed()) return refusal('refused', 'pause time first', 'not-paused');
+    if (at > this.#simulation.now)
+      return refusal('refused', 'at: this has not happened yet', 'future-moment');
     const past = await this.#replayTo(at);
-    if (past === null) return refusal('refused', 'the recording cannot be replayed to that point');
+    if (past === null)
+      return refusal('refused', 'the recording cannot be replayed to that point', 'cannot-replay');
     // Time may have resumed, or another moment been requested, during the replay.
     if (request !== this.#latestRequest || !isAllowed())
-      return refusal('refused', 'superseded by a later action');
+      return refusal('refused', 'superseded by a later action', 'superseded');
     if (screensOnly) this.#returnStudents();
     this.#past = { ...past, screensOnly };
     this.#seats.notify(({ node, connection }) => this.greet(node, connection));

@@ -24,6 +24,8 @@ export type VisitorState = {
   readonly limits: () => PersonLimits;
   /** Whether this server still serves the class. */
   readonly isServed: () => boolean;
+  /** Whether refusals may carry `reason` and `values`, which released clients reject. */
+  readonly acceptsReasons: boolean;
 };
 
 /**
@@ -91,7 +93,7 @@ export class Dispatcher {
 
   #refuse(answer: Refusal): Refusal {
     this.#deps.gauge.refused(answer.code);
-    return answer;
+    return this.#visitorState.acceptsReasons ? answer : refusal(answer.code, answer.message);
   }
 }
 

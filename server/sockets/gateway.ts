@@ -26,6 +26,8 @@ export interface Client {
   readonly pageAddress: string | null;
   /** Whether it expects the `lesson` event, as clients written before slides do. */
   readonly usesLegacyLessons: boolean;
+  /** Whether it asked for the `reason` of refusals. */
+  readonly acceptsReasons: boolean;
 }
 
 /** Where a transport delivers what one client does. */
@@ -92,7 +94,8 @@ export class Gateway {
     const visitor: Visitor = { role, classroom, connection, person, signIn: this.#deps.signIn };
     const own = new PersonLimits(role === 'student' ? 'newcomer' : role);
     const limits = () => (visitor.person === null ? own : this.#seatLimits.of(classroom, visitor.person));
-    const dispatcher = new Dispatcher(visitor, { limits, isServed }, this.#deps);
+    const { acceptsReasons } = client;
+    const dispatcher = new Dispatcher(visitor, { limits, isServed, acceptsReasons }, this.#deps);
     this.#live.add(connection);
     gauge.connected(role);
     const { screenSessions, studentSessions, legacyLessons } = classroom;

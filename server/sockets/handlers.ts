@@ -17,7 +17,7 @@ const NO_SEAT = refusal('no-seat', 'take a seat first');
 
 export const HANDLERS: Handlers = {
   async join(visitor, { ref, ...applicant }) {
-    if (visitor.person !== null) return refusal('refused', 'you already have a seat');
+    if (visitor.person !== null) return refusal('refused', 'you already have a seat', 'already-seated');
     const joined = await visitor.classroom.studentSessions.join(visitor.connection, ref, applicant);
     if (!joined.ok) return joined;
     const { person, ...answer } = joined;
@@ -80,7 +80,8 @@ export const HANDLERS: Handlers = {
 
   async step(visitor, { by }) {
     const cluster = clusterOf(visitor);
-    if (!cluster.sequencer.simulation.class.held) return refusal('refused', 'time is not paused');
+    if (!cluster.sequencer.simulation.class.held)
+      return refusal('refused', 'time is not paused', 'not-paused');
     return { ok: true, now: await cluster.step(by) };
   },
 
@@ -109,9 +110,14 @@ export const HANDLERS: Handlers = {
       return refusal(
         'refused',
         'killing this server is disabled: see KILLABLE in docs/operating/configuration.md',
+        'kill-disabled',
       );
     if (signIn.isRequired && !signIn.isValidToken(payload.signIn ?? ''))
-      return refusal('not-allowed', 'Sign in with the instructor password to kill the server.');
+      return refusal(
+        'not-allowed',
+        'Sign in with the instructor password to kill the server.',
+        'kill-needs-password',
+      );
     killServer();
     return { ok: true };
   },

@@ -129,6 +129,7 @@ function serve(listen: Listen, gateway: Gateway, deps: SocketDeps): Server {
       // A class must not remember an address that ends with the tunnel.
       pageAddress: tunnelOf(socket.request) === undefined ? pageAddress(socket.request) : null,
       usesLegacyLessons: socket.handshake.query['lessons'] !== 'slides',
+      acceptsReasons: socket.handshake.query['refusals'] === 'reasons',
     });
     if (session === null) return;
     socket.onAny((event: unknown, ...args: unknown[]) => session.receive(event, args));

@@ -33,6 +33,7 @@ export class LocalClient implements ClientConnection {
       connect: () => this,
       pageAddress: null,
       usesLegacyLessons: false,
+      acceptsReasons: true,
     });
     return null;
   }

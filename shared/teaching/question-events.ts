@@ -6,7 +6,7 @@ import { countAnswers } from './exercises/answer.ts';
 import { topicOf } from './guidance/topic.ts';
 
 /** Polls in one class. The questions of lessons are bounded by the number of acts. */
-const POLLS_MAX = 100;
+export const POLLS_MAX = 100;
 const NO_SUCH_QUESTION = { refusal: 'question: there is no such question' };
 
 export type Vote = { readonly person: string; readonly answer: number };
@@ -46,7 +46,11 @@ export type QuestionEvent =
   /** Shows another question, or none. The one that leaves the screens takes no more answers. */
   | { readonly kind: 'show'; readonly index: number | null };
 
-export type Refused = { readonly refusal: string };
+export type Refused = {
+  readonly refusal: string;
+  /** For the refusals that a page can meet. */
+  readonly reason?: 'vote-closed' | 'vote-open' | 'second-vote-taken' | 'too-many-questions';
+};
 export type IsPresent = (person: string) => boolean;
 
 /** The only way in which questions change. Returns the same object if nothing does. */
@@ -66,7 +70,7 @@ export function applyQuestionEvent(
 /** Why a question does not accept this answer; null if it does. */
 export function checkVote(asked: AskedQuestion | undefined, answer: number): Refused | null {
   if (asked === undefined) return NO_SUCH_QUESTION;
-  if (asked.is !== 'open') return { refusal: 'question: the vote is closed' };
+  if (asked.is !== 'open') return { refusal: 'question: the vote is closed', reason: 'vote-closed' };
   const { question, exercise } = asked;
   const isValid = exercise === undefined ? isAnswer(question, answer) : answer < countAnswers(exercise.sizes);
   return isValid ? null : { refusal: 'choice: there is no such choice' };
@@ -119,7 +123,10 @@ function ask(
 ): Questions | Refused {
   if (questions.asked.some((asked) => asked.ref === ref)) return questions;
   if (role === null && questions.asked.filter((asked) => asked.role === null).length >= POLLS_MAX) {
-    return { refusal: `a classroom has at most ${POLLS_MAX} questions: open a new one` };
+    return {
+      refusal: `a classroom has at most ${POLLS_MAX} questions: open a new one`,
+      reason: 'too-many-questions',
+    };
   }
   // A poll only covers a lesson's question, whose vote continues afterwards.
   const covers = role === null && questions.asked[questions.shown ?? -1]?.role !== null;
@@ -164,8 +171,9 @@ function change(
       return isGoal || asked.is === 'graded' ? asked : { ...close(asked, isPresent), is: 'revealed' };
     case 'again':
       if (isGoal) return { refusal: 'nobody votes on a goal' };
-      if (asked.is !== 'closed') return { refusal: 'close the question first' };
-      if (asked.votes.length > 1) return { refusal: 'there has already been a second vote' };
+      if (asked.is !== 'closed') return { refusal: 'close the question first', reason: 'vote-open' };
+      if (asked.votes.length > 1)
+        return { refusal: 'there has already been a second vote', reason: 'second-vote-taken' };
       return { ...asked, is: 'open', votes: [...asked.votes, {}] };
     case 'grade':
       return { ...close(asked, isPresent), is: 'graded', grades: event.grades, changed: [...event.changed] };

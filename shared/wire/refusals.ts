@@ -34,8 +34,15 @@ export type ConnectionRefusal = (typeof CONNECTION_REFUSALS)[number];
 export const Refusal = v.strictObject({
   ok: v.literal(false),
   code: RefusalCode,
-  /** One sentence for logs. Screens choose their own text by the code. */
+  /** One sentence for logs and programs, in English. */
   message: v.string(),
+  /**
+   * Tells refusals with the same code apart, so that a page can word them: see `refusal-reasons.ts`. Released pages
+   * reject unknown fields, so it is sent only to a connection whose query has `refusals=reasons`.
+   */
+  reason: v.optional(v.string()),
+  /** The values that the reason's sentence needs. */
+  values: v.optional(v.record(v.string(), v.union([v.string(), v.number()]))),
 });
 export type Refusal = v.InferOutput<typeof Refusal>;
 

@@ -158,7 +158,7 @@ test('[I10] whatever is said by whom, the process lives, every answer is one of 
         const limits = new PersonLimits(visitor.role);
         const dispatcher = new Dispatcher(
           visitor,
-          { limits: () => limits, isServed: () => true },
+          { limits: () => limits, isServed: () => true, acceptsReasons: true },
           {
             handlers: HANDLERS,
             clock: realClock,

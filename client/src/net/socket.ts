@@ -36,7 +36,7 @@ export class ReconnectingSocket implements ClassSocket {
       // A socket that is closed and reopened must not reuse a cached manager.
       forceNew: true,
       // Our pages need neither the `lesson` event, since they follow the slides, nor the whole `classroom` each time.
-      query: { room, lessons: 'slides', classroom: 'deltas' },
+      query: { room, lessons: 'slides', classroom: 'deltas', refusals: 'reasons' },
       auth: (sendAuth) =>
         void Promise.resolve(hello()).then((greeting) =>
           greeting === null

@@ -49,5 +49,7 @@ export function createCatalogue<Sources extends MessageSources>(
   };
   return Object.assign((key: string, values?: Values) => stripTags(format(key, values)), {
     parts: (key: string, values?: Values) => splitAtTags(format(key, values)),
+    lookUp: (key: string, values?: Values) =>
+      Object.hasOwn(english, key) ? stripTags(format(key, values)) : null,
   });
 }

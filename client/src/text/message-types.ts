@@ -9,6 +9,8 @@ export type Translator<Sources extends MessageSources> = {
   <Key extends keyof Sources & string>(key: Key, ...values: ValuesFor<Sources[Key]>): string;
   /** The message split at its `<b>` and `<name>` tags, for `ui/Sentence.svelte`. */
   parts<Key extends keyof Sources & string>(key: Key, ...values: ValuesFor<Sources[Key]>): MessagePart[];
+  /** For a key that came over the wire, and so cannot be type-checked. Null if the catalogue lacks it. */
+  lookUp(key: string, values?: Readonly<Record<string, unknown>>): string | null;
 };
 
 /** For a union of messages, the arguments of all of them. */

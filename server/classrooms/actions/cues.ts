@@ -34,7 +34,8 @@ export class Cues {
     try {
       return await this.#dispatch(cue, ref);
     } catch (error) {
-      if (error instanceof Cancelled) return refusal('refused', 'the lesson or the class has been closed');
+      if (error instanceof Cancelled)
+        return refusal('refused', 'the lesson or the class has been closed', 'class-closed');
       if (error instanceof QueueFull) return refusal('too-fast', error.message);
       throw error;
     } finally {
@@ -61,7 +62,7 @@ export class Cues {
         return { ok: true };
       case 'extra-time':
         if (!stored.roster.has(cue.person))
-          return refusal('refused', 'person: this student has left the class');
+          return refusal('refused', 'person: this student has left the class', 'student-left');
         await stored.roster.setExtraTime(cue.person, cue.isGiven);
         return { ok: true };
       case 'skip-decisions':

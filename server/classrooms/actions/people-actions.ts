@@ -26,6 +26,8 @@ export async function actOnPeople(
         return refusal(
           'refused',
           `url: ${action.url} is not an address of this server; choose from ${joinUrls.join(', ')}`,
+          'unknown-address',
+          { url: action.url },
         );
       }
       await wall.set({ joinUrl: action.url });
@@ -42,7 +44,7 @@ async function actOnStudent(
 ): Promise<RequestResult<object>> {
   const { node, person = roster.at(cluster.id, node)[0] } = action;
   if (person === undefined || roster.placeOf(person)?.node !== node) {
-    return refusal('refused', `node: there is no student at ${node}`);
+    return refusal('refused', `node: there is no student at ${node}`, 'empty-node', { node });
   }
   switch (action.kind) {
     case 'rename': {

@@ -66,7 +66,7 @@ export class ScreenSessions {
   selectCluster(connection: Connection, cluster: string | null): RequestResult<object> {
     const { act, screenConnections, screens } = this.#deps;
     if (cluster !== null && act.find(cluster) === null)
-      return refusal('refused', `cluster: ${cluster} is not part of the current act`);
+      return refusal('refused', `cluster: ${cluster} is not part of the current act`, 'unknown-cluster');
     screenConnections.look(connection, this.#resolve(cluster), cluster);
     screens.publishAll();
     return { ok: true };

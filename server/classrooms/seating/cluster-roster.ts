@@ -85,11 +85,17 @@ export class ClusterRoster {
 
   async rename(person: PersonId, asked: string): Promise<RequestResult<{ name: string }>> {
     const wanted = cleanName(asked);
-    if (wanted === '') return refusal('refused', 'name: enter a name with at least one visible character');
+    if (wanted === '')
+      return refusal('refused', 'name: enter a name with at least one visible character', 'empty-name');
     if (isReserved(wanted))
-      return refusal('refused', "name: this name could be mistaken for the instructor's; choose another");
+      return refusal(
+        'refused',
+        "name: this name could be mistaken for the instructor's; choose another",
+        'reserved-name',
+      );
     const name = await this.#roster.rename(person, wanted);
-    if (name === null) return refusal('refused', 'node: that student is no longer at this node');
+    if (name === null)
+      return refusal('refused', 'node: that student is no longer at this node', 'student-moved');
     return { ok: true, name };
   }
 
@@ -100,7 +106,8 @@ export class ClusterRoster {
     reason: GoneReason | null,
   ): Promise<RequestResult<object>> {
     const node = this.#roster.placeOf(person)?.node;
-    if (node === undefined) return refusal('refused', 'node: that student is no longer at this node');
+    if (node === undefined)
+      return refusal('refused', 'node: that student is no longer at this node', 'student-moved');
     const taken = await this.#grants.take(person, departure);
     if (!taken.ok) return taken;
     this.#clear(person, node, reason);

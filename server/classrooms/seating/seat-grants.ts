@@ -63,7 +63,9 @@ export class SeatGrants {
     const { refused } = this.#sequencer;
     if (refused !== null) return refused;
     const stood = await this.#roster.remove(person, departure);
-    return stood ? { ok: true } : refusal('refused', 'node: that student is no longer at this node');
+    return stood
+      ? { ok: true }
+      : refusal('refused', 'node: that student is no longer at this node', 'student-moved');
   }
 
   /** A bot takes the seat, unless somebody still sits there. What cannot be recorded now is recorded later. */

@@ -2,6 +2,7 @@ import type { AskedQuestion, Questions } from '../../../shared/teaching/asked-qu
 import {
   applyQuestionEvent,
   checkVote,
+  POLLS_MAX,
   type QuestionEvent,
   type Refused,
   type Vote,
@@ -81,5 +82,8 @@ function reduce(state: ClassroomState, event: QuestionEvent): ClassroomState | R
 }
 
 function toReply(refused: Refused | null): RequestResult<object> {
-  return refused === null ? { ok: true } : refusal('refused', refused.refusal);
+  if (refused === null) return { ok: true };
+  const { refusal: message, reason } = refused;
+  if (reason === 'too-many-questions') return refusal('refused', message, reason, { max: POLLS_MAX });
+  return reason === undefined ? refusal('refused', message) : refusal('refused', message, reason);
 }

@@ -15,7 +15,7 @@ type Result = RequestResult<object>;
 type Sections = Pick<StoredClassroom, 'history' | 'roster'>;
 type Writes = NonNullable<MergeRound['decision']>['writes'];
 
-const OVER = refusal('refused', 'this merge is over');
+const OVER = refusal('refused', 'this merge is over', 'merge-over');
 
 /** Lets a class merge a conflict together. Every method throws StoreError. */
 export class Merges {
@@ -36,15 +36,21 @@ export class Merges {
       if (round?.phase === 'open' || round?.phase === 'writing')
         return round.cluster === cluster && round.key === key
           ? round
-          : refusal('refused', 'finish the open merge first');
+          : refusal('refused', 'finish the open merge first', 'merge-open');
       const simulation = this.#act.find(cluster)?.cluster.sequencer.simulation;
-      if (simulation === undefined) return refusal('refused', 'cluster: is not part of this act');
+      if (simulation === undefined)
+        return refusal('refused', 'cluster: is not part of this act', 'unknown-cluster');
       if (this.#stored.history.current.lesson !== null)
-        return refusal('refused', 'leave the lesson for free play first');
+        return refusal('refused', 'leave the lesson for free play first', 'merge-in-lesson');
       const isMerge = lost === undefined && writes === undefined;
       const conflict = isMerge ? conflictOf(simulation, key) : lossOf(simulation, key, { lost, writes });
       if (conflict === null)
-        return refusal('refused', `${key} has no ${isMerge ? 'conflict to merge' : 'lost writes'}`);
+        return refusal(
+          'refused',
+          `${key} has no ${isMerge ? 'conflict to merge' : 'lost writes'}`,
+          isMerge ? 'no-conflict' : 'no-lost-writes',
+          { key },
+        );
       return {
         ...conflict,
         number: (round?.number ?? 0) + 1,
@@ -61,11 +67,11 @@ export class Merges {
     return this.#change((round) => {
       if (round?.number !== number || round.phase !== 'open') return OVER;
       if (this.#stored.roster.placeOf(person)?.cluster !== round.cluster)
-        return refusal('refused', 'this merge is in another cluster');
+        return refusal('refused', 'this merge is in another cluster', 'merge-elsewhere');
       // A node may also hold items that were added after the merge began. Those stay in any case.
       const keep = candidatesOf(round.versions).filter((item) => wanted.includes(item));
       if (!areSets(round.versions) && keep.length !== 1)
-        return refusal('refused', 'keep: choose one of the conflicting values');
+        return refusal('refused', 'keep: choose one of the conflicting values', 'unknown-version');
       return { ...round, proposals: { ...round.proposals, [person]: keep } };
     });
   }
@@ -83,7 +89,8 @@ export class Merges {
         write === 'own'
           ? this.#ownWrites(round, running)
           : running.slice(0, 1).map((node) => ({ node, keep: classChoice(round) }));
-      if (writes.length === 0) return refusal('refused', 'no running node has a proposal to write');
+      if (writes.length === 0)
+        return refusal('refused', 'no running node has a proposal to write', 'no-proposal');
       return { ...round, phase: 'writing', decision: { at: simulation.now, writes } };
     });
     return result.ok ? this.sendWrites() : result;

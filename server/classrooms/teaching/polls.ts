@@ -23,14 +23,16 @@ export interface PollDeps {
 }
 
 const OK = { ok: true } as const;
-const NONE = refusal('refused', 'there is no current question');
+const NONE = refusal('refused', 'there is no current question', 'no-question');
 const UNDECIDED = refusal(
   'refused',
   'question: the run has not answered it yet; it is graded as soon as it has',
+  'question-undecided',
 );
 const TOO_HARD = refusal(
   'refused',
   'question: grading it needs more computation than the limit allows: ask about a simpler fact',
+  'question-too-costly',
 );
 
 /** Votes, and the instructor's cues about the question on the screens. Every method throws StoreError. */
@@ -110,7 +112,8 @@ export class Polls {
     if ((asked.role?.kind === 'prediction' || asked.role?.kind === 'apply') && lesson !== null) {
       return questions.apply({ kind: 'grade', index, ...(await lesson.gradesFor(asked.role.kind)) });
     }
-    if (!isGradable(asked.question)) return refusal('refused', 'question: it has no correct answer to grade');
+    if (!isGradable(asked.question))
+      return refusal('refused', 'question: it has no correct answer to grade', 'question-not-gradable');
     const others = (await lesson?.otherRuns()) ?? null;
     const graded = clusters()
       .filter(({ id }) => !isFinal(asked, id))

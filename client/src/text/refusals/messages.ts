@@ -1,0 +1,82 @@
+import { defineMessages } from '../define-messages.ts';
+
+export const t = defineMessages({
+  'connection.no-room': 'There is no classroom with this code.',
+  'connection.not-allowed': 'This link or device doesn’t have access.',
+  'connection.reload': 'There is a newer version of this page. Please reload.',
+  'connection.ended': 'This classroom has ended.',
+  'connection.crowded': 'The server is full at the moment. Trying again…',
+
+  cannotResume: 'This class can’t be resumed',
+  cannotResumeBecause: 'This class can’t be resumed. {explanation}',
+  'resume.damaged': 'Its recording is damaged at line {line}.',
+  'resume.version': 'It was recorded by a newer version of Quorum Call.',
+  'resume.swapped': 'Its file contains the recording of a different class.',
+  'resume.unwritable': 'The server has no permission to write to its recording.',
+  'resume.people': 'Its list of students is missing, damaged or from a newer version.',
+  'resume.unplayable': 'Its recording is incompatible with this version of Quorum Call.',
+
+  'code.malformed': 'The server couldn’t understand the request. Nothing was changed.',
+  'code.not-allowed': 'You don’t have permission to do that. Nothing was changed.',
+  'code.too-fast': 'Too many requests. Wait a second, then try again.',
+  'code.refused': 'That isn’t possible right now. Nothing was changed.',
+  'code.full': 'This classroom is full. Ask your instructor to add more nodes.',
+  'code.locked': 'This classroom is locked. Ask your instructor to unlock it.',
+  'code.blocked': 'Your instructor blocked this device.',
+  'code.no-seat': 'You don’t have a seat in this classroom. Join again.',
+  'code.ended': 'This classroom has ended.',
+  'code.cannot-record':
+    'The server can’t write the recording, so it is rejecting all requests. Tell your instructor.',
+  'code.internal': 'Something went wrong on the server. Nothing was changed.',
+  'code.offline': 'Your device is not connected. Nothing was sent.',
+  'code.no-answer': 'No answer from the server yet.',
+  'code.too-large': 'That is too long to send. Nothing was sent.',
+
+  // `message` is the server's English text, for a refusal that names no known reason.
+  unknownReason: 'Couldn’t do that: {message}.',
+
+  'reason.already-seated': 'You already have a seat.',
+  'reason.empty-name': 'Enter a name with at least one visible character.',
+  'reason.reserved-name': 'This name could be mistaken for the instructor’s. Choose another.',
+  'reason.student-left': 'That student has left the class.',
+  'reason.student-moved': 'That student is no longer at this node.',
+  'reason.empty-node': 'There is no student at {node}.',
+  'reason.unknown-address': '{url} is not an address of this server. Choose one from the list.',
+
+  'reason.class-closed': 'The lesson or the class has been closed.',
+  'reason.unknown-cluster': 'That cluster is no longer running.',
+  'reason.too-many-acts': 'A classroom can have at most {max, number} acts. Open a new classroom.',
+  'reason.too-many-nodes': 'That needs {nodes, number} nodes, but this server allows {max, number}.',
+  'reason.too-many-clusters': 'At most {max, number} clusters can run at a time.',
+  'reason.kill-disabled':
+    'Killing this server is disabled. Its operator can allow it with the KILLABLE setting.',
+  'reason.kill-needs-password': 'Sign in with the instructor password to kill the server.',
+
+  'reason.not-paused': 'Pause time first.',
+  'reason.future-moment': 'That moment has not happened yet.',
+  'reason.cannot-replay': 'The recording can’t be replayed to that point.',
+  'reason.superseded': 'A later action replaced this one.',
+
+  'reason.no-question': 'There is no current question.',
+  'reason.vote-closed': 'The vote is closed.',
+  'reason.vote-open': 'Close the question first.',
+  'reason.second-vote-taken': 'There has already been a second vote.',
+  'reason.too-many-questions': 'A classroom can have at most {max, number} questions. Open a new classroom.',
+  'reason.question-undecided':
+    'The run has not answered this question yet. It will be graded as soon as it has.',
+  'reason.question-too-costly': 'Grading this question takes too much computation. Ask about a simpler fact.',
+  'reason.question-not-gradable': 'This question has no correct answer to grade.',
+
+  'reason.merge-over': 'This merge is over.',
+  'reason.merge-open': 'Finish the open merge first.',
+  'reason.merge-in-lesson': 'Leave the lesson for free play first.',
+  'reason.merge-elsewhere': 'This merge is in another cluster.',
+  'reason.no-conflict': '{key} has no conflict to merge.',
+  'reason.no-lost-writes': '{key} has no lost writes.',
+  'reason.unknown-version': 'Choose one of the conflicting values.',
+  'reason.no-proposal': 'No running node has a proposal to write.',
+
+  // The canvas
+
+  // Merging cells of the canvas
+});

@@ -1,0 +1,62 @@
+/**
+ * The reasons that a refusal can name, each with the names of its values. Pages word them from
+ * `client/src/text/refusals/messages.ts`.
+ */
+export const REFUSAL_REASONS = {
+  // Students and seats
+  'already-seated': [],
+  'empty-name': [],
+  'reserved-name': [],
+  'student-left': [],
+  'student-moved': [],
+  'empty-node': ['node'],
+  'unknown-address': ['url'],
+
+  // Acts and clusters
+  'class-closed': [],
+  'unknown-cluster': [],
+  'too-many-acts': ['max'],
+  'too-many-nodes': ['nodes', 'max'],
+  'too-many-clusters': ['max'],
+  'kill-disabled': [],
+  'kill-needs-password': [],
+
+  // Time
+  'not-paused': [],
+  'future-moment': [],
+  'cannot-replay': [],
+  superseded: [],
+
+  // Questions
+  'no-question': [],
+  'vote-closed': [],
+  'vote-open': [],
+  'second-vote-taken': [],
+  'too-many-questions': ['max'],
+  'question-undecided': [],
+  'question-too-costly': [],
+  'question-not-gradable': [],
+
+  // Merging a key in free play
+  'merge-over': [],
+  'merge-open': [],
+  'merge-in-lesson': [],
+  'merge-elsewhere': [],
+  'no-conflict': ['key'],
+  'no-lost-writes': ['key'],
+  'unknown-version': [],
+  'no-proposal': [],
+
+  // The canvas
+
+  // Merging cells of the canvas
+} as const satisfies Record<string, readonly string[]>;
+
+export type RefusalReason = keyof typeof REFUSAL_REASONS;
+
+/** The values that go with a reason, as a list of no or one argument. */
+export type ReasonValues<Reason extends RefusalReason> = [(typeof REFUSAL_REASONS)[Reason][number]] extends [
+  never,
+]
+  ? []
+  : [values: Record<(typeof REFUSAL_REASONS)[Reason][number], string | number>];

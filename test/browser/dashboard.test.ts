@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
-import { setupWords } from '../../client/src/features/cluster-setup/words.ts';
+import { t } from '../../client/src/features/cluster-setup/messages.ts';
 import { bothSaidYes } from '../../shared/lessons/english/05-both-said-yes.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { type BrowserClass, join as joinOnPhone, PHONE } from '../support/browser.ts';
@@ -31,7 +31,7 @@ async function changeSystem(page: Page, title: string, workload?: string): Promi
   const dialog = page.getByRole('dialog', { name: 'Change system' });
   const system = dialog.getByRole('radio', { name: title });
   await button(page, 'Start this system').waitFor();
-  if (!(await system.isVisible())) await dialog.getByText(setupWords.families.textbook).first().click();
+  if (!(await system.isVisible())) await dialog.getByText(t('families.textbook')).first().click();
   await system.check();
   if (workload !== undefined) await dialog.getByRole('radio', { name: workload }).press('Space');
   await button(page, 'Start this system').click();

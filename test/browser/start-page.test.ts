@@ -1,10 +1,11 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { bothSaidYes as words } from '../../shared/lessons/english/05-both-said-yes.ts';
-import { setupWords } from '../../client/src/features/cluster-setup/words.ts';
+import { t } from '../../client/src/features/cluster-setup/messages.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { hostExportedSite } from '../support/static-host.ts';
+import { READY_SETUPS } from '../../shared/classroom/ready-setups.ts';
 
 const stage = new SteppedStage();
 
@@ -44,7 +45,7 @@ test('a laptop’s first screen has every way in, and explains each live set-up'
   onTestFinished(() => page.close());
   await page.goto(`http://127.0.0.1:${stage.server.port}/`);
   await page.getByRole('button', { name: 'Heal the partition' }).waitFor();
-  for (const { text } of Object.values(setupWords.ready)) await page.getByText(text).waitFor();
+  for (const { id } of READY_SETUPS) await page.getByText(t(`ready.${id}.text`)).waitFor();
   const box = page.locator('.ways').boundingBox();
   await expectNow(box.then(({ y, height }) => y + height)).toBeLessThanOrEqual(768);
 });

@@ -2,12 +2,12 @@ import { flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { forEveryCluster } from '../../client/src/pages/console/acts/everywhere.ts';
 import { seatingPreviewOf, startOf } from '../../client/src/pages/console/acts/next-act.ts';
-import { actWords } from '../../client/src/pages/console/acts/words.ts';
 import { ConnectedConsole } from '../../client/src/pages/console/state/connect.svelte.ts';
 import type { Connection } from '../../client/src/net/connection.ts';
 import { FaultList } from '../../client/src/moments/faults.ts';
 import type { ClientEventName, ServerEventName, ServerPayload } from '../../shared/wire/events.ts';
 import { CUT_AB, HEADER, Run } from './console-support.ts';
+import { seatingText } from '../../client/src/pages/console/acts/seating-text.ts';
 
 /** A server that the test speaks for. */
 class Line implements Connection {
@@ -171,7 +171,7 @@ describe('the form of the next act', () => {
   test('says what becomes of everybody', () => {
     const summary = { ...NEWS, clusters: [cluster('a')] };
     const say = (nodes: number[], overflow: 'share' | 'grow', more: Partial<typeof NEWS> = {}): string =>
-      actWords.seatingPreview(
+      seatingText(
         seatingPreviewOf(
           nodes.map((count) => ({ nodes: count })),
           overflow,

@@ -4,7 +4,7 @@ import SituationStrip from '../../client/src/diagrams/status/SituationStrip.svel
 import { LiveNarrative } from '../../client/src/live/live-narrative.svelte.ts';
 import Wall from '../../client/src/pages/wall/Wall.svelte';
 import { networkViewOf } from '../../client/src/diagrams/status/network-view.ts';
-import { clusterWords } from '../../client/src/diagrams/status/words.ts';
+import { t } from '../../client/src/diagrams/status/messages.ts';
 import { assess, type Situation } from '../../shared/analysis/situation.ts';
 import { Simulation } from '../../shared/engine/simulation.ts';
 import type { Command } from '../../shared/engine/command.ts';
@@ -48,7 +48,7 @@ test('what each side can do with which key is in words on the console and on the
   render(SituationStrip, { situation });
   const services = [...new Set(situation.sides.flatMap(({ keys }) => Object.values(keys)))];
   for (const service of services) {
-    expect(screen.getAllByText(clusterWords.keyServices[service]).length).toBeGreaterThan(0);
+    expect(screen.getAllByText(t(`keyServices.${service}`)).length).toBeGreaterThan(0);
   }
   cleanup();
   const live = {
@@ -64,5 +64,5 @@ test('what each side can do with which key is in words on the console and on the
   render(Wall, { live: live as never, simulation, place: null, ...join });
   const shut = situation.sides.filter(({ keys }) => Object.values(keys).includes('none'));
   expect(shut.length).toBeGreaterThan(0);
-  expect(screen.getAllByText(clusterWords.keyServices.none).length).toBeGreaterThanOrEqual(shut.length);
+  expect(screen.getAllByText(t('keyServices.none')).length).toBeGreaterThanOrEqual(shut.length);
 });

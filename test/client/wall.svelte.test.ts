@@ -10,6 +10,7 @@ import type { ActClusterSummary } from '../../shared/wire/classroom.ts';
 import type { Hello, ServerPayload } from '../../shared/wire/events.ts';
 import { sceneContent, slideOf } from './slide-support.ts';
 import { FakeConnection } from './student-support.ts';
+import { t } from '../../client/src/pages/wall/messages.ts';
 
 const ID = '2026-12-18-abcdefgh';
 type Summary = NonNullable<ActClusterSummary['summary']>;
@@ -106,7 +107,7 @@ test('totals are one sentence, and say the worst of each cluster once', () => {
   const silent = cluster(3, { writes: writes({ info: 2 }) });
   const sentence = (clusters: ActClusterSummary[]) =>
     totalsOf(clusters)
-      .map(({ subject, did }) => `${subject} ${did}`)
+      .map(({ outcome, ...values }) => t(`outcome.${outcome}`, values))
       .join(', ');
   expect(sentence([lost, refused, lost, silent])).toBe(
     '2 clusters lost writes, 1 had failed writes, 1 had unknown outcomes',

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts';
-  import { clusterWords } from '../status/words.ts';
+  import { t } from '../status/messages.ts';
   import { spacetimeWords as words } from './words.ts';
   import { HOLLOW, SIGN_PATHS, SIGN_TOKENS, type SignStyle } from './sign-styles.ts';
 
@@ -22,7 +22,7 @@
       <svg viewBox="0 0 24 12" style:color={`var(${token})`} aria-hidden="true">
         <path class="open" d="M1 6H17" /><path d="M23 6L15 1.5V10.5Z" />
       </svg>
-      {clusterWords.styles[style]}
+      {t(`styles.${style}`)}
     </li>
   {/each}
   <li>

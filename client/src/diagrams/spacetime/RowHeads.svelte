@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { clusterWords } from '../status/words.ts';
   import { spacetimeWords as words } from './words.ts';
   import GroupShape from '../../ui/GroupShape.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { minus, plus, x } from '../../ui/icons.ts';
   import type { Diagram } from './diagram-state.svelte.ts';
   import type { Rows } from './rows.ts';
+  import { groupLabel } from '../status/labels.ts';
 
   /** The names of the lines: groups can be drawn as one line, nodes can be left out. */
   let { diagram, rows }: { readonly diagram: Diagram; readonly rows: Rows } = $props();
@@ -13,7 +13,7 @@
 
 <ul aria-label={words.lines}>
   {#each rows.list as row, index (row.key)}
-    {@const group = clusterWords.group(row.group)}
+    {@const group = groupLabel(row.group)}
     {@const isFirst = row.group !== rows.list[index - 1]?.group}
     <li style:top={`${row.y}px`}>
       {#if isFirst}

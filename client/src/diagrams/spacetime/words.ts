@@ -1,7 +1,7 @@
 import type { LossCause } from '../../../../shared/sim/timeline.ts';
 import type { MarkName } from '../../../../shared/sim/protocol.ts';
 import type { MessageBin } from './message-bins.ts';
-import { clusterWords } from '../status/words.ts';
+import { t } from '../status/messages.ts';
 import { counted, exactTime, LOCALE } from '../../text/format.ts';
 
 const MESSAGES = { one: 'message', other: 'messages' };
@@ -50,7 +50,7 @@ export const spacetimeWords = {
   heaped: (all: number, scale: number, slotMs: number): string =>
     `${counted(all, MESSAGES)}. Dense traffic is shown as bars: a full bar is ${scale.toLocaleString(LOCALE)} in ${length(slotMs)}. Zoom in to see arrows.`,
   bin: (name: string, { from, until, counts }: MessageBin): string =>
-    `${name}, ${exactTime(from)} to ${exactTime(until)}: ${counts.map(({ kind, count }) => `${count.toLocaleString(LOCALE)} ${kind === 'lost' ? 'sent and lost' : `arrived: ${clusterWords.styles[kind]}`}`).join(', ')}`,
+    `${name}, ${exactTime(from)} to ${exactTime(until)}: ${counts.map(({ kind, count }) => `${count.toLocaleString(LOCALE)} ${kind === 'lost' ? 'sent and lost' : `arrived: ${t(`styles.${kind}`)}`}`).join(', ')}`,
   shown: (all: number, from: string, until: string): string =>
     `${counted(all, MESSAGES)}, ${from} to ${until}`,
   nothingChosen: 'Select an arrow, a symbol or a bar to see its details and what caused it.',

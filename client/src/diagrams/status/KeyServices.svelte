@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Table } from '../../../../shared/base/table.ts';
   import type { KeyService } from '../../../../shared/systems/system.ts';
-  import { clusterWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import { servedKeys } from './key-service.ts';
 
   /** Which keys a side can serve: a sign, a word and the keys, so that no colour is needed. */
@@ -24,18 +24,18 @@
   /** One that is left over is named: to count it takes as much room. */
   function naming(all: readonly string[]): string {
     if (all.length <= most + 1) return all.join(', ');
-    return `${all.slice(0, most).join(', ')} ${words.moreKeys(all.length - most)}`;
+    return `${all.slice(0, most).join(', ')} ${t('moreKeys', { count: all.length - most })}`;
   }
 </script>
 
 {#if served.length > 0}
-  <ul aria-label={words.keys}>
+  <ul aria-label={t('keys')}>
     {#each served as { service, keys: all } (service)}
       <li data-service={service}>
         <svg viewBox="-11 -11 22 22" aria-hidden="true">
           <circle r="8" /><path d={SIGNS[service]} />
         </svg>
-        <b>{words.keyServices[service]}</b>
+        <b>{t(`keyServices.${service}`)}</b>
         {naming(all)}
       </li>
     {/each}

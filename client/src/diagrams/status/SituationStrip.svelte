@@ -11,7 +11,7 @@
   import KeyServices from './KeyServices.svelte';
   import { headlineTones as tones } from './tones.ts';
   import { whyOf } from './late.ts';
-  import { clusterWords } from './words.ts';
+  import { t } from './messages.ts';
   import { sentence } from '../../text/format.ts';
   import { sideName } from '../../text/faults.ts';
   import GroupShape from '../../ui/GroupShape.svelte';
@@ -38,8 +38,8 @@
   );
   const headline = $derived(minority?.state ?? situation.headline);
   const title = $derived.by(() => {
-    if (minority !== undefined) return clusterWords.status.minority;
-    const word = clusterWords.headline[headline];
+    if (minority !== undefined) return t('status.minority');
+    const word = t(`headline.${headline}`);
     return headline === 'conflicts' ? `${word} ${situation.conflicts}` : word;
   });
   const Mark = $derived(marks[headline]);
@@ -52,7 +52,7 @@
   }
 </script>
 
-<section class="situation" aria-label={clusterWords.status.title}>
+<section class="situation" aria-label={t('status.title')}>
   <p class="headline {tones[headline]}" data-headline={headline}>
     <Mark size={22} aria-hidden="true" />
     <strong>{title}</strong>
@@ -66,23 +66,22 @@
       <li class={tones[side.state]} title={sentence(side.text)}>
         {#each side.groups as group (group)}<GroupShape {group} size={18} />{/each}
         <span class="name">{sideName(side)}</span>
-        <span class="count tabular">{clusterWords.status.nodes(side.nodes.length)}</span>
-        <span class="state"><SideMark size={15} aria-hidden="true" />{clusterWords.headline[side.state]}</span
-        >
+        <span class="count tabular">{t('status.nodes', { count: side.nodes.length })}</span>
+        <span class="state"><SideMark size={15} aria-hidden="true" />{t(`headline.${side.state}`)}</span>
         {#if side.leader !== null}
           <span class="leader"
-            ><Crown size={14} aria-hidden="true" />{clusterWords.status.leads(side.leader)}</span
+            ><Crown size={14} aria-hidden="true" />{t('status.leads', { node: side.leader })}</span
           >
         {/if}
         <span class="keys"><KeyServices keys={side.keys} most={4} /></span>
       </li>
     {/each}
     {#if situation.sides.length > SIDES_MAX}
-      <li>{clusterWords.status.more(situation.sides.length - SIDES_MAX)}</li>
+      <li>{t('status.more', { count: situation.sides.length - SIDES_MAX })}</li>
     {/if}
   </ul>
   {#if situation.conflicts > 0 && situation.headline !== 'conflicts'}
-    <p class="conflicts">{clusterWords.headline.conflicts} {situation.conflicts}</p>
+    <p class="conflicts">{t('headline.conflicts')} {situation.conflicts}</p>
   {/if}
 </section>
 

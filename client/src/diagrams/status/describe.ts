@@ -1,11 +1,12 @@
-import { clusterWords as words } from './words.ts';
+import { t } from './messages.ts';
 import type { BundleView } from './bundles.ts';
 import type { NodeView, NetworkView } from './network-view.ts';
+import { groupLabel, roleLabel } from './labels.ts';
 
 /** A node in one line, for ears and for the text beside the picture: `n3, Group A, leader, term 4`. */
 export function describeNode(node: NodeView, networkView: NetworkView, name: string | undefined): string {
   const group = networkView.groups[node.group];
-  return [node.id, name, group === undefined ? undefined : words.group(group.name), ...describeState(node)]
+  return [node.id, name, group === undefined ? undefined : groupLabel(group.name), ...describeState(node)]
     .filter((part) => part !== undefined)
     .join(', ');
 }
@@ -13,16 +14,16 @@ export function describeNode(node: NodeView, networkView: NetworkView, name: str
 /** A node's role and state, without its name: `leader`, `term 4`. */
 function describeState(node: NodeView): string[] {
   const parts: string[] = [];
-  if (node.state === 'crashed') parts.push(words.crashed);
+  if (node.state === 'crashed') parts.push(t('crashed'));
   else {
-    if (node.role !== '') parts.push(words.role(node.role));
-    if (node.term !== null) parts.push(words.term(node.term));
-    if (node.state === 'paused') parts.push(words.paused);
+    if (node.role !== '') parts.push(roleLabel(node.role));
+    if (node.term !== null) parts.push(t('term', { term: node.term }));
+    if (node.state === 'paused') parts.push(t('paused'));
   }
-  if (node.isolated) parts.push(words.isolated);
-  if (node.siblings > 0) parts.push(words.conflict(node.siblings));
-  if (node.seat === 'bot') parts.push(words.bot);
-  if (node.seat === 'away') parts.push(words.away);
+  if (node.isolated) parts.push(t('isolated'));
+  if (node.siblings > 0) parts.push(t('conflict', { values: node.siblings }));
+  if (node.seat === 'bot') parts.push(t('bot'));
+  if (node.seat === 'away') parts.push(t('away'));
   return parts;
 }
 
@@ -30,10 +31,10 @@ function describeState(node: NodeView): string[] {
 export function describeBundle(bundle: BundleView, networkView: NetworkView): string {
   const [a, b] = namesOf(bundle, networkView);
   const parts = [describeLinks(bundle, a, b)];
-  if (bundle.slowBy > 0) parts.push(words.slowBy(bundle.slowBy));
-  if (bundle.loss > 0) parts.push(words.lossy(bundle.loss));
-  if (bundle.waiting > 0) parts.push(words.wait(bundle.waiting));
-  return `${words.links(a, b)}: ${parts.join(', ')}`;
+  if (bundle.slowBy > 0) parts.push(t('slowBy', { ms: bundle.slowBy }));
+  if (bundle.loss > 0) parts.push(t('lossy', { percent: Number((bundle.loss / 10_000).toFixed(1)) }));
+  if (bundle.waiting > 0) parts.push(t('wait', { messages: bundle.waiting }));
+  return `${t('links', { a, b })}: ${parts.join(', ')}`;
 }
 
 function namesOf(bundle: BundleView, networkView: NetworkView): [string, string] {
@@ -41,19 +42,19 @@ function namesOf(bundle: BundleView, networkView: NetworkView): [string, string]
 }
 
 function nameAt(networkView: NetworkView, index: number): string {
-  return words.group(networkView.groups[index]?.name ?? '');
+  return groupLabel(networkView.groups[index]?.name ?? '');
 }
 
 function describeLinks(bundle: BundleView, a: string, b: string): string {
   switch (bundle.state) {
     case 'up':
     case 'cut':
-      return words.linkStates[bundle.state];
+      return t(`linkStates.${bundle.state}`);
     case 'one-way-ab':
-      return words.oneWay(a, b);
+      return t('oneWay', { from: a, to: b });
     case 'one-way-ba':
-      return words.oneWay(b, a);
+      return t('oneWay', { from: b, to: a });
     case 'partly':
-      return `${words.linkStates.partly}, ${words.openLinks(bundle.open, bundle.links)}`;
+      return `${t('linkStates.partly')}, ${t('openLinks', { open: bundle.open, links: bundle.links })}`;
   }
 }

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { SetupDraft } from './draft.svelte.ts';
-  import { setupWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Leaves a system's decisions to the students. Empty for a system that has none. */
   let { draft }: { readonly draft: SetupDraft } = $props();
@@ -18,9 +18,9 @@
         aria-describedby={id}
         onchange={({ currentTarget }) => draft.decideByHand(currentTarget.checked)}
       />
-      {t.byHand}
+      {t('byHand')}
     </label>
-    <p {id}>{decisions.map(({ text }) => text).join(' ')} {t.byHandText}</p>
+    <p {id}>{decisions.map(({ text }) => text).join(' ')} {t('byHandText')}</p>
   </div>
 {/if}
 

@@ -6,7 +6,7 @@
   import SettingsOf from './SettingsOf.svelte';
   import SystemSelect from './SystemSelect.svelte';
   import Systems from './Systems.svelte';
-  import { setupWords as t } from './words.ts';
+  import { t } from './messages.ts';
   import Workloads from './Workloads.svelte';
 
   /** Everything that can be chosen of a cluster before it begins. */
@@ -40,9 +40,9 @@
 <ByHandChoice {draft} />
 {#if pairs}
   <SystemSelect
-    label={t.second}
-    none={t.noSecond}
-    text={t.secondText}
+    label={t('second')}
+    none={t('noSecond')}
+    text={t('secondText')}
     systems={offer.systems.filter(({ id }) => id !== first.system)}
     value={second?.system ?? null}
     onchange={(system) => (draft.second = system === null ? null : { system, knobs: {} })}
@@ -51,24 +51,24 @@
 <Workloads workloads={offer.workloads} value={draft.workload} onchange={(id) => draft.play(id)} />
 {#each draft.parts as part (part)}
   <SystemSelect
-    label={t.store(part)}
-    none={t.sameStore}
-    text={t.storeText(part)}
+    label={t('store', { part })}
+    none={t('sameStore')}
+    text={t('storeText', { part })}
     systems={offer.systems.filter(({ id }) => id !== first.system)}
     value={draft.storeOf(part)?.system ?? null}
     onchange={(system) => draft.setStore(part, system === null ? null : { system, knobs: {} })}
   />
 {/each}
 <div class="numbers">
-  <NumberField label={t.nodes} hint={t.nodesHint} min={1} max={300} bind:value={draft.nodes} />
-  <NumberField label={t.groups} hint={t.groupsHint} min={1} max={26} bind:value={draft.groups} />
+  <NumberField label={t('nodes')} hint={t('nodesHint')} min={1} max={300} bind:value={draft.nodes} />
+  <NumberField label={t('groups')} hint={t('groupsHint')} min={1} max={26} bind:value={draft.groups} />
 </div>
 <OverflowChoice bind:value={draft.overflow} />
 <div>
   {#if system?.membersChange === true}
     <details>
-      <summary>{t.advanced}</summary>
-      <NumberField label={t.spares} hint={t.sparesHint} min={0} max={300} bind:value={draft.spares} />
+      <summary>{t('advanced')}</summary>
+      <NumberField label={t('spares')} hint={t('sparesHint')} min={0} max={300} bind:value={draft.spares} />
     </details>
   {/if}
   {#each settings as { place, chosen, keep } (`${place} ${chosen.system}`)}

@@ -5,7 +5,7 @@
   import { pages } from '../../text/common.ts';
   import ClusterFields from './ClusterFields.svelte';
   import { SetupDraft, type Start } from './draft.svelte.ts';
-  import { setupWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** What a class plays. Everything has a sensible choice already, so its button alone is enough. */
   type Props = {
@@ -58,7 +58,7 @@
       </Button>
     </div>
   {:else if loadFailed}
-    <p class="failure" role="alert">{t.noSystems}</p>
+    <p class="failure" role="alert">{t('noSystems')}</p>
     <Button onclick={load}>{pages.tryAgain}</Button>
   {:else}
     <p>{pages.loading}</p>

@@ -1,21 +1,20 @@
 <script lang="ts">
   import type { Overflow } from '../../../../shared/wire/classroom.ts';
   import Segmented from '../../ui/Segmented.svelte';
-  import { setupWords } from './words.ts';
+  import { t } from './messages.ts';
 
   /** What becomes of students who find no free node. */
   let { value = $bindable() }: { value: Overflow } = $props();
 
-  const words = setupWords.overflow;
   const options = (['share', 'grow', 'refuse'] as const).map((each) => ({
     value: each,
-    label: words[each][0],
+    label: t(`overflow.${each}.label`),
   }));
 </script>
 
 <div>
-  <Segmented label={words.title} {options} bind:value />
-  <p>{words[value][1]}</p>
+  <Segmented label={t('overflow.title')} {options} bind:value />
+  <p>{t(`overflow.${value}.text`)}</p>
 </div>
 
 <style>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { READY_SETUPS, type ReadySetup } from '../../../../shared/classroom/ready-setups.ts';
-  import { setupWords } from './words.ts';
+  import { t } from './messages.ts';
 
   /** One button for each ready set-up. */
   type Props = {
@@ -24,17 +24,16 @@
 
 <ul>
   {#each READY_SETUPS as setup (setup.id)}
-    {@const { title, text } = setupWords.ready[setup.id]}
     <li>
       <button
         type="button"
-        aria-label={title}
+        aria-label={t(`ready.${setup.id}.title`)}
         aria-describedby="{id}-{setup.id}"
         aria-disabled={isStarting}
         onclick={() => void start(setup)}
       >
-        <b>{title}</b>
-        <span id="{id}-{setup.id}">{text}</span>
+        <b>{t(`ready.${setup.id}.title`)}</b>
+        <span id="{id}-{setup.id}">{t(`ready.${setup.id}.text`)}</span>
       </button>
     </li>
   {/each}

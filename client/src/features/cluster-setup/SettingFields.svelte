@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { setupWords as t } from './words.ts';
+  import { t } from './messages.ts';
   import type { OfferedKnob, Settings } from '../../net/http.ts';
 
   /** The settings of a system, each with its real default, but for those that only scripts set. */
@@ -21,7 +21,7 @@
   }
 </script>
 
-{#if shown.length === 0}<p>{t.noSettings}</p>{/if}
+{#if shown.length === 0}<p>{t('noSettings')}</p>{/if}
 <ul>
   {#each shown as knob (knob.name)}
     <li>
@@ -58,14 +58,21 @@
         </select>
       {/if}
       {#if knob.kind === 'integer' && wrong.includes(knob.name)}
-        <p class="wrong" role="alert">{t.wrongSetting(knob.name, knob.min, knob.max, knob.unit)}</p>
+        <p class="wrong" role="alert">
+          {t('wrongSetting', { name: knob.name, min: knob.min, max: knob.max, unit: knob.unit })}
+        </p>
       {/if}
       <p id="{id}-{knob.name}-text">
         {knob.text}
         <span>
-          {#if knob.kind === 'integer'}{t.range(knob.min, knob.max, knob.unit, String(knob.default))}
-          {:else if knob.kind === 'boolean'}{t.defaultIs(knob.default ? t.on : t.off)}
-          {:else}{t.defaultIs(knob.default)}{/if}
+          {#if knob.kind === 'integer'}{t('range', {
+              min: knob.min,
+              max: knob.max,
+              unit: knob.unit,
+              value: String(knob.default),
+            })}
+          {:else if knob.kind === 'boolean'}{t('defaultIs', { value: knob.default ? t('on') : t('off') })}
+          {:else}{t('defaultIs', { value: knob.default })}{/if}
         </span>
       </p>
     </li>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { setupWords as t } from './words.ts';
+  import { t } from './messages.ts';
   import type { Offer, Settings } from '../../net/http.ts';
   import SettingFields from './SettingFields.svelte';
 
@@ -15,7 +15,7 @@
 
 <!-- A wrong value that is put away must be seen: a browser cannot point to what is hidden. -->
 <details bind:open oninvalidcapture={() => (open = true)}>
-  <summary>{t.settings(system.title)}</summary>
+  <summary>{t('settings', { system: system.title })}</summary>
   <p>{system.pacelc}</p>
   <SettingFields
     knobs={system.knobs}

@@ -1,8 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { setupWords as t } from './words.ts';
+  import { t } from './messages.ts';
   import type { Offer } from '../../net/http.ts';
   import { familiesOf, firstSentence } from './families.ts';
+  import { shortSystemTitle } from './short-system-title.ts';
 
   /** The choice of a system: families that open one at a time, so that a phone shows all of them at once. */
   type Props = {
@@ -18,14 +19,14 @@
 </script>
 
 <fieldset>
-  <legend>{t.system}</legend>
+  <legend>{t('system')}</legend>
   {#each families as family (family.name)}
     {@const chosen = family.systems.find((system) => system.id === value)}
     <details name={id} open={family.systems.some((system) => system.id === first)}>
       <summary>
-        <span class="family">{t.families[family.name]}</span>
+        <span class="family">{t(`families.${family.name}`)}</span>
         <span class={{ chosen: chosen !== undefined }}>
-          {chosen?.title ?? family.systems.map(({ title }) => t.shortTitle(title)).join(', ')}
+          {chosen?.title ?? family.systems.map(({ title }) => shortSystemTitle(title)).join(', ')}
         </span>
       </summary>
       <div class="cards">
@@ -41,7 +42,7 @@
             <span class="body">
               <span class="title">{system.title}</span>
               <span class="text">{firstSentence(system.summary)}</span>
-              <span class="note">{t.usually(system.label)}</span>
+              <span class="note">{t('usually', { label: system.label })}</span>
             </span>
           </label>
         {/each}

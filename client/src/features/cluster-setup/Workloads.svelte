@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { setupWords as t } from './words.ts';
+  import { t } from './messages.ts';
   import type { Offer } from '../../net/http.ts';
 
   /** The choice of a workload: a name each, and below what the chosen one is and what can go wrong with it. */
@@ -14,7 +14,7 @@
 </script>
 
 <fieldset aria-describedby="{id}-text">
-  <legend>{t.workload}</legend>
+  <legend>{t('workload')}</legend>
   <div class="names">
     {#each workloads as workload (workload.id)}
       <label>
@@ -32,8 +32,8 @@
   {#if chosen !== undefined}
     <div class="text" id="{id}-text" aria-live="polite">
       <p>{chosen.summary}</p>
-      <p><b>{t.invariant}</b> {chosen.invariant}</p>
-      <p><b>{t.anomaly}</b> {chosen.anomaly}</p>
+      <p><b>{t('invariant')}</b> {chosen.invariant}</p>
+      <p><b>{t('anomaly')}</b> {chosen.anomaly}</p>
     </div>
   {/if}
 </fieldset>

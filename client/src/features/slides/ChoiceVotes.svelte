@@ -1,6 +1,6 @@
 <script lang="ts">
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
-  import { slideWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** How the class voted, choice by choice. */
   type Props = {
@@ -26,7 +26,7 @@
       <div class="choice">
         <p dir="auto">
           {text}
-          {#if isSplit && clusters > 0}<em>{words.inClusters(clusters)}</em>{/if}
+          {#if isSplit && clusters > 0}<em>{t('inClusters', { count: clusters })}</em>{/if}
         </p>
         {#each counts as round, number (number)}
           <i
@@ -37,7 +37,7 @@
       </div>
       <strong class={['tabular', { both: counts.length > 1 }]}>
         {#if clusters > 0}
-          <OutcomeMark outcome="ok" size="1.2em" /><span class="unseen">{words.rightAnswer}</span>
+          <OutcomeMark outcome="ok" size="1.2em" /><span class="unseen">{t('rightAnswer')}</span>
         {/if}
         {counts.map((round) => round[index] ?? 0).join(' → ')}
       </strong>

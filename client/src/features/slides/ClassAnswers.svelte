@@ -2,7 +2,7 @@
   import ChoiceVotes from './ChoiceVotes.svelte';
   import type { ContentOf } from './content.ts';
   import GoalBar from './GoalBar.svelte';
-  import { slideWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** How the class voted and how many were right, or how many clusters reached the goal. */
   type Props = { readonly content: ContentOf<'result'>; readonly showsQuestion: boolean };
@@ -12,7 +12,14 @@
   const score = $derived.by(() => {
     const [first, second] = votes.filter(({ voters }) => voters > 0);
     if (first === undefined) return null;
-    return second === undefined ? words.wereRight(first) : words.improved(first, second);
+    return second === undefined
+      ? t('wereRight', { right: first.right, voters: first.voters })
+      : t('improved', {
+          right: first.right,
+          voters: first.voters,
+          laterRight: second.right,
+          laterVoters: second.voters,
+        });
   });
 </script>
 

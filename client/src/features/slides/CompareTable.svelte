@@ -3,7 +3,7 @@
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import { legendOf, rowsOf } from './comparison.ts';
   import Verdict from './Verdict.svelte';
-  import { slideWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   type Props = { readonly columns: readonly string[]; readonly runs: readonly ComparedRun[] };
   const { columns, runs }: Props = $props();
@@ -22,7 +22,7 @@
   >
     <thead>
       <tr>
-        <th scope="col"><span class="unseen">{words.runs}</span></th>
+        <th scope="col"><span class="unseen">{t('runs')}</span></th>
         {#each columns as column, index (index)}<th scope="col"
             ><span dir="auto">{column}</span>
             {#if isMarksOnly}{#each legendOf(rows, index) as cell (cell.mark)}<Verdict {cell} />{/each}{/if}

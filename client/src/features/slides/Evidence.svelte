@@ -4,7 +4,7 @@
   import { storedOutcomeKind } from '../../../../shared/teaching/deciding-request.ts';
   import type { EvidenceLine } from '../../../../shared/teaching/slide.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
-  import { slideWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The requests that decided the answer, under the name of their run. */
   const { lines }: { readonly lines: readonly EvidenceLine[] } = $props();
@@ -24,13 +24,22 @@
       <p>
         <b><bdi>{who}</bdi>:</b>
         <bdi>{action}</bdi> →
-        <b class={mark}>{kind === 'ok' && got !== null ? words.returned(got) : outcomeWords[kind].long}</b>
-        {#if waited !== undefined}<b class="info">{words.after(waited)}</b>{/if}
+        <b class={mark}
+          >{kind === 'ok' && got !== null
+            ? got === ''
+              ? t('returnedNothing')
+              : t('returned', { value: got })
+            : outcomeWords[kind].long}</b
+        >
+        {#if waited !== undefined}<b class="info">{t('after', { seconds: Math.round(waited / 1000) })}</b
+          >{/if}
         {#if error !== null}<small>{error}</small>{/if}
       </p>
     </li>
   {/each}
-  {#if lines.length > shown.length}<li class="run">{words.moreRequests(lines.length - shown.length)}</li>{/if}
+  {#if lines.length > shown.length}<li class="run">
+      {t('moreRequests', { count: lines.length - shown.length })}
+    </li>{/if}
 </ul>
 
 <style>

@@ -4,7 +4,7 @@
   import Canvas from './Canvas.svelte';
   import Fitted from './Fitted.svelte';
   import { typedAddress, type JoinDetails } from './join-details.ts';
-  import { slideWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** What surrounds every slide: where the class is in the lesson, and how latecomers join. */
   type Props = {
@@ -25,7 +25,7 @@
       <div
         class="progress"
         role="img"
-        aria-label={words.progress(progress.step, progress.steps)}
+        aria-label={t('progress', { step: progress.step, steps: progress.steps })}
         style:width="{(100 * progress.step) / progress.steps}%"
       ></div>
     {/if}
@@ -34,8 +34,7 @@
       <p class={['title', { run: run !== null }]}><bdi>{run ?? title}</bdi></p>
       {#if join !== null && !isSolo}<Fitted maxHeight="calc(1.6 * var(--unit))">
           <p class="join">
-            <span class={{ new: join.isNewAddress }}
-              >{join.isNewAddress ? words.newAddress : words.joinAt}</span
+            <span class={{ new: join.isNewAddress }}>{join.isNewAddress ? t('newAddress') : t('joinAt')}</span
             >
             <bdi translate="no">{typedAddress(join.url)}</bdi>
             <b translate="no">{join.code}</b>

@@ -1,18 +1,20 @@
 <script lang="ts">
   import type { GoalProgress } from '../../../../shared/teaching/slide.ts';
   import Fitted from './Fitted.svelte';
-  import { slideWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** How many clusters have reached the goal. `showsText`: false where the goal is on the slide already. */
   const { goal, showsText }: { readonly goal: GoalProgress; readonly showsText: boolean } = $props();
 </script>
 
 <div class={['goal', { reached: goal.reached > 0 }]}>
-  <b>{words.goal}</b>
+  <b>{t('goal')}</b>
   <Fitted maxHeight="calc(3 * var(--unit))"
     >{#if showsText}<p dir="auto">{goal.text}</p>{/if}</Fitted
   >
-  <strong class="tabular" role="status">{words.goalProgress(goal.reached, goal.clusters)}</strong>
+  <strong class="tabular" role="status"
+    >{t('goalProgress', { reached: goal.reached, of: goal.clusters })}</strong
+  >
 </div>
 
 <style>

@@ -4,7 +4,7 @@
   import Canvas from './Canvas.svelte';
   import Fitted from './Fitted.svelte';
   import { typedAddress, type JoinDetails } from './join-details.ts';
-  import { slideWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** How to join, as large as the wall. */
   type Props = {
@@ -24,19 +24,21 @@
       <Fitted>
         <div class="typed">
           <p class={['label', { new: join.isNewAddress }]}>
-            {join.isNewAddress ? words.newAddress : words.joinAt}
+            {join.isNewAddress ? t('newAddress') : t('joinAt')}
           </p>
           <p translate="no" class="address">{typedAddress(join.url)}</p>
-          <p class="label">{words.roomCode}</p>
+          <p class="label">{t('roomCode')}</p>
           <p translate="no" class="code">{join.code}</p>
         </div>
       </Fitted>
       <div class="qr-cell">
-        {#if join.url !== ''}<div class="qr"><QrCode text={join.url} label={words.qr(join.url)} /></div>{/if}
+        {#if join.url !== ''}<div class="qr">
+            <QrCode text={join.url} label={t('qr', { url: join.url })} />
+          </div>{/if}
       </div>
     </div>
     <div>
-      <p class="count tabular">{words.joined(students)}</p>
+      <p class="count tabular">{t('joined', { count: students })}</p>
       {@render children?.()}
     </div>
   </div>

@@ -2,7 +2,7 @@
   import type { Scene } from '../../../../shared/scene/scene.ts';
   import Stage from '../../diagrams/stage/Stage.svelte';
   import Timeline from '../../diagrams/timeline/Timeline.svelte';
-  import { slideWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** A scene in a grid cell. It takes the cell's size and never adds to it. */
   type Props = {
@@ -18,7 +18,7 @@
 
 <div class="cell">
   <div class="picture">
-    {#if scene === null}<p>{words.loadingPicture}</p>{:else if scene.timeline !== undefined}<Timeline
+    {#if scene === null}<p>{t('loadingPicture')}</p>{:else if scene.timeline !== undefined}<Timeline
         timeline={scene.timeline}
         onmotion={(isMoving) => onmotion?.(isMoving)}
       />{:else}<Stage {scene} isSlide onmotion={(isMoving) => onmotion?.(isMoving)} />{/if}

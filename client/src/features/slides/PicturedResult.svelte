@@ -7,7 +7,7 @@
   import Picture from './Picture.svelte';
   import TermCard from './TermCard.svelte';
   import VoteStrip from './VoteStrip.svelte';
-  import { slideWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The picture that decides a question, with the class's votes or the term under it. */
   type Props = { readonly content: ContentOf<'result'>; readonly picture: ResultPicture };
@@ -31,7 +31,9 @@
   {#if content.beat !== 'term'}
     <!-- Its room is kept, so that the picture does not move when it appears. -->
     <div style:visibility={isHeldBack ? 'hidden' : null}><VoteStrip {content} /></div>
-    {#if content.changed > 0}<Notice text={words.changed(content.changed, content.clusters)} />{/if}
+    {#if content.changed > 0}<Notice
+        text={t('changed', { count: content.changed, of: content.clusters })}
+      />{/if}
   {/if}
   {#if content.term !== null && picture.caption === null}<TermCard term={content.term} />{/if}
 </div>

@@ -6,7 +6,7 @@
   import Headline from './Headline.svelte';
   import type { JoinDetails } from './join-details.ts';
   import QuestionSlide from './QuestionSlide.svelte';
-  import { slideWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** A question of the teacher's own: the choices, then the votes, then what came true. */
   type Props = { readonly poll: QuestionView; readonly title?: string; readonly join: JoinDetails };
@@ -23,12 +23,12 @@
     const { found = null, unit = '' } = poll.span ?? {};
     if (found !== null) return questionWords.cameOut(questionWords.number(found, unit));
     const [first, ...others] = poll.choices.filter((_, index) => (right[index] ?? 0) > 0);
-    if (first === undefined) return words.noGrade;
-    return others.length === 0 ? first : words.clustersDiffer;
+    if (first === undefined) return t('noGrade');
+    return others.length === 0 ? first : t('clustersDiffer');
   });
 </script>
 
-<Frame section={isGoal ? words.goal : words.poll} {title} progress={null} {join}>
+<Frame section={isGoal ? t('goal') : t('poll')} {title} progress={null} {join}>
   {#if showsVotes}
     <div class="votes">
       <Headline text={answer ?? poll.text} />
@@ -42,9 +42,9 @@
               counts={poll.counts ?? []}
               {right}
             />
-            {#if (poll.counts?.length ?? 0) > 1}<p class="legend">{words.bothVotes}</p>{/if}
+            {#if (poll.counts?.length ?? 0) > 1}<p class="legend">{t('bothVotes')}</p>{/if}
           {:else if clusters > 1}
-            <p>{words.goalReachedIn(clusters)}</p>
+            <p>{t('goalReachedIn', { count: clusters })}</p>
           {/if}
           {#if poll.by !== null}<p>{questionWords.by(poll.by)}</p>{/if}
           {#if poll.why !== null}<p dir="auto">{poll.why}</p>{/if}

@@ -6,7 +6,7 @@
   import GoalBar from './GoalBar.svelte';
   import Headline from './Headline.svelte';
   import Picture from './Picture.svelte';
-  import { slideWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   type Props = {
     readonly content: ContentOf<'question'>;
@@ -31,11 +31,11 @@
     return choices.length > 4 && longest * 3 <= ROW_CHARACTERS ? 3 : 2;
   });
   const instruction = $derived.by(() => {
-    if (question.kind === 'goal') return words.tryGoal;
-    if (!question.isOpen) return words.closed;
-    if (question.round === 2) return words.discuss;
-    if (exercise !== undefined) return words.answer;
-    return fork === undefined ? words.vote : words.voteOnFork;
+    if (question.kind === 'goal') return t('tryGoal');
+    if (!question.isOpen) return t('closed');
+    if (question.round === 2) return t('discuss');
+    if (exercise !== undefined) return t('answer');
+    return fork === undefined ? t('vote') : t('voteOnFork');
   });
 </script>
 
@@ -44,7 +44,7 @@
     <Headline text={question.text} height={!isPictured ? 7.2 : question.text.length > 170 ? 5.2 : 3.7} />
     {#if given !== null}
       <Fitted maxHeight="calc(3 * var(--unit))">
-        <p class="given" data-caption><b>{words.given}</b> <bdi>{given}</bdi></p>
+        <p class="given" data-caption><b>{t('given')}</b> <bdi>{given}</bdi></p>
       </Fitted>
     {/if}
   </div>
@@ -56,15 +56,23 @@
           {@const votes = fork?.options[index]?.votes}
           <li class={{ leading: fork?.option === index && (fork.isDecided || votes !== 0) }}>
             <b>{index + 1}</b> <span dir="auto">{text}</span>
-            {#if votes !== undefined}<strong class="tabular" role="img" aria-label={words.votes(votes)}
-                >{votes}</strong
+            {#if votes !== undefined}<strong
+                class="tabular"
+                role="img"
+                aria-label={t('votes', { count: votes })}>{votes}</strong
               >{/if}
           </li>
         {/each}
       </ol>
     {:else if question.range !== null}
       <!-- The ranges in which answers are counted would hint at the answer. -->
-      <p class="number">{words.numberRange(question.range.min, question.range.max, question.range.unit)}</p>
+      <p class="number">
+        {t(question.range.unit === '' ? 'numberRange' : 'numberRangeWithUnit', {
+          min: question.range.min,
+          max: question.range.max,
+          unit: question.range.unit,
+        })}
+      </p>
     {:else if goal !== null}
       <div class="goal"><GoalBar {goal} showsText={false} /></div>
     {/if}
@@ -76,7 +84,7 @@
         <span class="meter" aria-hidden="true">
           <i style:width="{(100 * question.answered) / Math.max(1, question.students)}%"></i>
         </span>
-        <p class="count tabular">{words.answered(question.answered, question.students)}</p>
+        <p class="count tabular">{t('answered', { count: question.answered, of: question.students })}</p>
       {/if}
     </div>
   {/if}

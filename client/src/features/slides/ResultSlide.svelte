@@ -8,7 +8,7 @@
   import Notice from './Notice.svelte';
   import Picture from './Picture.svelte';
   import TermCard from './TermCard.svelte';
-  import { slideWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** A whole result on one slide, for lessons that do not reveal it in beats. */
   const { content }: { readonly content: ContentOf<'result'> } = $props();
@@ -24,8 +24,8 @@
     {#if scene === null}
       <Fitted>
         <div class={['reasons', { quoted: evidence.length > 0 }]}>
-          {#if evidence.length > 0}<Card title={words.evidence}><Evidence lines={evidence} /></Card>{/if}
-          <Card title={words.why}><p class="why" dir="auto">{content.explanation}</p></Card>
+          {#if evidence.length > 0}<Card title={t('evidence')}><Evidence lines={evidence} /></Card>{/if}
+          <Card title={t('why')}><p class="why" dir="auto">{content.explanation}</p></Card>
         </div>
       </Fitted>
     {:else}
@@ -33,7 +33,7 @@
         <Picture {scene} />
         {#if evidence.length > 0}
           <Fitted maxHeight="calc(10 * var(--unit))">
-            <Card title={words.evidence}><Evidence lines={evidence} /></Card>
+            <Card title={t('evidence')}><Evidence lines={evidence} /></Card>
           </Fitted>
         {/if}
       </div>
@@ -43,7 +43,9 @@
       <ClassAnswers {content} showsQuestion={scene === null} />
     </Fitted>
   </div>
-  {#if content.changed > 0}<Notice text={words.changed(content.changed, content.clusters)} />{/if}
+  {#if content.changed > 0}<Notice
+      text={t('changed', { count: content.changed, of: content.clusters })}
+    />{/if}
   {#if content.term !== null}<TermCard term={content.term} />{/if}
 </div>
 

@@ -7,7 +7,8 @@
   import GoalBar from './GoalBar.svelte';
   import Notice from './Notice.svelte';
   import Picture from './Picture.svelte';
-  import { slideWords as words } from './words.ts';
+  import { formatList } from '../../text/lists.ts';
+  import { t } from './messages.ts';
 
   /** `showing` changes whenever the motion is to start from its beginning. */
   const { content, showing }: { readonly content: ContentOf<'scene'>; readonly showing: string } = $props();
@@ -18,20 +19,22 @@
 
   const NAMED_MAX = 3;
   const waiting = $derived.by(() => {
-    if ((content.deciding ?? 0) > 0) return words.deciding(content.deciding ?? 0);
+    if ((content.deciding ?? 0) > 0) return t('deciding', { count: content.deciding ?? 0 });
     const who = [...new Set(content.waiting.map(({ who }) => who))];
     const [button, ...others] = new Set(content.waiting.map(({ button }) => button));
     if (button === undefined) return null;
-    if (who.length > NAMED_MAX) return words.waitingForMany(who.length);
-    return others.length === 0 ? words.waitingToTap(who, button) : words.waitingFor(who);
+    if (who.length > NAMED_MAX) return t('waitingForMany', { nodes: who.length });
+    return others.length === 0
+      ? t('waitingToTap', { who: formatList(who), button })
+      : t('waitingFor', { who: formatList(who) });
   });
   const tally = $derived.by(() => {
     if (content.tally === null) return '';
     const { shown, clusters, finished, same } = content.tally;
     if (same === null)
       return finished < clusters ? roundWords.finishedClusters(finished, clusters) : teamWords.team(shown);
-    if (finished < clusters) return words.finished(finished, clusters);
-    return same === clusters ? '' : words.endedDifferently(shown, clusters - same);
+    if (finished < clusters) return t('finished', { finished, of: clusters });
+    return same === clusters ? '' : t('endedDifferently', { shown, others: clusters - same });
   });
 </script>
 
@@ -46,7 +49,7 @@
       <Fitted>
         <div class="line">
           {#if waiting !== null}<p class="waiting" role="status">{waiting}</p>{/if}
-          {#if content.disturbance !== null}<Notice text={words.disturbance[content.disturbance]} />{/if}
+          {#if content.disturbance !== null}<Notice text={t(`disturbance.${content.disturbance}`)} />{/if}
           <p class="tally tabular">{tally}</p>
         </div>
       </Fitted>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Share } from './shares.ts';
-  import { slideWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** How many students were right, one bar per vote. */
   const { shares }: { readonly shares: readonly Share[] } = $props();
@@ -11,7 +11,7 @@
     <p class={{ earlier: index < shares.length - 1 }}>
       <span>{label}</span>
       <span class="track" aria-hidden="true"><i style:width="{(100 * right) / voters}%"></i></span>
-      <b class="tabular">{words.share(right, voters)}</b>
+      <b class="tabular">{t('share', { right, voters })}</b>
     </p>
   {/each}
 </div>

@@ -23,7 +23,7 @@
   import SummarySlide from './SummarySlide.svelte';
   import TermSlide from './TermSlide.svelte';
   import VotesSlide from './VotesSlide.svelte';
-  import { slideWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** A lesson's slide. It fills its box, which needs a height, and scales with it. */
   type Props = {
@@ -40,12 +40,16 @@
   const { content, lesson, fork, exercise } = $derived(slide);
   const display = $derived(displayOf(slide));
   const section = $derived.by(() => {
-    if (slide.isReview) return words.review;
-    if (exercise !== undefined || 'deciding' in content) return words.exercise;
-    if (fork === undefined) return words.kinds[content.kind] ?? words.sections[slide.section];
+    if (slide.isReview) return t('review');
+    if (exercise !== undefined || 'deciding' in content) return t('exercise');
+    if (fork === undefined) {
+      if (content.kind === 'round') return t('exercise');
+      const isDebrief = content.kind === 'debrief' || content.kind === 'moment' || content.kind === 'plot';
+      return isDebrief ? t('debrief') : t(`sections.${slide.section}`);
+    }
     return fork.at === 'fork'
-      ? words.fork
-      : words.branch(fork.option + 1, fork.options[fork.option]?.votes ?? 0);
+      ? t('fork')
+      : t('branch', { number: fork.option + 1, count: fork.options[fork.option]?.votes ?? 0 });
   });
   const join = $derived({ code, url: joinUrl, isNewAddress });
   const showing = $derived([lesson.id, slide.index, slide.repeats].join());

@@ -7,7 +7,7 @@
   import ShareBars from './ShareBars.svelte';
   import { sharesOf } from './shares.ts';
   import TermCard from './TermCard.svelte';
-  import { slideWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   const { content }: { readonly content: ContentOf<'summary'> } = $props();
 
@@ -19,7 +19,7 @@
 <div class={['summary', { pictured: scene !== null, short: takeaway !== null && scene === null }]}>
   {#if takeaway === null}
     <Headline text={content.headline} height={3.8} />
-    <Fitted><Card title={words.why}><p class="why" dir="auto">{content.explanation}</p></Card></Fitted>
+    <Fitted><Card title={t('why')}><p class="why" dir="auto">{content.explanation}</p></Card></Fitted>
   {:else if scene === null}
     <Fitted><h2 dir="auto" data-caption>{takeaway}</h2></Fitted>
   {:else}

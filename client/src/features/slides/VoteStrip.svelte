@@ -3,7 +3,7 @@
   import type { ContentOf } from './content.ts';
   import Fitted from './Fitted.svelte';
   import GoalBar from './GoalBar.svelte';
-  import { slideWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** How the class voted, in one row: the last round's count for each choice, and the right one marked. */
   const { content }: { readonly content: ContentOf<'result'> } = $props();
@@ -17,13 +17,13 @@
 {:else}
   <Fitted maxHeight="calc(4.6 * var(--headline-room, 1) * var(--unit))">
     <div class="strip" data-caption>
-      <p aria-hidden="true">{words.classVotes}</p>
-      <ol aria-label={words.classVotes}>
+      <p aria-hidden="true">{t('classVotes')}</p>
+      <ol aria-label={t('classVotes')}>
         {#each content.question.choices as text, index (index)}
           {@const count = counts[index] ?? 0}
           <li class={{ right: index === content.rightChoice }} style:--share="{(100 * count) / most}%">
             {#if index === content.rightChoice}
-              <OutcomeMark outcome="ok" size="1.1em" /><span class="unseen">{words.rightAnswer}</span>
+              <OutcomeMark outcome="ok" size="1.1em" /><span class="unseen">{t('rightAnswer')}</span>
             {/if}
             <bdi>{text}</bdi>
             <b class="tabular">{count}</b>

@@ -4,7 +4,7 @@
   import Fitted from './Fitted.svelte';
   import Headline from './Headline.svelte';
   import Notice from './Notice.svelte';
-  import { slideWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The first beat of a result: the answer, and how the class voted. */
   const { content }: { readonly content: ContentOf<'result'> } = $props();
@@ -13,7 +13,9 @@
 <div class="votes">
   <Headline text={content.headline} />
   <div class="large"><Fitted><ClassAnswers {content} showsQuestion /></Fitted></div>
-  {#if content.changed > 0}<Notice text={words.changed(content.changed, content.clusters)} />{/if}
+  {#if content.changed > 0}<Notice
+      text={t('changed', { count: content.changed, of: content.clusters })}
+    />{/if}
 </div>
 
 <style>

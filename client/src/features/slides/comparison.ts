@@ -1,7 +1,7 @@
 import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts';
 import type { ComparedRun } from '../../../../shared/teaching/slide.ts';
 import { capitalize } from '../../text/format.ts';
-import { slideWords as words } from './words.ts';
+import { t } from './messages.ts';
 
 /** With more runs than this, those with the same results share a row. */
 const SEPARATE_ROWS_MAX = 6;
@@ -19,11 +19,11 @@ export function cellsOf({ cells, requests }: ComparedRun): Cell[] {
   if (cells.length === 0) {
     return OUTCOMES.map((outcome) => ({
       mark: requests[outcome] > 0 ? outcome : null,
-      text: words.requestCount(requests[outcome]),
+      text: t('requestCount', { count: requests[outcome] }),
     }));
   }
   return cells.map(({ holds, text }) =>
-    holds === null ? { mark: null, text: words.untested } : { mark: holds ? 'ok' : 'fail', text },
+    holds === null ? { mark: null, text: t('untested') } : { mark: holds ? 'ok' : 'fail', text },
   );
 }
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { formatRoomCode, parseRoomCode } from '../../../../shared/classroom/room-code.ts';
-  import { consoleWords } from './words.ts';
+  import { t } from './messages.ts';
   import { InstructorKey } from '../../net/instructor-key.ts';
   import AccessError from './shell/AccessError.svelte';
   import Connected from './shell/Connected.svelte';
@@ -20,7 +20,7 @@
 </script>
 
 <svelte:head>
-  <title>{consoleWords.pageTitle(code === null ? typed : formatRoomCode(code))}</title>
+  <title>{t('pageTitle', { code: code === null ? typed : formatRoomCode(code) })}</title>
 </svelte:head>
 <svelte:window {onhashchange} />
 

@@ -3,7 +3,7 @@
   import ClusterForm from '../../features/cluster-setup/ClusterForm.svelte';
   import type { SetupDraft } from '../../features/cluster-setup/draft.svelte.ts';
   import ReadySetups from '../../features/cluster-setup/ReadySetups.svelte';
-  import { setupWords } from '../../features/cluster-setup/words.ts';
+  import { t as setupText } from '../../features/cluster-setup/messages.ts';
   import { goToConsole } from '../../features/lesson-picker/go-to-console.ts';
   import { saveRecentClassroom } from '../../features/lesson-picker/recent.ts';
   import { HttpError, openClassroom } from '../../net/http.ts';
@@ -21,13 +21,13 @@
       goToConsole(opened);
       return null;
     } catch (error) {
-      return `${setupWords.failed} ${error instanceof HttpError ? error.message : ''}`;
+      return `${setupText('failed')} ${error instanceof HttpError ? error.message : ''}`;
     }
   }
 
   function openReady({ id, system, workload }: ReadySetup): Promise<string | null> {
     const form = { system, workload, nodes: OPENING_NODES, spares: 0, knobs: {} };
-    return open({ ...form, overflow: 'share' }, setupWords.ready[id].title);
+    return open({ ...form, overflow: 'share' }, setupText(`ready.${id}.title`));
   }
 
   async function openDraft({ forms: [form], overflow, system }: SetupDraft): Promise<string | null> {
@@ -39,5 +39,5 @@
 <Button size="s" tone="quiet" aria-haspopup="dialog" onclick={() => (isChoosing = true)}>{t.free}</Button>
 
 <Dialog wide title={t.open} bind:open={isChoosing}>
-  <ClusterForm submit={[setupWords.submit, setupWords.opening]} onsubmit={openDraft} />
+  <ClusterForm submit={[setupText('submit'), setupText('opening')]} onsubmit={openDraft} />
 </Dialog>

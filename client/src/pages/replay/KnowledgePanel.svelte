@@ -2,10 +2,10 @@
   import { keysOf } from '../../../../shared/base/table.ts';
   import { valueText } from '../../../../shared/describe/values.ts';
   import type { Knowledge } from './knowledge.ts';
-  import { clusterWords } from '../../diagrams/status/words.ts';
   import { wordDecision } from '../../text/decisions.ts';
   import DecisionFacts from '../../features/decisions/DecisionFacts.svelte';
   import { replayWords as words } from './words.ts';
+  import { roleLabel } from '../../diagrams/status/labels.ts';
 
   /** The knowledge of one node at this moment: its replica, and when it heard from whom. */
   let { knowledge }: { readonly knowledge: Knowledge } = $props();
@@ -31,7 +31,7 @@
     <dl>
       <div>
         <dt>{words.role}</dt>
-        <dd>{clusterWords.role(view.role)}</dd>
+        <dd>{roleLabel(view.role)}</dd>
       </div>
       {#if view.term !== null}
         <div>

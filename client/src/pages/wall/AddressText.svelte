@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { wallWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The address to type, and for a while after it has changed that it is a new one. */
   type Props = { readonly address: string; readonly isNew: boolean };
@@ -7,7 +7,7 @@
 </script>
 
 <p class={{ isNew }}>
-  {#if isNew}<b>{words.newAddress}</b>{/if}
+  {#if isNew}<b>{t('newAddress')}</b>{/if}
   <span translate="no">{address}</span>
 </p>
 

@@ -6,7 +6,7 @@
   import { systemName } from './names.ts';
   import Tile from './Tile.svelte';
   import Totals from './Totals.svelte';
-  import { wallWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** A lecture: many clusters as small pictures, with what became of all their writes. A press on one shows it large. */
   type Props = {
@@ -54,8 +54,8 @@
   <aside>
     <p>
       {shown.length < clusters.length
-        ? words.someClusters(shown.length, clusters.length)
-        : words.clusters(clusters.length)}<br />{words.students(students)}
+        ? t('someClusters', { shown: shown.length, of: clusters.length })
+        : t('clusters', { count: clusters.length })}<br />{t('students', { count: students })}
     </p>
     {#if !isSolo}<JoinCorner {code} {url} {address} {isNew} />{/if}
   </aside>

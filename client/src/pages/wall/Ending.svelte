@@ -8,7 +8,7 @@
   import { isSolo } from '../../ui/site.ts';
   import FreePlayEnding from './FreePlayEnding.svelte';
   import Learned from './Learned.svelte';
-  import { wallWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The end of the class: what it learned or, without lessons, what each system kept and paid; and the way to the replays. Nobody can join any more. */
   type Props = {
@@ -31,8 +31,8 @@
 </script>
 
 {#snippet replays()}
-  <a href={url} aria-label={words.replays}
-    >{#if isSolo}{words.replay}{:else}<QrCode text={url} label={words.qr(url)} />{/if}</a
+  <a href={url} aria-label={t('replays')}
+    >{#if isSolo}{t('replay')}{:else}<QrCode text={url} label={t('qr', { url })} />{/if}</a
   >
 {/snippet}
 
@@ -40,7 +40,7 @@
   {#if ending !== null && ending.lessons.length > 0}
     <Learned {ending} {replays} />
   {:else if ending?.comparison !== undefined}
-    <h1 class="unseen">{words.over}</h1>
+    <h1 class="unseen">{t('over')}</h1>
     <ComparisonBoard comparison={ending.comparison}>
       {#snippet corner()}<div class="corner">{@render replays()}</div>{/snippet}
     </ComparisonBoard>

@@ -9,7 +9,7 @@
   import Fitted from '../../features/slides/Fitted.svelte';
   import { reviewClass, SHOWN_RUNS_MAX, type ClassReview } from './class-review.ts';
   import TradeOffColumn from './TradeOffColumn.svelte';
-  import { wallWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The end of a class without lessons: what each system kept and paid or, failing that, the counts of its writes. */
   type Props = { readonly results: readonly ActResult[]; readonly replays: Snippet };
@@ -32,7 +32,7 @@
 
 <Canvas>
   <div class="ending">
-    <h1>{words.over}</h1>
+    <h1>{t('over')}</h1>
     <Fitted>
       {#if runs.length === 0 && story.length === 0}
         <Results acts={results.slice(-SHOWN_RUNS_MAX).map((result) => [result])} links={false} />
@@ -52,11 +52,11 @@
     </Fitted>
     <footer>
       <p class="conclusion" role="status">
-        {#if review === null}{words.reviewing}{:else if evidence !== null}{CAP_CONCLUSIONS[evidence]}{/if}
+        {#if review === null}{t('reviewing')}{:else if evidence !== null}{CAP_CONCLUSIONS[evidence]}{/if}
       </p>
       <div class="replays">
-        <h2>{words.replays}</h2>
-        {#if omitted > 0}<p>{words.moreRuns(omitted)}</p>{/if}
+        <h2>{t('replays')}</h2>
+        {#if omitted > 0}<p>{t('moreRuns', { count: omitted })}</p>{/if}
       </div>
       {@render replays()}
     </footer>

@@ -2,7 +2,7 @@
   import type { NodeId } from '../../../../shared/sim/operation.ts';
   import type { JoinDetails } from '../../features/slides/join-details.ts';
   import JoinPanel from '../../features/slides/JoinPanel.svelte';
-  import { wallWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** How to join, and the names of those who have. */
   type Props = {
@@ -20,11 +20,11 @@
   const chips = $derived(list.length > CHIPS_MAX ? list.slice(0, 18) : list);
 </script>
 
-<JoinPanel title={words.joinTitle} {join} students={joined}>
+<JoinPanel title={t('joinTitle')} {join} students={joined}>
   {#if chips.length > 0}
     <ul class={{ many: chips.length > 14 }}>
       {#each chips as name, index (index)}<li translate="no" dir="auto">{name}</li>{/each}
-      {#if chips.length < list.length}<li>{words.more(list.length - chips.length)}</li>{/if}
+      {#if chips.length < list.length}<li>{t('more', { count: list.length - chips.length })}</li>{/if}
     </ul>
   {/if}
 </JoinPanel>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import QrCode from '../../ui/QrCode.svelte';
   import AddressText from './AddressText.svelte';
-  import { wallWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** How late-comers join while the class runs: as large a QR code as there is room for, and always the code itself. */
   type Props = {
@@ -14,7 +14,7 @@
 </script>
 
 <div class="room">
-  {#if url !== ''}<div class="qr"><QrCode text={url} label={words.qr(url)} /></div>{/if}
+  {#if url !== ''}<div class="qr"><QrCode text={url} label={t('qr', { url })} /></div>{/if}
 </div>
 <div class="join">
   <p translate="no" class="code">{code}</p>

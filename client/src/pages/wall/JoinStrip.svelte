@@ -1,7 +1,7 @@
 <script lang="ts">
   import QrCode from '../../ui/QrCode.svelte';
   import AddressText from './AddressText.svelte';
-  import { wallWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** How late-comers join while the class runs, in a line below the picture. */
   type Props = {
@@ -14,7 +14,7 @@
 </script>
 
 <div class="strip">
-  {#if url !== ''}<div class="qr"><QrCode text={url} label={words.qr(url)} /></div>{/if}
+  {#if url !== ''}<div class="qr"><QrCode text={url} label={t('qr', { url })} /></div>{/if}
   <div>
     <p translate="no" class="code">{code}</p>
     <AddressText {address} {isNew} />

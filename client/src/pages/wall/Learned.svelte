@@ -6,7 +6,7 @@
   import ShareBars from '../../features/slides/ShareBars.svelte';
   import { overallShares } from './learned.ts';
   import Podium from './Podium.svelte';
-  import { wallWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The end of a class with lessons: what each one taught, and how the predictions improved. */
   type Props = { readonly ending: Ending; readonly replays: Snippet };
@@ -23,7 +23,7 @@
 
 <Canvas>
   <div class={['learned', { hasPodium, several: lessons.length > 3 }]}>
-    <h1>{words.learned}</h1>
+    <h1>{t('learned')}</h1>
     <div class="lessons">
       <Fitted>
         <ol class={{ columns: lessons.length > ONE_COLUMN_MAX }}>
@@ -44,7 +44,7 @@
     {/if}
     <div class="shares"><ShareBars {shares} /></div>
     <div class="replays">
-      <h2>{words.replays}</h2>
+      <h2>{t('replays')}</h2>
       {@render replays()}
     </div>
   </div>

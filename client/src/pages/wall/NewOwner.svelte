@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { wallWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Says how the class came to another server, for as long as people take to read it. */
   let { name, before }: { readonly name: string; readonly before: string | null } = $props();
@@ -14,7 +14,7 @@
 </script>
 
 {#if isShown && before !== null}
-  <p role="status"><b>{words.newOwner(name, before)}</b> {words.newOwnerText}</p>
+  <p role="status"><b>{t('newOwner', { name, before })}</b> {t('newOwnerText')}</p>
 {/if}
 
 <style>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
   import { systemName } from './names.ts';
-  import { wallWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** For a moment when an act begins: what is played from now on, as large as the wall. */
   type Props = { readonly clusters: readonly ActClusterSummary[] };
@@ -12,7 +12,7 @@
 </script>
 
 <main>
-  <p>{words.now}</p>
+  <p>{t('now')}</p>
   <h1 class={{ several: names.length > 1 }}>
     {#each names as name (name)}<span>{name}</span>{/each}
   </h1>

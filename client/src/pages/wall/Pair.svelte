@@ -6,7 +6,7 @@
   import { clusterNames } from './names.ts';
   import Pane from './Pane.svelte';
   import Totals from './Totals.svelte';
-  import { wallWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Two clusters side by side, above all of two systems under the same cut: what each of them pays. */
   type Props = {
@@ -24,7 +24,7 @@
   const outcomeGroups = $derived(
     clusters.map((cluster, index): OutcomeGroup => {
       const outcome = clusterOutcomeOf(cluster);
-      return { outcome, subject: names[index] ?? '', did: words.did[outcome](1) };
+      return { outcome, subject: names[index] ?? '', count: 1 };
     }),
   );
 </script>
@@ -43,7 +43,7 @@
     {/each}
   </main>
   <footer>
-    <p>{words.students(students)}</p>
+    <p>{t('students', { count: students })}</p>
   </footer>
 </div>
 

@@ -7,7 +7,7 @@
   import LivePicture from './LivePicture.svelte';
   import { pauseOf } from './pause.ts';
   import { headlineOf } from './headline.ts';
-  import { wallWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** One of two clusters side by side: its picture, and what became of its writes. */
   type Props = {
@@ -28,7 +28,7 @@
 
 <section aria-label={name}>
   <h2>
-    <button type="button" aria-label={words.openCluster(name)} onclick={onopen}>{name}</button>
+    <button type="button" aria-label={t('openCluster', { name })} onclick={onopen}>{name}</button>
     {#if availability !== null}
       <p>
         {#each availability.parts as { text, tone }, index (index)}<span class={tone}>{text}</span>{/each}
@@ -39,11 +39,11 @@
     {#if live !== null}<LivePicture {live} {round} />{/if}
     {#if pause !== null}<p class="pause">{pause}</p>{/if}
   </div>
-  <ul aria-label={words.writes}>
+  <ul aria-label={t('writes')}>
     {#each ENDS as end (end)}
       <li class={[end, { none: writes[end] === 0 }]}>
         <b><OutcomeMark outcome={end} size="0.8em" />{writes[end]}</b>
-        {end === 'lost' ? words.lost : outcomeClassWords[end].short}
+        {end === 'lost' ? t('lost') : outcomeClassWords[end].short}
       </li>
     {/each}
   </ul>

@@ -1,20 +1,22 @@
 <script lang="ts">
   import type { PodiumPlace } from '../../../../shared/wire/ending.ts';
-  import { wallWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   const { places }: { readonly places: readonly PodiumPlace[] } = $props();
 
   const NAMES_MAX = 4;
 </script>
 
-<ol aria-label={words.podium}>
+<ol aria-label={t('podium')}>
   {#each places as { right, names }, index (index)}
     <li class="place-{index + 1}">
       <div class="names">
         {#each names.slice(0, NAMES_MAX) as name, place (place)}<p translate="no" dir="auto">{name}</p>{/each}
-        {#if names.length > NAMES_MAX}<p class="more">{words.more(names.length - NAMES_MAX)}</p>{/if}
+        {#if names.length > NAMES_MAX}<p class="more">
+            {t('more', { count: names.length - NAMES_MAX })}
+          </p>{/if}
       </div>
-      <p class="step"><b>{index + 1}</b> {words.rightAnswers(right)}</p>
+      <p class="step"><b>{index + 1}</b> {t('rightAnswers', { count: right })}</p>
     </li>
   {/each}
 </ol>

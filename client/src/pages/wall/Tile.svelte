@@ -4,7 +4,7 @@
   import { groupStyle } from '../../ui/groups.ts';
   import { clusterOutcomeOf, outcomeText, isUneven, toneOf } from './cluster-outcomes.ts';
   import ClusterOutcomeMark from './ClusterOutcomeMark.svelte';
-  import { wallWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** One cluster among many: its number, what became of its writes, and its sides with what they hold. */
   type Props = {
@@ -26,7 +26,7 @@
       .slice(0, SIDES_MAX),
   );
   const more = $derived((cluster.summary?.sides.length ?? 0) - sides.length);
-  const name = $derived(words.cluster(number));
+  const name = $derived(t('cluster', { number }));
   const colours = $derived(coloursOf(sides.flatMap(({ holds }) => holds ?? [])));
   const isCut = $derived(cluster.summary !== null && isUneven(cluster.summary));
 

@@ -3,7 +3,7 @@
   import Headline from './Headline.svelte';
   import { toneOf, type OutcomeGroup } from './cluster-outcomes.ts';
   import ClusterOutcomeMark from './ClusterOutcomeMark.svelte';
-  import { wallWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Several clusters in one sentence across the wall; while time is held, that everybody looks up. */
   type Props = {
@@ -16,15 +16,17 @@
 </script>
 
 {#if paused}
-  <Headline availability={null} over={{ word: words.paused, text: words.pausedText }} />
+  <Headline availability={null} over={{ word: t('paused'), text: t('pausedText') }} />
 {:else}
   <header>
     <h1>
-      {#each outcomeGroups as { outcome, subject, did }, index (index)}
+      {#each outcomeGroups as { outcome, subject, count }, index (index)}
         <span class="part">
-          {subject}
-          <span class={['did', toneOf(outcome)]}><ClusterOutcomeMark {outcome} size="0.85em" /> {did}</span
-          >{index + 1 < outcomeGroups.length ? ',' : ''}
+          {#each t.parts(`outcome.${outcome}`, { subject, count }) as { text, isBold }, place (place)}
+            {#if isBold}<span class={['did', toneOf(outcome)]}
+                ><ClusterOutcomeMark {outcome} size="0.85em" /> {text}</span
+              >{:else}{text}{/if}
+          {/each}{index + 1 < outcomeGroups.length ? ',' : ''}
         </span>
       {/each}
     </h1>

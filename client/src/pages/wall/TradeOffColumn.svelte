@@ -1,7 +1,7 @@
 <script lang="ts">
   import { guaranteeLines } from '../../features/results/trade-off-words.ts';
   import type { ReviewedRun } from './class-review.ts';
-  import { wallWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** What one system kept and paid. It takes three rows of its parent's grid. */
   const { run }: { readonly run: ReviewedRun } = $props();
@@ -12,7 +12,7 @@
 <section aria-label="{run.system}, {run.workload}">
   <div>
     <h2>{run.system}</h2>
-    <span>{run.workload}{clusters > 1 ? ` · ${words.clusterOf(1, clusters)}` : ''}</span>
+    <span>{run.workload}{clusters > 1 ? ` · ${t('clusterOf', { number: 1, of: clusters })}` : ''}</span>
   </div>
   {#each guaranteeLines(run.tradeOff) as { result, title, evidence } (title)}
     <p class={result}><b>{title}</b> {evidence}</p>

@@ -12,7 +12,7 @@
   import JoinStrip from './JoinStrip.svelte';
   import LivePicture from './LivePicture.svelte';
   import { pauseOf } from './pause.ts';
-  import { wallWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import { headlineOf } from './headline.ts';
 
   /** The running class on the wall: who can write, what each side holds, and what became of what was asked. */
@@ -67,11 +67,11 @@
     availability={headlineOf(live, round)}
     pause={pauseOf(live)}
     over={lesson.ended
-      ? { word: simulation.plan.system.title, text: words.ended }
+      ? { word: simulation.plan.system.title, text: t('ended') }
       : moment !== null
         ? { word: moments.wallAt(clockTime(moment.at)), text: situation?.text ?? '' }
         : lesson.held
-          ? { word: words.paused, text: words.pausedText }
+          ? { word: t('paused'), text: t('pausedText') }
           : null}
   />
   <main>

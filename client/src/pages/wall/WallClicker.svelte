@@ -2,7 +2,7 @@
   import { onDestroy } from 'svelte';
   import { clickerMoveOf, relayMove } from '../../features/slides/clicker.ts';
   import { enterFullScreenOnF5 } from '../../ui/full-screen.ts';
-  import { wallWords } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Forwards a clicker's keys to the console, because the wall has the focus once the teacher has clicked it. */
   let { code, hasLesson }: { readonly code: string; readonly hasLesson: boolean } = $props();
@@ -24,7 +24,7 @@
 
 <svelte:window onkeydown={(event) => void onkeydown(event)} />
 
-{#if isHintShown}<p role="status">{wallWords.noConsole}</p>{/if}
+{#if isHintShown}<p role="status">{t('noConsole')}</p>{/if}
 
 <style>
   p {

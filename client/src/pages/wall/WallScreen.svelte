@@ -6,7 +6,7 @@
   import { announce } from '../../ui/announce.svelte.ts';
   import { goneWords } from '../../text/gone.ts';
   import { spokenLine } from './headline.ts';
-  import { wallWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import { questionWords } from '../../text/questions.ts';
   import { refusalText } from '../../text/refusals.ts';
   import { typedAddress } from '../../features/slides/join-details.ts';
@@ -99,8 +99,8 @@
   const merge = $derived(wall?.classroom.merge ?? null);
   const status = $derived(wall?.connection.status ?? null);
   const stopped = $derived.by(() => {
-    if (room === null) return words.notFound;
-    if (live !== null && live.failure !== null) return words.failed(live.failure);
+    if (room === null) return t('notFound');
+    if (live !== null && live.failure !== null) return t('failed', { why: live.failure });
     if (status?.kind === 'refused') return refusalText(status);
     return status?.kind === 'gone' ? goneWords[status.reason] : null;
   });
@@ -108,14 +108,14 @@
   const place = $derived.by(() => {
     const { clusters = [] } = summary ?? {};
     const number = clusters.findIndex(({ id }) => id === live?.simulation?.header.id) + 1;
-    return clusters.length > 1 && number > 0 ? words.clusterOf(number, clusters.length) : null;
+    return clusters.length > 1 && number > 0 ? t('clusterOf', { number, of: clusters.length }) : null;
   });
   const origin = $derived(url === '' ? location.origin : new URL(url).origin);
   const replay = $derived(status?.kind === 'refused' ? (status.closed?.recording ?? null) : null);
   const loadChallenge = () => retryLoad(() => import('./challenge/ChallengeWall.svelte'));
 </script>
 
-<svelte:head><title>{words.title(shown)}</title></svelte:head>
+<svelte:head><title>{t('title', { code: shown })}</title></svelte:head>
 <svelte:window onkeydown={(event) => wall?.onKey(event)} onpointermove={() => wall?.onPointer()} />
 {#if room !== null && !isSolo}<WallClicker code={room} hasLesson={slide !== null} />{/if}
 
@@ -130,7 +130,7 @@
         <main class="calm">
           <p>{stopped}</p>
           {#if replay !== null}
-            <Button size="l" href={pathOf({ name: 'replay', id: replay })}>{words.replay}</Button>
+            <Button size="l" href={pathOf({ name: 'replay', id: replay })}>{t('replay')}</Button>
           {/if}
         </main>
       {/if}
@@ -167,22 +167,22 @@
       <NextAct clusters={summary.clusters} />
     {:else if view === 'poll' && asked !== null}
       <main>
-        <h1 class="unseen" translate="no">{words.title(shown)}</h1>
+        <h1 class="unseen" translate="no">{t('title', { code: shown })}</h1>
         <PollView poll={asked} {join} />
       </main>
     {:else if view === 'join'}
       <main>
-        <h1 class="unseen" translate="no">{words.title(shown)}</h1>
+        <h1 class="unseen" translate="no">{t('title', { code: shown })}</h1>
         <JoinCard {join} {joined} names={live.names} />
       </main>
     {:else if view === 'merge' && merge !== null}
       <main>
-        <h1 class="unseen" translate="no">{words.title(shown)}</h1>
+        <h1 class="unseen" translate="no">{t('title', { code: shown })}</h1>
         <MergeBoard {merge} {join} />
       </main>
     {:else if view === 'comparison' && canvas !== null}
       <main>
-        <h1 class="unseen" translate="no">{words.title(shown)}</h1>
+        <h1 class="unseen" translate="no">{t('title', { code: shown })}</h1>
         <ComparisonBoard comparison={canvas.comparison} isHidden={canvas.isHidden} />
       </main>
     {:else if view === 'many'}
@@ -201,7 +201,7 @@
         clusters={classroom.onWall}
         students={joined}
         code={shown}
-        address={newAddress.isNew ? `${words.newAddress}: ${address}` : address}
+        address={newAddress.isNew ? `${t('newAddress')}: ${address}` : address}
         liveClusterOf={(cluster) => wall?.liveClusterOf(cluster) ?? null}
         onopen={open}
       />
@@ -219,12 +219,12 @@
       />
       {#if wall.isLarge}
         <button type="button" class="back" onclick={() => wall?.enlarge(null)}
-          ><span>{words.allClusters}</span></button
+          ><span>{t('allClusters')}</span></button
         >
       {/if}
     {/if}
   {:else}
-    <main class="calm"><p>{words.waiting}</p></main>
+    <main class="calm"><p>{t('waiting')}</p></main>
   {/if}
   {#if wall?.classroom.owner?.before && stopped === null}
     {#key wall.classroom.owner}<NewOwner {...wall.classroom.owner} />{/key}
@@ -233,9 +233,9 @@
     <p class="goal" role="status"><b>{questionWords.goal}:</b> <bdi>{goal}</bdi></p>
   {/if}
   {#if status !== null && stopped === null && status.kind !== 'online' && live?.simulation}
-    <p class="strip" role="status">{words.offline}</p>
+    <p class="strip" role="status">{t('offline')}</p>
   {:else if live?.simulation && !live.instructorHere}
-    <p class="strip mild" role="status">{words.instructorAway}</p>
+    <p class="strip mild" role="status">{t('instructorAway')}</p>
   {/if}
 </div>
 

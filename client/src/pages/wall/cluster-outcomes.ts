@@ -1,9 +1,9 @@
 import type { Headline } from '../../../../shared/analysis/situation.ts';
 import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts';
 import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
-import { clusterWords } from '../../diagrams/status/words.ts';
+import { t as statusText } from '../../diagrams/status/messages.ts';
 import type { ClusterOutcome, Tone } from './headline-style.ts';
-import { wallWords as words } from './words.ts';
+import { t } from './messages.ts';
 
 type Summary = NonNullable<ActClusterSummary['summary']>;
 
@@ -16,7 +16,8 @@ const SHUT: ReadonlySet<Headline> = new Set(['no-quorum', 'down', 'electing']);
 export type OutcomeGroup = {
   readonly outcome: ClusterOutcome;
   readonly subject: string;
-  readonly did: string;
+  /** How many clusters the subject stands for. */
+  readonly count: number;
 };
 
 export function clusterOutcomeOf({ summary }: ActClusterSummary): ClusterOutcome {
@@ -52,15 +53,15 @@ export function outcomeText(cluster: ActClusterSummary): string {
   if (summary === null) return '…';
   switch (outcome) {
     case 'lost':
-      return `${summary.writes.lost} ${words.lost}`;
+      return `${summary.writes.lost} ${t('lost')}`;
     case 'conflicts':
-      return words.conflicts(summary.conflicts);
+      return t('conflicts', { count: summary.conflicts });
     case 'ok':
     case 'fail':
     case 'info':
       return `${summary.writes[outcome]} ${outcomeClassWords[outcome].short}`;
     default:
-      return isUneven(summary) ? words.cut : clusterWords.headline[summary.headline].toLowerCase();
+      return isUneven(summary) ? t('cut') : statusText(`headline.${summary.headline}`).toLowerCase();
   }
 }
 
@@ -76,10 +77,10 @@ export function totalsOf(clusters: readonly ActClusterSummary[]): readonly Outco
   for (const outcome of SENTENCE_ORDER) {
     const count = outcomes.filter((one) => one === outcome).length;
     if (count === 0) continue;
-    const subject = outcomeGroups.length === 0 ? words.clusters(count) : String(count);
-    outcomeGroups.push({ outcome, subject, did: words.did[outcome](count) });
+    const subject = outcomeGroups.length === 0 ? t('clusters', { count }) : String(count);
+    outcomeGroups.push({ outcome, subject, count });
   }
   if (outcomeGroups.length > 0) return outcomeGroups;
   const outcome = outcomes.includes('ok') ? 'ok' : 'ready';
-  return [{ outcome, subject: words.clusters(clusters.length), did: words.did[outcome](clusters.length) }];
+  return [{ outcome, subject: t('clusters', { count: clusters.length }), count: clusters.length }];
 }

@@ -4,7 +4,7 @@ import { withStranded } from '../../../../shared/analysis/sides.ts';
 import { canvasHeadline } from '../../../../shared/canvas/headline.ts';
 import { hasCut } from '../../../../shared/canvas/results.ts';
 import type { CanvasRound } from '../../../../shared/canvas/round.ts';
-import { clusterWords } from '../../diagrams/status/words.ts';
+import { t } from '../../diagrams/status/messages.ts';
 import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
 import { writeAvailabilityOf, type WriteAvailability } from './write-availability.ts';
 
@@ -33,7 +33,7 @@ export function headlineOf(live: LiveCluster, round: CanvasRound | null = null):
   if (line?.phase === 'diverged')
     return {
       ...availability,
-      term: clusterWords.headline['split-brain'],
+      term: t('headline.split-brain'),
       why: line.text.replace(/^Split brain: /, ''),
     };
   return line?.phase === 'refused' || line?.phase === 'conflict'

@@ -1,5 +1,8 @@
 import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
-import { wallWords as words } from './words.ts';
+import { t } from './messages.ts';
+import { formatList } from '../../text/lists.ts';
+
+const NAMED_MAX = 4;
 
 /** Says whose decisions a cluster's time is paused for; null while it is not. */
 export function pauseOf({
@@ -17,5 +20,8 @@ export function pauseOf({
       : [];
   });
   // The server stops just before the rule would decide.
-  return awaited.some(({ due }) => due - 1 <= now) ? words.deciding(awaited.map(({ node }) => node)) : null;
+  if (!awaited.some(({ due }) => due - 1 <= now)) return null;
+  const count = awaited.length;
+  if (count > NAMED_MAX) return t('decidingMany', { count });
+  return t('deciding', { count, nodes: formatList(awaited.map(({ node }) => node)) });
 }

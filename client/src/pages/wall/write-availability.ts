@@ -9,11 +9,11 @@ import {
 import type { Headline } from '../../../../shared/analysis/situation.ts';
 import type { GroupView } from '../../diagrams/status/groups.ts';
 import { headlineTones } from '../../diagrams/status/tones.ts';
-import { clusterWords } from '../../diagrams/status/words.ts';
+import { t as statusText } from '../../diagrams/status/messages.ts';
 import { whyOf } from '../../diagrams/status/late.ts';
 import type { Tone } from './headline-style.ts';
 import { formatList } from '../../text/lists.ts';
-import { wallWords as words } from './words.ts';
+import { t } from './messages.ts';
 
 /** Who can write: the first thing that the back row wants to know. Each part is coloured by its meaning. */
 export type WriteAvailability = {
@@ -45,43 +45,45 @@ export function writeAvailabilityOf(
   const { headline, conflicts, isSplit } = situation;
   const sides = inOrder(situation.sides, groups);
   const tone = headlineTones[headline];
-  const whole = { sign: headline, tone, term: clusterWords.headline[headline], why: whyOf(situation) };
+  const whole = { sign: headline, tone, term: statusText(`headline.${headline}`), why: whyOf(situation) };
   const saying = (said: string): WriteAvailability => ({ ...whole, parts: [{ text: said, tone }] });
-  if (headline === 'healing') return saying(words.healing);
+  if (headline === 'healing') return saying(t('healing'));
   if (headline === 'conflicts')
-    return { ...saying(words.meet(conflicts)), term: `${whole.term} ${conflicts}` };
+    return { ...saying(t('meet', { keys: conflicts })), term: `${whole.term} ${conflicts}` };
   const sidesThat = (ability: Ability): readonly SideView[] =>
     sides.filter((side) => abilityOf(side) === ability);
   const nameAll = (some: readonly SideView[]): string =>
     some.length > NAMES_MAX
-      ? words.sidesCounted(some.length)
+      ? t('sidesCounted', { count: some.length })
       : formatList(some.map((side) => sideName(side, groups, sides)));
   const shut = sidesThat('cannot');
   if (isSplit) {
     const apart = nameAll(sides.filter((side) => !shut.includes(side)));
-    const rest = shut.length === 0 ? [] : [{ text: words.cannot(nameAll(shut)), tone }];
-    return { ...whole, parts: [{ text: words.apart(apart), tone }, ...rest] };
+    const rest = shut.length === 0 ? [] : [{ text: t('cannot', { who: nameAll(shut) }), tone }];
+    return { ...whole, parts: [{ text: t('apart', { who: apart }), tone }, ...rest] };
   }
   const present = ORDER.filter((ability) => sidesThat(ability).length > 0);
   const [best = 'cannot'] = present;
   if (sides.length < 2 || (present.length === 1 && best !== 'can')) {
     return saying(
-      best === 'can' || best === 'partly' ? words.can[best](runners(groups, sides)) : words.nobody[best],
+      best === 'can' || best === 'partly'
+        ? t(`can.${best}`, { who: runners(groups, sides) })
+        : t(`nobody.${best}`),
     );
   }
   const parts = present.map((ability) => {
     const names = nameAll(sidesThat(ability));
     const said =
       ability === 'cannot'
-        ? words.cannot(names)
+        ? t('cannot', { who: names })
         : ability === 'not yet'
-          ? words.notYet(names)
-          : words.can[ability](names);
+          ? t('notYet', { who: names })
+          : t(`can.${ability}`, { who: names });
     return { text: said, tone: TONES[ability] };
   });
   const worst = sidesThat(present.at(-1) ?? 'cannot')[0];
   const why = worst === undefined ? '' : `${sideName(worst, groups, sides)}: ${firstOf(worst.text)}`;
-  const term = worst === undefined || worst.isStranded ? '' : clusterWords.headline[worst.state];
+  const term = worst === undefined || worst.isStranded ? '' : statusText(`headline.${worst.state}`);
   return { parts, sign: 'cut', tone: 'info', term, why };
 }
 
@@ -90,8 +92,8 @@ function runners(groups: readonly GroupView[], sides: readonly SideView[]): stri
   const missing = groups.flatMap(({ nodes }) =>
     nodes.filter((node) => !sides.some((side) => side.nodes.includes(node))),
   );
-  if (missing.length === 0) return words.everybody;
-  return missing.length <= NAMES_MAX ? words.allBut(formatList(missing)) : words.runners;
+  if (missing.length === 0) return t('everybody');
+  return missing.length <= NAMES_MAX ? t('allBut', { names: formatList(missing) }) : t('runners');
 }
 
 /** The first sentence of a system's words about a side: it tells more than a wall has room for. */

@@ -4,7 +4,8 @@
   import type { Border } from '../layout/borders.ts';
   import { distance, grown, svgPoints, type Point } from '../layout/geometry.ts';
   import { lineOf, nodesCutOff } from './swipe.ts';
-  import { gestureWords as words } from './words.ts';
+  import { t } from './messages.ts';
+  import { nodesLabel } from './nodes-label.ts';
 
   /** Turns a swipe across a stage into a cut, and a tap on a partition into a heal. */
   type Props = {
@@ -80,7 +81,7 @@
 <svg
   bind:this={surface}
   role="group"
-  aria-label="{words.hints[0]} {words.keyboard}"
+  aria-label="{t('hint.cut')} {t('keyboard')}"
   viewBox="0 0 {layout.bounds.width} {layout.floor}"
   style:width="{layout.bounds.width}em"
   style:height="{layout.floor}em"
@@ -90,7 +91,7 @@
     <g
       role="button"
       tabindex="0"
-      aria-label={words.heal(...border.sides)}
+      aria-label={t('heal', { from: nodesLabel(border.sides[0]), to: nodesLabel(border.sides[1]) })}
       onclick={(event) => !wasSwipe && heal(event, border)}
       onkeydown={(event) => (event.key === 'Enter' || event.key === ' ') && heal(event, border)}
     >

@@ -10,7 +10,8 @@
   import { cutOff, sideOf } from './gesture-commands.ts';
   import LinkControls from './LinkControls.svelte';
   import NodeControls from './NodeControls.svelte';
-  import { gestureWords as words } from './words.ts';
+  import { t } from './messages.ts';
+  import { nodesLabel } from './nodes-label.ts';
 
   /** Everything that an instructor can do on a stage with a mouse, a finger or the keyboard. */
   type Props = {
@@ -60,7 +61,9 @@
   onmark={mark}
 />
 {#if marked.length > 0 && marked.length < networkView.nodes.length}
-  <div><Button tone="danger" onclick={() => cut(marked)}>{words.cutOff(marked)}</Button></div>
+  <div>
+    <Button tone="danger" onclick={() => cut(marked)}>{t('cutOff', { nodes: nodesLabel(marked) })}</Button>
+  </div>
 {/if}
 
 <style>

@@ -4,7 +4,7 @@
   import type { BundleView } from '../../status/bundles.ts';
   import { describeBundle } from '../../status/describe.ts';
   import type { NetworkView } from '../../status/network-view.ts';
-  import { clusterWords as words } from '../../status/words.ts';
+  import { t } from '../../status/messages.ts';
   import type { Layout } from '../layout/arrange.ts';
   import { distance, heading, moved, reach, type Point } from '../layout/geometry.ts';
 
@@ -48,7 +48,7 @@
 
 {#each links as link (`${link.a} ${link.b}`)}
   {@const isUp = link.bundle.state === 'up'}
-  {@const label = `${describeBundle(link.bundle, networkView)}. ${isUp ? words.pressToCut : words.pressToHeal}`}
+  {@const label = `${describeBundle(link.bundle, networkView)}. ${isUp ? t('pressToCut') : t('pressToHeal')}`}
   <button
     type="button"
     aria-label={label}

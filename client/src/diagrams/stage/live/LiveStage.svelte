@@ -10,7 +10,7 @@
   import type { Trace } from '../../../../../shared/scene/story/trace.ts';
   import { isCanvas } from '../../../../../shared/workloads/canvas.ts';
   import SidePictures from '../../canvas/SidePictures.svelte';
-  import { clusterWords } from '../../status/words.ts';
+  import { t } from '../../status/messages.ts';
   import type { Layout } from '../layout/arrange.ts';
   import { BAND_HEIGHT } from '../layout/band.ts';
   import Stage from '../Stage.svelte';
@@ -116,7 +116,7 @@
         <!-- In the colours of the real world: it is no part of the exercise. -->
         <span
           role="img"
-          aria-label="{node}: {clusterWords.away}"
+          aria-label="{node}: {t('away')}"
           style:translate="{box.x + box.width / 2}em {box.y - box.height / 2}em"
         >
           <WifiOff size="0.8em" />

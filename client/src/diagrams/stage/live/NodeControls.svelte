@@ -2,7 +2,7 @@
   import type { NodeId } from '../../../../../shared/sim/operation.ts';
   import { describeNode } from '../../status/describe.ts';
   import type { NetworkView } from '../../status/network-view.ts';
-  import { clusterWords as words } from '../../status/words.ts';
+  import { t } from '../../status/messages.ts';
   import type { Layout } from '../layout/arrange.ts';
   import { contains } from '../layout/geometry.ts';
   import { Drag } from './drag.svelte.ts';
@@ -70,7 +70,7 @@
   }
 </script>
 
-<div class="frame" role="group" aria-label="{words.title}. {words.moveHint}" bind:this={frame}>
+<div class="frame" role="group" aria-label="{t('title')}. {t('moveHint')}" bind:this={frame}>
   {#if target !== undefined}
     <div
       class="target"

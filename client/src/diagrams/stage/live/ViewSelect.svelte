@@ -2,7 +2,7 @@
   import type { Simulation } from '../../../../../shared/engine/api.ts';
   import { isCanvas } from '../../../../../shared/workloads/canvas.ts';
   import { viewsFor, type ViewChoice } from './views.ts';
-  import { liveStageWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Chooses what the picture explains. Null is the view that suits the cluster best. */
   type Props = { readonly simulation: Simulation; value: ViewChoice | null };
@@ -10,11 +10,13 @@
 </script>
 
 <label>
-  {words.show}
+  {t('show')}
   <select bind:value>
     {#each viewsFor(simulation) as kind, i (kind)}
       <option value={i === 0 ? null : kind}
-        >{i === 0 && isCanvas(simulation.header) ? simulation.plan.workload.title : words.views[kind]}</option
+        >{i === 0 && isCanvas(simulation.header)
+          ? simulation.plan.workload.title
+          : t(`views.${kind}`)}</option
       >
     {/each}
   </select>

@@ -3,13 +3,12 @@
   import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
   import Refused from '../shell/Refused.svelte';
   import ClusterTile from './ClusterTile.svelte';
-  import { actWords } from './words.ts';
+  import { t } from './messages.ts';
 
   /** All clusters of the act: one is in view, and commands go to all of them or to that one. */
   type Props = { readonly classroom: ConsoleClassroom; readonly inView: string };
   let { classroom, inView }: Props = $props();
 
-  const words = actWords.clusters;
   const { cues } = $derived(classroom);
   const clusters = $derived(classroom.summary?.clusters ?? []);
   const wall = $derived(classroom.summary?.wall ?? []);
@@ -21,9 +20,9 @@
     wall.length === 0 ? 'all' : wall.length > 1 ? 'both' : wall[0] === inView ? 'one' : '',
   );
   const wallChoices = $derived([
-    { value: 'all', label: words.allOnWall },
-    { value: 'one', label: words.oneOnWall },
-    ...(beside === null ? [] : [{ value: 'both', label: words.both }]),
+    { value: 'all', label: t('clusters.allOnWall') },
+    { value: 'one', label: t('clusters.oneOnWall') },
+    ...(beside === null ? [] : [{ value: 'both', label: t('clusters.both') }]),
   ]);
 
   function showOnWall(choice: string): void {
@@ -32,18 +31,23 @@
   }
 </script>
 
-<section aria-label={words.title}>
+<section aria-label={t('clusters.title')}>
   <div class="choices">
     <Segmented
       compact
-      label={words.reach}
+      label={t('clusters.reach')}
       options={[
-        { value: 'all', label: words.all },
-        { value: 'one', label: words.one },
+        { value: 'all', label: t('clusters.all') },
+        { value: 'one', label: t('clusters.one') },
       ]}
       bind:value={classroom.reach}
     />
-    <Segmented compact label={words.wall} options={wallChoices} bind:value={() => wallChoice, showOnWall} />
+    <Segmented
+      compact
+      label={t('clusters.wall')}
+      options={wallChoices}
+      bind:value={() => wallChoice, showOnWall}
+    />
   </div>
   <ul class={{ many: clusters.length > 8 }}>
     {#each clusters as cluster, i (cluster.id)}

@@ -3,9 +3,9 @@
   import { currentEngine } from '../../../../../shared/engine/engines.ts';
   import type { ActClusterSummary } from '../../../../../shared/wire/classroom.ts';
   import { headlineTones } from '../../../diagrams/status/tones.ts';
-  import { clusterWords } from '../../../diagrams/status/words.ts';
-  import { setupWords } from '../../../features/cluster-setup/words.ts';
-  import { actWords } from './words.ts';
+  import { t as statusText } from '../../../diagrams/status/messages.ts';
+  import { t } from './messages.ts';
+  import { shortSystemTitle } from '../../../features/cluster-setup/short-system-title.ts';
 
   /** A summary of one cluster. Clicking it brings that cluster into view. */
   type Props = {
@@ -20,33 +20,32 @@
   };
   let { cluster, number, showsSystem, isInView, isOnWall, onlook }: Props = $props();
 
-  const words = actWords.clusters;
   const { summary } = $derived(cluster);
   const system = $derived(
     currentEngine.systems.find(({ id }) => id === cluster.system)?.title ?? cluster.system,
   );
-  const state = $derived(cluster.ended ? words.ended : cluster.held ? words.paused : null);
+  const state = $derived(cluster.ended ? t('clusters.ended') : cluster.held ? t('clusters.paused') : null);
   const writes = $derived.by(() => {
     if (summary === null) return [];
     const { ok, fail, lost } = summary.writes;
     return [
-      { kind: 'ok', count: ok, word: words.writes.ok },
-      { kind: 'fail', count: fail, word: words.writes.refused },
-      { kind: 'lost', count: lost, word: words.writes.lost },
+      { kind: 'ok', count: ok, word: t('clusters.writes.ok') },
+      { kind: 'fail', count: fail, word: t('clusters.writes.refused') },
+      { kind: 'lost', count: lost, word: t('clusters.writes.lost') },
     ].filter(({ kind, count }) => kind === 'ok' || count > 0);
   });
 </script>
 
 <button type="button" aria-pressed={isInView} onclick={onlook}>
   <span class="top">
-    <span class="unseen">{words.number(number)}</span>
+    <span class="unseen">{t('clusters.number', { number })}</span>
     <b class="tabular" aria-hidden="true">{number}</b>
     {#if summary !== null}
-      <strong class={headlineTones[summary.headline]}>{clusterWords.headline[summary.headline]}</strong>
+      <strong class={headlineTones[summary.headline]}>{statusText(`headline.${summary.headline}`)}</strong>
     {/if}
-    {#if isOnWall}<MonitorUp size={14} aria-label={words.onWall} />{/if}
+    {#if isOnWall}<MonitorUp size={14} aria-label={t('clusters.onWall')} />{/if}
   </span>
-  {#if showsSystem}<span class="system">{setupWords.shortTitle(system)}</span>{/if}
+  {#if showsSystem}<span class="system">{shortSystemTitle(system)}</span>{/if}
   <span class="writes tabular">
     {#if state !== null}<em>{state}</em>{/if}
     {#each writes as { kind, count, word } (kind)}<span class={kind}>{count} {word}</span>{/each}

@@ -3,12 +3,11 @@
   import Button from '../../../ui/Button.svelte';
   import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
   import Refused from '../shell/Refused.svelte';
-  import { actWords } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Students who found no free node, or share one, and the ways to make room. */
   let { classroom }: { readonly classroom: ConsoleClassroom } = $props();
 
-  const words = actWords.crowd;
   const { cues } = $derived(classroom);
   const waiting = $derived(classroom.summary?.waiting ?? 0);
   const overflow = $derived(classroom.summary?.overflow);
@@ -21,15 +20,15 @@
   <div class={{ alarm: waiting > 0 }}>
     <UsersRound size={20} aria-hidden="true" />
     <p role="status">
-      {#if waiting > 0}<strong>{words.waiting(waiting)}</strong>{/if}
-      {#if waiting > 0 && overflow !== 'refuse'}{words.welcome}{/if}
-      {#if shared > 0}{words.sharing(sharing.length, shared)}{/if}
+      {#if waiting > 0}<strong>{t('crowd.waiting', { count: waiting })}</strong>{/if}
+      {#if waiting > 0 && overflow !== 'refuse'}{t('crowd.welcome')}{/if}
+      {#if shared > 0}{t('crowd.sharing', { people: sharing.length, nodes: shared })}{/if}
     </p>
     {#if waiting > 0 && overflow === 'refuse'}
-      <Button size="s" tone="primary" onclick={() => void cues.overflow('share')}>{words.share}</Button>
-      <Button size="s" onclick={() => void cues.overflow('grow')}>{words.grow}</Button>
+      <Button size="s" tone="primary" onclick={() => void cues.overflow('share')}>{t('crowd.share')}</Button>
+      <Button size="s" onclick={() => void cues.overflow('grow')}>{t('crowd.grow')}</Button>
     {/if}
-    <Button size="s" onclick={() => (classroom.overlay = 'act')}>{words.more}</Button>
+    <Button size="s" onclick={() => (classroom.overlay = 'act')}>{t('crowd.more')}</Button>
     <Refused commands={cues} control="overflow" />
   </div>
 {/if}

@@ -5,7 +5,8 @@
   import Dialog from '../../../ui/Dialog.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { seatingPreviewOf, startOf } from './next-act.ts';
-  import { actWords as words } from './words.ts';
+  import { t } from './messages.ts';
+  import { seatingText } from './seating-text.ts';
 
   /** The dialog that sets up the next act for the same students. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
@@ -23,21 +24,21 @@
 
 <Dialog
   wide
-  title={words.next}
+  title={t('next')}
   bind:open={() => classroom.overlay === 'act', (open: boolean) => classroom.setOverlay('act', open)}
 >
-  <p>{words.text}</p>
+  <p>{t('text')}</p>
   {#if summary !== null && clusterConsole.live.simulation !== null}
     <ReadySetups onstart={(setup) => start(() => classroom.startSetup(setup))} />
-    <h3>{words.custom}</h3>
+    <h3>{t('custom')}</h3>
     <ClusterForm
       pairs
       start={startOf(summary, clusterConsole.live.simulation)}
-      submit={[words.start, words.starting]}
+      submit={[t('start'), t('starting')]}
       onsubmit={({ forms, overflow }) => start(() => cues.act(forms, overflow))}
     >
       {#snippet seatingPreview({ forms, overflow }: SetupDraft)}
-        <p role="status">{words.seatingPreview(seatingPreviewOf(forms, overflow, summary))}</p>
+        <p role="status">{seatingText(seatingPreviewOf(forms, overflow, summary))}</p>
       {/snippet}
     </ClusterForm>
   {/if}

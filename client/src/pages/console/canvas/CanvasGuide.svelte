@@ -6,7 +6,7 @@
   import { questionWords } from '../../../text/questions.ts';
   import Button from '../../../ui/Button.svelte';
   import { controlsOf } from '../controls/controls.ts';
-  import { guideWords } from '../guidance/words.ts';
+  import { t } from '../guidance/messages.ts';
   import QuestionBar from '../poll/QuestionBar.svelte';
   import SideSection from '../shell/SideSection.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
@@ -37,11 +37,11 @@
   }
 </script>
 
-<SideSection title={guideWords.next}>
+<SideSection title={t('next')}>
   {#if takesStrokes(phase) && students > 0}<p>
       <b class="tabular">{words.painted(painters, Math.max(painters, students))}</b>
     </p>{/if}
-  <p>{clusterConsole.class?.held === true ? guideWords.paused : step.hint}</p>
+  <p>{clusterConsole.class?.held === true ? t('paused') : step.hint}</p>
   {#if phase === 'lobby'}
     <Button wide onclick={controls.names}>{words.names(live.namesShown)}</Button>
   {:else if phase === 'reveal' && step.hint === words.discuss}
@@ -51,7 +51,7 @@
 {#if poll !== null && !canvas.isPredictionShown}
   <QuestionBar {classroom} question={poll} stacked />
 {:else if poll !== null && poll.is !== 'closed'}
-  <SideSection title={guideWords.ask}>
+  <SideSection title={t('ask')}>
     <p>{poll.is === 'open' ? poll.text : poll.why}</p>
     <p role="status">
       <b class="tabular"

@@ -1,9 +1,9 @@
 import { catchUpOf, hasCut, resultOf } from '../../../../../shared/canvas/results.ts';
 import { nextSetupAfter, nodesFor, readySetupOf } from '../../../../../shared/classroom/ready-setups.ts';
 import type { CanvasCue, CanvasView } from '../../../../../shared/wire/canvas.ts';
-import { setupWords } from '../../../features/cluster-setup/words.ts';
+import { t as setupText } from '../../../features/cluster-setup/messages.ts';
 import { controlsOf } from '../controls/controls.ts';
-import { guideWords } from '../guidance/words.ts';
+import { t as guideText } from '../guidance/messages.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { roundWords as words } from './words.ts';
 
@@ -61,7 +61,7 @@ export function roundStepOf(clusterConsole: ClusterConsole, canvas: CanvasView):
   const next = nextSetupAfter(header);
   if (next === null) return cue(words.compare, 'compare');
   return {
-    label: guideWords.nextSetup(setupWords.ready[next.id].title),
+    label: guideText('nextSetup', { title: setupText(`ready.${next.id}.title`) }),
     hint: words.discuss,
     press: () => classroom.startSetup(next),
   };

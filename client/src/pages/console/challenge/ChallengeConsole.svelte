@@ -14,7 +14,7 @@
   import Button from '../../../ui/Button.svelte';
   import { pathOf } from '../../../ui/router.ts';
   import Crowd from '../acts/Crowd.svelte';
-  import { presenterWords } from '../presenter/words.ts';
+  import { t } from '../presenter/messages.ts';
   import HealthAlerts from '../shell/HealthAlerts.svelte';
   import Layout from '../shell/Layout.svelte';
   import Refused from '../shell/Refused.svelte';
@@ -64,10 +64,10 @@
 <Layout title={plotWords.name} facts={words.facts(points.length, summary?.students ?? 0)}>
   {#snippet links()}
     <Button size="s" tone="quiet" href={pathOf({ name: 'screen', code })} target="_blank"
-      >{presenterWords.openWall}</Button
+      >{t('openWall')}</Button
     >
     <Button size="s" aria-haspopup="dialog" onclick={() => (classroom.overlay = 'menu')}
-      >{presenterWords.menu.open}</Button
+      >{t('menu.open')}</Button
     >
   {/snippet}
   {#snippet alerts()}

@@ -3,7 +3,7 @@
   import Dialog from '../../../ui/Dialog.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import TunnelControls from './TunnelControls.svelte';
-  import { connectionHelpWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** What to do when phones cannot reach the server. It opens by itself when the shared address is lost. */
   type Props = { readonly clusterConsole: ClusterConsole; readonly secret: string };
@@ -29,12 +29,12 @@
   }
 </script>
 
-<Dialog title={words.title} bind:open={() => isOpen, setOpen}>
+<Dialog title={t('title')} bind:open={() => isOpen, setOpen}>
   {#if isAddressLost}
-    <p role="alert"><b>{words.lost}</b></p>
+    <p role="alert"><b>{t('lost')}</b></p>
   {:else if !isTunnelUrl(joinUrl ?? '')}
     <ul>
-      {#each words.checks as check (check)}<li>{check}</li>{/each}
+      {#each ['network', 'firewall', 'campus'] as const as check (check)}<li>{t(`check.${check}`)}</li>{/each}
     </ul>
   {/if}
   <TunnelControls code={classroom.code} {secret} />

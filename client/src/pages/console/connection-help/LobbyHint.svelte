@@ -3,7 +3,7 @@
   import Button from '../../../ui/Button.svelte';
   import { isSolo } from '../../../ui/site.ts';
   import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
-  import { connectionHelpWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Offers help when nobody joins, and warns when a class outgrows the shared address. */
   type Props = {
@@ -32,9 +32,9 @@
 
 {#if isOverdue || isCrowded}
   <div class={{ hint: !isCompact }}>
-    {#if !isCompact}<p>{isCrowded ? words.crowded : words.empty}</p>{/if}
+    {#if !isCompact}<p>{isCrowded ? t('crowded', { max: TUNNEL_STUDENTS_MAX }) : t('empty')}</p>{/if}
     <Button size="s" aria-haspopup="dialog" onclick={() => (classroom.overlay = 'connection-help')}>
-      {words.title}
+      {t('title')}
     </Button>
   </div>
 {/if}

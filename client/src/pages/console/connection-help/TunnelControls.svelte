@@ -4,7 +4,8 @@
   import { requestTunnel, type TunnelAction } from '../../../net/tunnel.ts';
   import Button from '../../../ui/Button.svelte';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';
-  import { connectionHelpWords as words } from './words.ts';
+  import { t } from './messages.ts';
+  import { TUNNEL_STUDENTS_MAX } from '../../../../../shared/wire/tunnel.ts';
 
   /** Shows whether the server is shared over the internet, and starts or stops that. */
   let { code, secret }: { readonly code: string; readonly secret: string } = $props();
@@ -19,7 +20,7 @@
   async function send(action: TunnelAction): Promise<void> {
     if (action === 'status' && pending !== null) return;
     const request = requestTunnel(action, code, secret).catch(
-      (error: Error) => error.message || words.unreachable,
+      (error: Error) => error.message || t('unreachable'),
     );
     pending = request;
     const result = await request;
@@ -36,7 +37,7 @@
   });
 </script>
 
-<h3>{words.sharing}</h3>
+<h3>{t('sharing')}</h3>
 {#if failure !== null}<p class="failure" role="alert">{failure}</p>{/if}
 {#if reply !== null}
   {@const { status, canControl } = reply}
@@ -44,18 +45,27 @@
     <p>{status.message}</p>
   {:else}
     <p role="status" class={{ failure: status.state === 'failed' }}>
-      {#if status.state === 'on'}{words.on} <b translate="no">{status.url}</b>
-      {:else if status.state === 'starting'}{words.starting}
+      {#if status.state === 'on'}{t('on')} <b translate="no">{status.url}</b>
+      {:else if status.state === 'starting'}{t('starting')}
       {:else if status.state === 'failed'}{status.message}
-      {:else}{words.offer}{/if}
+      {:else}{t('offer')}{/if}
     </p>
-    <p class="terms"><b>{words.carrier}</b> {words.limits}</p>
+    <p class="terms"><b>{t('carrier')}</b> {t('limits', { max: TUNNEL_STUDENTS_MAX })}</p>
     {#if !canControl}
-      <p>{words.localOnly}</p>
+      <p>{t('localOnly')}</p>
     {:else if status.state === 'on' || status.state === 'starting'}
-      <ConfirmButton words={words.stop} onconfirm={() => void send('stop')} />
+      <ConfirmButton
+        words={{
+          open: t('stop.open'),
+          title: t('stop.title'),
+          text: t('stop.text'),
+          cancel: t('stop.cancel'),
+          confirm: t('stop.confirm'),
+        }}
+        onconfirm={() => void send('stop')}
+      />
     {:else}
-      <Button tone="primary" onclick={() => void send('start')}>{words.start}</Button>
+      <Button tone="primary" onclick={() => void send('start')}>{t('start')}</Button>
     {/if}
   {/if}
 {/if}

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { readySetupOf } from '../../../../../shared/classroom/ready-setups.ts';
-  import { setupWords } from '../../../features/cluster-setup/words.ts';
+  import { t as setupText } from '../../../features/cluster-setup/messages.ts';
   import Button from '../../../ui/Button.svelte';
   import { pathOf } from '../../../ui/router.ts';
   import { isSolo } from '../../../ui/site.ts';
   import Crowd from '../acts/Crowd.svelte';
   import NextAct from '../acts/NextAct.svelte';
-  import { actWords } from '../acts/words.ts';
+  import { t as actText } from '../acts/messages.ts';
   import { CONTROL, controlsOf } from '../controls/controls.ts';
   import { consoleKeys } from '../controls/keys.ts';
   import CutDialog from '../dialogs/CutDialog.svelte';
@@ -16,18 +16,18 @@
   import { keepWallCurrent } from '../guidance/wall-effects.svelte.ts';
   import Absent from '../people/Absent.svelte';
   import LessonStrip from '../presenter/LessonStrip.svelte';
-  import { presenterWords } from '../presenter/words.ts';
+  import { t as presenterText } from '../presenter/messages.ts';
   import HealthAlerts from '../shell/HealthAlerts.svelte';
   import Layout from '../shell/Layout.svelte';
   import { prepareForMirror } from '../shell/mirrored-screen.ts';
   import Refused from '../shell/Refused.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
-  import { consoleWords } from '../words.ts';
+  import { t as consoleText } from '../messages.ts';
   import { factsOf } from './facts.ts';
   import { mainMoveOf } from './main-move.ts';
   import Picture from './Picture.svelte';
   import SidePanel from './SidePanel.svelte';
-  import { dashboardWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The console in free play: the cluster to act on, guidance beside it, and everything else in drawers. */
   type Props = { readonly clusterConsole: ClusterConsole; readonly joinUrl: string };
@@ -42,7 +42,9 @@
   const title = $derived.by(() => {
     const header = clusterConsole.live.simulation?.header;
     const setup = header === undefined ? null : readySetupOf(header);
-    return lesson?.slide.lesson.title ?? (setup === null ? words.freePlay : setupWords.ready[setup.id].title);
+    return (
+      lesson?.slide.lesson.title ?? (setup === null ? t('freePlay') : setupText(`ready.${setup.id}.title`))
+    );
   });
 
   $effect(() => (isMirrored ? prepareForMirror() : undefined));
@@ -74,11 +76,11 @@
   {#snippet links()}
     {#if !isMirrored && !isSolo}
       <Button size="s" tone="quiet" href={pathOf({ name: 'screen', code: classroom.code })} target="_blank">
-        {presenterWords.openWall}
+        {presenterText('openWall')}
       </Button>
     {/if}
     <Button size="s" aria-haspopup="dialog" onclick={() => (classroom.overlay = 'menu')}>
-      {presenterWords.menu.open}
+      {presenterText('menu.open')}
     </Button>
   {/snippet}
   {#snippet alerts()}
@@ -103,15 +105,17 @@
   {#snippet buttons()}
     {@const isPaused = clusterConsole.class?.held ?? false}
     <Button aria-keyshortcuts={shortcuts.labelOf(' ')} onclick={controls.hold}>
-      {isPaused ? words.resume : words.pause}
+      {isPaused ? t('resume') : t('pause')}
     </Button>
     <Button
       disabled={undoing === null}
-      title={undoing === null ? consoleWords.undo.nothing : consoleWords.undo.named(undoing.what)}
+      title={undoing === null
+        ? consoleText('undo.nothing')
+        : consoleText('undo.named', { what: undoing.what })}
       aria-keyshortcuts={shortcuts.labelOf('u')}
-      onclick={controls.undo}>{consoleWords.undo.button}</Button
+      onclick={controls.undo}>{consoleText('undo.button')}</Button
     >
-    <Button aria-haspopup="dialog" onclick={() => (classroom.overlay = 'act')}>{actWords.next}</Button>
+    <Button aria-haspopup="dialog" onclick={() => (classroom.overlay = 'act')}>{actText('next')}</Button>
     <DrawerButton {drawer} name="faults" />
     <DrawerButton {drawer} name="people" />
     <DrawerButton {drawer} name="check" />

@@ -11,14 +11,13 @@
   import Layout from '../shell/Layout.svelte';
   import MomentBanner from '../shell/MomentBanner.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
-  import { consoleWords } from '../words.ts';
+  import { t as consoleText } from '../messages.ts';
   import { factsOf } from './facts.ts';
-  import { dashboardWords } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The console after the class: only what can still be done. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
-  const words = dashboardWords.ended;
   const { classroom, recording } = $derived(clusterConsole);
   const { drawer } = $derived(classroom);
   const isOpen = $derived(drawer.name === 'check');
@@ -27,24 +26,24 @@
 </script>
 
 <Layout
-  title={words.title}
+  title={t('ended.title')}
   facts={factsOf(clusterConsole)}
   sideWidth={isOpen ? (drawer.panel === 'diagram' ? 'full' : 'wide') : 'narrow'}
 >
   {#snippet links()}
     {#if !isSolo}
-      <Button size="s" tone="quiet" href={pathOf({ name: 'home' })}>{consoleWords.accessError.home}</Button>
+      <Button size="s" tone="quiet" href={pathOf({ name: 'home' })}>{consoleText('accessError.home')}</Button>
     {/if}
   {/snippet}
   {#snippet alerts()}<MomentBanner {clusterConsole} />{/snippet}
   <div class="results"><Results {acts} /></div>
   {#snippet side()}
-    {#if isOpen}<Drawer {clusterConsole} {controls} />{:else}<p>{words.text}</p>{/if}
+    {#if isOpen}<Drawer {clusterConsole} {controls} />{:else}<p>{t('ended.text')}</p>{/if}
   {/snippet}
   {#snippet buttons()}
     <DrawerButton {drawer} name="check" />
     {#if !isSolo}
-      <Button href={classPath(classroomOf(recording))}>{consoleWords.accessError.manage}</Button>
+      <Button href={classPath(classroomOf(recording))}>{consoleText('accessError.manage')}</Button>
     {/if}
   {/snippet}
   {#snippet mainButton()}
@@ -54,7 +53,7 @@
       href={pathOf({ name: 'replay', id: acts[0]?.[0]?.recording ?? recording })}
       target="_blank"
     >
-      {consoleWords.accessError.replay}
+      {consoleText('accessError.replay')}
     </Button>
   {/snippet}
 </Layout>

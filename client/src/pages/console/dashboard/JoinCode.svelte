@@ -2,17 +2,17 @@
   import { formatRoomCode } from '../../../../../shared/classroom/room-code.ts';
   import { typedAddress } from '../../../features/slides/join-details.ts';
   import QrCode from '../../../ui/QrCode.svelte';
-  import { consoleWords } from '../words.ts';
-  import { dashboardWords as words } from './words.ts';
+  import { t as consoleText } from '../messages.ts';
+  import { t } from './messages.ts';
 
   /** How students join, for a class that has no wall yet or sees this screen. */
   let { code, url }: { readonly code: string; readonly url: string } = $props();
 </script>
 
 <div>
-  <QrCode text={url} label={consoleWords.joinCard.qr(url)} />
+  <QrCode text={url} label={consoleText('joinCard.qr', { url })} />
   <p>
-    {words.joinAt} <b translate="no">{typedAddress(url)}</b>
+    {t('joinAt')} <b translate="no">{typedAddress(url)}</b>
     <strong translate="no" class="mono">{formatRoomCode(code)}</strong>
   </p>
 </div>

@@ -13,7 +13,7 @@
   import Rewind from '../guidance/Rewind.svelte';
   import MomentBanner from '../shell/MomentBanner.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
-  import { consoleWords } from '../words.ts';
+  import { t } from '../messages.ts';
   import MergeBoard from '../../../features/merge/MergeBoard.svelte';
   import { isSolo } from '../../../ui/site.ts';
 
@@ -55,7 +55,7 @@
       <SituationStrip {situation} />
     {/if}
   </div>
-  <section aria-label={consoleWords.picture}>
+  <section aria-label={t('picture')}>
     {#if foreground === 'poll' && poll !== null && isMirrored}
       <PollView {poll} {join} />
     {:else if foreground === 'merge' && merge !== null}
@@ -63,7 +63,7 @@
     {:else if isComparing && canvas !== null}
       <ComparisonBoard comparison={canvas.comparison} isHidden={canvas.isHidden} />
     {:else if networkView === null || simulation === null}
-      <p>{consoleWords.notReady}</p>
+      <p>{t('notReady')}</p>
     {:else}
       <!-- A rendering error must not take down the console of a running class. -->
       <svelte:boundary onerror={(error: unknown) => console.error(error)}>
@@ -93,8 +93,8 @@
         </div>
         {#snippet failed(_error: unknown, reset: () => void)}
           <p>
-            {consoleWords.pictureFailed}
-            <Button size="s" onclick={reset}>{consoleWords.drawAgain}</Button>
+            {t('pictureFailed')}
+            <Button size="s" onclick={reset}>{t('drawAgain')}</Button>
           </p>
         {/snippet}
       </svelte:boundary>

@@ -9,7 +9,7 @@
   import GestureHints from '../shell/GestureHints.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import JoinCode from './JoinCode.svelte';
-  import { dashboardWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The column beside the picture while no drawer is open. */
   type Props = {
@@ -29,7 +29,7 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<section aria-label={words.guide} tabindex="0" data-scrolls>
+<section aria-label={t('guide')} tabindex="0" data-scrolls>
   {#if clusterConsole.isNodeTapped}
     {#key clusterConsole.selected}<TappedNode {clusterConsole} />{/key}
   {/if}

@@ -1,9 +1,8 @@
 import { formatRoomCode } from '../../../../../shared/classroom/room-code.ts';
 import { paceText } from '../../../text/format.ts';
 import { isSolo } from '../../../ui/site.ts';
-import { rosterWords } from '../people/words.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
-import { dashboardWords as words } from './words.ts';
+import { t } from './messages.ts';
 
 /** The line beside the title. It also names settings that are easily forgotten in their drawers. */
 export function factsOf(clusterConsole: ClusterConsole): string {
@@ -14,12 +13,13 @@ export function factsOf(clusterConsole: ClusterConsole): string {
   return [
     system !== null && system.title,
     workload !== null && workload.title,
-    hasOwnNodes ? rosterWords.counter(attendance.here, attendance.seats) : words.students(students),
-    classroom.isMany && words.cluster(clusters.findIndex(({ id }) => id === recording) + 1, clusters.length),
+    hasOwnNodes ? t('attendance', attendance) : t('students', { count: students }),
+    classroom.isMany &&
+      t('cluster', { number: clusters.findIndex(({ id }) => id === recording) + 1, count: clusters.length }),
     !isSolo && formatRoomCode(classroom.code),
-    pacePerMille !== 1000 && words.pace(paceText(pacePerMille)),
-    locked && words.locked,
-    classroom.owner !== null && words.server(classroom.owner.name),
+    pacePerMille !== 1000 && t('pace', { pace: paceText(pacePerMille) }),
+    locked && t('locked'),
+    classroom.owner !== null && t('server', { name: classroom.owner.name }),
   ]
     .filter((fact) => fact !== false)
     .join(' · ');

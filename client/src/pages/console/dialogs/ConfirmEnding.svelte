@@ -4,7 +4,7 @@
   import Button from '../../../ui/Button.svelte';
   import Refused from '../shell/Refused.svelte';
   import type { Cues } from '../state/cues.svelte.ts';
-  import { consoleWords } from '../words.ts';
+  import { t } from '../messages.ts';
 
   /** The buttons that end a class or an act, with an offer to mark what was answered first. */
   type Props = {
@@ -16,7 +16,6 @@
   };
   let { cues, unmarked, labels, oncancel, onconfirm }: Props = $props();
 
-  const words = consoleWords.marking;
   let shouldMark = $state(true);
   let isClosed = false;
 
@@ -36,12 +35,12 @@
 
 {#if unmarked.length > 0}
   <div class="offer">
-    <p>{words.unmarked}</p>
+    <p>{t('marking.unmarked')}</p>
     <ul>
       {#each unmarked as { number, text } (number)}<li dir="auto">{text}</li>{/each}
     </ul>
-    <label><input type="checkbox" bind:checked={shouldMark} /> {words.mark}</label>
-    <p aria-live="polite">{shouldMark ? words.ifMarked : words.ifNotMarked}</p>
+    <label><input type="checkbox" bind:checked={shouldMark} /> {t('marking.mark')}</label>
+    <p aria-live="polite">{shouldMark ? t('marking.ifMarked') : t('marking.ifNotMarked')}</p>
   </div>
 {/if}
 <Refused commands={cues} control="mark" />

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Scissors from '@lucide/svelte/icons/scissors';
-  import { consoleWords } from '../words.ts';
+  import { t } from '../messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { cutPairs, pairs } from '../groups/groups.ts';
   import Refused from '../shell/Refused.svelte';
@@ -10,7 +10,6 @@
   /** Asks which group to cut off when there are more than two. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
-  const words = consoleWords.cutting;
   const names = $derived(
     clusterConsole.groups.filter(({ nodes }) => nodes.length > 0).map(({ name }) => name),
   );
@@ -22,22 +21,22 @@
 </script>
 
 <Dialog
-  title={words.title}
+  title={t('cutting.title')}
   bind:open={
     () => clusterConsole.classroom.overlay === 'cut',
     (open: boolean) => clusterConsole.classroom.setOverlay('cut', open)
   }
 >
-  <p>{words.text}</p>
+  <p>{t('cutting.text')}</p>
   <div class="groups">
     {#each names as name (name)}
       {@const others = names.filter((other) => other !== name)}
       <Button tone="danger" onclick={() => cut(others.map((other) => [name, other]))}>
         {#snippet icon()}<Scissors size={18} />{/snippet}
-        {words.off(name)}
+        {t('cutting.off', { group: name })}
       </Button>
     {/each}
-    <Button tone="danger" onclick={() => cut(pairs(names))}>{words.apart}</Button>
+    <Button tone="danger" onclick={() => cut(pairs(names))}>{t('cutting.apart')}</Button>
   </div>
   <Refused commands={clusterConsole.commands} control="cut-off" />
 </Dialog>

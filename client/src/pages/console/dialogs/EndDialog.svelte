@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { consoleWords } from '../words.ts';
+  import { t } from '../messages.ts';
   import Refused from '../shell/Refused.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import ConfirmEnding from './ConfirmEnding.svelte';
@@ -8,26 +8,24 @@
   /** Ending the class cannot be undone, so it needs confirmation. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
-  const words = consoleWords.end;
-
   async function end(): Promise<void> {
     if (await clusterConsole.commands.end('end')) clusterConsole.classroom.overlay = null;
   }
 </script>
 
 <Dialog
-  title={words.title}
+  title={t('end.title')}
   bind:open={
     () => clusterConsole.classroom.overlay === 'end',
     (open: boolean) => clusterConsole.classroom.setOverlay('end', open)
   }
 >
-  <p>{words.text}</p>
+  <p>{t('end.text')}</p>
   <Refused commands={clusterConsole.commands} control="end" />
   <ConfirmEnding
     cues={clusterConsole.classroom.cues}
     unmarked={clusterConsole.classroom.unmarked}
-    labels={words}
+    labels={{ cancel: t('end.cancel'), confirm: t('end.confirm') }}
     oncancel={() => (clusterConsole.classroom.overlay = null)}
     onconfirm={() => void end()}
   />

@@ -1,20 +1,18 @@
 <script lang="ts">
-  import { consoleWords } from '../words.ts';
+  import { t } from '../messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import type { Shortcuts } from '../controls/shortcuts.svelte.ts';
-  import { gestureWords } from '../../../diagrams/stage/live/words.ts';
-  import { clusterWords } from '../../../diagrams/status/words.ts';
+  import { t as gestureText } from '../../../diagrams/stage/live/messages.ts';
+  import { t as statusText } from '../../../diagrams/status/messages.ts';
   import Dialog from '../../../ui/Dialog.svelte';
 
   /** Lists the single-key shortcuts, with a switch to turn them off. */
   type Props = { readonly clusterConsole: ClusterConsole; readonly shortcuts: Shortcuts };
   let { clusterConsole, shortcuts }: Props = $props();
-
-  const words = consoleWords.keys;
 </script>
 
 <Dialog
-  title={words.title}
+  title={t('keys.title')}
   bind:open={
     () => clusterConsole.classroom.overlay === 'keys',
     (open: boolean) => clusterConsole.classroom.setOverlay('keys', open)
@@ -26,13 +24,13 @@
       <dd>{text}</dd>
     {/each}
   </dl>
-  <p>{clusterWords.moveHint} {gestureWords.keyboard}</p>
+  <p>{statusText('moveHint')} {gestureText('keyboard')}</p>
   <label>
     <input
       type="checkbox"
       bind:checked={() => shortcuts.enabled, (on: boolean) => (shortcuts.enabled = on)}
     />
-    <span>{words.switch}<small>{words.switchText}</small></span>
+    <span>{t('keys.switch')}<small>{t('keys.switchText')}</small></span>
   </label>
 </Dialog>
 

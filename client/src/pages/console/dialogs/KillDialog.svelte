@@ -1,14 +1,13 @@
 <script lang="ts">
-  import { consoleWords } from '../words.ts';
+  import { t } from '../messages.ts';
   import Refused from '../shell/Refused.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
+  import Sentence from '../../../ui/Sentence.svelte';
 
   /** Kills the class's server to demonstrate failover. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
-
-  const words = consoleWords.kill;
 
   async function kill(): Promise<void> {
     if (await clusterConsole.commands.killServer('kill')) clusterConsole.classroom.overlay = null;
@@ -16,22 +15,24 @@
 </script>
 
 <Dialog
-  title={words.open}
+  title={t('kill.open')}
   bind:open={
     () => clusterConsole.classroom.overlay === 'kill',
     (open: boolean) => clusterConsole.classroom.setOverlay('kill', open)
   }
 >
-  <p>{words.ask}</p>
-  <p>{words.sees}</p>
+  <p>{t('kill.ask')}</p>
+  <p>{t('kill.sees')}</p>
   <ul>
-    {#each words.parts as [name, text] (name)}<li><b>{name}</b> {text}</li>{/each}
+    {#each ['lease', 'token', 'log'] as const as part (part)}<li>
+        <Sentence parts={t.parts(`kill.part.${part}`)} />
+      </li>{/each}
   </ul>
-  <p>{words.others}</p>
+  <p>{t('kill.others')}</p>
   <Refused commands={clusterConsole.commands} control="kill" />
   <div class="row">
-    <Button onclick={() => (clusterConsole.classroom.overlay = null)}>{words.cancel}</Button>
-    <Button tone="danger" onclick={kill}>{words.confirm}</Button>
+    <Button onclick={() => (clusterConsole.classroom.overlay = null)}>{t('kill.cancel')}</Button>
+    <Button tone="danger" onclick={kill}>{t('kill.confirm')}</Button>
   </div>
 </Dialog>
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { classroomOf } from '../../../../../shared/classroom/recording-id.ts';
-  import { consoleWords } from '../words.ts';
+  import { t } from '../messages.ts';
   import Refused from '../shell/Refused.svelte';
   import { classPath, pathOf } from '../../../ui/router.ts';
   import { isSolo } from '../../../ui/site.ts';
@@ -18,7 +18,6 @@
   };
   let { clusterConsole, onrotated }: Props = $props();
 
-  const words = consoleWords.links;
   const screenUrl = $derived(
     clusterConsole.origin + pathOf({ name: 'screen', code: clusterConsole.classroom.code }),
   );
@@ -32,28 +31,30 @@
 </script>
 
 <Dialog
-  title={words.title}
+  title={t('links.title')}
   bind:open={
     () => clusterConsole.classroom.overlay === 'links',
     (open: boolean) => clusterConsole.classroom.setOverlay('links', open)
   }
 >
   <section>
-    <h3>{words.join}</h3>
-    {#each clusterConsole.live.joinUrls as url (url)}<CopyText text={url} label={words.join} />{/each}
+    <h3>{t('links.join')}</h3>
+    {#each clusterConsole.live.joinUrls as url (url)}<CopyText text={url} label={t('links.join')} />{/each}
   </section>
   <section>
-    <h3>{words.screen}</h3>
-    <CopyText text={screenUrl} label={words.screen} />
+    <h3>{t('links.screen')}</h3>
+    <CopyText text={screenUrl} label={t('links.screen')} />
   </section>
   <section>
-    <h3>{words.privateTitle}</h3>
-    <p>{words.shown} {words.rotateText}</p>
-    <Button tone="danger" onclick={rotate}>{words.rotate}</Button>
+    <h3>{t('links.privateTitle')}</h3>
+    <p>{t('links.shown')} {t('links.rotateText')}</p>
+    <Button tone="danger" onclick={rotate}>{t('links.rotate')}</Button>
     <Refused commands={clusterConsole.commands} control="rotate" />
   </section>
   {#if !isSolo}<section>
-      <Button href={classPath(classroomOf(clusterConsole.recording))} target="_blank">{words.manage}</Button>
+      <Button href={classPath(classroomOf(clusterConsole.recording))} target="_blank"
+        >{t('links.manage')}</Button
+      >
     </section>{/if}
   <section><ThemeSwitch /></section>
 </Dialog>

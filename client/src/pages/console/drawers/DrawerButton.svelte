@@ -1,7 +1,7 @@
 <script lang="ts">
   import Button from '../../../ui/Button.svelte';
   import type { Drawer, DrawerName } from '../state/drawer.svelte.ts';
-  import { drawerWords } from './words.ts';
+  import { t } from '../messages.ts';
 
   /** Opens and closes a drawer, and moves the keyboard focus there and back. */
   let { drawer, name }: { readonly drawer: Drawer; readonly name: DrawerName } = $props();
@@ -18,7 +18,7 @@
 
 <span class:open={isOpen}>
   <Button bind:element aria-expanded={isOpen} onclick={() => drawer.toggle(name)}>
-    {drawerWords.names[name]}
+    {t(`drawer.${name}`)}
   </Button>
 </span>
 

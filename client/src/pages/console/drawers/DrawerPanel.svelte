@@ -12,12 +12,13 @@
   import Roster from '../people/Roster.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import type { Panel } from '../state/drawer.svelte.ts';
-  import { consoleWords } from '../words.ts';
+  import { t } from '../messages.ts';
   import ConsoleJudge from './ConsoleJudge.svelte';
   import LiveDiagram from './LiveDiagram.svelte';
   import MomentsPanel from './MomentsPanel.svelte';
   import TimeControls from './TimeControls.svelte';
   import { drawerWords as words } from './words.ts';
+  import { lockWords } from '../people/words.ts';
 
   /** The contents of one of the drawers' tabs. */
   type Props = {
@@ -48,7 +49,7 @@
       <Button
         size="s"
         aria-pressed={clusterConsole.class?.locked ?? false}
-        title={consoleWords.lock.text}
+        title={lockWords.text}
         onclick={controls.lock}>{words.lock}</Button
       >
     </div>
@@ -69,13 +70,13 @@
 {:else if panel === 'results'}
   <Results acts={classroom.summary?.past ?? []} />
 {:else if live.simulation === null || networkView === null}
-  <p>{consoleWords.notReady}</p>
+  <p>{t('notReady')}</p>
 {:else}
   {#key live.simulation}
     <!-- A rendering error must not take down the console of a running class. -->
     <svelte:boundary onerror={(error: unknown) => console.error(error)}>
       <LiveDiagram simulation={live.simulation} {live} past={clusterConsole.past} {networkView} />
-      {#snippet failed()}<p>{consoleWords.pictureFailed}</p>{/snippet}
+      {#snippet failed()}<p>{t('pictureFailed')}</p>{/snippet}
     </svelte:boundary>
   {/key}
 {/if}

@@ -1,15 +1,10 @@
 import { spacetimeWords } from '../../../diagrams/spacetime/words.ts';
 import { judgeWords } from '../../../features/analysis/words.ts';
 import { momentWords } from '../../../text/moments.ts';
-import { actWords } from '../acts/words.ts';
-import type { DrawerName, Panel } from '../state/drawer.svelte.ts';
+import type { Panel } from '../state/drawer.svelte.ts';
 
 /** Text for the dashboard's drawers. */
 export const drawerWords = {
-  names: { faults: 'More faults', people: 'People', check: 'Check this run' } satisfies Record<
-    DrawerName,
-    string
-  >,
   tabs: {
     cut: 'Cut',
     quality: 'Slow or lossy',
@@ -17,12 +12,12 @@ export const drawerWords = {
     groups: 'Groups',
     advanced: 'Advanced',
     people: 'Students',
-    clusters: actWords.clusters.title,
+    clusters: 'Clusters',
     judge: judgeWords.title,
     operations: 'Requests',
     moments: momentWords.title,
     diagram: spacetimeWords.title,
-    results: actWords.results,
+    results: 'Acts so far',
   } satisfies Record<Panel, string>,
   time: {
     title: 'Time',

@@ -6,7 +6,7 @@
   import SideSection from '../shell/SideSection.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { askedIn, suggestionFor } from './suggested-question.ts';
-  import { guideWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The class's current question, or one to put to the vote. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
@@ -19,13 +19,13 @@
 
   function statusOf({ is, answered, choices, right, counts }: QuestionView): string {
     if (is === 'open') return questionWords.answered(answered?.count ?? 0, answered?.of ?? 0);
-    if (is !== 'graded') return words.undecided;
+    if (is !== 'graded') return t('undecided');
     const votes = counts?.at(-1) ?? [];
     const place = right?.findIndex((clusters) => clusters > 0 && clusters === Math.max(...right)) ?? -1;
     const voters = votes.reduce((sum, count) => sum + count, 0);
     return place === -1
       ? questionWords.undecided
-      : words.right(choices[place] ?? '', votes[place] ?? 0, voters);
+      : t('right', { answer: choices[place] ?? '', right: votes[place] ?? 0, of: voters });
   }
 
   /** One button takes the question through all its states, and so keeps the keyboard's focus. */
@@ -39,11 +39,11 @@
 {#if asked === null && classroom.poll !== null}
   <QuestionBar {classroom} question={classroom.poll} stacked />
 {:else if text !== undefined}
-  <SideSection title={words.ask}>
+  <SideSection title={t('ask')}>
     <p>{text}</p>
     {#if asked !== null}<p class="status tabular" role="status">{statusOf(asked)}</p>{/if}
     {#if asked !== null && asked.why !== null}<p>{asked.why}</p>{/if}
-    <Button wide onclick={advance}>{words.advance[asked?.is ?? 'suggested']}</Button>
+    <Button wide onclick={advance}>{t(`advance.${asked?.is ?? 'suggested'}`)}</Button>
     <Refused commands={cues} control={asked === null ? 'ask' : 'question'} />
   </SideSection>
 {/if}

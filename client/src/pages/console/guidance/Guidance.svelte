@@ -5,7 +5,8 @@
   import SideSection from '../shell/SideSection.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { MOVE_CONTROL, nextStepOf } from './next-step.ts';
-  import { guideWords as words } from './words.ts';
+  import { clockTime } from '../../../text/format.ts';
+  import { t } from './messages.ts';
   import MergeGuide from './MergeGuide.svelte';
 
   /** For a teacher who is no expert: what is happening, and what to do next. */
@@ -27,13 +28,13 @@
 </script>
 
 {#if line !== null}
-  <SideSection title={pastAt === null ? words.happening : words.happened(pastAt)}>
+  <SideSection title={pastAt === null ? t('happening') : t('happened', { at: clockTime(pastAt) })}>
     <p class="sentence">{line.text}</p>
   </SideSection>
 {/if}
 <MergeGuide {clusterConsole} />
 {#if step !== null}
-  <SideSection title={words.next}>
+  <SideSection title={t('next')}>
     <p class="hint">{step.hint}</p>
     {#if step.button !== undefined}
       <Button wide aria-busy={isBusy} onclick={makeMove}>{step.button.label}</Button>

@@ -5,12 +5,11 @@
   import SideSection from '../shell/SideSection.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { discardedWrites, endMerge, startMerge } from './merge-moves.ts';
-  import { guideWords } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The state of the class's merge, and the ways to end it that the large button does not offer. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
-  const words = guideWords.merge;
   const { merge } = $derived(clusterConsole.classroom);
   const discarded = $derived(discardedWrites(clusterConsole));
 
@@ -26,22 +25,24 @@
   <SideSection title={mergeWords.section}>
     <p class="tabular" role="status"><b>{mergeWords.proposed(merge.proposed, merge.students)}</b></p>
     {#if choice !== undefined && merge.proposed > 0}
-      <p>{words.choice(valueText(choice.keep))}</p>
+      <p>{t('merge.choice', { kept: valueText(choice.keep) })}</p>
     {/if}
-    <p>{words.hint}</p>
+    <p>{t('merge.hint')}</p>
     <Button wide disabled={merge.proposed === 0} onclick={() => endMerge(clusterConsole, 'own')}
-      >{words.own}</Button
+      >{t('merge.own')}</Button
     >
-    <Button wide tone="quiet" onclick={() => endMerge(clusterConsole, 'nothing')}>{words.cancel}</Button>
+    <Button wide tone="quiet" onclick={() => endMerge(clusterConsole, 'nothing')}>{t('merge.cancel')}</Button>
   </SideSection>
 {:else if merge?.phase === 'written'}
   <SideSection title={mergeWords.section}>
     <p>{mergeWords.result(merge)}</p>
-    <Button wide onclick={toggleLoss}>{words.hideLoss}</Button>
+    <Button wide onclick={toggleLoss}>{t('merge.hideLoss')}</Button>
   </SideSection>
 {:else if merge !== null || discarded !== null}
   <Button wide onclick={toggleLoss}
-    >{merge === null ? words.showLoss(discarded?.areLost === true) : words.hideLoss}</Button
+    >{merge === null
+      ? t(discarded?.areLost === true ? 'merge.showLost' : 'merge.showReplaced')
+      : t('merge.hideLoss')}</Button
   >
 {/if}
 

@@ -6,7 +6,7 @@
   import Refused from '../shell/Refused.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { REWIND_CONTROL } from '../state/rewinder.svelte.ts';
-  import { guideWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The last minutes as a slider. It moves walls and consoles; phones and virtual time are not affected. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
@@ -41,8 +41,8 @@
       max={end}
       step={STEP}
       value={rewinder.at ?? end}
-      aria-label={words.rewind}
-      aria-valuetext={rewinder.at === null ? words.live : clockTime(rewinder.at)}
+      aria-label={t('rewind')}
+      aria-valuetext={rewinder.at === null ? t('live') : clockTime(rewinder.at)}
       oninput={({ currentTarget }) => move(currentTarget.valueAsNumber)}
     />
     <div class="marks" aria-hidden="true">
@@ -53,10 +53,12 @@
   </div>
   <div class="state">
     {#if rewinder.at === null}
-      <span>{words.rewindHint}</span>
+      <span>{t('rewindHint')}</span>
     {:else}
-      <b role="status">{words.past(rewinder.at, clusterConsole.class?.held ?? false)}</b>
-      <Button size="s" tone="primary" onclick={() => rewinder.show(null)}>{words.backToLive}</Button>
+      <b role="status"
+        >{t((clusterConsole.class?.held ?? false) ? 'pastPaused' : 'past', { at: clockTime(rewinder.at) })}</b
+      >
+      <Button size="s" tone="primary" onclick={() => rewinder.show(null)}>{t('backToLive')}</Button>
     {/if}
   </div>
   <Refused {commands} control={REWIND_CONTROL} />

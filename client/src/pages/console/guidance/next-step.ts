@@ -2,7 +2,7 @@ import { nextMove } from '../../../../../shared/teaching/guidance/next-move.ts';
 import { isSolo } from '../../../ui/site.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { askedIn } from './suggested-question.ts';
-import { guideWords as words } from './words.ts';
+import { t } from './messages.ts';
 
 export const MOVE_CONTROL = 'next-move';
 
@@ -21,11 +21,11 @@ export function nextStepOf(clusterConsole: ClusterConsole): NextStep | null {
   if (classroom.lesson !== null || classroom.poll !== asked || classroom.merge?.phase === 'open') return null;
   const move = nextMove(narrative.current, simulation, situation);
   if (move === null) return null;
-  if (simulation.class.held) return { hint: words.paused };
-  if (asked?.is === 'open') return { hint: words.voting };
-  if (move.kind === 'cut' && !isSolo && classroom.summary?.students === 0) return { hint: words.join };
+  if (simulation.class.held) return { hint: t('paused') };
+  if (asked?.is === 'open') return { hint: t('voting') };
+  if (move.kind === 'cut' && !isSolo && classroom.summary?.students === 0) return { hint: t('join') };
   const isAnswered = move.kind === 'again' || move.kind === 'merge';
-  if (isAnswered && asked?.is === 'closed') return { hint: words.grading };
+  if (isAnswered && asked?.is === 'closed') return { hint: t('grading') };
   const { hint } = move;
   if ('commands' in move)
     return {

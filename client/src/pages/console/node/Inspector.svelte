@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { clusterWords } from '../../../diagrams/status/words.ts';
   import { rosterWords } from '../people/words.ts';
   import { nodeWords } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
@@ -10,6 +9,7 @@
   import NodePicker from '../controls/NodePicker.svelte';
   import NodeState from './NodeState.svelte';
   import OperateForm from './OperateForm.svelte';
+  import { roleLabel } from '../../../diagrams/status/labels.ts';
 
   /** A node's actual state and the actions on it. Only the instructor sees this. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
@@ -32,9 +32,7 @@
   {:else}
     <p class="who">
       <strong>{found.node}</strong>
-      <span class="role"
-        >{found.machine === 'up' ? clusterWords.role(found.role) : nodeWords[found.machine]}</span
-      >
+      <span class="role">{found.machine === 'up' ? roleLabel(found.role) : nodeWords[found.machine]}</span>
       <GroupBadge group={row?.group ?? null} />
       <span class="note" translate={row?.name ? 'no' : 'yes'}>{row?.name ?? rosterWords.bot}</span>
     </p>

@@ -1,6 +1,5 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { clusterWords } from '../../../diagrams/status/words.ts';
   import { isCut } from '../../../moments/faults.ts';
   import { common } from '../../../text/common.ts';
   import Button from '../../../ui/Button.svelte';
@@ -8,6 +7,7 @@
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import NodeFaults from './NodeFaults.svelte';
   import { nodeWords as words } from './words.ts';
+  import { roleLabel } from '../../../diagrams/status/labels.ts';
 
   /** The faults of the node that was tapped in the picture. It stays above the guide until the next cut or heal. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
@@ -40,7 +40,7 @@
   {@const control = `node ${node}`}
   <section aria-label={words.faults} tabindex="-1" bind:this={element}>
     <header>
-      <h2>{node}: {machine === 'up' ? clusterWords.role(role) : words[machine]}</h2>
+      <h2>{node}: {machine === 'up' ? roleLabel(role) : words[machine]}</h2>
       <Button size="s" tone="quiet" onclick={() => clusterConsole.select(node)}>{words.inspect}</Button>
       <Button size="s" tone="quiet" onclick={close}>{common.close}</Button>
     </header>

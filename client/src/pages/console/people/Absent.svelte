@@ -3,7 +3,8 @@
   import Button from '../../../ui/Button.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Refused from '../shell/Refused.svelte';
-  import { areManyAway, rosterWords } from './words.ts';
+  import { areManyAway } from './words.ts';
+  import { t } from '../messages.ts';
 
   /** Warns when many students have really disconnected, because they miss whatever happens next. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
@@ -17,13 +18,16 @@
 {#if goesOn && areManyAway(here, away)}
   <div>
     <WifiOff size={20} aria-hidden="true" />
-    <p role="status"><strong>{rosterWords.missed(away, here + away)}</strong> {rosterWords.missedText}</p>
+    <p role="status">
+      <strong>{t('absent.title', { away, students: here + away })}</strong>
+      {t('absent.text')}
+    </p>
     <Button
       size="s"
       tone="primary"
       onclick={() => clusterConsole.commands.send('missed', { kind: 'hold', held: true })}
     >
-      {rosterWords.holdForThem}
+      {t('absent.pause')}
     </Button>
     <Refused commands={clusterConsole.commands} control="missed" />
   </div>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { BotLoad } from '../../../../../shared/wire/watch.ts';
-  import { consoleWords } from '../words.ts';
+  import { botWords as words } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Segmented from '../../../ui/Segmented.svelte';
   import Refused from '../shell/Refused.svelte';
@@ -8,7 +8,6 @@
   /** Selects the bots' request load. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
-  const words = consoleWords.bots;
   const load = $derived(clusterConsole.live.bots);
   const options = BotLoad.options.map((value) => ({ value, label: words[value] }));
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { LossPolicy } from '../../../../../shared/engine/command.ts';
-  import { consoleWords } from '../words.ts';
+  import { policyWords as words } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Segmented from '../../../ui/Segmented.svelte';
   import Refused from '../shell/Refused.svelte';
@@ -8,7 +8,6 @@
   /** Selects what happens to a node when its student's browser disconnects. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
-  const words = consoleWords.policy;
   const policy = $derived(clusterConsole.class?.onLoss ?? 'keep');
   const options = (['keep', 'pause', 'crash'] as const).map((value) => ({ value, label: words[value][0] }));
 

@@ -1,8 +1,7 @@
 <script lang="ts">
   import CanvasBots from '../canvas/CanvasBots.svelte';
-  import { rosterWords } from './words.ts';
+  import { rosterWords, lockWords } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
-  import { consoleWords } from '../words.ts';
   import BotsChoice from './BotsChoice.svelte';
   import PolicyChoice from './PolicyChoice.svelte';
   import Button from '../../../ui/Button.svelte';
@@ -60,8 +59,8 @@
     {/each}
   </ul>
   {#if clusterConsole.class?.locked}<p class="locked">
-      {consoleWords.lock.locked}
-      {consoleWords.lock.text}
+      {lockWords.locked}
+      {lockWords.text}
     </p>{/if}
   {#if clusterConsole.live.readiness.blocked > 0}
     <p class="blocked">

@@ -1,3 +1,5 @@
+import type { LossPolicy } from '../../../../../shared/engine/command.ts';
+import type { BotLoad } from '../../../../../shared/wire/watch.ts';
 import { counted, plural } from '../../../text/format.ts';
 
 /** Text for the People tab. */
@@ -13,10 +15,6 @@ export const rosterWords = {
   down: 'crashed',
   paused: 'paused',
   leads: 'leader',
-  missed: (away: number, students: number): string =>
-    `${away} of ${students} students have lost their connection.`,
-  missedText: 'This is real, not a simulated partition.',
-  holdForThem: 'Pause until they’re back',
   readiness: {
     title: 'Readiness',
     count: (ready: number, students: number): string =>
@@ -52,11 +50,30 @@ export const rosterWords = {
   admit: 'Let them join again',
   renameBack: 'Undo',
   renamed: (name: string): string => `Renamed to ${name}.`,
-  counter: (here: number, seats: number): string => `${here} of ${seats} here`,
   filter: 'Find a person or node',
   noMatch: 'No person or node matches.',
   cancel: 'Cancel',
 } as const;
+
+export const lockWords = {
+  locked: 'This classroom is locked.',
+  text: 'Locking keeps new students out. Students who have already joined can stay and reconnect.',
+} as const;
+
+export const policyWords = {
+  title: 'When a student’s browser loses its connection',
+  keep: ['Keep', 'The node keeps running without its student.'],
+  pause: ['Pause', 'The node is paused, with its state intact, until the browser reconnects.'],
+  crash: ['Crash', 'The node crashes, and restarts from disk when the browser reconnects.'],
+} satisfies Record<LossPolicy | 'title', string | readonly [string, string]>;
+
+export const botWords = {
+  title: 'Bots',
+  off: 'Off',
+  slow: 'Slow',
+  busy: 'Busy',
+  text: 'Nodes without a student read and write automatically.',
+} satisfies Record<BotLoad | 'title' | 'text', string>;
 
 /** How long somebody has been away: `0:20`. */
 export function absence(ms: number): string {

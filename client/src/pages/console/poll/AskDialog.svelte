@@ -8,11 +8,14 @@
   import Refused from '../shell/Refused.svelte';
   import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
   import { checkDraft, type QuestionDraft } from './own-question.ts';
-  import type { GoalName, MeasureName } from './presets.ts';
-  import { pollWords as t } from './words.ts';
+  import { GOALS, MEASURES, type GoalName, type MeasureName } from './presets.ts';
+  import { t } from './messages.ts';
 
   /** The dialog in which the instructor writes an ad hoc question. */
   let { classroom }: { readonly classroom: ConsoleClassroom } = $props();
+
+  const goalNames = Object.keys(GOALS) as GoalName[];
+  const measureNames = ['none', ...(Object.keys(MEASURES) as MeasureName[])] as const;
 
   let kind = $state<QuestionDraft['kind']>('choice');
   let text = $state('');
@@ -22,8 +25,8 @@
   let goal = $state<GoalName>('stale');
   const draft = $derived<QuestionDraft>({
     ...{ kind, choices, min, max, within, measure, goal },
-    text: kind === 'goal' && text.trim() === '' ? t.goals[goal] : text,
-    unit: t.units[measure],
+    text: kind === 'goal' && text.trim() === '' ? t(`goals.${goal}`) : text,
+    unit: measure === 'none' ? '' : t(`units.${measure}`),
   });
   const { question, errors } = $derived(checkDraft(draft));
   let form = $state<HTMLFormElement>();
@@ -51,65 +54,69 @@
 </script>
 
 <Dialog
-  title={t.ask}
+  title={t('ask')}
   bind:open={() => classroom.overlay === 'ask', (open: boolean) => (classroom.overlay = open ? 'ask' : null)}
 >
   <form bind:this={form} onsubmit={send}>
-    <p>{t.askText}</p>
+    <p>{t('askText')}</p>
     <Segmented
-      label={t.kind}
+      label={t('kind')}
       hideLabel
       compact
       options={[
-        { value: 'choice', label: t.kinds.choice },
-        { value: 'number', label: t.kinds.number },
-        { value: 'goal', label: t.kinds.goal },
+        { value: 'choice', label: t('kinds.choice') },
+        { value: 'number', label: t('kinds.number') },
+        { value: 'goal', label: t('kinds.goal') },
       ]}
       bind:value={kind}
     />
     {#if kind === 'goal'}
       <label>
-        <span>{t.goalIs}</span>
+        <span>{t('goalIs')}</span>
         <select bind:value={goal}>
-          {#each Object.entries(t.goals) as [name, title] (name)}<option value={name}>{title}</option>{/each}
+          {#each goalNames as name (name)}<option value={name}>{t(`goals.${name}`)}</option>{/each}
         </select>
       </label>
     {/if}
     <Field
-      label={kind === 'goal' ? t.goalText : t.text}
+      label={kind === 'goal' ? t('goalText') : t('text')}
       bind:value={text}
       error={errorOf('text', text)}
-      placeholder={kind === 'goal' ? t.goals[goal] : undefined}
+      placeholder={kind === 'goal' ? t(`goals.${goal}`) : undefined}
     />
     {#if kind === 'choice'}
       {#each choices as choice, place (place)}
         <Field
-          label={t.choice(place + 1)}
+          label={t('choice', { place: place + 1 })}
           bind:value={choices[place] as string}
           error={errorOf(`choice-${place}`, choice)}
         />
       {/each}
       {#if choices.length < CHOICES_MAX}
-        <Button tone="quiet" onclick={() => choices.push('')}>{t.another}</Button>
+        <Button tone="quiet" onclick={() => choices.push('')}>{t('another')}</Button>
       {/if}
     {:else if kind === 'number'}
       <label>
-        <span>{t.measure}</span>
+        <span>{t('measure')}</span>
         <select bind:value={measure}>
-          {#each Object.entries(t.measures) as [name, title] (name)}<option value={name}>{title}</option
-            >{/each}
+          {#each measureNames as name (name)}<option value={name}>{t(`measures.${name}`)}</option>{/each}
         </select>
       </label>
       <div class="numbers">
-        <Field label={t.min} bind:value={min} inputmode="numeric" error={errorOf('min', min)} />
-        <Field label={t.max} bind:value={max} inputmode="numeric" error={errorOf('max', max)} />
+        <Field label={t('min')} bind:value={min} inputmode="numeric" error={errorOf('min', min)} />
+        <Field label={t('max')} bind:value={max} inputmode="numeric" error={errorOf('max', max)} />
         {#if measure !== 'none'}
-          <Field label={t.within} bind:value={within} inputmode="decimal" error={errorOf('within', within)} />
+          <Field
+            label={t('within')}
+            bind:value={within}
+            inputmode="decimal"
+            error={errorOf('within', within)}
+          />
         {/if}
       </div>
     {/if}
     <Refused commands={classroom.cues} control="ask" />
-    <Button type="submit" tone="primary">{t.send}</Button>
+    <Button type="submit" tone="primary">{t('send')}</Button>
   </form>
 </Dialog>
 

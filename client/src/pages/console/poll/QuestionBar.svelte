@@ -3,7 +3,7 @@
   import Refused from '../shell/Refused.svelte';
   import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
   import { questionWords, type QuestionView } from '../../../text/questions.ts';
-  import { pollWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The teacher's ad hoc question, with the votes so far and its controls. */
   type Props = {
@@ -21,12 +21,14 @@
   const found = $derived(question.span?.found ?? null);
 </script>
 
-<section class={['question', { stacked }]} aria-label={t.text}>
+<section class={['question', { stacked }]} aria-label={t('text')}>
   <div class="said">
-    <p class="text" dir="auto">{isGoal ? `${t.goal}: ` : ''}{question.text}</p>
+    <p class="text" dir="auto">{isGoal ? `${t('goal')}: ` : ''}{question.text}</p>
     {#if isGoal}
       <p class={{ right: reached > 0 }} role="status">
-        {reached > 0 ? t.reached(reached, classroom.summary?.clusters.length ?? 1) : t.notYet}
+        {reached > 0
+          ? t('reached', { clusters: reached, of: classroom.summary?.clusters.length ?? 1 })
+          : t('notYet')}
         {question.by === null ? '' : questionWords.by(question.by)}
       </p>
     {/if}
@@ -49,18 +51,18 @@
         {questionWords.answered(question.answered.count, question.answered.of)}
       </p>
     {/if}
-    {#if question.is === 'open'}<Button size="s" onclick={() => cues.question('close')}>{t.close}</Button
+    {#if question.is === 'open'}<Button size="s" onclick={() => cues.question('close')}>{t('close')}</Button
       >{/if}
     {#if question.is === 'closed' && question.vote === 1 && !isGoal}
-      <Button size="s" onclick={() => cues.question('again')}>{t.again}</Button>
+      <Button size="s" onclick={() => cues.question('again')}>{t('again')}</Button>
     {/if}
     {#if question.is === 'closed' && !isGoal}
-      <Button size="s" onclick={() => cues.question('reveal')}>{t.reveal}</Button>
+      <Button size="s" onclick={() => cues.question('reveal')}>{t('reveal')}</Button>
     {/if}
     {#if question.gradable && question.is !== 'open' && !isGoal}
-      <Button size="s" onclick={() => cues.question('grade')}>{t.grade}</Button>
+      <Button size="s" onclick={() => cues.question('grade')}>{t('grade')}</Button>
     {/if}
-    <Button size="s" tone="quiet" onclick={() => cues.question('dismiss')}>{t.dismiss}</Button>
+    <Button size="s" tone="quiet" onclick={() => cues.question('dismiss')}>{t('dismiss')}</Button>
     <Refused commands={cues} control="question" />
   </div>
 </section>

@@ -1,6 +1,6 @@
 import { ANSWER_MAX, CHOICE_MAX, TEXT_MAX, type Question } from '../../../../../shared/teaching/question.ts';
 import { GOALS, MEASURES, type GoalName, type MeasureName } from './presets.ts';
-import { draftWords as t } from './words.ts';
+import { t } from './messages.ts';
 
 /** The question form's contents, possibly incomplete. */
 export type QuestionDraft = {
@@ -26,8 +26,8 @@ export function checkDraft(draft: QuestionDraft): {
 } {
   const text = draft.text.trim();
   const errors: Record<string, string> = {};
-  if (text === '') errors['text'] = t.noText;
-  if (text.length > TEXT_MAX) errors['text'] = t.tooLong(text.length, TEXT_MAX);
+  if (text === '') errors['text'] = t('error.noText');
+  if (text.length > TEXT_MAX) errors['text'] = t('error.tooLong', { length: text.length, max: TEXT_MAX });
   const answers =
     draft.kind === 'goal'
       ? { goal: GOALS[draft.goal] }
@@ -40,9 +40,9 @@ export function checkDraft(draft: QuestionDraft): {
 function choicesOf(draft: QuestionDraft, errors: Record<string, string>): Pick<Question, 'choices'> {
   const typed = draft.choices.map((choice) => choice.trim());
   const choices = typed.filter((choice) => choice !== '');
-  if (choices.length < 2) errors[`choice-${typed.indexOf('')}`] = t.twoChoices;
+  if (choices.length < 2) errors[`choice-${typed.indexOf('')}`] = t('error.twoChoices');
   typed.forEach(({ length }, index) => {
-    if (length > CHOICE_MAX) errors[`choice-${index}`] = t.tooLong(length, CHOICE_MAX);
+    if (length > CHOICE_MAX) errors[`choice-${index}`] = t('error.tooLong', { length, max: CHOICE_MAX });
   });
   return { choices: choices.map((text) => ({ text })) };
 }
@@ -52,10 +52,10 @@ function numberOf(draft: QuestionDraft, errors: Record<string, string>): Pick<Qu
   const max = parseWhole(draft.max);
   // An opinion poll has no tolerance, and its field is hidden.
   const within = draft.measure === 'none' ? 0 : parseDecimal(draft.within);
-  if (Number.isNaN(min)) errors['min'] = t.notWhole(ANSWER_MAX);
-  if (Number.isNaN(max)) errors['max'] = t.notWhole(ANSWER_MAX);
-  if (max <= min) errors['max'] = t.notLarger(min);
-  if (Number.isNaN(within)) errors['within'] = t.notDecimal;
+  if (Number.isNaN(min)) errors['min'] = t('error.notWhole', { max: ANSWER_MAX });
+  if (Number.isNaN(max)) errors['max'] = t('error.notWhole', { max: ANSWER_MAX });
+  if (max <= min) errors['max'] = t('error.notLarger', { min });
+  if (Number.isNaN(within)) errors['within'] = t('error.notDecimal');
   const unit = draft.unit.trim();
   const number = { min, max, within, ...(unit === '' ? {} : { unit }) };
   return draft.measure === 'none'

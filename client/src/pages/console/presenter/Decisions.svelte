@@ -1,7 +1,8 @@
 <script lang="ts">
   import Button from '../../../ui/Button.svelte';
   import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
-  import { presenterWords } from './words.ts';
+  import { formatCommaList } from '../../../text/lists.ts';
+  import { t } from './messages.ts';
 
   /** The time limit for decisions by hand, and who is being waited for. Empty in an act without them. */
   type Props = {
@@ -11,15 +12,16 @@
   };
   let { classroom, canSkip = false }: Props = $props();
 
-  const t = presenterWords.decisions;
   const LIMITS = [15, 30, 60];
   const NAMES_MAX = 6;
   const { deciding, cues } = $derived(classroom);
   const refusal = $derived(cues.refusal('decisions'));
 
   function namesOf(students: readonly { name: string; node: string }[]): string {
-    const names = students.slice(0, NAMES_MAX).map(({ name, node }) => t.student(name, node));
-    return presenterWords.waitingNames(names, students.length - names.length);
+    const names = students
+      .slice(0, NAMES_MAX)
+      .map(({ name, node }) => (name === '' ? node : `${name} (${node})`));
+    return t('waitingNames', { names: formatCommaList(names), more: students.length - names.length });
   }
 
   async function setLimit(select: HTMLSelectElement): Promise<void> {
@@ -29,30 +31,30 @@
 </script>
 
 {#if deciding !== null}
-  <section class={{ strip: canSkip }} aria-label={t.title}>
+  <section class={{ strip: canSkip }} aria-label={t('decisions.title')}>
     <label>
-      {t.limit}
+      {t('decisions.limit')}
       <select value={String(deciding.seconds ?? '')} onchange={(event) => void setLimit(event.currentTarget)}>
         {#each new Set([...LIMITS, deciding.seconds ?? LIMITS[0]]) as seconds (seconds)}
-          <option value={String(seconds)}>{t.seconds(seconds ?? 0)}</option>
+          <option value={String(seconds)}>{t('decisions.seconds', { seconds: seconds ?? 0 })}</option>
         {/each}
-        <option value="">{t.noLimit}</option>
+        <option value="">{t('decisions.noLimit')}</option>
       </select>
     </label>
     <div>
       {#if deciding.waitingFor.length > 0}
-        <p><b>{t.waitingFor}</b> <bdi translate="no">{namesOf(deciding.waitingFor)}</bdi></p>
+        <p><b>{t('decisions.waitingFor')}</b> <bdi translate="no">{namesOf(deciding.waitingFor)}</bdi></p>
       {:else}
-        <p>{t.nobody}</p>
+        <p>{t('decisions.nobody')}</p>
       {/if}
       {#if deciding.sittingOut.length > 0}<p>
-          <b>{t.sittingOut}</b> <bdi translate="no">{namesOf(deciding.sittingOut)}</bdi>
+          <b>{t('decisions.sittingOut')}</b> <bdi translate="no">{namesOf(deciding.sittingOut)}</bdi>
         </p>{/if}
       {#if refusal !== null}<p role="alert">{refusal}</p>{/if}
     </div>
     {#if canSkip}
       <Button size="s" disabled={deciding.waitingFor.length === 0} onclick={() => void cues.skipDecisions()}
-        >{t.skip}</Button
+        >{t('decisions.skip')}</Button
       >
     {/if}
   </section>

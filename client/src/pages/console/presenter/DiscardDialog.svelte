@@ -2,16 +2,25 @@
   import ConfirmEnding from '../dialogs/ConfirmEnding.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
-  import { presenterWords } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Asks before a lesson in progress or an unmarked poll is abandoned. */
   let { classroom }: { readonly classroom: ConsoleClassroom } = $props();
 
-  const t = presenterWords.discard;
   const controls = $derived(classroom.lessonControls);
   const kind = $derived(controls.discarding?.kind ?? 'restart');
   const labels = $derived(
-    controls.isInProgress ? { title: t.title[kind], cancel: t.cancel, confirm: t.confirm[kind] } : t.poll,
+    controls.isInProgress
+      ? {
+          title: t(`discard.title.${kind}`),
+          cancel: t('discard.cancel'),
+          confirm: t(`discard.confirm.${kind}`),
+        }
+      : {
+          title: t('discard.poll.title'),
+          cancel: t('discard.poll.cancel'),
+          confirm: t('discard.poll.confirm'),
+        },
   );
 </script>
 
@@ -19,7 +28,7 @@
   title={labels.title}
   bind:open={() => controls.discarding !== null, () => controls.answerDiscard(false)}
 >
-  {#if controls.isInProgress}<p>{t.text(classroom.slide?.lesson.title ?? '')}</p>{/if}
+  {#if controls.isInProgress}<p>{t('discard.text', { title: classroom.slide?.lesson.title ?? '' })}</p>{/if}
   <ConfirmEnding
     cues={classroom.cues}
     unmarked={controls.unmarkedBefore(kind)}

@@ -3,12 +3,12 @@
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
-  import { presenterWords } from './words.ts';
+  import { t } from './messages.ts';
+  import Sentence from '../../../ui/Sentence.svelte';
 
   /** Gives individual students more time for turns and decisions. */
   const { classroom }: { readonly classroom: ConsoleClassroom } = $props();
 
-  const t = presenterWords.extraTime;
   const students = $derived([...classroom.extraTime].sort((a, b) => a.name.localeCompare(b.name)));
   const candidates = $derived(students.filter(({ isGiven }) => !isGiven));
   const refusal = $derived(classroom.cues.refusal('extra-time'));
@@ -22,30 +22,35 @@
 </script>
 
 <Dialog
-  title={t.title}
+  title={t('extraTime.title')}
   bind:open={
     () => classroom.overlay === 'extra-time', (open: boolean) => classroom.setOverlay('extra-time', open)
   }
 >
   {#if students.length === 0}
-    <p>{t.nobody}</p>
+    <p>{t('extraTime.nobody')}</p>
   {:else}
     <div class="row">
-      <select aria-label={t.student} bind:value={() => chosen, (person: string) => (selected = person)}>
-        <option value="">{t.choose}</option>
+      <select
+        aria-label={t('extraTime.student')}
+        bind:value={() => chosen, (person: string) => (selected = person)}
+      >
+        <option value="">{t('extraTime.choose')}</option>
         {#each candidates as { person, name } (person)}
           <option translate="no" value={person}>{name}</option>
         {/each}
       </select>
-      <Button tone="primary" disabled={chosen === ''} onclick={give}>{t.give}</Button>
+      <Button tone="primary" disabled={chosen === ''} onclick={give}>{t('extraTime.give')}</Button>
     </div>
   {/if}
   <!-- Between the buttons, so that a double click on Give cannot hit a new Take back. -->
-  <p>{t.effect(EXTRA_TIME_FACTOR)}</p>
+  <p>{t('extraTime.effect', { factor: EXTRA_TIME_FACTOR })}</p>
   {#each students.filter(({ isGiven }) => isGiven) as { person, name } (person)}
     <div class="row" role="group" aria-label={name}>
-      <p><b><bdi translate="no">{name}</bdi></b> {t.given}</p>
-      <Button size="s" onclick={() => void classroom.cues.extraTime(person, false)}>{t.takeBack}</Button>
+      <p><Sentence parts={t.parts('extraTime.given', { name })} /></p>
+      <Button size="s" onclick={() => void classroom.cues.extraTime(person, false)}
+        >{t('extraTime.takeBack')}</Button
+      >
     </div>
   {/each}
   {#if refusal !== null}<p role="alert">{refusal}</p>{/if}

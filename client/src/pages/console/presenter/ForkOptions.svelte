@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { ForkView } from '../../../../../shared/teaching/slide.ts';
-  import { slideWords } from '../../../features/slides/words.ts';
+  import { t as slideText } from '../../../features/slides/messages.ts';
   import Button from '../../../ui/Button.svelte';
   import type { LessonControls } from './lesson-controls.svelte.ts';
-  import { presenterWords } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Lets the teacher play any option of a fork, instead of the class's choice or after it. */
   type Props = {
@@ -13,25 +13,26 @@
     readonly isCompact?: boolean;
   };
   let { fork, controls, isCompact = false }: Props = $props();
-
-  const t = presenterWords.fork;
 </script>
 
-<div class={{ compact: isCompact }} role="group" aria-label={t.title}>
-  {#if isCompact}<span>{t.playOption}</span>{/if}
+<div class={{ compact: isCompact }} role="group" aria-label={t('fork.title')}>
+  {#if isCompact}<span>{t('fork.playOption')}</span>{/if}
   {#each fork.options as { text, votes, isPlayed }, option (option)}
     <Button
       size="s"
       tone={isCompact ? 'quiet' : 'plain'}
       title={text}
-      aria-label={t.play(option + 1, text)}
+      aria-label={t('fork.play', { number: option + 1, text })}
       aria-disabled={controls.isBusy}
       onclick={() => controls.playBranch(option)}
     >
-      {isCompact ? option + 1 : t.playNumber(option + 1)}
+      {isCompact ? option + 1 : t('fork.playNumber', { number: option + 1 })}
     </Button>
     {#if !isCompact}
-      <p><bdi>{text}</bdi> <small>{slideWords.votes(votes)}{isPlayed ? ` · ${t.played}` : ''}</small></p>
+      <p>
+        <bdi>{text}</bdi>
+        <small>{slideText('votes', { count: votes })}{isPlayed ? ` · ${t('fork.played')}` : ''}</small>
+      </p>
     {/if}
   {/each}
 </div>

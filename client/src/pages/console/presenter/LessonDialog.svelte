@@ -4,7 +4,7 @@
   import { fetchQuestions } from '../../../net/questions.ts';
   import Dialog from '../../../ui/Dialog.svelte';
   import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
-  import { presenterWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Starts a lesson, whatever state the class is in. */
   type Props = { readonly classroom: ConsoleClassroom; readonly secret: string };
@@ -30,9 +30,9 @@
 
 <Dialog
   wide
-  title={classroom.slide === null ? t.menu.give : t.menu.another}
+  title={classroom.slide === null ? t('menu.give') : t('menu.another')}
   bind:open={() => isOpen, (open: boolean) => classroom.setOverlay('lessons', open)}
 >
-  <p>{t.anotherText}</p>
+  <p>{t('anotherText')}</p>
   <LessonPicker {given} confirm={() => classroom.lessonControls.confirmDiscard('another')} {start} />
 </Dialog>

@@ -4,7 +4,9 @@
   import StepButtons from './StepButtons.svelte';
   import type { LessonProps } from './props.ts';
   import { waitingLines } from './waiting.ts';
-  import { presenterWords as t } from './words.ts';
+  import { formatCommaList } from '../../../text/lists.ts';
+  import { t } from './messages.ts';
+  import { sectionTitle } from './section-title.ts';
 
   /** The lesson on the dashboard, in as little height as possible. */
   let { classroom, slide, notes }: LessonProps = $props();
@@ -14,14 +16,14 @@
     if (content.kind === 'question')
       return questionWords.answered(content.question.answered, content.question.students);
     const waiting = waitingLines(notes).map(({ card }) => card);
-    if (waiting.length > 0) return t.waitingForCards(waiting);
+    if (waiting.length > 0) return t('waitingForCards', { cards: formatCommaList(waiting) });
     return 'caption' in content ? content.caption : slide.lesson.title;
   });
 </script>
 
-<section aria-label={t.lesson}>
-  <Button size="s" onclick={() => (classroom.view = 'presenter')}>{t.presenter}</Button>
-  <p title={status}><b>{t.sections[slide.section]}:</b> <bdi>{status}</bdi></p>
+<section aria-label={t('lesson')}>
+  <Button size="s" onclick={() => (classroom.view = 'presenter')}>{t('presenter')}</Button>
+  <p title={status}><b>{sectionTitle(slide.section)}:</b> <bdi>{status}</bdi></p>
   <div>
     <StepButtons {classroom} {slide} {notes} variant="compact" />
   </div>

@@ -8,7 +8,7 @@
   import StepButtons from './StepButtons.svelte';
   import WallView from './WallView.svelte';
   import type { LessonProps } from './props.ts';
-  import { presenterWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** For a laptop that the projector mirrors: only the slide, and nothing that the class must not see. */
   let { classroom, slide, notes, joinUrl }: LessonProps & { readonly joinUrl: string } = $props();
@@ -21,10 +21,10 @@
   <footer>
     <StepButtons {classroom} {slide} {notes} variant="quiet">
       <Button size="s" tone="quiet" aria-haspopup="dialog" onclick={() => (classroom.overlay = 'menu')}>
-        {t.menu.open}
+        {t('menu.open')}
       </Button>
       {#if document.fullscreenEnabled}
-        <Button size="s" tone="quiet" onclick={() => void toggleFullScreen()}>{t.fullScreen}</Button>
+        <Button size="s" tone="quiet" onclick={() => void toggleFullScreen()}>{t('fullScreen')}</Button>
       {/if}
       {#if slide.section === 'lobby'}<LobbyHint {classroom} {joinUrl} isCompact />{/if}
       {#if slide.fork !== undefined && classroom.foreground !== 'poll'}

@@ -6,7 +6,7 @@
   import { adviceFor } from './advice.ts';
   import type { LessonProps } from './props.ts';
   import { waitingLines } from './waiting.ts';
-  import { presenterWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** What only the teacher should read. */
   let { classroom, slide, notes }: LessonProps = $props();
@@ -19,44 +19,44 @@
 
 {#if say !== null}
   <section>
-    <h2>{t.say}</h2>
+    <h2>{t('say')}</h2>
     <p class="lead" dir="auto">{say}</p>
   </section>
 {/if}
 {#if slide.fork !== undefined && poll === null}
   <section>
-    <h2>{t.fork.title}</h2>
+    <h2>{t('fork.title')}</h2>
     <ForkOptions fork={slide.fork} controls={classroom.lessonControls} />
   </section>
 {/if}
 {#if advice !== null}
   <section>
-    <h2>{t.todo}</h2>
+    <h2>{t('todo')}</h2>
     <p class={{ lead: say === null }}>{advice}</p>
   </section>
 {/if}
 {#if poll !== null}
   <section>
-    <h2>{t.poll}</h2>
+    <h2>{t('poll')}</h2>
     <QuestionBar {classroom} question={poll} stacked />
   </section>
 {:else}
   {#if ['lobby', 'scene', 'round'].includes(slide.content.kind)}<Decisions {classroom} />{/if}
   {#if waiting.length > 0}
     <section class="waiting">
-      <h2>{t.waitingFor}</h2>
+      <h2>{t('waitingFor')}</h2>
       {#each waiting as { card, names } (card)}<p><b>{card}:</b> <bdi translate="no">{names}</bdi></p>{/each}
     </section>
   {/if}
   <section>
-    <h2>{t.question}</h2>
+    <h2>{t('question')}</h2>
     <!-- The answer is hidden again for each new question, also when the same lesson is restarted. -->
     {#key `${notes.act} ${notes.question.text}`}<QuestionNotes question={notes.question} />{/key}
   </section>
   <!-- The projector may still mirror this screen in the lobby, and these answers can give the lesson away. -->
   {#if notes.faq.length > 0 && slide.section !== 'lobby'}
     <section>
-      <h2>{t.faq}</h2>
+      <h2>{t('faq')}</h2>
       {#each notes.faq as { question, answer }, index (index)}
         <p dir="auto"><b>{question}</b> {answer}</p>
       {/each}

@@ -3,7 +3,7 @@
   import StepForward from '@lucide/svelte/icons/step-forward';
   import Button from '../../../ui/Button.svelte';
   import type { LessonControls } from './lesson-controls.svelte.ts';
-  import { presenterWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Plays the slide's motion again, whole or step by step. A narrow screen has room for only one icon. */
   type Props = {
@@ -18,13 +18,13 @@
   <Button
     {size}
     {tone}
-    title={t.playAgainHint}
-    aria-label={t.playAgain}
+    title={t('playAgainHint')}
+    aria-label={t('playAgain')}
     aria-keyshortcuts="R"
     onclick={() => controls.playAgain()}
   >
     <span class="face"
-      ><RotateCcw size={18} aria-hidden="true" /><span class="label">{t.playAgain}</span></span
+      ><RotateCcw size={18} aria-hidden="true" /><span class="label">{t('playAgain')}</span></span
     >
   </Button>
 {/if}
@@ -33,8 +33,8 @@
     <Button
       {size}
       {tone}
-      title={t.stepHint}
-      aria-label={t.stepForward}
+      title={t('stepHint')}
+      aria-label={t('stepForward')}
       aria-keyshortcuts="S"
       onclick={() => controls.stepForward()}
     >

@@ -10,7 +10,7 @@
   import StepButtons from './StepButtons.svelte';
   import WallView from './WallView.svelte';
   import type { LessonProps } from './props.ts';
-  import { presenterWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The console during a lesson: the wall, the teacher's notes, Back and Next. */
   type Props = LessonProps & {
@@ -35,38 +35,44 @@
 
 <ConsoleFrame
   title={slide.lesson.title}
-  facts={t.facts(classroom.summary?.students ?? 0, slide.lesson.minutes, formatRoomCode(code))}
+  facts={t('facts', {
+    count: classroom.summary?.students ?? 0,
+    minutes: slide.lesson.minutes,
+    code: formatRoomCode(code),
+  })}
   {alerts}
 >
   {#snippet links()}
     <span class="wide">
       <Button size="s" tone="quiet" href={pathOf({ name: 'screen', code })} target="_blank">
-        {t.openWall}
+        {t('openWall')}
       </Button>
-      <Button size="s" tone="quiet" onclick={() => (classroom.view = 'mirror')}>{t.mirror}</Button>
+      <Button size="s" tone="quiet" onclick={() => (classroom.view = 'mirror')}>{t('mirror')}</Button>
       {#if classroom.foreground !== 'poll'}<Button
           size="s"
           tone="quiet"
-          onclick={() => classroom.lessonControls.whatIf([])}>{t.whatIf}</Button
+          onclick={() => classroom.lessonControls.whatIf([])}>{t('whatIf')}</Button
         >{/if}
     </span>
-    <Button size="s" tone="quiet" onclick={() => (classroom.view = 'controls')}>{t.allControls}</Button>
+    <Button size="s" tone="quiet" onclick={() => (classroom.view = 'controls')}>{t('allControls')}</Button>
     <Button size="s" aria-haspopup="dialog" onclick={() => (classroom.overlay = 'menu')}>
-      {t.menu.open}
+      {t('menu.open')}
     </Button>
   {/snippet}
   <main bind:this={main}>
     <div class="stage">
-      <section class="wall" aria-label={t.wall}><WallView {classroom} {slide} {joinUrl} /></section>
+      <section class="wall" aria-label={t('wall')}><WallView {classroom} {slide} {joinUrl} /></section>
       <Progress sections={notes.sections} current={slide.section} isByHand={classroom.deciding !== null} />
     </div>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <section class="notes" bind:this={notesPane} aria-label={t.notes} tabindex="0" data-scrolls>
+    <section class="notes" bind:this={notesPane} aria-label={t('notes')} tabindex="0" data-scrolls>
       {#if slide.section === 'lobby'}<LobbyHint {classroom} {joinUrl} />{/if}
       <Notes {classroom} {slide} {notes} />
       {#if !isLinkSaved && slide.section === 'lobby' && classroom.foreground !== 'poll'}
         <div>
-          <Button size="s" onclick={() => (classroom.overlay = 'private-link')}>{t.menu.privateLink}</Button>
+          <Button size="s" onclick={() => (classroom.overlay = 'private-link')}
+            >{t('menu.privateLink')}</Button
+          >
         </div>
       {/if}
     </section>
@@ -75,9 +81,11 @@
     <StepButtons {classroom} {slide} {notes} variant="bar">
       <span class="wide leave">
         {#if notes.next.does === 'end'}
-          <Button onclick={() => void classroom.lessonControls.leave('free-play')}>{t.menu.freePlay}</Button>
+          <Button onclick={() => void classroom.lessonControls.leave('free-play')}
+            >{t('menu.freePlay')}</Button
+          >
         {:else if classroom.foreground !== 'poll'}
-          <Button onclick={() => void classroom.lessonControls.leave('restart')}>{t.menu.restart}</Button>
+          <Button onclick={() => void classroom.lessonControls.leave('restart')}>{t('menu.restart')}</Button>
         {/if}
       </span>
     </StepButtons>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Section } from '../../../../../shared/teaching/slide.ts';
-  import { presenterWords as t } from './words.ts';
+  import { t } from './messages.ts';
+  import { sectionTitle } from './section-title.ts';
 
   /** The sections of the lesson, filled up to the current one. */
   type Props = {
@@ -14,10 +15,10 @@
   const reached = $derived(sections.indexOf(current));
 </script>
 
-<ol aria-label={t.progress}>
+<ol aria-label={t('progress')}>
   {#each sections as section, index (section)}
     <li class={{ reached: index <= reached }} aria-current={index === reached ? 'step' : undefined}>
-      <span>{isByHand && section === 'setup' ? t.decisions.section : t.sections[section]}</span>
+      <span>{isByHand && section === 'setup' ? t('decisions.section') : sectionTitle(section)}</span>
     </li>
   {/each}
 </ol>

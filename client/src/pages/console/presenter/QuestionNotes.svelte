@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { PresenterNotes } from '../../../../../shared/teaching/slide.ts';
-  import { presenterWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The lesson's question. Votes and answer are shown only on request: students may see this screen. */
   let { question }: { readonly question: PresenterNotes['question'] } = $props();
@@ -10,7 +10,7 @@
 
 <p dir="auto">{question.text}</p>
 <button type="button" aria-expanded={isShown} onclick={() => (isShown = !isShown)}>
-  {isShown ? t.hideAnswer : t.showAnswer}
+  {isShown ? t('hideAnswer') : t('showAnswer')}
 </button>
 {#if isShown}
   <ol>
@@ -19,16 +19,16 @@
         <b>{index + 1}</b>
         <span dir="auto">{choice}</span>
         {#if question.counts.length > 0}<strong class="tabular">
-            <span class="unseen">{t.votesLabel}:</span>
-            {t.votes(question.counts.map((round) => round[index] ?? 0))}
+            <span class="unseen">{t('votesLabel')}:</span>
+            {question.counts.map((round) => round[index] ?? 0).join(' → ')}
           </strong>{/if}
       </li>
     {/each}
   </ol>
   {#if question.expected === null}
-    <p>{t.noExpected}</p>
+    <p>{t('noExpected')}</p>
   {:else}
-    <p><strong>{t.expected}:</strong> <bdi>{question.expected}</bdi></p>
+    <p><strong>{t('expected')}:</strong> <bdi>{question.expected}</bdi></p>
   {/if}
 {/if}
 

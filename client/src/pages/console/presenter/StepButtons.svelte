@@ -6,7 +6,7 @@
   import { nextLabel } from './next-label.ts';
   import PlayAgainButton from './PlayAgainButton.svelte';
   import type { LessonProps } from './props.ts';
-  import { presenterWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Back and Next, with whatever the teacher must read before pressing again. */
   type Props = LessonProps & {
@@ -25,7 +25,10 @@
   const message = $derived.by(() => {
     const { content } = slide;
     if (controls.isConfirmingClose && content.kind === 'question')
-      return cues.refusal('slide') ?? t.sparseVote(content.question.answered, content.question.students);
+      return (
+        cues.refusal('slide') ??
+        t('sparseVote', { answered: content.question.answered, of: content.question.students })
+      );
     // The other views show a poll's errors in the poll's own bar.
     return cues.refusal('slide') ?? (variant === 'quiet' ? cues.refusal('question') : null);
   });
@@ -37,7 +40,7 @@
 </script>
 
 <!-- `aria-disabled`, not `disabled`: a disabled button would lose the keyboard focus after every press. -->
-<div class={['steps', variant]} role="group" aria-label={t.steps}>
+<div class={['steps', variant]} role="group" aria-label={t('steps')}>
   <span class={['back', { idle: !controls.hasPrevious }]}>
     <Button
       {size}
@@ -46,7 +49,7 @@
       onclick={() => controls.back()}
     >
       {#snippet icon()}<ArrowLeft size={18} aria-hidden="true" />{/snippet}
-      {controls.isConfirmingClose ? t.keepVoting : t.back}
+      {controls.isConfirmingClose ? t('keepVoting') : t('back')}
     </Button>
   </span>
   <PlayAgainButton {controls} {size} {tone} />
@@ -57,7 +60,7 @@
   {#if notes.canVoteAgain && classroom.foreground !== 'poll' && !controls.isConfirmingClose}
     <span class="again">
       <Button {size} {tone} aria-disabled={controls.isBusy} onclick={() => controls.voteAgain()}>
-        {t.voteAgain}
+        {t('voteAgain')}
       </Button>
     </span>
   {/if}

@@ -8,7 +8,7 @@
   import WhatIfPicture from '../../../features/what-if/WhatIfPicture.svelte';
   import { whatIfWords as words } from '../../../features/what-if/words.ts';
   import Button from '../../../ui/Button.svelte';
-  import { dashboardWords } from '../dashboard/words.ts';
+  import { t as dashboardText } from '../dashboard/messages.ts';
   import NodeFaults from '../node/NodeFaults.svelte';
   import NodeState from '../node/NodeState.svelte';
   import { inspect } from '../node/inspect.ts';
@@ -17,7 +17,7 @@
   import { prepareForMirror } from '../shell/mirrored-screen.ts';
   import Refused from '../shell/Refused.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
-  import { consoleWords } from '../words.ts';
+  import { t } from '../messages.ts';
 
   /** Lets the teacher try faults on a copy of the lesson's cluster, with the dashboard's gestures. The wall follows. */
   type Props = { readonly clusterConsole: ClusterConsole; readonly steps: readonly ClusterCommand[] };
@@ -70,7 +70,7 @@
   </WhatIfPicture>
   {#snippet side()}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <section aria-label={dashboardWords.guide} tabindex="0" data-scrolls>
+    <section aria-label={dashboardText('guide')} tabindex="0" data-scrolls>
       {#if run !== null && selected !== null}
         {@const found = inspect(run.simulation, selected)}
         <h2>{selected}</h2>
@@ -85,9 +85,11 @@
   {/snippet}
   {#snippet buttons()}
     <Button disabled={steps.length === 0} onclick={() => classroom.lessonControls.whatIf(steps.slice(0, -1))}>
-      {consoleWords.undo.button}
+      {t('undo.button')}
     </Button>
-    <Button disabled={isFull} onclick={cutOrHeal}>{isCut ? dashboardWords.heal : dashboardWords.cut}</Button>
+    <Button disabled={isFull} onclick={cutOrHeal}
+      >{isCut ? dashboardText('heal') : dashboardText('cut')}</Button
+    >
   {/snippet}
   {#snippet mainButton()}
     <Button size="l" tone="primary" onclick={() => classroom.lessonControls.endWhatIf()}>{words.back}</Button>

@@ -1,7 +1,5 @@
 import type { PresenterNotes, Slide, SlideQuestion } from '../../../../../shared/teaching/slide.ts';
-import { presenterWords } from './words.ts';
-
-const t = presenterWords.advice;
+import { t } from './messages.ts';
 
 /** If this share of the votes goes to one choice, a discussion adds little. */
 const AGREEMENT = 0.7;
@@ -14,25 +12,25 @@ export function adviceFor(slide: Slide, notes: PresenterNotes): string | null {
 }
 
 function situationAdvice({ content, isReview, hasPoll, fork }: Slide, notes: PresenterNotes): string | null {
-  if (hasPoll) return t.poll;
-  if (isReview) return t.review;
-  if (fork?.at === 'fork') return t.fork;
-  if (fork?.at === 'end') return t.branchOver;
-  if (content.kind === 'lobby') return notes.act === 1 ? t.firstLobby : t.lobby;
+  if (hasPoll) return t('advice.poll');
+  if (isReview) return t('advice.review');
+  if (fork?.at === 'fork') return t('advice.fork');
+  if (fork?.at === 'end') return t('advice.branchOver');
+  if (content.kind === 'lobby') return notes.act === 1 ? t('advice.firstLobby') : t('advice.lobby');
   return content.kind === 'question' ? voteAdvice(content.question, notes) : null;
 }
 
 function voteAdvice({ round, answered, students }: SlideQuestion, notes: PresenterNotes): string | null {
-  if (round === 2) return t.discuss;
+  if (round === 2) return t('advice.discuss');
   if (!notes.canVoteAgain || answered === 0 || answered < TURNOUT * students) return null;
   const most = Math.max(0, ...(notes.question.counts[0] ?? []));
-  return most >= AGREEMENT * answered ? t.agree : t.disagree;
+  return most >= AGREEMENT * answered ? t('advice.agree') : t('advice.disagree');
 }
 
 function defaultAdvice({ content }: Slide, notes: PresenterNotes): string {
-  if (content.kind === 'question' && content.question.kind === 'goal') return t.goal;
-  if (content.kind !== 'scene') return t[content.kind];
-  if (content.goal !== null) return t.goal;
-  if (notes.waitingFor.length > 0) return t.cards;
-  return content.isPlaying ? t.scene : t.sceneOver;
+  if (content.kind === 'question' && content.question.kind === 'goal') return t('advice.goal');
+  if (content.kind !== 'scene') return t(`advice.${content.kind}`);
+  if (content.goal !== null) return t('advice.goal');
+  if (notes.waitingFor.length > 0) return t('advice.cards');
+  return content.isPlaying ? t('advice.scene') : t('advice.sceneOver');
 }

@@ -1,5 +1,6 @@
 import type { PresenterNotes } from '../../../../../shared/teaching/slide.ts';
-import { presenterWords as t } from './words.ts';
+import { formatCommaList } from '../../../text/lists.ts';
+import { t } from './messages.ts';
 
 const NAMES_MAX = 6;
 
@@ -7,11 +8,14 @@ const NAMES_MAX = 6;
 export function waitingLines({ waitingFor }: PresenterNotes): { card: string; names: string }[] {
   const byCard = new Map<string, string[]>();
   for (const { name, node, button } of waitingFor) {
-    const card = t.waitingCard(node, button);
-    byCard.set(card, [...(byCard.get(card) ?? []), name === '' ? t.unnamed : name]);
+    const card = t('waitingCard', { node, button });
+    byCard.set(card, [...(byCard.get(card) ?? []), name === '' ? t('unnamed') : name]);
   }
   return [...byCard].map(([card, names]) => ({
     card,
-    names: t.waitingNames(names.slice(0, NAMES_MAX), Math.max(0, names.length - NAMES_MAX)),
+    names: t('waitingNames', {
+      names: formatCommaList(names.slice(0, NAMES_MAX)),
+      more: Math.max(0, names.length - NAMES_MAX),
+    }),
   }));
 }

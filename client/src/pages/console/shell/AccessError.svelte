@@ -3,7 +3,7 @@
   import { classroomOf } from '../../../../../shared/classroom/recording-id.ts';
   import RecoverLink from '../../../features/sign-in/RecoverLink.svelte';
   import { classIdOf } from '../../../net/classes.ts';
-  import { consoleWords } from '../words.ts';
+  import { t } from '../messages.ts';
   import ClassSummary from '../../../features/results/ClassSummary.svelte';
   import type { ClosedClass } from '../../../net/status.ts';
   import { common } from '../../../text/common.ts';
@@ -26,29 +26,28 @@
   };
   let { why, code, onkey, closed, replay: known = null }: Props = $props();
 
-  const words = consoleWords.accessError;
   const room = $derived(parseRoomCode(code));
   const resumeError = $derived(closed?.obstacle ?? null);
   const replay = $derived(known ?? closed?.recording ?? null);
   const title = $derived(
     {
-      'no-room': words.noRoomTitle(room === null ? code : formatRoomCode(room)),
-      'no-key': words.noSecretTitle,
-      'wrong-key': words.wrongTitle,
-      ended: resumeError === null ? words.endedTitle : common.stuck,
-      reload: words.reloadTitle,
+      'no-room': t('accessError.noRoomTitle', { code: room === null ? code : formatRoomCode(room) }),
+      'no-key': t('accessError.noSecretTitle'),
+      'wrong-key': t('accessError.wrongTitle'),
+      ended: resumeError === null ? t('accessError.endedTitle') : common.stuck,
+      reload: t('accessError.reloadTitle'),
     }[why],
   );
   const text = $derived(
     {
-      'no-room': words.noRoom,
-      'no-key': words.noSecret,
-      'wrong-key': words.wrong,
+      'no-room': t('accessError.noRoom'),
+      'no-key': t('accessError.noSecret'),
+      'wrong-key': t('accessError.wrong'),
       ended:
         resumeError === null
-          ? words.ended
-          : `${common.resumeError(resumeError)} ${words.remedy(resumeError, closed?.recording ?? null)}`,
-      reload: words.reload,
+          ? t('accessError.ended')
+          : `${common.resumeError(resumeError)} ${t(`accessError.remedy.${resumeError.kind}`, { id: closed?.recording ?? 'ID' })}`,
+      reload: t('accessError.reload'),
     }[why],
   );
   const asksKey = $derived(why === 'no-key' || why === 'wrong-key');
@@ -58,7 +57,7 @@
   function enter(event: SubmitEvent): void {
     event.preventDefault();
     const secret = readKey(pasted);
-    problem = secret === null ? words.noKeyInText : null;
+    problem = secret === null ? t('accessError.noKeyInText') : null;
     if (secret === null) return;
     onkey?.(secret);
   }
@@ -68,31 +67,35 @@
   <div class="access-error card">
     <h1><Sentence text={title} /></h1>
     <p>{text}</p>
-    {#if resumeError !== null}<p>{words.comesBack}</p>{:else if why === 'ended'}<ClassSummary {code} />{/if}
+    {#if resumeError !== null}<p>{t('accessError.comesBack')}</p>{:else if why === 'ended'}<ClassSummary
+        {code}
+      />{/if}
     {#if asksKey && onkey !== undefined}
       <form onsubmit={enter}>
         <Field
-          label={words.paste}
+          label={t('accessError.paste')}
           type="password"
           autocomplete="off"
           required
           error={problem}
           bind:value={pasted}
         />
-        <Button type="submit" tone="primary" wide>{words.pasteButton}</Button>
+        <Button type="submit" tone="primary" wide>{t('accessError.pasteButton')}</Button>
       </form>
       <RecoverLink classId={() => classIdOf(code)} onrecovered={({ secret }) => onkey(secret)} />
     {/if}
     {#if why === 'reload'}<Button tone="primary" wide onclick={() => location.reload()}
-        >{words.reloadButton}</Button
+        >{t('accessError.reloadButton')}</Button
       >{/if}
     {#if replay !== null}
-      <Button href={pathOf({ name: 'replay', id: replay })} tone="primary" wide>{words.replay}</Button>
-      {#if !isSolo}<Button href={classPath(classroomOf(replay))} wide>{words.manage}</Button>{/if}
+      <Button href={pathOf({ name: 'replay', id: replay })} tone="primary" wide
+        >{t('accessError.replay')}</Button
+      >
+      {#if !isSolo}<Button href={classPath(classroomOf(replay))} wide>{t('accessError.manage')}</Button>{/if}
     {:else if why === 'ended' || why === 'no-room'}
-      <Button href={pathOf({ name: 'recordings' })} wide>{words.recordings}</Button>
+      <Button href={pathOf({ name: 'recordings' })} wide>{t('accessError.recordings')}</Button>
     {/if}
-    <Button href={pathOf({ name: 'home' })} wide>{words.home}</Button>
+    <Button href={pathOf({ name: 'home' })} wide>{t('accessError.home')}</Button>
   </div>
 </Page>
 

@@ -7,9 +7,9 @@
   import { isSolo } from '../../../ui/site.ts';
   import MakeLesson from '../../../features/lesson-from-run/MakeLesson.svelte';
   import { fetchRecording } from '../../../net/recordings.ts';
-  import { presenterWords as t } from '../presenter/words.ts';
+  import { t as presenterText } from '../presenter/messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
-  import { consoleWords } from '../words.ts';
+  import { t } from '../messages.ts';
 
   /** What is needed only now and then, in lessons and in free play. */
   type Props = { readonly clusterConsole: ClusterConsole; readonly isLinkSaved: boolean };
@@ -46,46 +46,54 @@
 {/snippet}
 
 <Dialog
-  title={t.menu.open}
+  title={presenterText('menu.open')}
   bind:open={() => classroom.overlay === 'menu', (open: boolean) => classroom.setOverlay('menu', open)}
 >
   <div data-clicker-closes>
     {#if lesson === null}
-      {@render opens('lessons', t.menu.give)}
+      {@render opens('lessons', presenterText('menu.give'))}
       {#if !isSolo && classroom.challengePlot === null}<Button onclick={startChallenge}
-          >{t.menu.challenge}</Button
+          >{presenterText('menu.challenge')}</Button
         >{/if}
-      <Button href={pathOf({ name: 'replay', id: recording })} target="_blank">{t.menu.replay}</Button>
+      <Button href={pathOf({ name: 'replay', id: recording })} target="_blank"
+        >{presenterText('menu.replay')}</Button
+      >
       <MakeLesson load={() => fetchRecording(recording)} />
     {:else}
-      <Button onclick={() => leave('restart')}>{t.menu.restart}</Button>
-      {@render opens('lessons', t.menu.another)}
-      <Button onclick={() => leave('free-play')}>{t.menu.freePlay}</Button>
-      {#if classroom.foreground !== 'poll'}<Button onclick={whatIf}>{t.whatIf}</Button>{/if}
+      <Button onclick={() => leave('restart')}>{presenterText('menu.restart')}</Button>
+      {@render opens('lessons', presenterText('menu.another'))}
+      <Button onclick={() => leave('free-play')}>{presenterText('menu.freePlay')}</Button>
+      {#if classroom.foreground !== 'poll'}<Button onclick={whatIf}>{presenterText('whatIf')}</Button>{/if}
     {/if}
-    {@render opens('ask', t.menu.ask)}
+    {@render opens('ask', presenterText('menu.ask'))}
   </div>
   <div>
-    <Button href={pathOf({ name: 'screen', code })} target="_blank">{t.openWall}</Button>
+    <Button href={pathOf({ name: 'screen', code })} target="_blank">{presenterText('openWall')}</Button>
     {#if isMirrored}
-      <Button onclick={() => show('presenter')}>{t.presenter}</Button>
+      <Button onclick={() => show('presenter')}>{presenterText('presenter')}</Button>
     {:else}
-      <Button onclick={() => show('mirror')}>{t.mirror}</Button>
+      <Button onclick={() => show('mirror')}>{presenterText('mirror')}</Button>
     {/if}
-    {#if !isSolo}{@render opens('join', t.menu.join)}{/if}
+    {#if !isSolo}{@render opens('join', presenterText('menu.join'))}{/if}
     {#if !isMirrored}
       {#if lesson !== null}
-        <Button href={pathOf({ name: 'interview', code })} target="_blank">{t.menu.interview}</Button>
-        <Button href={pathOf({ name: 'replay', id: recording })} target="_blank">{t.menu.replay}</Button>
+        <Button href={pathOf({ name: 'interview', code })} target="_blank"
+          >{presenterText('menu.interview')}</Button
+        >
+        <Button href={pathOf({ name: 'replay', id: recording })} target="_blank"
+          >{presenterText('menu.replay')}</Button
+        >
       {/if}
-      {#if hasTimeLimits}{@render opens('extra-time', t.extraTime.title)}{/if}
-      {#if !isLinkSaved}{@render opens('private-link', t.menu.privateLink)}{/if}
-      {#if !isSolo}{@render opens('links', consoleWords.links.title)}{/if}
+      {#if hasTimeLimits}{@render opens('extra-time', presenterText('extraTime.title'))}{/if}
+      {#if !isLinkSaved}{@render opens('private-link', presenterText('menu.privateLink'))}{/if}
+      {#if !isSolo}{@render opens('links', t('links.title'))}{/if}
     {/if}
-    {#if classroom.shownView === 'controls'}{@render opens('keys', consoleWords.keys.title)}{/if}
-    <Button href={serverPath('/manual/teaching/first-class.html')} target="_blank">{t.menu.guide}</Button>
-    {#if classroom.owner?.killable === true}{@render opens('kill', consoleWords.kill.open)}{/if}
-    {@render opens('end', t.menu.end)}
+    {#if classroom.shownView === 'controls'}{@render opens('keys', t('keys.title'))}{/if}
+    <Button href={serverPath('/manual/teaching/first-class.html')} target="_blank"
+      >{presenterText('menu.guide')}</Button
+    >
+    {#if classroom.owner?.killable === true}{@render opens('kill', t('kill.open'))}{/if}
+    {@render opens('end', presenterText('menu.end'))}
   </div>
 </Dialog>
 

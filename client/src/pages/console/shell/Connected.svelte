@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import { consoleWords } from '../words.ts';
+  import { t } from '../messages.ts';
   import type { InstructorKey } from '../../../net/instructor-key.ts';
   import { fetchQuestions } from '../../../net/questions.ts';
   import { connectConsole } from '../state/connect.svelte.ts';
@@ -72,7 +72,7 @@
     {/if}
   {:else if !isReady && status.kind !== 'gone'}
     <p class="opening">
-      {status.kind === 'connecting' && status.failed ? consoleWords.unreachable : consoleWords.opening}
+      {status.kind === 'connecting' && status.failed ? t('unreachable') : t('opening')}
     </p>
   {:else}
     {#if status.kind === 'gone'}<Gone

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { presenterWords } from '../presenter/words.ts';
+  import { t } from '../presenter/messages.ts';
   import Sentence from '../../../ui/Sentence.svelte';
 
   /** The header, alerts and footer around the presenter view and the dashboard. Sets `--gutter` for their `main`. */
@@ -21,7 +21,7 @@
       <h1 dir="auto">{title}</h1>
       <p><Sentence text={facts} /></p>
     </div>
-    <nav aria-label={presenterWords.views}>{@render links?.()}</nav>
+    <nav aria-label={t('views')}>{@render links?.()}</nav>
   </header>
   <div class="alerts">{@render alerts?.()}</div>
   {@render children()}

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { gestureWords as words } from '../../../diagrams/stage/live/words.ts';
+  import { t } from '../../../diagrams/stage/live/messages.ts';
   import SideSection from './SideSection.svelte';
 </script>
 
-<SideSection title={words.title}>
+<SideSection title={t('title')}>
   <ul>
-    {#each words.hints as hint (hint)}<li>{hint}</li>{/each}
+    {#each ['cut', 'heal', 'move', 'node'] as const as hint (hint)}<li>{t(`hint.${hint}`)}</li>{/each}
   </ul>
 </SideSection>
 

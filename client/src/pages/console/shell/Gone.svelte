@@ -1,6 +1,6 @@
 <script lang="ts">
   import Plug from '@lucide/svelte/icons/plug';
-  import { consoleWords } from '../words.ts';
+  import { t } from '../messages.ts';
   import type { GoneReason } from '../../../net/status.ts';
   import { pathOf } from '../../../ui/router.ts';
   import Button from '../../../ui/Button.svelte';
@@ -13,19 +13,16 @@
   };
   let { reason, recording, reconnect }: Props = $props();
 
-  const words = consoleWords.gone;
-  const text = $derived(reason === 'removed' || reason === 'blocked' ? words.other : words[reason]);
+  const text = $derived(reason === 'removed' || reason === 'blocked' ? t('gone.other') : t(`gone.${reason}`));
 </script>
 
 <div class="gone" role="alert">
   <Plug size={22} aria-hidden="true" />
   <p>{text}</p>
   {#if reason === 'ended' && recording !== null}
-    <Button size="s" href={pathOf({ name: 'replay', id: recording })}
-      >{consoleWords.accessError.replay}</Button
-    >
+    <Button size="s" href={pathOf({ name: 'replay', id: recording })}>{t('accessError.replay')}</Button>
   {:else if reason === 'superseded' || reason === 'flooding'}
-    <Button size="s" onclick={reconnect}>{words.reopen}</Button>
+    <Button size="s" onclick={reconnect}>{t('gone.reopen')}</Button>
   {/if}
 </div>
 

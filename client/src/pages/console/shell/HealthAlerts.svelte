@@ -1,16 +1,16 @@
 <script lang="ts">
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
-  import { consoleWords } from '../words.ts';
+  import { t } from '../messages.ts';
 
   /** Alerts for failures of the server's store or of this page's replay. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 </script>
 
 {#if clusterConsole.live.problem !== null}<p role="alert">
-    {consoleWords.problem(clusterConsole.live.problem)}
+    {t('problem', { why: clusterConsole.live.problem })}
   </p>{/if}
 {#if clusterConsole.live.failure !== null}<p role="alert">
-    {consoleWords.stopped(clusterConsole.live.failure)}
+    {t('stopped', { why: clusterConsole.live.failure })}
   </p>{/if}
 
 <style>

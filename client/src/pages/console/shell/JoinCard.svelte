@@ -1,8 +1,8 @@
 <script lang="ts">
   import { formatRoomCode } from '../../../../../shared/classroom/room-code.ts';
   import { isTunnelUrl } from '../../../../../shared/wire/tunnel.ts';
-  import { consoleWords } from '../words.ts';
-  import { connectionHelpWords } from '../connection-help/words.ts';
+  import { t } from '../messages.ts';
+  import { t as helpText } from '../connection-help/messages.ts';
   import Button from '../../../ui/Button.svelte';
   import QrCode from '../../../ui/QrCode.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
@@ -12,7 +12,6 @@
   /** The join instructions, large enough to hold up to a camera. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
-  const words = consoleWords.joinCard;
   const url = $derived(clusterConsole.joinUrl);
   const isOnlyHere = $derived(url !== null && /\/\/(localhost|127\.|\[::1\])/.test(url));
   /** The server sends the chosen address to every screen, including this one. */
@@ -24,26 +23,26 @@
 </script>
 
 <Dialog
-  title={words.title}
+  title={t('joinCard.title')}
   bind:open={
     () => clusterConsole.classroom.overlay === 'join',
     (open: boolean) => clusterConsole.classroom.setOverlay('join', open)
   }
 >
   {#if url === null}
-    <p>{words.noAddress}</p>
+    <p>{t('joinCard.noAddress')}</p>
   {:else}
-    <div class="qr" data-clicker-closes><QrCode text={url} label={words.qr(url)} /></div>
+    <div class="qr" data-clicker-closes><QrCode text={url} label={t('joinCard.qr', { url })} /></div>
     <p translate="no" class="address">{address}</p>
     <p translate="no" class="code mono">{formatRoomCode(clusterConsole.classroom.code)}</p>
-    {#if isOnlyHere}<p class="only">{words.onlyHere}</p>{/if}
+    {#if isOnlyHere}<p class="only">{t('joinCard.onlyHere')}</p>{/if}
     {#if clusterConsole.live.joinUrls.length > 1}
       <label>
-        {words.address}
+        {t('joinCard.address')}
         <select translate="no" value={url} onchange={(event) => void choose(event.currentTarget)}>
           {#each clusterConsole.live.joinUrls as each (each)}<option value={each}>{each}</option>{/each}
         </select>
-        <span>{words.addressHelp}</span>
+        <span>{t('joinCard.addressHelp')}</span>
       </label>
       <Refused commands={clusterConsole.commands} control="address" />
     {/if}
@@ -53,7 +52,7 @@
       aria-haspopup="dialog"
       onclick={() => clusterConsole.classroom.setOverlay('connection-help', true)}
     >
-      {isTunnelUrl(url) ? connectionHelpWords.sharing : connectionHelpWords.title}
+      {isTunnelUrl(url) ? helpText('sharing') : helpText('title')}
     </Button>
   {/if}
 </Dialog>

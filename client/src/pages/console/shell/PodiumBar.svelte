@@ -3,7 +3,7 @@
   import Button from '../../../ui/Button.svelte';
   import type { Cues } from '../state/cues.svelte.ts';
   import Refused from './Refused.svelte';
-  import { consoleWords } from '../words.ts';
+  import { t } from '../messages.ts';
 
   /** After a class with lessons: the podium on the wall, and the gradebook. */
   type Props = {
@@ -13,13 +13,13 @@
     readonly secret: string;
   };
   const { cues, isShown, code, secret }: Props = $props();
-
-  const words = consoleWords.podium;
 </script>
 
-<section aria-label={words.title}>
-  <p role="status">{isShown ? words.shown : words.hidden}</p>
-  <Button size="s" onclick={() => cues.podium(!isShown)}>{isShown ? words.hide : words.show}</Button>
+<section aria-label={t('podium.title')}>
+  <p role="status">{isShown ? t('podium.shown') : t('podium.hidden')}</p>
+  <Button size="s" onclick={() => cues.podium(!isShown)}
+    >{isShown ? t('podium.hide') : t('podium.show')}</Button
+  >
   <GradebookButton {code} {secret} size="s" />
   <Refused commands={cues} control="podium" />
 </section>

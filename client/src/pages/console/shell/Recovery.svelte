@@ -1,6 +1,6 @@
 <script lang="ts">
   import KeyRound from '@lucide/svelte/icons/key-round';
-  import { consoleWords } from '../words.ts';
+  import { t } from '../messages.ts';
   import Button from '../../../ui/Button.svelte';
   import CopyText from '../../../ui/CopyText.svelte';
 
@@ -8,26 +8,20 @@
   type Props = { readonly link: string; readonly onkept: () => void };
   let { link, onkept }: Props = $props();
 
-  const words = consoleWords.recovery;
   let shown = $state(false);
 </script>
 
 <section class="recovery" aria-labelledby="recovery-title">
   <KeyRound size={18} aria-hidden="true" />
   <div class="text">
-    <h2 id="recovery-title">{words.title}</h2>
-    <p>{words.text}</p>
+    <h2 id="recovery-title">{t('recovery.title')}</h2>
+    <p>{t('recovery.text')}</p>
   </div>
   <div class="link">
-    {#key shown}<CopyText
-        text={link}
-        label={consoleWords.links.privateTitle}
-        secret={!shown}
-        size="s"
-      />{/key}
+    {#key shown}<CopyText text={link} label={t('links.privateTitle')} secret={!shown} size="s" />{/key}
   </div>
-  <Button size="s" aria-pressed={shown} onclick={() => (shown = !shown)}>{words.show}</Button>
-  <Button size="s" tone="primary" onclick={onkept}>{words.done}</Button>
+  <Button size="s" aria-pressed={shown} onclick={() => (shown = !shown)}>{t('recovery.show')}</Button>
+  <Button size="s" tone="primary" onclick={onkept}>{t('recovery.done')}</Button>
 </section>
 
 <style>

@@ -7,7 +7,7 @@
   import { pathOf } from '../../../ui/router.ts';
   import { isSolo } from '../../../ui/site.ts';
   import ConnectionHelp from '../connection-help/ConnectionHelp.svelte';
-  import { connectionHelpWords } from '../connection-help/words.ts';
+  import { t as helpText } from '../connection-help/messages.ts';
   import Dashboard from '../dashboard/Dashboard.svelte';
   import Ended from '../dashboard/Ended.svelte';
   import KillDialog from '../dialogs/KillDialog.svelte';
@@ -27,7 +27,7 @@
   import Presenter from '../presenter/Presenter.svelte';
   import SlideKeys from '../presenter/SlideKeys.svelte';
   import WhatIfView from '../presenter/WhatIfView.svelte';
-  import { consoleWords } from '../words.ts';
+  import { t } from '../messages.ts';
   import { retryLoad } from '../../../net/retry-load.ts';
 
   /** Shows the view that the teacher has chosen, and the dialogs that all views share. */
@@ -94,22 +94,17 @@
 <LinksDialog {clusterConsole} {onrotated} />
 <KillDialog {clusterConsole} />
 <Dialog
-  title={consoleWords.links.privateTitle}
+  title={t('links.privateTitle')}
   bind:open={
     () => classroom.overlay === 'private-link', (open: boolean) => classroom.setOverlay('private-link', open)
   }
 >
   <Recovery link={key.linkTo(secret, clusterConsole.origin)} onkept={markLinkSaved} />
   {#if isTunnelUrl(joinUrl)}
-    <p><b>{connectionHelpWords.temporaryLink}</b></p>
+    <p><b>{helpText('temporaryLink')}</b></p>
     {#if !isTunnelUrl(location.origin)}
-      <p>{connectionHelpWords.lastingLink}</p>
-      <CopyText
-        text={key.linkTo(secret, location.origin)}
-        label={connectionHelpWords.lastingLink}
-        secret
-        size="s"
-      />
+      <p>{helpText('lastingLink')}</p>
+      <CopyText text={key.linkTo(secret, location.origin)} label={helpText('lastingLink')} secret size="s" />
     {/if}
   {/if}
 </Dialog>

@@ -7,7 +7,7 @@ import { askToSignIn, signInToken } from '../../../net/sign-in.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';
 import { sendInstructorRequest } from './send-instructor-request.ts';
 import { ControlStatuses, type Outcome } from './control-statuses.svelte.ts';
-import { actWords } from '../acts/words.ts';
+import { partialFailureText } from './refusal-text.ts';
 
 const CLOSED_RESULT = { ok: false, code: 'offline' } as const;
 
@@ -117,7 +117,7 @@ export class Commands extends ControlStatuses {
         const reply = await this.#record(event, command);
         if (!reply.ok) return reply;
         if ('refused' in reply && reply.refused.length > 0)
-          outcome = { ok: true, note: actWords.notEverywhere(reply.refused) };
+          outcome = { ok: true, note: partialFailureText(reply.refused) };
       }
       return outcome;
     });

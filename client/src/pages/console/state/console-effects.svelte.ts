@@ -3,7 +3,7 @@ import { announce } from '../../../ui/announce.svelte.ts';
 import { LineReader } from '../../../live/line-reader.ts';
 import { FaultAnnouncer } from './fault-announcer.ts';
 import type { ClusterConsole } from './cluster-console.svelte.ts';
-import { announcementText } from '../words.ts';
+import { announcementText } from './announcement-text.ts';
 
 /**
  * Starts the background effects for the cluster in view: analysis, key moments, the story and announcements. Call it inside

@@ -1,6 +1,7 @@
 import type { ClientEventName } from '../../../../../shared/wire/events.ts';
 import type { Connection, RequestResult } from '../../../net/connection.ts';
-import { consoleWords, refusalText } from '../words.ts';
+import { refusalText } from './refusal-text.ts';
+import { t } from '../messages.ts';
 
 const RECONNECTED_NOTICE_MS = 10_000;
 
@@ -64,7 +65,7 @@ export class ControlStatuses {
   #onReconnected(): void {
     for (const [control, status] of Object.entries(this.#statuses)) {
       if (status.kind !== 'told' || !status.isOffline) continue;
-      const notice = { ...status, text: consoleWords.reconnected, isOffline: false };
+      const notice = { ...status, text: t('reconnected'), isOffline: false };
       this.#set(control, notice);
       setTimeout(() => {
         if (this.#statuses[control] === notice) this.dismiss(control);

@@ -4,13 +4,12 @@ import type { InstructorCommand } from '../../../../../shared/wire/watch.ts';
 import { again, isCut, type ActiveFault } from '../../../moments/faults.ts';
 import { faultText } from '../../../text/faults.ts';
 import { groupOf, groupsOf } from '../groups/groups.ts';
-import { consoleWords } from '../words.ts';
+import { t } from '../messages.ts';
 
 /** The commands that undo an action, and its description. */
 export type UndoAction = { readonly commands: readonly InstructorCommand[]; readonly what: string };
 
 const HISTORY_MAX = 20;
-const words = consoleWords.undo;
 
 /** Remembers how to take back heals and moves. Faults need no history: the active ones say how to undo them. */
 export class UndoHistory {
@@ -43,7 +42,7 @@ export function inverseOf(
 ): UndoAction | null {
   if (command.kind === 'move') {
     const group = groupOf(groupsOf(world), command.node);
-    const what = words.move(command.node, command.group);
+    const what = t('undo.move', { node: command.node, group: command.group });
     return group === null ? null : { commands: [{ ...command, group }], what };
   }
   if (command.kind !== 'heal') return null;
@@ -52,7 +51,7 @@ export function inverseOf(
     command.between === null
       ? cuts.flatMap((cut) => again(cut) ?? [])
       : cutsBetween(command.between.from, command.between.to, world);
-  return commands.length === 0 ? null : { commands, what: words.heal };
+  return commands.length === 0 ? null : { commands, what: t('undo.heal') };
 }
 
 function cutsBetween(one: Side, other: Side, world: World): ClusterCommand[] {

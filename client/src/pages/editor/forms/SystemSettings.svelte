@@ -2,7 +2,7 @@
   import type { Script } from '../../../../../shared/simulate/script.ts';
   import type { Settings } from '../../../net/http.ts';
   import SettingFields from '../../../features/cluster-setup/SettingFields.svelte';
-  import { setupWords } from '../../../features/cluster-setup/words.ts';
+  import { t } from '../../../features/cluster-setup/messages.ts';
   import Preserved from '../fields/Preserved.svelte';
   import { systemOf } from '../../../features/lesson-from-run/system-of.ts';
 
@@ -24,7 +24,7 @@
 
 {#if found !== undefined}
   <details bind:open>
-    <summary>{setupWords.settings(found.title)}</summary>
+    <summary>{t('settings', { system: found.title })}</summary>
     {#if open}
       <SettingFields
         knobs={offered}

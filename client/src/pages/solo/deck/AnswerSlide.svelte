@@ -5,7 +5,7 @@
   import Headline from '../../../features/slides/Headline.svelte';
   import Picture from '../../../features/slides/Picture.svelte';
   import TermCard from '../../../features/slides/TermCard.svelte';
-  import { slideWords as words } from '../../../features/slides/words.ts';
+  import { t } from '../../../features/slides/messages.ts';
 
   const { content }: { readonly content: AnswerContent } = $props();
 </script>
@@ -13,11 +13,11 @@
 <div>
   <Headline text={content.headline} height={3.7} />
   {#if content.scene === null}
-    <Fitted><Card title={words.why}><p class="why" dir="auto">{content.explanation}</p></Card></Fitted>
+    <Fitted><Card title={t('why')}><p class="why" dir="auto">{content.explanation}</p></Card></Fitted>
   {:else}
     <Picture scene={content.scene} />
   {/if}
-  {#if content.answer !== null}<p class="answer">{words.rightAnswer}: <bdi>{content.answer}</bdi></p>{/if}
+  {#if content.answer !== null}<p class="answer">{t('rightAnswer')}: <bdi>{content.answer}</bdi></p>{/if}
   {#if content.term !== null}<TermCard term={content.term} />{/if}
 </div>
 

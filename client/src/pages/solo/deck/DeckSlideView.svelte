@@ -7,7 +7,7 @@
   import SceneSlide from '../../../features/slides/SceneSlide.svelte';
   import SummarySlide from '../../../features/slides/SummarySlide.svelte';
   import TermSlide from '../../../features/slides/TermSlide.svelte';
-  import { slideWords } from '../../../features/slides/words.ts';
+  import { t } from '../../../features/slides/messages.ts';
   import AnswerSlide from './AnswerSlide.svelte';
 
   /** A slide as on the wall, but without votes or a room code. It fills its box. */
@@ -18,7 +18,7 @@
 </script>
 
 <Frame
-  section={isExercise ? slideWords.exercise : slideWords.sections[slide.section]}
+  section={isExercise ? t('exercise') : t(`sections.${slide.section}`)}
   {title}
   run={slide.run}
   progress={null}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import Picture from '../../../../features/slides/Picture.svelte';
-  import { slideWords } from '../../../../features/slides/words.ts';
+  import { t } from '../../../../features/slides/messages.ts';
   import { questionWords } from '../../../../text/questions.ts';
   import Choices from '../../../student/question/Choices.svelte';
   import NumberAnswer from '../../../student/question/NumberAnswer.svelte';
@@ -25,7 +25,7 @@
 </script>
 
 <Lead text={question.text}>
-  {#if given !== null}<p class="given"><b>{slideWords.given}</b> <bdi>{given}</bdi></p>{/if}
+  {#if given !== null}<p class="given"><b>{t('given')}</b> <bdi>{given}</bdi></p>{/if}
 </Lead>
 {#if scene !== null}<div data-area="picture"><Picture {scene} /></div>{/if}
 {#if question.kind !== 'goal'}

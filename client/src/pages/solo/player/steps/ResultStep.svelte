@@ -2,7 +2,7 @@
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import Evidence from '../../../../features/slides/Evidence.svelte';
   import Picture from '../../../../features/slides/Picture.svelte';
-  import { slideWords } from '../../../../features/slides/words.ts';
+  import { t } from '../../../../features/slides/messages.ts';
   import { voteWords } from '../../../student/question/words.ts';
   import type { Playthrough } from '../playthrough.svelte.ts';
   import Lead from './Lead.svelte';
@@ -62,7 +62,7 @@
       {#if mine !== null}<p class={['answer', verdict]}>{voteWords.yourAnswer}: <bdi>{mine}</bdi></p>{/if}
       {#if content.headline !== mine}
         <p class="answer">
-          {#if verdict === 'wrong' && goal === null}{slideWords.rightAnswer}:{/if}
+          {#if verdict === 'wrong' && goal === null}{t('rightAnswer')}:{/if}
           <bdi>{content.headline}</bdi>
         </p>
       {/if}
@@ -76,12 +76,12 @@
     {#if beat === null && evidence.length > 0}<Evidence lines={evidence} />{/if}
     {#if picture !== undefined}
       <details class="card">
-        <summary>{slideWords.why}</summary>
+        <summary>{t('why')}</summary>
         <p dir="auto">{content.explanation}</p>
       </details>
     {:else if content.explanation !== ''}
       <section class="card">
-        <h3 class="eyebrow">{slideWords.why}</h3>
+        <h3 class="eyebrow">{t('why')}</h3>
         <p dir="auto">{content.explanation}</p>
       </section>
     {/if}

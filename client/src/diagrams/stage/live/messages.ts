@@ -1,0 +1,29 @@
+import { defineMessages } from '../../../text/define-messages.ts';
+
+/** The controls on a live cluster’s picture. */
+export const t = defineMessages({
+  title: 'On the picture',
+
+  'hint.cut': 'Swipe between nodes to cut.',
+  'hint.heal': 'Tap a cut to heal it.',
+  'hint.move': 'Drag a node to another group.',
+  'hint.node': 'Tap a node to crash, pause or inspect it.',
+
+  keyboard: 'Press X on nodes to mark them, then Tab to cut them off.',
+  cutOff: 'Cut off {nodes}',
+  heal: 'Heal the cut between {from} and {to}',
+  show: 'Show',
+
+  'views.copies': 'Copies',
+  'views.quorum': 'Quorums',
+  'views.clocks': 'Timestamps',
+  'views.siblings': 'Siblings',
+  'views.lease': 'Lock and lease',
+  'views.locks': 'Two-phase commit',
+  'views.log': 'Logs',
+  'views.replies': 'Lost replies',
+  'views.availability': 'Availability',
+  'views.latency': 'Latency',
+  'views.seats': 'Seats sold',
+  nodes: '{count, plural, one {# node} other {# nodes}}',
+});

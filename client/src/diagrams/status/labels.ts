@@ -1,0 +1,14 @@
+import { common } from '../../text/common.ts';
+import { t } from './messages.ts';
+
+const ROLES = ['leader', 'follower', 'candidate', 'pre-candidate', 'client', 'rollback', 'startup'] as const;
+
+export function groupLabel(name: string): string {
+  return name === '' ? common.noGroup : common.group(name);
+}
+
+/** Roles that only one system has are shown as its protocol names them. */
+export function roleLabel(role: string): string {
+  const known = ROLES.find((one) => one === role);
+  return known === undefined ? role : t(`role.${known}`);
+}

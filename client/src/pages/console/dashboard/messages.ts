@@ -1,0 +1,24 @@
+import { defineMessages } from '../../../text/define-messages.ts';
+
+/** The dashboard’s buttons and facts. */
+export const t = defineMessages({
+  freePlay: 'Free play',
+  students: '{count, plural, one {# student} other {# students}}',
+  cluster: 'cluster {number} of {count}',
+  server: 'on {name}',
+  pace: 'pace {pace}',
+  locked: 'locked',
+  pause: 'Pause time',
+  resume: 'Resume time',
+  cut: 'Cut the network',
+  heal: 'Heal the network',
+  merge: 'Merge together',
+  write: 'Write the class’s choice',
+  guide: 'Guide',
+  joinAt: 'Students join at',
+
+  'ended.title': 'The class has ended',
+  'ended.text': 'The replay tells the story of the class. Its report and downloads are there too.',
+
+  attendance: '{here} of {seats} here',
+});

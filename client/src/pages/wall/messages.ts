@@ -1,0 +1,73 @@
+import { defineMessages } from '../../text/define-messages.ts';
+
+/** The wall’s text. It is read from the last row, so keep it short and plain. */
+export const t = defineMessages({
+  title: '{code} · Quorum Call',
+  joinTitle: 'Join this classroom',
+  newOwner: 'Server {name} took over this class from {before}.',
+  newOwnerText:
+    'The old server’s lease expired. A new fencing token blocks its writes, and the log restored the class.',
+  qr: 'QR code of {url}',
+  more: 'and {count} more',
+  everybody: 'Everybody',
+  allBut: 'All but {names}',
+  runners: 'All running nodes',
+  sidesCounted: '{count} sides',
+
+  'can.can': '{who} can write.',
+  'can.partly': '{who} can write some data.',
+
+  'nobody.not yet': 'Nobody can write yet.',
+  'nobody.cannot': 'Nobody can write.',
+
+  notYet: '{who} cannot write yet.',
+  cannot: '{who} cannot.',
+  apart: '{who} accept writes independently.',
+  healing: 'The partition has healed. Replicas still differ.',
+  meet: '{keys, plural, one {Conflict: choose which value to keep.} other {Conflicts: choose which values to keep.}}',
+  newAddress: 'New address',
+  students: '{count, plural, one {# student} other {# students}}',
+  someClusters: '{shown} of {of} clusters',
+  clusters: '{count, plural, one {# cluster} other {# clusters}}',
+  cluster: 'Cluster {number}',
+  clusterOf: 'Cluster {number} of {of}',
+
+  'outcome.lost': '{subject} <b>lost writes</b>',
+  'outcome.conflicts':
+    '{subject} <b>{count, plural, one {holds conflicting values} other {hold conflicting values}}</b>',
+  'outcome.split-brain':
+    '{subject} <b>{count, plural, one {accepts writes on more than one side} other {accept writes on more than one side}}</b>',
+  'outcome.fail': '{subject} <b>had failed writes</b>',
+  'outcome.info': '{subject} <b>had unknown outcomes</b>',
+  'outcome.no-quorum': '{subject} <b>cannot write</b>',
+  'outcome.ok': '{subject} <b>accepted every write</b>',
+  'outcome.ready': '{subject} <b>{count, plural, one {is ready} other {are ready}}</b>',
+  'outcome.unseen': '{subject} <b>{count, plural, one {begins} other {begin}}</b>',
+
+  conflicts: '{count, plural, one {# conflict} other {# conflicts}}',
+  lost: 'lost',
+  cut: 'cut',
+  writes: 'Writes',
+  openCluster: 'Enlarge {name}',
+  allClusters: 'All clusters',
+  now: 'Now',
+  paused: 'EYES UP',
+  pausedText: 'Time is paused.',
+  deciding: 'Time is paused while {nodes} {count, plural, one {decides} other {decide}}.',
+  decidingMany: 'Time is paused while {count} nodes decide.',
+  replay: 'Open the replay',
+  ended: 'This class is over. Its recording can be replayed.',
+  over: 'This class is over',
+  reviewing: 'Checking the recordings…',
+  moreRuns: 'with {count, plural, one {# more run} other {# more runs}}',
+  learned: 'What we learned',
+  podium: 'Podium',
+  rightAnswers: '{count} right',
+  replays: 'Watch it again',
+  waiting: 'Waiting for the classroom…',
+  offline: 'Connection lost. This is not part of the exercise. Reconnecting…',
+  instructorAway: 'The instructor’s console is reconnecting. The class is still running.',
+  noConsole: 'To use the clicker, open the console in this browser, or click the console’s window.',
+  notFound: 'There is no classroom with this code.',
+  failed: 'Couldn’t show this classroom: {why}',
+});

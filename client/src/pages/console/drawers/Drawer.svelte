@@ -9,6 +9,7 @@
   import DrawerPanel from './DrawerPanel.svelte';
   import Tabs from './Tabs.svelte';
   import { drawerWords as words } from './words.ts';
+  import { t } from '../messages.ts';
 
   /** The open drawer. It is not modal: the picture beside it still takes gestures. */
   type Props = { readonly clusterConsole: ClusterConsole; readonly controls: Controls };
@@ -43,10 +44,10 @@
 <svelte:window {onkeydown} />
 
 {#if name !== null && shown !== undefined}
-  <section aria-label={words.names[name]} tabindex="-1" bind:this={element}>
+  <section aria-label={t(`drawer.${name}`)} tabindex="-1" bind:this={element}>
     <header>
       <Tabs
-        label={words.names[name]}
+        label={t(`drawer.${name}`)}
         panel="drawer"
         {tabs}
         value={shown}

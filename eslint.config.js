@@ -1,24 +1,13 @@
+// Lint rules for components and plain JavaScript. .oxlintrc.json covers TypeScript files, and eslint.typed.config.js
+// has the rules for components that need types.
+
 import js from '@eslint/js';
 import { defineConfig } from 'eslint/config';
 import regexp from 'eslint-plugin-regexp';
+import svelte from 'eslint-plugin-svelte';
 import globals from 'globals';
 import ts from 'typescript-eslint';
 import svelteConfig from './svelte.config.js';
-
-/** An assertion or a click that is not awaited passes whatever happens. */
-const unawaitedPromises = [
-  'MemberExpression[property.name=/^(resolves|rejects)$/]',
-  'MemberExpression > MemberExpression[property.name=/^(resolves|rejects)$/]',
-  'Identifier[name=/^(fireEvent|page)$/]',
-].map((promise) => ({
-  selector: `ExpressionStatement > CallExpression > MemberExpression.callee[property.name!=/^(on|once)$/] > ${promise}.object`,
-  message: 'This is a promise: await it.',
-}));
-
-// Lets TypeScript read components as the parser translates them. Otherwise it rebuilds its program for each component.
-// The parser reads this variable when it is loaded.
-process.env.SVELTE_ESLINT_PARSER_EXPERIMENTAL_TS_SYS_HOOK ??= '1';
-const { default: svelte } = await import('eslint-plugin-svelte');
 
 export default defineConfig(
   {
@@ -29,36 +18,31 @@ export default defineConfig(
       'client/public/engines',
       'shared/engine/released',
       'test/challenges/programs',
+      '**/*.{ts,mts}',
+      '!**/*.svelte.ts',
     ],
   },
-  js.configs.recommended,
+  { files: ['**/*.{js,mjs,svelte}'], extends: [js.configs.recommended] },
   {
-    // Whatever the product matches may come from a file or a student, and must take linear time.
-    files: ['bin/**', 'client/**', 'server/**', 'shared/**'],
+    files: ['{bin,client,server,shared}/**/*.{js,mjs,svelte}'],
     plugins: { regexp },
     rules: {
+      // Whatever the product matches may come from a file or a student, and must take linear time.
       'regexp/no-super-linear-backtracking': ['error', { report: 'potential' }],
       'regexp/no-super-linear-move': ['error', { report: 'potential' }],
+      'no-restricted-globals': [
+        'error',
+        {
+          name: 'structuredClone',
+          message: 'It thaws what nodes share, and keeps it shared: use clone of base/json.ts.',
+        },
+      ],
     },
   },
   {
-    files: ['**/*.ts', '**/*.svelte'],
-    extends: [ts.configs.recommendedTypeChecked],
-    languageOptions: {
-      parserOptions: {
-        projectService: true,
-        tsconfigRootDir: import.meta.dirname,
-        extraFileExtensions: ['.svelte'],
-      },
-    },
+    files: ['**/*.svelte'],
+    extends: [ts.configs.recommended],
     rules: {
-      '@typescript-eslint/no-explicit-any': 'error',
-      '@typescript-eslint/no-floating-promises': 'error',
-      // A default closes a switch: with `unreachable`, so that a missing case still fails to compile.
-      '@typescript-eslint/switch-exhaustiveness-check': [
-        'error',
-        { considerDefaultExhaustiveForUnions: true },
-      ],
       '@typescript-eslint/consistent-type-imports': ['error', { fixStyle: 'inline-type-imports' }],
       '@typescript-eslint/no-unused-vars': ['error', { argsIgnorePattern: '^_', varsIgnorePattern: '^_' }],
       eqeqeq: ['error', 'always', { null: 'ignore' }],
@@ -71,77 +55,21 @@ export default defineConfig(
     rules: { 'svelte/no-at-html-tags': 'error' },
   },
   {
-    // The parser's types for imported components are incomplete; svelte-check knows them and checks their use.
-    files: ['**/*.svelte'],
-    rules: {
-      '@typescript-eslint/no-unsafe-argument': 'off',
-      '@typescript-eslint/no-unsafe-assignment': 'off',
-      '@typescript-eslint/no-unsafe-call': 'off',
-      '@typescript-eslint/no-unsafe-member-access': 'off',
-      '@typescript-eslint/no-unsafe-return': 'off',
-    },
-  },
-  {
     // In a rune class $state says what is shown; a plain Map beside it is bookkeeping that nothing shows.
     files: ['**/*.svelte.ts'],
     rules: { 'svelte/prefer-svelte-reactivity': 'off' },
-  },
-  {
-    files: ['shared/**', 'server/**', 'client/**'],
-    rules: {
-      'no-restricted-globals': [
-        'error',
-        {
-          name: 'structuredClone',
-          message: 'It thaws what nodes share, and keeps it shared: use clone of base/json.ts.',
-        },
-      ],
-    },
-  },
-  {
-    // Tests are not type-checked, so rules that need types would judge them by guesses. The one that tests miss most
-    // is written out.
-    files: ['test/**'],
-    extends: [ts.configs.disableTypeChecked],
-    rules: { 'no-restricted-syntax': ['error', ...unawaitedPromises] },
-  },
-  {
-    files: ['test/browser/**'],
-    rules: {
-      'no-restricted-syntax': [
-        'error',
-        ...unawaitedPromises,
-        {
-          selector:
-            "CallExpression:matches([callee.name='expect'], [callee.object.name='expect'][callee.property.name='soft']) " +
-            'CallExpression > MemberExpression.callee[property.name=/^(allInnerTexts|allTextContents|boundingBox|content|count|evaluate|evaluateAll|getAttribute|innerHTML|innerText|inputValue|is(Checked|Disabled|Editable|Enabled|Hidden|Visible)|textContent)$/]',
-          message: 'This reads the page once, perhaps too early: use expect.poll, waitFor or expectNow.',
-        },
-        {
-          selector: "MemberExpression[property.name='waitForTimeout']",
-          message: 'Wait for a condition instead of a fixed time.',
-        },
-      ],
-    },
-  },
-  {
-    files: ['shared/**'],
-    rules: {
-      'no-restricted-syntax': [
-        'error',
-        {
-          selector: 'SpreadElement > Identifier[name="env"]',
-          message: 'Name its members: a spread makes every step of a replica up to three times as slow.',
-        },
-      ],
-    },
   },
   {
     files: ['client/**', 'test/client/**', 'test/browser/**'],
     languageOptions: { globals: globals.browser },
   },
   {
-    files: ['bin/**', 'server/**', 'scripts/**', 'test/**', '*.config.ts', '*.js'],
+    files: ['bin/**', 'server/**', 'scripts/**', 'test/**', '*.js'],
     languageOptions: { globals: globals.node },
+  },
+  {
+    // Each file is one function expression that runs inside QuickJS.
+    files: ['server/sandbox/guest/**'],
+    languageOptions: { sourceType: 'script', globals: { node: 'readonly' } },
   },
 );

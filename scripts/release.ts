@@ -7,7 +7,7 @@ import { chooseVersion, closeChangelog, runReleaseChecks } from './support/relea
 
 const USAGE = `Usage: npm run release [-- VERSION]
 
-Freezes the engine if it has changed, sets the version, runs the compatibility tests, the uncached lint and the
+Freezes the engine if it has changed, sets the version, runs the compatibility tests, the lint and the
 full sweeps, and commits the result.
 See docs/internals/releasing.md.`;
 

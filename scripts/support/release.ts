@@ -28,9 +28,10 @@ export function closeChangelog(text: string, version: string, date: string): str
   return text.replace(/^## Unreleased$/m, `## ${version} (${date})`);
 }
 
-/** What CI and a developer's own runs abbreviate: cached lint results can be stale, and CI samples the sweeps. */
+/** Every lint rule, and what CI only samples. */
 const RELEASE_CHECKS = [
-  'npm run lint:uncached',
+  'npm run lint',
+  'npm run lint:typed',
   // In shards, so that a failure ends the release sooner.
   'npm run fuzz -- --project sweeps --shard=1/2',
   'npm run fuzz -- --project sweeps --shard=2/2',

@@ -48,9 +48,11 @@ export class StateCache {
     let sound = -1;
     let unsound = this.indexBefore(at) + 1;
     // A bad state corrupts those derived from it, so binary-search for the last valid one.
-    for (let probe = unsound - 1; probe > sound; probe = (sound + unsound) >> 1) {
+    let probe = unsound - 1;
+    while (probe > sound) {
       if (this.isSound(probe)) sound = probe;
       else unsound = probe;
+      probe = (sound + unsound) >> 1;
     }
     const state = this.soundAt(sound);
     return state === null ? null : { index: sound, state };

@@ -33,7 +33,7 @@ function sit(system = 'etcd', node = 'n2'): { connection: FakeConnection; seat: 
 /** The classroom records the latest ask as this operation, and answers. */
 async function record(connection: FakeConnection, id: string): Promise<void> {
   const asked = connection.asked.at(-1);
-  connection.say('operation', { ref: (asked?.payload as { ref: string }).ref, id });
+  connection.say('operation', { ref: (asked.payload as { ref: string }).ref, id });
   await asked?.answer({ ok: true, seq: 0 });
 }
 

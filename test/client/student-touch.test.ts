@@ -46,7 +46,7 @@ test('two taps that follow at once ask once; a later one asks again', async () =
   const button = screen.getByRole('button', { name: 'Read' });
   await fireEvent.click(button);
   // Recorded at once: the page must not take the second tap for another wish all the same.
-  const { ref } = connection.asked.at(-1)?.payload as { ref: string };
+  const { ref } = connection.asked.at(-1).payload as { ref: string };
   connection.say('operation', { ref, id: 'n2-1' });
   clock.mockReturnValue(10_200);
   await fireEvent.click(button);

@@ -26,7 +26,8 @@ test('unreleased changes become those of the version', () => {
 });
 
 const CHECKS = [
-  'npm run lint:uncached',
+  'npm run lint',
+  'npm run lint:typed',
   'npm run fuzz -- --project sweeps --shard=1/2',
   'npm run fuzz -- --project sweeps --shard=2/2',
   'npm run fuzz -- --project fuzz --shard=1/3',

@@ -402,7 +402,7 @@ describe('a run', () => {
     ];
     const knobs = { n: 3, r: 1, w: 1 };
     const script = parseScript(JSON.stringify({ ...base, system: 'dynamo', knobs, steps, until: 60_000 }));
-    const { values } = outcomeOf(runScript(script)).nodes['n3']?.data['x'] as { values: string[] };
+    const { values } = outcomeOf(runScript(script)).nodes['n3'].data['x'] as { values: string[] };
     expect(values.sort()).toEqual(['a', 'b']);
   });
 });

@@ -21,8 +21,9 @@ function checkComments(file: HouseFile): Fault[] {
       const message = `${leftover}: do it, or write down what is so and why`;
       faults.push({ path: file.path, line, rule: 'leftover', message });
     }
-    if (text.includes('eslint-disable')) {
-      const message = 'eslint-disable: change the code, or the rule for everybody';
+    const directive = /(?:es|ox)lint-disable/.exec(text)?.[0];
+    if (directive !== undefined) {
+      const message = `${directive}: change the code, or the rule for everybody`;
       faults.push({ path: file.path, line, rule: 'eslint-disable', message });
     }
     return faults;

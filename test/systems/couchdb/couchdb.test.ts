@@ -125,7 +125,7 @@ describe('peers', () => {
     expect(peers.request('n2', 'delete', 'cart', { options: { rev: loser } }).result?.status).toBe(200);
     peers.pass(2000);
     const merged = peers.read('n4', 'cart').result;
-    expect([[...(merged?.value as string[])].sort(), merged?.conflicts]).toEqual([
+    expect([[...(merged.value as string[])].sort(), merged?.conflicts]).toEqual([
       ['eggs', 'milk'],
       undefined,
     ]);

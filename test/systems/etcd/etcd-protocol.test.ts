@@ -153,7 +153,7 @@ describe.each(seeds)('etcd, seed %i', (seed) => {
     expect(adds.map((add) => add.class)).toEqual(Array(5).fill('ok'));
     const cart = cluster.read('n1', 'cart');
     cluster.wait(100);
-    expect([...(cart.result?.value as string[])].sort()).toEqual(cluster.nodes);
+    expect([...(cart.result.value as string[])].sort()).toEqual(cluster.nodes);
   });
 });
 

@@ -1,18 +1,21 @@
 <script lang="ts">
-  import type { CanvasView } from '../../../../../shared/wire/canvas.ts';
-  import type { Cues } from '../state/cues.svelte.ts';
-  import { roundWords as words } from './words.ts';
+  import type { ModeProps } from '../modes/mode.ts';
+  import { t } from './messages.ts';
 
-  const { cues, canvas }: { readonly cues: Cues; readonly canvas: CanvasView } = $props();
+  const { clusterConsole }: ModeProps = $props();
+
+  const { canvas, cues } = $derived(clusterConsole.classroom);
 </script>
 
-<label>
-  <input
-    type="checkbox"
-    bind:checked={
-      () => canvas.hasBots,
-      (hasBots: boolean) => void cues.canvas(hasBots ? 'add-bots' : 'remove-bots', canvas.picture.number)
-    }
-  />
-  {words.bots}
-</label>
+{#if canvas !== null}
+  <label>
+    <input
+      type="checkbox"
+      bind:checked={
+        () => canvas.hasBots,
+        (hasBots: boolean) => void cues.canvas(hasBots ? 'add-bots' : 'remove-bots', canvas.picture.number)
+      }
+    />
+    {t('bots')}
+  </label>
+{/if}

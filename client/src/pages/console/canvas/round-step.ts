@@ -1,68 +1,142 @@
+import { allowsDropOut, quorumCountOf } from '../../../../../shared/canvas/drop-out.ts';
 import { catchUpOf, hasCut, resultOf } from '../../../../../shared/canvas/results.ts';
+import { closingVotesOf, USES } from '../../../../../shared/canvas/votes.ts';
 import { nextSetupAfter, nodesFor, readySetupOf } from '../../../../../shared/classroom/ready-setups.ts';
+import type { Simulation } from '../../../../../shared/engine/api.ts';
 import type { CanvasCue, CanvasView } from '../../../../../shared/wire/canvas.ts';
 import { t as setupText } from '../../../features/cluster-setup/messages.ts';
 import { controlsOf } from '../controls/controls.ts';
 import { t as guideText } from '../guidance/messages.ts';
+import type { Move } from '../modes/mode.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
-import { roundWords as words } from './words.ts';
+import { t } from './messages.ts';
 
-/** What the large button does on the canvas. It has no `press` while the class must wait. */
-export type RoundStep = { readonly label: string; readonly hint: string; readonly press?: () => unknown };
+/** What the large button does on the canvas, what to say before pressing it, and what else the teacher can do now. */
+export type RoundStep = Move & { readonly hint: string; readonly options?: readonly Move[] };
 
-export function roundStepOf(clusterConsole: ClusterConsole, canvas: CanvasView): RoundStep {
+type StepName = Parameters<typeof t>[0] extends infer Key
+  ? Key extends `step.${infer Name}.label`
+    ? Name
+    : never
+  : never;
+
+type Context = {
+  readonly clusterConsole: ClusterConsole;
+  readonly canvas: CanvasView;
+  readonly simulation: Simulation;
+  /** Returns a function that sends the cue. */
+  readonly cue: (move: CanvasCue['move']) => () => unknown;
+};
+
+export function roundStepOf(clusterConsole: ClusterConsole): RoundStep {
   const { classroom, live } = clusterConsole;
+  const { canvas, poll, cues } = classroom;
   const { simulation, situation } = live;
-  if (simulation === null || situation === null) return words.catchingUp;
-  const { phase, picture, comparison } = canvas;
-  const { header, world, plan } = simulation;
+  if (canvas === null || simulation === null || situation === null) return step('catchingUp');
+  const cue: Context['cue'] = (move) => () => cues.canvas(move, canvas.picture.number);
+  const context = { clusterConsole, canvas, simulation, cue };
   const controls = controlsOf(() => clusterConsole);
-  const cue = (text: RoundStep, move: CanvasCue['move']): RoundStep => ({
-    ...text,
-    press: () => classroom.cues.canvas(move, picture.number),
-  });
-  if (hasCut(world) || phase === 'paint') return { ...words.heal, press: controls.heal };
+  if (hasCut(simulation.world)) return step('heal', controls.heal);
 
-  if (phase === 'lobby' || phase === 'warm-up') {
-    const students = classroom.summary?.students ?? 0;
-    const step =
-      phase === 'warm-up'
-        ? cue(words.predict, 'predict')
-        : cue(students === 0 && canvas.hasBots ? words.startAlone : words.start, 'clear');
-    const setup = readySetupOf(header);
-    // A new act gives everybody a node, and opens with the same next phase.
-    const needsNodes =
-      setup !== null &&
-      !classroom.isMany &&
-      nodesFor(students) > header.nodes.length &&
-      students > header.nodes.length;
-    return needsNodes ? { ...step, press: () => classroom.startSetup(setup) } : step;
+  switch (canvas.phase) {
+    case 'lobby':
+    case 'warm-up':
+      return openingStep(context);
+    case 'drop-out':
+      return dropOutStep(context);
+    case 'predict':
+      return canvas.isPredictionShown && poll?.is === 'open'
+        ? step('showPrediction', () => cues.question('reveal'))
+        : step('cut', controls.cut);
+    case 'paint':
+      return step('heal', controls.heal);
+    case 'catch-up': {
+      const { state } = catchUpOf(simulation, situation, canvas.picture);
+      if (state === 'running') return step('catchingUp');
+      return step(state === 'done' ? 'reveal' : 'revealAnyway', cue('reveal'));
+    }
+    case 'reveal':
+    case 'merge':
+    case 'auto-merge':
+      return resultStep(context);
+    case 'compare':
+      return comparisonStep(context);
   }
-  if (phase === 'predict') return { ...words.cut, press: controls.cut };
-  if (phase === 'catch-up') {
-    const { state } = catchUpOf(simulation, situation, picture);
-    return state === 'running'
-      ? words.catchingUp
-      : cue(state === 'done' ? words.reveal : words.revealAnyway, 'reveal');
-  }
-  if (phase === 'compare') {
-    if (comparison === null) return words.comparing;
-    return comparison === 'failed'
-      ? cue(words.retry, 'compare')
-      : { ...words.end, press: () => (classroom.overlay = 'end') };
-  }
+}
 
-  const { strokes, conflicts } = resultOf(simulation, picture);
-  if (strokes.length === 0) return cue(words.again, 'predict');
-  if (conflicts.length > 0 && plan.system.canMerge === true) {
-    if (phase === 'auto-merge') return words.merging;
-    return phase === 'merge' ? cue(words.mergeRest, 'auto-merge') : cue(words.merge, 'merge');
+function step(name: StepName, press?: Move['press']): RoundStep {
+  return { label: t(`step.${name}.label`), hint: t(`step.${name}.hint`), ...(press && { press }) };
+}
+
+function openingStep({
+  clusterConsole: { classroom },
+  canvas,
+  simulation: { header },
+  cue,
+}: Context): RoundStep {
+  const students = classroom.summary?.students ?? 0;
+  const setup = readySetupOf(header);
+  // A new act gives everybody a node, and opens with the same next phase.
+  const needsNodes =
+    setup !== null && !classroom.isMany && Math.min(students, nodesFor(students)) > header.nodes.length;
+  const grow = needsNodes ? () => classroom.startSetup(setup) : null;
+  if (canvas.phase === 'warm-up') return step('predict', grow ?? cue('predict'));
+  return step(students === 0 && canvas.hasBots ? 'startAlone' : 'start', grow ?? cue('clear'));
+}
+
+function dropOutStep(context: Context): RoundStep {
+  const { simulation, cue } = context;
+  const { world, class: state } = simulation;
+  const bots = world.nodes.filter((node) => state.seats[node]?.by === 'bot').map((node) => world.node(node));
+  const options: Move[] = [
+    { label: t('botOff'), ...(bots.some(({ up }) => up) && { press: cue('switch-bot-off') }) },
+    { label: t('botOn'), ...(bots.some(({ up }) => !up) && { press: cue('switch-bot-on') }) },
+  ];
+  return {
+    ...(nextRound(context) ?? step('predict', cue('predict'))),
+    hint: t(`dropOut.${quorumCountOf(simulation).state}`),
+    options: bots.length > 0 ? options : [],
+  };
+}
+
+function resultStep(context: Context): RoundStep {
+  const { canvas, simulation, cue } = context;
+  const { strokes, conflicts } = resultOf(simulation, canvas.picture);
+  if (strokes.length === 0) return step('again', cue('predict'));
+  if (conflicts.length > 0 && simulation.plan.system.canMerge === true) {
+    if (canvas.phase === 'auto-merge') return step('merging');
+    return canvas.phase === 'merge' ? step('mergeRest', cue('auto-merge')) : step('merge', cue('merge'));
   }
-  const next = nextSetupAfter(header);
-  if (next === null) return cue(words.compare, 'compare');
+  const compare = step('compare', cue('compare'));
+  const dropOut = allowsDropOut(simulation) ? [{ label: t('dropOut'), press: cue('drop-out') }] : [];
+  const next = nextRound(context);
+  return next === null ? { ...compare, options: dropOut } : { ...next, options: [...dropOut, compare] };
+}
+
+function comparisonStep(context: Context): RoundStep {
+  const { clusterConsole, canvas, cue } = context;
+  const { classroom } = clusterConsole;
+  if (canvas.comparison === null) return step('comparing');
+  if (canvas.comparison === 'failed') return step('retry', cue('compare'));
+  if (closingVotesOf(canvas.votes).openVote !== null)
+    return step('showChoice', () => classroom.cues.question('reveal'));
+  const unasked = USES.filter((use) => !canvas.votes.some(({ about }) => about === use));
+  const [use] = classroom.summary?.students === 0 ? [] : unasked;
+  const closing =
+    use === undefined ? step('end', () => (classroom.overlay = 'end')) : step(use, cue(`vote-${use}`));
+  const next = nextRound(context);
+  if (next === null) return closing;
+  // After an early comparison, the class may go on or finish.
+  return unasked.length === USES.length ? { ...next, options: [closing] } : { ...closing, options: [next] };
+}
+
+/** Null after the last round, and outside the ready set-ups. */
+function nextRound({ clusterConsole: { classroom }, simulation }: Context): RoundStep | null {
+  const next = nextSetupAfter(simulation.header);
+  if (next === null) return null;
   return {
     label: guideText('nextSetup', { title: setupText(`ready.${next.id}.title`) }),
-    hint: words.discuss,
+    hint: t('discuss'),
     press: () => classroom.startSetup(next),
   };
 }

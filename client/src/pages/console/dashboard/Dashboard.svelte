@@ -2,6 +2,7 @@
   import { readySetupOf } from '../../../../../shared/classroom/ready-setups.ts';
   import { t as setupText } from '../../../features/cluster-setup/messages.ts';
   import Button from '../../../ui/Button.svelte';
+  import LoadFailed from '../../../ui/LoadFailed.svelte';
   import { pathOf } from '../../../ui/router.ts';
   import { isSolo } from '../../../ui/site.ts';
   import Crowd from '../acts/Crowd.svelte';
@@ -14,6 +15,7 @@
   import Drawer from '../drawers/Drawer.svelte';
   import DrawerButton from '../drawers/DrawerButton.svelte';
   import { keepWallCurrent } from '../guidance/wall-effects.svelte.ts';
+  import { modeOf } from '../modes/modes.ts';
   import Absent from '../people/Absent.svelte';
   import LessonStrip from '../presenter/LessonStrip.svelte';
   import { t as presenterText } from '../presenter/messages.ts';
@@ -24,7 +26,6 @@
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { t as consoleText } from '../messages.ts';
   import { factsOf } from './facts.ts';
-  import { mainMoveOf } from './main-move.ts';
   import Picture from './Picture.svelte';
   import SidePanel from './SidePanel.svelte';
   import { t } from './messages.ts';
@@ -33,12 +34,17 @@
   type Props = { readonly clusterConsole: ClusterConsole; readonly joinUrl: string };
   let { clusterConsole, joinUrl }: Props = $props();
 
+  /** The controls through which the large button sends its cues. */
+  const STEP_CUES = ['act', 'merge', 'canvas', 'question'];
+
   const { classroom, commands, undoing } = $derived(clusterConsole);
   const { lesson, drawer, cues } = $derived(classroom);
   const controls = controlsOf(() => clusterConsole);
   const shortcuts = consoleKeys(controls);
   const isMirrored = $derived(classroom.view === 'mirror');
-  const move = $derived(mainMoveOf(clusterConsole));
+  const loaded = $derived(modeOf(clusterConsole));
+  const mode = $derived(loaded === 'failed' ? null : loaded);
+  const move = $derived(mode?.mainMove(clusterConsole));
   const title = $derived.by(() => {
     const header = clusterConsole.live.simulation?.header;
     const setup = header === undefined ? null : readySetupOf(header);
@@ -52,14 +58,8 @@
 
   /** The button changes its meaning with each press, so the second half of a double click is ignored. */
   function makeMove({ detail }: MouseEvent): void {
-    if (
-      detail > 1 ||
-      commands.isPending(CONTROL) ||
-      ['act', 'merge', 'canvas'].some((cue) => cues.isPending(cue))
-    )
-      return;
-    if (classroom.canvas !== null) clusterConsole.rewinder.show(null);
-    move.press?.();
+    if (detail <= 1 && !commands.isPending(CONTROL) && !STEP_CUES.some((cue) => cues.isPending(cue)))
+      move?.press?.();
   }
 </script>
 
@@ -94,10 +94,17 @@
     {#if classroom.overlay !== 'act'}<Refused commands={cues} control="act" />{/if}
   {/snippet}
   <!-- A gesture or a form belongs to one cluster. -->
-  {#key clusterConsole}<Picture {clusterConsole} {isMirrored} {joinUrl} />{/key}
+  {#key clusterConsole}
+    {#if mode !== null}<Picture
+        {clusterConsole}
+        {mode}
+        {isMirrored}
+        {joinUrl}
+      />{:else if loaded === 'failed'}<LoadFailed />{/if}
+  {/key}
   {#snippet side()}
     {#if drawer.panel === null}
-      <SidePanel {clusterConsole} {isMirrored} {joinUrl} />
+      {#if mode !== null}<SidePanel {clusterConsole} {mode} {isMirrored} {joinUrl} />{/if}
     {:else}
       <Drawer {clusterConsole} {controls} />
     {/if}
@@ -121,14 +128,16 @@
     <DrawerButton {drawer} name="check" />
   {/snippet}
   {#snippet mainButton()}
-    <Button
-      size="l"
-      tone={lesson === null ? 'primary' : 'plain'}
-      disabled={move.press === undefined}
-      onclick={makeMove}
-    >
-      {move.label}
-    </Button>
+    {#if move !== undefined}
+      <Button
+        size="l"
+        tone={lesson === null ? 'primary' : 'plain'}
+        disabled={move.press === undefined}
+        onclick={makeMove}
+      >
+        {move.label}
+      </Button>
+    {/if}
   {/snippet}
 </Layout>
 

@@ -1,9 +1,6 @@
 <script lang="ts">
   import { isSolo } from '../../../ui/site.ts';
-  import CanvasGuide from '../canvas/CanvasGuide.svelte';
-  import LobbyHint from '../connection-help/LobbyHint.svelte';
-  import ClassQuestion from '../guidance/ClassQuestion.svelte';
-  import Guidance from '../guidance/Guidance.svelte';
+  import type { ConsoleMode } from '../modes/mode.ts';
   import TappedNode from '../node/TappedNode.svelte';
   import Decisions from '../presenter/Decisions.svelte';
   import GestureHints from '../shell/GestureHints.svelte';
@@ -14,18 +11,15 @@
   /** The column beside the picture while no drawer is open. */
   type Props = {
     readonly clusterConsole: ClusterConsole;
+    readonly mode: ConsoleMode;
     /** The class sees this screen instead of a wall. */
     readonly isMirrored: boolean;
     readonly joinUrl: string;
   };
-  let { clusterConsole, isMirrored, joinUrl }: Props = $props();
+  let { clusterConsole, mode, isMirrored, joinUrl }: Props = $props();
 
   const { classroom } = $derived(clusterConsole);
-  const showsCode = $derived(
-    !isSolo &&
-      (isMirrored ||
-        (classroom.canvas === null ? classroom.summary?.students === 0 : classroom.canvas.phase === 'lobby')),
-  );
+  const showsCode = $derived(!isSolo && (isMirrored || mode.awaitsStudents(clusterConsole)));
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -34,17 +28,8 @@
     {#key clusterConsole.selected}<TappedNode {clusterConsole} />{/key}
   {/if}
   {#if showsCode}<JoinCode code={classroom.code} url={joinUrl} />{/if}
-  {#if classroom.canvas === null || classroom.canvas.phase === 'lobby'}<LobbyHint
-      {classroom}
-      {joinUrl}
-    />{/if}
   <Decisions {classroom} canSkip />
-  {#if classroom.canvas === null}
-    <Guidance {clusterConsole} />
-    <ClassQuestion {clusterConsole} />
-  {:else}
-    <CanvasGuide {clusterConsole} canvas={classroom.canvas} />
-  {/if}
+  <mode.Guide {clusterConsole} {joinUrl} />
   {#if !isMirrored}<GestureHints />{/if}
 </section>
 

@@ -1,8 +1,7 @@
 <script lang="ts">
-  import CanvasBots from '../canvas/CanvasBots.svelte';
+  import { modeOf } from '../modes/modes.ts';
   import { rosterWords, lockWords } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
-  import BotsChoice from './BotsChoice.svelte';
   import PolicyChoice from './PolicyChoice.svelte';
   import Button from '../../../ui/Button.svelte';
   import Refused from '../shell/Refused.svelte';
@@ -15,6 +14,7 @@
   /** With more seats than this, the roster has a search field. */
   const MANY = 14;
 
+  const mode = $derived(modeOf(clusterConsole));
   let sought = $state('');
   let open: string | null = $state(null);
   /** Real time, updated every second while anybody is away, for the absence timers. */
@@ -71,11 +71,7 @@
     </p>
     <Refused commands={clusterConsole.commands} control="admit" />
   {/if}
-  {#if clusterConsole.classroom.canvas === null}
-    <BotsChoice {clusterConsole} />
-  {:else}
-    <CanvasBots cues={clusterConsole.classroom.cues} canvas={clusterConsole.classroom.canvas} />
-  {/if}
+  {#if mode !== null && mode !== 'failed'}<mode.Bots {clusterConsole} />{/if}
   <PolicyChoice {clusterConsole} />
 </div>
 

@@ -1,0 +1,37 @@
+<script lang="ts">
+  import { canvasHeadline } from '../../../../../shared/canvas/headline.ts';
+  import SituationStrip from '../../../diagrams/status/SituationStrip.svelte';
+  import type { ModeProps } from '../modes/mode.ts';
+
+  /** The wall's headline. The comparison has its own. */
+  const { clusterConsole }: ModeProps = $props();
+
+  const { classroom, live } = $derived(clusterConsole);
+  const headline = $derived.by(() => {
+    const { canvas } = classroom;
+    const { simulation, situation } = live;
+    if (canvas === null || simulation === null || situation === null) return null;
+    return classroom.wallForeground(live) === 'comparison'
+      ? null
+      : canvasHeadline(canvas, simulation, situation);
+  });
+</script>
+
+{#if live.pastView !== null}
+  <SituationStrip situation={live.pastView.situation} />
+{:else if headline !== null}
+  <div role="status" class={headline.tone}>
+    <strong>{headline.text}</strong> <b>{headline.term}</b>
+    {headline.detail}
+  </div>
+{/if}
+
+<style>
+  strong {
+    display: block;
+    font-size: 1.4em;
+  }
+  .fail strong {
+    color: var(--fail);
+  }
+</style>

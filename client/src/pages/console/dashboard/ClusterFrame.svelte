@@ -1,0 +1,37 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Button from '../../../ui/Button.svelte';
+  import { t } from '../messages.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+
+  /** Sizes a cluster's picture. A rendering error in it must not take down the console of a running class. */
+  const {
+    clusterConsole,
+    children,
+  }: { readonly clusterConsole: ClusterConsole; readonly children: Snippet } = $props();
+</script>
+
+{#if clusterConsole.networkView === null}
+  <p>{t('notReady')}</p>
+{:else}
+  <svelte:boundary onerror={(error: unknown) => console.error(error)}>
+    <div>{@render children()}</div>
+    {#snippet failed(_error: unknown, reset: () => void)}
+      <p>
+        {t('pictureFailed')}
+        <Button size="s" onclick={reset}>{t('drawAgain')}</Button>
+      </p>
+    {/snippet}
+  </svelte:boundary>
+{/if}
+
+<style>
+  div {
+    height: 100%;
+    font-size: clamp(0.75rem, min(2cqw, 3.6cqh), 2rem);
+  }
+  p {
+    padding: var(--space-4);
+    color: var(--ink-faint);
+  }
+</style>

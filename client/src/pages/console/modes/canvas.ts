@@ -1,0 +1,26 @@
+import CanvasBots from '../canvas/CanvasBots.svelte';
+import CanvasGuide from '../canvas/CanvasGuide.svelte';
+import CanvasHeadline from '../canvas/CanvasHeadline.svelte';
+import CanvasPicture from '../canvas/CanvasPicture.svelte';
+import { roundStepOf } from '../canvas/round-step.ts';
+import type { ConsoleMode } from './mode.ts';
+
+export const mode: ConsoleMode = {
+  Headline: CanvasHeadline,
+  Picture: CanvasPicture,
+  Guide: CanvasGuide,
+  Bots: CanvasBots,
+  mainMove(clusterConsole) {
+    const { label, press } = roundStepOf(clusterConsole);
+    if (press === undefined) return { label };
+    return {
+      label,
+      press() {
+        // The wall returns to the live picture, so that the class sees the step.
+        clusterConsole.rewinder.show(null);
+        return press();
+      },
+    };
+  },
+  awaitsStudents: ({ classroom }) => classroom.canvas?.phase === 'lobby',
+};

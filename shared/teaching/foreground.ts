@@ -5,11 +5,17 @@ export type Foreground = 'poll' | 'challenge' | 'what-if' | 'lesson' | 'merge' |
 
 /** What a page knows of the class's activities. */
 export type ActivityViews = {
-  readonly question: { readonly is: AskedQuestion['is']; readonly kind: string } | null;
+  readonly question: {
+    readonly number: number;
+    readonly is: AskedQuestion['is'];
+    readonly kind: string;
+  } | null;
   /** The slide, or a student's part in it. */
   readonly lesson: { readonly hasPoll: boolean; readonly whatIf?: readonly unknown[] } | null;
   readonly merge: { readonly phase: 'open' | 'discarded' | 'written' } | null;
   readonly hasChallenge: boolean;
+  /** The polls that the page's activity draws itself, by their numbers. */
+  readonly ownPolls?: readonly { readonly number: number }[] | undefined;
   /** A phone has its own view of the canvas, which counts as the cluster. */
   readonly canvas?: { readonly phase: Phase; readonly isPredictionShown: boolean } | null;
 };
@@ -35,9 +41,10 @@ export function takesVotes(question: ActivityViews['question']): boolean {
 
 /** The activity that a page shows. This is the only order of precedence among them. */
 export function foregroundOf(
-  { question, lesson, merge, hasChallenge, canvas }: ActivityViews,
+  { question: shown, ownPolls = [], lesson, merge, hasChallenge, canvas }: ActivityViews,
   viewpoint: Viewpoint,
 ): Foreground {
+  const question = ownPolls.some(({ number }) => number === shown?.number) ? null : shown;
   const poll = pollOf(question, lesson);
   const isPhone = viewpoint.role === 'student';
   if (isPhone && takesVotes(question)) return poll === null ? 'lesson' : 'poll';

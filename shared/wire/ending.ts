@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { Comparison } from '../canvas/comparison.ts';
+import { SystemChoice } from '../canvas/votes.ts';
 import { Count, type ServerEvent } from './event.ts';
 
 const Score = v.object({ right: Count, voters: Count });
@@ -27,6 +28,8 @@ export const Ending = v.object({
   podium: v.nullable(v.array(PodiumPlace)),
   /** The class's strokes on three systems, if it ended with the canvas. */
   comparison: v.optional(Comparison),
+  /** Which of the three the class would use, if it has voted on that. */
+  choices: v.optional(v.array(SystemChoice)),
 });
 export type Ending = v.InferOutput<typeof Ending>;
 

@@ -71,6 +71,7 @@ export class ClassroomState {
       lesson: summary?.ended === true ? null : slide,
       merge,
       hasChallenge: challengePlot !== null,
+      ownPolls: this.canvas?.votes,
       canvas: this.canvas,
     };
   }

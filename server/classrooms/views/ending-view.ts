@@ -1,9 +1,11 @@
+import { closingVotesOf } from '../../../shared/canvas/votes.ts';
 import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
 import { voteResults } from '../../../shared/teaching/question-results.ts';
 import { headlineOf } from '../../../shared/teaching/slide-text.ts';
 import type { Ending, LearnedLesson, PodiumPlace } from '../../../shared/wire/ending.ts';
 import type { Roster } from '../state/roster.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
+import { canvasVotes } from './canvas-votes.ts';
 import { finishedLessons, type FinishedLesson } from './finished-lessons.ts';
 import { attemptsByQuestion, countedAttempt } from './marks.ts';
 
@@ -16,10 +18,14 @@ export function endingView(stored: Sections, withPodium: boolean): Ending {
   const finished = finishedLessons(stored);
   const { comparison, canvas } = stored.history.current;
   const isShown = comparison?.picture.number === canvas?.picture.number && canvas?.isHidden === false;
+  const { choices } = closingVotesOf(
+    isShown ? canvasVotes(stored, canvas.picture.number)({ role: 'screen' }) : [],
+  );
   return {
     lessons: finished.map((one) => learnedFrom(one, stored.roster)),
     podium: withPodium ? podiumOf(stored) : null,
     ...(isShown && { comparison }),
+    ...(choices.length > 0 && { choices }),
   };
 }
 

@@ -125,6 +125,7 @@ export class StudentState {
     return foregroundOf(
       {
         question: this.voting.question,
+        ownPolls: this.painting.view?.votes,
         lesson: this.lesson.activity,
         merge: this.merging.open && { phase: 'open' },
         hasChallenge: this.challenge !== null,

@@ -2,7 +2,7 @@
   import { classroomOf } from '../../../../shared/classroom/recording-id.ts';
   import { playedActs, type ActResult } from '../../../../shared/wire/act-result.ts';
   import type { Ending } from '../../../../shared/wire/ending.ts';
-  import ComparisonBoard from '../../features/canvas/ComparisonBoard.svelte';
+  import ComparisonBoard from '../../features/canvas/comparison/ComparisonBoard.svelte';
   import QrCode from '../../ui/QrCode.svelte';
   import { pathOf } from '../../ui/router.ts';
   import { isSolo } from '../../ui/site.ts';
@@ -41,7 +41,7 @@
     <Learned {ending} {replays} />
   {:else if ending?.comparison !== undefined}
     <h1 class="unseen">{t('over')}</h1>
-    <ComparisonBoard comparison={ending.comparison}>
+    <ComparisonBoard comparison={ending.comparison} choices={ending.choices ?? []}>
       {#snippet corner()}<div class="corner">{@render replays()}</div>{/snippet}
     </ComparisonBoard>
   {:else}

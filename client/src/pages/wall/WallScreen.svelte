@@ -1,7 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
+  import { closingVotesOf } from '../../../../shared/canvas/votes.ts';
   import { formatRoomCode, parseRoomCode } from '../../../../shared/classroom/room-code.ts';
-  import ComparisonBoard from '../../features/canvas/ComparisonBoard.svelte';
+  import ComparisonBoard from '../../features/canvas/comparison/ComparisonBoard.svelte';
   import { predictionText } from '../../features/canvas/words.ts';
   import { announce } from '../../ui/announce.svelte.ts';
   import { goneWords } from '../../text/gone.ts';
@@ -183,7 +184,11 @@
     {:else if view === 'comparison' && canvas !== null}
       <main>
         <h1 class="unseen" translate="no">{t('title', { code: shown })}</h1>
-        <ComparisonBoard comparison={canvas.comparison} isHidden={canvas.isHidden} />
+        <ComparisonBoard
+          comparison={canvas.comparison}
+          isHidden={canvas.isHidden}
+          {...closingVotesOf(canvas.votes)}
+        />
       </main>
     {:else if view === 'many'}
       <Clusters

@@ -1,3 +1,4 @@
+import type { OwnComparison } from '../../../../../shared/canvas/comparison.ts';
 import type { ClientEventName, ClientPayload, ServerPayload } from '../../../../../shared/wire/events.ts';
 import type { PaintingView } from '../../../../../shared/wire/painting.ts';
 import type { Connection } from '../../../net/connection.ts';
@@ -9,6 +10,7 @@ export class Painting {
   /** The cells of this picture that the page has sent, unless they were refused. */
   sent: readonly number[] = $state.raw([]);
   #state = $state.raw<ServerPayload<'painting'> | null>(null);
+  #comparison: OwnComparison | null = $state.raw(null);
   readonly #connection: Connection;
   readonly #sync: SyncState;
 
@@ -19,6 +21,7 @@ export class Painting {
       if (state.painting.picture.number !== this.view?.picture.number) this.sent = [];
       this.#state = state;
     });
+    connection.on('own-comparison', ({ comparison }) => (this.#comparison = comparison));
     connection.on('part', ({ act }) => {
       if (act !== this.#state?.act) this.#state = null;
     });
@@ -27,6 +30,11 @@ export class Painting {
   /** Null unless the class is on the canvas. */
   get view(): PaintingView | null {
     return this.#state?.painting ?? null;
+  }
+
+  /** Null until the current picture has been replayed on the three systems. */
+  get comparison(): OwnComparison | null {
+    return this.#comparison?.picture.number === this.view?.picture.number ? this.#comparison : null;
   }
 
   /** Resolves to null once the stroke is recorded. */

@@ -1,5 +1,7 @@
 import type { Component } from 'svelte';
 import type { Phase } from '../../../../../shared/canvas/round.ts';
+import ComparisonScreen from './comparison/ComparisonScreen.svelte';
+import DropOutScreen from './drop-out/DropOutScreen.svelte';
 import MergeStep from './MergeStep.svelte';
 import PaintScreen from './PaintScreen.svelte';
 import ResultScreen from './ResultScreen.svelte';
@@ -9,12 +11,12 @@ import type { PhaseScreenProps } from './screen.ts';
 export const PHASE_SCREENS: Readonly<Record<Phase, Component<PhaseScreenProps>>> = {
   lobby: PaintScreen,
   'warm-up': PaintScreen,
-  'drop-out': PaintScreen,
+  'drop-out': DropOutScreen,
   predict: PaintScreen,
   paint: PaintScreen,
   'catch-up': PaintScreen,
   reveal: ResultScreen,
   merge: MergeStep,
   'auto-merge': ResultScreen,
-  compare: ResultScreen,
+  compare: ComparisonScreen,
 };

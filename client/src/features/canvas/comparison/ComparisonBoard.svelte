@@ -1,20 +1,27 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { sacrificeOf, type SystemRun } from '../../../../shared/canvas/comparison.ts';
-  import type { CanvasView } from '../../../../shared/wire/canvas.ts';
-  import CanvasGrid from '../../diagrams/canvas/CanvasGrid.svelte';
-  import MarkIcon from '../../diagrams/canvas/MarkIcon.svelte';
-  import type { Mark } from '../../diagrams/canvas/marks.ts';
-  import Canvas from '../slides/Canvas.svelte';
-  import { canvasWords as words, controlText, costOf, showsTheorem } from './words.ts';
+  import { sacrificeOf, type SystemRun } from '../../../../../shared/canvas/comparison.ts';
+  import type { SystemChoice, UseVote } from '../../../../../shared/canvas/votes.ts';
+  import type { CanvasView } from '../../../../../shared/wire/canvas.ts';
+  import CanvasGrid from '../../../diagrams/canvas/CanvasGrid.svelte';
+  import MarkIcon from '../../../diagrams/canvas/MarkIcon.svelte';
+  import type { Mark } from '../../../diagrams/canvas/marks.ts';
+  import Canvas from '../../slides/Canvas.svelte';
+  import { controlText, largestCost, policyName } from './comparison-text.ts';
+  import { t } from './messages.ts';
+  import UseVotes from './UseVotes.svelte';
 
-  /** The class's own strokes and faults on three systems, side by side. */
+  /** The class's own strokes and faults on three systems, side by side, and which of them it would use. */
   type Props = {
     readonly comparison: CanvasView['comparison'];
     readonly isHidden?: boolean;
+    readonly choices?: readonly SystemChoice[];
+    readonly openVote?: UseVote | null;
     readonly corner?: Snippet;
   };
-  const { comparison, isHidden = false, corner }: Props = $props();
+  const { comparison, isHidden = false, choices = [], openVote = null, corner }: Props = $props();
+
+  const latestChoice = $derived(choices.at(-1));
 
   function marksOf({ colours, lostCells, errorCells }: SystemRun): Mark[] {
     return [
@@ -29,21 +36,30 @@
 
 <Canvas>
   {#if comparison === null || comparison === 'failed'}
-    <h2 class="waiting">{comparison === null ? words.replaying : words.failed}</h2>
+    <h2 class="waiting">{comparison === null ? t('replaying') : t('failed')}</h2>
   {:else}
     <div class="board">
       <div class="top">
         <div>
-          <p class="title">{words.title(comparison.strokes)}</p>
-          <h2>{showsTheorem(comparison) ? words.theorem : words.inconclusive}</h2>
+          {#if openVote === null}
+            <p class="title">{t('title', { strokes: comparison.strokes })}</p>
+            <h2>
+              {comparison.runs.every((run) => sacrificeOf(run) !== null) ? t('theorem') : t('inconclusive')}
+            </h2>
+          {:else}
+            <p class="title tabular" role="status">
+              {t('answered', openVote.answered ?? { count: 0, of: 0 })}
+            </p>
+            <h2>{t(`question.${openVote.about}`)}</h2>
+          {/if}
         </div>
         {@render corner?.()}
       </div>
       <ul>
-        {#each comparison.runs as run (run.system)}
-          {@const { kind, text } = costOf(run.costs)}
+        {#each comparison.runs as run, place (run.system)}
+          {@const { kind, text } = largestCost(run.costs)}
           <li>
-            <h3>{words.policy(run.system)}</h3>
+            <h3>{policyName(run.system) ?? run.system}</h3>
             <div class="room">
               {#if !isHidden}
                 <div class="picture">
@@ -52,11 +68,16 @@
               {/if}
             </div>
             <p class={['cost', kind]}><MarkIcon {kind} /> {text}</p>
-            <p class="sacrifice">{words.sacrifice[sacrificeOf(run) ?? 'none']}</p>
+            <p class="sacrifice">{t(`sacrifice.${sacrificeOf(run) ?? 'none'}`)}</p>
+            {#if choices.length > 0}<UseVotes {choices} {place} />{/if}
           </li>
         {/each}
       </ul>
-      <p class="control">{controlText(comparison)}</p>
+      {#if latestChoice === undefined || openVote !== null}
+        <p class="control">{controlText(comparison)}</p>
+      {:else}
+        <p class="control takeaway">{t(`takeaway.${latestChoice.use}`)}</p>
+      {/if}
     </div>
   {/if}
 </Canvas>
@@ -128,5 +149,9 @@
     color: var(--ink-soft);
     font-weight: 600;
     text-align: center;
+  }
+  .takeaway {
+    color: var(--ink);
+    font-weight: 750;
   }
 </style>

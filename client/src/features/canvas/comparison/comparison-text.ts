@@ -1,0 +1,30 @@
+import type { Comparison, Costs } from '../../../../../shared/canvas/comparison.ts';
+import { READY_SETUPS } from '../../../../../shared/classroom/ready-setups.ts';
+import type { MarkKind } from '../../../diagrams/canvas/marks.ts';
+import { t } from './messages.ts';
+
+/** Names a system of the ready set-ups by what it does. Null for any other. */
+export function policyName(system: string): string | null {
+  const setup = READY_SETUPS.find((one) => one.system === system);
+  return setup === undefined ? null : t(`policy.${setup.system}`);
+}
+
+/** A system's largest cost. */
+export function largestCost({ errors, delayed, lost, conflicts, promisedTwice }: Costs): {
+  kind: MarkKind;
+  text: string;
+} {
+  if (conflicts > 0) return { kind: 'conflicting', text: t('cost.conflicts', { count: conflicts }) };
+  if (lost > 0) return { kind: 'lost', text: t('cost.lost', { count: lost }) };
+  if (promisedTwice > 0) return { kind: 'twice', text: t('cost.twice', { count: promisedTwice }) };
+  if (errors > 0 && delayed > 0)
+    return { kind: 'error', text: t('cost.errorsAndDelays', { errors, delayed }) };
+  if (errors > 0) return { kind: 'error', text: t('cost.errors', { count: errors }) };
+  if (delayed > 0) return { kind: 'waiting', text: t('cost.delayed', { count: delayed }) };
+  return { kind: 'kept', text: t('cost.none') };
+}
+
+export function controlText({ runs }: Comparison): string {
+  const most = (cost: keyof Costs): number => Math.max(...runs.map(({ control }) => control[cost]));
+  return t('control', { errors: most('errors'), twice: most('promisedTwice') });
+}

@@ -1,0 +1,114 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { closingVotesOf } from '../../../../../../shared/canvas/votes.ts';
+  import { policyName } from '../../../../features/canvas/comparison/comparison-text.ts';
+  import { t as comparisonText } from '../../../../features/canvas/comparison/messages.ts';
+  import UseVotes from '../../../../features/canvas/comparison/UseVotes.svelte';
+  import { vibrate } from '../../attention.ts';
+  import CanvasFrame from '../CanvasFrame.svelte';
+  import type { PhaseScreenProps } from '../screen.ts';
+  import { t } from './messages.ts';
+  import SystemCard from './SystemCard.svelte';
+
+  /** This student's strokes on the three systems. During a closing vote, each system is a button. */
+  const { student, view }: PhaseScreenProps = $props();
+
+  const { voting, painting } = $derived(student);
+  const { comparison } = $derived(painting);
+  const { openVote, choices } = $derived(closingVotesOf(view.votes));
+  const vote = $derived(openVote?.number === voting.openQuestion?.number && !student.ended ? openVote : null);
+  const voteNumber = $derived(vote?.number ?? 0);
+  const group = $derived(student.group ?? '');
+  const hasPainted = $derived(comparison?.runs.some(({ strokes }) => strokes.length > 0) === true);
+  const heading = $derived.by(() => {
+    if (comparison === null) return comparisonText('replaying');
+    if (vote !== null) return comparisonText(`question.${vote.about}`);
+    return hasPainted ? t('heading') : t('headingWithoutStrokes');
+  });
+  const note = $derived.by(() => {
+    if (vote !== null) {
+      const system = comparison?.runs[voting.mine ?? -1]?.system;
+      if (system === undefined) return t('choose');
+      return voting.progress === null ? t('chosen', { system: policyName(system) ?? system }) : t('sending');
+    }
+    const latest = choices.at(-1);
+    if (latest !== undefined) return comparisonText(`takeaway.${latest.use}`);
+    if (!hasPainted) return t('noStrokes');
+    return comparison?.runs.every(({ sacrifice }) => sacrifice !== null) === true
+      ? comparisonText('theorem')
+      : comparisonText('inconclusive');
+  });
+
+  $effect(() => {
+    if (voteNumber > 0) untrack(vibrate);
+  });
+</script>
+
+<CanvasFrame {heading} tapKey={voteNumber}>
+  {#if comparison !== null}
+    {@const { size } = comparison.picture}
+    <ul>
+      {#each comparison.runs as run, place (run.system)}
+        <li>
+          {#if vote === null}
+            <div class="system">
+              <SystemCard {run} {size} {group} />
+              {#if choices.length > 0}<div class="votes"><UseVotes {choices} {place} /></div>{/if}
+            </div>
+          {:else}
+            <button
+              type="button"
+              class="system"
+              aria-pressed={voting.mine === place}
+              onclick={() => voting.answer(place)}><SystemCard {run} {size} {group} /></button
+            >
+          {/if}
+        </li>
+      {/each}
+    </ul>
+    <p role="status">{note}</p>
+  {/if}
+</CanvasFrame>
+
+<style>
+  ul {
+    display: grid;
+    gap: var(--gap);
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  .system {
+    display: grid;
+    gap: 6px;
+    width: 100%;
+    height: 100%;
+    padding: 6px;
+    border: 3px solid transparent;
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    color: var(--ink);
+    text-align: start;
+  }
+  button.system {
+    border-color: var(--line-strong);
+    cursor: pointer;
+  }
+  button.system[aria-pressed='true'] {
+    border-color: var(--accent);
+    background: var(--accent-tint);
+    box-shadow: 0 0 0 2px var(--accent);
+  }
+  .votes {
+    font-size: 0.8125rem;
+  }
+  p {
+    font-weight: 700;
+  }
+  @media (min-aspect-ratio: 5/4) {
+    ul {
+      grid-auto-columns: minmax(0, 1fr);
+      grid-auto-flow: column;
+    }
+  }
+</style>

@@ -1,0 +1,79 @@
+<script lang="ts">
+  import type { OwnComparison, StrokeOutcome } from '../../../../../../shared/canvas/comparison.ts';
+  import CanvasGrid from '../../../../diagrams/canvas/CanvasGrid.svelte';
+  import MarkIcon from '../../../../diagrams/canvas/MarkIcon.svelte';
+  import { policyName } from '../../../../features/canvas/comparison/comparison-text.ts';
+  import { t as comparisonText } from '../../../../features/canvas/comparison/messages.ts';
+  import { t } from './messages.ts';
+
+  /** One system's picture, and what it did with this student's strokes. It fits inside a button. */
+  type Props = { readonly run: OwnComparison['runs'][number]; readonly size: number; readonly group: string };
+  const { run, size, group }: Props = $props();
+
+  const HARMS: readonly StrokeOutcome[] = ['lost', 'conflicting', 'error', 'late', 'waited', 'unclear'];
+  /** A card has room for this many outcomes, and shows the worst. */
+  const OUTCOMES_SHOWN = 2;
+
+  const outcomes = $derived(
+    [...HARMS, 'kept' as const, 'taken' as const]
+      .map((outcome) => ({ outcome, count: run.strokes.filter((one) => one.outcome === outcome).length }))
+      .filter(({ count }) => count > 0)
+      .slice(0, OUTCOMES_SHOWN),
+  );
+</script>
+
+<span class="card">
+  {#if run.colours.length > 0}
+    <span class="picture">
+      <CanvasGrid
+        {size}
+        colours={run.colours}
+        marks={run.strokes.map(({ cell, outcome }) => ({ cell, kind: outcome, group }))}
+        hasSpotlight
+      />
+    </span>
+  {/if}
+  <span class="text">
+    <strong>{policyName(run.system) ?? run.system}</strong>
+    {#each outcomes as { outcome, count } (outcome)}
+      <span class={['outcome', { harm: HARMS.includes(outcome), kept: outcome === 'kept' }]}
+        ><MarkIcon kind={outcome} /> {t(`outcome.${outcome}`, { count })}</span
+      >
+    {/each}
+    <span class="sacrifice">{comparisonText(`sacrifice.${run.sacrifice ?? 'none'}`)}</span>
+  </span>
+</span>
+
+<style>
+  .card {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 10px;
+  }
+  .picture {
+    flex: none;
+    width: clamp(64px, min(15vh, 28vw), 120px);
+  }
+  .text {
+    display: grid;
+    flex: 1 1 7rem;
+    font-size: 0.875rem;
+    line-height: 1.25;
+  }
+  strong {
+    font-size: 1rem;
+  }
+  .outcome {
+    font-weight: 700;
+  }
+  .harm {
+    color: var(--fail);
+  }
+  .kept {
+    color: var(--ok);
+  }
+  .sacrifice {
+    color: var(--ink-soft);
+  }
+</style>

@@ -24,7 +24,7 @@ const CUE_KINDS: Readonly<Record<Cue['kind'], string>> = {
   'decision-limit':
     'Sets the time for a decision by hand, for the rest of the class and for open decisions. Null removes the limit, for a lesson’s cards too.',
   canvas:
-    'Leads the shared canvas. `clear` begins a blank picture, which also ends the lobby, and `predict` one with a prediction. A cut opens painting and the heal closes it; `reveal` is refused while the copies catch up. In `drop-out`, which needs etcd, students switch their own nodes, and `switch-bot-off` and `switch-bot-on` switch one bot. After `compare`, `vote-seats` and `vote-drawing` ask which system the class would use. `picture` is the number of the current picture.',
+    'Leads the shared canvas. `clear` begins a blank picture, which also ends the lobby, and `predict` one with a prediction. A cut opens painting and the heal closes it; `reveal` is refused while the copies catch up. In `drop-out`, which needs etcd, students switch their own nodes, and `switch-bot-off` and `switch-bot-on` switch one bot. `merge` pairs the painters of disputed cells, `vote-rule` asks the class for a rule, and `auto-merge` applies it to the rest; without a vote, the first painter wins. `hide-names` shows rivals only each other’s nodes. After `compare`, `vote-seats` and `vote-drawing` ask which system the class would use. `picture` is the number of the current picture.',
   'start-merge':
     'Asks a cluster’s students to propose a merge of `key`. With `lost`, the wall shows instead which of those values the system confirmed and then discarded. Closes an open poll, dismisses a revealed or graded one, and ends a challenge.',
   'end-merge': 'Writes the class’s choice, the students’ own proposals, or nothing.',

@@ -33,6 +33,8 @@ export const CanvasRound = v.strictObject({
   hasBots: v.boolean(),
   /** The numbers of this act's earlier pictures that were hidden when the class moved on. */
   hiddenPictures: v.optional(v.array(Whole)),
+  /** Rivals in a merge know each other only by their nodes. */
+  areNamesHidden: v.optional(v.boolean()),
   /** The wall shows results at once. */
   skipsMotion: v.optional(v.boolean()),
   /** The phase `drop-out` is over, but its nodes have yet to be switched on again. */

@@ -5,7 +5,7 @@ export const USES = ['seats', 'drawing'] as const;
 export type Use = (typeof USES)[number];
 
 /** What the canvas asks the class's opinion about. Nobody is right or wrong, so these votes earn no marks. */
-export const VOTE_SUBJECTS = [...USES] as const;
+export const VOTE_SUBJECTS = [...USES, 'merge-rule'] as const;
 export type VoteSubject = (typeof VOTE_SUBJECTS)[number];
 
 /** A vote about the current picture. It is an ordinary poll, which the canvas's screens word and draw themselves. */

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import type { Comparison } from '../canvas/comparison.ts';
 import type { CanvasRound } from '../canvas/round.ts';
 import type { CanvasVote } from '../canvas/votes.ts';
+import type { MergeOverview } from './cell-merge.ts';
 import { Count, Deep, type ServerEvent } from './event.ts';
 
 /** Leads the shared canvas. `picture`: the number of the current one, so that a repeated cue has no further effect. */
@@ -24,6 +25,9 @@ export const CanvasCue = v.strictObject({
     'drop-out',
     'switch-bot-off',
     'switch-bot-on',
+    'hide-names',
+    'show-names',
+    'vote-rule',
     'vote-seats',
     'vote-drawing',
   ]),
@@ -35,6 +39,8 @@ export type CanvasView = CanvasRound & {
   readonly isPredictionShown: boolean;
   /** The votes about this picture, in the order in which they were asked. */
   readonly votes: readonly CanvasVote[];
+  /** Null unless the class is merging. */
+  readonly cellMerge: MergeOverview | null;
   /** In the phase `compare`, once its replays have ended. */
   readonly comparison: Comparison | 'failed' | null;
 };
@@ -42,5 +48,5 @@ export type CanvasView = CanvasRound & {
 export const CANVAS_EVENT = {
   roles: ['instructor', 'screen'],
   schema: v.strictObject({ act: Count, canvas: Deep<CanvasView>() }),
-  text: "In an act with the canvas: the round's phase, picture and budget, the class's votes about it, and at its end the same strokes on three systems.",
+  text: "In an act with the canvas: the round's phase, picture and budget, the class's votes about it, the progress of its merge, and at its end the same strokes on three systems.",
 } as const satisfies ServerEvent;

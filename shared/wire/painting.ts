@@ -4,6 +4,7 @@ import type { OwnComparison } from '../canvas/comparison.ts';
 import type { CanvasRound } from '../canvas/round.ts';
 import type { Answer } from '../canvas/strokes.ts';
 import type { CanvasVote } from '../canvas/votes.ts';
+import type { MergeTask, OwnMerge } from './cell-merge.ts';
 import { Count, Deep, type Contract } from './event.ts';
 import { Reply } from './refusals.ts';
 
@@ -20,19 +21,14 @@ export type OwnStroke = {
   readonly rival: string | null;
 };
 
-/** A conflicting cell that a student is asked to merge. `isRepeat`: two earlier merges of it disagreed. */
-export type MergeTask = {
-  readonly cell: number;
-  readonly versions: readonly string[];
-  readonly isRepeat: boolean;
-};
-
 export type PaintingView = Pick<CanvasRound, 'phase' | 'picture' | 'budget' | 'isHidden'> & {
   /** The end of the value of each of this student's strokes. */
   readonly painter: string;
   /** Null until the reveal. */
   readonly results: readonly OwnStroke[] | null;
   readonly merge: MergeTask | null;
+  /** Null unless the class is merging. */
+  readonly cellMerge: OwnMerge | null;
   /** The votes about this picture, in the order in which they were asked. */
   readonly votes: readonly CanvasVote[];
 };
@@ -52,7 +48,7 @@ export const PAINTING_EVENTS = {
       schema: v.strictObject({ picture: Count, cell: Count, keep: v.string() }),
       reply: Reply({}),
       limit: { perSecond: 2, burst: 10 },
-      text: 'Merges the cell that `painting` has handed to the student, keeping one of its versions.',
+      text: "Stores the student's choice of a version for the cell that `painting` has handed to them and their rival. It can be changed until both have chosen. Equal choices settle the cell, and different ones are written concurrently.",
     },
     'switch-node': {
       roles: ['student'],
@@ -71,7 +67,7 @@ export const PAINTING_EVENTS = {
     painting: {
       roles: ['student'],
       schema: v.strictObject({ act: Count, painting: Deep<PaintingView>() }),
-      text: "In an act with the canvas: the round, after the reveal the fates of the student's own strokes, and a cell to merge.",
+      text: "In an act with the canvas: the round, after the reveal the fates of the student's own strokes, and in a merge their rival, the cell to choose for, and what the class's rule cost them.",
     },
   },
 } as const satisfies Contract;

@@ -50,6 +50,11 @@ export const REFUSAL_REASONS = {
   // The canvas
 
   // Merging cells of the canvas
+  'not-merging': [],
+  'not-your-cell': [],
+  'cell-decided': [],
+  'choosing-over': [],
+  'rule-decided': [],
 } as const satisfies Record<string, readonly string[]>;
 
 export type RefusalReason = keyof typeof REFUSAL_REASONS;

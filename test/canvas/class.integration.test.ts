@@ -4,6 +4,7 @@ import { nodesFor, READY_SETUPS } from '../../shared/classroom/ready-setups.ts';
 import { currentEngine } from '../../shared/engine/engines.ts';
 import { CUT } from '../support/guided-run.ts';
 import { sweepCases } from '../support/sweep.ts';
+import { boardOf } from './merge/merging-class.ts';
 import { PaintingClass, viewOf } from './painting-class.ts';
 
 /** What a picture must have cost, from the answers that its clients got and nothing else. */
@@ -69,10 +70,11 @@ test.each(sweepCases([4, 30, 150], (size) => size < 150))(
 
     const { brokenPromises } = expectedCosts(painting);
     await painting.move('merge');
-    const deadline = painting.simulation.now + 60_000;
-    while (painting.headline.term === 'MERGE' && painting.simulation.now < deadline) await painting.tap(1000);
+    await painting.tap(5000);
+    await painting.move('auto-merge');
+    await room.until(() => boardOf(painting).cellsLeft === 0);
     await room.pass(1000);
-    expect(painting.headline.text).toBe(`Merged: ${brokenPromises} promises had to be broken.`);
+    expect(boardOf(painting).brokenPromises).toBe(brokenPromises);
     expectTruePhones(painting);
     const { runs, strokes } = await painting.compare();
     expect(strokes).toBe(painting.strokes.length);
@@ -99,6 +101,7 @@ test.each(currentEngine.systems.filter(({ isExternal }) => !isExternal).map(({ i
     if (!painting.headline.text.endsWith('two owners.') || !painting.simulation.plan.system.canMerge) return;
     await painting.move('auto-merge');
     await painting.room.pass(10_000);
-    expect(painting.headline.text).toMatch(/^Merged: [1-5] promise/);
+    expect(boardOf(painting).cellsLeft).toBe(0);
+    expect(boardOf(painting).brokenPromises).toBeGreaterThan(0);
   },
 );

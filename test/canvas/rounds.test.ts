@@ -127,65 +127,6 @@ describe('the teacher', () => {
   });
 });
 
-describe('merging', () => {
-  async function merging(...cells: number[]) {
-    const painting = await PaintingClass.inPartition('vector-clock');
-    const painters = await painting.paintOnBothSides(...cells);
-    await painting.healAndReveal();
-    await painting.move('merge');
-    await painting.room.pass(600);
-    const choose = (student, keep) => student.send('merge-cell', { picture: 1, cell: cells[0], keep });
-    return { painting, painters, choose, room: painting.room };
-  }
-
-  test('two merges that disagree conflict again, and a third breaks one promise', async () => {
-    const {
-      painting,
-      painters: [a, b],
-      choose,
-      room,
-    } = await merging(8);
-    const { versions } = viewOf(a).merge;
-    expect(viewOf(b).merge).toEqual({ cell: 8, versions, isRepeat: false });
-    expect(await choose(a, 'C p9')).toEqual(refusal('one of the cell’s versions'));
-    await room.settle(Promise.all([choose(a, versions[0]), choose(b, versions[1])]));
-    await room.pass(1000);
-    expect(painting.headline.detail).toContain('in conflict again');
-    expect([a, b].flatMap(fatesOf)).toEqual(['conflicting', 'conflicting']);
-    expect(room.students.flatMap((student) => viewOf(student).merge ?? [])).toEqual([
-      { cell: 8, versions, isRepeat: true },
-    ]);
-    await room.restart('kill');
-    expect(await room.settle(choose(a, versions[1]))).toEqual({ ok: true });
-    await room.pass(1000);
-    expect([a, b].flatMap(fatesOf)).toEqual(['lost', 'kept']);
-    expect(painting.headline.text).toBe('Merged: 1 promise had to be broken.');
-    expect(await choose(a, versions[0])).toEqual(refusal('already been merged'));
-  });
-
-  test('a choice just after a finished merge does not undo it', async () => {
-    const {
-      painters: [a, b],
-      choose,
-      room,
-    } = await merging(8);
-    const { versions } = viewOf(a).merge;
-    const late = choose(a, versions[0]).then(() => choose(b, versions[1]));
-    expect(await room.settle(late)).toEqual(refusal('already been merged'));
-    await room.pass(1000);
-    expect([a, b].flatMap(fatesOf)).toEqual(['kept', 'lost']);
-  });
-
-  test('an ignored cell goes to others, and the rule gives it to its first painter', async () => {
-    const { painting, painters, room } = await merging(8);
-    await room.pass(11_000);
-    expect(room.students.map((student) => viewOf(student).merge?.cell)).toEqual([8, 8, 8, 8]);
-    await painting.move('auto-merge');
-    await room.pass(1500);
-    expect(painters.flatMap(fatesOf)).toEqual(['kept', 'lost']);
-  });
-});
-
 test('the ending blames the partition only for what its control does not have', async () => {
   const painting = await PaintingClass.inPartition('last-write-wins');
   await Promise.all(painting.on('B').map((student) => student.send('paint', { picture: 1, cell: 4 })));

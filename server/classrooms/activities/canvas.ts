@@ -1,11 +1,17 @@
 import { canvasView, paintingView } from '../views/canvas-view.ts';
 import { canvasVotes } from '../views/canvas-votes.ts';
+import { mergeOverview, ownMergeView } from '../views/cell-merge-view.ts';
+import { once } from '../views/once.ts';
 import { ownComparisonMessages } from '../views/own-comparison.ts';
 import { message } from '../views/publisher.ts';
 import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
 
 /** The rounds of the shared canvas. They are a view of the cluster, so every other activity can cover them. */
-export function canvasActivity({ stored, canvas }: ActivityDeps): ClassActivity<CueOf<'canvas'>> {
+export function canvasActivity({
+  stored,
+  act: currentAct,
+  canvas,
+}: ActivityDeps): ClassActivity<CueOf<'canvas'>> {
   const { rounds } = canvas;
   return {
     cues: ['canvas'],
@@ -25,13 +31,20 @@ export function canvasActivity({ stored, canvas }: ActivityDeps): ClassActivity<
       const [round, act] = [rounds.current, stored.history.number];
       if (round === null) return () => [];
       const votesFor = canvasVotes(stored, round.picture.number);
+      const sources = { canvas, round, stored };
+      const overview = once(() => mergeOverview(sources, currentAct.clusters));
       return (viewer) => {
         const votes = votesFor(viewer);
         if (viewer.role !== 'student')
-          return [message('canvas', { act, canvas: canvasView(canvas, round, votes) })];
+          return [
+            message('canvas', { act, canvas: canvasView(canvas, round, { votes, cellMerge: overview() }) }),
+          ];
         return [
           ...ownComparisonMessages(stored.history.current, round, viewer.person),
-          message('painting', { act, painting: paintingView(canvas, round, viewer, votes) }),
+          message('painting', {
+            act,
+            painting: paintingView(canvas, round, viewer, { votes, ...ownMergeView(sources, viewer) }),
+          }),
         ];
       };
     },

@@ -1,4 +1,5 @@
 import type { Comparison, StrokeOutcomes } from '../../../shared/canvas/comparison.ts';
+import type { CellMerge } from '../../../shared/canvas/merge/model.ts';
 import type { CanvasRound } from '../../../shared/canvas/round.ts';
 import type { Round } from '../../../shared/challenges/class/round.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
@@ -64,6 +65,8 @@ export type Act = {
   readonly canvas?: CanvasRound | undefined;
   readonly comparison?: Comparison | undefined;
   readonly strokeOutcomes?: StrokeOutcomes | undefined;
+  /** The latest merge of one of its pictures. */
+  readonly cellMerge?: CellMerge | undefined;
   /** Its programming challenge, if it has had one; null once the teacher has ended it. */
   readonly challenge?: Round | null | undefined;
 };

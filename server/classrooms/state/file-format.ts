@@ -71,6 +71,7 @@ function contentOf(state: ClassroomState): Version3 {
         canvas,
         comparison,
         strokeOutcomes,
+        cellMerge,
       }) => ({
         clusters: [...clusters],
         overflow,
@@ -80,6 +81,7 @@ function contentOf(state: ClassroomState): Version3 {
         ...(canvas === undefined ? {} : { canvas }),
         ...(comparison === undefined ? {} : { comparison }),
         ...(strokeOutcomes === undefined ? {} : { strokeOutcomes }),
+        ...(cellMerge === undefined ? {} : { cellMerge }),
         ...(label === null ? {} : { lesson: { ...label, roles: [...label.roles] } }),
         ...(challenge === undefined ? {} : { challenge }),
       }),

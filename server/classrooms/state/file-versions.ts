@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { Comparison, StrokeOutcomes } from '../../../shared/canvas/comparison.ts';
+import { CellMerge } from '../../../shared/canvas/merge/model.ts';
 import { CanvasRound } from '../../../shared/canvas/round.ts';
 import { Round } from '../../../shared/challenges/class/round.ts';
 import { isName } from '../../../shared/base/table.ts';
@@ -90,6 +91,7 @@ const Version3 = v.strictObject({
         canvas: v.optional(CanvasRound),
         comparison: v.optional(Comparison),
         strokeOutcomes: v.optional(StrokeOutcomes),
+        cellMerge: v.optional(CellMerge),
         challenge: v.nullish(Round),
       }),
     ),

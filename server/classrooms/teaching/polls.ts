@@ -89,7 +89,9 @@ export class Polls {
   async #closePredictions(): Promise<void> {
     const { questions } = this.#deps;
     const open = [...questions.current.asked.entries()].filter(
-      ([, { is, role }]) => is === 'open' && (role === null || role.kind === 'prediction'),
+      ([, { is, role, question }]) =>
+        is === 'open' &&
+        (role === null ? question.topic?.kind !== 'canvas-vote' : role.kind === 'prediction'),
     );
     await Promise.all(open.map(([index]) => questions.apply({ kind: 'close', index })));
   }

@@ -1,7 +1,6 @@
 import type { PictureResult } from '../../../shared/canvas/results.ts';
 import { isRevealed, type CanvasRound } from '../../../shared/canvas/round.ts';
 import { isDelayed } from '../../../shared/canvas/strokes.ts';
-import type { CanvasVote } from '../../../shared/canvas/votes.ts';
 import { groupBy } from '../../../shared/checker/history.ts';
 import type { CanvasView } from '../../../shared/wire/canvas.ts';
 import type { OwnStroke, PaintingView } from '../../../shared/wire/painting.ts';
@@ -12,10 +11,10 @@ import type { StudentViewer } from './viewer.ts';
 export function canvasView(
   { rounds, comparisons }: ClassCanvas,
   round: CanvasRound,
-  votes: readonly CanvasVote[],
+  parts: Pick<CanvasView, 'votes' | 'cellMerge'>,
 ): CanvasView {
   const comparison = round.phase === 'compare' ? comparisons.of(round.picture) : null;
-  return { ...round, isPredictionShown: rounds.isPredictionShown, votes, comparison };
+  return { ...round, isPredictionShown: rounds.isPredictionShown, ...parts, comparison };
 }
 
 /** Before the reveal, a phone knows only what its node has told it. */
@@ -23,16 +22,15 @@ export function paintingView(
   canvas: ClassCanvas,
   round: CanvasRound,
   { cluster, person }: StudentViewer,
-  votes: readonly CanvasVote[],
+  parts: Pick<PaintingView, 'votes' | 'merge' | 'cellMerge'>,
 ): PaintingView {
   const { phase, picture, budget, isHidden } = round;
-  const view = { phase, picture, budget, isHidden, painter: person, results: null, merge: null, votes };
+  const view = { phase, picture, budget, isHidden, painter: person, results: null, ...parts };
   if (!isRevealed(phase)) return view;
-  const { result, merges } = canvas.pictureIn(cluster, round);
+  const { result } = canvas.pictureIn(cluster, round);
   return {
     ...view,
     results: strokesByPainter(result, cluster.sequencer.simulation.now).get(person) ?? [],
-    merge: phase === 'merge' ? merges.taskOf(person) : null,
   };
 }
 

@@ -79,4 +79,9 @@ export const t = defineMessages({
   // The canvas
 
   // Merging cells of the canvas
+  'reason.not-merging': 'The class is not merging this picture now.',
+  'reason.not-your-cell': 'You have not been given this cell to merge.',
+  'reason.cell-decided': 'The choices for this cell are already final.',
+  'reason.choosing-over': 'The time to choose is over.',
+  'reason.rule-decided': 'It is too late to vote: a rule is already being applied.',
 });

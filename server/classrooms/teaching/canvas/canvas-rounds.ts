@@ -130,9 +130,16 @@ export class CanvasRounds {
       picture,
       hasBots,
       skipsMotion = false,
+      areNamesHidden = false,
     } = earlier.findLast((round) => round !== undefined) ?? LOBBY;
     return this.#newPicture(
-      { ...LOBBY, picture, hasBots, ...(skipsMotion && { skipsMotion }) },
+      {
+        ...LOBBY,
+        picture,
+        hasBots,
+        ...(skipsMotion && { skipsMotion }),
+        ...(areNamesHidden && { areNamesHidden }),
+      },
       hasPainted ? 'predict' : 'warm-up',
     );
   }
@@ -172,6 +179,9 @@ export class CanvasRounds {
       case 'hide':
       case 'show':
         return { ...round, isHidden: move === 'hide' };
+      case 'hide-names':
+      case 'show-names':
+        return { ...round, areNamesHidden: move === 'hide-names' };
       case 'add-bots':
       case 'remove-bots':
         return { ...round, hasBots: move === 'add-bots' };

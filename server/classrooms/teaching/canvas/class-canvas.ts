@@ -1,4 +1,3 @@
-import { hasCut } from '../../../../shared/canvas/results.ts';
 import { isRevealed, takesStrokes, type CanvasRound } from '../../../../shared/canvas/round.ts';
 import type { Use } from '../../../../shared/canvas/votes.ts';
 import { nextSetupAfter } from '../../../../shared/classroom/ready-setups.ts';
@@ -16,6 +15,7 @@ import { CanvasRounds, type CanvasRoundDeps } from './canvas-rounds.ts';
 import { ClusterPicture } from './cluster-picture.ts';
 import { Comparisons, type ComparisonDeps } from './comparisons.ts';
 import { DropOut } from './drop-out.ts';
+import { CellMerges } from './merge/cell-merges.ts';
 import { STROKE_REF_PREFIX } from './painters.ts';
 import { systemChoiceQuestion } from './system-choice.ts';
 
@@ -31,11 +31,12 @@ type Student = { readonly cluster: Cluster; readonly person: PersonId; readonly 
 const STARTUP_MS = 5000;
 const NOT_PAINTING = refusal('refused', 'Painting is closed for that picture. Wait for the next round.');
 
-/** The shared canvas: admits students' strokes and merges by the round's phase, and does its background work. */
+/** The shared canvas: admits students' strokes by the round's phase, and does its background work. */
 export class ClassCanvas {
   readonly rounds: CanvasRounds;
   readonly comparisons: Comparisons;
   readonly dropOut: DropOut;
+  readonly merges: CellMerges;
   readonly #deps: ClassCanvasDeps;
   readonly #pictures = new WeakMap<Cluster, ClusterPicture>();
   readonly #reconciliation: BackgroundCheck;
@@ -45,6 +46,11 @@ export class ClassCanvas {
     this.rounds = new CanvasRounds(deps);
     this.comparisons = new Comparisons(deps);
     this.dropOut = new DropOut({ ...deps, rounds: this.rounds });
+    this.merges = new CellMerges({
+      ...deps,
+      rounds: this.rounds,
+      resultIn: (cluster, round) => this.pictureIn(cluster, round).result,
+    });
     this.#reconciliation = new BackgroundCheck(deps.clock);
   }
 
@@ -56,9 +62,12 @@ export class ClassCanvas {
       return this.dropOut.switchBot(move === 'switch-bot-on', ref);
     if (move === 'vote-seats') return this.#askSystemChoice('seats', round, picture);
     if (move === 'vote-drawing') return this.#askSystemChoice('drawing', round, picture);
+    if (move === 'vote-rule') return this.merges.openVote(round, picture);
     if (move === 'compare') this.comparisons.allowRetry();
     const result = await this.rounds.move(move, picture);
     await this.#logFailure(this.dropOut.finish());
+    for (const cluster of this.#deps.act.clusters)
+      await this.#logFailure(this.merges.prepare(cluster, this.rounds.current ?? round));
     return result;
   }
 
@@ -86,18 +95,6 @@ export class ClassCanvas {
     return takesStrokes(round.phase) || painters.hasPainted(person, cell)
       ? painters.paint(person, node, cell)
       : NOT_PAINTING;
-  }
-
-  async merge(
-    { cluster, person, node }: Student,
-    { picture, cell, keep }: ClientPayload<'merge-cell'>,
-  ): Promise<RequestResult<object>> {
-    const round = this.rounds.current;
-    if (round?.picture.number !== picture || round.phase !== 'merge')
-      return refusal('refused', 'The class is not merging that picture now.');
-    // Just after a restart, no tick has found the conflicts yet.
-    this.#refresh(cluster, round);
-    return this.pictureIn(cluster, round).merges.choose(person, node, cell, keep);
   }
 
   /** A student's own write would bypass the round and the budget. */
@@ -134,14 +131,8 @@ export class ClassCanvas {
   }
 
   #refresh(cluster: Cluster, round: CanvasRound): void {
-    const picture = this.pictureIn(cluster, round);
-    if (!picture.refresh()) return;
-    const { world, plan } = cluster.sequencer.simulation;
-    if (plan.system.canMerge === true) {
-      if (round.phase === 'merge') picture.merges.assign(picture.result);
-      if (round.phase === 'auto-merge' && !hasCut(world))
-        void this.#logFailure(picture.merges.mergeSome(picture.result));
-    }
+    if (!this.pictureIn(cluster, round).refresh()) return;
+    void this.#logFailure(this.merges.advance(cluster, round));
     this.#deps.onChange();
   }
 

@@ -3,7 +3,6 @@ import { hasCut, resultOf, type PictureResult } from '../../../../shared/canvas/
 import type { CanvasRound } from '../../../../shared/canvas/round.ts';
 import type { Clock } from '../../../base/clock.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';
-import { CellMerges } from './cell-merges.ts';
 import { Painters } from './painters.ts';
 
 /** The pause between two results: at least this many real milliseconds, and this multiple of their cost. */
@@ -13,7 +12,6 @@ const REFRESH = { minMs: 300, costFactor: 5 };
 export class ClusterPicture {
   readonly picture: Picture;
   readonly painters: Painters;
-  readonly merges: CellMerges;
   readonly #cluster: Cluster;
   readonly #clock: Clock;
   #result: PictureResult | null = null;
@@ -22,7 +20,6 @@ export class ClusterPicture {
   constructor(cluster: Cluster, { picture, budget }: CanvasRound, clock: Clock) {
     this.picture = picture;
     this.painters = new Painters(cluster, picture, budget);
-    this.merges = new CellMerges(cluster, picture, clock);
     this.#cluster = cluster;
     this.#clock = clock;
   }

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { authorOf, type Cells } from '../../../../../shared/canvas/picture.ts';
-  import type { MergeTask, PaintingView } from '../../../../../shared/wire/painting.ts';
+  import type { MergeTask } from '../../../../../shared/wire/cell-merge.ts';
+  import type { PaintingView } from '../../../../../shared/wire/painting.ts';
   import CanvasGrid from '../../../diagrams/canvas/CanvasGrid.svelte';
   import { coloursOf } from '../../../diagrams/canvas/marks.ts';
   import { groupStyle } from '../../../ui/groups.ts';

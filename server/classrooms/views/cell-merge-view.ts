@@ -1,0 +1,121 @@
+import { agreementOf, pairOf } from '../../../shared/canvas/merge/choices.ts';
+import { isBot, painterOf, rivalOf } from '../../../shared/canvas/merge/disputes.ts';
+import type { Dispute } from '../../../shared/canvas/merge/model.ts';
+import { costOf, ruledCells } from '../../../shared/canvas/merge/rules.ts';
+import { authorOf } from '../../../shared/canvas/picture.ts';
+import { hasCut, isRepeatConflict, lostStrokes } from '../../../shared/canvas/results.ts';
+import { isMerging, type CanvasRound } from '../../../shared/canvas/round.ts';
+import type { MergeBoard, MergeOverview, PairView } from '../../../shared/wire/cell-merge.ts';
+import type { PaintingView } from '../../../shared/wire/painting.ts';
+import type { Cluster } from '../../clusters/cluster.ts';
+import type { StoredClassroom } from '../state/stored-classroom.ts';
+import type { ClassCanvas } from '../teaching/canvas/class-canvas.ts';
+import type { ClusterMerge } from '../teaching/canvas/merge/cluster-merge.ts';
+import type { StudentViewer } from './viewer.ts';
+
+export type MergeViewSources = {
+  readonly canvas: ClassCanvas;
+  readonly round: CanvasRound;
+  readonly stored: Pick<StoredClassroom, 'roster' | 'wall'>;
+};
+
+/** The wall has room for this many pairs. */
+const EXAMPLES_MAX = 4;
+
+/** A student's part in the merge, and the cell that still needs their choice. */
+export function ownMergeView(
+  sources: MergeViewSources,
+  { cluster, person }: StudentViewer,
+): Pick<PaintingView, 'merge' | 'cellMerge'> {
+  const { canvas, round } = sources;
+  const merge = isMerging(round.phase) ? canvas.merges.mergeIn(cluster, round) : null;
+  if (merge === null) return { merge: null, cellMerge: null };
+  const { cells, conflicts } = canvas.pictureIn(cluster, round).result;
+  const own = merge.disputes.filter((dispute) => rivalOf(dispute, person) !== undefined);
+  const pair = pairOf(own, person);
+  const step = canvas.merges.stepOf(round);
+  const isDue = step === 'pairs' && pair?.stage === 'choosing' && rivalOf(pair, person)?.choice === undefined;
+  return {
+    merge: isDue
+      ? {
+          cell: pair.cell,
+          versions: pair.rivals.map(({ value }) => value).sort(),
+          isRepeat: conflicts.some((conflict) => conflict.cell === pair.cell && isRepeatConflict(conflict)),
+        }
+      : null,
+    cellMerge: {
+      step,
+      ruling: canvas.merges.ruling,
+      isCut: hasCut(cluster.sequencer.simulation.world),
+      pair: pair === undefined ? null : pairView(sources, merge, pair, person),
+      cost: costOf(ruledCells(own, cells), (rival) => painterOf(rival) === person),
+    },
+  };
+}
+
+export function mergeOverview(sources: MergeViewSources, clusters: readonly Cluster[]): MergeOverview | null {
+  const { canvas, round } = sources;
+  if (!isMerging(round.phase)) return null;
+  const boards = clusters.flatMap((cluster) => boardOf(sources, cluster) ?? []);
+  return { step: canvas.merges.stepOf(round), ruling: canvas.merges.ruling, boards };
+}
+
+function boardOf(sources: MergeViewSources, cluster: Cluster): MergeBoard | null {
+  const { canvas, round } = sources;
+  const merge = canvas.merges.mergeIn(cluster, round);
+  if (merge === null) return null;
+  const { result } = canvas.pictureIn(cluster, round);
+  const at = (wanted: Dispute['stage']): Dispute[] => merge.disputes.filter(({ stage }) => stage === wanted);
+  const latestFirst = (a: Dispute, b: Dispute): number => (b.endedAt ?? 0) - (a.endedAt ?? 0);
+  const [settled, conflicting] = [at('settled').sort(latestFirst), at('conflict').sort(latestFirst)];
+  const ruled = ruledCells(merge.disputes, result.cells);
+  const groups = new Set(
+    merge.disputes.flatMap(({ rivals }) => rivals.map(({ value }) => authorOf(value).group)),
+  );
+  return {
+    cluster: cluster.id,
+    cellsLeft: result.conflicts.length,
+    brokenPromises: lostStrokes(result).length,
+    pairs: {
+      open: at('choosing').length + at('writing').length,
+      settled: settled.length,
+      conflicting: conflicting.length,
+    },
+    examples: [...conflicting, ...settled]
+      .slice(0, EXAMPLES_MAX)
+      .map((pair) => pairView(sources, merge, pair, null)),
+    costs: [...groups]
+      .sort()
+      .map((group) => ({ group, ...costOf(ruled, ({ value }) => authorOf(value).group === group) })),
+  };
+}
+
+/** `viewer`: null for a wall, which anybody with the room code can open. It needs the teacher's consent for names. */
+function pairView(
+  { round, stored }: MergeViewSources,
+  merge: ClusterMerge,
+  dispute: Dispute,
+  viewer: string | null,
+): PairView {
+  const { cell, stage, kept = null } = dispute;
+  const isFinal = stage !== 'choosing';
+  const showsNames =
+    !round.isHidden && round.areNamesHidden !== true && (viewer !== null || stored.wall.current.namesShown);
+  const rivals = dispute.rivals.map((rival) => {
+    const { value, node, paintedAt, choice = null, absence = null } = rival;
+    const { group, painter } = authorOf(value);
+    const isAwaited = !isFinal && !isBot(rival) && choice === null;
+    return {
+      value,
+      group,
+      node,
+      name: showsNames && !isBot(rival) ? stored.roster.nameOf(painter) : null,
+      isBot: isBot(rival),
+      paintedAt,
+      hasChosen: choice !== null,
+      choice: isFinal || painter === viewer ? choice : null,
+      absence: isAwaited ? merge.absenceOf(rival) : absence,
+    };
+  });
+  return { cell, stage, rivals, agreement: isFinal ? agreementOf(dispute) : null, kept };
+}

@@ -1,0 +1,62 @@
+import type { Agreement } from '../canvas/merge/choices.ts';
+import type { Absence, Dispute, MergeStep, Ruling } from '../canvas/merge/model.ts';
+import type { RuleCost } from '../canvas/merge/rules.ts';
+
+export type RivalView = {
+  /** Their version of the cell. */
+  readonly value: string;
+  readonly group: string;
+  readonly node: string;
+  /** Null for a bot, and wherever names are not shown. */
+  readonly name: string | null;
+  readonly isBot: boolean;
+  /** By their node's clock. Virtual milliseconds. */
+  readonly paintedAt: number;
+  readonly hasChosen: boolean;
+  /** The version that they chose. Nobody else sees it until the pair's choices are final. */
+  readonly choice: string | null;
+  readonly absence: Absence | null;
+};
+
+/** A cell and its painters, the first painter first. */
+export type PairView = Pick<Dispute, 'cell' | 'stage'> & {
+  readonly rivals: readonly RivalView[];
+  /** Null until the choices are final. */
+  readonly agreement: Agreement | null;
+  readonly kept: string | null;
+};
+
+/** A student's part in merging a picture. */
+export type OwnMerge = {
+  readonly step: MergeStep;
+  readonly ruling: Ruling | null;
+  /** The network is cut again, so nothing is written until it heals. */
+  readonly isCut: boolean;
+  readonly pair: PairView | null;
+  /** Their cells that are left to the rule. */
+  readonly cost: RuleCost;
+};
+
+/** How far one cluster has merged its picture. */
+export type MergeBoard = {
+  readonly cluster: string;
+  /** Cells that still have several versions. */
+  readonly cellsLeft: number;
+  /** Confirmed strokes that have lost their cell. */
+  readonly brokenPromises: number;
+  readonly pairs: { readonly open: number; readonly settled: number; readonly conflicting: number };
+  /** A few of the pairs that have finished: the latest, and conflicts before the others. */
+  readonly examples: readonly PairView[];
+  /** For each group, its cells that are left to the rule. */
+  readonly costs: readonly (RuleCost & { readonly group: string })[];
+};
+
+/** The merge as walls and consoles see it. The vote is among the canvas's `votes`. */
+export type MergeOverview = Pick<OwnMerge, 'step' | 'ruling'> & { readonly boards: readonly MergeBoard[] };
+
+/** A cell that a student has yet to choose for. `isRepeat`: two earlier merges of it disagreed. */
+export type MergeTask = {
+  readonly cell: number;
+  readonly versions: readonly string[];
+  readonly isRepeat: boolean;
+};

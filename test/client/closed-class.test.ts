@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
 import AccessError from '../../client/src/pages/console/shell/AccessError.svelte';
-import { refusalText } from '../../client/src/text/refusals.ts';
+import { connectionRefusalText } from '../../client/src/text/refusals/refusal-text.ts';
 
 const closed = { recording: '2026-01-01-abcdefgh', obstacle: { kind: 'damaged', line: 7 } } as const;
 
@@ -15,6 +15,6 @@ test('a class that cannot go on is not called ended: the console says why, and l
 });
 
 test('phone and wall say the same; an ended class is still called ended', () => {
-  expect(refusalText({ kind: 'refused', reason: 'ended', closed })).toContain('damaged at line 7');
-  expect(refusalText({ kind: 'refused', reason: 'ended' })).toBe('This classroom has ended.');
+  expect(connectionRefusalText({ kind: 'refused', reason: 'ended', closed })).toContain('damaged at line 7');
+  expect(connectionRefusalText({ kind: 'refused', reason: 'ended' })).toBe('This classroom has ended.');
 });

@@ -6,7 +6,7 @@ import { CauseName } from '../../shared/simulate/causes.ts';
 import { DistanceName } from '../../shared/simulate/distances.ts';
 import { ShapeName } from '../../shared/sim/shapes.ts';
 import { causeWords, distanceWords } from '../../client/src/pages/console/faults/words.ts';
-import { shapeWords } from '../../client/src/text/faults.ts';
+import { shapeText } from '../../client/src/text/faults.ts';
 import { LocalConsole } from './local-console.ts';
 
 afterEach(cleanup);
@@ -51,7 +51,7 @@ test.each(ShapeName.options)(
   'the shape %s is one press, says what it models, and is undone',
   async (shape) => {
     const clusterConsole = show('advanced');
-    const { name, models } = shapeWords[shape];
+    const { name, models } = shapeText(shape);
     expect(screen.getByText(models)).toBeDefined();
     await press(`Cut into ${name}`);
     await vi.waitFor(() => expect(clusterConsole.commands).toMatchObject([{ kind: 'shape', shape }]));

@@ -16,7 +16,7 @@ import OperationList from '../../client/src/pages/console/operations/OperationLi
 import OperationTable from '../../client/src/pages/replay/OperationTable.svelte';
 import RequestOutcome from '../../client/src/pages/student/lesson/RequestOutcome.svelte';
 import Operation from '../../client/src/pages/student/Operation.svelte';
-import { questionWords } from '../../client/src/text/questions.ts';
+import { decidingRequestText } from '../../client/src/text/questions.ts';
 import type { OutcomeKind } from '../../shared/describe/outcome.ts';
 import type { Simulation } from '../../shared/engine/api.ts';
 import { addEngine, missingEngine } from '../../shared/engine/engines.ts';
@@ -180,7 +180,7 @@ test('a request that is stored with a grade keeps its outcome, on slides and in 
     const stored = parse(DecidingRequest, JSON.parse(JSON.stringify(describeOperation(record))));
     const kind = record.returned === null ? 'unknown' : expectedKind(record);
     expect(evidenceLine(lessonPlan, 'main', stored).outcomeKind).toBe(kind);
-    expect(questionWords.by(stored)).toContain(SUMMARIES[kind]);
+    expect(decidingRequestText(stored)).toContain(SUMMARIES[kind]);
   }
 });
 

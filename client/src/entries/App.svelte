@@ -2,7 +2,8 @@
   import type { Component } from 'svelte';
   import { unreachable } from '../../../shared/base/assert.ts';
   import SignIn from '../features/sign-in/SignIn.svelte';
-  import { common, pages } from '../text/common.ts';
+  import { t as common } from '../text/messages.ts';
+  import { PRODUCT_NAME } from '../text/product.ts';
   import type { Route } from '../ui/router.ts';
   import { router } from '../ui/router.svelte.ts';
   import Button from '../ui/Button.svelte';
@@ -75,21 +76,21 @@
 </script>
 
 {#await screen}
-  <p class="loading">{pages.loading}</p>
+  <p class="loading">{common('loading')}</p>
 {:then found}
   {#if found === null}
-    <Page title={pages.notFoundTitle}>
-      <h1>{pages.notFoundTitle}</h1>
-      <p>{pages.notFoundText}</p>
-      <Button href={pathOf({ name: 'home' })} tone="primary">{pages.toStart}</Button>
+    <Page title={common('notFoundTitle')}>
+      <h1>{common('notFoundTitle')}</h1>
+      <p>{common('notFoundText')}</p>
+      <Button href={pathOf({ name: 'home' })} tone="primary">{common('toStart')}</Button>
     </Page>
   {:else}
     {#key found.key}<found.component {...found.props} />{/key}
   {/if}
 {:catch}
-  <Page title={common.product}>
-    <p>{common.loadFailed}</p>
-    <Button tone="primary" onclick={() => location.reload()}>{pages.tryAgain}</Button>
+  <Page title={PRODUCT_NAME}>
+    <p>{common('loadFailed')}</p>
+    <Button tone="primary" onclick={() => location.reload()}>{common('tryAgain')}</Button>
   </Page>
 {/await}
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { common } from '../text/common.ts';
+  import { t as common } from '../text/messages.ts';
   import type { ConnectionState } from './connection.svelte.ts';
   import Icon from '../ui/Icon.svelte';
   import { plug, plugZap } from '../ui/icons.ts';
@@ -16,14 +16,14 @@
     <Icon path={plug} size={22} />
     <p>
       {connection.status.kind === 'lost' && connection.status.because === 'draining'
-        ? common.connection.draining
-        : common.connection.lost}
+        ? common('connection.draining')
+        : common('connection.lost')}
     </p>
   </div>
 {:else if connection.banner === 'back'}
   <div class="banner back">
     <Icon path={plugZap} size={22} />
-    <p>{common.connection.back}</p>
+    <p>{common('connection.back')}</p>
   </div>
 {/if}
 

@@ -1,7 +1,7 @@
 import { unreachable } from '../../../shared/base/assert.ts';
 import type { Connection } from '../net/connection.ts';
 import type { ConnectionStatus } from '../net/status.ts';
-import { common } from '../text/common.ts';
+import { t as common } from '../text/messages.ts';
 import { announce } from '../ui/announce.svelte.ts';
 
 /** How long "Back" is shown. */
@@ -44,18 +44,17 @@ export class ConnectionState {
 
   /** The label of the status dot. */
   get word(): string {
-    const words = common.connection;
     switch (this.#status.kind) {
       case 'connecting':
-        return words.connecting;
+        return common('connection.connecting');
       case 'online':
-        return words.live;
+        return common('connection.live');
       case 'lost':
-        return words.offline;
+        return common('connection.offline');
       case 'refused':
       case 'gone':
       case 'closed':
-        return words.stopped;
+        return common('connection.stopped');
       default:
         return unreachable(this.#status);
     }
@@ -85,8 +84,8 @@ export class ConnectionState {
   #show(banner: 'none' | 'lost' | 'back'): void {
     if (banner === 'lost' && this.#connection.status.kind !== 'lost') return;
     this.#banner = banner;
-    if (banner === 'lost') announce(common.connection.lost, 'assertive');
-    if (banner === 'back') announce(common.connection.back);
+    if (banner === 'lost') announce(common('connection.lost'), 'assertive');
+    if (banner === 'back') announce(common('connection.back'));
   }
 
   #schedule(ms: number, callback: () => void): void {

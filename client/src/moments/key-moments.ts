@@ -5,7 +5,7 @@ import type { Leadership } from '../../../shared/sim/ledger.ts';
 import type { NodeId, OperationRecord } from '../../../shared/sim/operation.ts';
 import type { Mark } from '../../../shared/sim/protocol.ts';
 import { isLessonRef } from '../../../shared/teaching/cluster-progress.ts';
-import { turningWords as words } from '../text/moments.ts';
+import { t } from '../text/moments/messages.ts';
 import { describeCommand } from '../text/commands.ts';
 import { operationText } from '../text/operations.ts';
 
@@ -104,7 +104,8 @@ function signOf({ phase, verdict, lacksQuorum }: Line): KeyMomentSign {
 }
 
 export function momentOfLeader({ at, node, term }: Leadership): KeyMoment {
-  return { at, sign: 'leader', node, text: words.leader(node, term) };
+  const text = term === null ? t('leader', { node }) : t('leaderInTerm', { node, term });
+  return { at, sign: 'leader', node, text };
 }
 
 /** The first operation that a system refused; empty when it refused none. */
@@ -113,7 +114,11 @@ export function momentOfRefusal(history: readonly OperationRecord[]): KeyMoment[
   const first = inOrder(refused.map((operation) => ({ at: operation.returned ?? 0, operation })))[0];
   if (first === undefined) return [];
   const { at, operation } = first;
-  const text = words.refused(operation.node, operationText(operation), operation.error ?? '');
+  const text = t('firstFailure', {
+    node: operation.node,
+    request: operationText(operation),
+    error: operation.error ?? '',
+  });
   return [{ at, sign: 'refusal', node: operation.node, text }];
 }
 

@@ -1,6 +1,6 @@
 import type { Command, Promised } from '../../../shared/engine/command.ts';
 import { paceText } from './format.ts';
-import { driftText, howText, linksName, shapeWords } from './faults.ts';
+import { howText, linksName, shapeText, withDrift } from './faults.ts';
 import { operationText } from './operations.ts';
 
 /** A command in a few words: `Cut A ↔ B`. */
@@ -15,7 +15,7 @@ export function describeCommand(command: Command): string {
     case 'cut':
       return `Cut ${linksName(command)}${howText(command)}`;
     case 'shape':
-      return `Cut into ${shapeWords[command.shape].name}${howText(command)}`;
+      return `Cut into ${shapeText(command.shape).name}${howText(command)}`;
     case 'sever':
       return `Cut ${command.pairs.map((pair) => pair.join(' → ')).join(', ')}${howText(command)}`;
     case 'heal':
@@ -36,7 +36,7 @@ export function describeCommand(command: Command): string {
     case 'resume':
       return `Resumed ${command.node}`;
     case 'skew':
-      return `Clock of ${command.node} is off by ${command.offset} ms${driftText(command.drift)}`;
+      return withDrift(`Clock of ${command.node} is off by ${command.offset} ms`, command.drift);
     case 'jump':
       return `Clock of ${command.node} jumped by ${command.by} ms`;
     case 'timeout':

@@ -1,4 +1,4 @@
-import MessageFormat from '@messageformat/core';
+import MessageFormat, { type MessageFunction } from '@messageformat/core';
 import { createCatalogue, SOURCE_LANGUAGE } from './catalogue.ts';
 import { encodeTags } from './message-tags.ts';
 import type { MessageSources, Translator } from './message-types.ts';
@@ -9,12 +9,11 @@ import type { MessageSources, Translator } from './message-types.ts';
  */
 export function defineMessages<const Sources extends MessageSources>(sources: Sources): Translator<Sources> {
   const compiler = new MessageFormat(SOURCE_LANGUAGE);
+  const compileOnFirstUse = (source: string): MessageFunction<'string'> => {
+    let message: MessageFunction<'string'> | undefined;
+    return (values) => (message ??= compiler.compile(encodeTags(source)))(values);
+  };
   return createCatalogue(
-    Object.fromEntries(
-      Object.entries(sources).map(([key, source]) => [
-        key,
-        (values) => compiler.compile(encodeTags(source))(values),
-      ]),
-    ),
+    Object.fromEntries(Object.entries(sources).map(([key, source]) => [key, compileOnFirstUse(source)])),
   );
 }

@@ -4,6 +4,7 @@ import type { Flap, Side, Traffic } from '../../../shared/sim/command.ts';
 import type { Links, Quality } from '../../../shared/sim/faults.ts';
 import type { ShapeName } from '../../../shared/sim/shapes.ts';
 import type { FaultKind } from '../moments/faults.ts';
+import { t } from './faults/messages.ts';
 
 /** A virtual time or duration: `12.4 s`, `3 min 05 s`. */
 export function seconds(ms: number): string {
@@ -26,7 +27,7 @@ function share(perMillion: number): string {
 export function sideName(side: Side | Pick<SideReport, 'nodes' | 'parts'>): string {
   if ('group' in side) return side.group;
   if ('parts' in side && side.parts.length > 0 && side.nodes.length > 1) return side.parts.join(' + ');
-  return side.nodes.length <= 4 ? side.nodes.join(' ') : `${side.nodes.length} nodes`;
+  return side.nodes.length <= 4 ? side.nodes.join(' ') : t('nodeCount', { count: side.nodes.length });
 }
 
 /** A ↔ B, or A → B where only that direction is meant. */
@@ -36,41 +37,18 @@ export function linksName({ from, to, oneWay }: Links): string {
 
 function qualityText({ delay, jitter, loss, duplication }: Partial<Quality>): string {
   const parts = [
-    delay === undefined ? null : `delay ${delay} ms`,
-    jitter === undefined || (jitter === 0 && delay !== undefined) ? null : `jitter ${jitter} ms`,
-    loss === undefined ? null : `loss ${share(loss)}`,
-    duplication === undefined ? null : `duplication ${share(duplication)}`,
+    delay === undefined ? null : t('delay', { ms: delay }),
+    jitter === undefined || (jitter === 0 && delay !== undefined) ? null : t('jitter', { ms: jitter }),
+    loss === undefined ? null : t('loss', { share: share(loss) }),
+    duplication === undefined ? null : t('duplication', { share: share(duplication) }),
   ];
   return parts.filter((part) => part !== null).join(', ');
 }
 
-/** The ways to cut a whole cluster, and what each of them models. */
-export const shapeWords: Readonly<Record<ShapeName, { readonly name: string; readonly models: string }>> = {
-  halves: {
-    name: 'two halves',
-    models: 'The link between two equally sized rooms fails, so there may be no majority on either side.',
-  },
-  minority: {
-    name: 'minority and majority',
-    models: 'A minority of the nodes loses its uplink. The other side still has a majority.',
-  },
-  sides: {
-    name: 'several sides',
-    models: 'A backbone failure leaves several islands, possibly none with a majority.',
-  },
-  bridge: {
-    name: 'a bridge',
-    models: 'Two halves can’t reach each other, but one node can still reach both.',
-  },
-  star: {
-    name: 'a star',
-    models: 'Every node can reach only one central node, as with a misconfigured hub.',
-  },
-  ring: {
-    name: 'a ring of majorities',
-    models: 'Routing partly fails: every node can still reach a majority, but each reaches a different one.',
-  },
-};
+/** A way to cut a whole cluster, and the failure that it models. */
+export function shapeText(shape: ShapeName): { readonly name: string; readonly models: string } {
+  return { name: t(`shape.${shape}`), models: t(`models.${shape}`) };
+}
 
 /** How a cut is special: one kind of traffic only, or coming and going. */
 export function howText({
@@ -81,41 +59,44 @@ export function howText({
   flap?: Flap | undefined;
 }): string {
   const parts = [
-    traffic === undefined ? null : `${traffic} only`,
-    flap === undefined ? null : `${seconds(flap.down)} down, ${seconds(flap.up)} up`,
+    traffic === undefined ? null : t('trafficOnly', { traffic }),
+    flap === undefined ? null : t('flapping', { down: seconds(flap.down), up: seconds(flap.up) }),
   ].filter((part) => part !== null);
   return parts.length === 0 ? '' : ` (${parts.join('; ')})`;
 }
 
-/** A clock's drift: empty while it keeps time. */
-export function driftText(drift: number | undefined): string {
-  return drift === undefined ? '' : `, gaining ${share(drift)}`;
+/** Adds a clock's drift to the description of its fault, unless it keeps time. */
+export function withDrift(fault: string, drift: number | undefined): string {
+  return drift === undefined ? fault : t('drifting', { fault, share: share(drift) });
 }
 
 /** A fault in words: `Cut Berlin ↔ Paris`. */
 export function faultText(what: FaultKind): string {
+  const fault = unhealedText(what);
+  return 'partly' in what && what.partly ? t('partlyHealed', { fault }) : fault;
+}
+
+function unhealedText(what: FaultKind): string {
   switch (what.kind) {
     case 'cut':
-      return `Cut ${linksName(what.links)}${howText(what)}${healedText(what.partly)}`;
+      return t('cut', { links: linksName(what.links) }) + howText(what);
     case 'shape':
-      return `Cut into ${shapeWords[what.shape].name}${howText(what)}${healedText(what.partly)}`;
+      return t('cutInto', { shape: shapeText(what.shape).name }) + howText(what);
     case 'sever':
-      return `Cut ${what.pairs.map((pair) => pair.join(' → ')).join(', ')}${howText(what)}${healedText(what.partly)}`;
+      return t('cut', { links: what.pairs.map((pair) => pair.join(' → ')).join(', ') }) + howText(what);
     case 'isolate':
-      return `Isolated ${what.node}${healedText(what.partly)}`;
+      return t('isolated', { node: what.node });
     case 'link':
       return `${linksName(what.links)}: ${qualityText(what.quality)}`;
     case 'crash':
-      return `Crashed ${what.node}`;
+      return t('crashed', { node: what.node });
     case 'pause':
-      return `Paused ${what.node}`;
-    case 'skew':
-      return `Clock of ${what.node} ${what.offset < 0 ? '−' : '+'}${seconds(Math.abs(what.offset))}${driftText(what.drift)}`;
+      return t('paused', { node: what.node });
+    case 'skew': {
+      const offset = `${what.offset < 0 ? '−' : '+'}${seconds(Math.abs(what.offset))}`;
+      return withDrift(t('skewed', { node: what.node, offset }), what.drift);
+    }
     default:
       return unreachable(what);
   }
-}
-
-function healedText(partly: boolean): string {
-  return partly ? ' (partly healed)' : '';
 }

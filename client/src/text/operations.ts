@@ -8,7 +8,8 @@ import type {
   OptionValue,
   Result,
 } from '../../../shared/sim/operation.ts';
-import { counted } from './format.ts';
+import { formatList } from './lists.ts';
+import { t } from './operations/messages.ts';
 
 export const optionWords = { absent: 'not given' } as const;
 
@@ -33,38 +34,31 @@ export function operationText(operation: OperationRequest | OperationRecord): st
   const value = hasValue ? valueText(operation.value) : '';
   switch (kind) {
     case 'write':
-      return `write ${key} = ${valueText(operation.value)}`;
+      return t('write', { key, value: valueText(operation.value) });
     case 'merge':
-      return `merge ${key} = ${valueText(operation.items?.keep ?? operation.value)}`;
-    case 'add':
-      return `add ${value} to ${key}`;
-    case 'remove':
-      return `remove ${value} from ${key}`;
+      return t('merge', { key, value: valueText(operation.items?.keep ?? operation.value) });
     case 'cas':
-      return `set ${key} from ${valueText(operation.expected)} to ${valueText(operation.value)}`;
-    case 'increment':
-      return hasValue ? `increment ${key} by ${value}` : `increment ${key}`;
-    case 'append':
-      return `append ${value} to ${key}`;
+      return t('cas', { key, expected: valueText(operation.expected), value: valueText(operation.value) });
     case 'transfer':
-      return `transfer ${value} from ${key} to ${to ?? 'nobody'}`;
+      return t('transfer', { key, value, to: to ?? t('nobody') });
+    case 'reshard':
+      return t('reshard', { key, to: to ?? '' });
     case 'like':
       return `${key} + 1`;
+    case 'add':
+    case 'remove':
+    case 'append':
     case 'post':
     case 'send':
-      return `${kind} ${value} to ${key}`;
+      return t(`item.${kind}`, { key, value });
+    case 'increment':
     case 'reserve':
-      return hasValue ? `reserve ${key} for ${value}` : `reserve ${key}`;
     case 'checkout':
-      return hasValue ? `buy ${value} of ${key}` : `buy ${key}`;
+      return hasValue ? t(`withValue.${kind}`, { key, value }) : t(`key.${kind}`, { key });
     case 'join':
-      return `${key} joins`;
     case 'leave':
-      return `${key} leaves`;
     case 'lead':
-      return `${key} leads`;
-    case 'reshard':
-      return `move the slot of ${key} to ${to ?? ''}`;
+      return t(`key.${kind}`, { key });
     case 'read':
     case 'delete':
     case 'sync':
@@ -72,7 +66,7 @@ export function operationText(operation: OperationRequest | OperationRecord): st
     case 'watch':
     case 'lock':
     case 'unlock':
-      return hasValue ? `${kind} ${key} = ${value}` : `${kind} ${key}`;
+      return t(`key.${kind}`, { key: hasValue ? `${key} = ${value}` : key });
   }
 }
 
@@ -84,7 +78,7 @@ export function resultText(result: Result | null): string {
 
 function siblingsText(result: Result): string {
   const values = valuesOf(result);
-  if (values.length > 1) return `${values.length} siblings: ${valuesText(values)}`;
+  if (values.length > 1) return t('siblings', { count: values.length, values: valuesText(values) });
   const value = result.value === undefined ? values[0] : result.value;
   return value === undefined ? '' : valueText(value);
 }
@@ -92,11 +86,13 @@ function siblingsText(result: Result): string {
 /** Results beside the values: a status, a fencing token, how many replicas have the write. */
 export function resultNotes({ applied, status, token, replicas, conflicts }: Result): string[] {
   return [
-    applied === false ? 'not applied: nothing was changed' : '',
+    applied === false ? t('notApplied') : '',
     status === undefined ? '' : `HTTP ${status}`,
-    token === undefined ? '' : `token ${token}`,
-    replicas === undefined ? '' : `on ${counted(replicas, { one: 'replica', other: 'replicas' })} in time`,
-    conflicts === undefined || conflicts.length === 0 ? '' : `conflicts: ${conflicts.join(', ')}`,
+    token === undefined ? '' : t('token', { token }),
+    replicas === undefined ? '' : t('replicas', { count: replicas }),
+    conflicts === undefined || conflicts.length === 0
+      ? ''
+      : t('conflicts', { revisions: formatList(conflicts, 'commas') }),
   ].filter((note) => note !== '');
 }
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { pages } from '../text/common.ts';
+  import { t as common } from '../text/messages.ts';
   import { copyText } from './copy.ts';
   import { announce } from './announce.svelte.ts';
   import Button from './Button.svelte';
@@ -21,13 +21,13 @@
   async function take(): Promise<void> {
     if (await copyText(text)) {
       copied = true;
-      announce(pages.copied);
+      announce(common('copied'));
       setTimeout(() => (copied = false), 2500);
       return;
     }
     field?.focus();
     field?.select();
-    announce(pages.selected);
+    announce(common('selected'));
   }
 </script>
 
@@ -41,12 +41,12 @@
     aria-label={label}
     onfocus={() => field?.select()}
   />
-  <Button {size} onclick={take} aria-label="{pages.copy}: {label}">
+  <Button {size} onclick={take} aria-label={common('copyLabelled', { label })}>
     {#snippet icon()}{#if copied}<Icon path={check} size={18} />{:else}<Icon
           path={copy}
           size={18}
         />{/if}{/snippet}
-    {copied ? pages.copied : pages.copy}
+    {copied ? common('copied') : common('copy')}
   </Button>
 </div>
 

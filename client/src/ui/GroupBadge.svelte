@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { common } from '../text/common.ts';
+  import { t as common } from '../text/messages.ts';
+  import { groupName } from '../text/names.ts';
   import GroupShape from './GroupShape.svelte';
   import { groupStyle } from './groups.ts';
 
@@ -9,7 +10,7 @@
 
 <span class="badge" data-group={group === null ? undefined : groupStyle(group).hue}>
   <GroupShape {group} size={22} />
-  <span>{group === null ? common.noGroup : common.group(group)}</span>
+  <span>{group === null ? common('noGroup') : groupName(group)}</span>
 </span>
 
 <style>

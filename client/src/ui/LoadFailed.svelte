@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { common, pages } from '../text/common.ts';
+  import { t as common } from '../text/messages.ts';
   import Button from './Button.svelte';
 </script>
 
 <!-- In place of a screen whose script did not arrive. -->
 <main>
-  <p role="alert">{common.loadFailed}</p>
-  <Button tone="primary" onclick={() => location.reload()}>{pages.tryAgain}</Button>
+  <p role="alert">{common('loadFailed')}</p>
+  <Button tone="primary" onclick={() => location.reload()}>{common('tryAgain')}</Button>
 </main>
 
 <style>

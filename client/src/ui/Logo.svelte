@@ -1,6 +1,5 @@
 <script lang="ts">
-  import { common } from '../text/common.ts';
-
+  import { PRODUCT_NAME } from '../text/product.ts';
   /** Five nodes, three of which hear each other: a quorum. */
   let { size = 32, name = true }: { readonly size?: number; readonly name?: boolean } = $props();
 </script>
@@ -15,7 +14,7 @@
     <circle class="out" cx="25" cy="13" r="3.3" />
     <circle class="out" cx="21.6" cy="23.5" r="3.3" />
   </svg>
-  {#if name}<span class="name">{common.product}</span>{/if}
+  {#if name}<span class="name">{PRODUCT_NAME}</span>{/if}
 </span>
 
 <style>

@@ -1,17 +1,17 @@
 <script lang="ts">
-  import { common } from '../text/common.ts';
+  import { t as common } from '../text/messages.ts';
   import Segmented from './Segmented.svelte';
   import { theme, type ThemeChoice } from './theme.svelte.ts';
 
   const options: readonly { value: ThemeChoice; label: string }[] = [
-    { value: 'auto', label: common.themes.auto },
-    { value: 'light', label: common.themes.light },
-    { value: 'dark', label: common.themes.dark },
+    { value: 'auto', label: common('themes.auto') },
+    { value: 'light', label: common('themes.light') },
+    { value: 'dark', label: common('themes.dark') },
   ];
 </script>
 
 <Segmented
-  label={common.theme}
+  label={common('theme')}
   {options}
   value={theme.choice}
   onchange={(choice: ThemeChoice) => theme.choose(choice)}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { common } from '../text/common.ts';
+  import { t as common } from '../text/messages.ts';
   import Sentence from './Sentence.svelte';
   import Button from './Button.svelte';
   import { toasts } from './toast-list.svelte.ts';
@@ -9,7 +9,7 @@
   /** Shows toasts for sighted users. The live region has already announced them. */
 </script>
 
-<section class="toasts" aria-label={common.notifications}>
+<section class="toasts" aria-label={common('notifications')}>
   {#each toasts.list as toast (toast.number)}
     <div class="toast {toast.tone}">
       <p><Sentence text={toast.text} name={toast.name} /></p>
@@ -23,7 +23,7 @@
           }}>{action.label}</Button
         >
       {/if}
-      <button type="button" aria-label={common.close} onclick={() => toasts.dismiss(toast.number)}>
+      <button type="button" aria-label={common('close')} onclick={() => toasts.dismiss(toast.number)}>
         <Icon path={x} size={18} />
       </button>
     </div>

@@ -1,10 +1,11 @@
-import { common } from '../../text/common.ts';
+import { t as common } from '../../text/messages.ts';
+import { groupName } from '../../text/names.ts';
 import { t } from './messages.ts';
 
 const ROLES = ['leader', 'follower', 'candidate', 'pre-candidate', 'client', 'rollback', 'startup'] as const;
 
 export function groupLabel(name: string): string {
-  return name === '' ? common.noGroup : common.group(name);
+  return name === '' ? common('noGroup') : groupName(name);
 }
 
 /** Roles that only one system has are shown as its protocol names them. */

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { fetchOffer } from '../../net/http.ts';
+  import { t as common } from '../../text/messages.ts';
   import Button from '../../ui/Button.svelte';
-  import { pages } from '../../text/common.ts';
   import ClusterFields from './ClusterFields.svelte';
   import { SetupDraft, type Start } from './draft.svelte.ts';
   import { t } from './messages.ts';
@@ -59,9 +59,9 @@
     </div>
   {:else if loadFailed}
     <p class="failure" role="alert">{t('noSystems')}</p>
-    <Button onclick={load}>{pages.tryAgain}</Button>
+    <Button onclick={load}>{common('tryAgain')}</Button>
   {:else}
-    <p>{pages.loading}</p>
+    <p>{common('loading')}</p>
   {/if}
 </form>
 

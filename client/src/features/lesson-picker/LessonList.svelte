@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { CORE_CLASSES, positionOf } from '../../../../shared/lessons/courses.ts';
+  import { t as common } from '../../text/messages.ts';
   import Button from '../../ui/Button.svelte';
   import Segmented from '../../ui/Segmented.svelte';
   import { readStorage, writeStorage } from '../../ui/storage.ts';
-  import { common } from '../../text/common.ts';
   import type { CatalogueEntry } from './catalogue.ts';
   import HomeworkLink from './HomeworkLink.svelte';
   import LessonCard from './LessonCard.svelte';
@@ -94,7 +94,7 @@
   {/each}
 {:catch}
   <p role="alert">{t.failed}</p>
-  <div><Button onclick={() => location.reload()}>{common.reload}</Button></div>
+  <div><Button onclick={() => location.reload()}>{common('reload')}</Button></div>
 {/await}
 
 <style>

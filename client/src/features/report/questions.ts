@@ -1,6 +1,7 @@
 import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
+import { t as questionText } from '../../text/questions/messages.ts';
 import { toCsv } from '../analysis/csv.ts';
-import { answerText, happenedIn, questionWords } from '../../text/questions.ts';
+import { answerText, happenedIn, decidingRequestText } from '../../text/questions.ts';
 import { escape } from './escape.ts';
 import { heading, table } from './tables.ts';
 import { reportWords as words } from './words.ts';
@@ -18,7 +19,7 @@ export function questionRows(questions: readonly PastQuestion[]): string[][] {
   const rows = questions.flatMap((question) => {
     const [alone, talked] = question.votes ?? [];
     const shares = [alone, talked].map((votes) => shareOf(votes));
-    const by = question.by === null ? '' : questionWords.by(question.by);
+    const by = question.by === null ? '' : decidingRequestText(question.by);
     // A goal has no answers, and a line all the same.
     const answers = question.choices.length === 0 ? [''] : question.choices;
     return answers.map((answer, place) => [
@@ -68,13 +69,13 @@ function questionPart(question: PastQuestion, level: number): string {
     ...(withNames ? votes.map(() => '') : []),
   ];
   const names = withNames ? [words.columns.namesAlone, words.columns.namesTalked].slice(0, votes.length) : [];
-  const happened = happenedIn(question) ?? (question.gradable ? questionWords.undecided : words.opinion);
+  const happened = happenedIn(question) ?? (question.gradable ? questionText('undecided') : words.opinion);
   return `<section>
 ${heading(level, `${number}. ${text}`)}
 ${choices.length === 0 ? '' : table([[words.columns.answer, ...titles, ...names], ...rows, shares])}
-<p><b>${escape(questionWords.happened)}:</b> ${escape(happened)}</p>
-${by === null ? '' : `<p>${escape(questionWords.by(by))}</p>`}
-${why === null ? '' : `<p><b>${escape(questionWords.why)}:</b> ${escape(why)}</p>`}
+<p><b>${escape(questionText('happened'))}:</b> ${escape(happened)}</p>
+${by === null ? '' : `<p>${escape(decidingRequestText(by))}</p>`}
+${why === null ? '' : `<p><b>${escape(questionText('why'))}:</b> ${escape(why)}</p>`}
 </section>`;
 }
 

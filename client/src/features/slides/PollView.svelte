@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { questionWords, type QuestionView } from '../../text/questions.ts';
+  import { type QuestionView, decidingRequestText, numberText } from '../../text/questions.ts';
+  import { t as questionText } from '../../text/questions/messages.ts';
   import ChoiceVotes from './ChoiceVotes.svelte';
   import Fitted from './Fitted.svelte';
   import Frame from './Frame.svelte';
@@ -19,9 +20,9 @@
   /** Null before grading. */
   const answer = $derived.by(() => {
     if (poll.is !== 'graded') return null;
-    if (isGoal) return clusters === 0 ? questionWords.goalMissed : questionWords.goalReached;
+    if (isGoal) return clusters === 0 ? questionText('goalMissed') : questionText('goalReached');
     const { found = null, unit = '' } = poll.span ?? {};
-    if (found !== null) return questionWords.cameOut(questionWords.number(found, unit));
+    if (found !== null) return questionText('cameOut', { result: numberText(found, unit) });
     const [first, ...others] = poll.choices.filter((_, index) => (right[index] ?? 0) > 0);
     if (first === undefined) return t('noGrade');
     return others.length === 0 ? first : t('clustersDiffer');
@@ -46,7 +47,7 @@
           {:else if clusters > 1}
             <p>{t('goalReachedIn', { count: clusters })}</p>
           {/if}
-          {#if poll.by !== null}<p>{questionWords.by(poll.by)}</p>{/if}
+          {#if poll.by !== null}<p>{decidingRequestText(poll.by)}</p>{/if}
           {#if poll.why !== null}<p dir="auto">{poll.why}</p>{/if}
         </div>
       </Fitted>

@@ -6,7 +6,8 @@
   import { workspaceOf } from '../../features/challenges/workspace.svelte.ts';
   import { challengeHomeworkLink } from '../../features/lesson-picker/links.ts';
   import HomeworkLink from '../../features/lesson-picker/HomeworkLink.svelte';
-  import { common, pages } from '../../text/common.ts';
+  import { t as common } from '../../text/messages.ts';
+  import { PRODUCT_NAME } from '../../text/product.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import Icon from '../../ui/Icon.svelte';
@@ -26,13 +27,13 @@
 </script>
 
 <svelte:head>
-  {#if current !== undefined}<title>{TASKS[current.challenge].title} · {common.product}</title>{/if}
+  {#if current !== undefined}<title>{TASKS[current.challenge].title} · {PRODUCT_NAME}</title>{/if}
 </svelte:head>
 
 {#if current === undefined}
-  <Page title={pages.notFoundTitle}>
-    <h1>{pages.notFoundTitle}</h1>
-    <p>{pages.notFoundText}</p>
+  <Page title={common('notFoundTitle')}>
+    <h1>{common('notFoundTitle')}</h1>
+    <p>{common('notFoundText')}</p>
     <Button href={pathOf({ name: 'challenge', id: null })} tone="primary">{words.list}</Button>
   </Page>
 {:else}

@@ -1,6 +1,6 @@
 <script lang="ts">
+  import { PRODUCT_NAME } from '../../text/product.ts';
   import { check as t } from './words.ts';
-  import { common } from '../../text/common.ts';
   import Button from '../../ui/Button.svelte';
   import CopyText from '../../ui/CopyText.svelte';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
@@ -29,7 +29,7 @@
   );
 </script>
 
-<Page title="{t.title} · {common.product}">
+<Page title="{t.title} · {PRODUCT_NAME}">
   <div class="card">
     <h1>{t.title}</h1>
     <p class="verdict">

@@ -134,7 +134,6 @@ export const t = defineMessages({
   pictureFailed: 'Couldn’t draw the picture. The class is still running.',
   drawAgain: 'Redraw',
   stopped: 'This console has stopped updating: {why}',
-  refused: 'Couldn’t do that: {reason}.',
 
   'announce.fault': '{fault}.',
   'announce.undone': 'Undone: {fault}.',

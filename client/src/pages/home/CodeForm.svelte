@@ -1,6 +1,6 @@
 <script lang="ts">
   import { formatRoomCode, parseRoomCode } from '../../../../shared/classroom/room-code.ts';
-  import { join as t } from '../../text/join.ts';
+  import { t } from '../../text/join/messages.ts';
   import { pathOf } from '../../ui/router.ts';
   import { router } from '../../ui/router.svelte.ts';
   import Button from '../../ui/Button.svelte';
@@ -20,9 +20,9 @@
 
 <form onsubmit={submit} novalidate>
   <Field
-    label={t.code}
-    hint={t.codeHint}
-    error={wrong ? t.badCode : null}
+    label={t('code')}
+    hint={t('codeHint')}
+    error={wrong ? t('badCode') : null}
     bind:value={code}
     oninput={() => (wrong = false)}
     mono
@@ -31,8 +31,8 @@
     spellcheck="false"
     enterkeyhint="go"
     maxlength={200}
-    placeholder={t.codePlaceholder}
+    placeholder="K7M-2QD"
   >
-    {#snippet aside()}<Button type="submit" tone="primary">{t.join}</Button>{/snippet}
+    {#snippet aside()}<Button type="submit" tone="primary">{t('join')}</Button>{/snippet}
   </Field>
 </form>

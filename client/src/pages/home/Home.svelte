@@ -1,11 +1,12 @@
 <script lang="ts">
   import { lessonsWords } from '../../features/lesson-picker/words.ts';
+  import { t as common } from '../../text/messages.ts';
+  import { PRODUCT_NAME } from '../../text/product.ts';
   import { isStaticSite } from '../../ui/site.ts';
   import Page from '../../ui/Page.svelte';
   import { pathOf } from '../../ui/router.ts';
   import { serverPath } from '../../ui/server-path.ts';
   import ThemeSwitch from '../../ui/ThemeSwitch.svelte';
-  import { common, pages } from '../../text/common.ts';
   import Lessons from './Lessons.svelte';
   import Recent from './Recent.svelte';
   import Ways from './Ways.svelte';
@@ -15,7 +16,7 @@
   const demo = import('./Demo.svelte');
 </script>
 
-<Page title={common.product} wide>
+<Page title={PRODUCT_NAME} wide>
   {#snippet links()}
     <nav aria-label={t.pages}>
       {#if !isStaticSite}<a class="join" href={pathOf({ name: 'join', code: null })}>{t.joinLink}</a>{/if}
@@ -33,7 +34,7 @@
       </div>
       <section class="card demo" aria-label={demoWords.title}>
         {#await demo}
-          <p>{pages.loading}</p>
+          <p>{common('loading')}</p>
         {:then { default: Demo }}
           <Demo />
         {:catch}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { formatRoomCode, parseRoomCode } from '../../../../shared/classroom/room-code.ts';
   import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
-  import { happenedIn, questionWords } from '../../text/questions.ts';
+  import { happenedIn, decidingRequestText } from '../../text/questions.ts';
   import { HttpError } from '../../net/http.ts';
   import { fetchQuestions } from '../../net/questions.ts';
   import Button from '../../ui/Button.svelte';
@@ -61,7 +61,7 @@
               <p><b>{t.evidence}</b></p>
               <p class="soft">{question.text}</p>
               <p>{happenedIn(question)}</p>
-              {#if question.by !== null}<p class="soft">{questionWords.by(question.by)}</p>{/if}
+              {#if question.by !== null}<p class="soft">{decidingRequestText(question.by)}</p>{/if}
               {#if question.why !== null}<p>{question.why}</p>{/if}
             </div>
           {:else}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { common } from '../../text/common.ts';
+  import { PRODUCT_NAME } from '../../text/product.ts';
   import { isSolo, isStaticSite } from '../../ui/site.ts';
   import { replayWords as words } from './words.ts';
   import { pathOf } from '../../ui/router.ts';
@@ -44,7 +44,7 @@
 
 <div class={['page', { full: run !== null }]}>
   <header>
-    <a href={pathOf({ name: 'home' })} aria-label={common.product}><Logo /></a>
+    <a href={pathOf({ name: 'home' })} aria-label={PRODUCT_NAME}><Logo /></a>
     {#if isStored && id !== null}<ActList recording={id} />{/if}
     {#if isSolo || !isStaticSite}<a class="list" href={pathOf({ name: 'recordings' })}>{words.recordings}</a
       >{/if}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import { common } from '../../text/common.ts';
+  import { t as common } from '../../text/messages.ts';
   import Button from '../../ui/Button.svelte';
   import Problem from './Problem.svelte';
   import type { HomeworkHooks } from './homework-hooks.ts';
@@ -38,7 +38,7 @@
     {:else}
       {#await room then loaded}
         {#if loaded === null}
-          <Problem title={t.problem.failed} text={common.loadFailed} />
+          <Problem title={t.problem.failed} text={common('loadFailed')} />
         {:else}
           <loaded.default
             keys={state.keys}

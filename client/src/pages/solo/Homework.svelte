@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { courseHomeworkLink, type LessonSource } from '../../features/lesson-picker/links.ts';
-  import { common } from '../../text/common.ts';
+  import { t as common } from '../../text/messages.ts';
   import { isScormPackage } from '../../ui/site.ts';
   import ClassPage from './ClassPage.svelte';
   import Problem from './Problem.svelte';
@@ -81,7 +81,7 @@
   onbeforeunload={(event) => opened?.isAtRisk && event.preventDefault()}
 />
 
-{#snippet failed()}<Problem title={t.problem.failed} text={common.loadFailed} />{/snippet}
+{#snippet failed()}<Problem title={t.problem.failed} text={common('loadFailed')} />{/snippet}
 
 {#await opening then progress}
   {#if isWarning}

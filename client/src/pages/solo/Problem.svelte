@@ -1,21 +1,22 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { t as common } from '../../text/messages.ts';
+  import { PRODUCT_NAME } from '../../text/product.ts';
   import Button from '../../ui/Button.svelte';
   import Page from '../../ui/Page.svelte';
   import { pathOf } from '../../ui/router.ts';
-  import { common, pages } from '../../text/common.ts';
 
   /** Says why there is no class on this page. `children`: buttons that may help. */
   type Props = { readonly title: string; readonly text: string; readonly children?: Snippet };
   let { title, text, children }: Props = $props();
 </script>
 
-<Page title="{title} · {common.product}">
+<Page title="{title} · {PRODUCT_NAME}">
   <div class="card" role="alert">
     <h1>{title}</h1>
     <p dir="auto">{text}</p>
     {@render children?.()}
-    <Button href={pathOf({ name: 'home' })} wide>{pages.toStart}</Button>
+    <Button href={pathOf({ name: 'home' })} wide>{common('toStart')}</Button>
   </div>
 </Page>
 

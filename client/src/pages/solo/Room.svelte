@@ -2,12 +2,12 @@
   import { onDestroy, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import type { ClassKeys } from '../../../../shared/wire/solo.ts';
+  import { PRODUCT_NAME } from '../../text/product.ts';
   import { pressSlideKey } from '../console/presenter/slide-keys.ts';
   import StorageNotice from './homework/StorageNotice.svelte';
   import type { PostToWorker } from '../../net/port-transport.ts';
   import Button from '../../ui/Button.svelte';
   import { parseRoute, pathOf, routePathIn } from '../../ui/router.ts';
-  import { common } from '../../text/common.ts';
   import LessonStage from './LessonStage.svelte';
   import Phones from './Phones.svelte';
   import RoomHeader from './RoomHeader.svelte';
@@ -104,7 +104,7 @@
   }
 </script>
 
-<svelte:head><title>{title === '' ? common.product : `${title} · ${common.product}`}</title></svelte:head>
+<svelte:head><title>{title === '' ? PRODUCT_NAME : `${title} · ${PRODUCT_NAME}`}</title></svelte:head>
 <svelte:window {onkeydown} />
 
 <div class={['room', { narrow: narrow.current, 'phone-view': isPhoneView }]}>

@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { PRODUCT_NAME } from '../../text/product.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import Logo from '../../ui/Logo.svelte';
   import { pathOf } from '../../ui/router.ts';
   import { isScormPackage } from '../../ui/site.ts';
-  import { common } from '../../text/common.ts';
   import { soloWords as t } from './words.ts';
 
   type Props = {
@@ -22,7 +22,7 @@
 
 <header>
   {#if !isScormPackage}
-    <a class="home" href={pathOf({ name: 'home' })} aria-label={common.product}><Logo /></a>
+    <a class="home" href={pathOf({ name: 'home' })} aria-label={PRODUCT_NAME}><Logo /></a>
   {/if}
   <h1 dir="auto">{title}</h1>
   {@render children()}

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { LessonLinkError } from '../../features/lesson-picker/links.ts';
+  import { t as common } from '../../text/messages.ts';
   import LiveRegion from '../../ui/LiveRegion.svelte';
   import Toasts from '../../ui/Toasts.svelte';
   import { router } from '../../ui/router.svelte.ts';
   import { scormAssignment } from '../../ui/site.ts';
-  import { common } from '../../text/common.ts';
   import ClassPage from './ClassPage.svelte';
   import Homework from './Homework.svelte';
   import Problem from './Problem.svelte';
@@ -48,7 +48,7 @@
   {#await loadOpenFile() then { default: OpenFile }}
     <OpenFile {name} {problem} />
   {:catch}
-    <Problem title={t.problem.failed} text={problem ?? common.loadFailed} />
+    <Problem title={t.problem.failed} text={problem ?? common('loadFailed')} />
   {/await}
 {/snippet}
 
@@ -62,19 +62,19 @@
   {#await loadResults() then { default: Results }}
     <Results />
   {:catch}
-    <Problem title={t.problem.failed} text={common.loadFailed} />
+    <Problem title={t.problem.failed} text={common('loadFailed')} />
   {/await}
 {:else if address.kind === 'challenge'}
   {#await loadChallenge() then { default: ChallengeHomework }}
     <ChallengeHomework challenge={address.challenge} />
   {:catch}
-    <Problem title={t.problem.failed} text={common.loadFailed} />
+    <Problem title={t.problem.failed} text={common('loadFailed')} />
   {/await}
 {:else if address.kind === 'deck'}
   {#await loadDeck() then { default: DeckPage }}
     <DeckPage lesson={address.lesson} slideId={address.slide} />
   {:catch}
-    <Problem title={t.problem.failed} text={common.loadFailed} />
+    <Problem title={t.problem.failed} text={common('loadFailed')} />
   {/await}
 {:else if address.kind === 'free'}
   <ClassPage spec={FREE_PLAY_CLASS} />

@@ -1,14 +1,14 @@
 <script lang="ts">
   import { locationOf, laterRecording } from '../../../../shared/classroom/recording-id.ts';
   import { playedActs, type ActResult } from '../../../../shared/wire/act-result.ts';
-  import { later as t } from './later-words.ts';
-  import { questionWords } from '../../text/questions.ts';
+  import { t as questionText } from '../../text/questions/messages.ts';
   import { fetchActs } from '../../net/acts.ts';
   import { recordingOf } from '../../net/http.ts';
   import { pathOf } from '../../ui/router.ts';
   import Button from '../../ui/Button.svelte';
+  import { t } from './messages.ts';
   import Predictions from './question/Predictions.svelte';
-  import { voteWords } from './question/words.ts';
+  import { t as voteText } from './question/messages.ts';
 
   /** The way to what this classroom became, and how its acts went. Nobody knows which recording it is: the list of all. */
   type Props = {
@@ -34,11 +34,11 @@
 </script>
 
 {#await recording}
-  <Button tone="primary" size="l" wide disabled>{t.watchReplay}</Button>
+  <Button tone="primary" size="l" wide disabled>{t('watchReplay')}</Button>
 {:then id}
   <Button tone="primary" size="l" wide href={id === null ? pathOf({ name: 'recordings' }) : replayOf(id)}>
-    {t.watchReplay}
+    {t('watchReplay')}
   </Button>
 {/await}
-<Predictions {code} {acts} title={voteWords.predictions} />
-<Button wide href={pathOf({ name: 'interview', code })}>{questionWords.interview}</Button>
+<Predictions {code} {acts} title={voteText('predictions')} />
+<Button wide href={pathOf({ name: 'interview', code })}>{questionText('interview')}</Button>

@@ -1,9 +1,10 @@
 <script lang="ts">
-  import { common } from '../../text/common.ts';
-  import { student as t } from './words.ts';
+  import { t as common } from '../../text/messages.ts';
   import { systemFor } from '../../../../shared/systems/system.ts';
   import { isTakenByNodes } from '../../../../shared/workloads/workload.ts';
+  import { t } from './messages.ts';
   import type { OwnNodeView } from './own-node-view.ts';
+  import { ownValueText } from './request-text.ts';
   import type { Seat } from './seat.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { isStoredElsewhere, keyValuesOf, type KeyValues } from './key-values.ts';
@@ -28,12 +29,13 @@
   /** A thing that belongs to this node is the student's, whose name only this page knows. */
   function shown(value: KeyValues['values'][number]): KeyValues['values'][number] {
     const isOwn = value === nodeView.id && isTakenByNodes(nodeView.workload);
-    return isOwn ? t.own(nodeView.id, seat.summary?.name ?? '') : value;
+    return isOwn ? ownValueText(nodeView.id, seat.summary?.name ?? '') : value;
   }
 
   const emptyText = $derived.by(() => {
-    if (isStoredElsewhere(nodeView)) return isReadOnly ? t.dataElsewhere : `${t.dataElsewhere} ${t.readHint}`;
-    return isReadOnly ? t.dataEmpty : `${t.dataEmpty} ${nodeView.workload.summary}`;
+    if (isStoredElsewhere(nodeView))
+      return isReadOnly ? t('dataElsewhere') : `${t('dataElsewhere')} ${t('readHint')}`;
+    return isReadOnly ? t('dataEmpty') : `${t('dataEmpty')} ${nodeView.workload.summary}`;
   });
   let merging = $state.raw<KeyValues | null>(null);
   let mergeOpen = $state(false);
@@ -65,7 +67,7 @@
 </script>
 
 <section class="card" aria-labelledby="data-title">
-  <h2 class="eyebrow" id="data-title">{t.data}</h2>
+  <h2 class="eyebrow" id="data-title">{t('data')}</h2>
   {#if keyValues.length === 0}<p class="empty">
       {emptyText}
     </p>{/if}
@@ -75,7 +77,7 @@
         <p class="head">
           <span class="key mono">{one.key}</span>
           <span class="version mono"
-            >{#if one.fromRead}{t.lastRead}{:else}<Term
+            >{#if one.fromRead}{t('lastRead')}{:else}<Term
                 text={one.version}
                 kind="version"
                 of={one.key}
@@ -84,19 +86,19 @@
         </p>
         {#if one.values.length > 1}
           <div class="siblings">
-            <p class="count">{t.siblings(one.values.length)}</p>
+            <p class="count">{t('siblings', { count: one.values.length })}</p>
             <ul {translate}>
               {#each one.values as value, index (index)}<li><Stored value={shown(value)} large /></li>{/each}
             </ul>
-            <p class="why">{t.siblingsText}</p>
+            <p class="why">{t('siblingsText')}</p>
             {#if !isReadOnly && systemFor(nodeView.system, one.key).canMerge}<Button
                 tone="primary"
                 onclick={() => merge(one)}
                 disabled={!canMerge}
               >
-                {#snippet icon()}<Icon path={gitMerge} size={20} />{/snippet}{t.merge}
+                {#snippet icon()}<Icon path={gitMerge} size={20} />{/snippet}{t('merge')}
               </Button>{/if}
-            {#if hasFailed}<p role="alert">{common.loadFailed}</p>{/if}
+            {#if hasFailed}<p role="alert">{common('loadFailed')}</p>{/if}
           </div>
         {:else}
           {#each one.values as value, index (index)}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { student as t } from './words.ts';
+  import { t } from './messages.ts';
   import type { OwnNodeView } from './own-node-view.ts';
   import type { Seat } from './seat.svelte.ts';
   import Operation from './Operation.svelte';
@@ -16,9 +16,9 @@
   const latest = $derived(nodeView.operations[0]);
 </script>
 
-<section class="dock" aria-label={t.operate}>
+<section class="dock" aria-label={t('operate')}>
   {#if seat.summary?.held}
-    <p class="held"><Icon path={eye} size={24} />{t.paused}</p>
+    <p class="held"><Icon path={eye} size={24} />{t('paused')}</p>
   {:else if asked !== undefined}
     <div class="latest">
       <Sending pending={asked} ondismiss={() => seat.pendingRequests.dismiss(asked.ref)} />

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { student as t } from './words.ts';
+  import { t } from './messages.ts';
   import type { OwnNodeView } from './own-node-view.ts';
   import Term from './Term.svelte';
 
@@ -9,7 +9,7 @@
 
 {#if nodeView.view.facts.length > 0 && nodeView.up}
   <section class="card" aria-labelledby="facts-title">
-    <h2 class="eyebrow" id="facts-title">{t.facts}</h2>
+    <h2 class="eyebrow" id="facts-title">{t('facts')}</h2>
     <ul>
       {#each nodeView.view.facts as [label, text] (label)}
         <li><Term text={label} /> <b class="tabular">{text}</b></li>

@@ -1,6 +1,5 @@
 <script lang="ts">
-  import { student as t } from './words.ts';
-
+  import { t } from './messages.ts';
   /** From one account to another. Choosing the same one for both makes them change places. */
   type Props = { readonly keys: readonly string[]; from: string; to: string };
   let { keys, from = $bindable(), to = $bindable() }: Props = $props();
@@ -26,9 +25,9 @@
 {/snippet}
 
 <div class="row">
-  {@render choice(t.from, from, setFrom)}
+  {@render choice(t('from'), from, setFrom)}
   <span aria-hidden="true">→</span>
-  {@render choice(t.to, to, setTo)}
+  {@render choice(t('to'), to, setTo)}
 </div>
 
 <style>

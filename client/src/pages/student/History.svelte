@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { student as t } from './words.ts';
+  import { t } from './messages.ts';
   import type { OwnNodeView } from './own-node-view.ts';
   import type { Seat } from './seat.svelte.ts';
   import Operation from './Operation.svelte';
@@ -13,9 +13,9 @@
 </script>
 
 <section class="card" id="history" aria-labelledby="history-title">
-  <h2 class="eyebrow" id="history-title">{t.history}</h2>
+  <h2 class="eyebrow" id="history-title">{t('history')}</h2>
   {#if nodeView.operations.length === 0 && seat.pendingRequests.list.length === 0}<p class="empty">
-      {t.historyEmpty}
+      {t('historyEmpty')}
     </p>{/if}
   <ol>
     {#each seat.pendingRequests.list.toReversed() as pending (pending.ref)}
@@ -27,7 +27,7 @@
   </ol>
   {#if earlier.length > 0}
     <details>
-      <summary>{t.earlier(earlier.length)}</summary>
+      <summary>{t('earlier', { count: earlier.length })}</summary>
       <ol>
         {#each earlier as record (record.id)}
           <li><Operation {record} now={seat.clock.now} /></li>

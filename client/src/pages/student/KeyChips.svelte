@@ -1,6 +1,5 @@
 <script lang="ts">
-  import { student as t } from './words.ts';
-
+  import { t } from './messages.ts';
   /** Which of a few keys, each one tap away. The key decides what can be done, and with which values. */
   type Props = { readonly keys: readonly string[]; key: string };
   let { keys, key = $bindable() }: Props = $props();
@@ -12,7 +11,7 @@
   };
 </script>
 
-<div class="keys" role="group" aria-label={t.key}>
+<div class="keys" role="group" aria-label={t('key')}>
   {#each keys as one (one)}
     {@const { store, name } = parts(one)}
     <label>

@@ -1,6 +1,5 @@
 <script lang="ts">
-  import { student as t } from './words.ts';
-
+  import { t } from './messages.ts';
   /** Which key: one of the class's, or one of one's own. Reads as `key = value`. */
   type Props = { readonly keys: readonly string[]; key: string };
   let { keys, key = $bindable() }: Props = $props();
@@ -26,8 +25,8 @@
   {#if choice === OTHER}
     <input
       type="text"
-      aria-label={t.newKey}
-      placeholder={t.key}
+      aria-label={t('newKey')}
+      placeholder={t('key')}
       bind:this={field}
       bind:value={key}
       onblur={leave}
@@ -36,9 +35,9 @@
       autocapitalize="none"
     />
   {:else}
-    <select aria-label={t.key} bind:value={choice} onchange={choose}>
+    <select aria-label={t('key')} bind:value={choice} onchange={choose}>
       {#each keys as one (one)}<option value={one}>{one}</option>{/each}
-      <option value={OTHER}>{t.otherKey}</option>
+      <option value={OTHER}>{t('otherKey')}</option>
     </select>
   {/if}
   <span aria-hidden="true">=</span>

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { valueText } from '../../../../shared/describe/values.ts';
   import type { Value } from '../../../../shared/sim/operation.ts';
-  import { later as t } from './later-words.ts';
   import { valueFrom } from '../../features/request-form/request-draft.ts';
+  import { t } from './messages.ts';
   import type { Seat } from './seat.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -53,12 +53,12 @@
   }
 </script>
 
-<Dialog bind:open title={t.merging.title(keyValues.key)}>
+<Dialog bind:open title={t('merging.title', { key: keyValues.key })}>
   <form onsubmit={submit}>
-    <p class="how">{t.merging.text}</p>
+    <p class="how">{t('merging.text')}</p>
     {#if isSet}
       <fieldset disabled={runs}>
-        <legend>{t.merging.items}</legend>
+        <legend>{t('merging.items')}</legend>
         {#each items as item (item)}
           <label class="item">
             <input
@@ -78,12 +78,18 @@
           </Button>
         {/each}
       </div>
-      <Button onclick={() => (chosen = items.map(valueText).join(' + '))}>{t.merging.union}</Button>
-      <Field label={t.merging.edit} bind:value={chosen} maxlength={200} disabled={runs} enterkeyhint="done" />
+      <Button onclick={() => (chosen = items.map(valueText).join(' + '))}>{t('merging.union')}</Button>
+      <Field
+        label={t('merging.edit')}
+        bind:value={chosen}
+        maxlength={200}
+        disabled={runs}
+        enterkeyhint="done"
+      />
     {/if}
-    {#if failed}<p class="failed" role="alert">{t.merging.failed}</p>{/if}
+    {#if failed}<p class="failed" role="alert">{t('merging.failed')}</p>{/if}
     <Button type="submit" tone="primary" size="l" wide disabled={runs || (!isSet && chosen.trim() === '')}>
-      {runs ? t.merging.runs : t.merging.write}
+      {runs ? t('merging.runs') : t('merging.write')}
     </Button>
   </form>
 </Dialog>

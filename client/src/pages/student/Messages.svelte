@@ -1,17 +1,22 @@
 <script lang="ts">
-  import { student as t } from './words.ts';
+  import { formatList } from '../../text/lists.ts';
   import type { MessageRow } from './message-rows.ts';
   import Icon from '../../ui/Icon.svelte';
   import { arrowDownLeft, arrowUpRight, sparkles } from '../../ui/icons.ts';
+  import { t } from './messages.ts';
 
   /** The messages that came and went, newest words on top. Not live for ears: it never stops. */
   let { rows }: { readonly rows: readonly MessageRow[] } = $props();
   const SHOWN = 10;
+
+  function peersText(peers: readonly string[]): string {
+    return peers.length <= 3 ? formatList(peers, 'commas') : t('nodeCount', { count: peers.length });
+  }
 </script>
 
 <section class="card" aria-labelledby="messages-title">
-  <h2 class="eyebrow" id="messages-title">{t.messages}</h2>
-  {#if rows.length === 0}<p class="empty">{t.messagesEmpty}</p>{/if}
+  <h2 class="eyebrow" id="messages-title">{t('messages')}</h2>
+  {#if rows.length === 0}<p class="empty">{t('messagesEmpty')}</p>{/if}
   <ul>
     {#each rows.slice(0, SHOWN) as row (row.number)}
       <li class={row.way}>
@@ -22,8 +27,8 @@
           {:else}<Icon path={sparkles} size={18} />{/if}
         </span>
         <p class="what">
-          <span class="who">{t.ways[row.way]} {t.peersNamed(row.peers)}</span>
-          {#if row.count > 1}<span class="times tabular">{t.times(row.count)}</span>{/if}
+          <span class="who">{t(`way.${row.way}`, { peers: peersText(row.peers) })}</span>
+          {#if row.count > 1}<span class="times tabular">×{row.count}</span>{/if}
           <span class="text">{row.text}</span>
         </p>
       </li>

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { shortTitle } from '../../text/format.ts';
+  import { t } from './messages.ts';
   import type { OwnNodeView } from './own-node-view.ts';
-  import { student as t } from './words.ts';
 
   /** For a moment when an act begins: what is played now, and as which node. A touch puts it away. */
   type Props = { readonly nodeView: OwnNodeView; readonly onseen: () => void };
@@ -17,8 +17,8 @@
 
 <svelte:window onpointerdown={onseen} />
 <div role="status">
-  <p class="system">{t.nowPlaying(shortTitle(nodeView.system.title))}</p>
-  <p>{t.nowNode(nodeView.id)}</p>
+  <p class="system">{t('nowPlaying', { system: shortTitle(nodeView.system.title) })}</p>
+  <p>{t('nowNode', { node: nodeView.id })}</p>
 </div>
 
 <style>

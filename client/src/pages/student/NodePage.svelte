@@ -1,21 +1,21 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
+  import { PRODUCT_NAME } from '../../text/product.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import { announce } from '../../ui/announce.svelte.ts';
   import { groupStyle } from '../../ui/groups.ts';
   import { ScreenWakeLock } from '../../ui/wake-lock.svelte.ts';
-  import { common } from '../../text/common.ts';
   import TopBar from './TopBar.svelte';
   import { announceNode } from './announce-node.svelte.ts';
   import { showTopOfPage, vibrate } from './attention.ts';
   import { decisionScreen, laterCards } from './cards.ts';
+  import { t as playText } from './free-play/messages.ts';
   import { glossary } from './glossary.svelte.ts';
   import { focusOf, headlineOf } from './lesson/focus.ts';
+  import { t } from './messages.ts';
   import type { NodeMode } from './modes/mode.ts';
-  import { voteWords } from './question/words.ts';
+  import { t as voteText } from './question/messages.ts';
   import type { StudentState } from './student-state.svelte.ts';
-  import { student as t } from './words.ts';
-  import { playWords } from './free-play/words.ts';
 
   /** The top bar and the activity's screen, with the node's internals one tap away. `mode` is null while it loads. */
   let { student, mode }: { readonly student: StudentState; readonly mode: NodeMode | null } = $props();
@@ -55,7 +55,7 @@
     untrack(() => {
       showNode(false);
       vibrate();
-      announce(playWords.mergeStarted);
+      announce(playText('mergeStarted'));
     });
   });
 
@@ -70,7 +70,7 @@
   onDestroy(() => wakeLock.stop());
 </script>
 
-<svelte:head><title>{t.title(nodeView?.id ?? '', common.product)}</title></svelte:head>
+<svelte:head><title>{nodeView?.id ?? ''} · {PRODUCT_NAME}</title></svelte:head>
 
 {#if glossary.Dialog !== null && nodeView !== null}
   <glossary.Dialog
@@ -81,13 +81,13 @@
 {/if}
 
 {#if arePredictionsOpen}
-  <Dialog bind:open={arePredictionsOpen} title={voteWords.predictions}>
+  <Dialog bind:open={arePredictionsOpen} title={voteText('predictions')}>
     {#await laterCards()}
-      <p>{voteWords.loading}</p>
+      <p>{voteText('loading')}</p>
     {:then { Predictions }}
       <Predictions code={student.code} />
     {:catch}
-      <p role="alert">{voteWords.loadFailed}</p>
+      <p role="alert">{voteText('loadFailed')}</p>
     {/await}
   </Dialog>
 {/if}
@@ -104,7 +104,7 @@
     {#await decisionScreen() then { default: DecisionScreen }}
       <DecisionScreen {student} node={nodeView.id} oncover={(covers) => (isCovered = covers)} />
     {:catch}
-      <p role="alert">{t.decisionsFailed}</p>
+      <p role="alert">{t('decisionsFailed')}</p>
     {/await}
   {/if}
   {#if nodeView !== null && mode !== null}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { clockTime } from '../../text/format.ts';
   import { laterCards } from './cards.ts';
-  import { student as t } from './words.ts';
+  import { t } from './messages.ts';
   import type { OwnNodeView } from './own-node-view.ts';
   import type { Seat } from './seat.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
@@ -20,14 +20,20 @@
   };
   let { seat, nodeView, code, ended, lookingAt, showsPace }: Props = $props();
   const summary = $derived(seat.summary);
+
+  function paceNotice(perMille: number): string {
+    return perMille > 1000
+      ? t('fastPace', { factor: perMille / 1000 })
+      : t('slowPace', { divisor: Math.round(1000 / perMille) });
+  }
 </script>
 
 {#if ended}
   <section class="notice end">
     <Icon path={flag} size={26} />
     <div>
-      <h2>{t.ended}</h2>
-      <p>{t.endedText}</p>
+      <h2>{t('ended')}</h2>
+      <p>{t('endedText')}</p>
       {#await laterCards() then { AfterClass }}
         <AfterClass {code} node={nodeView.id} cluster={seat.part?.cluster ?? 1} />
       {/await}
@@ -37,36 +43,36 @@
   <section class="notice held">
     <Icon path={eye} size={30} />
     <div role="status">
-      <h2>{t.nodeAt(clockTime(lookingAt))}</h2>
-      <p>{t.nodeAtText}</p>
+      <h2>{t('nodeAt', { time: clockTime(lookingAt) })}</h2>
+      <p>{t('nodeAtText')}</p>
     </div>
   </section>
 {:else if summary?.held}
   <section class="notice held">
     <Icon path={eye} size={30} />
     <div>
-      <h2>{t.paused}</h2>
-      <p>{t.pausedText}</p>
+      <h2>{t('paused')}</h2>
+      <p>{t('pausedText')}</p>
     </div>
   </section>
 {:else if showsPace && summary !== null && summary.pacePerMille !== 1000}
-  <p class="pace">{t.pace(summary.pacePerMille)}</p>
+  <p class="pace">{paceNotice(summary.pacePerMille)}</p>
 {/if}
 
 {#if !nodeView.up}
   <section class="notice own">
     <Icon path={powerOff} size={26} />
     <div>
-      <h2>{t.crashed}</h2>
-      <p>{t.crashedText}</p>
+      <h2>{t('crashed')}</h2>
+      <p>{t('crashedText')}</p>
     </div>
   </section>
 {:else if nodeView.paused}
   <section class="notice own">
     <Icon path={pause} size={26} />
     <div>
-      <h2>{t.frozen}</h2>
-      <p>{t.frozenText}</p>
+      <h2>{t('frozen')}</h2>
+      <p>{t('frozenText')}</p>
     </div>
   </section>
 {/if}

@@ -2,12 +2,14 @@
   import { OUTCOME_MARKS, outcomeOf } from '../../../../shared/describe/outcome.ts';
   import { outcomeWords } from '../../../../shared/describe/outcome-words.ts';
   import { returnsValue } from '../../../../shared/describe/request-words.ts';
+  import { duration } from '../../text/format.ts';
   import { operationText } from '../../text/operations.ts';
+  import { t } from './messages.ts';
   import { outcomeSentence } from './outcome-sentence.ts';
   import type { SeenOperation } from './reasons.ts';
-  import { student as t } from './words.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import Term from './Term.svelte';
+  import { ownResultText } from './request-text.ts';
 
   /** One operation: what became of it in a plain sentence, why, and then the real client's own words. */
   type Props = { readonly record: SeenOperation; readonly now: number; readonly brief?: boolean };
@@ -17,12 +19,12 @@
   const mark = $derived(OUTCOME_MARKS[outcome.kind]);
   const time = $derived(
     outcome.kind === 'pending'
-      ? t.waits(outcome.waitedMs)
-      : t.took((record.returned ?? now) - record.invoked),
+      ? t('waits', { time: duration(outcome.waitedMs) })
+      : t('took', { time: duration((record.returned ?? now) - record.invoked) }),
   );
   const result = $derived.by(() => {
     if (outcome.kind === 'not-applied') return outcomeWords[outcome.kind].meaning;
-    return record.result === null ? '' : t.result(record.kind, record.result);
+    return record.result === null ? '' : ownResultText(record.kind, record.result);
   });
   const sentence = $derived(outcomeSentence(record));
   const reason = $derived(record.since === '' ? record.reason : record.since);

@@ -5,8 +5,7 @@
   import { systemFor, type System } from '../../../../shared/systems/system.ts';
   import { refuseRequest } from '../../../../shared/workloads/request.ts';
   import { isTakenByNodes, keysOfWorkload, type Workload } from '../../../../shared/workloads/workload.ts';
-  import { common } from '../../text/common.ts';
-  import { student as t } from './words.ts';
+  import { t as common } from '../../text/messages.ts';
   import {
     has,
     isCollection,
@@ -17,6 +16,7 @@
     valueFrom,
     wantsNumbers,
   } from '../../features/request-form/request-draft.ts';
+  import { optionText } from '../../text/operations.ts';
   import Button from '../../ui/Button.svelte';
   import FromTo from './FromTo.svelte';
   import KeyChips from './KeyChips.svelte';
@@ -24,6 +24,8 @@
   import ValueChoice from './ValueChoice.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { slidersHorizontal } from '../../ui/icons.ts';
+  import { t } from './messages.ts';
+  import { ownValueText } from './request-text.ts';
 
   /** The offers of the workload: first the key, then the value, and a large button for each thing to do. */
   type Props = {
@@ -69,22 +71,22 @@
   }
 
   function errorMessageFor(kind: OperationKind): string | null {
-    if (!isName(key)) return t.needsKey;
+    if (!isName(key)) return t('needsKey');
     if (!has(kind, 'value') || valued === undefined) return null;
-    if (value.trim() === '') return t.needsValue;
-    return wantsNumbers(quick) && typeof valueFrom(value, quick) !== 'number' ? t.needsNumber : null;
+    if (value.trim() === '') return t('needsValue');
+    return wantsNumbers(quick) && typeof valueFrom(value, quick) !== 'number' ? t('needsNumber') : null;
   }
 
   /** The rest of a button's meaning, where the row above does not say it: the value, and options that were set. */
   function noteFor(kind: OperationKind): string {
-    const options = Object.entries(optionsFor(kind, known, set)).map(([option, chosen]) =>
-      t.option(option, chosen),
+    const options = Object.entries(optionsFor(kind, known, set)).map(
+      ([option, chosen]) => `${option} ${optionText(chosen)}`,
     );
     if (options.length > 0) return options.join(', ');
     if (workload.freeKeys) return '';
     if (transfers) return has(kind, 'to') ? value.trim() : key;
     if (!has(kind, 'value') || valued === undefined) return '';
-    return isTakenByNodes(workload) ? t.own(node, name) : value.trim();
+    return isTakenByNodes(workload) ? ownValueText(node, name) : value.trim();
   }
 </script>
 
@@ -103,7 +105,7 @@
     {/if}
     {#if quick.length > 1 || workload.freeKeys}
       <ValueChoice
-        label={isCollection(workload, key) ? t.item : t.value}
+        label={isCollection(workload, key) ? t('item') : t('value')}
         values={quick.map(String)}
         numbers={wantsNumbers(quick)}
         bind:value={() => value, (typed) => (values = { ...values, [list]: typed })}
@@ -132,7 +134,7 @@
           />
         {/each}
       {:catch}
-        <p role="alert">{common.loadFailed}</p>
+        <p role="alert">{common('loadFailed')}</p>
       {/await}
     </div>
   {/if}
@@ -155,7 +157,7 @@
     {#if known.length > 0}
       <Button
         size="l"
-        aria-label={t.options}
+        aria-label={t('options')}
         aria-expanded={optionsOpen}
         onclick={() => (optionsOpen = !optionsOpen)}
       >

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { age as ago } from '../../text/format.ts';
-  import { student as t } from './words.ts';
   import type { Peer } from './contacts.ts';
+  import { t } from './messages.ts';
   import { SILENT_MS } from './role-summary.ts';
 
   /**
@@ -27,8 +27,8 @@
   const silences = $derived(talking.filter(({ silent }) => silent).length);
 
   function words(age: number | null, silent: boolean): string {
-    if (age === null) return t.never;
-    return silent ? t.silent(ago(age)) : t.heard(ago(age));
+    if (age === null) return t('never');
+    return silent ? t('silent', { age: ago(age) }) : t('heard', { age: ago(age) });
   }
 
   function fullness(age: number | null): number {
@@ -39,22 +39,24 @@
 
 <section class="card" aria-labelledby="peers-title">
   <header>
-    <h2 class="eyebrow" id="peers-title">{t.peers}</h2>
-    {#if talking.length > 0}<p class="count tabular">{t.peersAnswer(silences, talking.length)}</p>{/if}
+    <h2 class="eyebrow" id="peers-title">{t('peers')}</h2>
+    {#if talking.length > 0}<p class="count tabular">
+        {t('peersAnswer', { silent: silences, all: talking.length })}
+      </p>{/if}
   </header>
-  {#if talking.length === 0}<p class="count">{t.peersNone}</p>{/if}
+  {#if talking.length === 0}<p class="count">{t('peersNone')}</p>{/if}
   <ul>
     {#each talking.slice(0, SHOWN) as { id, age, silent } (id)}
       <li class={{ recent: !silent && age !== null && age < SILENT_MS, silent }}>
         <span class="id"
-          >{id}{#if id === leader}<span class="leads">{t.leaderMark}</span>{/if}</span
+          >{id}{#if id === leader}<span class="leads">{t('leaderMark')}</span>{/if}</span
         >
         <span class="age tabular">{words(age, silent)}</span>
         <span class="bar" aria-hidden="true" style:--full={fullness(age)}></span>
       </li>
     {/each}
   </ul>
-  {#if talking.length > SHOWN}<p class="more">{t.peersMore(talking.length - SHOWN)}</p>{/if}
+  {#if talking.length > SHOWN}<p class="more">{t('peersMore', { count: talking.length - SHOWN })}</p>{/if}
 </section>
 
 <style>

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { common } from '../../text/common.ts';
-  import { student as t } from './words.ts';
+  import { roleName } from '../../text/names.ts';
+  import { t } from './messages.ts';
   import type { OwnNodeView } from './own-node-view.ts';
   import { roleSummary } from './role-summary.ts';
   import Icon from '../../ui/Icon.svelte';
@@ -15,7 +15,7 @@
 </script>
 
 <section class="card" aria-labelledby="role-title">
-  <p class="eyebrow" id="role-title">{t.yourNode}</p>
+  <p class="eyebrow" id="role-title">{t('yourNode')}</p>
   <div class="line">
     <p class="role">
       <span class="sign" aria-hidden="true">
@@ -29,11 +29,11 @@
           />
         {:else}<Icon path={users} size={26} />{/if}
       </span>
-      <span data-testid="role"><Term text={common.role(role)} of={role} /></span>
+      <span data-testid="role"><Term text={roleName(role)} of={role} /></span>
     </p>
     {#if view.term !== null && nodeView.up}
       <p class="term">
-        <span class="eyebrow"><Term text={t.term} /></span> <b class="tabular">{view.term}</b>
+        <span class="eyebrow"><Term text={t('term')} /></span> <b class="tabular">{view.term}</b>
       </p>
     {/if}
   </div>

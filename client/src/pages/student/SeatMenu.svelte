@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { common } from '../../text/common.ts';
+  import { failureText } from '../../text/refusals/refusal-text.ts';
   import StudentIdForm from './join/StudentIdForm.svelte';
-  import { later as t } from './later-words.ts';
+  import { t } from './messages.ts';
+  import { t as voteText } from './question/messages.ts';
   import type { StudentState } from './student-state.svelte.ts';
-  import { voteWords } from './question/words.ts';
   import Button from '../../ui/Button.svelte';
   import ConfirmButton from '../../ui/ConfirmButton.svelte';
   import { writeStorage } from '../../ui/storage.ts';
@@ -23,6 +23,14 @@
   };
   let { open = $bindable(), student, awake, onpredictions }: Props = $props();
 
+  const eraseWords = {
+    open: t('erase.open'),
+    title: t('erase.title'),
+    text: t('erase.text'),
+    cancel: t('erase.cancel'),
+    confirm: t('erase.confirm'),
+  };
+
   let name = $state('');
   let error = $state<string | null>(null);
   let leaveError = $state<string | null>(null);
@@ -38,11 +46,11 @@
     event.preventDefault();
     const answer = await student.rename(name);
     if (!answer.ok) {
-      error = common.refusal[answer.code];
+      error = failureText(answer);
       return;
     }
     open = false;
-    announce(t.renamed(answer.name));
+    announce(t('renamed', { name: answer.name }));
   }
 
   function showPredictions(): void {
@@ -54,32 +62,32 @@
     // The join form must not offer this name and ID to the next person.
     if (exit !== 'leave') for (const key of ['name', 'student-id']) writeStorage(key, null);
     const answer = await student.leave({ keepMarks: exit !== 'erase' });
-    if (!answer.ok) leaveError = common.refusal[answer.code];
+    if (!answer.ok) leaveError = failureText(answer);
   }
 </script>
 
-<Dialog bind:open title={t.menuTitle}>
-  <Button onclick={showPredictions}>{voteWords.predictions}</Button>
+<Dialog bind:open title={t('menuTitle')}>
+  <Button onclick={showPredictions}>{voteText('predictions')}</Button>
   <form onsubmit={rename}>
-    <Field label={t.rename} bind:value={name} {error} autocomplete="nickname" maxlength={100}>
-      {#snippet aside()}<Button type="submit">{t.renameDo}</Button>{/snippet}
+    <Field label={t('rename')} bind:value={name} {error} autocomplete="nickname" maxlength={100}>
+      {#snippet aside()}<Button type="submit">{t('renameDo')}</Button>{/snippet}
     </Field>
   </form>
   {#if !isSolo}<StudentIdForm {student} />{/if}
   <div class="leave">
     {#if !isSolo}
       <p class="hint">
-        <Sentence text={t.switchText(student.seat.summary?.name ?? '')} name={student.seat.summary?.name} />
+        <Sentence parts={t.parts('switchText', { name: student.seat.summary?.name ?? '' })} />
       </p>
-      <Button onclick={() => leave('switch')}>{t.switchStudent}</Button>
+      <Button onclick={() => leave('switch')}>{t('switchStudent')}</Button>
     {/if}
     {#if leaveError !== null}<p role="alert">{leaveError}</p>{/if}
-    <p class="hint">{t.leaveText} {isSolo ? '' : t.marksKept}</p>
-    <Button onclick={() => leave('leave')}>{t.leave}</Button>
-    {#if !isSolo}<ConfirmButton words={t.erase} onconfirm={() => void leave('erase')} />{/if}
+    <p class="hint">{t('leaveText')} {isSolo ? '' : t('marksKept')}</p>
+    <Button onclick={() => leave('leave')}>{t('leave')}</Button>
+    {#if !isSolo}<ConfirmButton words={eraseWords} onconfirm={() => void leave('erase')} />{/if}
   </div>
   <ThemeSwitch />
-  {#if !awake}<p class="hint">{t.keepAwake}</p>{/if}
+  {#if !awake}<p class="hint">{t('keepAwake')}</p>{/if}
 </Dialog>
 
 <style>

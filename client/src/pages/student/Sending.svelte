@@ -1,8 +1,8 @@
 <script lang="ts">
   import { outcomeWords } from '../../../../shared/describe/outcome-words.ts';
-  import { common } from '../../text/common.ts';
   import { operationText } from '../../text/operations.ts';
-  import { student as t } from './words.ts';
+  import { failureText } from '../../text/refusals/refusal-text.ts';
+  import { t } from './messages.ts';
   import type { PendingRequest } from './pending-requests.svelte.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import Icon from '../../ui/Icon.svelte';
@@ -11,7 +11,7 @@
   /** An operation that the node has not taken yet, or that the classroom did not take. */
   let { pending, ondismiss }: { readonly pending: PendingRequest; readonly ondismiss: () => void } = $props();
   const status = $derived(pending.refused !== null ? 'refused' : pending.recorded ? 'open' : 'sending');
-  const word = $derived(status === 'open' ? outcomeWords.pending.short : t.asks[status]);
+  const word = $derived(status === 'open' ? outcomeWords.pending.short : t(`asks.${status}`));
 </script>
 
 <div class={['sending', { refused: pending.refused !== null }]} data-outcome={status}>
@@ -21,10 +21,12 @@
       <span class="request">{operationText(pending.request)}</span>
       <b>{word}</b>
     </p>
-    {#if pending.refused !== null}<p class="why" role="alert">{common.refusal[pending.refused]}</p>{/if}
+    {#if pending.refused !== null}<p class="why" role="alert">
+        {failureText({ code: pending.refused })}
+      </p>{/if}
   </div>
   {#if pending.refused !== null}
-    <button type="button" aria-label={t.dismiss} onclick={ondismiss}><Icon path={x} size={20} /></button>
+    <button type="button" aria-label={t('dismiss')} onclick={ondismiss}><Icon path={x} size={20} /></button>
   {/if}
 </div>
 

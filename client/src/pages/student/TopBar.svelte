@@ -1,8 +1,10 @@
 <script lang="ts">
   import { teamName } from '../../../../shared/classroom/teams.ts';
   import SystemBanner from '../../live/SystemBanner.svelte';
-  import { common } from '../../text/common.ts';
-  import { student as t } from './words.ts';
+  import { t as common } from '../../text/messages.ts';
+  import { groupName } from '../../text/names.ts';
+  import { t as playText } from './free-play/messages.ts';
+  import { t } from './messages.ts';
   import type { StudentState } from './student-state.svelte.ts';
   import GroupShape from '../../ui/GroupShape.svelte';
   import type SeatMenu from './SeatMenu.svelte';
@@ -11,7 +13,6 @@
   import { lessonWords } from './lesson/words.ts';
   import type { RoleBadge } from './modes/mode.ts';
   import LostVoteNotice from './question/LostVoteNotice.svelte';
-  import { playWords } from './free-play/words.ts';
 
   /** The student's node, name and group: always in sight. */
   type Props = {
@@ -30,15 +31,17 @@
   const connection = $derived(student.connection);
   const word = $derived(connection.word);
   const part = $derived(student.seat.part);
+  const node = $derived(student.seat.nodeView?.id ?? '');
+  const others = $derived(part?.sharing ?? 0);
   const group = $derived(student.group);
   const activity = $derived(student.lesson.activity);
-  const place = $derived(activity?.role ?? (group === null ? null : common.group(group)));
+  const place = $derived(activity?.role ?? (group === null ? null : groupName(group)));
   const isTeam = $derived(activity !== null && student.turns.turn !== null);
   const places = $derived([
-    ...(place !== null ? [place] : activity === null ? [common.noGroup] : []),
+    ...(place !== null ? [place] : activity === null ? [common('noGroup')] : []),
     ...(badge === null ? [] : [badge.label]),
     ...(part !== null && part.clusters > 1
-      ? [isTeam ? teamName(part.cluster) : t.cluster(part.cluster, part.clusters)]
+      ? [isTeam ? teamName(part.cluster) : t('cluster', { number: part.cluster, total: part.clusters })]
       : []),
   ]);
 
@@ -59,7 +62,7 @@
     <button
       type="button"
       class="back"
-      aria-label={activity === null ? playWords.back : lessonWords.back}
+      aria-label={activity === null ? playText('back') : lessonWords.back}
       onclick={onback}
     >
       <Icon path={arrowLeft} size={24} />
@@ -69,7 +72,7 @@
   {/if}
   <div class="who">
     <h1>
-      <span class="node">{student.seat.nodeView?.id ?? ''}{t.sharing(part?.sharing ?? 0)}</span>
+      <span class="node">{others === 0 ? node : t('sharedNode', { node, others })}</span>
       <span translate="no" class="name">{student.seat.summary?.name ?? ''}</span>
     </h1>
     <p class="group">
@@ -78,13 +81,13 @@
   </div>
   {#if badge?.isLeader}<Icon path={crown} size={28} />{/if}
   <p class={['line', { online: connection.online }]}><span class="dot" aria-hidden="true"></span>{word}</p>
-  <button type="button" aria-label={t.menu} onclick={openMenu}><Icon path={menu} size={24} /></button>
+  <button type="button" aria-label={t('menu')} onclick={openMenu}><Icon path={menu} size={24} /></button>
   <div class={['notices', { indented: onback !== null }]}>
     <SystemBanner {connection} />
     {#if student.voting.lost !== null}
       <LostVoteNotice lost={student.voting.lost} ondismiss={() => student.voting.dismissLost()} />
     {/if}
-    {#if hasFailed}<p class="failed" role="alert">{common.loadFailed}</p>{/if}
+    {#if hasFailed}<p class="failed" role="alert">{common('loadFailed')}</p>{/if}
   </div>
 </header>
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { student as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** A value by one tap, or typed: the quick ones are radio buttons that scroll sideways on a phone. */
   type Props = {
@@ -32,8 +32,8 @@
       class={['text', { used: typed !== '' }]}
       type="text"
       inputmode={numbers ? 'numeric' : undefined}
-      aria-label="{label}: {t.otherValue}"
-      placeholder={t.otherValue}
+      aria-label="{label}: {t('otherValue')}"
+      placeholder={t('otherValue')}
       value={typed}
       oninput={({ currentTarget }) => {
         typing = true;

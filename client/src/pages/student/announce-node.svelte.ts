@@ -1,8 +1,7 @@
-import { common } from '../../text/common.ts';
-import { student as t } from './words.ts';
+import { groupName, roleName } from '../../text/names.ts';
+import { t } from './messages.ts';
 import { outcomeSentence } from './outcome-sentence.ts';
-import { reasonWords } from './reason-words.ts';
-import type { SeenOperation } from './reasons.ts';
+import { noAnswerText, type SeenOperation } from './reasons.ts';
 import type { StudentState } from './student-state.svelte.ts';
 import { announce } from '../../ui/announce.svelte.ts';
 
@@ -52,7 +51,11 @@ export function announceNode(student: StudentState): void {
   // Pictures come many times a second: only another text may begin the wait anew.
   const role = $derived.by(() => {
     const view = seat.nodeView?.view;
-    return view === undefined ? null : t.say.role(common.role(view.role), view.term);
+    if (view === undefined) return null;
+    const name = roleName(view.role);
+    return view.term === null
+      ? t('say.role', { role: name })
+      : t('say.roleInTerm', { role: name, term: view.term });
   });
   $effect(() => {
     const text = role;
@@ -70,14 +73,14 @@ export function announceNode(student: StudentState): void {
   // A cut, as far as a node can notice one, and its end: each is said once, when all that fall silent have.
   const silence = $derived.by(() => {
     const silent = seat.nodeView?.peers.filter((peer) => peer.silent) ?? [];
-    return silent.length === 0 || isServing ? null : reasonWords.noAnswer(silent.map(({ id }) => id));
+    return silent.length === 0 || isServing ? null : noAnswerText(silent.map(({ id }) => id));
   });
   $effect(() => {
     const text = silence;
     if ((text !== null) === announced.silence) return;
     const timer = setTimeout(() => {
       announced.silence = text !== null;
-      announce(text ?? t.say.allAnswer);
+      announce(text ?? t('say.allAnswer'));
     }, SILENCE_MS);
     return () => clearTimeout(timer);
   });
@@ -87,7 +90,7 @@ export function announceNode(student: StudentState): void {
     if (up === announced.up && paused === announced.paused) return;
     announced.up = up;
     announced.paused = paused;
-    announce(!up ? t.crashed : paused ? t.frozen : t.back);
+    announce(!up ? t('crashed') : paused ? t('frozen') : t('back'));
   });
 
   $effect(() => {
@@ -95,14 +98,14 @@ export function announceNode(student: StudentState): void {
     const { held: timePaused = false, ended = false } = seat.summary ?? {};
     if (timePaused !== announced.timePaused) {
       announced.timePaused = timePaused;
-      if (timePaused) announce(`${t.paused}. ${t.pausedText}`, 'assertive');
-      else announce(t.released);
+      if (timePaused) announce(t('say.paused'), 'assertive');
+      else announce(t('released'));
     }
     if (group !== null && group !== announced.group) {
       announced.group = group;
-      announce(t.say.group(common.group(group)));
+      announce(t('say.group', { group: groupName(group) }));
     }
-    if (ended) announce(t.ended);
+    if (ended) announce(t('ended'));
   });
 }
 

@@ -4,8 +4,9 @@ import { valueText } from '../../../../shared/describe/values.ts';
 import type { NodeId, OperationRecord } from '../../../../shared/sim/operation.ts';
 import type { ReplicaView } from '../../../../shared/sim/protocol.ts';
 import type { System } from '../../../../shared/systems/system.ts';
-import { reasonWords as t } from './reason-words.ts';
+import { formatList } from '../../text/lists.ts';
 import type { Peer } from './contacts.ts';
+import { t } from './messages.ts';
 
 /** What has to be known of a node to explain what it was asked. */
 type Node = {
@@ -56,17 +57,18 @@ function reasonOf(record: OperationRecord, node: Node): string {
   const isInLine = outcome.kind === 'pending' && record.kind === 'lock';
   const namedHolder = outcome.kind === 'failed' ? outcome.holder : null;
   const holder = isInLine ? (firstInLine(record.key, node) ?? null) : namedHolder;
-  if (holder !== null && holder !== node.id) return t.has(holder, record);
+  if (holder !== null && holder !== node.id)
+    return t(record.kind === 'lock' ? 'reason.hasLock' : 'reason.hasKey', { holder, key: record.key });
   const silent = silentOf(node);
   if (outcome.kind === 'ok' || outcome.kind === 'not-applied') {
     return record.kind === 'read' && silent.length > 0 && askedNobody(record, node)
-      ? `${t.maybeOld} ${t.noAnswer(silent)}`
+      ? `${t('reason.maybeOld')} ${noAnswerText(silent)}`
       : '';
   }
   const tooFew = minorityText(node);
   if (tooFew !== '') return tooFew;
-  if (silent.length > 0) return t.noAnswer(silent);
-  return node.system.hasLeader && node.view.leader === null ? t.noLeader : '';
+  if (silent.length > 0) return noAnswerText(silent);
+  return node.system.hasLeader && node.view.leader === null ? t('reason.noLeader') : '';
 }
 
 /**
@@ -80,7 +82,7 @@ function afterwards(record: OperationRecord, node: Node): string {
   if (held === undefined || held.length !== 1) return '';
   const [value = null] = held;
   // An equal value proves nothing: somebody else may have written it.
-  return t.holds(record.key, valueText(value));
+  return t('reason.holds', { key: record.key, value: valueText(value) });
 }
 
 /** Who has a lock for which people stand in line, each with an entry below it: the one with the lowest number. */
@@ -99,10 +101,16 @@ function askedNobody({ invoked, returned }: OperationRecord, { view }: Node): bo
   return returned === invoked && !['leader', 'primary', 'master'].includes(view.role);
 }
 
+export function noAnswerText(nodes: readonly NodeId[]): string {
+  return nodes.length > 3
+    ? t('reason.noAnswerFromMany', { count: nodes.length })
+    : t('reason.noAnswerFrom', { nodes: formatList(nodes, 'commas') });
+}
+
 /** Why no majority can decide anything now; empty where one can, or where none is needed. */
 export function minorityText(node: Node): string {
   const { answer, all, needed } = quorumOf(node, silentOf(node));
-  return answer < needed ? t.tooFew(answer, all, needed) : '';
+  return answer < needed ? t('reason.tooFew', { answering: answer, all, needed }) : '';
 }
 
 /** Those whose silence matters: nobody's, where the leader is heard. */

@@ -1,7 +1,7 @@
 import type { Peer } from './contacts.ts';
+import { t } from './messages.ts';
 import type { OwnNodeView } from './own-node-view.ts';
 import { age as ago } from '../../text/format.ts';
-import { student as t } from './words.ts';
 import { minorityText } from './reasons.ts';
 import { keyValuesOf } from './key-values.ts';
 
@@ -11,14 +11,14 @@ export const SILENT_MS = 3000;
 /** One sentence about the node's role, based only on what the node itself can know. */
 export function roleSummary(nodeView: OwnNodeView, now: number): string {
   const { view, peers, system, id } = nodeView;
-  if (!nodeView.up) return t.standing.down;
-  if (nodeView.paused) return t.standing.paused;
+  if (!nodeView.up) return t('standing.down');
+  if (nodeView.paused) return t('standing.paused');
   const conflicts = keyValuesOf(nodeView).filter(({ values }) => values.length > 1).length;
-  if (conflicts > 0) return t.standing.conflicts(conflicts);
+  if (conflicts > 0) return t('standing.conflicts', { count: conflicts });
   // Where keys have owners, a leader only says who owns which: nobody waits for it with a write.
   if (system.hasLeader && system.judgeKey !== undefined) {
-    if (view.role === 'leader') return t.standing.assigns;
-    if (view.role === 'follower') return t.standing.serves;
+    if (view.role === 'leader') return t('standing.assigns');
+    if (view.role === 'follower') return t('standing.serves');
   }
   switch (view.role) {
     case 'leader':
@@ -27,39 +27,39 @@ export function roleSummary(nodeView: OwnNodeView, now: number): string {
       if (answered === 0 && peers.length > 0) {
         // Without heartbeats, a primary that has nothing to replicate hears nothing either.
         return peers.some(({ silent }) => silent)
-          ? t.standing.leadsAlone(peers.length)
-          : t.standing.leadsQuietly;
+          ? t('standing.leadsAlone', { others: peers.length })
+          : t('standing.leadsQuietly');
       }
-      return t.standing.leads(answered, peers.length);
+      return t('standing.leads', { answered, others: peers.length });
     }
     case 'master':
-      return t.standing.owns;
+      return t('standing.owns');
     case 'pre-candidate':
     case 'looking':
-      return leaderless(nodeView, t.standing.asking);
+      return leaderless(nodeView, t('standing.asking'));
     case 'candidate':
-      return leaderless(nodeView, t.standing.standing);
+      return leaderless(nodeView, t('standing.standing'));
     case 'arbiter':
-      return t.standing.arbitrates;
+      return t('standing.arbitrates');
     case 'rollback':
-      return t.standing.rollsBack;
+      return t('standing.rollsBack');
     case 'startup':
-      return t.standing.startsUp;
+      return t('standing.startsUp');
     case 'spare':
-      return t.standing.isSpare;
+      return t('standing.isSpare');
     case 'client':
-      return t.standing.asksOthers;
+      return t('standing.asksOthers');
     case 'shard':
-      return t.standing.keepsShard;
+      return t('standing.keepsShard');
     case 'coordinator':
-      return t.standing.coordinates;
+      return t('standing.coordinates');
     case 'in doubt':
-      return t.standing.inDoubt;
+      return t('standing.inDoubt');
     case 'lock service':
     case 'lock service and resource':
-      return t.standing.servesLock;
+      return t('standing.servesLock');
     case 'resource':
-      return t.standing.isResource;
+      return t('standing.isResource');
     default: {
       const leader = view.leader === id ? null : view.leader;
       if (
@@ -68,14 +68,14 @@ export function roleSummary(nodeView: OwnNodeView, now: number): string {
         system.family === 'majority' &&
         system.judgeKey !== undefined
       )
-        return t.standing.leadersByKey;
+        return t('standing.leadersByKey');
       if (leader === null)
-        return system.hasLeader ? leaderless(nodeView, t.standing.leaderless) : t.standing.alike;
+        return system.hasLeader ? leaderless(nodeView, t('standing.leaderless')) : t('standing.alike');
       const heardAt = peers.find((peer) => peer.id === leader)?.heardAt ?? null;
       const age = heardAt === null ? now : Math.max(0, now - heardAt);
       return age > SILENT_MS
-        ? t.standing.followsSilent(leader, ago(age))
-        : t.standing.follows(leader, ago(age));
+        ? t('standing.followsSilent', { leader, age: ago(age) })
+        : t('standing.follows', { leader, age: ago(age) });
     }
   }
 }
@@ -83,7 +83,7 @@ export function roleSummary(nodeView: OwnNodeView, now: number): string {
 /** Too few for a majority is what matters then; the node's own steps are said where it may still succeed. */
 function leaderless(nodeView: OwnNodeView, otherwise: string): string {
   const why = minorityText(nodeView);
-  return why === '' ? otherwise : `${t.standing.alone} ${why}`;
+  return why === '' ? otherwise : `${t('standing.alone')} ${why}`;
 }
 
 /** Whether a peer has been heard from lately. */

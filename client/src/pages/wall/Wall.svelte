@@ -6,7 +6,7 @@
   import { canvasWords } from '../../features/canvas/words.ts';
   import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
   import { clockTime } from '../../text/format.ts';
-  import { momentWords as moments } from '../../text/moments.ts';
+  import { t as momentText } from '../../text/moments/messages.ts';
   import { isSolo } from '../../ui/site.ts';
   import Headline from './Headline.svelte';
   import JoinStrip from './JoinStrip.svelte';
@@ -69,7 +69,7 @@
     over={lesson.ended
       ? { word: simulation.plan.system.title, text: t('ended') }
       : moment !== null
-        ? { word: moments.wallAt(clockTime(moment.at)), text: situation?.text ?? '' }
+        ? { word: momentText('wallAt', { time: clockTime(moment.at) }), text: situation?.text ?? '' }
         : lesson.held
           ? { word: t('paused'), text: t('pausedText') }
           : null}

@@ -4,12 +4,11 @@
   import { formatRoomCode, parseRoomCode } from '../../../../shared/classroom/room-code.ts';
   import ComparisonBoard from '../../features/canvas/comparison/ComparisonBoard.svelte';
   import { predictionText } from '../../features/canvas/words.ts';
+  import { t as questionText } from '../../text/questions/messages.ts';
+  import { goneText, connectionRefusalText } from '../../text/refusals/refusal-text.ts';
   import { announce } from '../../ui/announce.svelte.ts';
-  import { goneWords } from '../../text/gone.ts';
   import { spokenLine } from './headline.ts';
   import { t } from './messages.ts';
-  import { questionWords } from '../../text/questions.ts';
-  import { refusalText } from '../../text/refusals.ts';
   import { typedAddress } from '../../features/slides/join-details.ts';
   import PollView from '../../features/slides/PollView.svelte';
   import SlideView from '../../features/slides/SlideView.svelte';
@@ -102,8 +101,8 @@
   const stopped = $derived.by(() => {
     if (room === null) return t('notFound');
     if (live !== null && live.failure !== null) return t('failed', { why: live.failure });
-    if (status?.kind === 'refused') return refusalText(status);
-    return status?.kind === 'gone' ? goneWords[status.reason] : null;
+    if (status?.kind === 'refused') return connectionRefusalText(status);
+    return status?.kind === 'gone' ? goneText(status.reason) : null;
   });
   /** Which of several clusters is shown alone. */
   const place = $derived.by(() => {
@@ -235,7 +234,7 @@
     {#key wall.classroom.owner}<NewOwner {...wall.classroom.owner} />{/key}
   {/if}
   {#if goal !== null && stopped === null}
-    <p class="goal" role="status"><b>{questionWords.goal}:</b> <bdi>{goal}</bdi></p>
+    <p class="goal" role="status"><b>{questionText('goal')}:</b> <bdi>{goal}</bdi></p>
   {/if}
   {#if status !== null && stopped === null && status.kind !== 'online' && live?.simulation}
     <p class="strip" role="status">{t('offline')}</p>

@@ -7,6 +7,14 @@ export const t = defineMessages({
   'connection.ended': 'This classroom has ended.',
   'connection.crowded': 'The server is full at the moment. Trying again…',
 
+  'gone.superseded': 'You opened this classroom in another tab or device.',
+  'gone.removed': 'Your instructor removed you from this classroom.',
+  'gone.blocked': 'Your instructor blocked this device.',
+  'gone.ended': 'This classroom has ended.',
+  'gone.draining': 'The server is restarting. You’ll be back in a moment…',
+  'gone.rotated': 'The instructor link has been replaced, so this page can no longer control the class.',
+  'gone.flooding': 'The server disconnected this page because it sent too many requests.',
+
   cannotResume: 'This class can’t be resumed',
   cannotResumeBecause: 'This class can’t be resumed. {explanation}',
   'resume.damaged': 'Its recording is damaged at line {line}.',

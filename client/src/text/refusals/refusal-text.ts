@@ -1,6 +1,6 @@
 import type { RefusalCode } from '../../../../shared/wire/refusals.ts';
 import type { ResumeError } from '../../../../shared/wire/resume-error.ts';
-import type { ConnectionStatus } from '../../net/status.ts';
+import type { ConnectionStatus, GoneReason } from '../../net/status.ts';
 import { t } from './messages.ts';
 
 /** A refusal from the server, or the page's own account of a request that did not get through. */
@@ -16,8 +16,12 @@ export function failureText({ code, message = '', reason, values }: Failure): st
   const known = reason === undefined ? null : t.lookUp(`reason.${reason}`, values);
   if (known !== null) return known;
   if (code !== 'refused' || message === '') return t(`code.${code}`);
-  // The server's messages are written for programs too, and may start with the name of a field.
-  return t('unknownReason', { message: message.replace(/^[\w.]+: |\.$/g, '') });
+  return t('unknownReason', { message: withoutField(message) });
+}
+
+/** The frozen engine refuses a command as `field: reason`, and the field means nothing to a teacher. */
+export function withoutField(message: string): string {
+  return message.replace(/^[\w.]+: |\.$/g, '');
 }
 
 /** Why the page cannot connect to a class. */
@@ -26,6 +30,11 @@ export function connectionRefusalText({ reason, closed }: ConnectionStatus & { k
   return resumeError === null
     ? t(`connection.${reason}`)
     : t('cannotResumeBecause', { explanation: resumeErrorText(resumeError) });
+}
+
+/** Why the server disconnected this page. */
+export function goneText(reason: GoneReason): string {
+  return t(`gone.${reason}`);
 }
 
 /** Why a class that has not ended admits nobody. */

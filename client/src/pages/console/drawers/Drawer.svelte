@@ -1,7 +1,7 @@
 <script lang="ts">
   import { isIdleAct } from '../../../../../shared/wire/act-result.ts';
   import X from '@lucide/svelte/icons/x';
-  import { common } from '../../../text/common.ts';
+  import { t as common } from '../../../text/messages.ts';
   import Button from '../../../ui/Button.svelte';
   import type { Controls } from '../controls/controls.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
@@ -53,7 +53,7 @@
         value={shown}
         onchange={(tab) => (drawer.panel = tab)}
       />
-      <Button size="s" tone="quiet" aria-label={common.close} onclick={() => (drawer.panel = null)}>
+      <Button size="s" tone="quiet" aria-label={common('close')} onclick={() => (drawer.panel = null)}>
         {#snippet icon()}<X size={20} aria-hidden="true" />{/snippet}
       </Button>
     </header>

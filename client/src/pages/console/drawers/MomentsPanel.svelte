@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { clockTime } from '../../../text/format.ts';
-  import { momentWords as words } from '../../../text/moments.ts';
+  import { t as momentText } from '../../../text/moments/messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import MomentItem from '../../../features/analysis/MomentItem.svelte';
@@ -26,10 +26,10 @@
   }
 </script>
 
-<section aria-label={words.title}>
-  <p class="note">{isOver ? words.over : words.text}</p>
+<section aria-label={momentText('title')}>
+  <p class="note">{isOver ? momentText('over') : momentText('text')}</p>
   <Refused commands={clusterConsole.commands} {control} />
-  {#if newestFirst.length === 0}<p>{words.none}</p>{/if}
+  {#if newestFirst.length === 0}<p>{momentText('none')}</p>{/if}
   <ol>
     {#each newestFirst as moment, index (newestFirst.length - index)}
       {@const at = Math.floor(moment.at)}
@@ -41,19 +41,21 @@
             <Button
               size="s"
               tone="primary"
-              aria-label={isOver ? words.backToEnd : words.back}
+              aria-label={isOver ? momentText('backToEnd') : momentText('back')}
               onclick={() => void clusterConsole.commands.show(control, null)}
             >
-              {words.backShort}
+              {momentText('backShort')}
             </Button>
           {:else}
             <Button
               size="s"
               disabled={clusterConsole.commands.isPending(control)}
-              aria-label={isOver ? words.showWallNamed(at, moment.text) : words.showNamed(at, moment.text)}
+              aria-label={isOver
+                ? momentText('showWallNamed', { time: clockTime(at), text: moment.text })
+                : momentText('showNamed', { time: clockTime(at), text: moment.text })}
               onclick={() => void show(at)}
             >
-              {isOver ? words.showWall : words.show}
+              {isOver ? momentText('showWall') : momentText('show')}
             </Button>
           {/if}
         </div>

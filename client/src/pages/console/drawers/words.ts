@@ -1,6 +1,5 @@
 import { spacetimeWords } from '../../../diagrams/spacetime/words.ts';
 import { judgeWords } from '../../../features/analysis/words.ts';
-import { momentWords } from '../../../text/moments.ts';
 import type { Panel } from '../state/drawer.svelte.ts';
 
 /** Text for the dashboard's drawers. */
@@ -15,7 +14,7 @@ export const drawerWords = {
     clusters: 'Clusters',
     judge: judgeWords.title,
     operations: 'Requests',
-    moments: momentWords.title,
+    moments: 'Moments',
     diagram: spacetimeWords.title,
     results: 'Acts so far',
   } satisfies Record<Panel, string>,

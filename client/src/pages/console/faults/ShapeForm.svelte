@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Flap } from '../../../../../shared/sim/command.ts';
   import { ShapeName } from '../../../../../shared/sim/shapes.ts';
-  import { shapeWords } from '../../../text/faults.ts';
+  import { shapeText } from '../../../text/faults.ts';
   import { faultWords } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import FlapField from './FlapField.svelte';
@@ -21,8 +21,8 @@
 
   const presets = ShapeName.options.map((shape) => ({
     id: shape,
-    name: words.cutInto(shapeWords[shape].name),
-    models: shapeWords[shape].models,
+    name: words.cutInto(shapeText(shape).name),
+    models: shapeText(shape).models,
   }));
 
   function cut(shape: ShapeName): void {

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { questionWords, type QuestionView } from '../../../text/questions.ts';
+  import { type QuestionView } from '../../../text/questions.ts';
+  import { t as questionText } from '../../../text/questions/messages.ts';
   import Button from '../../../ui/Button.svelte';
   import QuestionBar from '../poll/QuestionBar.svelte';
   import Refused from '../shell/Refused.svelte';
@@ -18,13 +19,14 @@
   const text = $derived((asked ?? suggested)?.text);
 
   function statusOf({ is, answered, choices, right, counts }: QuestionView): string {
-    if (is === 'open') return questionWords.answered(answered?.count ?? 0, answered?.of ?? 0);
+    if (is === 'open')
+      return questionText('answered', { count: answered?.count ?? 0, total: answered?.of ?? 0 });
     if (is !== 'graded') return t('undecided');
     const votes = counts?.at(-1) ?? [];
     const place = right?.findIndex((clusters) => clusters > 0 && clusters === Math.max(...right)) ?? -1;
     const voters = votes.reduce((sum, count) => sum + count, 0);
     return place === -1
-      ? questionWords.undecided
+      ? questionText('undecided')
       : t('right', { answer: choices[place] ?? '', right: votes[place] ?? 0, of: voters });
   }
 

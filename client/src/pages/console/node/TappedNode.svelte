@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import { isCut } from '../../../moments/faults.ts';
-  import { common } from '../../../text/common.ts';
+  import { t as common } from '../../../text/messages.ts';
   import Button from '../../../ui/Button.svelte';
   import Refused from '../shell/Refused.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
@@ -42,7 +42,7 @@
     <header>
       <h2>{node}: {machine === 'up' ? roleLabel(role) : words[machine]}</h2>
       <Button size="s" tone="quiet" onclick={() => clusterConsole.select(node)}>{words.inspect}</Button>
-      <Button size="s" tone="quiet" onclick={close}>{common.close}</Button>
+      <Button size="s" tone="quiet" onclick={close}>{common('close')}</Button>
     </header>
     <NodeFaults {node} {machine} isCompact oncommand={(command) => void commands.send(control, command)} />
     <Refused {commands} {control} />

@@ -1,8 +1,9 @@
 <script lang="ts">
+  import { t as questionText } from '../../../text/questions/messages.ts';
   import Button from '../../../ui/Button.svelte';
   import Refused from '../shell/Refused.svelte';
   import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
-  import { questionWords, type QuestionView } from '../../../text/questions.ts';
+  import { type QuestionView, decidingRequestText, numberText } from '../../../text/questions.ts';
   import { t } from './messages.ts';
 
   /** The teacher's ad hoc question, with the votes so far and its controls. */
@@ -29,11 +30,13 @@
         {reached > 0
           ? t('reached', { clusters: reached, of: classroom.summary?.clusters.length ?? 1 })
           : t('notYet')}
-        {question.by === null ? '' : questionWords.by(question.by)}
+        {question.by === null ? '' : decidingRequestText(question.by)}
       </p>
     {/if}
     {#if found !== null}
-      <p class="right">{questionWords.cameOut(questionWords.number(found, question.span?.unit ?? ''))}.</p>
+      <p class="right">
+        {questionText('cameOut', { result: numberText(found, question.span?.unit ?? '') })}.
+      </p>
     {/if}
     <ul>
       {#each question.choices as text, place (place)}
@@ -48,7 +51,7 @@
   <div class="do">
     {#if question.answered !== null && question.is === 'open'}
       <p class="tabular" role="status">
-        {questionWords.answered(question.answered.count, question.answered.of)}
+        {questionText('answered', { count: question.answered.count, total: question.answered.of })}
       </p>
     {/if}
     {#if question.is === 'open'}<Button size="s" onclick={() => cues.question('close')}>{t('close')}</Button

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { questionWords } from '../../../text/questions.ts';
+  import { t as questionText } from '../../../text/questions/messages.ts';
   import Button from '../../../ui/Button.svelte';
   import StepButtons from './StepButtons.svelte';
   import type { LessonProps } from './props.ts';
@@ -14,7 +14,7 @@
   const status = $derived.by(() => {
     const { content } = slide;
     if (content.kind === 'question')
-      return questionWords.answered(content.question.answered, content.question.students);
+      return questionText('answered', { count: content.question.answered, total: content.question.students });
     const waiting = waitingLines(notes).map(({ card }) => card);
     if (waiting.length > 0) return t('waitingForCards', { cards: formatCommaList(waiting) });
     return 'caption' in content ? content.caption : slide.lesson.title;

@@ -3,10 +3,11 @@
   import { classroomOf } from '../../../../../shared/classroom/recording-id.ts';
   import RecoverLink from '../../../features/sign-in/RecoverLink.svelte';
   import { classIdOf } from '../../../net/classes.ts';
+  import { t as refusalText } from '../../../text/refusals/messages.ts';
+  import { resumeErrorText } from '../../../text/refusals/refusal-text.ts';
   import { t } from '../messages.ts';
   import ClassSummary from '../../../features/results/ClassSummary.svelte';
   import type { ClosedClass } from '../../../net/status.ts';
-  import { common } from '../../../text/common.ts';
   import { classPath, pathOf } from '../../../ui/router.ts';
   import { isSolo } from '../../../ui/site.ts';
   import { readKey } from '../../../net/instructor-key.ts';
@@ -34,7 +35,7 @@
       'no-room': t('accessError.noRoomTitle', { code: room === null ? code : formatRoomCode(room) }),
       'no-key': t('accessError.noSecretTitle'),
       'wrong-key': t('accessError.wrongTitle'),
-      ended: resumeError === null ? t('accessError.endedTitle') : common.stuck,
+      ended: resumeError === null ? t('accessError.endedTitle') : refusalText('cannotResume'),
       reload: t('accessError.reloadTitle'),
     }[why],
   );
@@ -46,7 +47,7 @@
       ended:
         resumeError === null
           ? t('accessError.ended')
-          : `${common.resumeError(resumeError)} ${t(`accessError.remedy.${resumeError.kind}`, { id: closed?.recording ?? 'ID' })}`,
+          : `${resumeErrorText(resumeError)} ${t(`accessError.remedy.${resumeError.kind}`, { id: closed?.recording ?? 'ID' })}`,
       reload: t('accessError.reload'),
     }[why],
   );

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { clockTime } from '../../../text/format.ts';
-  import { momentWords as words } from '../../../text/moments.ts';
+  import { t as momentText } from '../../../text/moments/messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
 
@@ -13,9 +13,9 @@
 {#if clusterConsole.live.pastView !== null}
   {@const at = clockTime(clusterConsole.live.pastView.at)}
   <div role="status">
-    <p>{isOver ? words.wallShows(at) : words.everybodySees(at)}</p>
+    <p>{isOver ? momentText('wallShows', { time: at }) : momentText('everybodySees', { time: at })}</p>
     <Button size="s" tone="primary" onclick={() => void clusterConsole.commands.show('moment', null)}
-      >{isOver ? words.backToEnd : words.back}</Button
+      >{isOver ? momentText('backToEnd') : momentText('back')}</Button
     >
   </div>
 {/if}

@@ -2,12 +2,12 @@
   import { currentEngine } from '../../../../../shared/engine/engines.ts';
   import type { ListedRecording } from '../../../../../shared/wire/class-list.ts';
   import { problemOf } from '../../../features/sign-in/problem.ts';
+  import { t as refusalText } from '../../../text/refusals/messages.ts';
   import { saveBlob } from '../../../ui/download.ts';
   import { downloadRecording } from '../../../net/recordings.ts';
   import Button from '../../../ui/Button.svelte';
   import { pathOf } from '../../../ui/router.ts';
   import { toasts } from '../../../ui/toast-list.svelte.ts';
-  import { common } from '../../../text/common.ts';
   import { listWords as words } from './words.ts';
 
   /** One recording: what was played, and what can be done with it. */
@@ -45,7 +45,9 @@
     <p class="title">{title}</p>
     <p>{details}</p>
     <p class="mono">{recording.id}{recording.live ? ` · ${words.live}` : ''}</p>
-    {#if recording.damaged !== null}<p class="damaged">{common.stuck}: {recording.damaged}</p>{/if}
+    {#if recording.damaged !== null}<p class="damaged">
+        {refusalText('cannotResume')}: {recording.damaged}
+      </p>{/if}
   </div>
   <div class="do">
     <Button tone="primary" href={pathOf({ name: 'replay', id: recording.id })}>{words.replay}</Button>

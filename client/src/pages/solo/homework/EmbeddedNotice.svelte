@@ -1,4 +1,5 @@
 <script module lang="ts">
+  import { PRODUCT_NAME } from '../../../text/product.ts';
   import { readStorage, writeStorage } from '../../../ui/storage.ts';
 
   const SEEN = 'embedded-notice-seen';
@@ -20,7 +21,6 @@
 </script>
 
 <script lang="ts">
-  import { common } from '../../../text/common.ts';
   import Button from '../../../ui/Button.svelte';
   import CopyText from '../../../ui/CopyText.svelte';
   import Page from '../../../ui/Page.svelte';
@@ -38,7 +38,7 @@
   }
 </script>
 
-<Page title="{t.title} · {common.product}">
+<Page title="{t.title} · {PRODUCT_NAME}">
   <div class="card">
     <h1>{t.title}</h1>
     <p role="alert">{isScormPackage ? t.inPackage : t.text}</p>

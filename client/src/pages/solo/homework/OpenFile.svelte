@@ -2,7 +2,7 @@
   import { onMount } from 'svelte';
   import { LessonFileError, readLessonFile } from '../../../features/lesson-picker/lesson-file.ts';
   import { homeworkLink } from '../../../features/lesson-picker/links.ts';
-  import { common } from '../../../text/common.ts';
+  import { PRODUCT_NAME } from '../../../text/product.ts';
   import Page from '../../../ui/Page.svelte';
   import { serverPath } from '../../../ui/server-path.ts';
   import { isStaticSite } from '../../../ui/site.ts';
@@ -50,7 +50,7 @@
 </script>
 
 {#if isAsking}
-  <Page title="{title} · {common.product}">
+  <Page title="{title} · {PRODUCT_NAME}">
     <div class="card">
       <h1>{title}</h1>
       {#if problem !== undefined}<p role="alert">{problem}</p>{/if}

@@ -1,7 +1,7 @@
 <script lang="ts">
+  import { PRODUCT_NAME } from '../../../text/product.ts';
   import Button from '../../../ui/Button.svelte';
   import Page from '../../../ui/Page.svelte';
-  import { common } from '../../../text/common.ts';
   import DeleteProgress from './DeleteProgress.svelte';
   import HandIn from './HandIn.svelte';
   import StorageNotice from './StorageNotice.svelte';
@@ -25,7 +25,7 @@
   const hasStarted = $derived(lessons.some(({ key }) => progress.results[key] !== undefined));
 </script>
 
-<Page title="{t.homework}: {assignment.title} · {common.product}">
+<Page title="{t.homework}: {assignment.title} · {PRODUCT_NAME}">
   <div class="overview">
     <div>
       <p class="eyebrow">{t.homework}</p>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { common } from '../../../text/common.ts';
+  import { t as common } from '../../../text/messages.ts';
   import Button from '../../../ui/Button.svelte';
   import { isScormPackage } from '../../../ui/site.ts';
   import type { StorageState } from '../storage/class-storage.svelte.ts';
@@ -25,7 +25,7 @@
   <p role="alert">
     <b>{t.lost}</b>
     {t.reload}
-    <Button size="s" onclick={() => location.reload()}>{common.reload}</Button>
+    <Button size="s" onclick={() => location.reload()}>{common('reload')}</Button>
   </p>
 {:else if storage !== 'saved' || warning !== null}
   <p role="alert">

@@ -3,7 +3,7 @@
   import type { ClassKeys } from '../../../../../shared/wire/solo.ts';
   import { progressOf } from '../../../features/slides/content.ts';
   import { fetchQuestions } from '../../../net/questions.ts';
-  import { common } from '../../../text/common.ts';
+  import { PRODUCT_NAME } from '../../../text/product.ts';
   import type { HomeworkHooks } from '../homework-hooks.ts';
   import { lessonResultOf } from '../homework/lesson-result.ts';
   import StorageNotice from '../homework/StorageNotice.svelte';
@@ -50,7 +50,7 @@
   }
 </script>
 
-<svelte:head><title>{title === '' ? common.product : `${title} · ${common.product}`}</title></svelte:head>
+<svelte:head><title>{title === '' ? PRODUCT_NAME : `${title} · ${PRODUCT_NAME}`}</title></svelte:head>
 
 <div class="player">
   <RoomHeader {title} onresults={homework?.onleave ?? null} onstartover={props.onstartover}>

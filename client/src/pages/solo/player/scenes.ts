@@ -13,8 +13,8 @@ import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import { known, type FactsOf } from '../../../../../shared/systems/decisions.ts';
 import type { SeenDecision } from '../../../../../shared/teaching/decision-view.ts';
 import type { OwnNodeView } from '../../student/own-node-view.ts';
+import { t as pictureText } from '../../student/picture/messages.ts';
 import { ownSceneOf } from '../../student/picture/own-scene.ts';
-import { pictureWords } from '../../student/picture/words.ts';
 
 type Message = { readonly peer: NodeId; readonly isSent: boolean; readonly label: MessageLabel };
 type Exchange = { readonly messages: readonly Message[]; readonly silent: readonly NodeId[] };
@@ -40,7 +40,9 @@ export function withOwnNode(scene: Scene, own: NodeId | undefined): Scene {
   const named = <T extends { readonly nodes: readonly SceneNode[] }>(part: T): T => ({
     ...part,
     nodes: part.nodes.map((node) =>
-      node.ids.length === 1 && node.ids[0] === own ? { ...node, label: pictureWords.you(node.label) } : node,
+      node.ids.length === 1 && node.ids[0] === own
+        ? { ...node, label: pictureText('you', { node: node.label }) }
+        : node,
     ),
   });
   const { groups, story } = scene;

@@ -1,4 +1,5 @@
 <script lang="ts" module>
+  import { PRODUCT_NAME } from '../../../text/product.ts';
   import { PlotEntry } from './plot-entry.svelte.ts';
 
   /** A poll replaces this screen, which must not stop a run on its way to the wall. */
@@ -21,7 +22,6 @@
   import { workspaceOf } from '../../../features/challenges/workspace.svelte.ts';
   import { plotWords } from '../../../features/class-challenge/words.ts';
   import SystemBanner from '../../../live/SystemBanner.svelte';
-  import { common } from '../../../text/common.ts';
   import type { StudentState } from '../student-state.svelte.ts';
   import { entryWords as words } from './words.ts';
 
@@ -44,7 +44,7 @@
   });
 </script>
 
-<svelte:head><title>{plotWords.name} · {common.product}</title></svelte:head>
+<svelte:head><title>{plotWords.name} · {PRODUCT_NAME}</title></svelte:head>
 
 <SystemBanner connection={student.connection} />
 <Workbench {workspace} ontest={(source) => void entry.enter(round, source)}>

@@ -1,16 +1,16 @@
 <script lang="ts">
   import type { ExerciseActivity } from '../../../../../shared/teaching/slide.ts';
+  import { t as voteText } from '../question/messages.ts';
   import type { Voting } from '../question/voting.svelte.ts';
-  import { voteWords } from '../question/words.ts';
   import ExerciseForm from './ExerciseForm.svelte';
   import { exerciseWords as t } from './words.ts';
 
   const { exercise, voting }: { readonly exercise: ExerciseActivity; readonly voting: Voting } = $props();
 
   const status = $derived.by(() => {
-    if (voting.openQuestion === null) return voteWords.closed;
-    if (voting.progress !== null) return voteWords[voting.progress];
-    return voting.mine === null ? t.open : voteWords.received;
+    if (voting.openQuestion === null) return voteText('closed');
+    if (voting.progress !== null) return voteText(voting.progress);
+    return voting.mine === null ? t.open : voteText('received');
   });
 </script>
 

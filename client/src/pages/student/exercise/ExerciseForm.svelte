@@ -4,8 +4,8 @@
   import ExercisePhone from '../../../features/slides/exercises/ExercisePhone.svelte';
   import Mark from '../../../features/slides/exercises/Mark.svelte';
   import Choices from '../question/Choices.svelte';
+  import { t as voteText } from '../question/messages.ts';
   import type { Voting } from '../question/voting.svelte.ts';
-  import { voteWords } from '../question/words.ts';
   import { exerciseWords as t } from './words.ts';
 
   /** Sends a student's answer to an exercise as a vote, and then shows its outcome. */
@@ -23,7 +23,7 @@
 
 <fieldset
   disabled={!isOpen && !isRevealed}
-  aria-label={voteWords.yourAnswer}
+  aria-label={voteText('yourAnswer')}
   aria-live={isRevealed ? 'polite' : 'off'}
 >
   {#if isRight !== null}
@@ -32,7 +32,7 @@
     <p>{t.noAnswer}</p>
   {/if}
   {#if display === null}
-    <p>{voteWords.loading}</p>
+    <p>{voteText('loading')}</p>
   {:else}
     <!-- When voting closes, an unsent change gives way to the answer that counts. -->
     {#key `${exercise.question} ${isOpen ? voting.question?.vote : 'closed'}`}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { OwnNodeView } from '../own-node-view.ts';
   import { isHeard } from '../role-summary.ts';
-  import { playWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Whom the node hears, in a fixed height. A peer that it has no reason to talk to is neither heard nor silent. */
   let { nodeView }: { readonly nodeView: OwnNodeView } = $props();
@@ -14,9 +14,10 @@
   /** The nodes that the sentence counts. */
   const listed = $derived(silent.length > 0 ? silent : heard);
   const text = $derived.by(() => {
-    if (leader !== undefined) return words.hearsLeader(leader.id);
-    if (silent.length > 0) return words.silent(silent.length);
-    return heard.length > 0 ? words.hears(heard.length, peers.length) : words.quiet;
+    if (leader !== undefined) return t('hearsLeader', { leader: leader.id });
+    if (silent.length > 0) return t('silent', { count: silent.length });
+    if (heard.length === 0) return t('quiet');
+    return heard.length === peers.length ? t('hearsAll') : t('hears', { count: heard.length });
   });
 </script>
 
@@ -25,10 +26,10 @@
   <ul>
     {#each listed.slice(0, SHOWN_MAX) as peer (peer.id)}
       <li class={peer.silent ? 'silent' : 'heard'}>
-        {peer.id}{#if peer.silent}<span class="unseen">: {words.noAnswer}</span>{/if}
+        {peer.id}{#if peer.silent}<span class="unseen">: {t('noAnswer')}</span>{/if}
       </li>
     {/each}
-    {#if listed.length > SHOWN_MAX}<li>{words.more(listed.length - SHOWN_MAX)}</li>{/if}
+    {#if listed.length > SHOWN_MAX}<li>{t('more', { count: listed.length - SHOWN_MAX })}</li>{/if}
   </ul>
 </div>
 

@@ -2,7 +2,7 @@
   import { valueText } from '../../../../../shared/describe/values.ts';
   import type { KeyValues } from '../key-values.ts';
   import { fillOf } from '../../../features/merge/fill.ts';
-  import { playWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The node's data in colours that show across a room: a stripe per item, and a column per version. */
   type Props = {
@@ -16,15 +16,15 @@
   const SHORT_TEXT = 7;
 </script>
 
-<section aria-label={words.copy}>
+<section aria-label={t('copy')}>
   {#each copies.slice(0, KEYS_MAX) as { key, values, fromRead } (key)}
     <div class="key">
-      <h2>{words.copyOf(key, values.length, fromRead)}</h2>
+      <h2>{t('copyOf', { key, versions: values.length, isFromRead: fromRead })}</h2>
       <div class={['versions', { many: values.length > 3 }]}>
         {#each values as version, i (i)}
           {@const items = [version].flat()}
           <ul class={{ large: copies.length === 1 && values.length === 1 && items.length < 3 }}>
-            {#if items.length > ITEMS_MAX}<li>{words.more(items.length - ITEMS_MAX)}</li>{/if}
+            {#if items.length > ITEMS_MAX}<li>{t('more', { count: items.length - ITEMS_MAX })}</li>{/if}
             {#each items.slice(-ITEMS_MAX) as item, j (j)}
               {@const text = valueText(item)}
               <li class={{ short: text.length <= SHORT_TEXT }} style={fillOf(item)} dir="auto">
@@ -39,11 +39,11 @@
     </div>
   {:else}
     <div class="key">
-      <h2>{words.copy}</h2>
-      <p class="nothing">{isElsewhere ? words.elsewhere : words.nothing}</p>
+      <h2>{t('copy')}</h2>
+      <p class="nothing">{isElsewhere ? t('elsewhere') : t('nothing')}</p>
     </div>
   {/each}
-  {#if copies.length > KEYS_MAX}<p>{words.more(copies.length - KEYS_MAX)}</p>{/if}
+  {#if copies.length > KEYS_MAX}<p>{t('more', { count: copies.length - KEYS_MAX })}</p>{/if}
 </section>
 
 <style>

@@ -2,7 +2,7 @@
   import type { FateNotice } from '../../../../../shared/wire/fates.ts';
   import Button from '../../../ui/Button.svelte';
   import OutcomeMark from '../../../ui/OutcomeMark.svelte';
-  import { playWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Fills the phone when the student's own writes are lost. */
   type Props = { readonly lost: readonly FateNotice[]; readonly ondismiss: () => void };
@@ -12,10 +12,10 @@
 </script>
 
 <!-- The button is at the top, away from a thumb that is still tapping the write buttons. -->
-<Button onclick={ondismiss}>{words.back}</Button>
+<Button onclick={ondismiss}>{t('back')}</Button>
 <section role="alert">
   <OutcomeMark outcome="lost" size={56} />
-  <h2>{words.lost(lost.length)}</h2>
+  <h2>{t('lost', { count: lost.length })}</h2>
   {#each lost.slice(-LISTED_MAX) as { id, text } (id)}<p>{text}</p>{/each}
 </section>
 

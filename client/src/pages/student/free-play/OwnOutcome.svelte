@@ -6,7 +6,7 @@
   import type { PendingRequests } from '../pending-requests.svelte.ts';
   import type { SeenOperation } from '../reasons.ts';
   import Sending from '../Sending.svelte';
-  import { playWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The answer to the student's own last request, and what became of their last write before a heal. */
   type Props = {
@@ -24,7 +24,9 @@
 </script>
 
 {#if notice !== undefined}
-  <p class={['fate', notice.fate]} role="status">{isAboutLatest ? '' : words.earlier}{notice.text}</p>
+  <p class={['fate', notice.fate]} role="status">
+    {isAboutLatest ? notice.text : t('earlier', { notice: notice.text })}
+  </p>
 {/if}
 {#if notice === undefined || !isAboutLatest}
   <div class="outcome">
@@ -34,7 +36,7 @@
       <OutcomeMark outcome={OUTCOME_MARKS[outcomeOf(latest).kind]} size={24} />
       <p><b>{outcomeSentence(latest)}</b> {latest.since || latest.reason || latest.error}</p>
     {:else if showsHint}
-      <p>{words.hint}</p>
+      <p>{t('hint')}</p>
     {/if}
   </div>
 {/if}

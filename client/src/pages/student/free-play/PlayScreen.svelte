@@ -1,12 +1,11 @@
 <script lang="ts">
   import { requestWords } from '../../../../../shared/describe/request-words.ts';
   import type { OperationRequest } from '../../../../../shared/sim/operation.ts';
-  import { common } from '../../../text/common.ts';
+  import { t as common } from '../../../text/messages.ts';
   import Button from '../../../ui/Button.svelte';
   import { guardTaps } from '../../../ui/tap-guard.ts';
   import { proposalForm } from '../cards.ts';
   import { isStoredElsewhere, keyValuesOf } from '../key-values.ts';
-  import { lessonWords } from '../lesson/words.ts';
   import type { ScreenProps } from '../modes/mode.ts';
   import NextAct from '../NextAct.svelte';
   import Notices from '../Notices.svelte';
@@ -16,9 +15,9 @@
   import LargeCopy from './LargeCopy.svelte';
   import LostWrites from './LostWrites.svelte';
   import OwnOutcome from './OwnOutcome.svelte';
+  import { t as playText } from './messages.ts';
   import { quickWrites } from './quick-requests.ts';
   import QuickButtons from './QuickButtons.svelte';
-  import { playWords as words } from './words.ts';
 
   /** Free play on a phone: the node's copy, whom it hears, the last outcome and a few requests. */
   let { student, nodeView, onnode }: ScreenProps = $props();
@@ -46,7 +45,7 @@
     {#await proposalForm() then { default: ProposalForm }}
       {#key merge.number}<ProposalForm {student} {merge} />{/key}
     {:catch}
-      <p role="alert">{common.loadFailed}</p>
+      <p role="alert">{common('loadFailed')}</p>
     {/await}
   {:else if lost.length > 0 && takesRequests}
     <LostWrites {lost} ondismiss={() => lost.forEach((notice) => seat.seenLosses.add(notice))} />
@@ -62,7 +61,7 @@
       />
       <div class="node" hidden={!takesRequests}>
         {#if hasConflict && merging.isReserved}
-          <p class="reserved" role="status">{words.reserved}</p>
+          <p class="reserved" role="status">{playText('reserved')}</p>
         {:else if quickKey !== undefined}
           <QuickButtons {writes} enabled={canOperate} onpress={send} />
         {:else}
@@ -83,7 +82,7 @@
           >{requestWords.read.verb}</Button
         >
       {/if}
-      <Button tone="quiet" onclick={onnode}>{lessonWords.inside}</Button>
+      <Button tone="quiet" onclick={onnode}>{playText('inside')}</Button>
     </footer>
   {/if}
 </main>

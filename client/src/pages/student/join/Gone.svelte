@@ -1,7 +1,8 @@
 <script lang="ts">
-  import { common } from '../../../text/common.ts';
-  import { goneWords } from '../../../text/gone.ts';
-  import { later as t } from '../later-words.ts';
+  import { t as common } from '../../../text/messages.ts';
+  import { PRODUCT_NAME } from '../../../text/product.ts';
+  import { goneText } from '../../../text/refusals/refusal-text.ts';
+  import { t } from '../messages.ts';
   import type { StudentState } from '../student-state.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import Page from '../../../ui/Page.svelte';
@@ -14,7 +15,7 @@
 
   const status = $derived(student.connection.status);
   const reason = $derived(status.kind === 'gone' || status.kind === 'refused' ? status.reason : null);
-  const text = $derived(status.kind === 'gone' ? goneWords[status.reason] : (codeError ?? ''));
+  const text = $derived(status.kind === 'gone' ? goneText(status.reason) : (codeError ?? ''));
 
   function joinAgain(): void {
     student.forget();
@@ -22,23 +23,23 @@
   }
 </script>
 
-<Page title={common.product}>
+<Page title={PRODUCT_NAME}>
   <div class="card" role="alert">
     <h1>{text}</h1>
     {#if reason === 'superseded'}
-      <Button tone="primary" size="l" wide onclick={() => student.useHere()}>{t.gone.useHere}</Button>
+      <Button tone="primary" size="l" wide onclick={() => student.useHere()}>{t('gone.useHere')}</Button>
     {:else if reason === 'flooding'}
-      <Button tone="primary" size="l" wide onclick={() => student.useHere()}>{t.gone.comeBack}</Button>
+      <Button tone="primary" size="l" wide onclick={() => student.useHere()}>{t('gone.comeBack')}</Button>
     {:else if reason === 'removed' || reason === 'not-allowed'}
-      <Button tone="primary" size="l" wide onclick={joinAgain}>{t.gone.joinAgain}</Button>
+      <Button tone="primary" size="l" wide onclick={joinAgain}>{t('gone.joinAgain')}</Button>
     {:else if reason === 'reload'}
-      <Button tone="primary" size="l" wide onclick={() => location.reload()}>{common.reload}</Button>
+      <Button tone="primary" size="l" wide onclick={() => location.reload()}>{common('reload')}</Button>
     {:else if reason === 'ended'}
       {#await laterCards() then { AfterClass }}
         <AfterClass code={student.code} />
       {/await}
     {:else}
-      <Button tone="primary" size="l" wide href={pathOf({ name: 'home' })}>{t.gone.toStart}</Button>
+      <Button tone="primary" size="l" wide href={pathOf({ name: 'home' })}>{t('gone.toStart')}</Button>
     {/if}
   </div>
 </Page>

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { formatRoomCode, parseRoomCode, type RoomCode } from '../../../../../shared/classroom/room-code.ts';
   import { STUDENT_ID_MAX } from '../../../../../shared/wire/event.ts';
-  import { common } from '../../../text/common.ts';
-  import { join as t } from '../../../text/join.ts';
+  import { t } from '../../../text/join/messages.ts';
+  import { t as common } from '../../../text/messages.ts';
   import { laterCards } from '../cards.ts';
   import { readStorage, writeStorage } from '../../../ui/storage.ts';
   import Button from '../../../ui/Button.svelte';
@@ -62,12 +62,12 @@
 </script>
 
 <form class="card" onsubmit={submit} novalidate>
-  <h1>{t.title}</h1>
+  <h1>{t('title')}</h1>
   {#if code === null}
     <Field
-      label={t.code}
-      hint={t.codeHint}
-      error={wrongCode || (typed !== '' && entered === typed) ? t.badCode : null}
+      label={t('code')}
+      hint={t('codeHint')}
+      error={wrongCode || (typed !== '' && entered === typed) ? t('badCode') : null}
       bind:value={entered}
       oninput={() => (wrongCode = false)}
       mono
@@ -76,19 +76,19 @@
       spellcheck="false"
       enterkeyhint="next"
       maxlength={200}
-      placeholder={t.codePlaceholder}
+      placeholder="K7M-2QD"
     />
   {:else}
     <div class="code">
-      <p class="label">{t.code}</p>
+      <p class="label">{t('code')}</p>
       <p translate="no" class="big mono">{formatRoomCode(code)}</p>
-      <Button tone="quiet" onclick={onchange}>{t.change}</Button>
+      <Button tone="quiet" onclick={onchange}>{t('change')}</Button>
     </div>
   {/if}
   {#if !closed}
     <Field
-      label={t.name}
-      hint={t.nameHint}
+      label={t('name')}
+      hint={t('nameHint')}
       bind:value={name}
       bind:element={nameField}
       oninput={({ currentTarget }) => offerIdField(currentTarget.value)}
@@ -97,16 +97,16 @@
       maxlength={100}
     >
       {#snippet aside()}
-        <Button onclick={pick} aria-label={t.pick} title={t.pick}>
+        <Button onclick={pick} aria-label={t('pick')} title={t('pick')}>
           {#snippet icon()}<Icon path={dices} size={22} />{/snippet}
         </Button>
       {/snippet}
     </Field>
     <details bind:open={isIdOpen}>
-      <summary>{t.addStudentId}</summary>
+      <summary>{t('addStudentId')}</summary>
       <Field
-        label={t.studentId}
-        hint={t.studentIdHint}
+        label={t('studentId')}
+        hint={t('studentIdHint')}
         bind:value={studentId}
         autocomplete="off"
         autocapitalize="none"
@@ -118,8 +118,8 @@
   {/if}
   {#if waiting}
     <div class="waiting" role="status">
-      <p><b>{t.waiting}</b></p>
-      <p>{t.waitingText}</p>
+      <p><b>{t('waiting')}</b></p>
+      <p>{t('waitingText')}</p>
     </div>
   {/if}
   {#if codeError !== null || refused !== null}
@@ -131,11 +131,11 @@
     {/await}
   {:else}
     <Button type="submit" tone="primary" size="l" wide disabled={joining}>
-      {#if waiting}<span>{t.asking}</span>{:else if joining}<span>{t.joining}</span>{:else}<span
-          >{t.join}</span
+      {#if waiting}<span>{t('asking')}</span>{:else if joining}<span>{t('joining')}</span>{:else}<span
+          >{t('join')}</span
         >{/if}
     </Button>
-    <p class="small">{t.recorded} <a href={pathOf({ name: 'check' })}>{common.connection.test}</a></p>
+    <p class="small">{t('recorded')} <a href={pathOf({ name: 'check' })}>{common('connection.test')}</a></p>
   {/if}
 </form>
 

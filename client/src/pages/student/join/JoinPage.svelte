@@ -1,10 +1,11 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { formatRoomCode, parseRoomCode } from '../../../../../shared/classroom/room-code.ts';
-  import { common } from '../../../text/common.ts';
-  import { join as t } from '../../../text/join.ts';
-  import { refusalText } from '../../../text/refusals.ts';
+  import { t } from '../../../text/join/messages.ts';
+  import { t as common } from '../../../text/messages.ts';
+  import { PRODUCT_NAME } from '../../../text/product.ts';
   import type { ConnectionStatus } from '../../../net/status.ts';
+  import { failureText, connectionRefusalText } from '../../../text/refusals/refusal-text.ts';
   import { pathOf } from '../../../ui/router.ts';
   import { router } from '../../../ui/router.svelte.ts';
   import { StudentState } from '../student-state.svelte.ts';
@@ -40,7 +41,7 @@
   onDestroy(() => student?.stop());
 
   const codeError = $derived.by(() => {
-    if (code !== null && room === null) return t.badCode;
+    if (code !== null && room === null) return t('badCode');
     if (student === null) return null;
     return joinError(student.connection.status, student.code);
   });
@@ -54,11 +55,11 @@
     if (status.kind === 'refused') {
       // Somebody with a seat has no wrong code.
       if (status.reason === 'no-room')
-        return (student?.phase === 'joining' ? t.noRoom : t.lostRoom)(formatRoomCode(at));
-      return refusalText(status);
+        return t(student?.phase === 'joining' ? 'noRoom' : 'lostRoom', { code: formatRoomCode(at) });
+      return connectionRefusalText(status);
     }
-    if (status.kind === 'connecting' && status.failed) return t.offline;
-    return status.kind === 'lost' ? t.offline : null;
+    if (status.kind === 'connecting' && status.failed) return t('offline');
+    return status.kind === 'lost' ? t('offline') : null;
   }
 
   async function enter(typed: string, name: string, studentId: string): Promise<void> {
@@ -77,9 +78,9 @@
       const answer = await current.join(name.trim() === '' ? null : name, studentId);
       // Somebody who waited for a free node has gone to another classroom.
       if (student !== current) return;
-      if (answer.ok) announce(t.joinedAs(answer.name, answer.node));
-      else if (answer.code === 'no-answer') refused = t.noAnswer;
-      else if (answer.code !== 'offline') refused = common.refusal[answer.code];
+      if (answer.ok) announce(t('joinedAs', { name: answer.name, node: answer.node }));
+      else if (answer.code === 'no-answer') refused = t('noAnswer');
+      else if (answer.code !== 'offline') refused = failureText(answer);
     }
     joining = false;
   }
@@ -92,12 +93,12 @@
 </script>
 
 {#if student === null || student.phase === 'joining'}
-  <Page title="{t.join} · {common.product}">
+  <Page title="{t('join')} · {PRODUCT_NAME}">
     <JoinCard
       code={room}
       typed={room === null ? (code ?? '') : ''}
       {codeError}
-      refused={refused ?? (student?.lostSeat ? t.lostSeat : null)}
+      refused={refused ?? (student?.lostSeat ? t('lostSeat') : null)}
       closed={isClosed}
       {joining}
       waiting={student?.waiting ?? false}
@@ -110,11 +111,11 @@
 {:else if student.phase === 'seated'}
   <Student {student} />
 {:else}
-  {@const text = codeError ?? (student.seat.changedAct ? t.nextAct : t.finding)}
+  {@const text = codeError ?? (student.seat.changedAct ? t('nextAct') : t('finding'))}
   <div class="wait">
     <p><Sentence {text} /></p>
     <!-- Seen only by somebody who waits for long. -->
-    <a href={pathOf({ name: 'check' })}>{common.connection.test}</a>
+    <a href={pathOf({ name: 'check' })}>{common('connection.test')}</a>
   </div>
 {/if}
 

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { STUDENT_ID_MAX } from '../../../../../shared/wire/event.ts';
-  import { common } from '../../../text/common.ts';
-  import { join } from '../../../text/join.ts';
+  import { t as joinText } from '../../../text/join/messages.ts';
+  import { failureText } from '../../../text/refusals/refusal-text.ts';
   import Button from '../../../ui/Button.svelte';
   import Field from '../../../ui/Field.svelte';
   import { writeStorage } from '../../../ui/storage.ts';
-  import { later } from '../later-words.ts';
+  import { t as phoneText } from '../messages.ts';
   import type { StudentState } from '../student-state.svelte.ts';
 
   /** Lets a student who has already joined add, correct or delete their ID. */
@@ -25,17 +25,20 @@
     event.preventDefault();
     status = '';
     const answer = await student.identify(studentId);
-    error = answer.ok ? null : common.refusal[answer.code];
+    error = answer.ok ? null : failureText(answer);
     if (!answer.ok) return;
     writeStorage('student-id', answer.studentId === '' ? null : answer.studentId);
-    status = later.studentId.saved(answer.studentId);
+    status =
+      answer.studentId === ''
+        ? phoneText('studentId.deleted')
+        : phoneText('studentId.saved', { id: answer.studentId });
   }
 </script>
 
 <form onsubmit={save}>
   <Field
-    label={join.studentId}
-    hint={later.studentId.hint}
+    label={joinText('studentId')}
+    hint={phoneText('studentId.hint')}
     bind:value={studentId}
     {error}
     autocomplete="off"
@@ -43,7 +46,7 @@
     spellcheck="false"
     maxlength={STUDENT_ID_MAX}
   >
-    {#snippet aside()}<Button type="submit">{later.studentId.save}</Button>{/snippet}
+    {#snippet aside()}<Button type="submit">{phoneText('studentId.save')}</Button>{/snippet}
   </Field>
   <p aria-live="polite">{status}</p>
 </form>

@@ -9,8 +9,8 @@
   import OwnPicture from '../picture/OwnPicture.svelte';
   import QuestionCard from '../question/QuestionCard.svelte';
   import ResultCard from '../question/ResultCard.svelte';
+  import { t as voteText } from '../question/messages.ts';
   import { verdictOf } from '../question/result.ts';
-  import { voteWords } from '../question/words.ts';
   import type { StudentState } from '../student-state.svelte.ts';
   import CardButton from './CardButton.svelte';
   import Hearing from './Hearing.svelte';
@@ -64,7 +64,7 @@
       <QuestionCard question={focus.question} {voting} />
     {:else if focus.kind === 'exercise'}
       {#await exerciseCard()}
-        <p class="caption">{voteWords.loading}</p>
+        <p class="caption">{voteText('loading')}</p>
       {:then loaded}
         <loaded.default exercise={focus.exercise} {voting} />
       {:catch}
@@ -77,7 +77,7 @@
       {@render heading(t.yourTurn, focus.card.prompt ?? t.defaultPrompt)}
       {@render node()}
     {:else if focus.kind === 'goal'}
-      {@render heading(voteWords.goal, focus.text)}
+      {@render heading(voteText('goal'), focus.text)}
       {@render node()}
     {:else if focus.kind === 'watch'}
       <h2>{t.watch}</h2>

@@ -6,7 +6,7 @@
   import { sentence } from '../../../text/format.ts';
   import OutcomeMark from '../../../ui/OutcomeMark.svelte';
   import Term from '../Term.svelte';
-  import { student } from '../words.ts';
+  import { ownResultText } from '../request-text.ts';
   import type { LatestRequest } from './lesson-activity.svelte.ts';
   import { lessonWords as t } from './words.ts';
 
@@ -26,7 +26,7 @@
   const details = $derived.by(() => {
     if (record === null) return '';
     const notes =
-      kind === 'ok' && !isRead && record.result !== null ? student.result(record.kind, record.result) : '';
+      kind === 'ok' && !isRead && record.result !== null ? ownResultText(record.kind, record.result) : '';
     return notes || record.reason;
   });
 </script>

@@ -1,8 +1,8 @@
 import { takesVotes, type Foreground } from '../../../../../shared/teaching/foreground.ts';
 import type { Activity, ExerciseActivity } from '../../../../../shared/teaching/slide.ts';
 import type { QuestionView } from '../../../text/questions.ts';
+import { t as voteText } from '../question/messages.ts';
 import { resultOf, verdictOf, type QuestionResult } from '../question/result.ts';
-import { voteWords } from '../question/words.ts';
 import { lessonWords } from './words.ts';
 
 export type LessonCard = NonNullable<Activity['card']>;
@@ -54,13 +54,13 @@ export function headlineOf(focus: Focus): string {
     case 'question':
       return focus.question.text;
     case 'exercise':
-      return focus.exercise.isRevealed ? voteWords.verdict.neutral : focus.exercise.text;
+      return focus.exercise.isRevealed ? voteText('verdict.neutral') : focus.exercise.text;
     case 'turn':
       return `${lessonWords.yourTurn}: ${focus.card.prompt ?? focus.card.button}`;
     case 'goal':
-      return `${voteWords.goal}: ${focus.text}`;
+      return `${voteText('goal')}: ${focus.text}`;
     case 'result':
-      return `${focus.takesVotes ? voteWords.verdict[verdictOf(focus.result)] : ''} ${focus.result.headline}`;
+      return `${focus.takesVotes ? voteText(`verdict.${verdictOf(focus.result)}`) : ''} ${focus.result.headline}`;
     default:
       return lessonWords.lookUp;
   }

@@ -8,8 +8,8 @@
   import Button from '../../../ui/Button.svelte';
   import type { StudentState } from '../student-state.svelte.ts';
   import type { OpenMerge } from './merging.svelte.ts';
+  import { t } from './messages.ts';
   import { readVersions } from './read-versions.ts';
-  import { proposalWords as words } from './words.ts';
 
   /** The conflict as this node sees it, and the student's proposal for it. */
   let { student, merge }: { readonly student: StudentState; readonly merge: OpenMerge } = $props();
@@ -37,9 +37,9 @@
   );
   const isProposed = $derived(draft === null && merge.mine !== null);
   const statusText = $derived.by(() => {
-    if (isProposed) return words.proposed;
-    if (status === 'refused') return words.refused;
-    return status === 'idle' && merge.mine !== null ? words.changed : '';
+    if (isProposed) return t('proposed');
+    if (status === 'refused') return t('refused');
+    return status === 'idle' && merge.mine !== null ? t('changed') : '';
   });
 
   async function read(): Promise<void> {
@@ -66,23 +66,35 @@
   }
 
   onMount(() => void read());
+
+  /** Which of the versions, numbered from 1, contain an item. */
+  function whereText(numbers: readonly number[], total: number): string {
+    const [number] = numbers;
+    if (numbers.length === total) return t('inAll', { total });
+    return number !== undefined && numbers.length === 1
+      ? t('inOne', { number })
+      : t('inSome', { count: numbers.length, total });
+  }
 </script>
 
 <form onsubmit={propose}>
-  <h2>{words.title(merge.key, versions.length)}</h2>
+  <h2>{t('title', { key: merge.key, versions: versions.length })}</h2>
   {#if isReading}
-    <p role="status">{words.reading}</p>
+    <p role="status">{t('reading')}</p>
   {:else}
     {#if versions.length < 2}
-      <p>{words.noConflict}</p>
-      <Button onclick={read}>{words.readAgain}</Button>
+      <p>{t('noConflict')}</p>
+      <Button onclick={read}>{t('readAgain')}</Button>
     {:else if isSet}
       <ol>
-        {#each versions as version, i (i)}<li><b>{words.version(i + 1)}</b> {valueText(version)}</li>{/each}
+        {#each versions as version, i (i)}<li>
+            <b>{t('version', { number: i + 1 })}</b>
+            {valueText(version)}
+          </li>{/each}
       </ol>
     {/if}
     <fieldset disabled={status === 'sending'}>
-      <legend>{isSet ? words.items : words.value}</legend>
+      <legend>{isSet ? t('items') : t('value')}</legend>
       {#each candidates as item (item)}
         {@const numbers = versions.flatMap((version, i) => ([version].flat().includes(item) ? i + 1 : []))}
         {@const stake = stakes.findLast(({ value }) => isSet && value === item)}
@@ -94,11 +106,11 @@
             onchange={() => toggle(item)}
           />
           <bdi>{valueText(item)}</bdi>
-          {#if isSet && versions.length > 1}<small>{words.where(numbers, versions.length)}</small>{/if}
+          {#if isSet && versions.length > 1}<small>{whereText(numbers, versions.length)}</small>{/if}
           {#if stake !== undefined}
             <span class="stake">
-              {words.stake(requestLabel(stake))}
-              {#if keep.includes(item) === (stake.kind === 'remove')}<b>{words.undoesStake}</b>{/if}
+              {t('stake', { request: requestLabel(stake) })}
+              {#if keep.includes(item) === (stake.kind === 'remove')}<b>{t('undoesStake')}</b>{/if}
             </span>
           {/if}
         </label>
@@ -116,7 +128,7 @@
           wide
           disabled={status === 'sending' || (!isSet && keep.length === 0)}
         >
-          {status === 'sending' ? words.sending : merge.mine === null ? words.propose : words.change}
+          {status === 'sending' ? t('sending') : merge.mine === null ? t('propose') : t('change')}
         </Button>
       {/if}
     </footer>

@@ -2,8 +2,8 @@
   import { untrack } from 'svelte';
   import Stage from '../../../diagrams/stage/Stage.svelte';
   import type { OwnNodeView } from '../own-node-view.ts';
+  import { t } from './messages.ts';
   import { ownSceneOf } from './own-scene.ts';
-  import { pictureWords as words } from './words.ts';
 
   /** What this node has lately sent and heard. */
   const { nodeView }: { readonly nodeView: OwnNodeView } = $props();
@@ -23,7 +23,7 @@
 </script>
 
 <section class="card" aria-labelledby="exchange-title">
-  <h3 id="exchange-title" class="eyebrow">{words.title}</h3>
+  <h3 id="exchange-title" class="eyebrow">{t('title')}</h3>
   <div><Stage {scene} /></div>
 </section>
 

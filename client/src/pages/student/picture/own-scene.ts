@@ -6,7 +6,7 @@ import type { StoryStep } from '../../../../../shared/scene/story/model.ts';
 import type { NodeId, Stored } from '../../../../../shared/sim/operation.ts';
 import type { OwnNodeView } from '../own-node-view.ts';
 import { isAnswer, type OwnMessage } from './exchange.ts';
-import { pictureWords as words } from './words.ts';
+import { t } from './messages.ts';
 
 /** Where the peers stand around the node, by their number. A phone has no room for more. */
 const PLACES: readonly (readonly (readonly [number, number])[])[] = [
@@ -47,10 +47,10 @@ export function ownSceneOf({
     return { ...stepOf(message, id, messages.slice(i + 1)), start: beat, end: beat + 1 };
   });
   const nodes = [
-    { ...cardOf(id, view.leader === id), label: words.you(id), isFocused: true },
+    { ...cardOf(id, view.leader === id), label: t('you', { node: id }), isFocused: true },
     ...shown.map((peer): SceneNode => ({
       ...cardOf(peer.id, false),
-      notes: peer.silent ? [{ text: words.silent, tone: 'warning' }] : [],
+      notes: peer.silent ? [{ text: t('silent'), tone: 'warning' }] : [],
     })),
   ];
   const places = [[shown.length === 1 ? 16 : 50, 50] as const, ...(PLACES[shown.length - 1] ?? [])];
@@ -65,7 +65,7 @@ export function ownSceneOf({
     ],
     groups: [{ name: null, label: null, nodes, meter: null }],
     story: { steps, keyframes: [], times: Array<number>(beat + 2).fill(0), activity: [] },
-    summary: more === 0 ? [] : [{ text: words.more(more), tone: 'plain' }],
+    summary: more === 0 ? [] : [{ text: t('more', { count: more }), tone: 'plain' }],
     ...{ links: [], meter: null, versions: null },
   };
 }

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { StudentState } from '../student-state.svelte.ts';
   import QuestionCard from './QuestionCard.svelte';
+  import { t } from './messages.ts';
   import { resultOf, verdictOf } from './result.ts';
-  import { voteWords as t } from './words.ts';
 
   /** The class's question above the node. Once voting is over it folds to one line, which a tap opens. */
   let { student }: { readonly student: StudentState } = $props();
@@ -15,7 +15,7 @@
   <div class="card"><QuestionCard {question} {voting} /></div>
 {:else if question?.kind === 'goal' && question.is !== 'graded'}
   <div class="card goal">
-    {t.goal}:
+    {t('label.goal')}
     <h2 dir="auto">{question.text}</h2>
   </div>
 {:else if question !== null}
@@ -25,13 +25,13 @@
     <details class="card">
       <summary>
         {#if question.is !== 'graded'}
-          {#if mine === null}{t.didNotVote}{:else}<b>{t.yourAnswer}:</b> <bdi>{mine}</bdi>{/if}
+          {#if mine === null}{t('didNotVote')}{:else}<b>{t('label.yourAnswer')}</b> <bdi>{mine}</bdi>{/if}
         {:else if verdict === 'neutral'}
-          <b>{t.verdict.neutral}:</b> <bdi>{headline}</bdi>
+          <b>{t('label.result')}</b> <bdi>{headline}</bdi>
         {:else if question.kind === 'goal'}
-          <b class={verdict}>{t.goalVerdict[verdict]}</b>
+          <b class={verdict}>{t(`goalVerdict.${verdict}`)}</b>
         {:else}
-          <b class={verdict}>{t.verdict[verdict]}</b> {t.answer}: <bdi>{headline}</bdi>
+          <b class={verdict}>{t(`verdict.${verdict}`)}</b> {t('label.answer')} <bdi>{headline}</bdi>
         {/if}
       </summary>
       <QuestionCard {question} {voting} />

@@ -1,15 +1,15 @@
 <script lang="ts">
   import Icon from '../../../ui/Icon.svelte';
   import { x } from '../../../ui/icons.ts';
+  import { t } from './messages.ts';
   import type { LostVote } from './voting.svelte.ts';
-  import { voteWords as t } from './words.ts';
 
   let { lost, ondismiss }: { readonly lost: LostVote; readonly ondismiss: () => void } = $props();
 </script>
 
 <div>
-  <p role="alert">{t.lost[lost]}</p>
-  <button type="button" aria-label={t.dismiss} onclick={ondismiss}><Icon path={x} size={20} /></button>
+  <p role="alert">{t(`lost.${lost}`)}</p>
+  <button type="button" aria-label={t('dismiss')} onclick={ondismiss}><Icon path={x} size={20} /></button>
 </div>
 
 <style>

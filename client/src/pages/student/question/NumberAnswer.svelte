@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { questionWords, type QuestionView } from '../../../text/questions.ts';
+  import { type QuestionView, numberLabel } from '../../../text/questions.ts';
   import Button from '../../../ui/Button.svelte';
   import Field from '../../../ui/Field.svelte';
+  import { t } from './messages.ts';
   import { parseWholeNumber } from './parse-number.ts';
   import type { Voting } from './voting.svelte.ts';
-  import { voteWords as t } from './words.ts';
 
   /** An answer that is a whole number within a span. */
   type Props = {
@@ -15,7 +15,7 @@
 
   let typed = $state<string | null>(null);
   let error = $state<string | null>(null);
-  const label = $derived(questionWords.numberLabel(span.min, span.max, span.unit));
+  const label = $derived(numberLabel(span.min, span.max, span.unit));
   const text = $derived(typed ?? String(voting.mine ?? ''));
   const isDraft = $derived(parseWholeNumber(text) !== voting.mine);
 
@@ -24,8 +24,9 @@
   function submit(event: SubmitEvent): void {
     event.preventDefault();
     const answer = parseWholeNumber(text);
-    if (answer === null) error = t.notWhole;
-    else if (answer < span.min || answer > span.max) error = t.outOfRange(span.min, span.max);
+    if (answer === null) error = t('notWhole');
+    else if (answer < span.min || answer > span.max)
+      error = t('outOfRange', { min: span.min, max: span.max });
     else voting.answer(answer);
   }
 </script>
@@ -41,7 +42,7 @@
     enterkeyhint="send"
     maxlength={40}
   />
-  <Button type="submit" tone="primary" size="l" wide>{t.sendNumber}</Button>
+  <Button type="submit" tone="primary" size="l" wide>{t('sendNumber')}</Button>
 </form>
 
 <style>

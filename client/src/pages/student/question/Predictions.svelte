@@ -4,14 +4,14 @@
   import type { PastQuestion } from '../../../../../shared/wire/past-question.ts';
   import Results from '../../../features/results/Results.svelte';
   import { resultsWords } from '../../../features/results/words.ts';
-  import { answerText, happenedIn, questionWords } from '../../../text/questions.ts';
+  import { answerText, happenedIn, decidingRequestText } from '../../../text/questions.ts';
   import { fetchQuestions } from '../../../net/questions.ts';
   import Button from '../../../ui/Button.svelte';
   import Icon from '../../../ui/Icon.svelte';
   import { check, x } from '../../../ui/icons.ts';
   import { SeatToken } from '../token.ts';
+  import { t } from './messages.ts';
   import { verdictOf } from './result.ts';
-  import { voteWords as t } from './words.ts';
 
   /** This student's answers in the class so far, act by act, with what happened and why. */
   type Props = {
@@ -48,23 +48,25 @@
         {@const happened = happenedIn(question)}
         <li class={verdict}>
           {#if verdict !== 'neutral'}
-            <p class="mark"><Icon path={verdict === 'right' ? check : x} size={18} />{t.mark[verdict]}</p>
+            <p class="mark">
+              <Icon path={verdict === 'right' ? check : x} size={18} />{t(`mark.${verdict}`)}
+            </p>
           {/if}
           <p class="text" dir="auto">{question.text}</p>
           {#if answers !== ''}
-            <p><b>{t.yourAnswer}:</b> <bdi>{answers}</bdi></p>
+            <p><b>{t('label.yourAnswer')}</b> <bdi>{answers}</bdi></p>
           {:else if question.kind !== 'goal'}
-            <p>{t.didNotVote}</p>
+            <p>{t('didNotVote')}</p>
           {/if}
           {#if happened !== null}
-            <p><b>{t.answer}:</b> <bdi>{happened}</bdi></p>
+            <p><b>{t('label.answer')}</b> <bdi>{happened}</bdi></p>
           {:else if question.gradable}
-            <p>{t.pending}</p>
+            <p>{t('pending')}</p>
           {/if}
           {#if question.by !== null || question.why !== null}
             <details>
-              <summary>{t.why}</summary>
-              {#if question.by !== null}<p>{questionWords.by(question.by)}</p>{/if}
+              <summary>{t('why')}</summary>
+              {#if question.by !== null}<p>{decidingRequestText(question.by)}</p>{/if}
               {#if question.why !== null}<p dir="auto">{question.why}</p>{/if}
             </details>
           {/if}
@@ -96,7 +98,7 @@
 {/snippet}
 
 {#await request}
-  {#if title === undefined}<p>{t.loading}</p>{/if}
+  {#if title === undefined}<p>{t('loading')}</p>{/if}
 {:then questions}
   {#if questions.length > 0}
     {@const graded = questions.filter(
@@ -105,18 +107,20 @@
     <section aria-label={title}>
       {#if title !== undefined}<h3>{title}</h3>{/if}
       {#if graded.length > 0}
-        <p class="score">{t.score(graded.filter(({ isRight }) => isRight).length, graded.length)}</p>
+        <p class="score">
+          {t('score', { right: graded.filter(({ isRight }) => isRight).length, total: graded.length })}
+        </p>
       {/if}
       {@render byAct(questions)}
     </section>
   {:else if title === undefined}
-    <p>{t.none}</p>
+    <p>{t('none')}</p>
   {:else}
     {@render byAct([])}
   {/if}
 {:catch}
-  <p role="alert">{t.loadFailed}</p>
-  <Button onclick={() => (request = load(code))}>{t.retry}</Button>
+  <p role="alert">{t('loadFailed')}</p>
+  <Button onclick={() => (request = load(code))}>{t('retry')}</Button>
   {@render byAct([])}
 {/await}
 

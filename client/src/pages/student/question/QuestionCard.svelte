@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { questionWords, type QuestionView } from '../../../text/questions.ts';
+  import { type QuestionView, numberText } from '../../../text/questions.ts';
   import Choices from './Choices.svelte';
   import NumberAnswer from './NumberAnswer.svelte';
   import ResultCard from './ResultCard.svelte';
+  import { t } from './messages.ts';
   import { resultOf } from './result.ts';
   import type { Voting } from './voting.svelte.ts';
-  import { voteWords as t } from './words.ts';
 
   /** The class's question in any state, in a lesson or in free play. */
   type Props = { readonly question: QuestionView; readonly voting: Voting };
@@ -14,17 +14,17 @@
   const isOpen = $derived(question.is === 'open');
   const mine = $derived(voting.mine);
   const label = $derived.by(() => {
-    if (question.kind === 'goal') return t.goal;
-    if (!isOpen) return t.closed;
-    if (question.vote === 2) return t.secondVote;
-    return question.gradable ? t.predict : t.poll;
+    if (question.kind === 'goal') return t('goal');
+    if (!isOpen) return t('closed');
+    if (question.vote === 2) return t('secondVote');
+    return question.gradable ? t('predict') : t('poll');
   });
   const status = $derived.by(() => {
-    if (question.kind === 'goal') return t.goalOpen;
-    if (!isOpen) return mine === null ? t.noAnswer : t.final;
-    if (voting.progress !== null) return t[voting.progress];
-    if (mine !== null) return t.received;
-    return question.span === null ? t.choose : '';
+    if (question.kind === 'goal') return t('goalOpen');
+    if (!isOpen) return mine === null ? t('noAnswer') : t('final');
+    if (voting.progress !== null) return t(voting.progress);
+    if (mine !== null) return t('received');
+    return question.span === null ? t('choose') : '';
   });
 </script>
 
@@ -41,7 +41,7 @@
         {/key}
       {/if}
       {#if mine !== null}
-        <p class="number">{t.yourAnswer}: <bdi>{questionWords.number(mine, question.span.unit)}</bdi></p>
+        <p class="number">{t('label.yourAnswer')} <bdi>{numberText(mine, question.span.unit)}</bdi></p>
       {/if}
     {:else if question.kind === 'choice'}
       <Choices choices={question.choices} {mine} {isOpen} onanswer={(choice) => voting.answer(choice)} />

@@ -1,8 +1,8 @@
 <script lang="ts">
   import Icon from '../../../ui/Icon.svelte';
   import { check, x } from '../../../ui/icons.ts';
+  import { t } from './messages.ts';
   import { verdictOf, type QuestionResult } from './result.ts';
-  import { voteWords as t } from './words.ts';
 
   /** A graded question: the student's verdict, then the answer, term and explanation that everybody gets. */
   type Props = {
@@ -20,16 +20,16 @@
     {#if verdict !== 'neutral'}
       <span class="mark"><Icon path={verdict === 'right' ? check : x} size={26} /></span>
     {/if}
-    {takesVotes || verdict === 'neutral' ? t.verdict[verdict] : t.goalVerdict[verdict]}
+    {takesVotes || verdict === 'neutral' ? t(`verdict.${verdict}`) : t(`goalVerdict.${verdict}`)}
   </h2>
   <p class="question" dir="auto">{result.question}</p>
   <p class="headline" dir="auto">{result.headline}</p>
   {#if result.mine !== null}
-    <p class="mine">{t.yourAnswer}: <bdi>{result.mine}</bdi></p>
+    <p class="mine">{t('label.yourAnswer')} <bdi>{result.mine}</bdi></p>
   {:else if takesVotes}
-    <p class="mine">{t.didNotVote}</p>
+    <p class="mine">{t('didNotVote')}</p>
   {/if}
-  {#if result.changed}<p class="changed">{t.changed}</p>{/if}
+  {#if result.changed}<p class="changed">{t('changed')}</p>{/if}
   {#if result.term !== null}
     <dl class="card">
       <dt dir="auto">{result.term.name}</dt>
@@ -38,7 +38,7 @@
   {/if}
   {#if result.explanation !== ''}
     <div class="card">
-      <h3 class="eyebrow">{t.why}</h3>
+      <h3 class="eyebrow">{t('why')}</h3>
       <p dir="auto">{result.explanation}</p>
     </div>
   {/if}

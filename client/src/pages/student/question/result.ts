@@ -1,6 +1,6 @@
 import type { Activity } from '../../../../../shared/teaching/slide.ts';
-import { answerText, happenedIn, questionWords, type QuestionView } from '../../../text/questions.ts';
-import { voteWords } from './words.ts';
+import { answerText, happenedIn, type QuestionView, decidingRequestText } from '../../../text/questions.ts';
+import { t } from './messages.ts';
 
 export type QuestionResult = NonNullable<Activity['result']>;
 export type Verdict = 'right' | 'wrong' | 'neutral';
@@ -16,10 +16,10 @@ export function resultOf(question: QuestionView): QuestionResult {
   const past = { ...question, unit: span?.unit ?? '', found: span?.found ?? null, right: right ?? [] };
   return {
     question: text,
-    headline: happenedIn(past) ?? voteWords.notGraded,
+    headline: happenedIn(past) ?? t('notGraded'),
     mine: mine === null ? null : answerText(past, mine),
     isRight,
-    explanation: [by === null ? '' : questionWords.by(by), why ?? ''].join(' ').trim(),
+    explanation: [by === null ? '' : decidingRequestText(by), why ?? ''].join(' ').trim(),
     term: null,
     changed: false,
   };

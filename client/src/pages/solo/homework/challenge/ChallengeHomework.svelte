@@ -4,7 +4,7 @@
   import { TASKS } from '../../../../../../shared/challenges/tasks.ts';
   import Workbench from '../../../../features/challenges/Workbench.svelte';
   import { Workspace } from '../../../../features/challenges/workspace.svelte.ts';
-  import { common } from '../../../../text/common.ts';
+  import { PRODUCT_NAME } from '../../../../text/product.ts';
   import Button from '../../../../ui/Button.svelte';
   import Dialog from '../../../../ui/Dialog.svelte';
   import { BrowserProgress } from '../browser-progress.svelte.ts';
@@ -32,7 +32,7 @@
   });
 </script>
 
-<svelte:head><title>{t.homework}: {title} · {common.product}</title></svelte:head>
+<svelte:head><title>{t.homework}: {title} · {PRODUCT_NAME}</title></svelte:head>
 <svelte:window onstorage={(event) => progress.follow(event)} />
 
 <!-- A new editor, because Undo would bring a deleted program back. -->

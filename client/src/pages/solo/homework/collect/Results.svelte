@@ -1,8 +1,8 @@
 <script lang="ts">
+  import { PRODUCT_NAME } from '../../../../text/product.ts';
   import { saveText } from '../../../../ui/download.ts';
   import Button from '../../../../ui/Button.svelte';
   import Page from '../../../../ui/Page.svelte';
-  import { common } from '../../../../text/common.ts';
   import FileButton from '../FileButton.svelte';
   import Programs from './Programs.svelte';
   import { programRows } from './programs.ts';
@@ -63,7 +63,7 @@
   }}
 />
 
-<Page title="{t.title} · {common.product}" wide>
+<Page title="{t.title} · {PRODUCT_NAME}" wide>
   <div class="results">
     <h1>{t.title}</h1>
     <p>{t.noProof}</p>

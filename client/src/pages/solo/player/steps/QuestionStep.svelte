@@ -2,11 +2,11 @@
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import Picture from '../../../../features/slides/Picture.svelte';
   import { t } from '../../../../features/slides/messages.ts';
-  import { questionWords } from '../../../../text/questions.ts';
+  import { numberText } from '../../../../text/questions.ts';
   import Choices from '../../../student/question/Choices.svelte';
   import NumberAnswer from '../../../student/question/NumberAnswer.svelte';
+  import { t as voteText } from '../../../student/question/messages.ts';
   import type { Voting } from '../../../student/question/voting.svelte.ts';
-  import { voteWords } from '../../../student/question/words.ts';
   import Lead from './Lead.svelte';
 
   type Props = {
@@ -29,7 +29,7 @@
 </Lead>
 {#if scene !== null}<div data-area="picture"><Picture {scene} /></div>{/if}
 {#if question.kind !== 'goal'}
-  <div data-area="detail" role="group" aria-label={voteWords.yourAnswer}>
+  <div data-area="detail" role="group" aria-label={voteText('yourAnswer')}>
     {#if decided !== null}
       <Choices choices={question.choices} mine={decided.option} isOpen onanswer={decided.onchoose} />
     {:else if question.kind === 'choice'}
@@ -37,7 +37,7 @@
     {:else if current?.span}
       {#if isOpen}<NumberAnswer span={current.span} {voting} />{/if}
       {#if mine !== null}
-        <p role="status">{voteWords.yourAnswer}: <b>{questionWords.number(mine, current.span.unit)}</b></p>
+        <p role="status">{voteText('yourAnswer')}: <b>{numberText(mine, current.span.unit)}</b></p>
       {/if}
     {/if}
   </div>

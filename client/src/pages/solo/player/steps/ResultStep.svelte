@@ -3,7 +3,7 @@
   import Evidence from '../../../../features/slides/Evidence.svelte';
   import Picture from '../../../../features/slides/Picture.svelte';
   import { t } from '../../../../features/slides/messages.ts';
-  import { voteWords } from '../../../student/question/words.ts';
+  import { t as voteText } from '../../../student/question/messages.ts';
   import type { Playthrough } from '../playthrough.svelte.ts';
   import Lead from './Lead.svelte';
   import Term from './Term.svelte';
@@ -55,11 +55,11 @@
   {:else}
     <Lead
       text={goal === null || verdict === 'neutral'
-        ? voteWords.verdict[verdict]
-        : voteWords.goalVerdict[verdict]}
+        ? voteText(`verdict.${verdict}`)
+        : voteText(`goalVerdict.${verdict}`)}
     >
       {#if picture === undefined}<p class="question" dir="auto">{question.text}</p>{/if}
-      {#if mine !== null}<p class={['answer', verdict]}>{voteWords.yourAnswer}: <bdi>{mine}</bdi></p>{/if}
+      {#if mine !== null}<p class={['answer', verdict]}>{voteText('yourAnswer')}: <bdi>{mine}</bdi></p>{/if}
       {#if content.headline !== mine}
         <p class="answer">
           {#if verdict === 'wrong' && goal === null}{t('rightAnswer')}:{/if}

@@ -1,5 +1,6 @@
-/** Text of questions and results on a phone. */
-export const voteWords = {
+import { defineMessages } from '../../../text/define-messages.ts';
+
+export const t = defineMessages({
   predict: 'Make your prediction',
   poll: 'Question',
   secondVote: 'Talk to your neighbours, then vote again',
@@ -12,22 +13,23 @@ export const voteWords = {
   received: 'Your answer is in. You can change it until voting closes.',
   final: 'Your answer is in. Look at the wall.',
   noAnswer: 'You did not vote. Look at the wall.',
-  lost: {
-    'not-sent': 'Your answer was not sent before voting closed.',
-    unconfirmed: 'The connection dropped as you voted. Your answer may not have been counted.',
-  },
+  'lost.not-sent': 'Your answer was not sent before voting closed.',
+  'lost.unconfirmed': 'The connection dropped as you voted. Your answer may not have been counted.',
   dismiss: 'Dismiss',
 
   notWhole: 'Enter a whole number, in digits.',
-  outOfRange: (min: number, max: number): string => `Enter a number from ${min} to ${max}.`,
+  outOfRange: 'Enter a number from {min} to {max}.',
   sendNumber: 'Answer',
   yourAnswer: 'Your answer',
 
   goal: 'Your goal',
   goalOpen: 'Send requests to make it happen.',
 
-  verdict: { right: 'You called it.', wrong: 'Not this time.', neutral: 'The result' },
-  goalVerdict: { right: 'Goal reached.', wrong: 'Goal not reached.' },
+  'verdict.right': 'You called it.',
+  'verdict.wrong': 'Not this time.',
+  'verdict.neutral': 'The result',
+  'goalVerdict.right': 'Goal reached.',
+  'goalVerdict.wrong': 'Goal not reached.',
   notGraded: 'The run did not decide it, so no answer is right or wrong.',
   didNotVote: 'You did not vote.',
   why: 'Why',
@@ -35,12 +37,17 @@ export const voteWords = {
     'Extra requests or faults changed the outcome in your cluster. Answers are graded on the question as it was asked.',
 
   predictions: 'Your predictions',
-  score: (right: number, of: number): string => `${right} of ${of} right`,
-  mark: { right: 'Right', wrong: 'Wrong' },
-  answer: 'Answer',
+  score: '{right} of {total} right',
+  'mark.right': 'Right',
+  'mark.wrong': 'Wrong',
   pending: 'No result yet.',
   loading: 'Loading…',
   none: 'Your answers will appear here after the first vote.',
   loadFailed: 'Couldn’t load your predictions. Check your connection.',
   retry: 'Try again',
-} as const;
+
+  'label.yourAnswer': 'Your answer:',
+  'label.answer': 'Answer:',
+  'label.result': 'The result:',
+  'label.goal': 'Your goal:',
+});

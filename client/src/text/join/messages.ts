@@ -1,9 +1,9 @@
-/** The text of the join page. */
-export const join = {
+import { defineMessages } from '../define-messages.ts';
+
+export const t = defineMessages({
   title: 'Join a classroom',
   code: 'Room code',
   codeHint: 'Your instructor shows it on the wall.',
-  codePlaceholder: 'K7M-2QD',
   change: 'Change',
   name: 'Your name',
   nameHint: 'Optional. Everybody in the room may see it.',
@@ -21,10 +21,10 @@ export const join = {
   asking: 'Waiting for a free node…',
 
   badCode: 'A room code has six letters and digits, like K7M-2QD.',
-  noRoom: (code: string) => `No classroom with code ${code}. Check the wall and try again.`,
-  lostRoom: (code: string) => `This server no longer has your classroom ${code}. Tell your instructor.`,
+  noRoom: 'No classroom with code {code}. Check the wall and try again.',
+  lostRoom: 'This server no longer has your classroom {code}. Tell your instructor.',
   offline: 'Can’t reach the server. Trying again…',
   noAnswer: 'The server didn’t respond. Press Join again.',
   lostSeat: 'Your seat was released while you were away. You can join again.',
-  joinedAs: (name: string, node: string) => `You’re in: ${name}, node ${node}.`,
-} as const;
+  joinedAs: 'You’re in: {name}, node {node}.',
+});

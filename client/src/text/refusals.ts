@@ -1,1 +1,0 @@
-export { connectionRefusalText as refusalText } from './refusals/refusal-text.ts';

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { Reason } from '../canvas/prediction.ts';
 import { RequestId } from '../engine/request-id.ts';
 import { DecidingRequest } from './deciding-request.ts';
 import { Question } from './question.ts';
@@ -11,6 +12,8 @@ export const ClusterGrade = v.strictObject({
   by: v.nullable(DecidingRequest),
   /** The mechanism behind the answer, or the reason why there is none. */
   why: v.optional(v.string()),
+  /** For a canvas prediction: the facts behind `why`. */
+  reason: v.optional(Reason),
   /** Nothing that the question is about happened after it was asked, so the run before it was graded. */
   isPast: v.optional(v.literal(true)),
 });

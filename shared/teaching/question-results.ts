@@ -1,4 +1,5 @@
 import { keysOf, lookUp } from '../base/table.ts';
+import type { Prediction } from '../canvas/prediction.ts';
 import { explanationOf, isRight, optionAt, optionsOf } from './answers.ts';
 import type { AskedQuestion, ClusterGrade } from './asked-question.ts';
 import type { DecidingRequest } from './deciding-request.ts';
@@ -99,6 +100,16 @@ export function findingsOf(asked: AskedQuestion, grades: readonly (ClusterGrade 
     // A lesson explains itself to everybody.
     why: role !== null && asked.is === 'graded' ? (question.explains ?? null) : withScope(explained, decided),
   };
+}
+
+/** The facts of a canvas prediction, with the reason that `findingsOf` explains. Null for any other question. */
+export function predictionFacts(
+  { question: { topic } }: AskedQuestion,
+  grades: readonly (ClusterGrade | undefined)[],
+): Prediction | null {
+  if (topic?.kind !== 'canvas') return null;
+  const explained = grades.find((grade) => (grade?.right ?? null) !== null) ?? grades[0];
+  return { premise: topic.premise ?? null, reason: explained?.reason ?? null };
 }
 
 /** Which options of a fork were played; null for any other question. */

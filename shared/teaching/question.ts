@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { Premise } from '../canvas/prediction.ts';
 import { VOTE_SUBJECTS } from '../canvas/votes.ts';
 import { Name } from '../sim/operation.ts';
 import { Fact } from './fact.ts';
@@ -43,7 +44,12 @@ const Topic = v.variant('kind', [
 export type Topic = v.InferOutput<typeof Topic>;
 
 /** What a partition does to a cell of the canvas, from this picture on. */
-const CanvasTopic = v.strictObject({ kind: v.literal('canvas'), picture: Answer });
+const CanvasTopic = v.strictObject({
+  kind: v.literal('canvas'),
+  picture: Answer,
+  premise: v.optional(Premise),
+});
+export type CanvasTopic = v.InferOutput<typeof CanvasTopic>;
 
 /** The class's opinion about a picture. */
 const CanvasVoteTopic = v.strictObject({

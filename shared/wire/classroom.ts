@@ -14,7 +14,7 @@ import { DECIDING_EVENT, DECISION_CUES, EXTRA_TIME_EVENT } from './deciding.ts';
 import { ENDING_EVENT } from './ending.ts';
 import { Count, Deep, type Contract } from './event.ts';
 import { LESSON_EVENT } from './lesson.ts';
-import { QUESTION_EVENT } from './question.ts';
+import { PREDICTION_EVENT, QUESTION_EVENT } from './question.ts';
 import { Refusal, Reply } from './refusals.ts';
 import { SLIDE_EVENT, SlideCue, WhatIfCue } from './slides.ts';
 import { InstructorCommand, PersonId, WATCH_EVENTS } from './watch.ts';
@@ -138,6 +138,7 @@ const CLASSROOM_EVENTS = {
   },
   server: {
     question: QUESTION_EVENT,
+    prediction: PREDICTION_EVENT,
     lesson: LESSON_EVENT,
     slide: SLIDE_EVENT,
     unmarked: UNMARKED_EVENT,

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { Prediction } from '../canvas/prediction.ts';
 import { DecidingRequest } from '../teaching/deciding-request.ts';
 import { Count } from './event.ts';
 import { QuestionKind } from './question.ts';
@@ -27,6 +28,8 @@ export const PastQuestion = v.object({
   /** The operation that decided it. Null if nobody tried. */
   by: v.nullable(DecidingRequest),
   why: v.nullable(v.string()),
+  /** For a canvas prediction: its rule and reason as facts. */
+  prediction: v.optional(Prediction),
   /** A student's own answer in each vote: a choice's index, or a number. Null for everyone else. */
   mine: v.nullable(v.array(v.nullable(Count))),
   /** Whether their last answer was right. Null if that cannot be determined. */

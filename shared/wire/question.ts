@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { Prediction } from '../canvas/prediction.ts';
 import { DecidingRequest } from '../teaching/deciding-request.ts';
 import { Count, type ServerEvent } from './event.ts';
 
@@ -51,4 +52,11 @@ export const QUESTION_EVENT = {
     ),
   }),
   text: 'The current question, sent in full on every change; null when there is none.',
+} as const satisfies ServerEvent;
+
+/** Released pages refuse new fields in `question`, but ignore new events. */
+export const PREDICTION_EVENT = {
+  roles: ['student', 'instructor', 'screen'],
+  schema: v.strictObject({ question: Count, prediction: Prediction }),
+  text: 'The rule and, once it is graded, the reason of a canvas prediction as facts. Sent just before the `question` with that number.',
 } as const satisfies ServerEvent;

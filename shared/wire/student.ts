@@ -7,7 +7,7 @@ import { DECISION_EVENTS } from './decisions.ts';
 import { Count, Deep, GONE, PersonName, StudentId, Token, type Contract, type Limit } from './event.ts';
 import type { FlatInputs } from './frame.ts';
 import { PAINTING_EVENTS } from './painting.ts';
-import { QUESTION_EVENT } from './question.ts';
+import { PREDICTION_EVENT, QUESTION_EVENT } from './question.ts';
 import { Recorded, Reply } from './refusals.ts';
 import { ACTIVITY_EVENT } from './slides.ts';
 import type { PackedSeat } from '../engine/api.ts';
@@ -150,6 +150,7 @@ export const STUDENT_EVENTS = {
       text: "The student's place in the current act. For a new act, it is sent before `seat`.",
     },
     question: QUESTION_EVENT,
+    prediction: PREDICTION_EVENT,
     card: {
       roles: ['student'],
       schema: v.strictObject({ request: v.nullable(Request) }),

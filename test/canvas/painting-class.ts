@@ -17,8 +17,13 @@ export class PaintingClass {
 
   private constructor(readonly room: VirtualClass) {}
 
-  static async open(system: string, students: number, nodes = nodesFor(students)): Promise<PaintingClass> {
-    const form = { system, workload: 'canvas', nodes, seed: 5, overflow: 'share' };
+  static async open(
+    system: string,
+    students: number,
+    nodes = nodesFor(students),
+    knobs = {},
+  ): Promise<PaintingClass> {
+    const form = { system, knobs, workload: 'canvas', nodes, seed: 5, overflow: 'share' };
     return new PaintingClass(await VirtualClass.open({ form }, students));
   }
 

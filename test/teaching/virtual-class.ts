@@ -14,6 +14,7 @@ import { Medium, openMemoryStore } from './memory-store.ts';
 
 const VIEWS = [
   'question',
+  'prediction',
   'card',
   'activity',
   'slide',

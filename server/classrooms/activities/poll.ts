@@ -1,6 +1,6 @@
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import { message, type Message } from '../views/publisher.ts';
-import { studentQuestion, watcherQuestion } from '../views/question-view.ts';
+import { predictionView, studentQuestion, watcherQuestion } from '../views/question-view.ts';
 import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
 
 const CUES = ['ask', 'again', 'close', 'reveal', 'grade', 'dismiss'] as const;
@@ -33,10 +33,16 @@ export function pollActivity({ stored, act, polls, goals, guide }: ActivityDeps)
       const { shown } = questions;
       if (shown === null) return [NO_QUESTION];
       // When the class is over, phones list everything that was asked.
-      if (viewer.role === 'student')
-        return [act.ended ? NO_QUESTION : sharedMessage(studentQuestion(shown, viewer.person, roster))];
-      const question = watcherQuestion(shown, roster, act.clusters, viewer.role === 'instructor');
-      return [message('question', { question })];
+      if (viewer.role === 'student' && act.ended) return [NO_QUESTION];
+      const person = viewer.role === 'student' ? viewer.person : null;
+      const question =
+        person === null
+          ? message('question', {
+              question: watcherQuestion(shown, roster, act.clusters, viewer.role === 'instructor'),
+            })
+          : sharedMessage(studentQuestion(shown, person, roster));
+      const facts = predictionView(shown, person, roster);
+      return facts === null ? [question] : [message('prediction', facts), question];
     },
   };
 }

@@ -1,6 +1,6 @@
 import { canonical } from '../../../shared/base/json.ts';
 import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
-import { decideCanvas } from '../../../shared/teaching/guidance/canvas-question.ts';
+import { decideCanvas } from '../../../shared/teaching/guidance/decide-canvas.ts';
 import type { Ruling, Undecided } from '../../../shared/teaching/guidance/ruling.ts';
 import { topicOf } from '../../../shared/teaching/guidance/topic.ts';
 import type { Topic } from '../../../shared/teaching/question.ts';
@@ -72,8 +72,8 @@ export class GuideQuestions {
     if (asked === undefined || asked.is === 'graded' || topic?.kind !== 'canvas') return;
     if (!clusters().some(({ id }) => id in asked.askedAt)) return;
     const grades = clusters().flatMap(({ id, sequencer }) => {
-      const ruling = decideCanvas(sequencer.simulation, topic.picture);
-      return ruling === null ? [] : [[id, { ...ruling, by: null }] as const];
+      const grade = decideCanvas(sequencer.simulation, topic);
+      return grade === null ? [] : [[id, grade] as const];
     });
     if (grades.length > 0)
       await questions.apply({ kind: 'grade', index, grades: Object.fromEntries(grades), changed: [] });

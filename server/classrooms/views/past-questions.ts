@@ -9,6 +9,7 @@ import {
   gradeFor,
   isAnswerRight,
   finalVotes,
+  predictionFacts,
   voteResults,
 } from '../../../shared/teaching/question-results.ts';
 import type { PastQuestion } from '../../../shared/wire/past-question.ts';
@@ -41,6 +42,8 @@ export function pastQuestions(
     const isDecided = Object.keys(asked.grades).length > 0;
     if (asked.is === 'open' || !(requester.is === 'instructor' || isDecided || last !== null)) return [];
     const { question, votes } = asked;
+    const grades = person === null ? allGrades(asked) : [gradeFor(asked, clusters)];
+    const prediction = predictionFacts(asked, grades);
     return [
       {
         number: i + 1,
@@ -50,7 +53,8 @@ export function pastQuestions(
         ...(superseded.has(asked) ? { isSuperseded: true } : {}),
         ...describeQuestion(asked),
         unit: question.number?.unit ?? '',
-        ...findingsOf(asked, person === null ? allGrades(asked) : [gradeFor(asked, clusters)]),
+        ...findingsOf(asked, grades),
+        ...(prediction === null ? {} : { prediction }),
         mine: person === null ? null : finalVotes(votes).map((round) => reportedAnswer(asked, round[person])),
         isRight: isAnswerRight(asked, last, clusters),
         votes: requester.is === 'instructor' ? votesOf(asked, roster, requester.names) : null,

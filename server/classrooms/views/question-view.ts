@@ -8,6 +8,7 @@ import {
   findingsOf,
   gradeFor,
   isAnswerRight,
+  predictionFacts,
 } from '../../../shared/teaching/question-results.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
@@ -85,6 +86,18 @@ export function watcherQuestion(
     answered: isGoal ? null : { count, of },
     counts: isInstructor || isRevealed(asked) ? countsOf(asked.question, votes) : null,
   };
+}
+
+/** Null unless the question is a canvas prediction. `person`: null for a wall or console. */
+export function predictionView(
+  { index, asked }: Shown,
+  person: PersonId | null,
+  roster: Roster,
+): ServerPayload<'prediction'> | null {
+  if (asked.question.topic?.kind !== 'canvas') return null;
+  const grades = person === null ? allGrades(asked) : [gradeFor(asked, roster.clustersOf(person))];
+  const prediction = predictionFacts(asked, asked.is === 'graded' ? grades : []);
+  return prediction && { question: index + 1, prediction };
 }
 
 function commonPart(

@@ -1,63 +1,40 @@
 import { assess } from '../../analysis/situation.ts';
-import { latestPicture } from '../../canvas/picture.ts';
-import { catchUpOf, lostStrokes, resultOf } from '../../canvas/results.ts';
-import { hasError, isDelayed, promisedTwice } from '../../canvas/strokes.ts';
-import { cellsWere } from '../../canvas/words.ts';
+import { OUTCOMES, type Premise } from '../../canvas/prediction.ts';
+import { premiseStatements } from '../../canvas/rule-statements.ts';
+import { strokeRuleOf } from '../../canvas/stroke-rule.ts';
 import type { Simulation } from '../../engine/api.ts';
+import type { NamedGroup } from '../../analysis/sides.ts';
 import { TEXT_MAX, type Question } from '../question.ts';
-import { twoSides } from './layout.ts';
-import { rulesOf } from './rules.ts';
-import type { Ruling } from './ruling.ts';
-import { layoutWords } from './words.ts';
-
-/** Stored votes depend on this order. No system can give the first answer: that is the theorem. */
-const CHOICES = [
-  'The second painter is told “taken” at once',
-  'At least one of them waits or gets an error',
-  'One stroke vanishes, after both were told “yours”',
-  'Two versions remain, after both were told “yours”',
-] as const;
-const [UNAVAILABLE, LOST, CONFLICT] = [1, 2, 3];
+import { CHOICE_TEXTS, QUESTION_TEXT, statementText } from './canvas-words.ts';
+import { countOn, twoSides, votersOf } from './layout.ts';
 
 /** The prediction before a round of the canvas. Null if the system has no rule to predict from. */
 export function canvasQuestion(simulation: Simulation, picture: number): Question | null {
-  const rules = rulesOf(simulation.plan);
-  if (rules === null) return null;
-  const sides = twoSides(simulation, assess(simulation));
-  const sizes =
-    sides && layoutWords.sizes(sides[0].name, sides[0].nodes.length, sides[1].name, sides[1].nodes.length);
-  const ask = 'During the cut, both sides paint the same cell. What happens?';
-  const text = [rules.write, rules.dependsOn === 'majority' ? sizes : rules.heal, ask]
-    .filter(Boolean)
-    .join(' ');
+  const premise = premiseOf(simulation);
+  if (premise === null) return null;
+  const sentences = [...premiseStatements(premise).map(statementText), QUESTION_TEXT];
+  while (sentences.join(' ').length > TEXT_MAX) sentences.shift();
   return {
-    text: text.length > TEXT_MAX ? `${rules.write} ${ask}` : text,
-    choices: CHOICES.map((choice) => ({ text: choice })),
-    topic: { kind: 'canvas', picture },
+    text: sentences.join(' '),
+    choices: OUTCOMES.map((outcome) => ({ text: CHOICE_TEXTS[outcome] })),
+    topic: { kind: 'canvas', picture, premise },
   };
 }
 
-/** `first`: the picture that was blank when the question was asked. Null until a round since then has played out. */
-export function decideCanvas(simulation: Simulation, first: number): Omit<Ruling, 'at'> | null {
-  const { world, plan, now } = simulation;
-  const picture = latestPicture(world.operations);
-  if (picture === null || picture.number < first) return null;
-  if (catchUpOf(simulation, assess(simulation), picture).state === 'running') return null;
-  const result = resultOf(simulation, picture);
-  const { strokes, conflicts } = result;
-  if (strokes.every(({ operation }) => operation.invoked > (world.wholeSince ?? 0))) return null;
-  const rules = rulesOf(plan);
-  const twice = promisedTwice(strokes).size;
-  const promises = `${cellsWere(twice)} promised twice. ${rules?.heal ?? ''}`.trim();
-  if (twice > 0 && conflicts.length > 0)
-    return { right: CONFLICT, why: `${promises} Neither had seen the other.` };
-  if (twice > 0 && lostStrokes(result).length > 0) return { right: LOST, why: promises };
-  if (twice > 0)
-    return { right: null, why: 'The copies have not settled who keeps the cells that were promised twice.' };
-  if (strokes.some((stroke) => hasError(stroke) || isDelayed(stroke, now)))
-    return {
-      right: UNAVAILABLE,
-      why: `${rules?.write ?? ''} The cut kept some strokes from getting that far.`,
-    };
-  return { right: null, why: 'No cell was painted on both sides of the cut.' };
+/** The cluster's rule, and the groups that **Cut** will separate. */
+export function premiseOf(simulation: Simulation): Premise | null {
+  const rule = strokeRuleOf(simulation.plan);
+  if (rule === null) return null;
+  const voters = votersOf(simulation);
+  const sides = twoSides(simulation, assess(simulation));
+  const sideOf = (side: NamedGroup): { name: string; voters: number } => ({
+    name: side.name,
+    voters: countOn(side, voters),
+  });
+  // Spares and removed members run, but do not vote.
+  const hasNonVoters = rule.needs.kind === 'majority' && voters.length < simulation.world.nodes.length;
+  return {
+    rule: hasNonVoters ? { ...rule, needs: { kind: 'voters' } } : rule,
+    sides: sides && [sideOf(sides[0]), sideOf(sides[1])],
+  };
 }

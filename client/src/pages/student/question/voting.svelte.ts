@@ -1,6 +1,7 @@
 import { takesVotes } from '../../../../../shared/teaching/foreground.ts';
 import type { QuestionView } from '../../../text/questions.ts';
 import type { RequestResult, Connection } from '../../../net/connection.ts';
+import { onQuestion } from '../../../net/on-question.ts';
 import { sendWithRetry } from '../../../net/send-with-retry.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';
 
@@ -28,7 +29,7 @@ export class Voting {
   constructor(connection: Connection) {
     this.#connection = connection;
     this.#sync = new SyncState(connection, 'question');
-    this.#unsubscribe = connection.on('question', ({ question }) => this.#onQuestion(question));
+    this.#unsubscribe = onQuestion(connection, (question) => this.#onQuestion(question));
   }
 
   get question(): QuestionView | null {

@@ -1,0 +1,81 @@
+import type { Outcome, Premise, StrokeRule } from './prediction.ts';
+import { isExclusive } from './stroke-rule.ts';
+
+/** One sentence of a rule: a message key and its arguments. */
+export type Statement = {
+  readonly key:
+    | `write.${StrokeRule['write']}`
+    | `needs.${StrokeRule['needs']['kind']}`
+    | `heal.${StrokeRule['heal']}`
+    | `exception.${NonNullable<StrokeRule['exception']>}`
+    | `sides.${'nodes' | 'voters'}`
+    | 'unmarked';
+  readonly values: Readonly<Record<string, string | number>>;
+};
+
+const OUTCOME_OF_HEAL: Readonly<Record<StrokeRule['heal'], Outcome | null>> = {
+  'one-history': null,
+  'later-wins': 'lost',
+  'keeps-one': 'lost',
+  'replaces-seen': 'conflict',
+  unsettled: null,
+};
+
+/** What the premise implies for a cell that both sides paint. Null if that depends on timing or placement. */
+export function impliedOutcome({ rule: { needs, heal, exception }, sides }: Premise): Outcome | null {
+  if (exception !== undefined) return null;
+  if (isExclusive(needs)) return 'unavailable';
+  if (needs.kind === 'copies') return null;
+  if (needs.kind === 'any-nodes') {
+    if (sides === null) return null;
+    if (sides.some(({ voters }) => voters < needs.count)) return 'unavailable';
+  }
+  return OUTCOME_OF_HEAL[heal];
+}
+
+/** The whole rule, for a teacher who chooses a system. */
+export function fullRule(rule: StrokeRule): Statement[] {
+  return [writeOf(rule), needsOf(rule), ...exceptionOf(rule), healOf(rule)];
+}
+
+/** Who must agree, and whatever else decides a contested cell. */
+export function shortRule(rule: StrokeRule): Statement[] {
+  const hasRivals = rule.exception === undefined && !isExclusive(rule.needs);
+  return [needsOf(rule), ...exceptionOf(rule), ...(hasRivals ? [healOf(rule)] : [])];
+}
+
+/** What a student needs for the prediction, and no more. */
+export function premiseStatements(premise: Premise): Statement[] {
+  const { rule } = premise;
+  // These two say how a stroke is checked in words that the class knows by then.
+  const isSelfExplanatory = rule.needs.kind === 'majority' || rule.needs.kind === 'own-node';
+  return [
+    ...(isSelfExplanatory ? [] : [writeOf(rule)]),
+    ...shortRule(rule),
+    ...sidesOf(premise),
+    ...(impliedOutcome(premise) === null ? [{ key: 'unmarked', values: {} } as const] : []),
+  ];
+}
+
+function writeOf({ write }: StrokeRule): Statement {
+  return { key: `write.${write}`, values: {} };
+}
+
+function needsOf({ needs: { kind, ...values } }: StrokeRule): Statement {
+  return { key: `needs.${kind}`, values };
+}
+
+function healOf({ heal }: StrokeRule): Statement {
+  return { key: `heal.${heal}`, values: {} };
+}
+
+function exceptionOf({ exception }: StrokeRule): Statement[] {
+  return exception === undefined ? [] : [{ key: `exception.${exception}`, values: {} }];
+}
+
+function sidesOf({ rule: { needs }, sides }: Premise): Statement[] {
+  if (sides === null || !['majority', 'voters', 'any-nodes'].includes(needs.kind)) return [];
+  const [a, b] = sides;
+  const values = { a: a.name, inA: a.voters, b: b.name, inB: b.voters };
+  return [{ key: needs.kind === 'voters' ? 'sides.voters' : 'sides.nodes', values }];
+}

@@ -1,0 +1,111 @@
+import { assess } from '../../analysis/situation.ts';
+import { latestPicture } from '../../canvas/picture.ts';
+import { OUTCOMES, type Outcome, type Premise, type Reason } from '../../canvas/prediction.ts';
+import { catchUpOf, resultOf, type JudgedStroke } from '../../canvas/results.ts';
+import { impliedOutcome } from '../../canvas/rule-statements.ts';
+import { hasError, isDelayed, promisedTwice } from '../../canvas/strokes.ts';
+import { groupBy } from '../../checker/history.ts';
+import type { Simulation } from '../../engine/api.ts';
+import type { ClusterGrade } from '../asked-question.ts';
+import type { CanvasTopic } from '../question.ts';
+import { premiseOf } from './canvas-question.ts';
+import { reasonText } from './canvas-words.ts';
+import { votersOf } from './layout.ts';
+
+type Strokes = readonly JudgedStroke[];
+
+/** What a round showed. `outcome` is null if none of the choices describes it. */
+type Observation = { readonly outcome: Outcome | null; readonly reason: Reason };
+
+/**
+ * Grades a prediction by the first round since it was asked; null until one has played out. An answer is marked only if
+ * the run gave it and the stated rule implied it, so that nobody loses a mark for reasoning correctly.
+ */
+export function decideCanvas(simulation: Simulation, topic: CanvasTopic): ClusterGrade | null {
+  const { world } = simulation;
+  const picture = latestPicture(world.operations);
+  const own = premiseOf(simulation);
+  if (own === null || picture === null || picture.number < topic.picture) return null;
+  if (catchUpOf(simulation, assess(simulation), picture).state === 'running') return null;
+  const { strokes } = resultOf(simulation, picture);
+  if (strokes.every(({ operation }) => operation.invoked > (world.wholeSince ?? 0))) return null;
+
+  const stated = topic.premise ?? own;
+  const implied = impliedOutcome(stated);
+  const { outcome, reason } = isAnotherRule(stated, own)
+    ? { outcome: null, reason: { kind: 'other-rule' } as const }
+    : observe(simulation, strokes, stated);
+  const right = outcome !== null && outcome === implied ? OUTCOMES.indexOf(outcome) : null;
+  return { right, by: null, why: reasonText(reason), reason };
+}
+
+/** Two systems can run side by side, and the question states the rule of the first. */
+function isAnotherRule(stated: Premise, own: Premise): boolean {
+  return impliedOutcome(stated) !== impliedOutcome({ ...own, sides: stated.sides });
+}
+
+function observe(simulation: Simulation, strokes: Strokes, premise: Premise): Observation {
+  const expectsWaiting = impliedOutcome(premise) === 'unavailable';
+  const twice = promisedTwice(strokes);
+  const promises = strokes.filter(({ answer, cell }) => answer === 'yours' && twice.has(cell));
+  const contested = [...groupBy(promises, ({ cell }) => cell).values()];
+  const heldUp = strokes.filter((stroke) => hasError(stroke) || isDelayed(stroke, simulation.now));
+  const count = heldUp.length;
+  // Without a conditional write, two strokes on one side can cross even though the other side has to wait.
+  const isIncidental = (rivals: Strokes): boolean =>
+    expectsWaiting && count > 0 && new Set(rivals.map(({ group }) => group)).size === 1;
+  if (!contested.every(isIncidental)) return afterDoublePromises(contested);
+  if (count === 0) return { outcome: null, reason: { kind: 'untested' } };
+  const outcome = 'unavailable';
+  if (!expectsWaiting) return { outcome, reason: { kind: 'held-up', count } };
+  if (premise.rule.needs.kind === 'impossible') return { outcome, reason: { kind: 'refused', count } };
+  return {
+    outcome,
+    reason: minorityReason(simulation, strokes, heldUp, premise) ?? { kind: 'unreachable', count },
+  };
+}
+
+/** `contested`: for each cell, the strokes that were told “yours”. */
+function afterDoublePromises(contested: readonly Strokes[]): Observation {
+  const count = contested.length;
+  const fates = new Set(contested.flat().map(({ fate }) => fate));
+  if (fates.has('conflicting')) return { outcome: 'conflict', reason: { kind: 'both-kept', count } };
+  if (!fates.has('lost')) return { outcome: null, reason: { kind: 'unsettled', count } };
+  // A clock that runs ahead, or a failover, can let the earlier stroke win.
+  const hasLaterWon = contested.every((rivals) => rivals.at(-1)?.fate === 'kept');
+  return { outcome: 'lost', reason: { kind: hasLaterWon ? 'later-won' : 'one-kept', count } };
+}
+
+/** Null unless the cut ran between the groups, and held up a group that lacks a majority. */
+function minorityReason(
+  simulation: Simulation,
+  strokes: Strokes,
+  heldUp: Strokes,
+  { rule }: Premise,
+): Reason | null {
+  if (rule.needs.kind !== 'majority' && rule.needs.kind !== 'voters') return null;
+  if (!wasCutBetweenGroups(simulation, strokes)) return null;
+  const allVoters = votersOf(simulation);
+  const votersIn = (group: string): number =>
+    (simulation.world.groups[group] ?? []).filter((node) => allVoters.includes(node)).length;
+  const side = heldUp.find(({ group }) => 2 * votersIn(group) <= allVoters.length)?.group;
+  if (side === undefined) return null;
+  const count = heldUp.filter(({ group }) => group === side).length;
+  const others = strokes.filter(({ group }) => group !== side);
+  // An election holds up a few strokes on the other side too. If it held up all, the minority is not the whole story.
+  if (others.length > 0 && others.length === heldUp.length - count) return null;
+  const kind = rule.needs.kind === 'majority' ? 'no-majority' : 'no-voting-majority';
+  return { kind, side, voters: votersIn(side), of: allVoters.length, count };
+}
+
+/** The network has healed by now, but a write's snapshot names the first node on its side. */
+function wasCutBetweenGroups({ world, writeSnapshots = [] }: Simulation, strokes: Strokes): boolean {
+  const groupOf = new Map(strokes.map(({ operation, group }) => [operation, group]));
+  const matches = writeSnapshots.flatMap(({ position, side }) => {
+    const operation = world.operations[position];
+    const group = operation && groupOf.get(operation);
+    if (group === undefined || side === null) return [];
+    return [world.nodes.find((node) => world.groups[group]?.includes(node)) === side.first];
+  });
+  return matches.length > 0 && matches.every(Boolean);
+}

@@ -10,6 +10,7 @@ import type { CanvasView } from '../../../shared/wire/canvas.ts';
 import type { ActClusterSummary } from '../../../shared/wire/classroom.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { Connection } from '../net/connection.ts';
+import { onQuestion } from '../net/on-question.ts';
 import type { QuestionView } from '../text/questions.ts';
 import type { MergeView } from '../../../shared/wire/merge.ts';
 import type { LiveCluster } from './live-cluster.svelte.ts';
@@ -96,7 +97,7 @@ export class ClassroomState {
       connection.on('merge', (merge) => (this.#merge = merge)),
       connection.on('canvas', (canvas) => (this.#canvas = canvas)),
       connection.on('ending', (ending) => (this.ending = ending)),
-      connection.on('question', ({ question }) => (this.question = question)),
+      onQuestion(connection, (question) => (this.question = question)),
       connection.on('slide', ({ slide, notes }) => {
         this.slide = slide;
         this.notes = notes;

@@ -1,15 +1,11 @@
-import type { Prediction } from '../../../shared/canvas/prediction.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
+import type { QuestionView } from '../text/questions.ts';
 import type { Connection } from './connection.ts';
-
-type QuestionWithFacts = NonNullable<ServerPayload<'question'>['question']> & {
-  readonly prediction?: Prediction;
-};
 
 /** Reports the current question together with the facts that the server sends just before it. Returns `unsubscribe`. */
 export function onQuestion(
   connection: Pick<Connection, 'on'>,
-  handler: (question: QuestionWithFacts | null) => void,
+  handler: (question: QuestionView | null) => void,
 ): () => void {
   let facts: ServerPayload<'prediction'> | null = null;
   const subscriptions = [

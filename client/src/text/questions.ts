@@ -1,3 +1,4 @@
+import type { Prediction } from '../../../shared/canvas/prediction.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { PastQuestion } from '../../../shared/wire/past-question.ts';
 import { storedOutcomeKind, type DecidingRequest } from '../../../shared/teaching/deciding-request.ts';
@@ -5,7 +6,10 @@ import { operationText, optionsText } from './operations.ts';
 import { t } from './questions/messages.ts';
 
 /** A question to the class, as the server sends it. */
-export type QuestionView = NonNullable<ServerPayload<'question'>['question']>;
+export type QuestionView = NonNullable<ServerPayload<'question'>['question']> & {
+  /** The facts of a canvas prediction. */
+  readonly prediction?: Prediction;
+};
 
 /** The request that decided a question, in a sentence. */
 export function decidingRequestText(deciding: DecidingRequest): string {

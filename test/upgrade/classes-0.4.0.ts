@@ -2,7 +2,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { CUT, HEAL, post, studentIn, type Instructor } from './client.ts';
 import { fixturesOf, readJson } from './fixtures.ts';
-import { resumeClass, type Serve } from './resume-class.ts';
+import { marksIn, resumeClass, type Serve } from './resume-class.ts';
 
 const FIXTURES = fixturesOf('0.4.0');
 /** Within an hour after the fixtures were written. */
@@ -13,10 +13,6 @@ export const NEXT_WEEK = Date.parse('2027-01-04T02:30Z');
 const FAST = { kind: 'pace', perMille: 10_000 };
 
 const wordsOf = (lesson: string) => readJson(FIXTURES, 'lessons', `${lesson}.json`).words;
-
-/** Each student's final marks: R is right, W wrong, and a dash unanswered. The first is for a poll before the upgrade. */
-const marksIn = ({ students }): string[] =>
-  students.map(({ marks }) => marks.map((mark) => (mark === null ? '-' : mark.final ? 'R' : 'W')).join(''));
 
 /** Resumes the class in which four students have proposed a merge, and writes it. */
 export async function finishMerge(fixture: string, serve: Serve, date: number): Promise<void> {
@@ -41,7 +37,10 @@ async function grade(instructor: Instructor) {
   return (await instructor.waitFor('question', ({ question }) => question?.is === 'graded')).question;
 }
 
-/** Tests that the classes which version 0.4.0 left in a store open whole and can be finished. */
+/**
+ * Tests that the classes which version 0.4.0 left in a store open whole and can be finished. Each student's first mark
+ * is for a poll before the upgrade.
+ */
 export function testClassesOf040(store: 'folder' | 'redis', serve: Serve): void {
   const resume = (name: string) => resumeClass(path.join(FIXTURES, store, name), serve, SAME_DAY);
 

@@ -6,6 +6,7 @@ import { clockSetTo } from '../support/set-date.ts';
 import { testClassesOf020 } from './classes-0.2.0.ts';
 import { testClassesOf032 } from './classes-0.3.2.ts';
 import { testClassesOf040 } from './classes-0.4.0.ts';
+import { testClassesOf050 } from './classes-0.5.0.ts';
 
 async function serve(fixture: string, date: number): Promise<string> {
   const folder = await temporaryFolder();
@@ -16,3 +17,4 @@ async function serve(fixture: string, date: number): Promise<string> {
 describe('classes that version 0.2.0 left in a data folder', () => testClassesOf020('folder', serve));
 describe('classes that version 0.3.2 left in a data folder', () => testClassesOf032('folder', serve));
 describe('classes that version 0.4.0 left in a data folder', () => testClassesOf040('folder', serve));
+describe('classes that version 0.5.0 left in a data folder', () => testClassesOf050('folder', serve));

@@ -5,6 +5,7 @@ import { envSettingDate } from '../support/set-date.ts';
 import { testClassesOf020 } from './classes-0.2.0.ts';
 import { testClassesOf032 } from './classes-0.3.2.ts';
 import { testClassesOf040 } from './classes-0.4.0.ts';
+import { testClassesOf050 } from './classes-0.5.0.ts';
 import { readJson } from './fixtures.ts';
 import { restoreRedis } from './redis-dump.ts';
 
@@ -17,3 +18,4 @@ async function serve(fixture: string, date: number): Promise<string> {
 describe('classes that version 0.2.0 left in Redis', () => testClassesOf020('redis', serve));
 describe('classes that version 0.3.2 left in Redis', () => testClassesOf032('redis', serve));
 describe('classes that version 0.4.0 left in Redis', () => testClassesOf040('redis', serve));
+describe('classes that version 0.5.0 left in Redis', () => testClassesOf050('redis', serve));

@@ -61,3 +61,7 @@ export async function resumeClass(fixture: string, serve: Serve, date: number) {
   }
   return { url, saved, instructor, students, questions, gradebook };
 }
+
+/** Each student's final marks: R is right, W wrong, and a dash unanswered. */
+export const marksIn = ({ students }): string[] =>
+  students.map(({ marks }) => marks.map((mark) => (mark === null ? '-' : mark.final ? 'R' : 'W')).join(''));

@@ -8,6 +8,8 @@ import { Release } from './writer/release.ts';
 import { SCENARIOS as SCENARIOS_0_2_0 } from './writer/scenarios-0.2.0.ts';
 import { SCENARIOS as SCENARIOS_0_3_2 } from './writer/scenarios-0.3.2.ts';
 import { SCENARIOS as SCENARIOS_0_4_0 } from './writer/scenarios-0.4.0.ts';
+import { SCENARIOS as SCENARIOS_0_5_0 } from './writer/scenarios-0.5.0.ts';
+import { writeSlideLinks } from './writer/slide-links.ts';
 
 /*
  * node scripts/run.mjs test/upgrade/write-fixtures.ts CHECKOUT FOLDER
@@ -26,6 +28,11 @@ const WRITERS: Record<string, (release: Release) => Promise<unknown>> = {
     await writeClasses(release, SCENARIOS_0_4_0);
     await writeBackupAndExport(release, SCENARIOS_0_4_0['mid-merge']);
     await writeBrowserFixtures040(release);
+  },
+  '0.5.0': async (release) => {
+    await writeClasses(release, SCENARIOS_0_5_0);
+    await writeBackupAndExport(release, SCENARIOS_0_5_0['canvas-merge']);
+    await writeSlideLinks(release);
   },
 };
 

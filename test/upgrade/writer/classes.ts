@@ -31,7 +31,8 @@ async function interrupt(
   const extras = await play(instructor, students, url, room);
   // The instructor's summary of the classroom arrives at most four times a second.
   await sleep(500);
-  if ([instructor, ...students].some(({ socket }) => socket.disconnected))
+  const hasEnded = 'ending' in instructor.latest;
+  if (!hasEnded && [instructor, ...students].some(({ socket }) => socket.disconnected))
     throw new Error('a client lost its connection, so what it saw last is out of date');
   const { classroom, lesson, question, slide, deciding, merge } = instructor.latest;
   const read = async (route: string) =>
@@ -47,12 +48,14 @@ async function interrupt(
       slide: slide?.slide,
       deciding,
       merge: merge?.merge,
+      canvas: instructor.latest['canvas']?.canvas,
       plot: instructor.latest['challenge-plot']?.plot,
     },
     questions: (await read('questions')).questions,
     // Version 0.2.0 has neither slides nor a gradebook.
     gradebook: slide === undefined ? undefined : await read('gradebook'),
-    students: students.map(({ token, latest: { seat, part, question, turn, moves, merging, activity } }) => {
+    students: students.map(({ token, latest }) => {
+      const { seat, part, question, turn, moves, merging, activity, painting } = latest;
       const vote = question?.question?.mine ?? null;
       return {
         token,
@@ -63,6 +66,7 @@ async function interrupt(
         rounds: moves?.rounds,
         merging: merging?.open,
         exercise: activity?.activity?.exercise,
+        painting: painting?.painting,
       };
     }),
   };

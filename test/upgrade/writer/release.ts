@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { pathToFileURL } from 'node:url';
 import { readJson } from '../fixtures.ts';
 
 /** A built checkout of a release, and the folder that receives its fixtures. */
@@ -30,7 +31,9 @@ export class Release {
       env: { HOST: '127.0.0.1', PORT: '0', LAG_MAX_MS: '600000', ...env },
       stdio: ['ignore', 'pipe', 'inherit'],
     });
-    process.prependListener('exit', () => child.kill('SIGKILL'));
+    const kill = () => child.kill('SIGKILL');
+    process.prependListener('exit', kill);
+    child.once('exit', () => process.off('exit', kill));
     let output = '';
     child.stdout.on('data', (chunk) => (output += chunk));
     while (!/listening on \d+/.test(output)) {
@@ -45,6 +48,11 @@ export class Release {
   run(args: string[], input?: Uint8Array) {
     const options = { cwd: this.#checkout, env: {}, input, encoding: 'utf8' } as const;
     return JSON.parse(execFileSync(process.execPath, ['bin/quorum-call.mjs', ...args], options));
+  }
+
+  /** Loads one of the release's source files. */
+  import(file: string) {
+    return import(pathToFileURL(path.join(this.#checkout, file)).href);
   }
 
   pathOf(fixture: string): string {

@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
+import { dryRun } from '../../client/src/features/lesson-picker/dry-run.ts';
+import { parseAddress } from '../../client/src/pages/solo/address.ts';
+import { fixturesOf, readJson } from './fixtures.ts';
+
+const decks = new Map();
+
+function deckOf(lesson: string | object) {
+  const json = JSON.stringify(CATALOGUE.find(({ id }) => id === lesson)?.file ?? lesson);
+  if (!decks.has(json)) decks.set(json, dryRun(json).played?.deck);
+  return decks.get(json);
+}
+
+test('every slide link and embed code of version 0.5.0 opens the same kind of slide', () => {
+  const links = readJson(fixturesOf('0.5.0'), 'slide-links.json');
+  expect(Object.keys(links).length).toBeGreaterThan(300);
+  for (const [link, kind] of Object.entries(links)) {
+    const address = parseAddress(new URL(link, 'http://classroom.test'));
+    expect(address.kind, link).toBe('deck');
+    const slide = deckOf(address.lesson)?.slides.find(({ id }) => id === address.slide);
+    expect(slide?.content.kind, link).toBe(kind);
+  }
+});

@@ -1,3 +1,4 @@
+import { guestSource } from '#guest-source';
 import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-emscripten-core';
 import * as v from 'valibot';
 import { LIBRARY } from '../../shared/challenges/library.ts';
@@ -8,15 +9,9 @@ import {
   type Slip,
   type Streams,
 } from '../../shared/challenges/sandbox.ts';
+import { FILE_NAME, HOOKS, ONE_FILE } from './constants.ts';
 import { OUT_OF_MEMORY, type FixedMemory } from './fixed-memory.ts';
-import { BYTES } from './guest/bytes.ts';
-import { DIAGNOSTICS } from './guest/diagnostics.ts';
-import { EVENTS } from './guest/events.ts';
-import { FILES } from './guest/files.ts';
-import { NODE_API } from './guest/node-api.ts';
-import { FILE_NAME, RUNTIME } from './guest/runtime.ts';
-import { STREAMS } from './guest/streams.ts';
-import { VALUES } from './guest/values.ts';
+import type { GuestFile } from './guest-source/guest-file.ts';
 import { hashHex } from './hash.ts';
 import { explainError } from './source/explain-error.ts';
 import { moduleSource } from './source/imports.ts';
@@ -31,7 +26,10 @@ const SOURCE_CHARACTERS_PER_WORK_UNIT = 100;
 const JOBS_PER_SLICE = 100;
 const SLIP_LENGTH_MAX = 300;
 
-const INSTALLERS = [BYTES, VALUES, EVENTS, STREAMS, FILES, NODE_API];
+const INSTALLERS: readonly GuestFile[] = ['bytes', 'values', 'events', 'streams', 'files', 'node-api'];
+/** The installer of the diagnostics, and the helpers that it takes. */
+const DIAGNOSTICS: readonly GuestFile[] = ['diagnostics', 'json-losses', 'probes'];
+const GUEST_CONSTANTS = JSON.stringify({ FILE_NAME, HOOKS, ONE_FILE, SLIP_KINDS });
 
 const Findings = v.pipe(
   v.string(),
@@ -76,20 +74,19 @@ export class Interpreter {
     const context = runtime.newContext();
     this.#context = context;
     this.#memory = memory;
-    const evaluate = (code: string): QuickJSHandle =>
-      context.unwrapResult(context.evalCode(code, 'sandbox', { type: 'global' }));
     const guest = context.unwrapResult(
       context.callFunction(
-        evaluate(RUNTIME),
+        this.#evaluate(guestSource('runtime')),
         context.undefined,
         this.#createHost(),
-        evaluate(`[${INSTALLERS.join()}]`),
+        this.#evaluate(`(${GUEST_CONSTANTS})`),
+        ...INSTALLERS.map((file) => this.#evaluate(guestSource(file))),
       ),
     );
     this.#guest = Object.fromEntries(
       GUEST_FUNCTIONS.map((name) => [name, context.getProp(guest, name)]),
     ) as Record<GuestFunction, QuickJSHandle>;
-    evaluate(`{ ${LIBRARY}; globalThis.node = node; }`);
+    this.#evaluate(`{ ${LIBRARY}; globalThis.node = node; }`);
 
     const names = context.getString(
       context.unwrapResult(context.callFunction(this.#guest.exportNames, context.undefined)),
@@ -106,8 +103,8 @@ export class Interpreter {
     this.#call('start', seed, clockOffset);
     if (!source.hasProbes) return;
     const context = this.#context;
-    const install = context.unwrapResult(context.evalCode(DIAGNOSTICS, 'sandbox', { type: 'global' }));
-    context.unwrapResult(context.callFunction(this.#guest.diagnose, context.undefined, install));
+    const parts = DIAGNOSTICS.map((file) => this.#evaluate(guestSource(file)));
+    context.unwrapResult(context.callFunction(this.#guest.diagnose, context.undefined, parts));
   }
 
   /** Ends a process that ran with probes, and returns what they found. */
@@ -152,6 +149,10 @@ export class Interpreter {
   get #running(): ProcessState {
     if (this.#process === null) throw new Error('the interpreter has not been started');
     return this.#process;
+  }
+
+  #evaluate(code: string): QuickJSHandle {
+    return this.#context.unwrapResult(this.#context.evalCode(code, 'sandbox', { type: 'global' }));
   }
 
   #load({ code, type }: PreparedSource): void {

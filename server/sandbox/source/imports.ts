@@ -1,7 +1,6 @@
 import type { ImportDeclaration, Program } from 'acorn';
 import type { Crash } from '../../../shared/challenges/sandbox.ts';
-import { ONE_FILE } from '../guest/node-api.ts';
-import { HOOKS } from '../guest/runtime.ts';
+import { HOOKS, ONE_FILE } from '../constants.ts';
 import type { Wrapper } from './rewrite.ts';
 
 /** The modules that Node.js loads without the `node:` prefix, whether or not the sandbox has them. */

@@ -1,6 +1,6 @@
 import type { Function as FunctionNode, Statement } from 'acorn';
 import { simple } from 'acorn-walk';
-import { HOOKS } from '../guest/runtime.ts';
+import { HOOKS } from '../constants.ts';
 import type { Wrapper } from './rewrite.ts';
 import { quoteCode, type ParsedSource } from './parse.ts';
 

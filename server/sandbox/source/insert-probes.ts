@@ -1,10 +1,10 @@
 import type { AnyNode, BinaryExpression, CallExpression, MemberExpression } from 'acorn';
 import { ancestor } from 'acorn-walk';
-import { HOOKS } from '../guest/runtime.ts';
+import { HOOKS } from '../constants.ts';
 import { quoteCode, type ParsedSource } from './parse.ts';
 import type { Wrapper } from './rewrite.ts';
 
-/** Passes an expression through a function of `guest/probes.ts`. */
+/** Passes an expression through a function of `guest/probes.js`. */
 type Probe = readonly [name: string, node: AnyNode, ...args: (string | number | boolean)[]];
 
 const ENUMERATING_FUNCTIONS = ['keys', 'values', 'entries', 'assign', 'hasOwn'];

@@ -1,17 +1,26 @@
-/** `EventEmitter`, `EventTarget` and `AbortController` in the sandbox, as source text. */
-export const EVENTS = String.raw`() => {
+/** `EventEmitter`, `EventTarget` and `AbortController` in the sandbox. */
+(function installEvents() {
   const LISTENERS = Symbol('listeners');
   const tableOf = (emitter) => (emitter[LISTENERS] ??= new Map());
-  function chain() { return this; }
+  function chain() {
+    return this;
+  }
 
   // Not a class, so that older code can call it as a function.
   function EventEmitter() {}
   const emitter = Object.assign(EventEmitter.prototype, {
-    listeners(event) { return this[LISTENERS]?.get(event) ?? []; },
-    listenerCount(event) { return this.listeners(event).length; },
-    eventNames() { return [...tableOf(this).keys()]; },
+    listeners(event) {
+      return this[LISTENERS]?.get(event) ?? [];
+    },
+    listenerCount(event) {
+      return this.listeners(event).length;
+    },
+    eventNames() {
+      return [...tableOf(this).keys()];
+    },
     on(event, listener) {
-      if (typeof listener !== 'function') throw new TypeError('the listener for ' + String(event) + ' must be a function');
+      if (typeof listener !== 'function')
+        throw new TypeError('the listener for ' + String(event) + ' must be a function');
       tableOf(this).set(event, [...this.listeners(event), listener]);
       return this;
     },
@@ -44,32 +53,49 @@ export const EVENTS = String.raw`() => {
   Object.assign(emitter, { addListener: emitter.on, removeListener: emitter.off });
 
   class Event {
-    constructor(type) { this.type = String(type); }
+    constructor(type) {
+      this.type = String(type);
+    }
   }
   class CustomEvent extends Event {
-    constructor(type, options) { super(type); this.detail = options?.detail ?? null; }
+    constructor(type, options) {
+      super(type);
+      this.detail = options?.detail ?? null;
+    }
   }
   // Subclasses often define their own on and emit, so the emitter is not inherited.
   const emitters = new WeakMap();
   const emitterOf = (source) => emitters.get(source) ?? source;
   class EventTarget {
-    constructor() { emitters.set(this, new EventEmitter()); }
-    addEventListener(type, listener, options) { emitterOf(this)[options?.once ? 'once' : 'on'](type, listener); }
-    removeEventListener(type, listener) { emitterOf(this).off(type, listener); }
-    dispatchEvent(event) { return (emitterOf(this).emit(event.type, Object.assign(event, { target: this })), true); }
+    constructor() {
+      emitters.set(this, new EventEmitter());
+    }
+    addEventListener(type, listener, options) {
+      emitterOf(this)[options?.once ? 'once' : 'on'](type, listener);
+    }
+    removeEventListener(type, listener) {
+      emitterOf(this).off(type, listener);
+    }
+    dispatchEvent(event) {
+      return (emitterOf(this).emit(event.type, Object.assign(event, { target: this })), true);
+    }
   }
 
-  const abortError = (name = 'AbortError') => Object.assign(new Error('The operation was aborted'), { name, code: 'ABORT_ERR' });
+  const abortError = (name = 'AbortError') =>
+    Object.assign(new Error('The operation was aborted'), { name, code: 'ABORT_ERR' });
   function abort(signal, reason = abortError()) {
     if (signal.aborted) return;
     const event = new Event('abort');
     Object.assign(signal, { aborted: true, reason }).dispatchEvent(event);
     signal.onabort?.(event);
   }
-  const whenAborted = (signal, action) => (signal?.aborted ? action() : signal?.addEventListener('abort', action));
+  const whenAborted = (signal, action) =>
+    signal?.aborted ? action() : signal?.addEventListener('abort', action);
   class AbortSignal extends EventTarget {
     aborted = false;
-    throwIfAborted() { if (this.aborted) throw this.reason; }
+    throwIfAborted() {
+      if (this.aborted) throw this.reason;
+    }
     static timeout(delay) {
       const signal = new AbortSignal();
       setTimeout(() => abort(signal, abortError('TimeoutError')), delay);
@@ -83,19 +109,29 @@ export const EVENTS = String.raw`() => {
   }
   class AbortController {
     signal = new AbortSignal();
-    abort(reason) { abort(this.signal, reason); }
+    abort(reason) {
+      abort(this.signal, reason);
+    }
   }
-  const abortable = (options, start) => new Promise((resolve, reject) => {
-    whenAborted(options?.signal, () => reject(abortError()));
-    start(resolve);
-  });
+  const abortable = (options, start) =>
+    new Promise((resolve, reject) => {
+      whenAborted(options?.signal, () => reject(abortError()));
+      start(resolve);
+    });
 
   function iterate(source, event, toValue = (value) => value) {
-    const values = [], waiting = [];
-    const listener = (...args) => (waiting.length > 0 ? waiting.shift()({ value: toValue(...args), done: false }) : values.push(toValue(...args)));
+    const values = [],
+      waiting = [];
+    const listener = (...args) =>
+      waiting.length > 0
+        ? waiting.shift()({ value: toValue(...args), done: false })
+        : values.push(toValue(...args));
     source.on(event, listener);
     return {
-      next: () => new Promise((resolve) => (values.length > 0 ? resolve({ value: values.shift(), done: false }) : waiting.push(resolve))),
+      next: () =>
+        new Promise((resolve) =>
+          values.length > 0 ? resolve({ value: values.shift(), done: false }) : waiting.push(resolve),
+        ),
       return: async () => (source.off(event, listener), { done: true }),
       [Symbol.asyncIterator]: chain,
     };
@@ -104,9 +140,10 @@ export const EVENTS = String.raw`() => {
   Object.assign(EventEmitter, {
     EventEmitter,
     on: (source, event) => iterate(emitterOf(source), event, (...args) => args),
-    once: (source, event, options) => abortable(options, (resolve) => emitterOf(source).once(event, (...args) => resolve(args))),
+    once: (source, event, options) =>
+      abortable(options, (resolve) => emitterOf(source).once(event, (...args) => resolve(args))),
     setMaxListeners() {},
   });
   Object.assign(globalThis, { AbortController, AbortSignal, CustomEvent, Event, EventTarget });
   return { EventEmitter, abortable, chain, iterate };
-}`;
+});

@@ -1,15 +1,11 @@
-import { FILE_NAME } from './runtime.ts';
-
-/** Why a module cannot be loaded. */
-export const ONE_FILE = 'a program is one file, and has only a few built-in modules';
-
 /**
- * The part of Node.js that programs see in the sandbox, as source text: a function that installs `console`, `process`
+ * The part of Node.js that programs see in the sandbox: a function that installs `console`, `process`
  * and `require`. It has what programs for Maelstrom commonly use, and no access to anything real.
  */
-export const NODE_API = String.raw`(api) => {
+(function installNodeApi(api) {
   const { EventEmitter, Stream, assert, format, inspect, stdin, stdout, stderr, textOf } = api;
-  const FILE = '/${FILE_NAME}';
+  const { FILE_NAME, ONE_FILE } = api.constants;
+  const FILE = '/' + FILE_NAME;
   const ignore = () => {};
 
   const hrtime = ([seconds, nanoseconds] = [0, 0]) => {
@@ -40,34 +36,73 @@ export const NODE_API = String.raw`(api) => {
 
   function Console(output, errors) {
     // Notes are formatted only while they are still recorded.
-    const printTo = (stream) => (...args) => void (stream === stderr ? api.note(() => format(...args)) : stream.write(format(...args) + '\n'));
+    const printTo =
+      (stream) =>
+      (...args) =>
+        void (stream === stderr ? api.note(() => format(...args)) : stream.write(format(...args) + '\n'));
     const log = printTo(output.stdout ?? output);
     const error = printTo(errors ?? output.stderr ?? output.stdout ?? output);
     Object.assign(this, {
-      log, info: log, debug: log, dir: log, table: log, group: log, count: log, timeLog: log, timeEnd: log,
-      error, warn: error, trace: error, assert: (holds, ...args) => void (holds || error(...args)),
-      time: ignore, groupEnd: ignore, countReset: ignore, clear: ignore,
+      log,
+      info: log,
+      debug: log,
+      dir: log,
+      table: log,
+      group: log,
+      count: log,
+      timeLog: log,
+      timeEnd: log,
+      error,
+      warn: error,
+      trace: error,
+      assert: (holds, ...args) => void (holds || error(...args)),
+      time: ignore,
+      groupEnd: ignore,
+      countReset: ignore,
+      clear: ignore,
     });
   }
   const console = Object.assign(new Console(stdout, stderr), { Console });
 
-  const randomInt = (min, max) => (max === undefined ? randomInt(0, min) : min + Math.floor(Math.random() * (max - min)));
+  const randomInt = (min, max) =>
+    max === undefined ? randomInt(0, min) : min + Math.floor(Math.random() * (max - min));
   const randomHex = (length) => Array.from({ length }, () => randomInt(16).toString(16)).join('');
   const webcrypto = {
     randomUUID: () => [8, 4, 4, 4, 12].map(randomHex).join('-'),
-    getRandomValues: (array) => (new Uint8Array(array.buffer, array.byteOffset).set(api.randomBytes(array.byteLength)), array),
+    getRandomValues: (array) => (
+      new Uint8Array(array.buffer, array.byteOffset).set(api.randomBytes(array.byteLength)),
+      array
+    ),
   };
   const hash = (algorithm, data, encoding = 'hex') => api.createHash(algorithm).update(data).digest(encoding);
-  const crypto = { ...webcrypto, webcrypto, hash, createHash: api.createHash, randomBytes: api.randomBytes, randomInt };
+  const crypto = {
+    ...webcrypto,
+    webcrypto,
+    hash,
+    createHash: api.createHash,
+    randomBytes: api.randomBytes,
+    randomInt,
+  };
 
-  const sleep = (delay, value, options) => api.abortable(options, (resolve) => setTimeout(resolve, delay, value));
+  const sleep = (delay, value, options) =>
+    api.abortable(options, (resolve) => setTimeout(resolve, delay, value));
   async function* repeat(...args) {
     for (;;) yield await sleep(...args);
   }
-  const promisify = (action) => action === setTimeout ? sleep : (...args) =>
-    new Promise((resolve, reject) => action(...args, (error, value) => (error ? reject(error) : resolve(value))));
+  const promisify = (action) =>
+    action === setTimeout
+      ? sleep
+      : (...args) =>
+          new Promise((resolve, reject) =>
+            action(...args, (error, value) => (error ? reject(error) : resolve(value))),
+          );
 
-  const timerPromises = { setTimeout: sleep, setInterval: repeat, setImmediate: (value) => sleep(1, value), scheduler: { wait: sleep, yield: sleep } };
+  const timerPromises = {
+    setTimeout: sleep,
+    setInterval: repeat,
+    setImmediate: (value) => sleep(1, value),
+    scheduler: { wait: sleep, yield: sleep },
+  };
 
   const modules = {
     assert,
@@ -88,20 +123,44 @@ export const NODE_API = String.raw`(api) => {
     'readline/promises': api.readline.promises,
     stream: Stream,
     'stream/promises': Stream.promises,
-    string_decoder: { StringDecoder: class { write = textOf; end = (data = '') => textOf(data); } },
-    timers: { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate, promises: timerPromises },
+    string_decoder: {
+      StringDecoder: class {
+        write = textOf;
+        end = (data = '') => textOf(data);
+      },
+    },
+    timers: {
+      setTimeout,
+      setInterval,
+      setImmediate,
+      clearTimeout,
+      clearInterval,
+      clearImmediate,
+      promises: timerPromises,
+    },
     'timers/promises': timerPromises,
     tty: { isatty: () => false },
     url: api.url,
     util: {
-      format, inspect, promisify, TextDecoder, TextEncoder,
+      format,
+      inspect,
+      promisify,
+      TextDecoder,
+      TextEncoder,
       isDeepStrictEqual: api.isDeepStrictEqual,
       debuglog: () => ignore,
       styleText: (_, text) => text,
       inherits: (child, parent) => void Object.setPrototypeOf(child.prototype, parent.prototype),
       // A program gets no arguments.
-      parseArgs: ({ options = {} } = {}) => ({ values: Object.fromEntries(Object.entries(options).map(([name, option]) => [name, option.default])), positionals: [] }),
-      types: { isMap: (value) => value instanceof Map, isSet: (value) => value instanceof Set, isPromise: (value) => value instanceof Promise },
+      parseArgs: ({ options = {} } = {}) => ({
+        values: Object.fromEntries(Object.entries(options).map(([name, option]) => [name, option.default])),
+        positionals: [],
+      }),
+      types: {
+        isMap: (value) => value instanceof Map,
+        isSet: (value) => value instanceof Set,
+        isPromise: (value) => value instanceof Promise,
+      },
     },
     worker_threads: { isMainThread: true },
   };
@@ -113,14 +172,20 @@ export const NODE_API = String.raw`(api) => {
 
   function require(name) {
     const module = findModule(name);
-    if (module === undefined) throw new Error('cannot load ' + name + ': ${ONE_FILE}');
+    if (module === undefined) throw new Error('cannot load ' + name + ': ' + ONE_FILE);
     return module;
   }
 
   // Editors insert imports unasked, so importing what the sandbox lacks fails only when it is used.
   function unavailable(name) {
-    const fail = () => { throw new Error('cannot load ' + name + ': ${ONE_FILE}'); };
-    return new Proxy(function () {}, { apply: fail, construct: fail, get: (_, key) => (typeof key === 'string' ? unavailable(name + '.' + key) : fail()) });
+    const fail = () => {
+      throw new Error('cannot load ' + name + ': ' + ONE_FILE);
+    };
+    return new Proxy(function () {}, {
+      apply: fail,
+      construct: fail,
+      get: (_, key) => (typeof key === 'string' ? unavailable(name + '.' + key) : fail()),
+    });
   }
   const importModule = (name) => findModule(name) ?? unavailable(name);
   const importMember = (name, member) => importModule(name)[member] ?? unavailable(name + '.' + member);
@@ -142,4 +207,4 @@ export const NODE_API = String.raw`(api) => {
   const importMeta = { url: 'file://' + FILE, filename: FILE, dirname: '/', main: true };
   const exportNames = () => Object.entries(modules).map(([name, module]) => [name, Object.keys(module)]);
   return { process, exportNames, importMember, importMeta, importModule };
-}`;
+});

@@ -1,19 +1,18 @@
-/** The global through which instrumented programs and the library reach the runtime. */
-export const HOOKS = '__quorumCall';
-/** The program's name in stack traces. */
-export const FILE_NAME = 'program.js';
-
 /**
- * The event loop inside the sandbox, as source text: virtual time, timers, seeded randomness and error reporting. It is
- * a function of the host's callbacks and of a list of installers, each of which builds on what the earlier ones
- * returned. It returns the functions that the host calls. The host enforces all limits itself, because a program can
- * change anything here.
+ * The event loop inside the sandbox: virtual time, timers, seeded randomness and error reporting. Each installer builds
+ * on what the earlier ones returned. Returns the functions that the host calls. The host enforces all limits itself,
+ * because a program can change anything here.
  */
-export const RUNTIME = String.raw`(host, installers) => {
+(function createRuntime(host, constants, ...installers) {
   const EPOCH = Date.UTC(2025, 0, 1);
   const DELAY_MAX = 2 ** 31 - 1;
   const timers = new Map();
-  let now = 0, clockOffset = 0, randomState = 0, lastTimerId = 0, acceptsNotes = true, diagnostics = null;
+  let now = 0,
+    clockOffset = 0,
+    randomState = 0,
+    lastTimerId = 0,
+    acceptsNotes = true,
+    diagnostics = null;
 
   Math.random = () => {
     let x = (randomState = (randomState + 0x9e3779b9) | 0);
@@ -26,13 +25,15 @@ export const RUNTIME = String.raw`(host, installers) => {
   RealDate.now = () => EPOCH + clockOffset + now;
   globalThis.Date = RealDate.prototype.constructor = new Proxy(RealDate, {
     apply: () => new RealDate(RealDate.now()).toString(),
-    construct: (target, args, newTarget) => Reflect.construct(target, args.length > 0 ? args : [RealDate.now()], newTarget),
+    construct: (target, args, newTarget) =>
+      Reflect.construct(target, args.length > 0 ? args : [RealDate.now()], newTarget),
   });
   globalThis.performance = { now: () => now, timeOrigin: EPOCH };
 
   class Timeout {
     constructor(callback, delay, args, repeats) {
-      if (typeof callback !== 'function') throw new TypeError('a timer needs a function as its first argument');
+      if (typeof callback !== 'function')
+        throw new TypeError('a timer needs a function as its first argument');
       this.id = ++lastTimerId;
       this.callback = callback;
       this.delay = delay >= 1 && delay <= DELAY_MAX ? Math.trunc(delay) : 1;
@@ -45,21 +46,35 @@ export const RUNTIME = String.raw`(host, installers) => {
       timers.set(this.id, this);
       return this;
     }
-    ref() { return this; }
-    unref() { return this; }
-    hasRef() { return true; }
-    close() { return (timers.delete(this.id), this); }
-    [Symbol.toPrimitive]() { return this.id; }
+    ref() {
+      return this;
+    }
+    unref() {
+      return this;
+    }
+    hasRef() {
+      return true;
+    }
+    close() {
+      return (timers.delete(this.id), this);
+    }
+    [Symbol.toPrimitive]() {
+      return this.id;
+    }
   }
   globalThis.setTimeout = (callback, delay, ...args) => new Timeout(callback, delay, args, false);
   globalThis.setInterval = (callback, delay, ...args) => new Timeout(callback, delay, args, true);
   globalThis.setImmediate = (callback, ...args) => new Timeout(callback, 1, args, false);
-  globalThis.clearTimeout = globalThis.clearInterval = globalThis.clearImmediate = (timer) => void timers.delete(Number(timer));
+  globalThis.clearTimeout =
+    globalThis.clearInterval =
+    globalThis.clearImmediate =
+      (timer) => void timers.delete(Number(timer));
   globalThis.queueMicrotask = (callback) => void Promise.resolve().then(() => callback());
 
   function earliestTimer() {
     let earliest;
-    for (const timer of timers.values()) if (earliest === undefined || timer.due < earliest.due) earliest = timer;
+    for (const timer of timers.values())
+      if (earliest === undefined || timer.due < earliest.due) earliest = timer;
     return earliest;
   }
 
@@ -68,15 +83,19 @@ export const RUNTIME = String.raw`(host, installers) => {
   const unhandled = new Set();
   const escaped = (error) => (unhandled.add(error), error);
   const caught = (error) => (unhandled.delete(error), diagnostics?.caught(error));
-  const tracked = (callback, isRejection) => typeof callback !== 'function' ? callback : (value) => {
-    if (isRejection) caught(value);
-    try {
-      return callback(value);
-    } catch (error) {
-      throw escaped(error);
-    }
-  };
-  const { then } = Promise.prototype, { reject } = Promise;
+  const tracked = (callback, isRejection) =>
+    typeof callback !== 'function'
+      ? callback
+      : (value) => {
+          if (isRejection) caught(value);
+          try {
+            return callback(value);
+          } catch (error) {
+            throw escaped(error);
+          }
+        };
+  const { then } = Promise.prototype,
+    { reject } = Promise;
   Promise.prototype.then = function (onValue, onError) {
     return then.call(this, tracked(onValue, false), tracked(onError, true));
   };
@@ -85,6 +104,7 @@ export const RUNTIME = String.raw`(host, installers) => {
   };
 
   const api = {
+    constants,
     hash: host.hash,
     write(text) {
       diagnostics?.printed(text);
@@ -110,8 +130,11 @@ export const RUNTIME = String.raw`(host, installers) => {
     const isError = error instanceof Error;
     const text = isError ? error.name + ': ' + error.message : api.inspect(error);
     const stack = isError ? String(error.stack).slice(0, 5000) : '';
-    const isInLoop = text === 'InternalError: interrupted' && hooks.loopLine > 0 && !stack.split('\n')[0].includes('(native)');
-    host.crash('threw ' + text.slice(0, 200), isInLoop ? '${FILE_NAME}:' + hooks.loopLine : stack);
+    const isInLoop =
+      text === 'InternalError: interrupted' &&
+      hooks.loopLine > 0 &&
+      !stack.split('\n')[0].includes('(native)');
+    host.crash('threw ' + text.slice(0, 200), isInLoop ? constants.FILE_NAME + ':' + hooks.loopLine : stack);
   }
 
   function raise(error, event = 'uncaughtException') {
@@ -120,7 +143,14 @@ export const RUNTIME = String.raw`(host, installers) => {
     else raise(error);
   }
 
-  const plain = (_, value) => value instanceof Map ? Object.fromEntries(value) : value instanceof Set ? [...value] : typeof value === 'bigint' ? String(value) : value;
+  const plain = (_, value) =>
+    value instanceof Map
+      ? Object.fromEntries(value)
+      : value instanceof Set
+        ? [...value]
+        : typeof value === 'bigint'
+          ? String(value)
+          : value;
   const hooks = {
     loopLine: 0,
     escaped,
@@ -131,7 +161,8 @@ export const RUNTIME = String.raw`(host, installers) => {
     initImportMeta: (meta) => Object.assign(meta, api.importMeta),
     // QuickJS reports a failed destructuring at the previous statement.
     destructure(value, code, isArrayPattern) {
-      if (value === undefined || value === null) throw new TypeError('cannot destructure ' + code + ', which is ' + value);
+      if (value === undefined || value === null)
+        throw new TypeError('cannot destructure ' + code + ', which is ' + value);
       if (isArrayPattern && !value[Symbol.iterator]) throw new TypeError(code + ' is not iterable');
       return value;
     },
@@ -144,13 +175,13 @@ export const RUNTIME = String.raw`(host, installers) => {
       }
     },
   };
-  Object.defineProperty(globalThis, '${HOOKS}', { value: hooks });
+  Object.defineProperty(globalThis, constants.HOOKS, { value: hooks });
 
   return {
     report,
     exportNames: () => JSON.stringify(api.exportNames()),
-    diagnose(install) {
-      diagnostics = install(api);
+    diagnose(install, ...helpers) {
+      diagnostics = install(api, ...helpers);
       hooks.probes = diagnostics.probes;
     },
     findings: () => diagnostics.findings(),
@@ -165,7 +196,10 @@ export const RUNTIME = String.raw`(host, installers) => {
     },
     // A module with top-level await fails through its promise.
     watch(result) {
-      if (result instanceof Promise) result.catch((error) => { throw error; });
+      if (result instanceof Promise)
+        result.catch((error) => {
+          throw error;
+        });
     },
     // Delivers a line, or fires one timer.
     take(time, line) {
@@ -196,4 +230,4 @@ export const RUNTIME = String.raw`(host, installers) => {
       return earliestTimer()?.due ?? -1;
     },
   };
-}`;
+});

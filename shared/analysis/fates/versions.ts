@@ -2,6 +2,7 @@ import { equal } from '../../base/json.ts';
 import type { KeySnapshot } from '../../engine/api.ts';
 import type { Stored } from '../../sim/operation.ts';
 import type { DataView } from '../../sim/protocol.ts';
+import { versionFacts, type VersionFacts } from '../legacy-version-labels.ts';
 import { isSameSide, precedes, setFate, type Account, type Entry } from './account.ts';
 
 /** A stored version, traced to the request that wrote it. */
@@ -20,14 +21,12 @@ export type Version = {
  */
 export function versionsIn(account: Account, { copies }: KeySnapshot): Version[] {
   const versions = copies.flatMap((copy) => {
-    const labels = copy.version.split(' | ');
     const siblingAuthors: Entry[] = [];
     return copy.values.map((value, i) => {
-      const label = (labels.length === copy.values.length ? labels[i] : undefined) ?? copy.version;
       const writers = account.entries.filter(
         (entry) => equal(valueWritten(entry), value) && !siblingAuthors.includes(entry),
       );
-      const candidates = narrowDown(account, writers, copy, label);
+      const candidates = narrowDown(account, writers, copy, versionFacts(copy, i));
       const author = likeliest(account, candidates);
       if (author !== undefined) siblingAuthors.push(author);
       return { copy, value, author, candidates };
@@ -68,32 +67,26 @@ function narrowDown(
   account: Account,
   writers: readonly Entry[],
   copy: DataView,
-  label: string,
+  facts: VersionFacts,
 ): readonly Entry[] {
-  const issued = writers.filter((entry) => wasIssued(entry, copy, label) === true);
+  const issued = writers.filter((entry) => wasIssued(entry, copy, facts) === true);
   // A write that loses to a later timestamp is told the winner's label. Counters can start again after a delete.
   if (issued.length > 0) return copy.timestamp === undefined ? issued.slice(-1) : issued.slice(0, 1);
-  const node = copy.via ?? / by ([^#]+)/.exec(label)?.[1];
-  const sentBefore = firstSeen(account, copy, label);
+  const sentBefore = firstSeen(account, copy, facts.stamp);
   const clues: readonly ((entry: Entry) => boolean)[] = [
     (entry) =>
       entry.index < sentBefore || (copy.isUncommitted !== undefined && isRepeat(account, entry, sentBefore)),
-    (entry) => wasIssued(entry, copy, label) === null,
-    ({ operation }) => operation.node === node,
+    (entry) => wasIssued(entry, copy, facts) === null,
+    ({ operation }) => operation.node === facts.writer,
     ({ fate }) => fate !== 'lost',
   ];
   return clues.reduce((left, fits) => (left.some(fits) ? left.filter(fits) : left), writers);
 }
 
 /** Whether the reply to a write named this version; null if it named none. */
-function wasIssued({ operation: { result } }: Entry, copy: DataView, label: string): boolean | null {
+function wasIssued({ operation: { result } }: Entry, copy: DataView, facts: VersionFacts): boolean | null {
   if (copy.revision !== undefined && result?.revision !== undefined) return copy.revision === result.revision;
-  const issued = result?.version;
-  if (issued === undefined || label === '') return null;
-  // HBase's label adds the region, and CouchDB's abbreviates the revision.
-  return (
-    label === issued || label.endsWith(`, ${issued}`) || (/^\d+-/.test(label) && issued.startsWith(label))
-  );
+  return result?.version === undefined ? null : facts.matchesReply(result.version);
 }
 
 /** Whether its side has written no other value since an index. MongoDB gives such a write no new version. */
@@ -107,9 +100,8 @@ function isRepeat({ all }: Account, entry: Entry, since: number): boolean {
 }
 
 /** Infinite in stores whose labels do not change with every write. */
-function firstSeen(account: Account, copy: DataView, label: string): number {
+function firstSeen(account: Account, copy: DataView, stamp: string): number {
   if ((copy.revision ?? copy.timestamp ?? copy.isUncommitted) === undefined) return Infinity;
-  const [stamp = label] = label.split(',');
   const sent = account.firstSeen.get(stamp) ?? account.all.length;
   account.firstSeen.set(stamp, sent);
   return sent;

@@ -3,7 +3,7 @@ import { keysOf, lookUp } from '../base/table.ts';
 import type { Header } from '../engine/header.ts';
 import { LEADER, type ClusterCommand, type Side } from '../sim/command.ts';
 import type { OperationKind, OperationRequest } from '../sim/operation.ts';
-import type { System } from '../systems/system.ts';
+import { systemFor, type System } from '../systems/system.ts';
 import { currentEngine } from '../engine/engines.ts';
 import { refuseRequest } from '../workloads/request.ts';
 import { offerOf, type Workload } from '../workloads/workload.ts';
@@ -147,10 +147,14 @@ function demandRequest(
   { system, workload }: ScriptedCluster,
 ): void {
   const refusal = refuseRequest(system, workload, operation);
-  // A step says `do` where a request says `kind`.
   if (refusal === null) return;
-  const elsewhere = refusal.startsWith('kind:') ? workloadsWith(operation.kind) : '';
-  throw new ScriptError(`${place}.${refusal.replace(/^kind:/, 'do:')}${elsewhere}`);
+  // A refusal begins with its field, and a step says `do` where a request says `kind`.
+  if (!refusal.startsWith('kind:')) throw new ScriptError(`${place}.${refusal}`);
+  throw new ScriptError(`${place}.${refusal.replace(/^kind:/, 'do:')}${workloadsWith(operation.kind)}`, {
+    code: 'unsupported-action',
+    system: systemFor(system, operation.key).id,
+    action: operation.kind,
+  });
 }
 
 /** Where there is an operation that this workload has not. */

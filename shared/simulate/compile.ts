@@ -41,7 +41,10 @@ export function compileScript(script: Script): Compiled {
   const commands: Placed[] = script.steps.flatMap((step, index) => {
     const place = `steps[${index}]`;
     if (step.at > script.until) {
-      throw new ScriptError(`${place}.at: ${step.at} is after the end of the script, ${script.until}`);
+      throw new ScriptError(`${place}.at: ${step.at} is after the end of the script, ${script.until}`, {
+        code: 'after-end',
+        end: script.until,
+      });
     }
     return commandsOf(step, place, cluster).map((command) => ({ place, at: step.at, command }));
   });

@@ -1,5 +1,6 @@
 import type { BaseIssue } from 'valibot';
 import { keysOf } from '../base/table.ts';
+import type { ProblemCode } from './problem-code.ts';
 
 /** A schema's complaint about a value that a person wrote, as `steps[3].node: must be …`. */
 export function explain(issue: BaseIssue<unknown>): string {
@@ -7,10 +8,26 @@ export function explain(issue: BaseIssue<unknown>): string {
   return path === '' ? `the script ${problem}` : `${path}: ${problem}`;
 }
 
-/** The same in two parts. The path is empty if the whole value is wrong. */
-export function describeIssue(issue: BaseIssue<unknown>): [path: string, problem: string] {
+/** The same in parts. The path is empty if the whole value is wrong. */
+export function describeIssue(
+  issue: BaseIssue<unknown>,
+): [path: string, problem: string, detail?: ProblemCode] {
   const { path, last } = innermost(issue);
-  return [path, reason(last)];
+  return [path, reason(last), codeOf(last)];
+}
+
+function codeOf({ type, input, requirement: bound }: BaseIssue<unknown>): ProblemCode | undefined {
+  if (typeof bound !== 'number') return undefined;
+  if (typeof input === 'string') {
+    if (type === 'min_length' && input === '') return { code: 'empty' };
+    if (type === 'max_length') return { code: 'too-long', length: input.length, max: bound };
+  } else if (typeof input === 'number') {
+    if (type === 'min_value') return { code: 'too-small', value: input, min: bound };
+    if (type === 'max_value') return { code: 'too-large', value: input, max: bound };
+  } else if (Array.isArray(input) && type === 'min_length' && input.length === 0) {
+    return { code: 'empty-list' };
+  }
+  return undefined;
 }
 
 /** The wrong item of a list, which says more than the list, where the list is none of what may stand there. */

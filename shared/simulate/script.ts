@@ -8,10 +8,17 @@ import { CauseName } from './causes.ts';
 import { DistanceName } from './distances.ts';
 import { explain, explainSyntax, findInheritedName } from './explain.ts';
 import { findLookalikeKey } from './lookalike-keys.ts';
+import type { ProblemCode } from './problem-code.ts';
 
 /** A script that cannot be run; the message names the field and what is wrong with it. */
 export class ScriptError extends Error {
   override readonly name = 'ScriptError';
+  readonly detail: ProblemCode | undefined;
+
+  constructor(message: string, detail?: ProblemCode) {
+    super(message);
+    this.detail = detail;
+  }
 }
 
 /** A script's last moment is at most a day away: a run takes as long as what happens in it. */

@@ -5,7 +5,7 @@ import { Name, Request } from '../sim/operation.ts';
 import { isLessonRef, isStepOrExtra } from './cluster-progress.ts';
 import type { LessonPosition } from './lesson-progress.ts';
 import { planOf } from './plan.ts';
-import { MAIN } from './scripts.ts';
+import { isOwnScene } from './slides/builder.ts';
 
 const Time = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
@@ -32,7 +32,7 @@ export type Captions = v.InferOutput<typeof Captions>;
 export function captionsOf({ lesson, reached }: LessonPosition): Captions {
   const shown = planOf(lesson)
     .slides.slice(0, reached + 1)
-    .filter(({ spec, run, isFree }) => spec.kind === 'scene' && run === MAIN && !isFree);
+    .filter(({ spec, isFree }) => isOwnScene(spec) && !isFree);
   return {
     scenes: shown.map(({ until, words, picture: { view, focus, since } }) => {
       const { caption = '', outcome = null } = words;

@@ -101,5 +101,8 @@ function checkEveryStepIsShown(
     (step) => step.at >= shownUntil && !(goal !== undefined && 'key' in step),
   );
   if (left !== -1)
-    throw new LessonError('slides', `script.steps[${left}] is in no scene: add one after the question`);
+    throw new LessonError('slides', `script.steps[${left}] is in no scene: add one after the question`, {
+      code: 'step-not-shown',
+      step: left,
+    });
 }

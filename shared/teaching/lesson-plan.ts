@@ -48,6 +48,8 @@ export type LessonPlan = {
   readonly cards: ReadonlyMap<number, Card>;
   /** Students make their nodes' decisions. */
   readonly isByHand: boolean;
+  /** The slides without the lobby, the closing question and the summary, as a lesson file would list them. */
+  readonly staging: Staging;
   readonly slides: readonly PlannedSlide[];
   readonly questionSlide: number;
   readonly resultSlide: number;

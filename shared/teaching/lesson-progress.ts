@@ -136,8 +136,8 @@ function lastOnPath({ position, questions }: Teaching, act: number, slide: numbe
 /** Whether the lesson's current question can be put to the class a second time. */
 export function canVoteAgain({ position, questions }: Teaching, act: number): boolean {
   const asked = questions.asked[latestOfLesson(questions, act) ?? -1];
-  const kind = planOf(position.lesson).slides[position.reached]?.spec.kind;
-  if (asked === undefined || (kind !== 'question' && kind !== 'apply')) return false;
+  const spec = planOf(position.lesson).slides[position.reached]?.spec;
+  if (asked === undefined || spec === undefined || slideKind(spec).allowsSecondVote !== true) return false;
   return (
     asked.question.goal === undefined && asked.votes.length === 1 && ['open', 'closed'].includes(asked.is)
   );

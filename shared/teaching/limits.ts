@@ -39,7 +39,12 @@ export function withinLimit<T>(units: number, work: () => T): T {
 export function checkLimits(lesson: Lesson, nodesMax = Infinity): void {
   const names = runNames(lesson);
   const limit = (place: string, count: number, max: number, what: string): void => {
-    if (count > max) throw new LessonError(place, `${count} ${what} are more than the limit of ${max}`);
+    if (count > max)
+      throw new LessonError(place, `${count} ${what} are more than the limit of ${max}`, {
+        code: 'too-large',
+        value: count,
+        max,
+      });
   };
   limit('runs', names.length - 1, LESSON_LIMITS.runs, 'runs');
   let [operations, nodeSeconds] = [0, 0];

@@ -52,6 +52,7 @@ function createPlan(lesson: Lesson): LessonPlan {
     steps,
     cards,
     isByHand: isByHand(lesson.script),
+    staging,
     slides,
     questionSlide: slides.findIndex(({ spec }) => spec.kind === 'question'),
     resultSlide: slides.findIndex(({ spec }) => spec.kind === 'result'),
@@ -67,7 +68,8 @@ function build(lesson: Lesson, timing: Timing, staging: Staging): SlideBuilder {
   return builder;
 }
 
-function questionTime(slides: readonly SlideSpec[]): number {
+/** The script time at which these slides ask the prediction. */
+export function questionTime(slides: readonly SlideSpec[]): number {
   const question = slides.findIndex(({ kind }) => kind === 'question');
   return slides.slice(0, question).findLast(isOwnScene)?.until ?? 0;
 }

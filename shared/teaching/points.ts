@@ -1,5 +1,5 @@
 import type { LessonPlan } from './plan.ts';
-import { MAIN } from './scripts.ts';
+import { isOwnScene } from './slides/builder.ts';
 
 /**
  * A stage of a lesson as socket contract 4 has it: the `point` cue moves from one to the next. Each covers one or more
@@ -20,8 +20,8 @@ export function pointsOf({ slides, steps, questionSlide, resultSlide, recoveredA
     if (kind === 'ask' || kind === 'grade' || stepsEnd > firstStep)
       points.push({ kind, lastSlide, firstStep, stepsEnd });
   };
-  const scenes = slides.flatMap(({ spec, run }, i) => {
-    return spec.kind === 'scene' && run === MAIN && i > questionSlide && i < resultSlide ? [i] : [];
+  const scenes = slides.flatMap(({ spec }, i) => {
+    return isOwnScene(spec) && i > questionSlide && i < resultSlide ? [i] : [];
   });
   const firstAfter = steps.filter(({ at }) => at < recoveredAt).length;
   add('before', questionSlide - 1);

@@ -19,10 +19,9 @@ import { planOf, recapPlan, type LessonPlan, type PlannedSlide } from './plan.ts
 import { compileRun, errorInRun, MAIN, placeOfRun, runNames, scriptOf } from './scripts.ts';
 import type { Excerpt } from './slide-spec.ts';
 import { runsInRow } from './slides/compare.ts';
+import { slideKind } from './slides/kinds.ts';
 import { stepsOf } from './steps.ts';
 
-/** A comparison of more runs than this is a table without pictures. */
-const PICTURED_RUNS_MAX = 3;
 /** The work of assessing one node. */
 const UNITS_PER_LOOK = 10;
 
@@ -204,11 +203,8 @@ function placeOfSlide({ lesson, slides }: LessonPlan, index: number): string {
 
 /** When a slide needs a picture of a run; null if it needs none. */
 function pictureTime(slide: PlannedSlide, run: string, end: number): number | null {
-  const { spec } = slide;
-  if (spec.kind === 'compare') {
-    const isPictured = spec.runs.length <= PICTURED_RUNS_MAX && spec.runs.includes(run);
-    return isPictured && spec.tableOnly !== true ? Math.min(spec.at ?? end, end) : null;
-  }
+  const kind = slideKind(slide.spec);
+  if (kind.pictureTime !== undefined) return kind.pictureTime(slide.spec, run, end);
   return slide.run === run && slide.isPictured ? slide.pictureAt : null;
 }
 

@@ -1,6 +1,7 @@
 import { keysOf, lookUp, type Table } from '../base/table.ts';
 import { markPlace } from '../base/work-budget.ts';
 import { compileScript, type Compiled } from '../simulate/compile.ts';
+import type { ProblemCode } from '../simulate/problem-code.ts';
 import { ScriptError, type Script } from '../simulate/script.ts';
 import { LessonError } from './lesson-error.ts';
 import type { Lesson } from './lesson.ts';
@@ -40,14 +41,14 @@ export function compileRun(lesson: Pick<Lesson, 'script' | 'runs'>, run: string)
     known.set(run, compiled);
     return compiled;
   } catch (error) {
-    throw error instanceof ScriptError ? errorInRun(run, error.message) : error;
+    throw error instanceof ScriptError ? errorInRun(run, error.message, error.detail) : error;
   }
 }
 
 /** `message`: as scripts report it, `steps[0].node: n1 is up already`. */
-export function errorInRun(run: string, message: string): LessonError {
+export function errorInRun(run: string, message: string, detail?: ProblemCode): LessonError {
   const [field = '', ...problem] = message.split(': ');
   return problem.length === 0
-    ? new LessonError(placeOfRun(run), message)
-    : new LessonError(`${placeOfRun(run)}.${field}`, problem.join(': '));
+    ? new LessonError(placeOfRun(run), message, detail)
+    : new LessonError(`${placeOfRun(run)}.${field}`, problem.join(': '), detail);
 }

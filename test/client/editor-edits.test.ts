@@ -38,11 +38,7 @@ describe('a problem is shown where it is', () => {
       (l) => Object.assign(l.script.steps[5], { key: 'colour ' }),
       'in step 1, but differs in spaces',
     ],
-    [
-      'script.steps[0]',
-      (l) => (l.script.steps[0].at = -1000),
-      '(time): must be from 0 s to 86400 s, not -1 s',
-    ],
+    ['script.steps[0]', (l) => (l.script.steps[0].at = -1000), '(time): must be at least 0 s, not -1 s'],
     [
       'script.steps[0]',
       (l) => (l.script.steps[0] = { at: 1, do: 'lead', node: 'n1' }),
@@ -60,7 +56,24 @@ describe('a problem is shown where it is', () => {
       'must be after 3.001 s and at most 33 s, not 2.5 s',
     ],
     ['slides[3]', (l) => (edits.slideWords(l, 'green').caption = ''), 'Slide 4 (caption): this is empty'],
-    ['script.until', (l) => (l.script.until = 4_000_000), '4000 s is more than the limit of 3600 s'],
+    ['script.until', (l) => (l.script.until = 4_000_000), 'must be at most 3600 s, not 4000 s'],
+    ['script.steps[5]', (l) => (l.script.steps[5].at = 40_000), 'this is after the end of the run, at 33 s'],
+    [
+      'slides',
+      (l) => {
+        const question = l.slides.findIndex(({ kind }) => kind === 'question');
+        for (const { kind, id } of l.slides.slice(question)) if (kind === 'scene') edits.removeSlide(l, id);
+      },
+      'is in no scene. Add a scene after the question.',
+    ],
+    [
+      'slides[0]',
+      (l) => {
+        l.slides.unshift({ kind: 'recap', id: 'early', until: 2000 });
+        edits.slideWords(l, 'early').caption = 'Too early.';
+      },
+      'must be at most 0 s, because the class has played no further.',
+    ],
   ])('%s (%#)', (anchor, spoil, text) => {
     const lesson = lesson5();
     spoil(lesson);
@@ -68,6 +81,30 @@ describe('a problem is shown where it is', () => {
     expect(problem?.anchor).toBe(anchor);
     expect(`${problem?.where}: ${problem?.text}`).toContain(text);
   });
+});
+
+test('a problem is worded from its code, whatever its message says', () => {
+  const problem = {
+    place: 'words.title',
+    text: 'zu lang',
+    detail: { code: 'too-long', length: 90, max: 80 },
+  };
+  expect(locateProblem({ problem, played: null }, lesson5()).text).toBe(
+    'this is 90 characters long. Shorten it to 80 or fewer.',
+  );
+});
+
+test('a removed run also leaves the rows of a comparison that stood for it', () => {
+  const lesson = lesson5();
+  for (const system of ['single-copy', 'etcd', 'vector-clock']) edits.addRun(lesson, system, system);
+  const table = lesson.slides.at(-3);
+  Object.assign(table, {
+    runs: ['main', 'run-1', 'run-2'],
+    scenarios: { main: ['run-2'], 'run-2': ['run-3'] },
+  });
+  edits.removeRun(lesson, 'run-2');
+  expect(table).toMatchObject({ runs: ['main', 'run-1'], scenarios: { main: [] } });
+  expect(play(lesson).problem).toBeNull();
 });
 
 test('bots report every choice and every request', () => {
@@ -88,7 +125,7 @@ test('a draft past the size limit is refused, and a file is indented only while 
 test.each<[string, (lesson: Lesson) => unknown]>([
   ['automatic slides', edits.useAutomaticSlides],
   ['automatic slides made editable', (l) => [edits.useAutomaticSlides(l), edits.useOwnSlides(l)]],
-  ['a split slide', (l) => edits.splitScene(l, 1)],
+  ['a split slide', (l) => edits.splitSlide(l, 1)],
   ['a comparison run', (l) => edits.addRun(l, 'single-copy', 'One copy')],
   [
     'a setting beside a run of another system',
@@ -184,7 +221,7 @@ describe('slides with one idea each', () => {
     lesson.words.term.definition = 'one of the words '.repeat(8).trim();
     const result = lesson.slides.findIndex(({ kind }) => kind === 'result');
     expect(longSlides(lesson).map(({ name }) => name)).toEqual([`Slide ${result + 1}`]);
-    edits.splitResult(lesson);
+    edits.splitSlide(lesson, result);
     expect(lesson.slides.slice(result).map(({ kind }) => kind)).toEqual(['result', 'term']);
     expect(longSlides(lesson)).toEqual([]);
     expect(play(lesson).problem).toBeNull();

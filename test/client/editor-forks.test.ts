@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { removeRun, removeSlide, splitScene } from '../../client/src/pages/editor/edits.ts';
+import { removeRun, removeSlide, splitSlide } from '../../client/src/pages/editor/edits.ts';
 import { optionText } from '../../client/src/pages/editor/forks.ts';
 import { builtIn, play } from './editor-support.ts';
 
@@ -9,7 +9,7 @@ const forkOf = (lesson) => lesson.slides.find(({ kind }) => kind === 'fork');
 test('both halves of a split scene stay in their branch', () => {
   const lesson = builtIn(13);
   const index = indexOf(lesson, 'give-up');
-  splitScene(lesson, index);
+  splitSlide(lesson, index);
   expect([optionText(lesson, index), optionText(lesson, index + 1)]).toEqual(['Never retry', 'Never retry']);
   expect(play(lesson).problem).toBeNull();
 });

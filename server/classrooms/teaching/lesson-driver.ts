@@ -26,8 +26,8 @@ import {
 import { planOf, type LessonPlan } from '../../../shared/teaching/plan.ts';
 import { indexOfRole } from '../../../shared/teaching/question-events.ts';
 import type { RehearsalSummary } from '../../../shared/teaching/rehearsal-summary.ts';
-import { MAIN } from '../../../shared/teaching/scripts.ts';
 import { applyGrades } from '../../../shared/teaching/slides/apply.ts';
+import { isOwnScene } from '../../../shared/teaching/slides/builder.ts';
 import type { Graded } from '../../../shared/teaching/slides/kind.ts';
 import { slideKind } from '../../../shared/teaching/slides/kinds.ts';
 import type { Clock } from '../../base/clock.ts';
@@ -161,7 +161,7 @@ export class LessonDriver {
   /** Whether some cluster is still on its way through one of the class's own scenes. */
   get isPlaying(): boolean {
     const slide = this.plan.slides[this.#position.reached];
-    return slide?.spec.kind === 'scene' && slide.run === MAIN && this.players.some(({ isDone }) => !isDone);
+    return slide !== undefined && isOwnScene(slide.spec) && this.players.some(({ isDone }) => !isDone);
   }
 
   /** Whether the class is at a question, and has seen nothing that follows it. */

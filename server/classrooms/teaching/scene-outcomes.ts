@@ -1,6 +1,6 @@
 import type { Fact } from '../../../shared/teaching/fact.ts';
 import type { LessonPlan } from '../../../shared/teaching/plan.ts';
-import { MAIN } from '../../../shared/teaching/scripts.ts';
+import { isOwnScene } from '../../../shared/teaching/slides/builder.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { Cancelled, isTransient } from '../../jobs/errors.ts';
 import type { Retries } from '../../jobs/retries.ts';
@@ -55,7 +55,7 @@ export class SceneOutcomes {
   update(player: ScriptPlayer): void {
     const reached = this.#deps.reached();
     const slide = this.#deps.plan.slides[reached];
-    const when = slide?.spec.kind === 'scene' && slide.run === MAIN ? slide.spec.when : undefined;
+    const when = slide !== undefined && isOwnScene(slide.spec) ? slide.spec.when : undefined;
     if (when === undefined || !player.isDone || player.progress?.isExact !== false) return;
     this.#outcomes.set(player, { slide: reached, holds: null });
     this.#enqueue(player, reached, when, 1);

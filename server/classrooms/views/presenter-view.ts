@@ -12,13 +12,12 @@ import { turnout } from './question-view.ts';
 /** What only the teacher sees of a lesson. */
 export function presenterNotes(driver: LessonDriver, roster: Roster): PresenterNotes {
   const { plan, position, act } = driver;
-  const { words } = plan.lesson;
   const { spec, words: own = {} } = plan.slides[position.shown] ?? {};
-  const interview = spec?.kind === 'summary' ? [{ question: words.interview, answer: words.answer }] : [];
+  const kind = spec && slideKind(spec);
   return {
     act,
-    say: own.say ?? (spec && slideKind(spec).defaultNote?.(plan.lesson)) ?? null,
-    faq: own.faq ?? interview,
+    say: own.say ?? kind?.defaultNote?.(plan.lesson) ?? null,
+    faq: own.faq ?? kind?.defaultFaq?.(plan.lesson) ?? [],
     question: exerciseQuestion(driver, roster) ?? currentQuestion(driver, roster),
     waitingFor: pendingCards(driver, roster).map(({ name, card: { node, button } }) => ({
       name,

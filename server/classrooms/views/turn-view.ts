@@ -2,7 +2,8 @@ import { openDecisions } from '../../../shared/engine/open-decisions.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import { seenMove } from '../../../shared/teaching/debrief.ts';
 import type { SeenMove, Turn } from '../../../shared/teaching/decision-view.ts';
-import { MAIN } from '../../../shared/teaching/scripts.ts';
+import { isOwnScene } from '../../../shared/teaching/slides/builder.ts';
+import { slideKind } from '../../../shared/teaching/slides/kinds.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { DecisionGate } from '../../clusters/decision-gate.ts';
@@ -101,8 +102,9 @@ function latestMoves(driver: LessonDriver | null, { sequencer }: Cluster, node: 
 }
 
 function stageOf(driver: LessonDriver, { id }: Cluster): Turn['stage'] {
-  const slide = driver.plan.slides[driver.position.reached];
-  if (['debrief', 'seats', 'moment', 'plot'].includes(slide?.spec.kind ?? '')) return 'debrief';
-  if (slide?.spec.kind !== 'scene' || slide.run !== MAIN) return null;
+  const spec = driver.plan.slides[driver.position.reached]?.spec;
+  if (spec === undefined) return null;
+  if (slideKind(spec).reviewsRound === true) return 'debrief';
+  if (!isOwnScene(spec)) return null;
   return driver.playerOf(id)?.isDone === true ? 'played' : 'playing';
 }

@@ -19,6 +19,6 @@ export function prepareExercise(
   } catch (error) {
     if (!(error instanceof LessonError)) throw error;
     const place = [`slides[${slide - 1}].task`, error.place].filter((part) => part !== '').join('.');
-    throw new LessonError(place, error.problem);
+    throw new LessonError(place, error.problem, error.detail);
   }
 }

@@ -7,11 +7,13 @@ import type { Lesson } from '../lesson.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { askQuestion, gradeQuestion } from './events.ts';
 import type { Graded, SlideKind } from './kind.ts';
+import { printAnswer, printQuestion } from './print.ts';
 
 /* The closing question and its answer. */
 
 export const apply: SlideKind<SlideOf<'apply'>> = {
   takesVotes: true,
+  allowsSecondVote: true,
   announces: () => 'question',
   plan(spec, builder) {
     const closing = builder.lesson.apply;
@@ -24,6 +26,8 @@ export const apply: SlideKind<SlideOf<'apply'>> = {
     const max = lesson.apply?.about === undefined ? SLIDE_WORDS_MAX : BESIDE_PICTURE_WORDS_MAX;
     return { texts: [question, given, ...choices], max };
   },
+  print: (_, source) => printQuestion(source, applyQuestionOf(source.plan.lesson)),
+  givesAnswer: () => false,
 };
 
 export const applyResult: SlideKind<SlideOf<'apply-result'>> = {
@@ -44,6 +48,12 @@ export const applyResult: SlideKind<SlideOf<'apply-result'>> = {
       texts: lesson.apply?.recap === undefined ? [question, ...choices, explains] : [],
       max: SLIDE_WORDS_MAX,
     };
+  },
+  print(spec, source) {
+    const question = applyQuestionOf(source.plan.lesson);
+    const { caption, outcome } = source.still;
+    const headline = 'id' in spec ? `${caption} ${outcome ?? ''}`.trim() : undefined;
+    return question && printAnswer(source, question, question.expected ?? null, { headline });
   },
 };
 

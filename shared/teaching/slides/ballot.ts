@@ -44,4 +44,5 @@ export const ballot: SlideKind<SlideOf<'ballot'>> = {
   },
   text: optionsText,
   fields: ({ values }) => [{ field: 'given' }, { field: 'options', ids: values }],
+  print: () => null,
 };

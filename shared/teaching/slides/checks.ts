@@ -16,16 +16,19 @@ export function checkKnown(lesson: Lesson, runs: readonly string[], place: strin
 export function checkExcerpt(lesson: Lesson, { run = MAIN, from = 0, until }: Excerpt, place: string): void {
   checkKnown(lesson, [run], `${place}.run`);
   const end = scriptOf(lesson, run).until;
-  if ((until ?? end) > end) throw new LessonError(`${place}.until`, `must be at most ${end}, not ${until}`);
-  if (from > (until ?? end))
-    throw new LessonError(`${place}.from`, `must be at most ${until ?? end}, not ${from}`);
+  checkAtMost(until ?? end, end, `${place}.until`);
+  checkAtMost(from, until ?? end, `${place}.from`);
 }
 
 export function checkAbout(lesson: Lesson, { run, at }: { run: string; at: number }, place: string): void {
   if (run === MAIN || !runNames(lesson).includes(run))
     throw new LessonError(`${place}.about.run`, `must be one of the lesson's \`runs\`, not ${run}`);
-  const end = scriptOf(lesson, run).until;
-  if (at > end) throw new LessonError(`${place}.about.at`, `must be at most ${end}, not ${at}`);
+  checkAtMost(at, scriptOf(lesson, run).until, `${place}.about.at`);
+}
+
+function checkAtMost(value: number, max: number, place: string): void {
+  if (value > max)
+    throw new LessonError(place, `must be at most ${max}, not ${value}`, { code: 'too-large', value, max });
 }
 
 export function checkByHand({ lesson, place }: SlidePlace): void {

@@ -8,6 +8,7 @@ import { captionText } from './text.ts';
 /* The slides that look back at a round of decisions by hand. */
 
 export const debrief: SlideKind<SlideOf<'debrief'>> = {
+  reviewsRound: true,
   announces: () => 'debrief',
   check({ from = 0 }, at) {
     checkByHand(at);
@@ -17,7 +18,12 @@ export const debrief: SlideKind<SlideOf<'debrief'>> = {
         at.place,
         "must come after a scene of the class's own run, and before the result",
       );
-    if (from >= played.until) throw new LessonError(`${at.place}.from`, `must be before ${played.until}`);
+    if (from >= played.until)
+      throw new LessonError(`${at.place}.from`, `must be before ${played.until}`, {
+        code: 'too-large',
+        value: from,
+        max: played.until - 1,
+      });
   },
   plan(spec, builder) {
     const slide = builder.slide(spec);
@@ -25,21 +31,27 @@ export const debrief: SlideKind<SlideOf<'debrief'>> = {
     return { ...slide, picture: { ...slide.picture, since: spec.from ?? previous?.until ?? 0 } };
   },
   text: captionText,
+  print: () => null,
 };
 
 export const seats: SlideKind<SlideOf<'seats'>> = {
+  reviewsRound: true,
   announces: () => 'debrief',
   check: (_, at) => checkAfterDebrief(at),
   text: captionText,
+  print: () => null,
 };
 
 export const moment: SlideKind<SlideOf<'moment'>> = {
+  reviewsRound: true,
   announces: () => 'moment',
   check: (_, at) => checkAfterDebrief(at),
   text: captionText,
+  print: () => null,
 };
 
 export const plot: SlideKind<SlideOf<'plot'>> = {
+  reviewsRound: true,
   announces: () => 'plot',
   check({ runs, points }, at) {
     checkKnown(at.lesson, runs, `${at.place}.runs`);
@@ -49,4 +61,6 @@ export const plot: SlideKind<SlideOf<'plot'>> = {
   },
   runs: ({ runs }) => runs,
   text: captionText,
+  print: () => null,
+  withoutRun: (spec, run) => ({ ...spec, runs: spec.runs.filter((one) => one !== run) }),
 };

@@ -6,7 +6,9 @@ import type { SlideOf } from '../slide-spec.ts';
 import { checkKnown, checkOutsideGoal } from './checks.ts';
 import { closeQuestion } from './events.ts';
 import type { SlideKind } from './kind.ts';
+import { printQuestion, unansweredExercise } from './print.ts';
 import { optionsText } from './text.ts';
+import { withoutQuestionPicture } from './without-run.ts';
 
 export const exercise: SlideKind<SlideOf<'exercise'>> = {
   takesVotes: true,
@@ -36,4 +38,13 @@ export const exercise: SlideKind<SlideOf<'exercise'>> = {
     { field: 'given' },
     { field: 'options', ids: 'options' in task ? task.options.map(({ id }) => id) : [] },
   ],
+  print({ task }, source) {
+    const { plan, index, slide, still } = source;
+    const found = exerciseAround(plan, index);
+    const { choices } = kindOf(task).form(task, slide.words.options ?? {}, plan.lesson);
+    const question = { text: still.caption, choices: choices.map((text) => ({ text })) };
+    return found && printQuestion(source, question, unansweredExercise(source, found));
+  },
+  givesAnswer: (_, isAfterPrediction) => isAfterPrediction,
+  withoutRun: withoutQuestionPicture,
 };

@@ -8,7 +8,9 @@ import { isOwnScene } from './builder.ts';
 import { checkOutsideGoal } from './checks.ts';
 import { closeQuestion } from './events.ts';
 import type { SlideKind, SlidePlace } from './kind.ts';
+import { printQuestion } from './print.ts';
 import { optionsText } from './text.ts';
+import { withoutQuestionPicture } from './without-run.ts';
 
 export const fork: SlideKind<SlideOf<'fork'>> = {
   takesVotes: true,
@@ -32,6 +34,9 @@ export const fork: SlideKind<SlideOf<'fork'>> = {
   },
   text: optionsText,
   fields: ({ branches }) => [{ field: 'picture' }, { field: 'given' }, { field: 'options', ids: branches }],
+  print: (_, source) => printQuestion(source, forkAround(source.plan, source.index)?.question ?? null),
+  givesAnswer: (_, isAfterPrediction) => isAfterPrediction,
+  withoutRun: withoutQuestionPicture,
 };
 
 /** Refuses a slide whose `branch` does not fit the fork before it. Throws LessonError. */

@@ -1,6 +1,6 @@
 import type { Lesson } from '../lesson.ts';
-import type { PlannedSpec, SlideOf, SlideSpec } from '../slide-spec.ts';
-import type { SlideKind } from './kind.ts';
+import type { Excerpt, PlannedSpec, SlideOf, SlideSpec } from '../slide-spec.ts';
+import type { CreatableKind, SlideKind } from './kind.ts';
 import { apply, applyResult } from './apply.ts';
 import { ballot } from './ballot.ts';
 import { compare } from './compare.ts';
@@ -40,6 +40,10 @@ const KINDS: { readonly [Kind in PlannedSpec['kind']]: SlideKind<SlideOf<Kind>> 
 /** Pass its functions the same spec. */
 export function slideKind({ kind }: PlannedSpec): SlideKind<PlannedSpec> {
   return KINDS[kind];
+}
+
+export function createSlide(kind: CreatableKind, id: string, shows: Excerpt, lesson: Lesson): SlideSpec {
+  return { scene, term, compare }[kind].create(id, shows, lesson);
 }
 
 /** A lesson's slides with the lobby, the closing question and the summary around them. */

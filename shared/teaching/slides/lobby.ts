@@ -6,4 +6,5 @@ export const lobby: SlideKind<SlideOf<'lobby'>> = {
   announces: () => 'lobby',
   plan: (spec, builder) => ({ ...builder.slide(spec), section: 'lobby', isPictured: true }),
   text: () => captionText({}),
+  print: () => null,
 };

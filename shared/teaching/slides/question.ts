@@ -4,9 +4,12 @@ import { MAIN } from '../scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { askQuestion } from './events.ts';
 import type { SlideKind } from './kind.ts';
+import { printQuestion } from './print.ts';
+import { withoutQuestionPicture } from './without-run.ts';
 
 export const question: SlideKind<SlideOf<'question'>> = {
   takesVotes: true,
+  allowsSecondVote: true,
   announces: () => 'question',
   runs: ({ about }) => [about?.run ?? MAIN],
   plan(spec, builder) {
@@ -19,4 +22,7 @@ export const question: SlideKind<SlideOf<'question'>> = {
     max: BESIDE_PICTURE_WORDS_MAX,
   }),
   fields: () => [{ field: 'picture' }, { field: 'given' }],
+  print: (_, source) => printQuestion(source, predictionOf(source.plan.lesson)),
+  givesAnswer: () => false,
+  withoutRun: withoutQuestionPicture,
 };

@@ -4,6 +4,7 @@ import type { SlideOf } from '../slide-spec.ts';
 import { checkExcerpt, isAfterResult, playedUntil } from './checks.ts';
 import type { SlideKind } from './kind.ts';
 import { captionText } from './text.ts';
+import { unlessShowing } from './without-run.ts';
 
 export const recap: SlideKind<SlideOf<'recap'>> = {
   announces: () => 'scene',
@@ -13,7 +14,10 @@ export const recap: SlideKind<SlideOf<'recap'>> = {
     const { run = MAIN, until = lesson.script.until } = spec;
     const played = playedUntil(before);
     if (run === MAIN && until > played && !isAfterResult(at))
-      throw new LessonError(`${place}.until`, `must be at most ${played}: the class has played no further`);
+      throw new LessonError(`${place}.until`, `must be at most ${played}: the class has played no further`, {
+        code: 'not-played-yet',
+        played,
+      });
   },
   runs: ({ run = MAIN }) => [run],
   plan: (spec, builder) => ({
@@ -22,4 +26,6 @@ export const recap: SlideKind<SlideOf<'recap'>> = {
   }),
   text: captionText,
   fields: (spec) => [{ field: 'picture' }, { field: 'excerpt', of: spec }, { field: 'outcome', of: spec }],
+  print: (_, { still }) => ({ content: still, namesRun: true }),
+  withoutRun: unlessShowing,
 };

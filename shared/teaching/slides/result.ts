@@ -1,8 +1,11 @@
 import { BESIDE_PICTURE_WORDS_MAX, SLIDE_WORDS_MAX } from '../legibility.ts';
+import { predictionOf } from '../lesson-questions.ts';
 import { MAIN } from '../scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { gradeQuestion } from './events.ts';
 import type { SlideKind } from './kind.ts';
+import { printAnswer } from './print.ts';
+import { withoutPicture } from './without-run.ts';
 
 export const result: SlideKind<SlideOf<'result'>> = {
   announces: () => 'result',
@@ -32,4 +35,18 @@ export const result: SlideKind<SlideOf<'result'>> = {
     if (picture !== undefined) return [{ field: 'picture' }, { field: 'excerpt', of: picture }];
     return votesOnly === true ? [{ field: 'picture' }] : [{ field: 'picture' }, { field: 'split-result' }];
   },
+  print(_, source) {
+    const { plan, answer, term } = source;
+    return printAnswer(source, predictionOf(plan.lesson), answer, {
+      headline: plan.lesson.words.headline,
+      term,
+    });
+  },
+  // The result keeps its picture and the votes, and the term gets a slide of its own under the same picture.
+  split({ at, view, focus }, { lesson: { slides = [], words }, create }) {
+    const picture = { until: at, view, focus };
+    const needsTerm = words.term !== undefined && !slides.some(({ kind }) => kind === 'term');
+    return [{ kind: 'result', picture }, ...(needsTerm ? [create('term', { ...picture })] : [])];
+  },
+  withoutRun: withoutPicture,
 };

@@ -1,10 +1,11 @@
 import { keysOf } from '../../base/table.ts';
-import { askedExercise, revealExercise } from '../exercises/exercise.ts';
+import { askedExercise, exerciseAround, revealExercise } from '../exercises/exercise.ts';
 import { kindOf } from '../exercises/kinds.ts';
 import { LessonError } from '../lesson-error.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { closeQuestion } from './events.ts';
 import type { SlideKind } from './kind.ts';
+import { unansweredExercise } from './print.ts';
 import { captionText } from './text.ts';
 
 export const reveal: SlideKind<SlideOf<'reveal'>> = {
@@ -30,4 +31,10 @@ export const reveal: SlideKind<SlideOf<'reveal'>> = {
   },
   keepsPhonesWaiting: () => true,
   text: captionText,
+  print({ show = null }, source) {
+    const found = exerciseAround(source.plan, source.index);
+    if (found === null || kindOf(found.task).needsAnswers?.(show) === true) return null;
+    const exercise = unansweredExercise(source, found, { show });
+    return { content: { kind: 'reveal', caption: source.still.caption, exercise } };
+  },
 };

@@ -3,9 +3,10 @@ import { LessonError } from '../lesson-error.ts';
 import { MAIN } from '../scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { isAfterResult } from './checks.ts';
-import type { SlideKind } from './kind.ts';
+import type { CreatableSlideKind } from './kind.ts';
+import { withoutPicture } from './without-run.ts';
 
-export const term: SlideKind<SlideOf<'term'>> = {
+export const term: CreatableSlideKind<SlideOf<'term'>> = {
   announces: () => 'result',
   check(_, at) {
     if (!isAfterResult(at)) throw new LessonError(at.place, 'must come after the result');
@@ -25,4 +26,13 @@ export const term: SlideKind<SlideOf<'term'>> = {
   }),
   fields: ({ picture }) =>
     picture === undefined ? [] : [{ field: 'picture' }, { field: 'excerpt', of: picture }],
+  print(_, { still: { caption, scene }, term }) {
+    if (scene === null) return term && { content: { kind: 'term', caption, term } };
+    return {
+      content: { kind: 'answer', headline: caption, answer: null, explanation: '', scene, term },
+      namesRun: true,
+    };
+  },
+  create: (id, picture) => ({ kind: 'term', id, picture }),
+  withoutRun: withoutPicture,
 };

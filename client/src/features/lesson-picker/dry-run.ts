@@ -1,5 +1,6 @@
 import { operationId, type OperationRecord } from '../../../../shared/sim/operation.ts';
 import type { Scene } from '../../../../shared/scene/model.ts';
+import type { ProblemCode } from '../../../../shared/simulate/problem-code.ts';
 import { checkLesson, validateLesson } from '../../../../shared/teaching/check-lesson.ts';
 import { deckOf, type Deck } from '../../../../shared/teaching/deck.ts';
 import { find, type Truth } from '../../../../shared/teaching/facts.ts';
@@ -13,7 +14,7 @@ import type { Rehearsal } from '../../../../shared/teaching/rehearsal.ts';
 import { compileRun, MAIN } from '../../../../shared/teaching/scripts.ts';
 
 /** Why a server would refuse a lesson. `place`: a path in the file such as `script.steps[2].node`; empty for the whole. */
-export type Problem = { readonly place: string; readonly text: string };
+export type Problem = { readonly place: string; readonly text: string; readonly detail?: ProblemCode };
 
 export type PlayedSlide = Pick<PlannedSlide, 'words' | 'section'> & {
   readonly kind: PlannedSlide['spec']['kind'];
@@ -62,7 +63,7 @@ function checkSize(json: string): void {
 
 function problemOf(error: unknown): Problem {
   return error instanceof LessonError
-    ? { place: error.place, text: error.problem }
+    ? { place: error.place, text: error.problem, detail: error.detail }
     : { place: '', text: String(error) };
 }
 

@@ -1,9 +1,11 @@
 import { parseLesson } from '../../../../shared/teaching/check-lesson.ts';
 import { closingRun } from '../../../../shared/teaching/lesson-questions.ts';
 import type { Lesson } from '../../../../shared/teaching/lesson.ts';
-import { planOf } from '../../../../shared/teaching/plan.ts';
-import { MAIN } from '../../../../shared/teaching/scripts.ts';
+import { planOf, questionTime } from '../../../../shared/teaching/plan.ts';
 import type { Excerpt, SlideSpec, SlideWords } from '../../../../shared/teaching/slide-spec.ts';
+import { isOwnScene } from '../../../../shared/teaching/slides/builder.ts';
+import type { CreatableKind } from '../../../../shared/teaching/slides/kind.ts';
+import { createSlide, slideKind } from '../../../../shared/teaching/slides/kinds.ts';
 import type { Step } from '../../../../shared/simulate/script.ts';
 import { systemOf } from '../../features/lesson-from-run/system-of.ts';
 import { withAnswersMarked } from './answers.ts';
@@ -134,28 +136,24 @@ export function removeSlide(lesson: Lesson, id: string): SideEffect {
   return removeSlides(lesson, (slide) => 'id' in slide && slide.id === id);
 }
 
-/** Inserts a scene before another, which takes over the first half of its time. */
-export function splitScene(lesson: Lesson, index: number): void {
-  const slide = lesson.slides?.[index];
-  if (slide?.kind !== 'scene') return;
-  const id = unusedName('slide', Object.keys(lesson.words.slides ?? {}));
-  const until = Math.round((sceneStart(lesson, index) + slide.until) / 2);
-  lesson.slides?.splice(index, 0, { kind: 'scene', id, until, run: slide.run, branch: slide.branch });
-  slideWords(lesson, id).caption = defaults.caption;
+/** Splits the slide at this index in the way of its kind. */
+export function splitSlide(lesson: Lesson, index: number): void {
+  const { slides = [] } = lesson;
+  const slide = slides[index];
+  if (slide === undefined) return;
+  const parts = slideKind(slide).split?.(slide, {
+    lesson,
+    before: slides.slice(0, index),
+    create: (kind, shows) => newSlide(lesson, kind, shows),
+  });
+  if (parts !== undefined) slides.splice(index, 1, ...parts);
 }
 
-/** Leaves the result its picture and the votes, and gives the term a slide of its own under the same picture. */
-export function splitResult(lesson: Lesson): void {
-  const { slides = [], words } = lesson;
-  const index = slides.findIndex(({ kind }) => kind === 'result');
-  const result = slides[index];
-  if (result?.kind !== 'result') return;
-  const picture = { until: result.at, view: result.view, focus: result.focus };
-  slides[index] = { kind: 'result', picture };
-  if (words.term === undefined || slides.some(({ kind }) => kind === 'term')) return;
-  const id = unusedName('term', Object.keys(words.slides ?? {}));
-  slideWords(lesson, id).caption = defaults.why;
-  slides.splice(index + 1, 0, { kind: 'term', id, picture: { ...picture } });
+/** Gives the slide an ID and a caption. The caller inserts it. */
+function newSlide(lesson: Lesson, kind: CreatableKind, shows: Excerpt): SlideSpec {
+  const id = unusedName(kind, Object.keys(lesson.words.slides ?? {}));
+  slideWords(lesson, id).caption = defaults.captions[kind];
+  return createSlide(kind, id, shows, lesson);
 }
 
 export function removeClosingQuestion(lesson: Lesson): void {
@@ -170,22 +168,9 @@ function removeClosingRecap(lesson: Lesson): void {
   lesson.apply.answer = lesson.apply.recap = undefined;
 }
 
-/** The script time at which the scene at this index begins. */
-export function sceneStart({ slides = [] }: Lesson, index: number): number {
-  const scenes = slides.slice(0, index + 1).filter((slide) => slide.kind === 'scene');
-  const run = scenes.pop()?.run ?? MAIN;
-  return scenes.findLast((scene) => (scene.run ?? MAIN) === run)?.until ?? 0;
-}
-
 /** The question stays where it was. */
 export function useAutomaticSlides(lesson: Lesson): SideEffect {
-  const before =
-    lesson.slides?.slice(
-      0,
-      lesson.slides.findIndex(({ kind }) => kind === 'question'),
-    ) ?? [];
-  const scenes = before.filter((slide) => slide.kind === 'scene');
-  lesson.asks = scenes.findLast(({ run = MAIN }) => run === MAIN)?.until ?? 0;
+  lesson.asks = questionTime(lesson.slides ?? []);
   removeSlides(lesson, () => true);
   lesson.slides = undefined;
   return sideEffectWords.slidesReplaced;
@@ -193,15 +178,12 @@ export function useAutomaticSlides(lesson: Lesson): SideEffect {
 
 /** Turns the automatic slides into slides that can be edited. Throws LessonError. */
 export function useOwnSlides(lesson: Lesson): void {
-  const slides: SlideSpec[] = [];
-  const plan = planOf(parseLesson(JSON.parse(JSON.stringify(withAnswersMarked(lesson)))));
-  for (const { spec, words, section } of plan.slides) {
-    if (spec.kind === 'question' || spec.kind === 'result') slides.push(spec);
-    if (!('id' in spec) || spec.kind === 'apply-result' || section === 'apply') continue;
-    slides.push(spec.kind === 'scene' ? { ...spec, until: Math.min(spec.until, lesson.script.until) } : spec);
-    slideWords(lesson, spec.id).caption = words.caption;
-  }
-  lesson.slides = slides;
+  const { staging } = planOf(parseLesson(JSON.parse(JSON.stringify(withAnswersMarked(lesson)))));
+  lesson.slides = staging.slides.map((spec) =>
+    isOwnScene(spec) ? { ...spec, until: Math.min(spec.until, lesson.script.until) } : spec,
+  );
+  for (const spec of staging.slides)
+    if ('id' in spec) slideWords(lesson, spec.id).caption = staging.words[spec.id]?.caption;
   lesson.asks = undefined;
 }
 
@@ -210,10 +192,7 @@ export function addRun(lesson: Lesson, system: string, title: string): void {
   const name = unusedName('run', Object.keys(lesson.runs ?? {}));
   lesson.runs = { ...lesson.runs, [name]: { system, knobs: {} } };
   lesson.words.runs = { ...lesson.words.runs, [name]: title };
-  if (lesson.slides === undefined) return;
-  const id = unusedName('compare', Object.keys(lesson.words.slides ?? {}));
-  lesson.slides.push({ kind: 'compare', id, runs: [MAIN, name], checks: [] });
-  slideWords(lesson, id).caption = defaults.comparison;
+  lesson.slides?.push(newSlide(lesson, 'compare', { run: name }));
 }
 
 /** Also removes the slides that show only this run. */
@@ -221,18 +200,17 @@ export function removeRun(lesson: Lesson, name: string): SideEffect {
   const before = countSlidesAndPictures(lesson);
   delete lesson.runs?.[name];
   delete lesson.words.runs?.[name];
+  const emptied = new Set<SlideSpec>();
   for (const slide of lesson.slides ?? []) {
-    if ('runs' in slide) slide.runs = slide.runs.filter((run) => run !== name);
-    if ('picture' in slide && slide.picture?.run === name) slide.picture = undefined;
-    if ('about' in slide && slide.about?.run === name) slide.about = slide.preview = undefined;
+    const rest = slideKind(slide).withoutRun?.(slide, name);
+    if (rest === null) emptied.add(slide);
+    else Object.assign(slide, rest);
   }
   const { apply } = lesson;
   if (apply?.about?.run === name) apply.about = apply.preview = apply.view = apply.focus = undefined;
   if (closingRun(lesson)?.run === name) removeClosingRecap(lesson);
   if (lesson.summary?.run === name) lesson.summary = undefined;
-  const forkChanges = removeSlides(lesson, (slide) =>
-    'run' in slide ? slide.run === name : slide.kind === 'compare' && slide.runs.length < 2,
-  );
+  const forkChanges = removeSlides(lesson, (slide) => emptied.has(slide));
   const removed = before - countSlidesAndPictures(lesson);
   return removed === 0 ? null : [sideEffectWords.slidesRemoved(removed), forkChanges ?? []].flat().join(' ');
 }

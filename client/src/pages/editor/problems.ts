@@ -1,3 +1,4 @@
+import { unreachable } from '../../../../shared/base/assert.ts';
 import { findLookalikeKey, visibleForm } from '../../../../shared/simulate/lookalike-keys.ts';
 import type { Lesson } from '../../../../shared/teaching/lesson.ts';
 import type { DryRun, Problem } from '../../features/lesson-picker/dry-run.ts';
@@ -26,7 +27,11 @@ export function findAuthoringProblem(lesson: Lesson): LocatedProblem | null {
   }
   const lookalike = findLookalikeKey(script.steps);
   if (lookalike === null) return null;
-  const problem = { place: `script.${lookalike.place}`, text: lookalike.problem };
+  const { place, key, earlier, differsIn } = lookalike;
+  const problem = {
+    place: `script.${place}`,
+    text: t.lookalike[differsIn](key, earlier.key, earlier.step + 1),
+  };
   return locateProblem({ problem, played: null }, lesson);
 }
 
@@ -53,7 +58,7 @@ export function locateProblem({ problem, played }: DryRun, lesson: Lesson): Loca
   return {
     anchor,
     where: field === '' ? where : `${where} (${field})`,
-    text: isUntrue ? t.untrue : reword(problem, lesson),
+    text: isUntrue ? t.untrue : reword(problem),
   };
 }
 
@@ -98,21 +103,34 @@ function anchorOf(
 }
 
 /** Servers speak of the file, with its lengths, IDs and milliseconds; the forms have texts, titles and seconds. */
-function reword({ place, text }: Problem, lesson: Lesson): string {
-  if (text.startsWith('Invalid length: Expected >=1 ')) return t.empty;
-  const tooLong = /^must have a length of at most (\d+), not (\d+)$/.exec(text);
-  if (tooLong !== null) return t.tooLong(Number(tooLong[2]), Number(tooLong[1]));
-  const [, system, action] = /^(\S+) with \S+ does not support (\w+);/.exec(text) ?? [];
-  if (system !== undefined && action !== undefined)
-    return t.unsupported(systemOf({ system })?.title ?? system, actionLabel(action));
-  if (text.includes('is after the end of the script')) return t.afterEnd(lesson.script.until / 1000);
-  const isTime = /(?:^asks|\.(?:at|until|from|offset))$/.test(place) && /^must be|milliseconds/.test(text);
-  const plain = text.replace(/steps\[(\d+)\](?:\.\w+)?/g, (_, index) =>
-    t.step(Number(index) + 1).toLowerCase(),
-  );
-  if (!isTime) return plain.replace('script.step', 'step');
-  return plain
-    .replace(/\d+/g, (milliseconds) => `${Number(milliseconds) / 1000} s`)
-    .replace(' milliseconds are', ' is')
-    .replace('a whole number ', '');
+function reword({ place, text, detail }: Problem): string {
+  if (detail === undefined) return text;
+  const isTime = /(?:^asks|\.(?:at|until|from|offset))$/.test(place);
+  switch (detail.code) {
+    case 'empty':
+      return t.empty;
+    case 'empty-list':
+      return t.emptyList;
+    case 'too-long':
+      return t.tooLong(detail.length, detail.max);
+    case 'too-small':
+      return isTime ? t.tooEarly(detail.value / 1000, detail.min / 1000) : text;
+    case 'too-large':
+      return isTime ? t.tooLate(detail.value / 1000, detail.max / 1000) : text;
+    case 'unsupported-action':
+      return t.unsupported(
+        systemOf({ system: detail.system })?.title ?? detail.system,
+        actionLabel(detail.action),
+      );
+    case 'after-end':
+      return t.afterEnd(detail.end / 1000);
+    case 'scene-end':
+      return t.sceneEnd(detail.value / 1000, detail.after / 1000, detail.max / 1000);
+    case 'not-played-yet':
+      return t.notPlayedYet(detail.played / 1000);
+    case 'step-not-shown':
+      return t.stepNotShown(detail.step + 1);
+    default:
+      return unreachable(detail);
+  }
 }

@@ -134,7 +134,21 @@ export const problemWords = {
     `“${action}” is not available in ${system} with this application. Choose another action, or remove the step.`,
   afterEnd: (seconds: number): string =>
     `this is after the end of the run, at ${seconds} s. Move the step or the end.`,
+  tooEarly: (seconds: number, min: number): string => `must be at least ${min} s, not ${seconds} s.`,
+  tooLate: (seconds: number, max: number): string => `must be at most ${max} s, not ${seconds} s.`,
+  sceneEnd: (seconds: number, after: number, max: number): string =>
+    `must be after ${after} s and at most ${max} s, not ${seconds} s.`,
+  notPlayedYet: (seconds: number): string =>
+    `must be at most ${seconds} s, because the class has played no further.`,
+  stepNotShown: (step: number): string => `step ${step} is in no scene. Add a scene after the question.`,
+  lookalike: {
+    spaces: (key: string, earlier: string, step: number): string =>
+      `“${key}” looks like “${earlier}” in step ${step}, but differs in spaces. Spell them alike.`,
+    accents: (key: string, earlier: string, step: number): string =>
+      `“${key}” looks like “${earlier}” in step ${step}, but its accents are encoded differently. Spell them alike.`,
+  },
   empty: 'this is empty. Enter some text.',
+  emptyList: 'this list is empty. Add at least one item.',
   tooLong: (length: number, max: number): string =>
     `this is ${length} characters long. Shorten it to ${max} or fewer.`,
   untrue: 'its outcome is not true when bots play the lesson. Change its rule, or remove the outcome.',
@@ -406,11 +420,14 @@ export const conditionWords = {
 
 /** The first text of things that the editor adds to a lesson. */
 export const defaults = {
-  why: 'Say why it happened.',
   choices: ['Every request succeeds', 'No request succeeds'],
   choice: 'A confirmed write is lost',
   unit: 'requests',
-  caption: 'The run continues.',
+  /** Of new slides. */
+  captions: {
+    scene: 'The run continues.',
+    term: 'Say why it happened.',
+    compare: 'The same requests on another system.',
+  },
   outcome: 'Every request succeeds.',
-  comparison: 'The same requests on another system.',
 } as const;

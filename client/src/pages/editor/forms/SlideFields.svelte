@@ -3,10 +3,11 @@
   import type { Fact } from '../../../../../shared/teaching/fact.ts';
   import { slideId, type SlideSpec, type SlideWords } from '../../../../../shared/teaching/slide-spec.ts';
   import { isOwnScene } from '../../../../../shared/teaching/slides/builder.ts';
+  import { playedUntil } from '../../../../../shared/teaching/slides/checks.ts';
   import { slideKind } from '../../../../../shared/teaching/slides/kinds.ts';
   import Button from '../../../ui/Button.svelte';
   import { requestCondition } from '../conditions.ts';
-  import { removeOutcome, removeSlide, sceneStart, slideWords, splitResult, splitScene } from '../edits.ts';
+  import { removeOutcome, removeSlide, slideWords, splitSlide } from '../edits.ts';
   import NumberInput from '../fields/NumberInput.svelte';
   import RemoveButton from '../fields/RemoveButton.svelte';
   import Row from '../fields/Row.svelte';
@@ -31,7 +32,7 @@
   const cards = $derived.by(() => {
     const named = Object.keys(words.cards ?? {}).map((node) => [node, ''] as const);
     if (!isOwnScene(slide)) return Object.fromEntries(named);
-    const [from, until] = [sceneStart(lesson, index), slide.until];
+    const [from, until] = [playedUntil(lesson.slides?.slice(0, index) ?? []), slide.until];
     const sent = lesson.script.steps.flatMap((step) =>
       'key' in step && step.at >= from && step.at < until
         ? [[step.node, requestLabel({ ...step, kind: step.do })] as const]
@@ -78,7 +79,7 @@
   {:else if part.field === 'given'}
     <TextInput label={t.given} value={words.given} onchange={(text) => (edit().given = unlessEmpty(text))} />
   {:else if part.field === 'split-result'}
-    <Row><Button size="s" onclick={() => splitResult(lesson)}>{t.splitResult}</Button></Row>
+    <Row><Button size="s" onclick={() => splitSlide(lesson, index)}>{t.splitResult}</Button></Row>
   {:else if part.field === 'options'}
     {#each part.ids as option, i (i)}
       <TextInput
@@ -143,7 +144,7 @@
   <Row>
     {#each fields as part (part.field)}
       {#if part.field === 'end'}
-        <Button size="s" onclick={() => splitScene(lesson, index)}>{t.split}</Button>
+        <Button size="s" onclick={() => splitSlide(lesson, index)}>{t.split}</Button>
       {:else if part.field === 'outcome' && part.of.when !== undefined}
         <Button size="s" onclick={() => removeOutcome(lesson, id)}>{t.removeOutcome}</Button>
       {:else if part.field === 'outcome'}

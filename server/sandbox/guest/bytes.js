@@ -1,6 +1,6 @@
 /**
- * `Buffer`, text encoding and hashes in the sandbox. Standard input always arrives as strings, so
- * whatever takes bytes takes a string too. `hash` is the host's `hashHex`.
+ * `Buffer`, text encoding and hashes in the sandbox. Standard input always arrives as strings, so whatever takes bytes
+ * takes a string too. `hash` is the host's `hashHex`.
  */
 (function installBytes({ hash }) {
   const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';

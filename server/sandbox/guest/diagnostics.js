@@ -1,6 +1,6 @@
 /**
- * Watches a program for JavaScript slips. It is installed only when a failed run is repeated, so it
- * cannot slow down or fail a correct program.
+ * Watches a program for JavaScript slips. It is installed only when a failed run is repeated, so it cannot slow down or
+ * fail a correct program.
  */
 (function installDiagnostics({ constants, isListening }, watchJsonLosses, createProbes) {
   const FINDINGS_MAX = 50;

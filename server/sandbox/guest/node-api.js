@@ -1,6 +1,6 @@
 /**
- * The part of Node.js that programs see in the sandbox: a function that installs `console`, `process`
- * and `require`. It has what programs for Maelstrom commonly use, and no access to anything real.
+ * The part of Node.js that programs see in the sandbox: `console`, `process` and `require`. It has what programs for
+ * Maelstrom commonly use, and no access to anything real.
  */
 (function installNodeApi(api) {
   const { EventEmitter, Stream, assert, format, inspect, stdin, stdout, stderr, textOf } = api;

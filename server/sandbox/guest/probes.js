@@ -1,6 +1,6 @@
 /**
- * Checks for common misuses of values. `insertProbes` wraps expressions in calls to them, and each gets
- * the value and the quoted code of its expression.
+ * Checks for common misuses of values. `insertProbes` wraps expressions in calls to them, and each gets the value and
+ * the quoted code of its expression.
  */
 (function createProbes({ warn, typeName, isCollection, caught, lossIn }) {
   const indexed = new Map();

@@ -3,13 +3,16 @@ import { runInNewContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
 import { createSandbox } from '../../server/sandbox/quickjs-sandbox.ts';
 import { LIBRARY } from '../../shared/challenges/library.ts';
-import { testProgram } from '../../shared/challenges/search.ts';
+import { FULL_EFFORT, testProgram } from '../../shared/challenges/search.ts';
 import { verifyRecording } from '../../shared/recording/verify.ts';
+import { sweepSize } from '../support/sweep.ts';
 import { solution, testHere } from './solutions.ts';
 
 const STORE = solution('single-map').source;
 const ENDLESS = /endless loop/;
 const MEMORY = /ran out of memory/;
+/** Shrinking a failed run repeats an endless loop until this much work is spent. */
+const WORK = sweepSize(FULL_EFFORT.work, 5000);
 
 /** A program whose second line runs at the start. */
 const atStart = (code: string): string => `// First line\n${code}\n${STORE}`;
@@ -121,7 +124,7 @@ describe('a bad program crashes, with its line where there is one', () => {
     ],
     ['a huge file', atStart(' '.repeat(100_000)), /longer than 100000 characters/, null],
   ])('%s', async (_, source, summary, line) => {
-    const report = await testHere({ challenge: 'single', source });
+    const report = await testHere({ challenge: 'single', source }, FULL_EFFORT.runs, WORK);
     expect(report).toMatchObject({ verdict: 'crashed', summary: expect.stringMatching(summary) });
     if (line !== undefined) expect(report.line).toBe(line);
     expect(verifyRecording(report.examples[0]!.recording)).toBeNull();

@@ -24,8 +24,12 @@ export function solution(name: string): Solution {
 }
 
 /** Tests a program in this thread, without the watchdog. */
-export async function testHere(request: TestRequest, runs = FULL_EFFORT.runs): Promise<Report> {
-  const effort = { ...FULL_EFFORT, runs, runsMin: Math.min(runs, FULL_EFFORT.runsMin) };
+export async function testHere(
+  request: TestRequest,
+  runs = FULL_EFFORT.runs,
+  work = FULL_EFFORT.work,
+): Promise<Report> {
+  const effort = { runs, work, runsMin: Math.min(runs, FULL_EFFORT.runsMin) };
   return testProgram(await createSandbox(request.source), request, () => undefined, effort);
 }
 

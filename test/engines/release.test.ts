@@ -35,7 +35,7 @@ const CHECKS = [
   'npm run fuzz -- --project fuzz --shard=3/3',
 ];
 
-test('a release runs the uncached lint and the fuzz run at its own size, whatever the environment says', () => {
+test('a release runs the lint and the fuzz run at its own size, whatever the environment says', () => {
   const run = vi.fn(() => true);
   runReleaseChecks(run, { PATH: '/bin', SEED: '42', FIRST_SEED: '9', FUZZ_SEEDS: '3', ROUNDS: '1' });
   const env = { PATH: '/bin', FIRST_SEED: '1', FUZZ_SEEDS: '600', ROUNDS: '5' };

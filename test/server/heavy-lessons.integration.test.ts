@@ -4,13 +4,16 @@ import { realClock } from '../../server/base/clock.ts';
 import { nodeThreads } from '../../server/jobs/node-thread.ts';
 import { JobPool } from '../../server/jobs/pool.ts';
 import type { StartThread } from '../../server/jobs/thread.ts';
+import { LESSON_LIMITS } from '../../shared/teaching/limits.ts';
 import { request } from '../support/api.ts';
 import { openClass, startApp, until } from '../support/app.ts';
 import { connectInstructor, join, newRef } from '../support/browser-line.ts';
 import { HEAVY, sequentialFeed } from '../support/heavy-lessons.ts';
+import { sweepSize } from '../support/sweep.ts';
+import { setWorkLimit } from '../support/work-limit.ts';
 import { EXAMPLE } from '../teaching/example.ts';
 
-/* These tests use real worker threads, started from source. */
+/* `startServer` uses real worker threads, started from source. */
 
 const PATIENTLY_MS = 120_000;
 
@@ -95,12 +98,16 @@ test('a file that fills a thread’s heap is refused with its place, and the nex
     expect.stringMatching(/^lesson\.[\w.[\]]+: needs more memory than the limit allows/),
   ]);
   expect((await open(EXAMPLE)).status).toBe(201);
+  expect((await open(HEAVY.costly)).body.error.message).toMatch(
+    /^lesson\.choices\[0\]: needs more computation/,
+  );
 });
 
 test('sequential consistency is decided for 250 requests, and refused with its place for 4,500', async () => {
-  const { open } = await startServer();
+  const { url } = await startApp();
+  const open = (lesson: object) => request(url, 'POST /api/classrooms', null, { lesson });
   expect((await open(sequentialFeed(200))).status).toBe(201);
-  // On a very slow machine the time limit comes before the work budget.
+  setWorkLimit('work', sweepSize(LESSON_LIMITS.work, 1_500_000));
   expect((await open(HEAVY.sequential)).body.error.message).toMatch(/^lesson\.choices\[0\]: .* the limit/);
 });
 

@@ -1,5 +1,5 @@
 import ts from 'typescript';
-import { commentsOf, type Fault, type HouseFile, isCode, isIn, walk } from './tidy-source.ts';
+import { commentsOf, type Fault, type HouseFile, isCode, isIn, lineOf, walk } from './tidy-source.ts';
 
 export type MannersTable = {
   readonly tests: readonly string[];
@@ -33,11 +33,11 @@ function checkComments(file: HouseFile): Fault[] {
 function checkAny(file: HouseFile): Fault[] {
   if (!isCode(file)) return [];
   const faults: Fault[] = [];
-  walk(file, (node, line) => {
+  walk(file, (node) => {
     if (node.kind !== ts.SyntaxKind.AnyKeyword) return;
     faults.push({
       path: file.path,
-      line,
+      line: lineOf(node),
       rule: 'any',
       message: 'any: say what it is, or unknown and parse it',
     });
@@ -49,11 +49,11 @@ function checkAny(file: HouseFile): Fault[] {
 function checkFocus(file: HouseFile): Fault[] {
   if (!isCode(file)) return [];
   const faults: Fault[] = [];
-  walk(file, (node, line) => {
+  walk(file, (node) => {
     if (!ts.isPropertyAccessExpression(node) || !/^(only|skip|todo)$/.test(node.name.text)) return;
     if (!/^(test|it|describe|suite|bench)\b/.test(node.expression.getText())) return;
     const message = `${node.getText()}: every test runs`;
-    faults.push({ path: file.path, line, rule: 'focus', message });
+    faults.push({ path: file.path, line: lineOf(node), rule: 'focus', message });
   });
   return faults;
 }

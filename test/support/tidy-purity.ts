@@ -1,5 +1,5 @@
 import ts from 'typescript';
-import { type Fault, type HouseFile, isCode, isIn, walk } from './tidy-source.ts';
+import { type Fault, type HouseFile, isCode, isIn, lineOf, walk } from './tidy-source.ts';
 
 /** Names with which a pure program would reach for a clock, chance, the network or a screen. */
 const impureNames: { readonly [name: string]: string } = {
@@ -118,9 +118,9 @@ function isReference(node: ts.Identifier): boolean {
 function collect(file: HouseFile, rule: string, judge: (node: ts.Node) => string | undefined): Fault[] {
   if (!isCode(file)) return [];
   const faults: Fault[] = [];
-  walk(file, (node, line) => {
+  walk(file, (node) => {
     const message = judge(node);
-    if (message !== undefined) faults.push({ path: file.path, line, rule, message });
+    if (message !== undefined) faults.push({ path: file.path, line: lineOf(node), rule, message });
   });
   return faults.filter((fault, i) => faults.findIndex((other) => sameFault(fault, other)) === i);
 }

@@ -28,7 +28,11 @@ export function parse(file: HouseFile): ts.SourceFile {
   const known = parsed.get(file);
   if (known) return known;
   const kind = /\.m?js$/.test(file.path) ? ts.ScriptKind.JS : ts.ScriptKind.TS;
-  const tree = ts.createSourceFile(file.path, codeOf(file), ts.ScriptTarget.ES2023, true, kind);
+  const options = {
+    languageVersion: ts.ScriptTarget.ES2023,
+    jsDocParsingMode: ts.JSDocParsingMode.ParseNone,
+  };
+  const tree = ts.createSourceFile(file.path, codeOf(file), options, true, kind);
   parsed.set(file, tree);
   return tree;
 }
@@ -57,22 +61,26 @@ function blank(text: string): string {
   return text.replace(/[^\n]/g, ' ');
 }
 
-const flattened = new WeakMap<HouseFile, { node: ts.Node; line: number }[]>();
+const flattened = new WeakMap<HouseFile, ts.Node[]>();
 
-/** Visits every node below the tree, with its line. Many rules do, so the tree is traversed only once. */
-export function walk(file: HouseFile, visit: (node: ts.Node, line: number) => void): void {
+/** Visits every node below the tree. Many rules do, so the tree is traversed only once. */
+export function walk(file: HouseFile, visit: (node: ts.Node) => void): void {
   let nodes = flattened.get(file);
   if (nodes === undefined) {
-    const tree = parse(file);
     nodes = [];
+    const { forEachChild } = ts;
     const go = (node: ts.Node): void => {
-      nodes.push({ node, line: tree.getLineAndCharacterOfPosition(node.getStart(tree)).line + 1 });
-      ts.forEachChild(node, go);
+      nodes.push(node);
+      forEachChild(node, go);
     };
-    ts.forEachChild(tree, go);
+    forEachChild(parse(file), go);
     flattened.set(file, nodes);
   }
-  for (const { node, line } of nodes) visit(node, line);
+  for (const node of nodes) visit(node);
+}
+
+export function lineOf(node: ts.Node): number {
+  return node.getSourceFile().getLineAndCharacterOfPosition(node.getStart()).line + 1;
 }
 
 export type Comment = { readonly line: number; readonly text: string };
@@ -89,17 +97,20 @@ export function commentsOf(file: HouseFile): Comment[] {
   }));
 }
 
+const LITERALS = new Set([
+  ts.SyntaxKind.StringLiteral,
+  ts.SyntaxKind.NoSubstitutionTemplateLiteral,
+  ts.SyntaxKind.RegularExpressionLiteral,
+  ts.SyntaxKind.TemplateHead,
+  ts.SyntaxKind.TemplateMiddle,
+  ts.SyntaxKind.TemplateTail,
+]);
+
 function withoutLiterals(file: HouseFile): string {
   let text = '';
   let end = 0;
   walk(file, (node) => {
-    const literal =
-      ts.isStringLiteral(node) ||
-      ts.isNoSubstitutionTemplateLiteral(node) ||
-      ts.isRegularExpressionLiteral(node) ||
-      ts.isTemplateHead(node) ||
-      ts.isTemplateMiddleOrTemplateTail(node);
-    if (!literal) return;
+    if (!LITERALS.has(node.kind)) return;
     const start = node.getStart();
     text += file.text.slice(end, start) + blank(file.text.slice(start, node.end));
     end = node.end;
@@ -118,17 +129,29 @@ export type Import = {
   readonly isTypeOnly?: boolean;
 };
 
-export function importsOf(file: HouseFile): Import[] {
+const imported = new WeakMap<HouseFile, readonly Import[]>();
+
+export function importsOf(file: HouseFile): readonly Import[] {
+  if (!imported.has(file)) imported.set(file, findImports(file));
+  return imported.get(file);
+}
+
+function findImports(file: HouseFile): Import[] {
   if (file.path.endsWith('.css')) return styleImports(file);
   if (!isCode(file)) return [];
   const found: Import[] = [];
-  walk(file, (node, line) => {
+  walk(file, (node) => {
     const specifier = specifierOf(node);
     if (specifier === undefined) return;
     const from = specifier.text;
     const isTypeOnly =
       ts.isImportDeclaration(node) && node.importClause?.phaseModifier === ts.SyntaxKind.TypeKeyword;
-    found.push({ from, target: resolve(file.path, from.replace(/\?.*$/, '')), line, isTypeOnly });
+    found.push({
+      from,
+      target: resolve(file.path, from.replace(/\?.*$/, '')),
+      line: lineOf(node),
+      isTypeOnly,
+    });
   });
   return found;
 }

@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest';
 import { dryRun } from '../../client/src/features/lesson-picker/dry-run.ts';
+import { LESSON_LIMITS } from '../../shared/teaching/limits.ts';
 import { SoloTab } from '../solo/solo-tab.ts';
 import { request } from '../support/api.ts';
 import { startApp } from '../support/app.ts';
 import { COSTLY_FACT, HEAVY } from '../support/heavy-lessons.ts';
+import { sweepSize } from '../support/sweep.ts';
+import { setWorkLimit } from '../support/work-limit.ts';
 import { CUT, EXAMPLE, STAGED, write } from './example.ts';
 import { newRef, VirtualClass } from './virtual-class.ts';
 
@@ -25,6 +28,7 @@ test.each([
   ['slides[6]', TOO_MUCH, costlyAt(6, { when: choices[0] })],
   ['script', TOO_MUCH, HEAVY.lateDecision],
 ])('a server, a tab and the editor give the same refusal at %s', async (place, problem, lesson) => {
+  setWorkLimit('planningWork', sweepSize(LESSON_LIMITS.planningWork, 3000));
   const { url } = await startApp();
   const { status, body } = await request(url, 'POST /api/classrooms', null, { lesson });
   const { message } = body.error;

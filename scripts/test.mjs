@@ -1,11 +1,14 @@
-// node scripts/test.mjs quick|integration|fuzz [--install] [VITEST ARGUMENTS]: runs a suite, after checking for what it
-// needs. "npm test -- test/kernel" runs a part. The last line is always "N passed, N failed, N skipped".
+// node scripts/test.mjs quick|integration|fuzz [--install] [--since COMMIT] [VITEST ARGUMENTS]: runs a suite, after
+// checking for what it needs. "npm test -- test/kernel" runs a part, and so does --since: the files that a change since
+// that commit can affect, and those that failed last time. The last line is always "N passed, N failed, N skipped".
 
 import { spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { ensureBuilt, ensureInstalled, fail, root } from './prepare.mjs';
+import { testsAffectedSince } from './support/affected-tests.mjs';
+import { failedTests } from './support/failed-tests.mjs';
 import { BROWSER, HAPROXY, locate, REDIS, WEBKIT_DRIVER, XVFB } from './test-tools.mjs';
 
 /** The projects of vitest.config.ts that make up each suite. */
@@ -26,7 +29,8 @@ const TOOLS = {
 const couldNotRun = '0 passed, 1 failed, 0 skipped\n';
 
 const [suite, ...rest] = process.argv.slice(2);
-if (!Object.hasOwn(SUITES, suite)) fail('Usage: node scripts/test.mjs quick|integration|fuzz [--install]');
+if (!Object.hasOwn(SUITES, suite))
+  fail('Usage: node scripts/test.mjs quick|integration|fuzz [--install] [--since COMMIT]');
 const install = rest.includes('--install');
 const args = rest.filter((arg) => arg !== '--install');
 
@@ -43,8 +47,23 @@ function valuesOf(option) {
   });
 }
 
-function withoutOption(option) {
-  return args.filter((arg, i) => arg !== option && args[i - 1] !== option && !arg.startsWith(`${option}=`));
+function withoutOptions(...options) {
+  const isPartOf = (option, arg, i) =>
+    arg === option || args[i - 1] === option || arg.startsWith(`${option}=`);
+  return args.filter((arg, i) => !options.some((option) => isPartOf(option, arg, i)));
+}
+
+/** The files that `--since` selects in all suites; null without that option. */
+function chooseFiles() {
+  const commits = valuesOf('--since');
+  if (commits.length === 0) return null;
+  const [commit = ''] = commits;
+  try {
+    return [...new Set([...testsAffectedSince(root, commit), ...failedTests(root)])];
+  } catch (error) {
+    process.stdout.write(couldNotRun);
+    fail(`Couldn't list the changes since "${commit}": ${error.stderr || error.message}`);
+  }
 }
 
 /** The projects named by `--project`, or else those of the suite. `--project '!browser'` leaves one out. */
@@ -55,6 +74,8 @@ function chooseProjects() {
 }
 
 async function prepareAndRun() {
+  const files = chooseFiles();
+  if (files?.length === 0) return { code: 0, summary: '0 passed, 0 failed, 0 skipped\n' };
   const projects = chooseProjects();
   const tools = [...new Set(projects.flatMap((project) => TOOLS[project] ?? []))];
   const found = Object.fromEntries(tools.map((tool) => [tool.variable, locate(tool, install)]));
@@ -70,11 +91,12 @@ async function prepareAndRun() {
   const defaults = [
     ...projects.map((project) => `--project=${project}`),
     ...(valuesOf('--maxWorkers').length > 0 ? [] : [`--maxWorkers=${workers}`]),
+    ...(files === null ? [] : [...files, '--passWithNoTests']),
   ];
   const folder = mkdtempSync(path.join(os.tmpdir(), 'quorum-call-test-'));
   try {
     const file = path.join(folder, 'summary');
-    const code = await runVitest([...defaults, ...withoutOption('--project')], {
+    const code = await runVitest([...defaults, ...withoutOptions('--project', '--since')], {
       ...process.env,
       ...found,
       TEST_RUN_FOLDER: folder,

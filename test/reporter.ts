@@ -1,19 +1,34 @@
 import { writeFileSync } from 'node:fs';
-import type { Reporter, SerializedError, TestModule } from 'vitest/node';
+import path from 'node:path';
+import type { Reporter, SerializedError, TestModule, Vitest } from 'vitest/node';
+import { recordResult } from '../scripts/support/failed-tests.mjs';
 
 const SLOWEST_FILES = 20;
+const QUICK_PROJECTS = ['node', 'ui'];
+/** Twice the guideline of about two seconds, because workers share cores and the first file warms the code up. */
+const QUICK_FILE_SECONDS = 4;
 
 /**
- * Lists the slowest files of a large run, and counts the run in one line, `N passed, N failed, N skipped`. What fails
- * outside a test (a file that does not load, a hook, an unhandled rejection) counts as failed: a run that is red
- * must never read "0 failed".
+ * Lists the slowest files of a large run, records which files failed, and counts the run in one line,
+ * `N passed, N failed, N skipped`. What fails outside a test (a file that does not load, a hook, an unhandled rejection)
+ * counts as failed: a run that is red must never read "0 failed".
  *
  * With TEST_SUMMARY_FILE set the line goes to that file, and `npm test` prints it when everything else has been
  * printed; without it the reporter prints the line itself.
  */
 export default class SummaryLine implements Reporter {
+  #root = '';
+
+  onInit(vitest: Vitest): void {
+    this.#root = vitest.config.root;
+  }
+
   onTestRunEnd(modules: readonly TestModule[], unhandledErrors: readonly SerializedError[]): void {
-    if (modules.length > SLOWEST_FILES) printSlowest(modules);
+    if (modules.length > SLOWEST_FILES) {
+      printSlowest(modules);
+      printOutgrown(modules);
+    }
+    recordResults(this.#root, modules, unhandledErrors);
     const counts = { passed: 0, failed: unhandledErrors.length, skipped: 0 };
     for (const module of modules) countModule(module, counts);
     const line = `${counts.passed} passed, ${counts.failed} failed, ${counts.skipped} skipped`;
@@ -33,6 +48,37 @@ function printSlowest(modules: readonly TestModule[]): void {
   for (const { file, seconds } of times.sort((a, b) => b.seconds - a.seconds).slice(0, SLOWEST_FILES))
     console.log(`${seconds.toFixed(1).padStart(7)} s  ${file}`);
   console.log();
+}
+
+/** Only a hint: time depends on the machine, so it never fails a run. */
+function printOutgrown(modules: readonly TestModule[]): void {
+  const outgrown = modules
+    .filter(({ project }) => QUICK_PROJECTS.includes(project.name))
+    .filter((module) => module.diagnostic().duration > QUICK_FILE_SECONDS * 1000);
+  if (outgrown.length === 0) return;
+  console.log(
+    `These files' tests took over ${QUICK_FILE_SECONDS} s. Speed them up, or rename them to *.integration.test.ts:`,
+  );
+  for (const module of outgrown) console.log(`  ${module.relativeModuleId}`);
+  console.log();
+}
+
+function recordResults(
+  root: string,
+  modules: readonly TestModule[],
+  errors: readonly SerializedError[],
+): void {
+  for (const module of modules) {
+    const counts = { passed: 0, failed: 0, skipped: 0 };
+    countModule(module, counts);
+    // A run of only some tests, as with `-t`, does not show that the file passes.
+    if (counts.failed > 0 || counts.skipped === 0)
+      recordResult(root, module.relativeModuleId, counts.failed > 0);
+  }
+  for (const { VITEST_TEST_PATH: file } of errors) {
+    if (typeof file === 'string')
+      recordResult(root, path.relative(root, file).replaceAll(path.sep, '/'), true);
+  }
 }
 
 function countModule(module: TestModule, counts: { passed: number; failed: number; skipped: number }): void {

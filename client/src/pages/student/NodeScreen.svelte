@@ -55,7 +55,7 @@
   {#if !student.ended}
     {#if lesson.card !== null}
       <div class="dock"><CardButton card={lesson.card} {lesson} showsPrompt onplay={onback} /></div>
-    {:else if !isReadOnly && student.painting.view === null}
+    {:else if !isReadOnly}
       <!-- Out of sight it keeps what somebody has typed. -->
       <div class="dock" hidden={moment !== null || voting.openQuestion !== null}>
         <Dock {seat} {nodeView} enabled={student.canOperate} />

@@ -90,6 +90,11 @@
     flex: 1 1 auto;
     max-width: 100%;
   }
+  footer > :global(.button) {
+    min-height: 44px;
+    padding-inline: 8px;
+    font-size: min(var(--text-m), max(0.8rem, 4.4vw));
+  }
   @media (min-aspect-ratio: 5/4) {
     .split {
       display: grid;

@@ -1,50 +1,70 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { cellsIn } from '../../../../../shared/canvas/picture.ts';
+  import { takesStrokes } from '../../../../../shared/canvas/round.ts';
   import Button from '../../../ui/Button.svelte';
   import { vibrate } from '../attention.ts';
-  import { lessonWords } from '../lesson/words.ts';
-  import Notices from '../Notices.svelte';
   import type { ScreenProps } from '../modes/mode.ts';
+  import Notices from '../Notices.svelte';
   import FreePlayQuestion from '../question/FreePlayQuestion.svelte';
+  import { t } from './messages.ts';
+  import LeadershipNotice from './node/LeadershipNotice.svelte';
+  import { roleOf } from './node/role.ts';
+  import { trackerOf } from './node/tracker-of.ts';
   import { PHASE_SCREENS } from './phase-screens.ts';
+  import RoundLine from './RoundLine.svelte';
 
   /** The shared canvas on a phone. It draws its own node's copy, and learns the rest only at the reveal. */
   const { student, nodeView, onnode }: ScreenProps = $props();
 
   const { view } = $derived(student.painting);
   const phase = $derived(view?.phase ?? 'lobby');
-  const lookingAt = $derived(student.pastView.shown?.at ?? null);
-  const Screen = $derived(PHASE_SCREENS[lookingAt === null ? phase : 'paint']);
+  const Screen = $derived(PHASE_SCREENS[student.pastView.shown === null ? phase : 'paint']);
+
+  // Tracking starts now, even if the first screen is a vote.
+  untrack(() => trackerOf(student, nodeView));
 
   $effect(() => {
-    if (['warm-up', 'paint', 'reveal', 'merge'].includes(phase)) untrack(vibrate);
+    if (takesStrokes(phase) || phase === 'reveal' || phase === 'merge') untrack(vibrate);
   });
 </script>
 
-{#snippet inside()}<Button tone="quiet" onclick={onnode}>{lessonWords.inside}</Button>{/snippet}
+{#snippet inside()}<Button tone="quiet" onclick={onnode}>{t('inside')}</Button>{/snippet}
 
-<main class:concealed={view?.isHidden}>
-  <Notices seat={student.seat} {nodeView} code={student.code} ended={student.ended} {lookingAt} showsPace />
-  {#if student.foreground === 'poll'}
-    <FreePlayQuestion {student} />
-  {:else if view !== null && (!student.ended || view.results !== null)}
-    {#key view.picture.number}
-      <Screen {student} {nodeView} {view} cells={cellsIn([nodeView.view], view.picture)} {inside} />
-    {/key}
-  {/if}
-</main>
+<div class="page">
+  <LeadershipNotice role={roleOf(student.seat.nodeView ?? nodeView)} />
+  <main class:concealed={view?.isHidden}>
+    {#if student.ended}
+      <Notices seat={student.seat} {nodeView} code={student.code} ended lookingAt={null} showsPace={false} />
+    {/if}
+    {#if view !== null && (!student.ended || view.results !== null)}
+      <RoundLine {student} {nodeView} {view} />
+      {#if student.foreground === 'poll'}
+        <FreePlayQuestion {student} />
+      {:else}
+        {#key view.picture.number}
+          <Screen {student} {nodeView} {view} cells={cellsIn([nodeView.view], view.picture)} {inside} />
+        {/key}
+      {/if}
+    {/if}
+  </main>
+</div>
 
 <style>
-  main {
-    --gap: min(0.5rem, 8px);
+  .page {
+    position: relative;
     display: flex;
     flex: 1;
+    justify-content: center;
+  }
+  main {
+    --gap: min(8px, 1vh);
+    display: flex;
     flex-direction: column;
-    gap: var(--space-2);
+    gap: 3px;
     width: 100%;
+    min-width: 0;
     max-width: 32rem;
-    margin: 0 auto;
     padding: var(--gap) 12px max(var(--gap), env(safe-area-inset-bottom));
   }
   @media (min-aspect-ratio: 5/4) {

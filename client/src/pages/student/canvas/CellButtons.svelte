@@ -1,6 +1,7 @@
 <script lang="ts">
+  import { positionOf } from '../../../../../shared/canvas/picture.ts';
   import { viewportCells, type Viewport } from '../../../../../shared/canvas/stencils.ts';
-  import { paintWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** A button on each cell of a picture. Together they are one tab stop. */
   type Props = {
@@ -8,12 +9,29 @@
     readonly size: number;
     readonly describe: (cell: number) => string;
     readonly onpress: (cell: number) => void;
+    /** A drag paints nothing, because it may be an attempt to scroll. */
+    readonly ondrag: () => void;
   };
-  const { viewport, size, describe, onpress }: Props = $props();
+  const { viewport, size, describe, onpress, ondrag }: Props = $props();
+
+  /** A finger that moves further is not tapping. CSS pixels. */
+  const DRAG_PX = 24;
 
   const { span } = $derived(viewport);
   let group = $state<HTMLElement>();
   let focused = $state(0);
+
+  let press: PointerEvent | null = null;
+
+  function onpointerup({ clientX, clientY }: PointerEvent): void {
+    if (press !== null && Math.hypot(clientX - press.clientX, clientY - press.clientY) > DRAG_PX) ondrag();
+    press = null;
+  }
+
+  function labelOf(cell: number): string {
+    const { row, column } = positionOf(cell, size);
+    return t('cell', { row: row + 1, column: column + 1, state: describe(cell) });
+  }
 
   function onkeydown(event: KeyboardEvent): void {
     const steps: Record<string, number | undefined> = {
@@ -29,12 +47,20 @@
   }
 </script>
 
-<div bind:this={group} role="group" aria-label={words.grid} style:--span={span}>
+<div
+  bind:this={group}
+  role="group"
+  aria-label={t('grid')}
+  onpointerdown={(event) => (press = event)}
+  {onpointerup}
+  onpointercancel={ondrag}
+  style:--span={span}
+>
   {#each viewportCells(viewport, size) as cell, i (i)}
     <button
       type="button"
       tabindex={i === focused ? 0 : -1}
-      aria-label={words.cell(cell, size, describe(cell))}
+      aria-label={labelOf(cell)}
       onfocus={() => (focused = i)}
       onclick={() => onpress(cell)}
       {onkeydown}

@@ -10,46 +10,44 @@
     viewportCells,
     type Viewport,
   } from '../../../../../shared/canvas/stencils.ts';
-  import { strokesIn, type Answer } from '../../../../../shared/canvas/strokes.ts';
-  import { RULE } from '../../../../../shared/canvas/words.ts';
   import CanvasGrid from '../../../diagrams/canvas/CanvasGrid.svelte';
-  import { byStatus, coloursOf, statusOf, type Mark, type Status } from '../../../diagrams/canvas/marks.ts';
+  import { coloursOf, statusOf, type Mark } from '../../../diagrams/canvas/marks.ts';
+  import { formatList } from '../../../text/lists.ts';
+  import { failureText } from '../../../text/refusals/refusal-text.ts';
   import Button from '../../../ui/Button.svelte';
   import CanvasFrame from './CanvasFrame.svelte';
-  import type { PhaseScreenProps } from './screen.ts';
   import CellButtons from './CellButtons.svelte';
-  import StatusList from './StatusList.svelte';
-  import { paintWords as words } from './words.ts';
+  import { t } from './messages.ts';
+  import NodeStrip from './node/NodeStrip.svelte';
+  import { ownStrokesOf, summarize } from './node/own-strokes.ts';
+  import { roleOf } from './node/role.ts';
+  import type { PhaseScreenProps } from './screen.ts';
+  import StrokeLine from './StrokeLine.svelte';
 
-  /** The node's copy with the group's stencil, and the answers to this student's strokes. */
+  /** The node's copy with the group's stencil, and the node at work on it. */
   type Props = PhaseScreenProps & {
     /** A further control in the footer. */
     readonly control?: Snippet;
   };
   const { student, nodeView, view, cells, inside, control }: Props = $props();
 
-  const { phase, picture, painter, budget } = $derived(view);
-  const { size } = $derived(picture);
+  const WARNING_MS = 3000;
+
+  const { phase, painter, budget } = $derived(view);
+  const { size, number } = $derived(view.picture);
   const group = $derived(student.group ?? '');
+  const role = $derived(roleOf(nodeView));
   const stencil = $derived(stencilOf(group));
-  const recorded = $derived(
-    strokesIn(nodeView.history, picture).filter((stroke) => stroke.painter === painter),
-  );
-  const own: readonly { cell: number; answer: Answer }[] = $derived([
-    ...recorded,
-    ...student.painting.sent
-      .filter((cell) => !recorded.some((stroke) => stroke.cell === cell))
-      .map((cell) => ({ cell, answer: 'waiting' as const })),
-  ]);
+  const outline = $derived(stencilCells(stencil, size));
+  const isPast = $derived(student.pastView.shown !== null);
+  const strokes = $derived(ownStrokesOf(nodeView, view, isPast ? [] : student.painting.sent));
   const colours = $derived(coloursOf(cells));
   const isEarly = $derived(phase === 'lobby' || phase === 'predict');
+  const isStopped = $derived(role === 'down' || role === 'paused');
+  const hasStrokesLeft = $derived(takesStrokes(phase) && strokes.length < budget && !isPast);
   const targets = $derived(
-    takesStrokes(phase) && own.length < budget && student.pastView.shown === null
-      ? targetCells(
-          group,
-          size,
-          (cell) => cells[cell]?.length === 0 && !own.some((stroke) => stroke.cell === cell),
-        )
+    hasStrokesLeft && !isStopped
+      ? targetCells(group, size, (cell) => cells[cell]?.length === 0 && !isOwn(cell))
       : [],
   );
 
@@ -62,84 +60,87 @@
     return lastViewport;
   });
   const marks = $derived([
-    ...(isEarly ? stencilCells(stencil, size) : targetsIn(viewport)).map((cell): Mark => ({
-      cell,
-      kind: 'target',
-      group,
-    })),
-    ...own.map((stroke): Mark => ({ cell: stroke.cell, kind: statusOf(stroke), group })),
+    ...(isEarly ? outline : targetsIn(viewport)).map((cell): Mark => ({ cell, kind: 'target', group })),
+    ...strokes.map((stroke): Mark => ({ cell: stroke.cell, kind: statusOf(stroke), group })),
   ]);
-  let problem = $state('');
+
+  const heading = $derived.by(() => {
+    if (role === 'down' && phase === 'drop-out') return t('heading.off');
+    if (isEarly && !isStopped) return t('heading.ready');
+    if (phase === 'catch-up' && !isStopped) return t('heading.catchUp');
+    if (viewport === null) return t(`heading.${role}`);
+    const shape = outline.includes(targets[0] ?? -1) ? stencil : 'free';
+    return t(`heading.paint.${shape}`, { left: budget - strokes.length });
+  });
+  const hint = $derived.by(() => {
+    if (viewport !== null) return t('hint.tap');
+    if (hasStrokesLeft && isStopped) return t('hint.stopped');
+    return phase === 'catch-up' ? t('hint.closed') : t('hint.rule');
+  });
+
+  /** Why the last tap painted nothing. */
+  let warning = $state.raw<{ readonly text: string; readonly detail?: string } | null>(null);
+  const shownWarning = $derived(viewport === null && warning?.detail === undefined ? null : warning);
+  $effect(() => {
+    if (warning === null) return;
+    const timer = setTimeout(() => (warning = null), WARNING_MS);
+    return () => clearTimeout(timer);
+  });
+
+  function isOwn(cell: number): boolean {
+    return strokes.some((stroke) => stroke.cell === cell);
+  }
 
   function targetsIn(part: Viewport | null): number[] {
     return part === null ? [] : viewportCells(part, size).filter((cell) => targets.includes(cell));
   }
 
   function pick(options: readonly number[]): number {
-    return options[streamSeed(picture.number, painter) % options.length] ?? 0;
+    return options[streamSeed(number, painter) % options.length] ?? 0;
   }
 
   function describe(cell: number): string {
-    const stroke = own.find((one) => one.cell === cell);
-    if (stroke !== undefined) return words.status[statusOf(stroke)];
-    if (targets.includes(cell)) return words.free;
-    return colours[cell]?.length === 0 ? words.outside : words.paintedBy(colours[cell] ?? []);
-  }
-
-  /** What the node knows about why strokes wait or fail, or else its literal error. */
-  function reasonFor(status: Status): string {
-    if (status !== 'error' && status !== 'waiting') return '';
-    const latest = recorded.findLast((stroke) => statusOf(stroke) === status)?.operation;
-    return nodeView.operations.find(({ id }) => id === latest?.id)?.reason || (latest?.error ?? '');
+    const stroke = strokes.find((one) => one.cell === cell);
+    if (stroke !== undefined) return t(`cell.${stroke.answer}`);
+    if (targets.includes(cell)) return t('cell.free');
+    const groups = colours[cell] ?? [];
+    return groups.length === 0 ? t('cell.outside') : t('cell.painted', { groups: formatList(groups) });
   }
 
   async function paint(cell: number): Promise<void> {
-    if (own.some((stroke) => stroke.cell === cell)) return;
-    problem = targets.includes(cell) ? '' : `${words.cell(cell, size, describe(cell))}. ${words.hint}`;
-    if (problem !== '') return;
-    const failure = await student.painting.paint({ picture: picture.number, cell });
-    if (failure !== null) problem = words.notSent(failure);
+    if (isOwn(cell)) return;
+    if (!targets.includes(cell)) {
+      warning = { text: cells[cell]?.length === 0 ? t('hint.outside') : t('hint.painted') };
+      return;
+    }
+    warning = null;
+    const failure = await student.painting.paint({ picture: number, cell });
+    if (failure !== null) warning = { text: t('hint.notSent'), detail: failureText(failure) };
   }
 </script>
 
-<CanvasFrame
-  heading={isEarly ? words.ready : viewport === null ? words.done : words.paint(stencil, budget - own.length)}
-  tapKey="{phase} {viewport?.row} {viewport?.column}"
->
+<CanvasFrame {heading} tapKey="{phase} {viewport?.row} {viewport?.column}">
   {#snippet picture()}
-    <CanvasGrid {size} {colours} {marks} {viewport} hasSpotlight={viewport === null && !isEarly} />
-    {#if viewport !== null}<CellButtons
+    <CanvasGrid {size} colours={view.isHidden ? [] : colours} {marks} {viewport} />
+    {#if viewport !== null}
+      <CellButtons
         {viewport}
         {size}
         {describe}
         onpress={(cell) => void paint(cell)}
-      />{/if}
+        ondrag={() => (warning = { text: t('hint.drag') })}
+      />
+    {/if}
   {/snippet}
-  <div class="status" role="status">
-    {#if problem !== ''}<p><b>{problem}</b></p>{:else if own.length === 0}<p>
-        {RULE}
-        {isEarly ? words.wait : viewport === null ? '' : words.hint}
-      </p>{/if}
-    <StatusList
-      rows={byStatus(own).map(({ status, strokes }) => ({
-        status,
-        count: strokes.length,
-        reason: reasonFor(status),
-      }))}
-    />
-  </div>
+  <NodeStrip {student} {nodeView} {view} {cells} {strokes} note={shownWarning?.detail ?? ''}>
+    <StrokeLine summary={summarize(strokes)} {hint} warning={shownWarning?.text ?? ''} />
+  </NodeStrip>
   {#snippet buttons()}
     <!-- It stays, or one tap too many would open the node. -->
     <Button disabled={viewport === null} onclick={() => void paint(pick(targetsIn(viewport)))}
-      >{words.anyCell}</Button
+      >{t('pick')}</Button
     >
     {@render control?.()}
     {@render inside()}
   {/snippet}
 </CanvasFrame>
-
-<style>
-  .status {
-    min-height: 5rem;
-  }
-</style>

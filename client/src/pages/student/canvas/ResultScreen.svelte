@@ -1,46 +1,80 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import CanvasGrid from '../../../diagrams/canvas/CanvasGrid.svelte';
+  import MarkIcon from '../../../diagrams/canvas/MarkIcon.svelte';
   import { byStatus, coloursOf, statusOf } from '../../../diagrams/canvas/marks.ts';
   import { announce } from '../../../ui/announce.svelte.ts';
+  import Sentence from '../../../ui/Sentence.svelte';
   import FreePlayQuestion from '../question/FreePlayQuestion.svelte';
   import CanvasFrame from './CanvasFrame.svelte';
+  import { trackerOf } from './node/tracker-of.ts';
+  import { statusText, verdictOn, whyText } from './result-text.ts';
   import type { PhaseScreenProps } from './screen.ts';
-  import StatusList from './StatusList.svelte';
-  import { reasonFor, resultHeadline } from './words.ts';
 
-  /** What became of this student's strokes. */
-  const { student, view, cells, inside }: PhaseScreenProps = $props();
+  /** What became of this student's strokes, why, and how their prediction fared. */
+  const { student, nodeView, view, cells, inside }: PhaseScreenProps = $props();
 
   const results = $derived(view.results ?? []);
   const group = $derived(student.group ?? '');
-  const { text, tone } = $derived(resultHeadline(results));
+  const verdict = $derived(verdictOn(results));
+  const heading = $derived(verdict.text);
   // In some systems, the student's node has no copy of their cells.
   const colours = $derived(
     coloursOf(cells.map((held, i) => results.find(({ cell }) => cell === i)?.versions ?? held)),
   );
+  const why = $derived.by(() => {
+    const tracker = trackerOf(student, nodeView);
+    const present = tracker.workOf(nodeView);
+    // Without leaders the job never changes, so it is known even to a page that was reloaded after the heal.
+    const work = tracker.workDuringPartition ?? (['alone', 'peer'].includes(present.role) ? present : null);
+    return work === null ? null : whyText(work, tracker.hasLed, verdict);
+  });
 
   $effect(() => {
-    const headline = text;
-    untrack(() => announce(headline));
+    const text = heading;
+    untrack(() => announce(text));
   });
 </script>
 
-<CanvasFrame heading={text} tone={tone === 'info' ? 'plain' : tone} buttons={inside}>
+<CanvasFrame {heading} tone={verdict.tone} buttons={inside}>
   {#snippet picture()}
     <CanvasGrid
       size={view.picture.size}
-      {colours}
+      colours={view.isHidden ? [] : colours}
       marks={results.map((stroke) => ({ cell: stroke.cell, kind: statusOf(stroke), group }))}
       hasSpotlight
     />
   {/snippet}
-  <StatusList
-    rows={byStatus(results).map(({ status, strokes }) => ({
-      status,
-      count: strokes.length,
-      reason: reasonFor(status, strokes),
-    }))}
-  />
+  <div>
+    {#each byStatus(results) as { status, strokes } (status)}
+      <p class={status}><MarkIcon kind={status} /> <Sentence parts={statusText(status, strokes)} /></p>
+    {/each}
+    {#if why !== null}<p><Sentence parts={why} /></p>{/if}
+  </div>
   <FreePlayQuestion {student} />
 </CanvasFrame>
+
+<style>
+  div {
+    display: grid;
+    gap: 3px;
+    font-size: min(0.9375rem, max(0.72rem, 4.3vw));
+    line-height: 1.25;
+  }
+  p > :global(svg),
+  p > :global(strong) {
+    color: var(--status, inherit);
+  }
+  .yours,
+  .kept {
+    --status: var(--ok);
+  }
+  .lost,
+  .error,
+  .late,
+  .waited,
+  .waiting,
+  .conflicting {
+    --status: var(--fail);
+  }
+</style>

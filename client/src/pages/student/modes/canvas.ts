@@ -1,9 +1,15 @@
 import CanvasScreen from '../canvas/CanvasScreen.svelte';
-import NodeScreen from '../NodeScreen.svelte';
+import InsideScreen from '../canvas/inside/InsideScreen.svelte';
+import { t } from '../canvas/node/messages.ts';
+import { roleOf } from '../canvas/node/role.ts';
 import type { NodeMode } from './mode.ts';
 
 export const mode: NodeMode = {
   Screen: CanvasScreen,
-  Inside: NodeScreen,
+  Inside: InsideScreen,
+  badgeOf(nodeView) {
+    const role = roleOf(nodeView);
+    return { label: t(`role.${role}`), isLeader: role === 'leader' };
+  },
   stepOf: ({ painting: { view } }) => view && `${view.picture.number} ${view.phase}`,
 };

@@ -1,0 +1,68 @@
+<script lang="ts">
+  import { READY_SETUPS, readySetupOf } from '../../../../../shared/classroom/ready-setups.ts';
+  import { clockTime, paceText, shortTitle } from '../../../text/format.ts';
+  import { t } from './messages.ts';
+  import type { PhaseScreenProps } from './screen.ts';
+
+  /** Names the round and its phase. A notice takes the round's place on this one line, so nothing below it moves. */
+  const { student, nodeView, view }: Pick<PhaseScreenProps, 'student' | 'nodeView' | 'view'> = $props();
+
+  const { system, workload } = $derived(nodeView);
+  const setup = $derived(readySetupOf({ system: system.id, workload: workload.id }));
+  const notice = $derived.by(() => {
+    const { held = false, pacePerMille = 1000 } = student.seat.summary ?? {};
+    const past = student.pastView.shown;
+    if (past !== null) return t('notice.past', { time: clockTime(past.at) });
+    if (held) return t('notice.held');
+    if (view.isHidden) return t('notice.hidden');
+    return pacePerMille === 1000 ? null : t('notice.pace', { pace: paceText(pacePerMille) });
+  });
+</script>
+
+<div role="status">
+  {#if notice !== null && !student.ended}
+    <p class="notice">{notice}</p>
+  {:else}
+    {#if setup === null}
+      <p lang="en">{shortTitle(system.title)}</p>
+    {:else}
+      <p>{t('round', { number: READY_SETUPS.indexOf(setup) + 1, title: t(`round.${setup.id}`) })}</p>
+    {/if}
+    <p class={['phase', view.phase]}>{t(`phase.${view.phase}`)}</p>
+  {/if}
+</div>
+
+<style>
+  div {
+    display: flex;
+    justify-content: space-between;
+    gap: 8px;
+    color: var(--ink-soft);
+    font-size: min(0.8125rem, 4vw);
+    font-weight: 650;
+    line-height: 1.5;
+  }
+  p {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .phase,
+  .notice {
+    flex: none;
+    max-width: 100%;
+    padding: 0 8px;
+    border-radius: var(--radius-pill);
+    background: var(--sunken);
+  }
+  .paint {
+    background: var(--info-tint);
+    color: var(--info);
+  }
+  .notice {
+    flex: 1;
+    background: var(--ink);
+    color: var(--on-ink);
+    text-align: center;
+  }
+</style>

@@ -1,0 +1,61 @@
+import { defineMessages } from '../../../../text/define-messages.ts';
+
+/** "Inside your node" on the canvas. */
+export const t = defineMessages({
+  job: 'Your node’s job',
+  'job.leader':
+    'Your node is the <b>leader</b>. Every stroke comes to it. It puts them in order, and so decides who was first.',
+  'job.follower':
+    'Your node is a <b>follower</b>. It passes your strokes to the leader, and stores the strokes that the leader has accepted.',
+  'job.leaderless':
+    'Your node has <b>no leader</b>, so nobody can confirm your strokes. They wait until there is one, or time out.',
+  'job.alone':
+    'Your node <b>answers alone</b>. If a cell is blank in its own copy, it says “yours”, and tells the other nodes afterwards.',
+  'job.peer':
+    'Your node is a <b>peer</b>. Each cell is stored on certain nodes, and your node asks those whether the cell is free.',
+  'job.spare': 'Your node is a <b>spare</b>. It has not joined the cluster.',
+  'job.paused': 'Your node is <b>paused</b>, as in a long garbage collection. It will not notice.',
+  'job.down': 'Your node is <b>down</b>. What it has stored is still on its disk.',
+  quorum:
+    'It hears {answering, number} of {voters, number} voting nodes, itself included. A majority, or <b>quorum</b>, is {needed, number}.',
+
+  place: 'Row {row, number}, column {column, number}',
+
+  strokes: 'Your strokes',
+  'strokes.none': 'You have not painted in this picture.',
+  'stroke.waiting': 'No answer yet.',
+  'stroke.yours': 'You were told “yours”.',
+  'stroke.taken': 'You were told “taken”.',
+  'stroke.failed': 'It failed, and had no effect.',
+  'stroke.unknown': 'It got an error, but may still take effect.',
+  'stroke.waited': 'You waited {seconds, number} s.',
+
+  messages: 'Latest messages',
+  'messages.none': 'No messages yet.',
+  'messages.sent': 'To {peers}',
+  'messages.received': 'From {peers}',
+  'messages.nodes': '{count, plural, one {# node} other {# nodes}}',
+  'topic.stroke': '{place}, painted by {painter}.',
+  'topic.strokes': 'Several strokes at once.',
+  'topic.ack': '“Got it.”',
+  'topic.ack.cell': '{place}: “Got it.”',
+  'topic.refusal': '“No.”',
+  'topic.query': '“Is my copy up to date?”',
+  'topic.query.cell': '{place}: “Is this cell free?”',
+  'topic.heartbeat': 'Heartbeat: “I am still here.”',
+  'topic.pre-vote': 'Checking whether an election could be won.',
+  'topic.vote-request': '“Vote for me.”',
+  'topic.vote': '“You have my vote.”',
+  'topic.other': 'Keeping the copies in step.',
+
+  cells: 'Cells on your node',
+  'cells.none': 'Your node’s copy is blank.',
+  'cells.hidden': 'Your teacher has hidden the picture.',
+  'cells.all': 'Show all {count, number} cells',
+  'cell.painted': 'Painted by {painter}.',
+  'cell.conflict': 'Conflict: {count, number} versions, by {painters}.',
+  'painter.you': 'you',
+  'painter.bot': 'the bot at {node}',
+  'painter.student': 'a student in {group}',
+  'painter.ungrouped': 'a student',
+});

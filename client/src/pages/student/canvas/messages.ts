@@ -1,0 +1,117 @@
+import { defineMessages } from '../../../text/define-messages.ts';
+
+/** The canvas on a phone: painting, the prediction and the result. */
+export const t = defineMessages({
+  round: 'Round {number}: {title}',
+  'round.quorum-loss': 'Losing the quorum',
+  'round.split-brain': 'Split brain',
+  'round.merge': 'Merging a conflict',
+  'phase.lobby': 'Lobby',
+  'phase.warm-up': 'Warm-up',
+  'phase.drop-out': 'Dropping out',
+  'phase.predict': 'Predict',
+  'phase.paint': 'Network cut',
+  'phase.catch-up': 'Network healed',
+  'phase.reveal': 'Result',
+  'phase.merge': 'Merge',
+  'phase.auto-merge': 'Merge',
+  'phase.compare': 'Comparison',
+  'notice.past': 'Your node as it was at {time}',
+  'notice.held': 'Your teacher has paused time',
+  'notice.hidden': 'Your teacher has hidden the picture',
+  'notice.pace': 'Time runs at {pace} speed',
+  inside: 'Inside your node',
+
+  'heading.ready': 'Get ready to paint',
+  'heading.paint.house': 'Paint the house: {left, number} left',
+  'heading.paint.heart': 'Paint the heart: {left, number} left',
+  'heading.paint.free': 'Paint any free cell: {left, number} left',
+  'heading.catchUp': 'The copies are catching up',
+  'heading.leader': 'Every stroke goes through you',
+  'heading.follower': 'Your node follows the leader',
+  'heading.leaderless': 'Your node looks for a leader',
+  'heading.alone': 'Your node keeps its own copy',
+  'heading.peer': 'Your node is still at work',
+  'heading.spare': 'Your node is a spare',
+  'heading.paused': 'Your node is paused',
+  'heading.down': 'Your node has crashed',
+  'heading.off': 'Your node is switched off',
+
+  pick: 'Pick for me',
+  grid: 'Your node’s copy of the picture. Arrow keys move, and Enter paints.',
+  cell: 'Row {row, number}, column {column, number}: {state}',
+  'cell.free': 'free to paint',
+  'cell.outside': 'outside your shape',
+  'cell.painted': 'painted by {groups}',
+  'cell.yours': 'confirmed as yours',
+  'cell.waiting': 'waiting for an answer',
+  'cell.taken': 'already taken',
+  'cell.failed': 'got an error',
+  'cell.unknown': 'got an error',
+
+  'hint.rule': 'The first to paint a cell keeps it.',
+  'hint.tap': 'Tap a dotted cell.',
+  'hint.closed': 'Painting is over for this picture.',
+  'hint.stopped': 'You can paint when it is back.',
+  'hint.painted': 'That cell is taken. Tap a dotted one.',
+  'hint.outside': 'Only dotted cells can be painted.',
+  'hint.drag': 'Don’t drag: tap one cell at a time.',
+  'hint.notSent': 'That stroke was not sent.',
+
+  'told.sending': '{count, plural, one {Your stroke is} other {# strokes are}} on the way…',
+  'told.waiting': '{count, plural, one {Your stroke is} other {# strokes are}} waiting: {seconds, number} s',
+  'told.error': '{count, plural, one {# stroke} other {# strokes}} got an error.',
+  'told.waited': 'You waited {seconds, number} s for an answer.',
+  'told.taken': 'Taken: somebody else was first.',
+  'told.yours': '{count, plural, one {# cell} other {# cells}} confirmed as yours.',
+
+  'verdict.lost':
+    'You were promised {promised, plural, one {# cell} other {# cells}}. You lost {count, number}.',
+  'verdict.conflicting':
+    'You were promised {promised, plural, one {# cell} other {# cells}}. Somebody else owns {count, number} too.',
+  'verdict.error.all': 'The system turned away your {count, plural, one {stroke} other {# strokes}}.',
+  'verdict.error.some': 'The system turned away {count, number} of your {total, number} strokes.',
+  'verdict.waited': 'You waited {seconds, number} s for an answer.',
+  'verdict.late': 'You got an error, but {count, plural, one {the stroke} other {# strokes}} took effect.',
+  'verdict.kept':
+    '{promised, plural, one {You were promised # cell. You kept it.} other {You were promised # cells. You kept them.}}',
+  'verdict.taken': '{total, plural, one {Your cell was} other {Your # cells were}} already taken.',
+  'verdict.none': 'You did not paint this round.',
+  'verdict.other': 'What became of your strokes',
+
+  'result.yours': '<b>{count, number} confirmed as yours.</b>',
+  'result.kept': '<b>{count, number} kept.</b>',
+  'result.kept.rivals': '<b>{count, number} kept.</b> Somebody in {groups} lost {rivals, number} to you.',
+  'result.lost': '<b>{count, number} lost.</b> No copy has {count, plural, one {it} other {them}} any more.',
+  'result.lost.rivals': '<b>{count, number} lost.</b> Somebody in {groups} was told “yours” too, and won.',
+  'result.conflicting': '<b>{count, number} disputed.</b> Several versions are stored.',
+  'result.conflicting.rivals':
+    '<b>{count, number} disputed.</b> Somebody in {groups} was told “yours” too. Both versions are stored.',
+  'result.error': '<b>{count, number} got an error.</b> You were promised nothing.',
+  'result.waited':
+    '<b>{count, number} waited up to {seconds, number} s:</b> {kept, number} kept, {taken, number} already taken.',
+  'result.taken': '<b>{count, number} already taken.</b> Somebody else was first.',
+  'result.late': '<b>{count, number} got an error, but took effect.</b>',
+  'result.unclear': '<b>{count, number} confirmed, but not found.</b>',
+  'result.waiting': '<b>{count, number} still waiting for an answer.</b>',
+
+  'why.leader.reached':
+    '<b>Why?</b> You were the leader. During the cut you reached {answering, number} of {voters, number} nodes, a majority, so you could confirm strokes.',
+  'why.leader.missed':
+    '<b>Why?</b> You were the leader, but during the cut you reached only {answering, number} of {voters, number} nodes. A majority is {needed, number}.',
+  'why.leader.unchecked':
+    '<b>Why?</b> You were the leader during the cut, so your node decided who was first.',
+  'why.follower.served':
+    '<b>Why?</b> During the cut your node could reach a leader, <name>{node}</name>, which decided who was first.',
+  'why.follower.troubled':
+    '<b>Why?</b> For most of the cut your node followed <name>{node}</name>. A stroke is safe only while that node can lead.',
+  'why.leaderless.missed':
+    '<b>Why?</b> During the cut your node reached only {answering, number} of {voters, number} nodes. Without a majority of {needed, number}, it had no leader to confirm strokes.',
+  'why.leaderless.deposed':
+    '<b>Why?</b> You led until the cut left you with {answering, number} of {voters, number} nodes. Without a majority of {needed, number}, nobody there could confirm strokes.',
+  'why.leaderless.electing': '<b>Why?</b> For most of the cut your node had no leader to confirm strokes.',
+  'why.alone':
+    '<b>Why?</b> Your node answered without asking anybody, so it could not know what was painted across the cut.',
+  'why.peer': '<b>Why?</b> During the cut your node could ask only the nodes on its own side.',
+  'why.stopped': '<b>Why?</b> Your node was out of action for most of the cut.',
+});

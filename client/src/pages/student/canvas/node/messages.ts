@@ -1,0 +1,54 @@
+import { defineMessages } from '../../../../text/define-messages.ts';
+
+export const t = defineMessages({
+  title: 'Your node at work',
+  'role.leader': 'Leader',
+  'role.follower': 'Follower',
+  'role.leaderless': 'No leader',
+  'role.alone': 'Answers alone',
+  'role.peer': 'Peer',
+  'role.spare': 'Spare',
+  'role.paused': 'Paused',
+  'role.down': 'Down',
+  'leadership.gained': 'You are the leader now!',
+  'leadership.lost': 'You are no longer the leader.',
+  'caption.you': 'you',
+  'caption.leader': 'leader',
+  'caption.others': 'other nodes',
+  'transfer.own-stroke': 'your stroke',
+  'transfer.own-copy': 'copy of your stroke',
+  'transfer.own-waiting': 'your stroke waits',
+  'transfer.yours': '“yours”',
+  'transfer.taken': '“taken”',
+  'transfer.stroke-in': 'stroke from {node}',
+  'transfer.strokes-in': 'strokes from {node}',
+  'transfer.stroke-out': 'copies to store',
+  'transfer.heartbeat': '“still leading”',
+  'transfer.acks': 'acknowledgements',
+  'transfer.vote-request': '“who will lead?”',
+  'transfer.replies': 'replies',
+  'work.follower.idle':
+    'Your node sends your strokes to the leader, {node}, and keeps a copy of the picture.',
+  'work.follower.voted':
+    'Your node voted for {node}. It sends your strokes there, and keeps a copy of the picture.',
+  'work.follower.storing':
+    'Your node sends your strokes to {node}. It has stored {stored, plural, one {# stroke} other {# strokes}} by others.',
+  'work.follower.silent': 'The leader, {node}, has gone silent. Your node cannot tell why.',
+  'work.leader.reached':
+    'You confirm a stroke once {needed} nodes have it. {answering} of {voters} {answering, plural, one {answers} other {answer}}: that is enough.',
+  'work.leader.missed':
+    'Only {answering} of {voters} nodes {answering, plural, one {answers} other {answer}}. You need {needed} to confirm a stroke.',
+  'work.leader.unchecked': 'Your node decides who was first, and sends each stroke to the other copies.',
+  'work.leaderless.reached':
+    '{answering} of {voters} nodes {answering, plural, one {answers} other {answer}}. That is enough to elect a leader.',
+  'work.leaderless.missed':
+    'Only {answering} of {voters} nodes {answering, plural, one {answers} other {answer}}. Electing a leader takes {needed}, so strokes must wait.',
+  'work.leaderless.unchecked': 'Your node knows of no leader, so strokes must wait.',
+  'work.alone':
+    '{stored, plural, =0 {Your node answers you without asking anybody, and tells the others afterwards.} one {Your node answers you without asking anybody. It has stored # stroke by another painter.} other {Your node answers you without asking anybody. It has stored # strokes by others.}}',
+  'work.peer':
+    '{stored, plural, =0 {Your node sends each of your strokes to the nodes that store that cell.} one {Your strokes go to the nodes that store the cell. Yours stores # stroke by another painter.} other {Your strokes go to the nodes that store the cell. Yours stores # strokes by others.}}',
+  'work.spare': 'Your node has not joined the cluster, which decides without it.',
+  'work.paused': 'Your node is frozen. Messages from the others wait until it resumes.',
+  'work.down': 'It sends and hears nothing. The others cannot tell whether it is down or cut off.',
+});

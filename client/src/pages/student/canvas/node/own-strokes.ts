@@ -1,0 +1,76 @@
+import type { Picture } from '../../../../../../shared/canvas/picture.ts';
+import { hasError, isDelayed, strokesIn, type Answer } from '../../../../../../shared/canvas/strokes.ts';
+import type { OwnNodeView } from '../../own-node-view.ts';
+
+/** One of this student's strokes, as far as their node has told them. Times are virtual. */
+export type ToldStroke = {
+  readonly cell: number;
+  readonly answer: Answer;
+  readonly sentAt: number;
+  readonly answeredAt: number | null;
+  /** 0 unless it has had to wait. */
+  readonly waitedMs: number;
+  /** The database's own words. */
+  readonly error: string | null;
+};
+
+/** The most pressing thing to say about a student's strokes. */
+export type StrokeSummary = {
+  readonly kind: 'sending' | 'waiting' | 'error' | 'waited' | 'taken' | 'yours';
+  readonly count: number;
+  readonly seconds: number;
+};
+
+/** Oldest first. `sent`: the cells that the page has sent, some of which may not have reached the node yet. */
+export function ownStrokesOf(
+  { history, now }: OwnNodeView,
+  { picture, painter }: { readonly picture: Picture; readonly painter: string },
+  sent: readonly number[],
+): ToldStroke[] {
+  const recorded = strokesIn(history, picture)
+    .filter((stroke) => stroke.painter === painter)
+    .map((stroke): ToldStroke => {
+      const { invoked, returned, error } = stroke.operation;
+      const waitedMs = isDelayed(stroke, now) ? (returned ?? now) - invoked : 0;
+      return {
+        cell: stroke.cell,
+        answer: stroke.answer,
+        sentAt: invoked,
+        answeredAt: returned,
+        waitedMs,
+        error,
+      };
+    });
+  const unrecorded = sent
+    .filter((cell) => !recorded.some((stroke) => stroke.cell === cell))
+    .map((cell): ToldStroke => ({
+      cell,
+      answer: 'waiting',
+      sentAt: now,
+      answeredAt: null,
+      waitedMs: 0,
+      error: null,
+    }));
+  return [...recorded, ...unrecorded];
+}
+
+export function longestWaitInSeconds(strokes: readonly { readonly waitedMs: number }[]): number {
+  return Math.round(Math.max(0, ...strokes.map(({ waitedMs }) => waitedMs)) / 1000);
+}
+
+/** Null before the first stroke. */
+export function summarize(strokes: readonly ToldStroke[]): StrokeSummary | null {
+  const summary = (kind: StrokeSummary['kind'], some: readonly ToldStroke[]): StrokeSummary | null =>
+    some.length === 0 ? null : { kind, count: some.length, seconds: longestWaitInSeconds(some) };
+  const told = (wanted: Answer): ToldStroke[] => strokes.filter(({ answer }) => answer === wanted);
+  const waiting = told('waiting');
+  return (
+    summary(waiting.some(({ waitedMs }) => waitedMs > 0) ? 'waiting' : 'sending', waiting) ??
+    summary('error', strokes.filter(hasError)) ??
+    summary(
+      'waited',
+      strokes.filter(({ waitedMs }) => waitedMs > 0),
+    ) ??
+    (strokes.at(-1)?.answer === 'taken' ? summary('taken', told('taken')) : summary('yours', told('yours')))
+  );
+}

@@ -1,0 +1,21 @@
+import type { OwnNodeView } from '../../own-node-view.ts';
+
+/**
+ * A node's part in painting, in terms that fit every system. `alone`: it answers a stroke from its own copy. `peer`: it
+ * asks whichever nodes store the cell. `spare`: it has not joined the cluster.
+ */
+export type Role = 'leader' | 'follower' | 'leaderless' | 'alone' | 'peer' | 'spare' | 'paused' | 'down';
+
+/** In these, every node stores every cell and answers before it tells the others. */
+const ANSWERING_ALONE: ReadonlySet<string> = new Set(['last-write-wins', 'vector-clock']);
+
+export function roleOf({ id, up, paused, system, view }: OwnNodeView): Role {
+  if (!up) return 'down';
+  if (paused) return 'paused';
+  if (view.role === 'spare') return 'spare';
+  if (ANSWERING_ALONE.has(system.id)) return 'alone';
+  // Where cells have owners, a leader only assigns them, and no stroke goes through it.
+  if (!system.hasLeader || system.judgeKey !== undefined) return 'peer';
+  if (view.role === 'leader' || view.role === 'primary') return 'leader';
+  return view.leader === null || view.leader === id ? 'leaderless' : 'follower';
+}

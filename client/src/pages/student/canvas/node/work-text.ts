@@ -1,0 +1,34 @@
+import { authorOf, type Cells } from '../../../../../../shared/canvas/picture.ts';
+import { t } from './messages.ts';
+import type { NodeWork } from './node-work.ts';
+import { isReached } from './quorum.ts';
+
+/** The node's job and how it is going, in a sentence or two. */
+export function workText(
+  { role, leader, quorum }: NodeWork,
+  cells: Cells,
+  painter: string,
+  hasVoted: boolean,
+): string {
+  const stored = cells.flat().filter((value) => authorOf(value).painter !== painter).length;
+  switch (role) {
+    case 'follower': {
+      const node = leader?.id ?? '';
+      if (leader?.isSilent === true) return t('work.follower.silent', { node });
+      if (stored > 0) return t('work.follower.storing', { node, stored });
+      return hasVoted ? t('work.follower.voted', { node }) : t('work.follower.idle', { node });
+    }
+    case 'leader':
+      if (quorum === null) return t('work.leader.unchecked');
+      return isReached(quorum) ? t('work.leader.reached', quorum) : t('work.leader.missed', quorum);
+    case 'leaderless':
+      if (quorum === null) return t('work.leaderless.unchecked');
+      return isReached(quorum) ? t('work.leaderless.reached', quorum) : t('work.leaderless.missed', quorum);
+    case 'alone':
+      return t('work.alone', { stored });
+    case 'peer':
+      return t('work.peer', { stored });
+    default:
+      return t(`work.${role}`);
+  }
+}

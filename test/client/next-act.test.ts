@@ -2,7 +2,7 @@ import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import Student from '../../client/src/pages/student/Student.svelte';
-import { loadMode } from '../../client/src/pages/student/modes/modes.ts';
+import { MODES } from '../../client/src/pages/student/modes/modes.ts';
 import { loadRunner } from '../../client/src/pages/student/parts.ts';
 import { StudentState } from '../../client/src/pages/student/student-state.svelte.ts';
 import { SeatToken } from '../../client/src/pages/student/token.ts';
@@ -16,7 +16,7 @@ let connection: FakeConnection;
 let student: StudentState;
 
 beforeAll(async () => {
-  await loadMode('free-play');
+  await MODES.load('free-play');
   await Promise.all([loadRunner(ENGINE_NUMBER, choice('etcd')), loadRunner(ENGINE_NUMBER, choice('dynamo'))]);
 });
 beforeEach(() => localStorage.clear());

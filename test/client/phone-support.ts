@@ -3,7 +3,7 @@ import { tick } from 'svelte';
 import { onTestFinished } from 'vitest';
 import type { QuestionView } from '../../client/src/text/questions.ts';
 import Student from '../../client/src/pages/student/Student.svelte';
-import { loadMode } from '../../client/src/pages/student/modes/modes.ts';
+import { MODES } from '../../client/src/pages/student/modes/modes.ts';
 import { loadRunner } from '../../client/src/pages/student/parts.ts';
 import { StudentState } from '../../client/src/pages/student/student-state.svelte.ts';
 import { SeatToken } from '../../client/src/pages/student/token.ts';
@@ -47,7 +47,11 @@ const ACTIVITY: Activity = {
 
 /** A rendered student page with a real node behind it and a scripted server. */
 export async function openPhone(system = 'etcd', node = 'n2', knobs = {}) {
-  await Promise.all([loadRunner(ENGINE_NUMBER, choice(system)), loadMode('free-play'), loadMode('lesson')]);
+  await Promise.all([
+    loadRunner(ENGINE_NUMBER, choice(system)),
+    MODES.load('free-play'),
+    MODES.load('lesson'),
+  ]);
   const token = new SeatToken('K7M2QD', '');
   token.value = 'a-token-of-twenty-letters';
   const connection = new FakeConnection();

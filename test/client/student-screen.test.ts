@@ -3,7 +3,7 @@ import { tick } from 'svelte';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { announcements } from '../../client/src/ui/announce.svelte.ts';
 import Student from '../../client/src/pages/student/Student.svelte';
-import { loadMode } from '../../client/src/pages/student/modes/modes.ts';
+import { MODES } from '../../client/src/pages/student/modes/modes.ts';
 import { loadRunner } from '../../client/src/pages/student/parts.ts';
 import { StudentState } from '../../client/src/pages/student/student-state.svelte.ts';
 import { SeatToken } from '../../client/src/pages/student/token.ts';
@@ -14,7 +14,7 @@ let connection: FakeConnection;
 let student: StudentState;
 
 beforeAll(async () => {
-  await loadMode('free-play');
+  await MODES.load('free-play');
   await Promise.all([
     loadRunner(ENGINE_NUMBER, choice('etcd')),
     loadRunner(ENGINE_NUMBER, choice('dynamo')),

@@ -2,7 +2,7 @@ import { fireEvent, render, screen, within } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import Student from '../../client/src/pages/student/Student.svelte';
-import { loadMode } from '../../client/src/pages/student/modes/modes.ts';
+import { MODES } from '../../client/src/pages/student/modes/modes.ts';
 import { loadRunner } from '../../client/src/pages/student/parts.ts';
 import { StudentState } from '../../client/src/pages/student/student-state.svelte.ts';
 import { SeatToken } from '../../client/src/pages/student/token.ts';
@@ -15,7 +15,7 @@ let student: StudentState;
 let cluster: Cluster;
 
 beforeAll(async () => {
-  await loadMode('free-play');
+  await MODES.load('free-play');
   await loadRunner(ENGINE_NUMBER, choice('etcd'));
 });
 

@@ -5,7 +5,7 @@ import { retryLoad } from './retry-load.ts';
 export class LazyTable<Name extends string, Entry extends object> {
   readonly #loaders: Readonly<Record<Name, () => Promise<Entry>>>;
   readonly #entries = new SvelteMap<Name, Entry | 'failed'>();
-  readonly #requested: Name[] = [];
+  readonly #requests: Partial<Record<Name, Promise<void>>> = {};
 
   constructor(loaders: Readonly<Record<Name, () => Promise<Entry>>>) {
     this.#loaders = loaders;
@@ -13,13 +13,15 @@ export class LazyTable<Name extends string, Entry extends object> {
 
   /** Null while it loads. Reactive. */
   get(name: Name): Entry | 'failed' | null {
-    if (!this.#requested.includes(name)) {
-      this.#requested.push(name);
-      retryLoad(this.#loaders[name]).then(
-        (entry) => this.#entries.set(name, entry),
-        () => this.#entries.set(name, 'failed'),
-      );
-    }
+    void this.load(name);
     return this.#entries.get(name) ?? null;
+  }
+
+  /** Resolves once `get` no longer returns null. */
+  load(name: Name): Promise<void> {
+    return (this.#requests[name] ??= retryLoad(this.#loaders[name]).then(
+      (entry) => void this.#entries.set(name, entry),
+      () => void this.#entries.set(name, 'failed'),
+    ));
   }
 }

@@ -6,13 +6,13 @@
   import { vibrate } from '../attention.ts';
   import type { ScreenProps } from '../modes/mode.ts';
   import Notices from '../Notices.svelte';
-  import FreePlayQuestion from '../question/FreePlayQuestion.svelte';
   import { t } from './messages.ts';
   import LeadershipNotice from './node/LeadershipNotice.svelte';
   import { roleOf } from './node/role.ts';
   import { trackerOf } from './node/tracker-of.ts';
   import { PHASE_SCREENS } from './phase-screens.ts';
   import RoundLine from './RoundLine.svelte';
+  import VoteScreen from './VoteScreen.svelte';
 
   /** The shared canvas on a phone. It draws its own node's copy, and learns the rest only at the reveal. */
   const { student, nodeView, onnode }: ScreenProps = $props();
@@ -39,8 +39,8 @@
     {/if}
     {#if view !== null && (!student.ended || view.results !== null)}
       <RoundLine {student} {nodeView} {view} />
-      {#if student.foreground === 'poll'}
-        <FreePlayQuestion {student} />
+      {#if student.foreground === 'poll' && student.voting.question !== null}
+        <VoteScreen question={student.voting.question} voting={student.voting} />
       {:else}
         {#key view.picture.number}
           <Screen {student} {nodeView} {view} cells={cellsIn([nodeView.view], view.picture)} {inside} />

@@ -8,6 +8,7 @@
   import FreePlayQuestion from '../question/FreePlayQuestion.svelte';
   import CanvasFrame from './CanvasFrame.svelte';
   import { trackerOf } from './node/tracker-of.ts';
+  import PredictionResult from './PredictionResult.svelte';
   import { statusText, verdictOn, whyText } from './result-text.ts';
   import type { PhaseScreenProps } from './screen.ts';
 
@@ -16,6 +17,7 @@
 
   const results = $derived(view.results ?? []);
   const group = $derived(student.group ?? '');
+  const { question } = $derived(student.voting);
   const verdict = $derived(verdictOn(results));
   const heading = $derived(verdict.text);
   // In some systems, the student's node has no copy of their cells.
@@ -50,13 +52,18 @@
       <p class={status}><MarkIcon kind={status} /> <Sentence parts={statusText(status, strokes)} /></p>
     {/each}
     {#if why !== null}<p><Sentence parts={why} /></p>{/if}
+    {#if question?.prediction !== undefined && question.is === 'graded'}
+      <PredictionResult {question} />
+    {:else if !view.votes.some(({ number }) => number === question?.number)}
+      <FreePlayQuestion {student} />
+    {/if}
   </div>
-  <FreePlayQuestion {student} />
 </CanvasFrame>
 
 <style>
   div {
     display: grid;
+    grid-template-columns: minmax(0, 1fr);
     gap: 3px;
     font-size: min(0.9375rem, max(0.72rem, 4.3vw));
     line-height: 1.25;

@@ -95,6 +95,12 @@ export const t = defineMessages({
   'result.unclear': '<b>{count, number} confirmed, but not found.</b>',
   'result.waiting': '<b>{count, number} still waiting for an answer.</b>',
 
+  'prediction.right': '<b>You predicted it:</b> “{answer}”.',
+  'prediction.wrong': '<b>Not what you predicted.</b> The answer was “{answer}”.',
+  'prediction.neutral': '<b>You predicted</b> “{mine}”.',
+  'prediction.missed': '<b>You made no prediction.</b> The answer was “{answer}”.',
+  'prediction.none': '<b>You made no prediction.</b>',
+
   'why.leader.reached':
     '<b>Why?</b> You were the leader. During the cut you reached {answering, number} of {voters, number} nodes, a majority, so you could confirm strokes.',
   'why.leader.missed':

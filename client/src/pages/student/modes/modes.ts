@@ -1,32 +1,18 @@
-import { SvelteMap } from 'svelte/reactivity';
-import { retryLoad } from '../../../net/retry-load.ts';
+import { LazyTable } from '../../../net/lazy-table.svelte.ts';
 import type { StudentState } from '../student-state.svelte.ts';
 import type { PhoneMode } from './mode.ts';
 
 /** One module for each activity. A phone fetches only those that its class plays. */
-const MODES = {
-  canvas: () => import('./canvas.ts'),
-  challenge: () => import('./challenge.ts'),
-  'free-play': () => import('./free-play.ts'),
-  lesson: () => import('./lesson.ts'),
-} satisfies Record<string, () => Promise<{ readonly mode: PhoneMode }>>;
+export const MODES = new LazyTable({
+  canvas: async (): Promise<PhoneMode> => (await import('./canvas.ts')).mode,
+  challenge: async (): Promise<PhoneMode> => (await import('./challenge.ts')).mode,
+  'free-play': async (): Promise<PhoneMode> => (await import('./free-play.ts')).mode,
+  lesson: async (): Promise<PhoneMode> => (await import('./lesson.ts')).mode,
+});
 
-export type ModeName = keyof typeof MODES;
-
-const loaded = new SvelteMap<ModeName, PhoneMode>();
-
-export function modeNameOf({ foreground, lesson, painting }: StudentState): ModeName {
-  if (foreground === 'challenge') return 'challenge';
-  if (lesson.activity !== null) return 'lesson';
-  return painting.view === null ? 'free-play' : 'canvas';
-}
-
-/** Null until `loadMode` has resolved. Reactive. */
-export function loadedMode(name: ModeName): PhoneMode | null {
-  return loaded.get(name) ?? null;
-}
-
-export async function loadMode(name: ModeName): Promise<void> {
-  const { mode } = await retryLoad<{ readonly mode: PhoneMode }>(MODES[name]);
-  loaded.set(name, mode);
+/** Null while it loads. Reactive. */
+export function modeOf({ foreground, lesson, painting }: StudentState): PhoneMode | 'failed' | null {
+  if (foreground === 'challenge') return MODES.get('challenge');
+  if (lesson.activity !== null) return MODES.get('lesson');
+  return MODES.get(painting.view === null ? 'free-play' : 'canvas');
 }

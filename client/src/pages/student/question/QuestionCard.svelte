@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { type QuestionView, numberText } from '../../../text/questions.ts';
   import Choices from './Choices.svelte';
   import NumberAnswer from './NumberAnswer.svelte';
@@ -8,8 +9,13 @@
   import type { Voting } from './voting.svelte.ts';
 
   /** The class's question in any state, in a lesson or in free play. */
-  type Props = { readonly question: QuestionView; readonly voting: Voting };
-  let { question, voting }: Props = $props();
+  type Props = {
+    readonly question: QuestionView;
+    readonly voting: Voting;
+    /** What to know before reading the question. */
+    readonly children?: Snippet;
+  };
+  let { question, voting, children }: Props = $props();
 
   const isOpen = $derived(question.is === 'open');
   const mine = $derived(voting.mine);
@@ -32,27 +38,34 @@
   <ResultCard result={resultOf(question)} takesVotes={question.kind !== 'goal'} />
 {:else}
   <section aria-labelledby="question">
-    <p class="label">{label}</p>
-    <h2 id="question" class={{ long: question.text.length > 110 }} dir="auto">{question.text}</h2>
-    {#if question.span !== null}
-      {#if isOpen}
-        {#key question.number}
-          <NumberAnswer span={question.span} {voting} />
-        {/key}
+    <div class="prompt">
+      <p class="label">{label}</p>
+      {@render children?.()}
+      <h2 id="question" class={{ long: question.text.length > 110 }} dir="auto">{question.text}</h2>
+    </div>
+    <div>
+      {#if question.span !== null}
+        {#if isOpen}
+          {#key question.number}
+            <NumberAnswer span={question.span} {voting} />
+          {/key}
+        {/if}
+        {#if mine !== null}
+          <p class="number">{t('label.yourAnswer')} <bdi>{numberText(mine, question.span.unit)}</bdi></p>
+        {/if}
+      {:else if question.kind === 'choice'}
+        <Choices choices={question.choices} {mine} {isOpen} onanswer={(choice) => voting.answer(choice)} />
       {/if}
-      {#if mine !== null}
-        <p class="number">{t('label.yourAnswer')} <bdi>{numberText(mine, question.span.unit)}</bdi></p>
-      {/if}
-    {:else if question.kind === 'choice'}
-      <Choices choices={question.choices} {mine} {isOpen} onanswer={(choice) => voting.answer(choice)} />
-    {/if}
+    </div>
     <p class={['status', { warning: voting.needsAttention }]} role="status">{status}</p>
   </section>
 {/if}
 
 <style>
-  section {
+  section,
+  div {
     display: grid;
+    align-content: start;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--space-3);
     overflow-wrap: anywhere;
@@ -84,12 +97,23 @@
   }
   /* On a small phone, seeing all choices matters more than large type. */
   @media (max-height: 42rem) {
-    section {
+    section,
+    div {
       gap: var(--space-2);
     }
     h2,
     .long {
       font-size: var(--text-m);
+    }
+  }
+  /* On a phone that is held sideways, the answers stand beside the question. */
+  @media (min-width: 36rem) and (max-height: 30rem) {
+    section {
+      grid-template: auto 1fr / repeat(2, minmax(0, 1fr));
+      column-gap: var(--space-4);
+    }
+    .prompt {
+      grid-row: 1 / -1;
     }
   }
 </style>

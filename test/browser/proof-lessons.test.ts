@@ -39,6 +39,8 @@ test('moments are placed by touch, mouse and keyboard, and count as homework', a
   const write = page.locator('.row', { has: slider('Ada writes blue') });
 
   await playTo('Drag the dots');
+  // A forced action does not wait until a new exercise takes taps.
+  await write.click({ trial: true });
   await write.locator('.bar').tap({ force: true });
   await choose('Yes, like this');
   await expectAccessible(page);
@@ -46,6 +48,7 @@ test('moments are placed by touch, mouse and keyboard, and count as homework', a
   await playTo('Another history');
   await slider('Cleo reads orange').press('End');
   const before = await slider('Ada writes blue').inputValue();
+  await write.click({ trial: true });
   await write.locator('.dot').hover({ force: true });
   await page.mouse.down();
   await page.mouse.move(319, 10, { steps: 4 });

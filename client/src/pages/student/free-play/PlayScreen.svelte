@@ -76,7 +76,7 @@
         {/if}
       </div>
     </div>
-    <footer>
+    <footer use:guardTaps>
       {#if takesRequests && quickKey !== undefined}
         <Button tone="primary" disabled={!canOperate} onclick={() => send({ kind: 'read', key: quickKey })}
           >{requestWords.read.verb}</Button

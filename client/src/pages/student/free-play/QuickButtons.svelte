@@ -1,6 +1,7 @@
 <script lang="ts">
   import { requestWords } from '../../../../../shared/describe/request-words.ts';
   import type { OperationRequest } from '../../../../../shared/sim/operation.ts';
+  import { guardTaps } from '../../../ui/tap-guard.ts';
   import { SLIP_MS } from '../pending-requests.svelte.ts';
   import { fillOf } from '../../../features/merge/fill.ts';
 
@@ -23,7 +24,7 @@
   }
 </script>
 
-<div style:--columns={Math.ceil(writes.length / 2)}>
+<div use:guardTaps style:--columns={Math.ceil(writes.length / 2)}>
   {#each writes as request, index (request.value)}
     <button type="button" class={request.kind} disabled={!enabled} onclick={() => press(request, index)}>
       <i style={fillOf(request.value ?? null)}></i>

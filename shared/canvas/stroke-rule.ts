@@ -113,7 +113,7 @@ const RULES: Readonly<Table<(knobs: Knobs) => StrokeRule>> = {
 export function strokeRuleOf({ system, knobs }: ConfiguredSystem): StrokeRule | null {
   const rule = system.systemFor === undefined ? lookUp(RULES, system.id)?.(knobs) : undefined;
   if (rule === undefined) return null;
-  return typeof knobs['byHand'] === 'string' ? { ...rule, exception: 'by-hand' } : rule;
+  return knobs['byHand'] === undefined ? rule : { ...rule, exception: 'by-hand' };
 }
 
 /** Whether no two sides of a partition can both gather what a stroke needs. */

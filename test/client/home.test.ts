@@ -45,6 +45,21 @@ test('every system and workload is offered', async () => {
   expect(systems).toEqual(expect.arrayContaining([...SYSTEMS, ...WORKLOADS].map(({ id }) => id)));
 });
 
+test('on the canvas, the form states a system’s rule for a stroke under its settings', async () => {
+  await openForm();
+  const cassandra = () => screen.getByRole('radio', { name: /^(Apache )?Cassandra/, hidden: true });
+  await screen.findByRole('radio', { name: /^etcd/ });
+  await fireEvent.click(cassandra());
+  expect(cassandra().closest('details').textContent).toContain('Any replica accepts writes');
+  await fireEvent.click(screen.getByRole('radio', { name: 'Shared canvas' }));
+  expect(cassandra().closest('details').textContent).toContain('Majority quorum');
+  expect(screen.getByText(/A stroke is a lightweight/).textContent).toContain('3 copies, and 2 of them');
+  await fireEvent.change(screen.getByRole('combobox', { name: 'consistency', hidden: true }), {
+    target: { value: 'ALL' },
+  });
+  expect(screen.getByText(/A stroke is a lightweight/).textContent).toContain('3 copies, and 3 of them');
+});
+
 test('the shop can have a store of its own for its stock, with its own settings', async () => {
   await openForm();
   await fireEvent.click(await screen.findByRole('radio', { name: /^Dynamo \(/, hidden: true }));

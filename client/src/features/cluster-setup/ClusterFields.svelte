@@ -1,6 +1,9 @@
 <script lang="ts">
+  import { isCanvas } from '../../../../shared/workloads/canvas.ts';
   import ByHandChoice from './ByHandChoice.svelte';
+  import { onCanvas, strokeRuleSentences } from './canvas-systems.ts';
   import type { Chosen, SetupDraft } from './draft.svelte.ts';
+  import { firstSentence } from './families.ts';
   import NumberField from './NumberField.svelte';
   import OverflowChoice from './OverflowChoice.svelte';
   import SettingsOf from './SettingsOf.svelte';
@@ -18,6 +21,14 @@
   let { draft, pairs }: Props = $props();
 
   const { offer, first, second, system } = $derived(draft);
+  const systems = $derived(
+    isCanvas(draft)
+      ? offer.systems.map(onCanvas)
+      : offer.systems.map((one) => ({ ...one, summary: firstSentence(one.summary) })),
+  );
+  const strokeRule = $derived(
+    isCanvas(draft) && system !== null ? strokeRuleSentences(system, first.knobs) : [],
+  );
   /** All systems that are chosen, each with its place in the form. */
   const settings = $derived([
     { place: 'first', chosen: first, keep: (chosen: Chosen) => (draft.first = chosen) },
@@ -32,11 +43,13 @@
   ]);
 </script>
 
-<Systems
-  systems={offer.systems}
-  value={first.system}
-  onchange={(system) => (draft.first = { system, knobs: {} })}
-/>
+<Systems {systems} value={first.system} onchange={(system) => (draft.first = { system, knobs: {} })} />
+{#if strokeRule.length > 0}
+  <p class="rule" role="status">
+    <b>{t('strokeRule', { system: system?.title ?? '' })}</b>
+    {strokeRule.join(' ')}
+  </p>
+{/if}
 <ByHandChoice {draft} />
 {#if pairs}
   <SystemSelect
@@ -83,6 +96,15 @@
   summary {
     padding: var(--space-2) 0;
     font-weight: 600;
+  }
+  .rule {
+    padding: var(--space-2) var(--space-3);
+    border-inline-start: 4px solid var(--info);
+    background: var(--info-tint);
+    font-size: var(--text-s);
+  }
+  .rule b {
+    display: block;
   }
   .numbers {
     display: grid;

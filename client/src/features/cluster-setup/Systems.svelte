@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import { t } from './messages.ts';
   import type { Offer } from '../../net/http.ts';
-  import { familiesOf, firstSentence } from './families.ts';
+  import { familiesOf } from './families.ts';
   import { shortSystemTitle } from './short-system-title.ts';
 
   /** The choice of a system: families that open one at a time, so that a phone shows all of them at once. */
@@ -41,7 +41,7 @@
             />
             <span class="body">
               <span class="title">{system.title}</span>
-              <span class="text">{firstSentence(system.summary)}</span>
+              <span class="text">{system.summary}</span>
               <span class="note">{t('usually', { label: system.label })}</span>
             </span>
           </label>

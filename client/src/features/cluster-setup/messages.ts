@@ -18,6 +18,7 @@ export const t = defineMessages({
   'families.textbook': 'Textbook protocols',
 
   usually: 'usually called {label}',
+  strokeRule: 'On the canvas: {system}',
   workload: 'Workload',
   invariant: 'Invariant:',
   anomaly: 'Possible anomaly:',

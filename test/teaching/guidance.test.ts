@@ -84,6 +84,14 @@ test.each([
   expect(ask(new GuidedRun(system, 'key-value').wait(2000)).text).toContain(layout);
 });
 
+test('on Cassandra, the question about seats states the rule of a lightweight transaction', () => {
+  const run = new GuidedRun('cassandra', 'seats').wait(12_000);
+  const { text } = ask(run);
+  expect(text).toContain('lightweight transaction, which needs 2 of its key’s replicas');
+  const side = text.includes('A has 2 and B has 1') ? 'A' : 'B';
+  expect(answerAfter(run, () => run.followUntil('heal'))).toBe(`Only those on ${side}`);
+});
+
 test('the first question gives the rule and the sizes, and its ruling stays whatever follows', () => {
   const run = new GuidedRun('etcd', 'key-value').wait(4000);
   const { text, ruling } = ask(run);

@@ -1,5 +1,7 @@
 import { lookUp, type Table } from '../../base/table.ts';
+import { strokeRuleOf } from '../../canvas/stroke-rule.ts';
 import type { Plan } from '../../engine/api.ts';
+import type { OperationKind } from '../../sim/operation.ts';
 import type { Knobs } from '../../systems/system.ts';
 
 /** How a system behaves in a partition, in words from which a student can predict it. */
@@ -68,7 +70,7 @@ const RULES: Readonly<Table<(knobs: Knobs) => Rules>> = {
   cassandra: ({ consistency }) => ({
     write: `A write needs as many of its key’s replicas as its consistency level says, here ${String(consistency)}.`,
     dependsOn: 'replicas',
-    heal: 'In each cell the later timestamp wins, and each item of a collection is a cell.',
+    heal: 'In each column the later timestamp wins, and each item of a collection has its own timestamp.',
   }),
   riak: ({ allowMult }) => ({
     write:
@@ -108,7 +110,18 @@ const RULES: Readonly<Table<(knobs: Knobs) => Rules>> = {
   }),
 };
 
+/** Applications build these requests from a read and a conditional write. */
+const CONDITIONAL_KINDS: readonly OperationKind[] = ['reserve', 'checkout', 'lock', 'transfer'];
+
 /** Null for a student's program, and for a cluster of several stores. */
-export function rulesOf({ system, knobs }: Plan): Rules | null {
-  return system.systemFor === undefined ? (lookUp(RULES, system.id)?.(knobs) ?? null) : null;
+export function rulesOf(plan: Plan): Rules | null {
+  const { system, knobs, workload } = plan;
+  const rules = system.systemFor === undefined ? lookUp(RULES, system.id)?.(knobs) : undefined;
+  if (rules === undefined) return null;
+  const mainWrite = workload.offers.find(({ kind }) => kind !== 'read');
+  const conditional =
+    mainWrite !== undefined && CONDITIONAL_KINDS.includes(mainWrite.kind) ? strokeRuleOf(plan) : null;
+  if (conditional?.write !== 'lightweight-transaction' || conditional.needs.kind !== 'copies') return rules;
+  const write = `A write here is a lightweight transaction, which needs ${conditional.needs.count} of its key’s replicas.`;
+  return { ...rules, write };
 }

@@ -51,9 +51,11 @@ function observe(simulation: Simulation, strokes: Strokes, premise: Premise): Ob
   const contested = [...groupBy(promises, ({ cell }) => cell).values()];
   const heldUp = strokes.filter((stroke) => hasError(stroke) || isDelayed(stroke, simulation.now));
   const count = heldUp.length;
-  // Without a conditional write, two strokes on one side can cross even though the other side has to wait.
+  // Without a conditional write, strokes can also cross within one side, or after they have waited for the heal.
   const isIncidental = (rivals: Strokes): boolean =>
-    expectsWaiting && count > 0 && new Set(rivals.map(({ group }) => group)).size === 1;
+    expectsWaiting &&
+    count > 0 &&
+    (new Set(rivals.map(({ group }) => group)).size === 1 || rivals.some((rival) => heldUp.includes(rival)));
   if (!contested.every(isIncidental)) return afterDoublePromises(contested);
   if (count === 0) return { outcome: null, reason: { kind: 'untested' } };
   const outcome = 'unavailable';

@@ -1,0 +1,90 @@
+import { expect, test } from 'vitest';
+import { predictionTexts, ruleLine } from '../../client/src/features/canvas/prediction/texts.ts';
+import { onQuestion } from '../../client/src/net/on-question.ts';
+import { ruleSentences } from '../../client/src/text/stroke-rule/rule-text.ts';
+import { Reason, StrokeRule } from '../../shared/canvas/prediction.ts';
+import { fullRule } from '../../shared/canvas/rule-statements.ts';
+import { READY_SETUPS } from '../../shared/classroom/ready-setups.ts';
+import { createSimulation } from '../../shared/engine/engines.ts';
+import { compileScript } from '../../shared/simulate/compile.ts';
+import { premiseOf } from '../../shared/teaching/guidance/canvas-question.ts';
+import { reasonText, statementText } from '../../shared/teaching/guidance/canvas-words.ts';
+
+const STORED = {
+  text: 'Stored text',
+  choices: ['a', 'b', 'c', 'd'],
+  right: [0, 1, 0, 0],
+  why: 'Stored reason',
+};
+const kindsOf = (variant) => variant.options.flatMap(({ entries: { kind } }) => kind.options ?? kind.literal);
+
+function start(system: string, more = {}) {
+  const groups = { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] };
+  const script = { system, workload: 'canvas', seed: 1, nodes: 5, groups, until: 1, steps: [], ...more };
+  return createSimulation(compileScript(script).header);
+}
+
+const textsOf = (simulation) =>
+  predictionTexts({ ...STORED, prediction: { premise: premiseOf(simulation), reason: null } });
+
+test.each(READY_SETUPS)(
+  'the prediction of $id is short and has no term that the class has yet to meet',
+  ({ system }) => {
+    const simulation = start(system);
+    const { rule, question, choices } = textsOf(simulation);
+    expect(rule).toHaveLength(2);
+    expect([...rule, question].join(' ').length).toBeLessThanOrEqual(180);
+    for (const choice of choices) expect(choice.length).toBeLessThanOrEqual(32);
+    expect([...rule, question, ...choices].join(' ')).not.toMatch(
+      /vector|clock|quorum|timestamp|replica|version|conditional|partition/i,
+    );
+    expect(ruleLine(simulation.plan)).toContain(rule[0]);
+  },
+);
+
+test('a prediction counts voters, not nodes', () => {
+  expect(textsOf(start('etcd', { knobs: { learners: 2 } })).rule.at(-1)).toBe(
+    'A has 2 voting nodes and B has 1.',
+  );
+});
+
+test('pages and the stored question have the same English', () => {
+  const { write, needs, heal, exception } = StrokeRule.entries;
+  const rule = { write: 'none', needs: { kind: 'owner' }, heal: 'unsettled' };
+  const rules = [
+    ...write.options.map((one) => ({ ...rule, write: one })),
+    ...heal.options.map((one) => ({ ...rule, heal: one })),
+    ...exception.wrapped.options.map((one) => ({ ...rule, exception: one })),
+    ...kindsOf(needs).flatMap((kind) =>
+      [0, 1, 2].map((count) => ({ ...rule, needs: { kind, count, of: 3 } })),
+    ),
+  ];
+  for (const statements of rules.map(fullRule))
+    expect(ruleSentences(statements)).toEqual(statements.map(statementText));
+  for (const kind of kindsOf(Reason))
+    for (const count of [1, 2]) {
+      const reason = { kind, count, side: 'A', voters: 2, of: 5 };
+      expect(predictionTexts({ ...STORED, prediction: { premise: null, reason } }).reason).toBe(
+        reasonText(reason),
+      );
+    }
+});
+
+test('a question without facts keeps its stored text', () => {
+  const stored = { rule: [], question: STORED.text, reason: STORED.why };
+  expect(predictionTexts(STORED)).toEqual({ ...stored, choices: STORED.choices });
+  expect(predictionTexts({ ...STORED, prediction: { premise: null, reason: null } })).toMatchObject(stored);
+});
+
+test('facts are attached only to the question that they were sent for', () => {
+  const handlers = {};
+  const seen = [];
+  const connection = { on: (event, handler) => ((handlers[event] = handler), () => delete handlers[event]) };
+  const stop = onQuestion(connection, (question) => seen.push(question));
+  const prediction = { premise: null, reason: { kind: 'untested' } };
+  handlers['prediction']({ question: 1, prediction });
+  for (const question of [{ number: 1 }, { number: 2 }, null]) handlers['question']({ question });
+  expect(seen).toEqual([{ number: 1, prediction }, { number: 2 }, null]);
+  stop();
+  expect(handlers).toEqual({});
+});

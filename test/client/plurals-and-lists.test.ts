@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { lessonsWords } from '../../client/src/features/lesson-picker/words.ts';
 import { rosterWords } from '../../client/src/pages/console/people/words.ts';
-import { formatCommaList, formatList } from '../../client/src/text/lists.ts';
+import { formatList } from '../../client/src/text/lists.ts';
 
 test.each([
   [['A'], 'A', 'A'],
@@ -9,7 +9,7 @@ test.each([
   [['A', 'B', 'C'], 'A, B, and C', 'A, B, C'],
 ])('%j is listed as “%s” or “%s”', (items, withAnd, withCommas) => {
   expect(formatList(items)).toBe(withAnd);
-  expect(formatCommaList(items)).toBe(withCommas);
+  expect(formatList(items, 'commas')).toBe(withCommas);
 });
 
 test('a count of one takes the singular', () => {

@@ -10,7 +10,7 @@ import type {
   SaleRule,
 } from '../../../shared/systems/decisions.ts';
 import type { SeenDecision } from '../../../shared/teaching/decision-view.ts';
-import { counted, plural } from './format.ts';
+import { counted } from './format.ts';
 import { formatList } from './lists.ts';
 
 /** One thing that a node knows. `lead` is set in bold. */
@@ -52,7 +52,7 @@ function about(
 ): KnownFact[] {
   const [one, other] = verb;
   // “You” takes the plural form.
-  const form = nodes.includes(self) ? other : plural(nodes.length, { one, other });
+  const form = nodes.length === 1 && !nodes.includes(self) ? one : other;
   return nodes.length === 0 ? [] : [{ tone, lead: names(nodes, self), text: `${form} ${rest}` }];
 }
 

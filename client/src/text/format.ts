@@ -1,26 +1,11 @@
-/**
- * The locale for plurals, numbers, lists and dates. This folder holds only the text that several parts of the client
- * share; the rest is in each folder's `words.ts`, and in `shared` for lessons and systems.
- */
+/** The locale of the pages that are English only. The live class follows `currentLanguage()`. */
 export const LOCALE = 'en';
 
-const plurals = new Intl.PluralRules(LOCALE);
 const numbers = new Intl.NumberFormat(LOCALE);
 
-/** The form of a phrase that goes with a number: `plural(2, { one: 'node', other: 'nodes' })`. */
-export function plural(
-  count: number,
-  forms: { readonly other: string } & { readonly [form in Intl.LDMLPluralRule]?: string },
-): string {
-  return forms[plurals.select(count)] ?? forms.other;
-}
-
-/** A number with its noun: `12 nodes`. */
-export function counted(
-  count: number,
-  forms: { readonly other: string } & { readonly [form in Intl.LDMLPluralRule]?: string },
-): string {
-  return `${numbers.format(count)} ${plural(count, forms)}`;
+/** An English number with its noun: `12 nodes`. Catalogues use ICU's `plural` instead. */
+export function counted(count: number, forms: { readonly one: string; readonly other: string }): string {
+  return `${numbers.format(count)} ${count === 1 ? forms.one : forms.other}`;
 }
 
 /** A span of time as people say it: `43 ms`, `1.2 s`, `14 s`, `2 min 5 s`. */

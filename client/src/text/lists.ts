@@ -15,8 +15,3 @@ export function formatList(items: readonly string[], style: keyof typeof STYLES 
   formatters.set(key, formatter);
   return formatter.format(items);
 }
-
-/** `A, B, C`. */
-export function formatCommaList(items: readonly string[]): string {
-  return formatList(items, 'commas');
-}

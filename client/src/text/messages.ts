@@ -18,7 +18,6 @@ export const t = defineMessages({
   'connection.lost': 'Connection lost. This is not part of the exercise. Reconnecting…',
   'connection.draining': 'The server is restarting. You’ll be back in a moment…',
   'connection.back': 'Reconnected. You’re up to date.',
-  'connection.unreachable': 'Can’t reach the server. Trying again…',
   'connection.test': 'Test my connection',
 
   group: 'Group {name}',

@@ -5,6 +5,7 @@ import { normalizePath, type Plugin } from 'vite';
 import { SOURCE_LANGUAGE } from '../../../client/src/text/catalogue.ts';
 import { encodeTags } from '../../../client/src/text/message-tags.ts';
 import {
+  CATALOGUE_FILE,
   readCatalogue,
   readTranslation,
   translatedLanguages,
@@ -14,7 +15,9 @@ import {
 import { PSEUDO_LANGUAGE, pseudoTranslate } from './pseudo-language.ts';
 
 const RUNTIME = normalizePath(path.join(import.meta.dirname, '../../../client/src/text/catalogue.ts'));
-const CATALOGUE_ID = /\/client\/src\/(?:.+\/)?messages\.ts(?:\?language=([\w-]+))?$/;
+const CATALOGUE_ID = /\/client\/src\/(?:.+\/)?messages\.ts$/;
+/** A virtual module beside a catalogue. Its name becomes that of its chunk. */
+const TRANSLATION_ID = /\/client\/src\/(?:.+\/)?translation-([\w-]+)\.compiled$/;
 
 /**
  * Compiles each `messages.ts` to plain functions, and each of its translations to a chunk of its own.
@@ -32,22 +35,24 @@ export function messages({ englishOnly = false } = {}): Plugin {
         ),
       },
     }),
+    resolveId: { filter: { id: TRANSLATION_ID }, handler: (id) => id },
     load: {
-      filter: { id: CATALOGUE_ID },
+      filter: { id: [CATALOGUE_ID, TRANSLATION_ID] },
       handler(id) {
-        const [file = id] = id.split('?');
-        const language = CATALOGUE_ID.exec(id)?.[1];
-        this.addWatchFile(file);
+        const catalogue = path.join(path.dirname(id), CATALOGUE_FILE);
+        const language = TRANSLATION_ID.exec(id)?.[1];
+        this.addWatchFile(catalogue);
         if (language === undefined) {
-          const languages = englishOnly ? [] : [...translatedLanguages(file), PSEUDO_LANGUAGE];
-          return catalogueModule(file, languages, this.environment.mode === 'dev');
+          const languages = englishOnly ? [] : [...translatedLanguages(catalogue), PSEUDO_LANGUAGE];
+          return catalogueModule(id, languages, this.environment.mode === 'dev');
         }
-        if (language !== PSEUDO_LANGUAGE) this.addWatchFile(translationFile(file, language));
-        const sources =
-          language === PSEUDO_LANGUAGE
-            ? mapMessages(readCatalogue(file), pseudoTranslate)
-            : readTranslation(file, language);
-        return compile(sources, language, 'export const translation');
+        const isPseudo = language === PSEUDO_LANGUAGE;
+        const file = isPseudo ? catalogue : translationFile(catalogue, language);
+        this.addWatchFile(file);
+        const sources = isPseudo
+          ? mapMessages(readCatalogue(catalogue), pseudoTranslate)
+          : readTranslation(catalogue, language);
+        return compile(file, sources, language, 'export const translation');
       },
     },
   };
@@ -57,17 +62,28 @@ export function messages({ englishOnly = false } = {}): Plugin {
 function catalogueModule(file: string, languages: readonly string[], isEager: boolean): string {
   const lines = [`import { createCatalogue } from ${JSON.stringify(RUNTIME)};`];
   const entries = languages.map((language, index) => {
-    const module = JSON.stringify(`${file}?language=${language}`);
+    const module = JSON.stringify(`${path.posix.dirname(file)}/translation-${language}.compiled`);
     if (isEager) lines.push(`import * as translation${index} from ${module};`);
     return `${JSON.stringify(language)}: ${isEager ? `translation${index}` : `() => import(${module})`}`;
   });
-  lines.push(compile(readCatalogue(file), SOURCE_LANGUAGE, 'const english'));
+  lines.push(compile(file, readCatalogue(file), SOURCE_LANGUAGE, 'const english'));
   lines.push(`export const t = /* @__PURE__ */ createCatalogue(english, { ${entries.join(', ')} });`);
   return lines.join('\n');
 }
 
-function compile(sources: Messages, language: string, declaration: string): string {
-  const code = compileModule(new MessageFormat(language), mapMessages(sources, encodeTags));
+function compile(file: string, sources: Messages, language: string, declaration: string): string {
+  const compiler = new MessageFormat(language);
+  // The compiler's own error names neither the file nor the key.
+  for (const [key, message] of Object.entries(sources)) {
+    try {
+      compiler.compile(message);
+    } catch (cause) {
+      throw new Error(`${file}: the message "${key}" is not valid ICU MessageFormat: ${String(cause)}`, {
+        cause,
+      });
+    }
+  }
+  const code = compileModule(compiler, mapMessages(sources, encodeTags));
   return `${code.replace(/^export default/m, `${declaration} =`)};`;
 }
 

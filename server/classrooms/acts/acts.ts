@@ -6,6 +6,7 @@ import type { ClusterSetup } from '../../../shared/recording/cluster-setup.ts';
 import { hasHadFault } from '../../../shared/teaching/grading.ts';
 import { planOf, rolesOf } from '../../../shared/teaching/plan.ts';
 import { CLUSTERS_MAX, type Overflow } from '../../../shared/wire/classroom.ts';
+import type { Refusal } from '../../../shared/wire/refusals.ts';
 import { isCanvas } from '../../../shared/workloads/canvas.ts';
 import { isoTime, type Clock } from '../../base/clock.ts';
 import { createRecording, type ResumedRecording } from '../../clusters/opening.ts';
@@ -126,7 +127,12 @@ export class Acts {
     const { forms, overflow, lesson = null, commands = [] } = next;
     const { roster, history, clock, nodesMax } = this.#deps;
     if (history.number >= ACTS_MAX) {
-      return refusal('refused', `a classroom can have at most ${ACTS_MAX} acts: open a new classroom`);
+      return refusal(
+        'refused',
+        `a classroom can have at most ${ACTS_MAX} acts: open a new classroom`,
+        'too-many-acts',
+        { max: ACTS_MAX },
+      );
     }
     const act = await this.#nextNumber();
     const seed = drawSeed();
@@ -145,7 +151,7 @@ export class Acts {
         const refused = this.#refuse([...headers, header]);
         // Whoever finds no node in as many clusters as may be shares one.
         if (refused !== null && i >= forms.length) break;
-        if (refused !== null) return refusal('refused', refused);
+        if (refused !== null) return refused;
         headers.push(header);
       }
     } catch (error) {
@@ -211,11 +217,16 @@ export class Acts {
   }
 
   /** Why an act may not have these clusters; null when it may. */
-  #refuse(headers: readonly Header[]): string | null {
+  #refuse(headers: readonly Header[]): Refusal | null {
     const nodesMax = this.#deps.nodesMax.classroom;
     const nodes = headers.reduce((sum, header) => sum + header.nodes.length, 0);
-    if (nodes > nodesMax) return `nodes: ${nodes} in total exceeds this server's limit of ${nodesMax}`;
-    return headers.length > CLUSTERS_MAX ? `forms: at most ${CLUSTERS_MAX} clusters can run at a time` : null;
+    if (nodes > nodesMax) {
+      const message = `nodes: ${nodes} in total exceeds this server's limit of ${nodesMax}`;
+      return refusal('refused', message, 'too-many-nodes', { nodes, max: nodesMax });
+    }
+    if (headers.length <= CLUSTERS_MAX) return null;
+    const message = `forms: at most ${CLUSTERS_MAX} clusters can run at a time`;
+    return refusal('refused', message, 'too-many-clusters', { max: CLUSTERS_MAX });
   }
 
   /** An act that was never begun, because the server died on the way, may have left recordings behind. */

@@ -117,7 +117,11 @@ export class JoinService {
       if (open.length === 0) return refusal('locked', 'the classroom is locked');
       const wanted = identityOf(asked);
       if (isReserved(wanted.name))
-        return refusal('refused', "name: this name could be mistaken for the instructor's; choose another");
+        return refusal(
+          'refused',
+          "name: this name could be mistaken for the instructor's; choose another",
+          'reserved-name',
+        );
       const free = findFree(open);
       if (
         free === null &&

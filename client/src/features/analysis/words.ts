@@ -8,7 +8,7 @@ import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts'
 import type { Move } from '../../../../shared/sim/decision.ts';
 import { moveText } from '../../text/decisions.ts';
 import { clockTime, counted, duration } from '../../text/format.ts';
-import { formatCommaList } from '../../text/lists.ts';
+import { formatList } from '../../text/lists.ts';
 
 const OPERATIONS = { one: 'operation', other: 'operations' };
 const KEYS = { one: 'key', other: 'keys' };
@@ -27,7 +27,10 @@ const CONSISTENCY_NAMES: Readonly<Record<Consistency, string>> = {
 };
 
 function modelsOf(verdicts: readonly Verdict[]): string {
-  return formatCommaList(verdicts.map(({ consistency }) => CONSISTENCY_NAMES[consistency]));
+  return formatList(
+    verdicts.map(({ consistency }) => CONSISTENCY_NAMES[consistency]),
+    'commas',
+  );
 }
 
 const GAPS: Readonly<Record<CoverageGap, string>> = {

@@ -1,4 +1,4 @@
-import { counted, plural } from '../../text/format.ts';
+import { counted } from '../../text/format.ts';
 import { formatList } from '../../text/lists.ts';
 
 /** Words of the lesson editor. */
@@ -79,7 +79,7 @@ export const checkWords = {
   goalReached: 'The steps reach the goal.',
   goalMissed: 'The steps do not reach the goal. Check that students can.',
   removeOutcomes: (count: number): string =>
-    plural(count, { one: 'Remove the untrue slide outcome', other: `Remove ${count} untrue slide outcomes` }),
+    count === 1 ? 'Remove the untrue slide outcome' : `Remove ${count} untrue slide outcomes`,
   reread: 'Bots check the rules, not your wording. Reread the texts after changing the run.',
 } as const;
 
@@ -390,8 +390,7 @@ export const conditionWords = {
   inRun: (clause: string, run: string): string => `${clause} in the run “${run}”`,
   greater: (larger: string, smaller: string): string =>
     `a ${larger} is more likely to succeed than a ${smaller}`,
-  exactly: (count: number): string =>
-    plural(count, { one: 'exactly one', other: `exactly ${count} times, a` }),
+  exactly: (count: number): string => (count === 1 ? 'exactly one' : `exactly ${count} times, a`),
   span: (min: number | undefined, max: number | undefined): string => {
     if (max === undefined) return `at least ${min ?? 0}`;
     return min === undefined ? `at most ${max}` : `${min} to ${max}`;

@@ -1,7 +1,7 @@
 import type { RoundScore, ScoreLabels } from '../../../../../shared/teaching/decision-view.ts';
 import type { ShownCluster } from '../../../../../shared/teaching/slide.ts';
 import { moveText } from '../../../text/decisions.ts';
-import { counted, plural } from '../../../text/format.ts';
+import { counted } from '../../../text/format.ts';
 import { teamWords } from '../../decisions/words.ts';
 
 /** Text on the slides about decisions by hand. They name nodes, never people. */
@@ -27,7 +27,7 @@ export const roundWords = {
   chosen: 'chosen',
   noMoment: 'No node had anything to decide.',
 
-  yourTeams: (clusters: number): string => plural(clusters, { one: 'Your team', other: 'Teams, by initial' }),
+  yourTeams: (clusters: number): string => (clusters === 1 ? 'Your team' : 'Teams, by initial'),
   ideal: 'ideal',
   point: (who: string, { ok, damage }: RoundScore, labels: ScoreLabels): string =>
     `${who}: ${labels.ok} ${ok}, ${labels.damage} ${damage}.`,

@@ -27,7 +27,6 @@ export const t = defineMessages({
 
   'clusters.title': 'Clusters',
   'clusters.number': 'Cluster {number}',
-  'clusters.students': '{count, plural, one {# student} other {# students}}',
   'clusters.paused': 'paused',
   'clusters.ended': 'ended',
   'clusters.onWall': 'on the wall',

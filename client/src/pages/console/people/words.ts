@@ -1,6 +1,6 @@
 import type { LossPolicy } from '../../../../../shared/engine/command.ts';
 import type { BotLoad } from '../../../../../shared/wire/watch.ts';
-import { counted, plural } from '../../../text/format.ts';
+import { counted } from '../../../text/format.ts';
 
 /** Text for the People tab. */
 export const rosterWords = {
@@ -46,7 +46,7 @@ export const rosterWords = {
     `${who} was removed and can join again. The other students keep the node.`,
   blocked: (who: string): string => `${who} was blocked. This browser cannot join again.`,
   blockedCount: (browsers: number): string =>
-    plural(browsers, { one: 'One browser is blocked.', other: `${browsers} browsers are blocked.` }),
+    browsers === 1 ? 'One browser is blocked.' : `${browsers} browsers are blocked.`,
   admit: 'Let them join again',
   renameBack: 'Undo',
   renamed: (name: string): string => `Renamed to ${name}.`,

@@ -1,7 +1,7 @@
 <script lang="ts">
   import Button from '../../../ui/Button.svelte';
   import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
-  import { formatCommaList } from '../../../text/lists.ts';
+  import { formatList } from '../../../text/lists.ts';
   import { t } from './messages.ts';
 
   /** The time limit for decisions by hand, and who is being waited for. Empty in an act without them. */
@@ -21,7 +21,7 @@
     const names = students
       .slice(0, NAMES_MAX)
       .map(({ name, node }) => (name === '' ? node : `${name} (${node})`));
-    return t('waitingNames', { names: formatCommaList(names), more: students.length - names.length });
+    return t('waitingNames', { names: formatList(names, 'commas'), more: students.length - names.length });
   }
 
   async function setLimit(select: HTMLSelectElement): Promise<void> {

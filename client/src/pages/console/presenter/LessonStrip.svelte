@@ -4,7 +4,7 @@
   import StepButtons from './StepButtons.svelte';
   import type { LessonProps } from './props.ts';
   import { waitingLines } from './waiting.ts';
-  import { formatCommaList } from '../../../text/lists.ts';
+  import { formatList } from '../../../text/lists.ts';
   import { t } from './messages.ts';
   import { sectionTitle } from './section-title.ts';
 
@@ -16,7 +16,7 @@
     if (content.kind === 'question')
       return questionText('answered', { count: content.question.answered, total: content.question.students });
     const waiting = waitingLines(notes).map(({ card }) => card);
-    if (waiting.length > 0) return t('waitingForCards', { cards: formatCommaList(waiting) });
+    if (waiting.length > 0) return t('waitingForCards', { cards: formatList(waiting, 'commas') });
     return 'caption' in content ? content.caption : slide.lesson.title;
   });
 </script>

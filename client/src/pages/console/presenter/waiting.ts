@@ -1,5 +1,5 @@
 import type { PresenterNotes } from '../../../../../shared/teaching/slide.ts';
-import { formatCommaList } from '../../../text/lists.ts';
+import { formatList } from '../../../text/lists.ts';
 import { t } from './messages.ts';
 
 const NAMES_MAX = 6;
@@ -14,7 +14,7 @@ export function waitingLines({ waitingFor }: PresenterNotes): { card: string; na
   return [...byCard].map(([card, names]) => ({
     card,
     names: t('waitingNames', {
-      names: formatCommaList(names.slice(0, NAMES_MAX)),
+      names: formatList(names.slice(0, NAMES_MAX), 'commas'),
       more: Math.max(0, names.length - NAMES_MAX),
     }),
   }));

@@ -1,5 +1,5 @@
 import { counted } from '../../../text/format.ts';
-import { formatCommaList } from '../../../text/lists.ts';
+import { formatList } from '../../../text/lists.ts';
 
 const lessons = (count: number): string => counted(count, { one: 'lesson', other: 'lessons' });
 const files = (count: number): string => counted(count, { one: 'file', other: 'files' });
@@ -138,7 +138,7 @@ export const homeworkWords = {
     combined: (count: number): string => `${files(count)} combined`,
     namesake: 'Same name as another row, from a different browser',
     sameBrowser: (names: readonly string[], more: number): string =>
-      `Same browser as ${formatCommaList(names)}${more > 0 ? ` and ${more} more` : ''}`,
+      `Same browser as ${formatList(names, 'commas')}${more > 0 ? ` and ${more} more` : ''}`,
   },
   unreadable: {
     tooLarge: 'It is too large to be a result file.',

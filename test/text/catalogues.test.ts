@@ -1,0 +1,151 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { parse } from '@messageformat/parser';
+import { describe, expect, test } from 'vitest';
+import {
+  readCatalogue,
+  readTranslation,
+  translatedLanguages,
+} from '../../scripts/support/messages/catalogue-files.ts';
+import { pseudoTranslate } from '../../scripts/support/messages/pseudo-language.ts';
+import { REFUSAL_REASONS } from '../../shared/wire/refusal-reasons.ts';
+
+const root = path.join(import.meta.dirname, '../../client/src');
+const files = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((file) =>
+  /\.(ts|svelte)$/.test(file),
+);
+const catalogues = files.filter((file) => path.basename(file) === 'messages.ts');
+const sources = files
+  .filter((file) => !catalogues.includes(file))
+  .map((file) => ({ file, text: readFileSync(path.join(root, file), 'utf8') }));
+const sharedRoot = path.join(root, '../../shared');
+const sharedSources = readdirSync(sharedRoot, { recursive: true, encoding: 'utf8' })
+  .filter((file) => file.endsWith('.ts'))
+  .map((file) => ({ text: readFileSync(path.join(sharedRoot, file), 'utf8') }));
+
+function argumentsOf(message: string): string[] {
+  const namesIn = (tokens) =>
+    tokens.flatMap((token) => [
+      ...('arg' in token ? [token.arg] : []),
+      ...(token.cases ?? []).flatMap((option) => namesIn(option.tokens)),
+    ]);
+  return [...new Set<string>(namesIn(parse(message)))].sort();
+}
+
+/** What keeps a message from being formatted as intended. */
+function syntaxProblems(message: string, language: string): string[] {
+  const categories = (type) => new Intl.PluralRules(language, { type }).resolvedOptions().pluralCategories;
+  const problemsIn = (tokens) => {
+    const text = tokens.map((token) => (token.type === 'content' ? token.value : '_')).join('');
+    const withoutTags = text.replace(/<name>([^<]*)<\/name>/g, '$1').replace(/<b>([^<]*)<\/b>/g, '$1');
+    return [
+      ...(/<\/?\w+>/.test(withoutTags) ? ['unknown or unbalanced tag'] : []),
+      ...tokens.flatMap(({ cases }) => {
+        if (cases === undefined) return [];
+        const missing = cases.some(({ key }) => key === 'other') ? [] : ['no "other" case'];
+        return [...missing, ...cases.flatMap((option) => problemsIn(option.tokens))];
+      }),
+    ];
+  };
+  try {
+    return problemsIn(parse(message, { cardinal: categories('cardinal'), ordinal: categories('ordinal') }));
+  } catch (error) {
+    return [String(error)];
+  }
+}
+
+function translationProblems(
+  english: Record<string, string>,
+  translation: Record<string, string>,
+  language: string,
+): string[] {
+  return Object.entries(translation).flatMap(([key, message]) => {
+    if (!Object.hasOwn(english, key)) return [`${key}: not in English`];
+    const problems = syntaxProblems(message, language);
+    if (problems.length > 0) return problems.map((problem) => `${key}: ${problem}`);
+    const [expected, found] = [argumentsOf(english[key]).join(), argumentsOf(message).join()];
+    return expected === found ? [] : [`${key}: has {${found}} instead of {${expected}}`];
+  });
+}
+
+/** A key is used if a file that imports the catalogue spells it out or has a template that fits it. */
+function unusedKeys(catalogue: string, keys: string[]): string[] {
+  const importers = sources.flatMap(({ file, text }) =>
+    [...text.matchAll(/import \{ t(?: as (\w+))? \} from '([^']+)'/g)]
+      .filter(([, , from]) => path.join(path.dirname(file), from) === catalogue)
+      .map(([, name = 't']) => ({ name, text })),
+  );
+  const templates = importers.flatMap(({ text }) =>
+    [...text.matchAll(/`((?:[\w.-]|\$\{[^`}]+\})+)`/g)]
+      .map(([, template]) => template.split(/\$\{[^}]+\}/))
+      .filter((parts) => parts.length > 1 && /\w/.test(parts.join('')))
+      .map((parts) => new RegExp(`^${parts.map((part) => part.replaceAll('.', '\\.')).join('.+')}$`)),
+  );
+  // In `t(state)`, the key is spelled out wherever that state is set.
+  const hasVariableKey = importers.some(({ name, text }) =>
+    new RegExp(`\\b${name}(\\.lookUp)?\\([\\w.]+[),]`).test(text),
+  );
+  const spelling = hasVariableKey ? [...sources, ...sharedSources] : importers;
+  return keys.filter(
+    (key) =>
+      !templates.some((template) => template.test(key)) &&
+      !spelling.some(({ text }) => text.includes(`'${key}'`)),
+  );
+}
+
+describe.each(catalogues)('%s', (catalogue) => {
+  const file = path.join(root, catalogue);
+
+  test('is valid ICU, as are its translations, which have the English keys’ arguments', () => {
+    const english = readCatalogue(file);
+    const pseudo = Object.fromEntries(
+      Object.entries(english).map(([key, text]) => [key, pseudoTranslate(text)]),
+    );
+    expect(translationProblems(english, english, 'en')).toEqual([]);
+    expect(translationProblems(english, pseudo, 'en')).toEqual([]);
+    for (const language of translatedLanguages(file))
+      expect(translationProblems(english, readTranslation(file, language), language), language).toEqual([]);
+  });
+
+  test('has only keys that are used', () => {
+    expect(unusedKeys(catalogue, Object.keys(readCatalogue(file)))).toEqual([]);
+  });
+});
+
+test('a translation’s mistakes are found', () => {
+  const english = {
+    a: 'Hello, {name}.',
+    b: '{count} cells',
+    c: 'Bold',
+    d: '{count} cells',
+    e: '{count} cells',
+    f: 'Fine',
+  };
+  const german = {
+    a: 'Hallo, {Name}.',
+    b: '{count, plural, one {# Feld}}',
+    c: '<b>Fett',
+    d: '{count, plural, few {# Felder} other {# Felder}}',
+    e: '{count Felder',
+    f: 'Gut',
+    g: 'Neu',
+  };
+  expect(translationProblems(english, german, 'de').map((problem) => problem[0])).toEqual([...'abcdeg']);
+});
+
+test('every refusal reason has a message, which uses only the values that the server sends', () => {
+  const messages = readCatalogue(path.join(root, 'text/refusals/messages.ts'));
+  const worded = Object.keys(messages).flatMap((key) => /^reason\.(.+)/.exec(key)?.[1] ?? []);
+  expect(worded.sort()).toEqual(Object.keys(REFUSAL_REASONS).sort());
+  for (const [reason, values] of Object.entries(REFUSAL_REASONS))
+    expect(values, reason).toEqual(expect.arrayContaining(argumentsOf(messages[`reason.${reason}`])));
+});
+
+test('the pseudo-language is marked and 35% longer, and leaves arguments and tags alone', () => {
+  const sentence = 'Your instructor has paused time. Look at the wall.';
+  expect(pseudoTranslate(sentence)).toMatch(/^\[[^aeiouy]+\]$/i);
+  expect(pseudoTranslate(sentence).length - 2).toBe(Math.ceil(sentence.length * 1.35));
+  expect(pseudoTranslate('<name>{who}</name>: {count, plural, one {# cell} other {# cells}}')).toBe(
+    '[<name>{who}</name>: {count, plural, one {# cééééll} other {# céééélls}}]',
+  );
+});

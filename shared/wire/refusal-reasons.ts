@@ -48,6 +48,23 @@ export const REFUSAL_REASONS = {
   'no-proposal': [],
 
   // The canvas
+  'no-canvas': [],
+  'other-picture': [],
+  'other-act': [],
+  'still-partitioned': [],
+  'round-not-played': [],
+  'catching-up': [],
+  'not-revealed': [],
+  'not-compared': [],
+  'nothing-to-merge': [],
+  'no-majority-vote': [],
+  'not-painting': [],
+  'cluster-starting': [],
+  'no-strokes-left': [],
+  'node-down': [],
+  'not-switching': [],
+  'just-switched': [],
+  'no-bot-left': [],
 
   // Merging cells of the canvas
   'not-merging': [],

@@ -8,6 +8,8 @@ import { nodesFor } from '../../shared/classroom/ready-setups.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { newRef, VirtualClass, type Screen } from '../teaching/virtual-class.ts';
 
+export const refusal = (text: string) =>
+  expect.objectContaining({ ok: false, code: 'refused', message: expect.stringContaining(text) });
 export const viewOf = (student: Screen) => student.latest['painting'].painting;
 export const groupOf = (student: Screen) => student.latest['class'].group;
 

@@ -3,9 +3,8 @@ import { sacrificeOf } from '../../shared/canvas/comparison.ts';
 import { panelsOf } from '../../shared/canvas/panels.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { newRef } from '../teaching/virtual-class.ts';
-import { PaintingClass, viewOf } from './painting-class.ts';
+import { PaintingClass, refusal, viewOf } from './painting-class.ts';
 
-const refusal = (text: string) => ({ ok: false, code: 'refused', message: expect.stringContaining(text) });
 const fatesOf = (student) => viewOf(student).results.map(({ fate }) => fate);
 
 describe('a stroke', () => {

@@ -29,6 +29,7 @@ const VIEWS = [
   'merging',
   'fates',
   'canvas',
+  'own-comparison',
   'painting',
   'ending',
   'class',

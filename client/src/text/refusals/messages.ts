@@ -85,6 +85,23 @@ export const t = defineMessages({
   'reason.no-proposal': 'No running node has a proposal to write.',
 
   // The canvas
+  'reason.no-canvas': 'The class is not painting a picture. Start one under Change system.',
+  'reason.other-picture': 'The class has moved on to another picture.',
+  'reason.other-act': 'The class has moved on to another round.',
+  'reason.still-partitioned': 'Heal the network first.',
+  'reason.round-not-played': 'Cut and heal the network first.',
+  'reason.catching-up': 'The copies are still catching up. Try again in a moment.',
+  'reason.not-revealed': 'Reveal the result first.',
+  'reason.not-compared': 'Compare the three systems first.',
+  'reason.nothing-to-merge': 'This system keeps no conflicting versions to merge.',
+  'reason.no-majority-vote': 'This step needs etcd, with a vote for every node.',
+  'reason.not-painting': 'Painting is closed for that picture. Wait for the next round.',
+  'reason.cluster-starting': 'The cluster is still starting. Try again in a moment.',
+  'reason.no-strokes-left': 'You have used all your strokes. Wait for the next round.',
+  'reason.node-down': 'Your node is down. Paint again when it is back.',
+  'reason.not-switching': 'Nodes can be switched only while the class tries to lose the quorum.',
+  'reason.just-switched': 'Your node was switched a moment ago. Try again in a few seconds.',
+  'reason.no-bot-left': 'No bot is left to switch.',
 
   // Merging cells of the canvas
   'reason.not-merging': 'The class is not merging this picture now.',

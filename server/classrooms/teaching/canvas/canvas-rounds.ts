@@ -14,13 +14,24 @@ import { strokesIn } from '../../../../shared/canvas/strokes.ts';
 import type { Simulation } from '../../../../shared/engine/api.ts';
 import { canvasQuestion } from '../../../../shared/teaching/guidance/canvas-question.ts';
 import type { CanvasCue } from '../../../../shared/wire/canvas.ts';
+import type { Refusal } from '../../../../shared/wire/refusals.ts';
 import { isCanvas } from '../../../../shared/workloads/canvas.ts';
-import { refusal, type RequestResult } from '../../../clusters/recording/request-result.ts';
+import type { RequestResult } from '../../../clusters/recording/request-result.ts';
 import type { CurrentAct } from '../../acts/current-act.ts';
 import { paintingGroups } from '../../seating/painting-groups.ts';
 import type { StoredClassroom } from '../../state/stored-classroom.ts';
 import type { GuideQuestions } from '../guide-questions.ts';
 import type { Polls } from '../polls.ts';
+import {
+  CATCHING_UP,
+  NOTHING_TO_MERGE,
+  NOT_REVEALED,
+  NO_MAJORITY_VOTE,
+  OTHER_ACT,
+  OTHER_PICTURE,
+  ROUND_NOT_PLAYED,
+  STILL_PARTITIONED,
+} from './refusals.ts';
 
 export interface CanvasRoundDeps {
   readonly stored: Pick<StoredClassroom, 'history' | 'roster' | 'questions'>;
@@ -36,7 +47,7 @@ export type RoundMove = Exclude<CanvasCue['move'], 'switch-bot-off' | 'switch-bo
 const HIDDEN_PICTURES_MAX = 1000;
 
 /** The next state, or why there is none. */
-type Transition = (round: CanvasRound) => CanvasRound | string;
+type Transition = (round: CanvasRound) => CanvasRound | Refusal;
 
 /** Owns the phase of a class's canvas. Asynchronous methods throw StoreError. */
 export class CanvasRounds {
@@ -69,9 +80,7 @@ export class CanvasRounds {
     if (startsPicture) await guide.settle();
     const result = await this.#change((round) => {
       if (picture === round.picture.number) return this.#afterMove(round, move);
-      return startsPicture && picture < round.picture.number
-        ? round
-        : 'picture: the class is at another picture';
+      return startsPicture && picture < round.picture.number ? round : OTHER_PICTURE;
     });
     if (!result.ok) return result;
     if (move === 'reveal') await guide.settle();
@@ -192,24 +201,23 @@ export class CanvasRounds {
         if (this.#isCut) return this.#nextPicture(round, 'paint');
         return this.#nextPicture(round, phase === 'drop-out' ? phase : 'warm-up');
       case 'predict':
-        return this.#isCut ? 'heal the network first' : this.#nextPicture(round, move);
+        return this.#isCut ? STILL_PARTITIONED : this.#nextPicture(round, move);
       case 'drop-out':
         if (phase === move) return round;
-        if (!this.#simulations.every(allowsDropOut))
-          return 'this step needs etcd, with a vote for every node';
-        return this.#isCut ? 'heal the network first' : this.#nextPicture(round, move);
+        if (!this.#simulations.every(allowsDropOut)) return NO_MAJORITY_VOTE;
+        return this.#isCut ? STILL_PARTITIONED : this.#nextPicture(round, move);
       case 'reveal':
         if (isRevealed(phase)) return round;
-        if (this.#afterNetwork(round).phase !== 'catch-up') return 'cut and heal the network first';
+        if (this.#afterNetwork(round).phase !== 'catch-up') return ROUND_NOT_PLAYED;
         return this.#simulations.some((one) => catchUpOf(one, assess(one), picture).state === 'running')
-          ? 'the copies are still catching up: try again in a moment'
+          ? CATCHING_UP
           : { ...round, phase: move };
       case 'merge':
       case 'auto-merge':
       case 'compare':
         if (isMerging(move) && !this.#simulations.some(({ plan }) => plan.system.canMerge === true))
-          return 'this system keeps no conflicting versions to merge';
-        return isRevealed(phase) ? { ...round, phase: move } : 'reveal the result first';
+          return NOTHING_TO_MERGE;
+        return isRevealed(phase) ? { ...round, phase: move } : NOT_REVEALED;
     }
   }
 
@@ -218,9 +226,9 @@ export class CanvasRounds {
     const { id } = this.#deps.act.first.cluster;
     let result: RequestResult<object> = { ok: true };
     await this.#deps.stored.history.changeCurrent(({ canvas, clusters }) => {
-      const next = clusters.includes(id) ? transition(canvas ?? this.#opening()) : 'another act has begun';
-      if (typeof next !== 'string') return { canvas: next };
-      result = refusal('refused', next);
+      const next = clusters.includes(id) ? transition(canvas ?? this.#opening()) : OTHER_ACT;
+      if (!('ok' in next)) return { canvas: next };
+      result = next;
       return {};
     });
     return result;

@@ -18,6 +18,7 @@ import { DropOut } from './drop-out.ts';
 import { CellMerges } from './merge/cell-merges.ts';
 import { STROKE_REF_PREFIX } from './painters.ts';
 import { systemChoiceQuestion } from './system-choice.ts';
+import { CLUSTER_STARTING, NOT_COMPARED, NOT_PAINTING, NO_CANVAS } from './refusals.ts';
 
 export interface ClassCanvasDeps extends CanvasRoundDeps, ComparisonDeps {
   readonly log: Log;
@@ -29,7 +30,6 @@ type Student = { readonly cluster: Cluster; readonly person: PersonId; readonly 
 
 /** Virtual milliseconds. */
 const STARTUP_MS = 5000;
-const NOT_PAINTING = refusal('refused', 'Painting is closed for that picture. Wait for the next round.');
 
 /** The shared canvas: admits students' strokes by the round's phase, and does its background work. */
 export class ClassCanvas {
@@ -57,7 +57,7 @@ export class ClassCanvas {
   /** Throws StoreError and OutcomeUnknown. */
   async run({ move, picture }: CanvasCue, ref: string): Promise<RequestResult<object>> {
     const round = this.rounds.current;
-    if (round === null) return refusal('refused', 'this act has no canvas: start one under Change system');
+    if (round === null) return NO_CANVAS;
     if (move === 'switch-bot-off' || move === 'switch-bot-on')
       return this.dropOut.switchBot(move === 'switch-bot-on', ref);
     if (move === 'vote-seats') return this.#askSystemChoice('seats', round, picture);
@@ -89,7 +89,7 @@ export class ClassCanvas {
     const { now, plan, world } = cluster.sequencer.simulation;
     // Before a new cluster's first election, a stroke would time out on a healthy network. Phones retry this refusal.
     if (round.phase === 'warm-up' && now < STARTUP_MS && plan.system.hasLeader && world.leader === null)
-      return refusal('too-fast', 'The cluster is still starting. Try again in a moment.');
+      return CLUSTER_STARTING;
     const { painters } = this.pictureIn(cluster, round);
     // A retry gets its acknowledgement even after the round.
     return takesStrokes(round.phase) || painters.hasPainted(person, cell)
@@ -125,8 +125,7 @@ export class ClassCanvas {
   }
 
   async #askSystemChoice(use: Use, round: CanvasRound, picture: number): Promise<RequestResult<object>> {
-    if (round.phase !== 'compare' || round.picture.number !== picture)
-      return refusal('refused', 'compare the three systems first');
+    if (round.phase !== 'compare' || round.picture.number !== picture) return NOT_COMPARED;
     return this.#deps.polls.ask(systemChoiceQuestion(use, picture), `canvas-${use}-${picture}`);
   }
 

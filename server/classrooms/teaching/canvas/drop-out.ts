@@ -2,22 +2,18 @@ import type { CanvasRound } from '../../../../shared/canvas/round.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import type { Clock } from '../../../base/clock.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';
-import { refusal, type RequestResult } from '../../../clusters/recording/request-result.ts';
+import type { RequestResult } from '../../../clusters/recording/request-result.ts';
 import type { CurrentAct } from '../../acts/current-act.ts';
 import type { CanvasRounds } from './canvas-rounds.ts';
 import { NodeSwitches } from './node-switches.ts';
 import type { Painters } from './painters.ts';
+import { NOT_SWITCHING, NO_BOT_LEFT } from './refusals.ts';
 
 export interface DropOutDeps {
   readonly rounds: CanvasRounds;
   readonly act: CurrentAct;
   readonly clock: Clock;
 }
-
-const OUTSIDE_STEP = refusal(
-  'refused',
-  'Nodes can be switched only while the class tries to lose the quorum.',
-);
 
 /** The step in which students switch their own nodes off until the painting stops. Methods throw OutcomeUnknown. */
 export class DropOut {
@@ -30,16 +26,16 @@ export class DropOut {
   }
 
   async switchOwn(cluster: Cluster, node: NodeId, isOn: boolean): Promise<RequestResult<object>> {
-    return this.#isOpen ? this.#switchesOf(cluster).switchOwn(node, isOn) : OUTSIDE_STEP;
+    return this.#isOpen ? this.#switchesOf(cluster).switchOwn(node, isOn) : NOT_SWITCHING;
   }
 
   /** Switches one bot in each cluster that has one left. */
   async switchBot(isOn: boolean, ref: string): Promise<RequestResult<object>> {
-    if (!this.#isOpen) return OUTSIDE_STEP;
+    if (!this.#isOpen) return NOT_SWITCHING;
     const results = await Promise.all(
       this.#deps.act.clusters.flatMap((cluster) => this.#switchesOf(cluster).switchBot(isOn, ref) ?? []),
     );
-    if (results.length === 0) return refusal('refused', `No bot is left to switch ${isOn ? 'on' : 'off'}.`);
+    if (results.length === 0) return NO_BOT_LEFT;
     return results.find(({ ok }) => !ok) ?? { ok: true };
   }
 

@@ -4,7 +4,8 @@ import type { NodeId } from '../../../../shared/sim/operation.ts';
 import type { Clock } from '../../../base/clock.ts';
 import { newSecret } from '../../../base/secrets.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';
-import { refusal, type RequestResult } from '../../../clusters/recording/request-result.ts';
+import type { RequestResult } from '../../../clusters/recording/request-result.ts';
+import { JUST_SWITCHED } from './refusals.ts';
 
 type Switch = {
   readonly isOn: boolean;
@@ -30,7 +31,7 @@ export class NodeSwitches {
     const now = this.#clock.now();
     if (latest !== undefined && now - latest.at < SWITCH_EVERY_MS) {
       if (latest.isOn === isOn) return latest.recorded;
-      return refusal('too-fast', 'Your node was switched a moment ago. Try again in a few seconds.');
+      return JUST_SWITCHED;
     }
     if (this.#isUp(node) === isOn) return { ok: true };
     const recorded = this.#submit(node, isOn, `switch-${newSecret(16)}`);

@@ -4,9 +4,11 @@ import { cellKey, cellsIn, strokeValue, type Picture } from '../../../../shared/
 import { targetCells } from '../../../../shared/canvas/stencils.ts';
 import { strokesIn } from '../../../../shared/canvas/strokes.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
+import type { Refusal } from '../../../../shared/wire/refusals.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../../clusters/recording/request-result.ts';
 import { groupsOf } from '../../../clusters/seats/seating.ts';
+import { NODE_DOWN, NO_STROKES_LEFT } from './refusals.ts';
 
 export const STROKE_REF_PREFIX = 'stroke-';
 
@@ -41,7 +43,7 @@ export class Painters {
   /** The request ID follows from painter and cell, so a double tap or a retry is one stroke. Throws OutcomeUnknown. */
   async paint(painter: string, node: NodeId, cell: number): Promise<RequestResult<object>> {
     const problem = this.hasPainted(painter, cell) ? null : this.#check(painter, node, cell);
-    return problem === null ? this.#send(painter, node, cell) : refusal('refused', problem);
+    return problem === null ? this.#send(painter, node, cell) : problem;
   }
 
   /** Lets one bot paint, if one is due. Like a student, it sees only its own node's copy. Throws OutcomeUnknown. */
@@ -119,14 +121,12 @@ export class Painters {
     return Math.max(1, ...[...this.#cells].map(([painter, { size }]) => (seats.has(painter) ? size : 0)));
   }
 
-  #check(painter: string, node: NodeId, cell: number): string | null {
+  #check(painter: string, node: NodeId, cell: number): Refusal | null {
     const { size } = this.#picture;
     if (cell >= size * size)
-      return `That cell is outside the picture. Choose one from 0 to ${size * size - 1}.`;
-    if (this.#cellsOf(painter).size >= this.#budget)
-      return 'You have used all your strokes. Wait for the next round.';
-    if (!isRunning(this.#cluster.sequencer.simulation.world, node))
-      return 'Your node is down. Paint again when it is back.';
+      return refusal('refused', `That cell is outside the picture. Choose one from 0 to ${size * size - 1}.`);
+    if (this.#cellsOf(painter).size >= this.#budget) return NO_STROKES_LEFT;
+    if (!isRunning(this.#cluster.sequencer.simulation.world, node)) return NODE_DOWN;
     return null;
   }
 

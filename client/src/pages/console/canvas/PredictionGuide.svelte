@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { withPredictionTexts } from '../../../features/canvas/prediction/texts.ts';
   import type { QuestionView } from '../../../text/questions.ts';
   import { t as guideText } from '../guidance/messages.ts';
   import SideSection from '../shell/SideSection.svelte';
@@ -7,6 +8,7 @@
   /** The round's prediction while the class votes, and its answer after the reveal. */
   const { poll }: { readonly poll: QuestionView } = $props();
 
+  const { text, why } = $derived(withPredictionTexts(poll));
   const votes = $derived(poll.counts?.at(-1) ?? []);
   const voters = $derived(votes.reduce((sum, count) => sum + count, 0));
   const right = $derived(votes.find((_, place) => (poll.right?.[place] ?? 0) > 0));
@@ -14,12 +16,12 @@
 
 {#if poll.is === 'open'}
   <SideSection title={guideText('ask')}>
-    <p>{poll.text}</p>
+    <p>{text}</p>
     <p role="status"><b class="tabular">{t('answered', poll.answered ?? { count: 0, of: 0 })}</b></p>
   </SideSection>
 {:else if poll.is === 'graded'}
   <SideSection title={guideText('ask')}>
-    <p>{poll.why}</p>
+    <p>{why}</p>
     {#if right !== undefined && voters > 0}
       <p role="status"><b class="tabular">{t('predicted', { right, voters })}</b></p>
     {/if}

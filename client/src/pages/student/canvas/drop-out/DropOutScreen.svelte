@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import { SWITCH_EVERY_MS } from '../../../../../../shared/canvas/drop-out.ts';
+  import { failureText } from '../../../../text/refusals/refusal-text.ts';
   import { announce } from '../../../../ui/announce.svelte.ts';
   import Button from '../../../../ui/Button.svelte';
   import PaintScreen from '../PaintScreen.svelte';
@@ -31,7 +32,7 @@
     isSending = true;
     const failure = await props.student.painting.send('switch-node', { isOn: !isOn });
     isSending = false;
-    if (failure !== null) announce(t('failed'));
+    if (failure !== null) announce(failureText(failure));
   }
 </script>
 

@@ -3,5 +3,4 @@ import { defineMessages } from '../../../../text/define-messages.ts';
 export const t = defineMessages({
   switchOff: 'Switch my node off',
   switchOn: 'Switch my node on',
-  failed: 'That was not sent. Try again.',
 });

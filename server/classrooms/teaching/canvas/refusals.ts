@@ -1,0 +1,55 @@
+import { refusal } from '../../../clusters/recording/request-result.ts';
+
+export const NO_CANVAS = refusal(
+  'refused',
+  'this act has no canvas: start one under Change system',
+  'no-canvas',
+);
+export const OTHER_PICTURE = refusal('refused', 'picture: the class is at another picture', 'other-picture');
+export const OTHER_ACT = refusal('refused', 'another act has begun', 'other-act');
+export const STILL_PARTITIONED = refusal('refused', 'heal the network first', 'still-partitioned');
+export const ROUND_NOT_PLAYED = refusal('refused', 'cut and heal the network first', 'round-not-played');
+export const CATCHING_UP = refusal(
+  'refused',
+  'the copies are still catching up: try again in a moment',
+  'catching-up',
+);
+export const NOT_REVEALED = refusal('refused', 'reveal the result first', 'not-revealed');
+export const NOT_COMPARED = refusal('refused', 'compare the three systems first', 'not-compared');
+export const NOTHING_TO_MERGE = refusal(
+  'refused',
+  'this system keeps no conflicting versions to merge',
+  'nothing-to-merge',
+);
+export const NO_MAJORITY_VOTE = refusal(
+  'refused',
+  'this step needs etcd, with a vote for every node',
+  'no-majority-vote',
+);
+export const NOT_PAINTING = refusal(
+  'refused',
+  'Painting is closed for that picture. Wait for the next round.',
+  'not-painting',
+);
+export const CLUSTER_STARTING = refusal(
+  'too-fast',
+  'The cluster is still starting. Try again in a moment.',
+  'cluster-starting',
+);
+export const NO_STROKES_LEFT = refusal(
+  'refused',
+  'You have used all your strokes. Wait for the next round.',
+  'no-strokes-left',
+);
+export const NODE_DOWN = refusal('refused', 'Your node is down. Paint again when it is back.', 'node-down');
+export const NOT_SWITCHING = refusal(
+  'refused',
+  'Nodes can be switched only while the class tries to lose the quorum.',
+  'not-switching',
+);
+export const JUST_SWITCHED = refusal(
+  'too-fast',
+  'Your node was switched a moment ago. Try again in a few seconds.',
+  'just-switched',
+);
+export const NO_BOT_LEFT = refusal('refused', 'No bot is left to switch.', 'no-bot-left');

@@ -1,0 +1,122 @@
+import { describe, expect, test } from 'vitest';
+import { isPictureHidden } from '../../shared/canvas/round.ts';
+import { CUT } from '../support/guided-run.ts';
+import { PaintingClass, refusal, viewOf } from './painting-class.ts';
+
+function outcomesOf(student) {
+  const { runs } = student.latest['own-comparison'].comparison;
+  return runs.map(({ strokes }) => strokes.map(({ cell, outcome }) => `${cell} ${outcome}`));
+}
+
+/** A painter on each side has claimed cell 1, B's a little later. A's has cell 2 as well. */
+async function afterReveal() {
+  const painting = await PaintingClass.inPartition('vector-clock');
+  const [a, b] = await painting.paintOnBothSides(1);
+  await painting.paint(a, 2);
+  await painting.room.pass(12_000);
+  await painting.healAndReveal();
+  return { painting, a, b };
+}
+
+describe('the comparison', () => {
+  test('shows each student their own strokes on the three systems, also after a restart', async () => {
+    const { painting, a, b } = await afterReveal();
+    await painting.room.pass(5000);
+    expect(a.latest['own-comparison']).toBeUndefined();
+    await painting.compare();
+    await painting.room.restart('kill');
+    expect(outcomesOf(painting.room.reload(a))).toEqual([
+      ['1 error', '2 error'],
+      ['1 lost', '2 kept'],
+      ['1 conflicting', '2 kept'],
+    ]);
+    expect(outcomesOf(b)).toEqual([['1 kept'], ['1 kept'], ['1 conflicting']]);
+    const latecomer = await painting.room.join();
+    await painting.room.pass(500);
+    expect(outcomesOf(latecomer)).toEqual([[], [], []]);
+    expect(JSON.stringify(painting.round)).not.toContain(viewOf(a).painter);
+  });
+
+  test('sends phones no hidden picture', async () => {
+    const { painting, a } = await afterReveal();
+    await painting.compare();
+    const cellsOf = () => a.latest['own-comparison'].comparison.runs.map(({ colours }) => colours.length);
+    expect(cellsOf()).toEqual(Array(3).fill(painting.round.picture.size ** 2));
+    await painting.move('hide');
+    expect(cellsOf()).toEqual([0, 0, 0]);
+  });
+});
+
+describe('the closing votes', () => {
+  test('follow the comparison, stay secret while open, earn no marks, and reach the ending', async () => {
+    const { painting, a, b } = await afterReveal();
+    const { room } = painting;
+    expect(await painting.tryMove('vote-seats')).toEqual(refusal('compare the three systems first'));
+    await painting.compare();
+    await Promise.all([painting.move('vote-seats'), painting.move('vote-seats')]);
+    for (const [student, choice] of [
+      [a, 1],
+      [a, 0],
+      [b, 0],
+    ] as const)
+      await room.vote(student, choice);
+    await room.restart('kill');
+    const vote = { about: 'seats', number: 2, isOpen: true, counts: null };
+    expect(painting.round.votes).toEqual([{ ...vote, answered: { count: 2, of: 4 }, mine: null }]);
+    expect(viewOf(a).votes).toEqual([{ ...vote, answered: null, mine: 0 }]);
+    expect(a.question.gradable).toBe(false);
+
+    await painting.move('vote-drawing');
+    expect(await room.settle(a.send('answer', { question: 2, choice: 1 }))).toEqual(refusal('closed'));
+    await room.vote(b, 2);
+    await room.cue({ kind: 'reveal' });
+    expect(viewOf(a).votes.map(({ counts }) => counts)).toEqual([
+      [2, 0, 0],
+      [0, 0, 1],
+    ]);
+    await painting.command({ kind: 'end' });
+    expect(room.wall.latest['ending'].choices).toEqual([
+      { use: 'seats', counts: [2, 0, 0] },
+      { use: 'drawing', counts: [0, 0, 1] },
+    ]);
+  });
+
+  test('leave the screens with their picture', async () => {
+    const { painting, a } = await afterReveal();
+    await painting.compare();
+    await painting.move('vote-seats');
+    await painting.move('clear');
+    expect([a.question, viewOf(a).votes]).toEqual([null, []]);
+  });
+});
+
+describe('a new picture', () => {
+  test('follows a cut after a round in which nobody painted, and its strokes decide the prediction', async () => {
+    const painting = await PaintingClass.inPartition('last-write-wins');
+    await painting.healAndReveal();
+    await painting.command(CUT);
+    expect(painting.round).toMatchObject({ phase: 'paint', picture: { number: 2 } });
+    await painting.paintOnBothSides(1);
+    await painting.healAndReveal();
+    expect(painting.room.wall.question).toMatchObject({ is: 'graded', right: [0, 0, 1, 0] });
+  });
+
+  test('leaves a hidden picture hidden, however the class moves on', async () => {
+    const painting = await PaintingClass.open('last-write-wins', 2);
+    await painting.move('clear');
+    await painting.move('hide');
+    await painting.move('clear');
+    await painting.move('hide');
+    await painting.move('show');
+    await painting.move('clear');
+    await painting.move('hide');
+    await painting.command(CUT);
+    await painting.room.restart('kill');
+    expect([1, 2, 3, 4].map((number) => isPictureHidden(painting.round, number))).toEqual([
+      true,
+      false,
+      true,
+      false,
+    ]);
+  });
+});

@@ -1,70 +1,76 @@
-import type { Verdict } from '../analysis/narrative/model.ts';
 import { namedSides } from '../analysis/narrative/partition.ts';
-import { sidesText } from '../analysis/narrative/words.ts';
 import { withStranded } from '../analysis/sides.ts';
 import type { Situation } from '../analysis/situation.ts';
-import type { Simulation } from '../engine/api.ts';
-import {
-  catchUpOf,
-  hasCut,
-  isRepeatConflict,
-  lostStrokes,
-  resultOf,
-  type CatchUp,
-  type PictureResult,
-} from './results.ts';
+import type { Simulation, World } from '../engine/api.ts';
+import { harmOf } from './harm.ts';
+import { canHear } from './panels.ts';
+import { catchUpOf, hasCut, resultOf, type CatchUp, type PictureResult } from './results.ts';
 import { isMerging, isRevealed, type CanvasRound } from './round.ts';
-import { hasError, isDelayed, promisedTwice, strokesIn, type Stroke } from './strokes.ts';
-import {
-  cellCount,
-  cellsAre,
-  cellsHave,
-  cellsWere,
-  promiseCount,
-  RULE,
-  strokeCount,
-  strokesWere,
-  twoOrMore,
-} from './words.ts';
+import { preventsDoublePromise } from './stroke-rule.ts';
+import { hasError, isDelayed, promisedTwice, rivalStrokes, strokesIn, type Stroke } from './strokes.ts';
 
-/** A plain sentence, then the standard term if there is one, then the reason. */
-export type CanvasHeadline = Verdict & { readonly term?: string; readonly detail: string };
+type Side = ReturnType<typeof namedSides>[number];
 
-/** What the wall and the guide say about a round. Until the reveal, it does not say whose strokes are kept. */
+/** A cut that stops only the speaker's messages to the listener. */
+export type OneWayCut = { readonly listener: string; readonly speaker: string };
+
+/** Cells with several owners. `mostOwners`: of any one of them. */
+type Rivalry = { readonly cells: number; readonly mostOwners: number };
+
+/** Strokes that got an error, and those that have no answer yet. */
+type Unanswered = { readonly errors: number; readonly waiting: number };
+
+/** The most important fact about a round. */
+export type CanvasHeadline =
+  | { readonly kind: 'lobby' | 'blank' | 'nobody-painted' | 'no-harm' }
+  | { readonly kind: 'warm-up'; readonly promisedTwice: number }
+  | { readonly kind: 'stopped'; readonly isAnyNodeRunning: boolean }
+  | { readonly kind: 'partitioned'; readonly sides: number; readonly oneWay: OneWayCut | null }
+  | ({ readonly kind: 'promised-twice'; readonly sides: number; readonly oneWay: OneWayCut | null } & Rivalry)
+  | {
+      readonly kind: 'blocked';
+      /** The names of the sides that cannot paint, and of those that can. */
+      readonly blocked: readonly string[];
+      readonly able: readonly string[];
+      readonly sides: number;
+      readonly lacksQuorum: boolean;
+      readonly oneWay: OneWayCut | null;
+    }
+  | ({ readonly kind: 'failing' } & Unanswered)
+  | { readonly kind: 'cut-again'; readonly isMerging: boolean }
+  | ({ readonly kind: 'healed' } & CatchUp)
+  | ({ readonly kind: 'disputed' } & Rivalry & Unanswered)
+  | ({ readonly kind: 'lost'; readonly strokes: number; readonly promisedTwice: number } & Unanswered)
+  | { readonly kind: 'unsettled'; readonly cells: number }
+  | {
+      readonly kind: 'errors' | 'waited';
+      readonly strokes: number;
+      /** Strokes that were stored although they got an error. */
+      readonly tookEffect: number;
+      /** The system's rule, and not luck, kept a cell from being promised twice. */
+      readonly isGuaranteed: boolean;
+    };
+
+/** What the wall and the console say about a round. Until the reveal, it does not say whose strokes are kept. */
 export function canvasHeadline(
   { phase, picture }: Pick<CanvasRound, 'phase' | 'picture'>,
   simulation: Simulation,
   situation: Situation,
 ): CanvasHeadline {
   const strokes = strokesIn(simulation.world.operations, picture);
-  if (hasCut(simulation.world)) {
-    if (!isRevealed(phase)) return duringPartition(strokes, simulation, situation);
-    const detail = isMerging(phase)
-      ? 'Each side merges on its own, so their choices can conflict.'
-      : 'Painting is over for this picture.';
-    return { text: 'The network is cut again.', tone: 'info', term: 'PARTITION', detail };
-  }
-  if (phase === 'catch-up') return afterHeal(catchUpOf(simulation, situation, picture));
-  if (isMerging(phase)) return duringMerge(resultOf(simulation, picture));
-  if (isRevealed(phase)) return verdict(resultOf(simulation, picture), simulation.now);
-  if (phase === 'warm-up') return duringWarmUp(strokes, situation);
-  return {
-    text:
-      phase === 'lobby' ? 'The class will paint one picture.' : 'A blank picture. Next, the network is cut.',
-    tone: 'info',
-    detail: RULE,
-  };
-}
-
-function duringWarmUp(strokes: readonly Stroke[], { headline, text }: Situation): CanvasHeadline {
-  if (headline === 'no-quorum' || headline === 'down')
-    return { text: 'Nobody can paint.', tone: 'fail', detail: text };
-  const twice = promisedTwice(strokes).size;
-  const detail =
-    twice === 0
-      ? 'Every phone is a node with a copy of this picture.'
-      : `${cellsWere(twice)} promised twice without a partition, because two strokes crossed.`;
-  return { text: RULE, tone: twice === 0 ? 'ok' : 'info', term: 'WARM-UP', detail };
+  if (hasCut(simulation.world))
+    // If nobody has painted, the cut is about to open a new picture.
+    return isRevealed(phase) && strokes.length > 0
+      ? { kind: 'cut-again', isMerging: isMerging(phase) }
+      : duringPartition(strokes, simulation, situation);
+  if (isRevealed(phase)) return verdictOn(resultOf(simulation, picture), simulation);
+  if (phase === 'catch-up' || (phase === 'paint' && strokes.length > 0))
+    return { kind: 'healed', ...catchUpOf(simulation, situation, picture) };
+  if (phase === 'lobby') return { kind: 'lobby' };
+  if (phase === 'predict' || phase === 'paint') return { kind: 'blank' };
+  return situation.headline === 'no-quorum' || situation.headline === 'down'
+    ? { kind: 'stopped', isAnyNodeRunning: situation.sides.length > 0 }
+    : { kind: 'warm-up', promisedTwice: promisedTwice(strokes).size };
 }
 
 function duringPartition(
@@ -72,130 +78,77 @@ function duringPartition(
   simulation: Simulation,
   situation: Situation,
 ): CanvasHeadline {
+  const { world, now } = simulation;
   const sides = namedSides(simulation, withStranded(situation, simulation));
-  const twice = promisedTwice(strokes);
-  const ownersOn = sides.map(({ nodes }) => {
-    const members = new Set(nodes);
-    return new Set(
-      strokes.flatMap(({ answer, operation, cell }) =>
-        answer === 'yours' && members.has(operation.node) ? cell : [],
-      ),
-    );
-  });
-  const rivals = [...twice].map((cell) => ownersOn.filter((cells) => cells.has(cell)).length);
-  if (rivals.some((count) => count > 1))
+  const sideOf = new Map(sides.flatMap((side) => side.nodes.map((node) => [node, side] as const)));
+  const oneWay = situation.sides.length === 2 ? oneWayCutBetween(sides, world) : null;
+
+  const rivals = [...rivalStrokes(strokes).values()];
+  if (rivals.some((owners) => new Set(owners.map(({ operation }) => sideOf.get(operation.node))).size > 1))
+    return { kind: 'promised-twice', ...rivalryOf(rivals), sides: sides.length, oneWay };
+
+  const isTroubled = (stroke: Stroke): boolean => hasError(stroke) || isDelayed(stroke, now);
+  const strokesOn = (side: Side): Stroke[] =>
+    strokes.filter(({ operation }) => sideOf.get(operation.node) === side);
+  // A node may answer “taken” from its own copy, which does not show that it can paint.
+  const lastAttemptOn = (side: Side): Stroke | undefined =>
+    strokesOn(side).findLast((stroke) => isTroubled(stroke) || stroke.answer === 'yours');
+  const blocked = sides.filter(
+    (side) => side.ability === 'cannot' && lastAttemptOn(side)?.answer !== 'yours',
+  );
+  // Saying it before they have tried would keep them from trying.
+  if (blocked.some((side) => lastAttemptOn(side) !== undefined)) {
+    const able = sides.filter((side) => {
+      const own = strokesOn(side);
+      return side.ability === 'can' && (own.some(({ answer }) => answer === 'yours') || !own.some(hasError));
+    });
     return {
-      text: `${cellsAre(twice.size)} promised to ${twoOrMore(rivals)} people.`,
-      tone: 'fail',
-      term: 'SPLIT BRAIN',
-      detail: 'Each side says “yours” without hearing from the other.',
+      kind: 'blocked',
+      blocked: blocked.map(({ name }) => name),
+      able: able.map(({ name }) => name),
+      sides: sides.length,
+      lacksQuorum: blocked.every(({ lacksQuorum }) => lacksQuorum),
+      oneWay,
     };
-  const blocked = sides.filter(({ ability }) => ability === 'cannot');
-  const able = sides.filter(({ ability }) => ability === 'can');
-  // Saying it any sooner would keep that side from trying.
-  const hasTried = strokes.some((stroke) => hasError(stroke) || isDelayed(stroke, simulation.now));
-  if (blocked.length === 0 || !hasTried) {
-    const detail =
-      sides.length > 1
-        ? 'Messages stop at the cut.'
-        : 'Some links are cut, but others still connect the nodes.';
-    return { text: 'The network is cut. Paint!', tone: 'info', term: 'PARTITION', detail };
   }
-  const names = sidesText(blocked);
-  const some =
-    able.length === 0 ? `${names} cannot paint.` : `${sidesText(able)} can paint. ${names} cannot.`;
-  const text = blocked.length === sides.length ? 'Nobody can paint.' : some;
-  return blocked.every(({ lacksQuorum }) => lacksQuorum)
-    ? {
-        text,
-        tone: 'fail',
-        term: 'NO QUORUM',
-        detail: `${names} cannot reach enough nodes to be sure that a cell is free.`,
-      }
-    : {
-        text,
-        tone: 'fail',
-        term: 'UNAVAILABLE',
-        detail: `${names} cannot reach the nodes that decide who gets a cell.`,
-      };
-}
-
-function afterHeal({ state, differing, waiting }: CatchUp): CanvasHeadline {
-  if (state === 'done')
-    return {
-      text: 'One picture again. Is your stroke in it?',
-      tone: 'info',
-      term: 'HEALED',
-      detail: 'The copies agree.',
-    };
-  return {
-    text:
-      state === 'running' ? 'The network is back. Nodes are catching up.' : 'Some nodes have not caught up.',
-    tone: 'info',
-    term: 'HEALED',
-    detail:
-      differing > 0
-        ? `The copies of ${cellCount(differing)} still differ.`
-        : `Still no answer to ${strokeCount(waiting)}.`,
-  };
-}
-
-function verdict(result: PictureResult, now: number): CanvasHeadline {
-  const { strokes, conflicts } = result;
-  if (strokes.length === 0)
-    return { text: 'Nobody painted.', tone: 'info', detail: 'Cut again for another try.' };
-  const [lost, twice] = [lostStrokes(result).length, promisedTwice(strokes).size];
+  // A system may serve plain writes on a side, or some of the cells, and still fail strokes there.
   const errors = strokes.filter(hasError).length;
-  const delayed = strokes.filter((stroke) => isDelayed(stroke, now)).length;
-  if (lost + twice + conflicts.length > 0) {
-    const answered =
-      errors === 0 ? 'Every stroke was answered, but' : `${strokeCount(errors)} got an error, and`;
-    const common = { tone: 'fail', term: 'GAVE UP CONSISTENCY' } as const;
-    if (conflicts.length > 0)
-      return {
-        ...common,
-        text: `${cellsHave(conflicts.length)} ${twoOrMore(conflicts.map(({ versions }) => versions.length))} owners.`,
-        detail: `${answered} somebody must now choose.`,
-      };
-    if (lost === 0)
-      return {
-        ...common,
-        text: `${cellsWere(twice)} promised twice.`,
-        detail: `${answered} the copies have not settled who keeps them.`,
-      };
-    const cause = twice > 0 ? `${cellsWere(twice)} promised twice` : 'the copies dropped confirmed writes';
-    return { ...common, text: `${strokesWere(lost)} confirmed, then lost.`, detail: `${answered} ${cause}.` };
-  }
-  if (errors + delayed === 0)
-    return {
-      text: 'No harm this time.',
-      tone: 'ok',
-      detail: 'Every stroke was answered, and no cell was promised twice.',
-    };
+  const waiting = strokes.filter((stroke) => stroke.answer === 'waiting' && isDelayed(stroke, now)).length;
+  return errors + waiting > 0
+    ? { kind: 'failing', errors, waiting }
+    : { kind: 'partitioned', sides: sides.length, oneWay };
+}
+
+function oneWayCutBetween(sides: readonly Side[], world: World): OneWayCut | null {
+  const [one, other] = sides;
+  if (one === undefined || other === undefined || sides.length > 2) return null;
+  if (canHear(world, one.nodes, other.nodes)) return { listener: other.name, speaker: one.name };
+  return canHear(world, other.nodes, one.nodes) ? { listener: one.name, speaker: other.name } : null;
+}
+
+function verdictOn(result: PictureResult, { now, plan }: Simulation): CanvasHeadline {
+  const { strokes, conflicts } = result;
+  if (strokes.length === 0) return { kind: 'nobody-painted' };
+  const harm = harmOf(result, now);
+  const twice = promisedTwice(strokes).size;
+  const unanswered = {
+    errors: strokes.filter(hasError).length,
+    waiting: strokes.filter(({ answer }) => answer === 'waiting').length,
+  };
+  if (harm?.kind === 'disputed')
+    return { kind: harm.kind, ...rivalryOf(conflicts.map(({ versions }) => versions)), ...unanswered };
+  if (harm?.kind === 'lost')
+    return { kind: harm.kind, strokes: harm.cases.length, promisedTwice: twice, ...unanswered };
+  if (twice > 0) return { kind: 'unsettled', cells: twice };
+  if (harm === null) return { kind: 'no-harm' };
   return {
-    text: errors > 0 ? `${strokesWere(errors)} turned away.` : `${strokeCount(delayed)} had to wait.`,
-    tone: 'fail',
-    term: 'GAVE UP AVAILABILITY',
-    detail: 'In return, no cell was promised to two people.',
+    kind: harm.kind,
+    strokes: harm.cases.length,
+    tookEffect: strokes.filter((stroke) => hasError(stroke) && stroke.fate === 'kept').length,
+    isGuaranteed: preventsDoublePromise(plan),
   };
 }
 
-function duringMerge(result: PictureResult): CanvasHeadline {
-  const { conflicts } = result;
-  if (conflicts.length === 0)
-    return {
-      text: `Merged: ${promiseCount(lostStrokes(result).length)} had to be broken.`,
-      tone: 'fail',
-      detail: 'Keeping both versions let us choose who loses. It could not give one cell to two people.',
-    };
-  const again = conflicts.filter(isRepeatConflict).length;
-  return {
-    text: `${cellCount(conflicts.length)} left. Who keeps ${conflicts.length === 1 ? 'it' : 'each one'}?`,
-    tone: 'info',
-    term: 'MERGE',
-    detail:
-      again > 0
-        ? `${cellsAre(again)} in conflict again: two people chose differently at once.`
-        : 'Choose on your phone. The other painter loses the cell.',
-  };
+function rivalryOf(owners: readonly (readonly unknown[])[]): Rivalry {
+  return { cells: owners.length, mostOwners: Math.max(...owners.map(({ length }) => length)) };
 }

@@ -1,10 +1,11 @@
 import { disjointGroups, sideName } from '../analysis/sides.ts';
 import { findSides } from '../analysis/situation.ts';
 import { equal } from '../base/json.ts';
-import type { Simulation } from '../engine/api.ts';
+import type { Simulation, World } from '../engine/api.ts';
 import type { NodeId } from '../sim/operation.ts';
-import type { Cells, Picture } from './picture.ts';
-import { cellsAt, hasFullCopies, resultOf, type JudgedStroke } from './results.ts';
+import { harmOf, type Harm } from './harm.ts';
+import { cellsIn, type Cells, type Picture } from './picture.ts';
+import { hasFullCopies, resultOf, sampleOf, type JudgedStroke } from './results.ts';
 import { strokesIn, type Stroke } from './strokes.ts';
 
 /** One side of a partition, or one group while the network is whole: its copy of the picture, and its strokes. */
@@ -14,6 +15,8 @@ export type Panel = {
   readonly group: string;
   readonly nodes: readonly NodeId[];
   readonly cells: Cells;
+  /** The nodes whose copies `cells` was read from. */
+  readonly sample: readonly NodeId[];
   /** With their fates once those are revealed. */
   readonly strokes: readonly (Stroke | JudgedStroke)[];
 };
@@ -24,22 +27,40 @@ export type Panels = {
   /** `differing`: the network has healed, but the copies have not caught up. */
   readonly state: 'whole' | 'cut' | 'differing';
   readonly strokes: readonly (Stroke | JudgedStroke)[];
+  /** For each two neighbouring panels, the direction in which messages still cross the cut, if any. */
+  readonly openWays: readonly ('left' | 'right' | null)[];
+  /** Null until the reveal. */
+  readonly harm: Harm | null;
+  /** Virtual time. */
+  readonly now: number;
 };
 
 /** More pictures would be too small, so only the largest sides get one. */
 const PANELS_MAX = 4;
 
 export function panelsOf(simulation: Simulation, picture: Picture, isRevealed: boolean): Panels {
-  const { world } = simulation;
+  const { world, now } = simulation;
   const groups = disjointGroups(world.groups, world.nodes);
   const sides = world.wholeSince === null ? findSides(world).map((nodes) => ({ nodes })) : [];
   const isCut = sides.length > 1;
   const order = groups.flatMap(({ nodes }) => nodes);
   const placeOf = (nodes: readonly NodeId[]): number => order.indexOf(nodes[0] ?? '');
+  const copyAt = (nodes: readonly NodeId[]): Pick<Panel, 'cells' | 'sample'> => {
+    const sample = sampleOf(simulation, nodes, picture);
+    return {
+      sample,
+      cells: cellsIn(
+        sample.map((node) => world.view(node)),
+        picture,
+      ),
+    };
+  };
   const parts = isCut
     ? sides.slice(0, PANELS_MAX).map((side) => ({ ...side, name: sideName(side, groups, sides) }))
     : groups.slice(0, PANELS_MAX);
-  const strokes = isRevealed ? resultOf(simulation, picture).strokes : strokesIn(world.operations, picture);
+  const result = isRevealed ? resultOf(simulation, picture) : null;
+  const strokes = result?.strokes ?? strokesIn(world.operations, picture);
+  const common = { strokes, harm: result && harmOf(result, now), now, openWays: [] };
   const panels = parts
     .sort((a, b) => placeOf(a.nodes) - placeOf(b.nodes))
     .map(({ name, nodes }): Panel => {
@@ -48,11 +69,18 @@ export function panelsOf(simulation: Simulation, picture: Picture, isRevealed: b
         name,
         group: groups.find((group) => group.nodes.includes(nodes[0] ?? ''))?.name ?? '',
         nodes,
-        cells: cellsAt(simulation, nodes, picture),
+        ...copyAt(nodes),
         strokes: strokes.filter(({ operation }) => members.has(operation.node)),
       };
     });
-  if (isCut) return { panels, state: 'cut', strokes };
+  if (isCut) {
+    const openWays = panels.slice(1).map(({ nodes: right }, i) => {
+      const left = panels[i]?.nodes ?? [];
+      if (canHear(world, right, left)) return 'right';
+      return canHear(world, left, right) ? 'left' : null;
+    });
+    return { ...common, panels, state: 'cut', openWays };
+  }
   // Copies also differ for an instant after every stroke, which is not worth tearing the picture for.
   const isHealing =
     !isRevealed && strokes.every(({ operation }) => operation.invoked <= (world.wholeSince ?? 0));
@@ -61,7 +89,12 @@ export function panelsOf(simulation: Simulation, picture: Picture, isRevealed: b
     hasFullCopies(simulation, picture) &&
     panels.some(({ cells }) => !equal(cells, panels[0]?.cells))
   )
-    return { panels, state: 'differing', strokes };
-  const cells = cellsAt(simulation, world.nodes, picture);
-  return { panels: panels.map((panel) => ({ ...panel, cells })), state: 'whole', strokes };
+    return { ...common, panels, state: 'differing' };
+  const copy = copyAt(world.nodes);
+  return { ...common, panels: panels.map((panel) => ({ ...panel, ...copy })), state: 'whole' };
+}
+
+/** Whether one side of a partition still receives the other's messages. A side's first node stands for it. */
+export function canHear(world: World, [listener]: readonly NodeId[], [speaker]: readonly NodeId[]): boolean {
+  return listener !== undefined && speaker !== undefined && !world.isCut(speaker, listener);
 }

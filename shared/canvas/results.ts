@@ -40,13 +40,17 @@ export function hasFullCopies(simulation: Simulation, picture: Picture): boolean
   return expectedReplicas(simulation)(cellKey(picture, 0)).length === simulation.world.nodes.length;
 }
 
+/** The running ones of these nodes whose copies stand for all of them. */
+export function sampleOf(simulation: Simulation, nodes: readonly NodeId[], picture: Picture): NodeId[] {
+  const running = nodes.filter((node) => isRunning(simulation.world, node));
+  const stride = hasFullCopies(simulation, picture) ? Math.ceil(running.length / SAMPLE_NODES) : 1;
+  return running.filter((_, i) => i % stride === 0);
+}
+
 /** The picture that the running ones of these nodes hold. */
 export function cellsAt(simulation: Simulation, nodes: readonly NodeId[], picture: Picture): Cells {
-  const { world } = simulation;
-  const running = nodes.filter((node) => isRunning(world, node));
-  const stride = hasFullCopies(simulation, picture) ? Math.ceil(running.length / SAMPLE_NODES) : 1;
   return cellsIn(
-    running.flatMap((node, i) => (i % stride === 0 ? world.view(node) : [])),
+    sampleOf(simulation, nodes, picture).map((node) => simulation.world.view(node)),
     picture,
   );
 }

@@ -86,8 +86,3 @@ export function isPictureHidden(
 ): boolean {
   return number === picture.number ? isHidden : hiddenPictures.includes(number);
 }
-
-/** Looking back shows the picture of that time, unless the teacher has hidden it. */
-export function roundOnStage(round: CanvasRound | null, isLookingBack: boolean): CanvasRound | null {
-  return isLookingBack && round?.isHidden !== true ? null : round;
-}

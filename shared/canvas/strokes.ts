@@ -11,6 +11,8 @@ export type Stroke = {
   readonly group: string;
   readonly painter: string;
   readonly answer: Answer;
+  /** How long the answer took; 0 until it has come. Virtual milliseconds. */
+  readonly waitedMs: number;
 };
 
 /** An answer that takes longer has waited for something other than the network. Virtual milliseconds. */
@@ -28,9 +30,10 @@ export function strokesIn(operations: readonly OperationRecord[], { number, size
       const picture = operation.kind === 'reserve' ? parseKey(operation.key) : null;
       if (picture === null) continue;
       const { group, painter } = authorOf(operation.value);
+      const waitedMs = (operation.returned ?? operation.invoked) - operation.invoked;
       found = {
         picture,
-        stroke: { operation, cell: picture.cell, group, painter, answer: answerTo(operation) },
+        stroke: { operation, cell: picture.cell, group, painter, answer: answerTo(operation), waitedMs },
       };
       if (operation.returned !== null) answered.set(operation, found);
     }
@@ -39,7 +42,7 @@ export function strokesIn(operations: readonly OperationRecord[], { number, size
   return strokes;
 }
 
-function answerTo(operation: OperationRecord): Answer {
+export function answerTo(operation: OperationRecord): Answer {
   const outcome = outcomeOf(operation);
   switch (outcome.kind) {
     case 'pending':
@@ -59,20 +62,29 @@ export function hasError({ answer }: Pick<Stroke, 'answer'>): boolean {
   return answer === 'failed' || answer === 'unknown';
 }
 
+/** It was answered without an error, but late. */
+export function hasWaited({ answer, waitedMs }: Pick<Stroke, 'answer' | 'waitedMs'>): boolean {
+  return !hasError({ answer }) && waitedMs > DELAY_MS;
+}
+
 /** It got no error, but had to wait or is still waiting. `now`: virtual time. */
 export function isDelayed(stroke: Stroke, now: number): boolean {
-  const { invoked, returned } = stroke.operation;
-  return !hasError(stroke) && (returned ?? now) - invoked > DELAY_MS;
+  return stroke.answer === 'waiting' ? now - stroke.operation.invoked > DELAY_MS : hasWaited(stroke);
+}
+
+/** For each cell that more than one painter was told is theirs, the strokes that were confirmed. */
+export function rivalStrokes(strokes: readonly Stroke[]): Map<number, Stroke[]> {
+  const byCell = new Map<number, Stroke[]>();
+  for (const stroke of strokes) {
+    if (stroke.answer !== 'yours') continue;
+    const rivals = byCell.get(stroke.cell) ?? [];
+    if (rivals.every(({ painter }) => painter !== stroke.painter))
+      byCell.set(stroke.cell, [...rivals, stroke]);
+  }
+  return new Map([...byCell].filter(([, rivals]) => rivals.length > 1));
 }
 
 /** The cells that more than one painter was told are theirs. */
 export function promisedTwice(strokes: readonly Stroke[]): Set<number> {
-  const owners = new Map<number, string>();
-  const twice = new Set<number>();
-  for (const { cell, painter, answer } of strokes) {
-    if (answer !== 'yours') continue;
-    if ((owners.get(cell) ?? painter) !== painter) twice.add(cell);
-    owners.set(cell, painter);
-  }
-  return twice;
+  return new Set(rivalStrokes(strokes).keys());
 }

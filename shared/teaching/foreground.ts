@@ -57,8 +57,9 @@ export function foregroundOf(
   // In free play, results are for the wall: students need their buttons.
   if (isPhone) return merge?.phase === 'open' ? 'merge' : 'cluster';
   // A closed poll waits for the cluster to decide it.
-  // The canvas shows the result of its own prediction under the picture.
-  if (poll !== null && (canvas?.isPredictionShown === true ? poll.is === 'open' : poll.is !== 'closed'))
+  // The canvas shows the votes on its prediction until the cut, and their result beside the picture.
+  const isPredicting = poll?.is === 'open' || (poll?.is === 'revealed' && canvas?.phase === 'predict');
+  if (poll !== null && (canvas?.isPredictionShown === true ? isPredicting : poll.is !== 'closed'))
     return 'poll';
   if (viewpoint.role === 'screen' && viewpoint.isPartitioned) return 'cluster';
   if (canvas?.phase === 'compare') return 'comparison';

@@ -22,11 +22,15 @@ type Drawing = { readonly frames: number; readonly drawnAt: Readonly<Record<stri
 const WATCH_DRAWING = `{
   window.drawing = { frames: 0, drawnAt: {} };
   let added = [];
-  new MutationObserver((changes) => {
-    const copies = [...document.querySelectorAll('.copy')];
-    for (const node of changes.flatMap(({ addedNodes }) => [...addedNodes]))
-      if (node.dataset?.cell) added.push('AB'[copies.indexOf(node.closest('.copy'))] + node.dataset.cell);
-  }).observe(document.body, { childList: true, subtree: true });
+  const { fill } = CanvasRenderingContext2D.prototype;
+  CanvasRenderingContext2D.prototype.fill = function (path) {
+    fill.call(this, path);
+    if (this.canvas.dataset.layer !== 'paint') return;
+    // A cell is drawn around its centre, and is 10 units wide.
+    const { a, e, f } = this.getTransform();
+    const [size, column, row] = [Math.round(this.canvas.width / (10 * a)), e / (10 * a), f / (10 * a)].map(Math.floor);
+    added.push(this.canvas.closest('[data-copy]').dataset.copy + (row * size + column));
+  };
   let drawn = [];
   requestAnimationFrame(function count() {
     drawing.frames++;
@@ -86,7 +90,7 @@ async function measure(
   await page.goto(
     server.url + (screen === 'console' ? `/console/${room.code}#${room.secret}` : `/screen/${room.code}`),
   );
-  await page.locator('.copy').first().waitFor();
+  await page.locator('[data-copy]').first().waitFor();
   await command(instructor, { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false });
   await page.getByText('The network is cut. Paint!').first().waitFor();
   await sleep(SETTLE_MS);

@@ -1,4 +1,5 @@
 import { expect } from 'vitest';
+import { headlineText } from '../../client/src/features/canvas/headline-text.ts';
 import { assess } from '../../shared/analysis/situation.ts';
 import { below, draw } from '../../shared/base/random.ts';
 import { canvasHeadline } from '../../shared/canvas/headline.ts';
@@ -50,7 +51,7 @@ export class PaintingClass {
   }
 
   get headline() {
-    return canvasHeadline(this.round, this.simulation, assess(this.simulation));
+    return headlineText(canvasHeadline(this.round, this.simulation, assess(this.simulation)));
   }
 
   /** The requests for the current picture, straight from the history. */

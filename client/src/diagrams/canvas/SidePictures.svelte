@@ -1,109 +1,121 @@
 <script lang="ts">
-  import type { Panel, Panels } from '../../../../shared/canvas/panels.ts';
+  import type { Panels } from '../../../../shared/canvas/panels.ts';
+  import type { Picture } from '../../../../shared/canvas/picture.ts';
   import { promisedTwice } from '../../../../shared/canvas/strokes.ts';
+  import type { World } from '../../../../shared/engine/api.ts';
+  import BitmapGrid from './BitmapGrid.svelte';
   import CanvasGrid from './CanvasGrid.svelte';
-  import { coloursOf, statusOf, type Mark } from './marks.ts';
+  import { liveCells } from './live-cells.ts';
+  import { coloursOf, statusOf } from './marks.ts';
+  import { t } from './messages.ts';
+  import { areaStyle, type PictureLayout } from './picture-layout.ts';
+  import RevealEffects from './RevealEffects.svelte';
+  import { sideMarksOf } from './side-marks.ts';
+  import Tear from './Tear.svelte';
   import Totals from './Totals.svelte';
-  import { pictureWords as words } from './words.ts';
 
-  /** One picture while the copies agree. A partition tears it into one for each side. Lengths are in em. */
-  type Props = Panels & {
-    readonly size: number;
-    readonly width: number;
-    readonly height: number;
-    readonly isHidden: boolean;
-    /** The stage's own partition already runs between the pictures. */
-    readonly isCutDrawn: boolean;
+  /** One picture while the copies agree. A partition tears it into one for each side. */
+  type Props = {
+    readonly pictures: Panels;
+    readonly picture: Picture;
+    readonly layout: PictureLayout;
+    /** A running cluster, whose new strokes are drawn in every frame. Without one, the pictures are SVG. */
+    readonly world?: World | null;
+    /** How many cases of harm the reveal has shown so far; null unless it is playing. */
+    readonly counted?: number | null;
+    readonly isHidden?: boolean;
+    /** Whether the totals say whose they are. */
+    readonly areTotalsNamed?: boolean;
   };
-  const { panels, state: network, strokes, size, width, height, isHidden, isCutDrawn }: Props = $props();
+  const {
+    pictures,
+    picture,
+    layout,
+    world = null,
+    counted = null,
+    isHidden = false,
+    areTotalsNamed = true,
+  }: Props = $props();
 
-  const TOTALS = { width: 7.6, widthMax: 14.5, height: 6.2 };
-  const GAP = 0.9;
-  const ZIGZAG = Array.from({ length: 19 }, (_, i) => `${i % 2 === 0 ? 0.2 : 0.8},${i}`).join(' ');
-
-  const column = $derived(width / Math.max(1, panels.length));
-  const sideIfBelow = $derived(Math.min(height - TOTALS.height, column - 2 * GAP));
-  const sideIfBeside = $derived(
-    panels.length > 2 ? 0 : Math.min(height - 0.6, width / 2 - TOTALS.width - GAP),
+  const { panels, strokes, harm, openWays } = $derived(pictures);
+  const { size } = $derived(picture);
+  const isWhole = $derived(pictures.state === 'whole');
+  // After the reveal, only cells whose promises are both still open.
+  const twice = $derived(
+    promisedTwice(strokes.filter((stroke) => statusOf({ ...stroke, waitedMs: 0 }) === 'yours')),
   );
-  const areTotalsBeside = $derived(sideIfBeside >= 0.8 * sideIfBelow);
-  const side = $derived(Math.max(1, areTotalsBeside ? sideIfBeside : sideIfBelow));
-  const isWhole = $derived(network === 'whole');
-  const twice = $derived(promisedTwice(strokes.filter((stroke) => statusOf(stroke) === 'yours')));
-
-  function pictureLeft(i: number): number {
-    if (isWhole) return (width - side) / 2;
-    if (areTotalsBeside) return i === 0 ? width / 2 - GAP - side : width / 2 + GAP;
-    return (i + 0.5) * column - side / 2;
-  }
-
-  function totalsStyle(i: number): string {
-    if (!areTotalsBeside) return `translate: ${i * column}em ${side + 0.5}em; width: ${column}em`;
-    const room = Math.min(TOTALS.widthMax, pictureLeft(0));
-    const left = i === 0 ? pictureLeft(i) - room : pictureLeft(i) + side;
-    return `translate: ${left}em 0; width: ${room}em`;
-  }
-
-  function marksOf(panel: Panel): Mark[] {
-    return (isWhole ? strokes : panel.strokes).flatMap((stroke): Mark[] => {
-      const { cell, group } = stroke;
-      const kind = statusOf(stroke);
-      if (twice.has(cell)) return [{ cell, kind: 'twice', group }];
-      const isAttempt = (kind === 'error' || kind === 'waiting') && panel.cells[cell]?.length === 0;
-      return isAttempt || kind === 'lost' || kind === 'conflicting' ? [{ cell, kind, group }] : [];
-    });
-  }
 </script>
 
 {#each panels as panel, i (i)}
-  {@const painted = panel.cells.filter(({ length }) => length > 0).length}
+  {@const { marks, totals } = sideMarksOf(pictures, panel, twice, counted)}
+  {@const counts = { painted: panel.cells.filter(({ length }) => length > 0).length, cells: size * size }}
+  {@const [area, totalsArea, gap] = [layout.pictures[i], layout.totals[i], layout.gaps[i - 1]]}
+  {@const isCovered = isWhole && i > 0}
   <!-- The copies lie on top of each other while they agree, so that a cut can pull them apart. -->
   <div
     class="copy"
-    class:covered={isWhole && i > 0}
+    class:covered={isCovered}
     role="img"
-    aria-label={isHidden ? words.hidden : words.picture(isWhole ? null : panel.name, painted, size * size)}
-    style="translate: {pictureLeft(i)}em 0.1em; width: {side}em; height: {side}em"
+    aria-label={isHidden
+      ? t('hidden')
+      : isWhole
+        ? t('picture', counts)
+        : t('copy', { ...counts, side: panel.name })}
+    data-copy={panel.name}
+    style={area && areaStyle(area)}
   >
-    {#if isHidden}<p>{words.hidden}</p>{:else}<CanvasGrid
-        {size}
-        colours={coloursOf(panel.cells)}
-        marks={marksOf(panel)}
-      />{/if}
+    {#if isHidden}
+      <p>{t('hidden')}</p>
+    {:else if world === null}
+      <CanvasGrid {size} colours={coloursOf(panel.cells)} {marks} isDimmed={harm !== null} />
+    {:else}
+      {@const readCells = isCovered ? () => panel.cells : liveCells(world, panel, picture)}
+      <BitmapGrid {size} {readCells} {marks} isDimmed={harm !== null} />
+      {#if harm !== null && counted !== null && !isCovered}<RevealEffects {harm} {counted} {size} />{/if}
+    {/if}
   </div>
-  <div class="totals" style={totalsStyle(i)}><Totals {panel} {twice} isCompact={!areTotalsBeside} /></div>
-  {#if network === 'cut' && i > 0 && !isCutDrawn}
-    <svg
-      viewBox="0 0 1 18"
-      preserveAspectRatio="none"
-      aria-hidden="true"
-      style="translate: {i * column - 0.5}em; height: {areTotalsBeside ? height : side}em"
-    >
-      <polyline points={ZIGZAG} />
-    </svg>
+  {#if totalsArea !== undefined}
+    <div style={areaStyle(totalsArea)}>
+      <Totals
+        {panel}
+        {totals}
+        style={layout.totalsStyle}
+        rival={panels[(i + 1) % panels.length]?.group ?? ''}
+        isNamed={areTotalsNamed}
+      />
+    </div>
+  {/if}
+  {#if pictures.state === 'cut' && gap !== undefined}
+    {@const openWay = openWays[i - 1] ?? null}
+    {@const [left, right] = [panels[i - 1]?.name ?? '', panel.name]}
+    <div class="tear" style={areaStyle(gap)}>
+      <Tear
+        {openWay}
+        label={t('oneWay', openWay === 'left' ? { from: right, to: left } : { from: left, to: right })}
+      />
+    </div>
   {/if}
 {/each}
 
 <style>
-  div,
-  svg {
+  div {
+    --duration: calc(3 * var(--glide, 0s));
     position: absolute;
     top: 0;
     left: 0;
   }
-  div {
-    transition:
-      translate calc(3 * var(--glide, 0s)) ease-in-out,
-      visibility calc(3 * var(--glide, 0s));
-  }
   .copy {
-    will-change: translate;
+    transition:
+      translate var(--duration),
+      width var(--duration),
+      height var(--duration),
+      visibility var(--duration);
+  }
+  .copy:first-child {
+    z-index: 1;
   }
   .covered {
     visibility: hidden;
-  }
-  .totals {
-    padding-inline: 0.3em;
   }
   p {
     display: grid;
@@ -111,12 +123,5 @@
     height: 100%;
     border-radius: 0.3em;
     background: var(--sunken);
-  }
-  svg {
-    width: 1em;
-    fill: none;
-    stroke: var(--fail);
-    stroke-width: 0.22;
-    stroke-linejoin: round;
   }
 </style>

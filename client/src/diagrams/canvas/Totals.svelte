@@ -1,84 +1,118 @@
 <script lang="ts">
   import type { Panel } from '../../../../shared/canvas/panels.ts';
-  import { strokeCount } from '../../../../shared/canvas/words.ts';
   import { groupStyle } from '../../ui/groups.ts';
+  import { markArt, paintArt, type Art } from './cell-art.ts';
+  import CellArt from './CellArt.svelte';
   import MarkIcon from './MarkIcon.svelte';
-  import { byStatus } from './marks.ts';
-  import { pictureWords as words } from './words.ts';
+  import { t } from './messages.ts';
+  import type { PictureLayout } from './picture-layout.ts';
+  import { HARMFUL, type Total } from './side-marks.ts';
 
-  /** What became of one side's strokes. It doubles as the legend of the picture's marks. */
+  /** What became of one side's strokes. Each figure has the mark that such strokes have in the picture. */
   type Props = {
     readonly panel: Panel;
-    /** Cells that are marked as promised twice. */
-    readonly twice: ReadonlySet<number>;
-    readonly isCompact: boolean;
+    readonly totals: readonly Total[];
+    readonly style: PictureLayout['totalsStyle'];
+    /** The group that stands for the other half of a disputed cell. */
+    readonly rival: string;
+    readonly isNamed: boolean;
   };
-  const { panel, twice, isCompact }: Props = $props();
+  const { panel, totals, style, rival, isNamed }: Props = $props();
 
-  const disputed = $derived(
-    panel.strokes.filter(({ cell, answer }) => answer === 'yours' && twice.has(cell)).length,
-  );
-  const rows = $derived(
-    byStatus(panel.strokes).flatMap(({ status, strokes }) => [
-      { kind: status, count: strokes.length, text: words.status[status] },
-      ...(status === 'yours' && disputed > 0
-        ? [{ kind: 'twice', count: disputed, text: words.twice } as const]
-        : []),
-    ]),
-  );
+  /** More figures than this are drawn smaller. */
+  const LARGE_MAX = { column: 4, row: 3, list: 3 };
+
+  /** Null if the picture does not show such strokes. */
+  function artOf(kind: Total['kind']): Art | null {
+    const { group } = panel;
+    if (kind === 'taken' || kind === 'unclear') return null;
+    if (kind === 'yours' || kind === 'kept') return paintArt([group]);
+    const hasRivals = panel.cells.some(({ length }) => length > 1);
+    if (kind === 'conflicting' || (kind === 'twice' && hasRivals)) return paintArt([group, rival].sort());
+    if (kind === 'twice') return [...paintArt([group]), ...markArt({ kind, group }, [group], false)];
+    return markArt({ kind: kind === 'late' ? 'error' : kind, group }, [], false);
+  }
 </script>
 
-<div class:compact={isCompact || rows.length > 3} data-totals={panel.name}>
-  <p class="name" data-group={groupStyle(panel.group).hue}>
-    <b><bdi>{panel.name}</bdi></b>
-    {words.nodes(panel.nodes.length)}
+<div class={[style, { small: totals.length > LARGE_MAX[style] }]} data-totals={panel.name}>
+  <p class={isNamed ? 'name' : 'unseen'} data-group={groupStyle(panel.group).hue}>
+    <bdi translate="no">{panel.name}</bdi>
   </p>
-  {#if rows.length > 0 && !isCompact}<p class="sent">{strokeCount(panel.strokes.length)}:</p>{/if}
-  {#each rows as { kind, count, text } (kind)}
-    <p class={['row', kind]}><b class="tabular"><MarkIcon {kind} /> {count}</b> {text}</p>
+  {#each totals as { kind, count } (kind)}
+    {@const art = artOf(kind)}
+    <p class={['total', { harmful: count > 0 && HARMFUL.includes(kind) }]} data-total={kind}>
+      <b class="tabular">
+        {#if art === null}<MarkIcon {kind} />{:else}<svg viewBox="-5 -5 10 10" aria-hidden="true"
+            ><CellArt {art} /></svg
+          >{/if}
+        {count}
+      </b>
+      {t(`total.${kind}`)}
+    </p>
   {/each}
 </div>
 
 <style>
   div {
-    display: grid;
-    gap: 0.45em;
+    display: flex;
     font-weight: 650;
+    line-height: 1.1;
+    text-align: center;
+  }
+  .small {
+    font-size: 0.8em;
   }
   .name {
     color: var(--group-line);
-  }
-  b {
-    font-size: 1.9em;
+    font-size: 1.7em;
     font-weight: 850;
   }
-  .sent {
-    margin-block: -0.4em -0.2em;
-  }
-  .compact .sent {
-    margin: 0;
-  }
-  .row {
+  .total {
     color: var(--ink-soft);
+    font-size: 0.92em;
   }
-  .row b {
-    display: block;
-  }
-  .yours,
-  .kept {
-    color: var(--ok);
-  }
-  .lost,
-  .error,
-  .twice,
-  .conflicting {
+  .harmful {
     color: var(--fail);
   }
-  .compact {
-    gap: 0.1em;
+  b {
+    display: flex;
+    gap: 0.18em;
+    align-items: center;
+    justify-content: center;
+    font-size: 2.15em;
+    font-weight: 850;
   }
-  .compact b {
-    display: inline;
-    font-size: 1.1em;
+  b :global(svg) {
+    flex: none;
+    width: 0.72em;
+    height: 0.72em;
+  }
+  .column {
+    flex-direction: column;
+    gap: 0.9em;
+    padding-inline: 0.3em;
+  }
+  .row {
+    gap: 0.9em;
+    justify-content: space-evenly;
+    padding-top: 0.6em;
+  }
+  .row .total {
+    max-width: 8em;
+  }
+  .row .name {
+    padding-top: 0.15em;
+  }
+  .list {
+    flex-direction: column;
+    gap: 0.15em;
+    padding-top: 0.4em;
+  }
+  .list b,
+  .list .name {
+    font-size: 1.15em;
+  }
+  .list b {
+    display: inline-flex;
   }
 </style>

@@ -7,7 +7,6 @@
   import { elementsOf, looksOf } from './elements.ts';
   import { focusElements } from './focus.ts';
   import { arrangeEnlarged, type Layout } from './layout/arrange.ts';
-  import { arrangeBand } from './layout/band.ts';
   import { arrangeCrowd, type CrowdLayout } from './layout/crowd.ts';
   import { Measurements } from './layout/measurements.svelte.ts';
   import { detailOf } from './layout/positions.ts';
@@ -35,15 +34,13 @@
     readonly scene: Scene;
     /** The scene follows a running cluster, so the motion must keep up with it. */
     readonly isLive?: boolean;
-    /** Keeps the nodes in a band along the bottom, for an overlay that draws their data. */
-    readonly isBand?: boolean;
     /** The picture makes one claim: it grows to fill the stage, and what does not explain the claim fades. */
     readonly isSlide?: boolean;
     readonly onmotion?: (isMoving: boolean) => void;
     /** Drawn on top, in em of the stage, such as controls. */
     readonly overlay?: Snippet<[Layout]>;
   };
-  const { scene, isLive = false, isBand = false, isSlide = false, onmotion, overlay }: Props = $props();
+  const { scene, isLive = false, isSlide = false, onmotion, overlay }: Props = $props();
 
   let field = $state<HTMLElement>();
   const playhead = new Playhead(
@@ -66,7 +63,7 @@
   const hasCards = $derived.by(() => {
     const nodes = nodesOf(scene);
     const hasManyKeys = isLive && nodes.some(({ holdings }) => holdings.length > CARD_KEYS_MAX);
-    return detailOf(nodes.length) === 'card' && !hasManyKeys && !isBand;
+    return detailOf(nodes.length) === 'card' && !hasManyKeys;
   });
   const elements = $derived(
     isSlide && hasCards ? focusElements(elementsOf(scene, true)) : elementsOf(scene, hasCards),
@@ -80,7 +77,6 @@
   const layout = $derived.by(() => {
     const { sizes, box, isReady } = measured;
     const previous = isLive && isReady ? shownLayout : null;
-    if (isBand) return (shownLayout = arrangeBand(elements, box, previous));
     if (!hasCards) return (shownLayout = arrangeCrowd(elements, sizes, box, previous));
     if (isSlide && scene.versions === null) return arrangeEnlarged(elements, sizes, box);
     return (shownLayout = arrangeSteadily(elements, sizes, box, previous));

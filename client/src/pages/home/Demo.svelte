@@ -2,8 +2,10 @@
   import Cable from '@lucide/svelte/icons/cable';
   import Scissors from '@lucide/svelte/icons/scissors';
   import { onMount } from 'svelte';
+  import { arrangePictures } from '../../diagrams/canvas/picture-layout.ts';
   import SidePictures from '../../diagrams/canvas/SidePictures.svelte';
   import { prefersStillness } from '../../diagrams/stage/motion/stepper.svelte.ts';
+  import { headlineText } from '../../features/canvas/headline-text.ts';
   import Button from '../../ui/Button.svelte';
   import { DemoCluster, PICTURE } from './demo-cluster.ts';
   import { demoWords as t } from './words.ts';
@@ -12,7 +14,7 @@
   const TICK_MS = 150;
   const FONT_PX = 13;
   /** In em: the largest picture, and the room for the totals under it. */
-  const [PICTURE_MAX, TOTALS_HEIGHT] = [15, 4.4];
+  const [PICTURE_MAX, TOTALS_HEIGHT] = [15, 5.2];
 
   let seed = 1;
   let cluster = new DemoCluster(seed);
@@ -22,7 +24,19 @@
 
   const width = $derived(clientWidth / FONT_PX);
   const height = $derived(Math.min(PICTURE_MAX, width / 2) + TOTALS_HEIGHT);
-  const { text, detail } = $derived(view.headline ?? (view.isHealed ? t.healing : t.painting));
+  const { pictures } = $derived(view);
+  const layout = $derived(
+    arrangePictures({
+      width,
+      height,
+      panels: pictures.panels.length,
+      isWhole: pictures.state === 'whole',
+      hasTotals: true,
+      isOneWay: false,
+    }),
+  );
+  const headline = $derived(view.headline && headlineText(view.headline));
+  const { text, detail } = $derived(headline ?? (view.isHealed ? t.healing : t.painting));
 
   function play(): void {
     clearInterval(timer);
@@ -52,16 +66,9 @@
 </script>
 
 <div class="demo">
-  <p aria-live="polite" class={view.headline?.tone}><b>{text}</b> {detail}</p>
+  <p aria-live="polite" class={headline?.tone}><b>{text}</b> {detail}</p>
   <div class="pictures" bind:clientWidth style:font-size="{FONT_PX}px" style:height="{height}em">
-    {#if width > 0}<SidePictures
-        {...view.pictures}
-        size={PICTURE.size}
-        {width}
-        {height}
-        isHidden={false}
-        isCutDrawn={false}
-      />{/if}
+    {#if width > 0}<SidePictures {pictures} picture={PICTURE} {layout} />{/if}
   </div>
   <Button tone="primary" size="l" onclick={press}>
     {#snippet icon()}{#if view.isHealed}<Scissors size={22} />{:else}<Cable size={22} />{/if}{/snippet}

@@ -1,4 +1,3 @@
-import { RULE } from '../../../../shared/canvas/words.ts';
 import { counted } from '../../text/format.ts';
 
 /** Words of the start page. */
@@ -46,7 +45,10 @@ export const demoWords = {
   failed: 'Couldn’t load the demonstration. Reload the page to try again.',
   cut: 'Cut it again',
   heal: 'Heal the partition',
-  painting: { text: RULE, detail: 'But the network is cut, and each side paints its own copy.' },
+  painting: {
+    text: 'The first to paint a cell keeps it.',
+    detail: 'But the network is cut, and each side paints its own copy.',
+  },
   healing: { text: 'The network is back.', detail: 'The nodes compare their copies. The later stroke wins.' },
 } as const;
 

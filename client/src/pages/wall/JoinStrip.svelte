@@ -36,7 +36,7 @@
   }
   .qr {
     flex: none;
-    width: var(--qr-size, 15vh);
+    width: 15vh;
     border-radius: 0.6vh;
     background: #ffffff;
   }

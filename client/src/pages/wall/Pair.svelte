@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { CanvasRound } from '../../../../shared/canvas/round.ts';
+  import type { ComponentProps } from 'svelte';
   import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
   import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
   import { clusterOutcomeOf, type OutcomeGroup } from './cluster-outcomes.ts';
@@ -9,16 +9,15 @@
   import { t } from './messages.ts';
 
   /** Two clusters side by side, above all of two systems under the same cut: what each of them pays. */
-  type Props = {
+  type Props = Pick<ComponentProps<typeof Pane>, 'headlineOf' | 'picture'> & {
     readonly clusters: readonly ActClusterSummary[];
     readonly students: number;
     readonly code: string;
     readonly address: string;
     readonly liveClusterOf: (cluster: string) => LiveCluster | null;
-    readonly round?: CanvasRound | null;
     readonly onopen: (cluster: string) => void;
   };
-  let { clusters, students, code, address, liveClusterOf, round = null, onopen }: Props = $props();
+  let { clusters, students, code, address, liveClusterOf, headlineOf, picture, onopen }: Props = $props();
 
   const names = $derived(clusterNames(clusters));
   const outcomeGroups = $derived(
@@ -34,7 +33,8 @@
   <main>
     {#each clusters as cluster, index (cluster.id)}
       <Pane
-        {round}
+        {headlineOf}
+        {picture}
         {cluster}
         name={names[index] ?? ''}
         live={liveClusterOf(cluster.id)}

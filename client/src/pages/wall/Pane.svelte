@@ -1,12 +1,11 @@
 <script lang="ts">
-  import type { CanvasRound } from '../../../../shared/canvas/round.ts';
+  import type { Snippet } from 'svelte';
   import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts';
   import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
   import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
-  import LivePicture from './LivePicture.svelte';
+  import type { Tone } from './headline-style.ts';
   import { pauseOf } from './pause.ts';
-  import { headlineOf } from './headline.ts';
   import { t } from './messages.ts';
 
   /** One of two clusters side by side: its picture, and what became of its writes. */
@@ -15,13 +14,14 @@
     readonly name: string;
     /** Null until there is a picture of this cluster. */
     readonly live: LiveCluster | null;
-    readonly round: CanvasRound | null;
+    readonly headlineOf: (live: LiveCluster) => readonly { readonly text: string; readonly tone: Tone }[];
+    readonly picture: Snippet<[LiveCluster]>;
     readonly onopen: () => void;
   };
-  let { cluster, name, live, round, onopen }: Props = $props();
+  let { cluster, name, live, headlineOf, picture, onopen }: Props = $props();
 
   const ENDS = ['ok', 'fail', 'info', 'lost'] as const;
-  const availability = $derived(live === null ? null : headlineOf(live, round));
+  const headline = $derived(live === null ? [] : headlineOf(live));
   const pause = $derived(live === null ? null : pauseOf(live));
   const writes = $derived(cluster.summary?.writes ?? { ok: 0, fail: 0, info: 0, lost: 0 });
 </script>
@@ -29,14 +29,14 @@
 <section aria-label={name}>
   <h2>
     <button type="button" aria-label={t('openCluster', { name })} onclick={onopen}>{name}</button>
-    {#if availability !== null}
+    {#if headline.length > 0}
       <p>
-        {#each availability.parts as { text, tone }, index (index)}<span class={tone}>{text}</span>{/each}
+        {#each headline as { text, tone }, index (index)}<span class={tone}>{text}</span>{/each}
       </p>
     {/if}
   </h2>
   <div class="picture">
-    {#if live !== null}<LivePicture {live} {round} />{/if}
+    {#if live !== null}{@render picture(live)}{/if}
     {#if pause !== null}<p class="pause">{pause}</p>{/if}
   </div>
   <ul aria-label={t('writes')}>

@@ -1,9 +1,6 @@
 import { lineAt } from '../../../../shared/analysis/narrative/chapters.ts';
 import type { Line } from '../../../../shared/analysis/narrative/model.ts';
 import { withStranded } from '../../../../shared/analysis/sides.ts';
-import { canvasHeadline } from '../../../../shared/canvas/headline.ts';
-import { hasCut } from '../../../../shared/canvas/results.ts';
-import type { CanvasRound } from '../../../../shared/canvas/round.ts';
 import { t } from '../../diagrams/status/messages.ts';
 import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
 import { writeAvailabilityOf, type WriteAvailability } from './write-availability.ts';
@@ -11,19 +8,9 @@ import { writeAvailabilityOf, type WriteAvailability } from './write-availabilit
 const VERDICT_SIGNS = { ok: 'serving', info: 'healing', fail: 'no-quorum' } as const;
 
 /** The narrator's verdict if it has one, or else who can write. Null until the cluster has been drawn. */
-export function headlineOf(live: LiveCluster, round: CanvasRound | null = null): WriteAvailability | null {
+export function headlineOf(live: LiveCluster): WriteAvailability | null {
   const { situation, simulation, networkView } = live.pastView ?? live;
   if (situation === null || simulation === null || networkView === null) return null;
-  if (round !== null) {
-    const { text, tone, term = '', detail } = canvasHeadline(round, simulation, situation);
-    return {
-      parts: [{ text, tone }],
-      sign: hasCut(simulation.world) ? 'cut' : VERDICT_SIGNS[tone],
-      tone,
-      term,
-      why: detail,
-    };
-  }
   const availability = writeAvailabilityOf(withStranded(situation, simulation), networkView.groups);
   const line = live.catchingUp ? null : lineAt(live.narrative.current.lines, live.pastView?.at ?? Infinity);
   if (line?.verdict !== undefined) {
@@ -41,13 +28,7 @@ export function headlineOf(live: LiveCluster, round: CanvasRound | null = null):
     : availability;
 }
 
-/** What a screen reader is told. On the canvas, the narrator would give the reveal away. */
-export function spokenLine(
-  { narrative, simulation, situation }: LiveCluster,
-  round: CanvasRound | null,
-): Line | undefined {
-  if (round === null || simulation === null || situation === null) return narrative.current.lines.at(-1);
-  const { text, detail, term = '', tone } = canvasHeadline(round, simulation, situation);
-  // A line is read when its verdict changes, so the counts stay out of that.
-  return { at: simulation.now, phase: 'connected', text: `${text} ${detail}`, verdict: { text: term, tone } };
+/** What a screen reader is told. */
+export function spokenLine({ narrative }: LiveCluster): Line | undefined {
+  return narrative.current.lines.at(-1);
 }

@@ -9,6 +9,7 @@ import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
 import { openConnection } from '../../net/connection.ts';
 import { toggleFullScreen } from '../../ui/full-screen.ts';
 import { isSolo } from '../../ui/site.ts';
+import { hasActivityStarted } from './modes/lobby.ts';
 import { Sight } from './sight.svelte.ts';
 
 /** How long the cursor stays after it was moved. */
@@ -99,6 +100,21 @@ export class Wall {
     return this.#first.live;
   }
 
+  /** How many have joined. */
+  get students(): number {
+    const { summary } = this.classroom;
+    if (summary !== null) return summary.students;
+    void this.live.networkView;
+    return Object.values(this.live.simulation?.class.seats ?? {}).filter(({ by }) => by === 'student').length;
+  }
+
+  /** Which of several clusters is shown alone, counted from 1; null where there is only one. */
+  get place(): { readonly number: number; readonly of: number } | null {
+    const { clusters = [] } = this.classroom.summary ?? {};
+    const number = clusters.findIndex(({ id }) => id === this.live.simulation?.header.id) + 1;
+    return clusters.length > 1 && number > 0 ? { number, of: clusters.length } : null;
+  }
+
   /** Of one cluster beside another; null until there is a picture of it. */
   liveClusterOf(cluster: string): LiveCluster | null {
     return [this.#first, this.#second].find((sight) => sight?.shows === cluster)?.live ?? null;
@@ -118,7 +134,7 @@ export class Wall {
 
   /** Call after every update. Ends the lobby, and opens a second socket when the wall shows a second cluster. */
   notice(): void {
-    if (!this.#hasStarted && this.#hasActStarted()) {
+    if (!this.#hasStarted && hasActivityStarted(this.classroom, this.live)) {
       this.#hasStarted = true;
       this.#turned = false;
     }
@@ -150,25 +166,6 @@ export class Wall {
     clearTimeout(this.#actTimer);
     this.#second?.close();
     this.#first.close();
-  }
-
-  /** True once anything has happened to a cluster: before, the wall is there for joining. */
-  #hasActStarted(): boolean {
-    const { summary, canvas } = this.classroom;
-    if (canvas !== null) return canvas.phase !== 'lobby';
-    const isElsewhere = summary?.clusters.some(({ summary }) => {
-      const { ok, fail, info } = summary?.writes ?? { ok: 0, fail: 0, info: 0 };
-      return ok + fail + info > 0 || (summary?.sides.length ?? 1) > 1;
-    });
-    if (isElsewhere === true || (summary?.act ?? 1) > 1) return true;
-    const { simulation } = this.live;
-    if (simulation === null) return false;
-    const { world, header } = simulation;
-    return (
-      world.operations.length > 0 ||
-      world.faults.length > 0 ||
-      header.nodes.some((node) => !world.node(node).up || world.node(node).paused)
-    );
   }
 
   #follow({ act, wall, ended }: ServerPayload<'classroom'>): void {

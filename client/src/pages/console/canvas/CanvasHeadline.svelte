@@ -1,6 +1,7 @@
 <script lang="ts">
   import { canvasHeadline } from '../../../../../shared/canvas/headline.ts';
   import SituationStrip from '../../../diagrams/status/SituationStrip.svelte';
+  import { headlineText } from '../../../features/canvas/headline-text.ts';
   import type { ModeProps } from '../modes/mode.ts';
 
   /** The wall's headline. The comparison has its own. */
@@ -13,7 +14,7 @@
     if (canvas === null || simulation === null || situation === null) return null;
     return classroom.wallForeground(live) === 'comparison'
       ? null
-      : canvasHeadline(canvas, simulation, situation);
+      : headlineText(canvasHeadline(canvas, simulation, situation));
   });
 </script>
 

@@ -1,8 +1,7 @@
 <script lang="ts">
-  import { roundOnStage } from '../../../../../shared/canvas/round.ts';
   import { closingVotesOf } from '../../../../../shared/canvas/votes.ts';
-  import LiveStage from '../../../diagrams/stage/live/LiveStage.svelte';
   import ComparisonBoard from '../../../features/canvas/comparison/ComparisonBoard.svelte';
+  import RoundStage from '../../../features/canvas/RoundStage.svelte';
   import PollView from '../../../features/slides/PollView.svelte';
   import ClusterFrame from '../dashboard/ClusterFrame.svelte';
   import type { PictureProps } from '../modes/mode.ts';
@@ -12,7 +11,6 @@
 
   const { classroom, live } = $derived(clusterConsole);
   const { poll, canvas } = $derived(classroom);
-  const { simulation, situation } = $derived(live.pastView ?? live);
   const foreground = $derived(classroom.wallForeground(live));
 </script>
 
@@ -24,15 +22,8 @@
     isHidden={canvas.isHidden}
     {...closingVotesOf(canvas.votes)}
   />
-{:else if canvas !== null && simulation !== null}
+{:else if canvas !== null}
   <ClusterFrame {clusterConsole}>
-    <LiveStage
-      {simulation}
-      trace={live.pastView === null ? live.trace : null}
-      revision={situation}
-      names={labels}
-      round={roundOnStage(canvas, live.pastView !== null)}
-      children={gestures}
-    />
+    <RoundStage {live} round={canvas} names={labels} children={gestures} />
   </ClusterFrame>
 {/if}

@@ -1,0 +1,78 @@
+<script lang="ts">
+  import { memoizeLast } from '../../../../shared/base/memoize.ts';
+  import type { Cells } from '../../../../shared/canvas/picture.ts';
+  import { everyFrame } from '../../ui/frames.ts';
+  import { DIMMED_OPACITY, gridLines, markArt, paintArt, type Art } from './cell-art.ts';
+  import { CellBitmap } from './cell-bitmap.ts';
+  import { coloursOf, type Mark } from './marks.ts';
+
+  /** The same picture as `CanvasGrid`, for a whole class's strokes: a new one costs one cell of a bitmap. */
+  type Props = {
+    readonly size: number;
+    /** Called in every frame. It must return the same object until a cell changes. */
+    readonly readCells: () => Cells;
+    readonly marks: readonly Mark[];
+    readonly isDimmed: boolean;
+  };
+  const { size, readCells, marks, isDimmed }: Props = $props();
+
+  /** The bitmap grows in such steps and never shrinks, so that a gliding picture is not redrawn all the way. */
+  const PIXEL_STEP = 64;
+
+  let paintCanvas = $state<HTMLCanvasElement>();
+  let markCanvas = $state<HTMLCanvasElement>();
+  let clientWidth = $state(0);
+
+  const artOf = $derived.by(() => {
+    const shown = { marks, isDimmed };
+    return memoizeLast((cells: Cells) => {
+      const colours = coloursOf(cells);
+      const marked: Art[] = colours.map(() => paintArt([]));
+      for (const mark of shown.marks)
+        marked[mark.cell] = markArt(mark, colours[mark.cell] ?? [], shown.isDimmed);
+      return { paint: colours.map(paintArt), marks: marked };
+    });
+  });
+
+  $effect(() => {
+    if (paintCanvas === undefined || markCanvas === undefined) return;
+    const bitmaps = { paint: new CellBitmap(paintCanvas), marks: new CellBitmap(markCanvas) };
+    let pixels = PIXEL_STEP;
+    return everyFrame(() => {
+      pixels = Math.max(pixels, PIXEL_STEP * Math.ceil((clientWidth * devicePixelRatio) / PIXEL_STEP));
+      const art = artOf(readCells());
+      bitmaps.paint.draw(art.paint, size, pixels);
+      bitmaps.marks.draw(art.marks, size, pixels);
+    });
+  });
+</script>
+
+<div bind:clientWidth aria-hidden="true">
+  <svg viewBox="0 0 {10 * size} {10 * size}"><path d={gridLines(size)} /></svg>
+  <canvas bind:this={paintCanvas} data-layer="paint" style:opacity={isDimmed ? DIMMED_OPACITY : 1}></canvas>
+  <canvas bind:this={markCanvas} data-layer="marks"></canvas>
+</div>
+
+<style>
+  div {
+    position: relative;
+    height: 100%;
+    border-radius: 1.5%;
+    background: var(--surface);
+    box-shadow: 0 0 0 2px var(--line-strong);
+  }
+  svg,
+  canvas {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+  }
+  svg {
+    stroke: var(--line);
+    stroke-width: 0.3;
+  }
+  canvas {
+    transition: opacity calc(3 * var(--glide, 0s));
+  }
+</style>

@@ -1,0 +1,66 @@
+import { positionOf } from '../../../../shared/canvas/picture.ts';
+import type { Art } from './cell-art.ts';
+
+/** Draws cells on a canvas element, and of them only those that have changed. */
+export class CellBitmap {
+  readonly #canvas: HTMLCanvasElement;
+  /** Null in a DOM that cannot draw. */
+  readonly #context: CanvasRenderingContext2D | null;
+  readonly #colours = new Map<string, string>();
+  #drawn: readonly Art[] = [];
+  /** The size, resolution and theme of what is drawn. */
+  #format = '';
+
+  constructor(canvas: HTMLCanvasElement) {
+    this.#canvas = canvas;
+    this.#context = canvas.getContext('2d');
+  }
+
+  /** `pixels`: the least width of the bitmap. */
+  draw(cells: readonly Art[], size: number, pixels: number): void {
+    const context = this.#context;
+    if (context === null) return;
+    const cellPixels = Math.ceil(pixels / size);
+    const format = `${size} ${cellPixels} ${document.documentElement.dataset['theme']}`;
+    if (format !== this.#format) {
+      this.#format = format;
+      this.#drawn = [];
+      this.#colours.clear();
+      this.#canvas.width = this.#canvas.height = cellPixels * size;
+      context.lineCap = context.lineJoin = 'round';
+    }
+    if (cells === this.#drawn) return;
+    const scale = cellPixels / 10;
+    for (const [cell, art] of cells.entries()) {
+      if (art === this.#drawn[cell]) continue;
+      const { row, column } = positionOf(cell, size);
+      context.setTransform(scale, 0, 0, scale, (column + 0.5) * cellPixels, (row + 0.5) * cellPixels);
+      context.clearRect(-5, -5, 10, 10);
+      this.#drawCell(context, art);
+    }
+    this.#drawn = cells;
+  }
+
+  #drawCell(context: CanvasRenderingContext2D, art: Art): void {
+    for (const { path, fill, stroke, width = 1, dashes = [], opacity = 1 } of art) {
+      const outline = new Path2D(path);
+      context.globalAlpha = opacity;
+      if (fill !== undefined) {
+        context.fillStyle = this.#colour(fill);
+        context.fill(outline);
+      }
+      if (stroke !== undefined) {
+        context.strokeStyle = this.#colour(stroke);
+        context.lineWidth = width;
+        context.setLineDash([...dashes]);
+        context.stroke(outline);
+      }
+    }
+  }
+
+  #colour(variable: string): string {
+    const colour = this.#colours.get(variable) ?? getComputedStyle(this.#canvas).getPropertyValue(variable);
+    this.#colours.set(variable, colour);
+    return colour;
+  }
+}

@@ -1,0 +1,19 @@
+import { defineMessages } from '../../text/define-messages.ts';
+
+export const t = defineMessages({
+  hidden: 'The picture is hidden.',
+  picture: 'The picture: {painted} of {cells} cells painted',
+  copy: '{side}’s copy of the picture: {painted} of {cells} cells painted',
+  oneWay: 'Messages pass only from {from} to {to}',
+  'total.yours': 'told “yours”',
+  'total.kept': 'kept',
+  'total.lost': 'told “yours”, then lost',
+  'total.conflicting': 'told “yours”, now disputed',
+  'total.error': 'got an error',
+  'total.waited': 'had to wait',
+  'total.waiting': 'waiting',
+  'total.taken': 'told “taken”',
+  'total.late': 'kept despite an error',
+  'total.unclear': 'told “yours”, not found',
+  'total.twice': 'promised twice',
+});

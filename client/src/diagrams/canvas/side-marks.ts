@@ -1,0 +1,101 @@
+import type { Harm } from '../../../../shared/canvas/harm.ts';
+import type { Panel, Panels } from '../../../../shared/canvas/panels.ts';
+import { hasError, hasWaited, isDelayed, type Stroke } from '../../../../shared/canvas/strokes.ts';
+import { byStatus, statusOf, type Mark, type Status } from './marks.ts';
+
+/** A figure beside the picture, which doubles as the legend of a mark. */
+export type Total = { readonly kind: Status | 'twice'; readonly count: number };
+
+/** What one side shows of its strokes. */
+export type SideMarks = { readonly marks: readonly Mark[]; readonly totals: readonly Total[] };
+
+export const HARM_MARKS = {
+  disputed: 'conflicting',
+  lost: 'lost',
+  errors: 'error',
+  waited: 'waited',
+} as const satisfies Record<Harm['kind'], Status>;
+
+export const HARMFUL: readonly Total['kind'][] = [
+  'conflicting',
+  'lost',
+  'error',
+  'late',
+  'waited',
+  'waiting',
+  'twice',
+];
+
+/**
+ * `twice`: the cells that are promised to two people. `counted`: how many cases of harm the reveal has shown so far;
+ * null once it is over.
+ */
+export function sideMarksOf(
+  pictures: Panels,
+  panel: Panel,
+  twice: ReadonlySet<number>,
+  counted: number | null,
+): SideMarks {
+  const { harm, now, state } = pictures;
+  const strokes = state === 'whole' ? pictures.strokes : panel.strokes;
+  if (harm === null)
+    return { marks: marksWhilePainting(strokes, panel, twice), totals: totalsOf(panel, twice, now) };
+
+  const kind = HARM_MARKS[harm.kind];
+  const marks = harm.cases.flatMap(({ cell, strokes: [stroke] }, i): Mark[] => {
+    const group = stroke?.group ?? '';
+    if (i < (counted ?? Infinity)) return [{ cell, group, kind }];
+    return kind === 'lost' ? [{ cell, group, kind: 'promised' }] : [];
+  });
+  if (counted !== null) {
+    const own = new Set(panel.strokes.map(({ operation }) => operation.id));
+    const shown = harm.cases.slice(0, counted).flatMap((one) => one.strokes);
+    return {
+      marks,
+      totals: [{ kind, count: shown.filter(({ operation }) => own.has(operation.id)).length }],
+    };
+  }
+  // While cells are merged, these show who has paid so far.
+  const mergedAway = harm.kind === 'disputed' ? strokes.filter((stroke) => statusOf(stroke) === 'lost') : [];
+  // The reveal's counter keeps its place when the other totals appear.
+  const rank = (total: Total): number => (HARMFUL.includes(total.kind) ? 0 : 1);
+  return {
+    marks: [...mergedAway.map(({ cell, group }): Mark => ({ cell, group, kind: 'lost' })), ...marks],
+    totals: totalsOf(panel, twice, now).sort(
+      (a, b) => Number(b.kind === kind) - Number(a.kind === kind) || rank(a) - rank(b),
+    ),
+  };
+}
+
+function marksWhilePainting(
+  strokes: readonly Stroke[],
+  { cells }: Panel,
+  twice: ReadonlySet<number>,
+): Mark[] {
+  return strokes.flatMap((stroke): Mark[] => {
+    const { cell, group, answer } = stroke;
+    const versions = cells[cell]?.length ?? 0;
+    // A cell that holds both versions shows that by itself.
+    if (versions > 0) return versions === 1 && twice.has(cell) ? [{ cell, group, kind: 'twice' }] : [];
+    if (hasError(stroke)) return [{ cell, group, kind: 'error' }];
+    return answer === 'waiting' ? [{ cell, group, kind: 'waiting' }] : [];
+  });
+}
+
+/** A stroke that waited counts there, and also under its answer. */
+function totalsOf({ strokes }: Panel, twice: ReadonlySet<number>, now: number): Total[] {
+  // Every stroke is on its way for an instant, which would make its row flicker.
+  const settled = strokes.filter((stroke) => stroke.answer !== 'waiting' || isDelayed(stroke, now));
+  const ownTwice = new Set(
+    strokes.flatMap(({ cell, answer }) => (answer === 'yours' && twice.has(cell) ? cell : [])),
+  );
+  const totals: Total[] = [
+    ...byStatus(settled.map((stroke) => ({ ...stroke, waitedMs: 0 }))).map(({ status, strokes: alike }) => ({
+      kind: status,
+      count: alike.length,
+    })),
+    { kind: 'waited', count: strokes.filter(hasWaited).length },
+  ];
+  totals.splice(1, 0, { kind: 'twice', count: ownTwice.size });
+  return totals.filter(({ count }) => count > 0);
+}

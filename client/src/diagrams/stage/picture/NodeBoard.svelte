@@ -1,0 +1,101 @@
+<script lang="ts">
+  import type { Answer } from '../../../../../shared/canvas/strokes.ts';
+  import type { NodeId } from '../../../../../shared/sim/operation.ts';
+  import { formatList } from '../../../text/lists.ts';
+  import { groupStyle } from '../../../ui/groups.ts';
+  import { areaStyle } from '../../canvas/picture-layout.ts';
+  import type { NodeView } from '../../status/network-view.ts';
+  import { t } from './messages.ts';
+  import { TITLE_HEIGHT, type NodeColumns, type NodeSection } from './node-columns.ts';
+  import NodeTile from './NodeTile.svelte';
+
+  /** The class's nodes by group, so that each student can find their own. */
+  type Props = {
+    readonly columns: NodeColumns;
+    readonly nodes: readonly NodeView[];
+    readonly names: Readonly<Record<NodeId, string>>;
+    readonly flashes: ReadonlyMap<NodeId, Answer>;
+  };
+  const { columns, nodes, names, flashes }: Props = $props();
+
+  const byId = $derived(new Map(nodes.map((node) => [node.id, node])));
+
+  function describe({ title, nodes: ids }: NodeSection): string {
+    const members = ids.flatMap((id) => byId.get(id) ?? []);
+    const counts = {
+      bots: members.filter(({ seat }) => seat === 'bot').length,
+      stopped: members.filter(({ state }) => state !== 'up').length,
+      away: members.filter(({ seat }) => seat === 'away').length,
+    };
+    const leaders = members.filter(({ role, state }) => role === 'leader' && state === 'up');
+    return formatList(
+      [
+        title === '' ? t('nodes', { count: ids.length }) : t('section', { title, count: ids.length }),
+        ...(counts.bots > 0 ? [t('bots', { count: counts.bots })] : []),
+        ...(counts.stopped > 0 ? [t('stopped', { count: counts.stopped })] : []),
+        ...(counts.away > 0 ? [t('away', { count: counts.away })] : []),
+        ...leaders.map(({ id }) => t('leader', { node: id })),
+      ],
+      'commas',
+    );
+  }
+</script>
+
+{#each columns.sections as section, i (i)}
+  {@const { area } = section}
+  <div
+    class="section"
+    role="img"
+    aria-label={describe(section)}
+    data-group={groupStyle(section.group).hue}
+    style={areaStyle(area)}
+  >
+    <p style:height="{TITLE_HEIGHT}em">
+      <b class:long={section.title.length > 2}><bdi translate="no">{section.title}</bdi></b>
+      {#if section.title.length <= 2}<span>{t('nodes', { count: section.nodes.length })}</span>{/if}
+    </p>
+    {#each section.nodes as id (id)}
+      {@const node = byId.get(id)}
+      {@const tile = columns.tiles.get(id)}
+      {#if node !== undefined && tile !== undefined}
+        <div style={areaStyle({ ...tile, left: tile.left - area.left, top: tile.top - area.top })}>
+          <span style:font-size="{columns.fontSize}em">
+            <NodeTile {node} name={names[id]} isWide={columns.isList} flash={flashes.get(id)} />
+          </span>
+        </div>
+      {/if}
+    {/each}
+  </div>
+{/each}
+
+<style>
+  div {
+    position: absolute;
+    top: 0;
+    left: 0;
+  }
+  .section {
+    border-radius: 0.5em;
+    background: var(--group-tint);
+  }
+  p {
+    display: flex;
+    gap: 0.3em;
+    align-items: center;
+    justify-content: center;
+    overflow: hidden;
+    color: var(--group-line);
+    white-space: nowrap;
+  }
+  b {
+    font-size: 1.4em;
+    font-weight: 850;
+  }
+  .long {
+    font-size: 0.9em;
+  }
+  p span {
+    font-size: 0.85em;
+    font-weight: 700;
+  }
+</style>

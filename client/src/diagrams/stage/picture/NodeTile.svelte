@@ -1,0 +1,120 @@
+<script lang="ts">
+  import Bot from '@lucide/svelte/icons/bot';
+  import Crown from '@lucide/svelte/icons/crown';
+  import Pause from '@lucide/svelte/icons/pause';
+  import Power from '@lucide/svelte/icons/power';
+  import WifiOff from '@lucide/svelte/icons/wifi-off';
+  import type { Answer } from '../../../../../shared/canvas/strokes.ts';
+  import type { NodeView } from '../../status/network-view.ts';
+
+  /** One node beside the picture. It fills its box. */
+  type Props = {
+    readonly node: NodeView;
+    readonly name: string | undefined;
+    /** It has a line of its own. Otherwise there is room for a number or an icon only. */
+    readonly isWide: boolean;
+    /** The answer to its stroke, for a moment after it has come. */
+    readonly flash: Answer | undefined;
+  };
+  const { node, name, isWide, flash }: Props = $props();
+
+  const isLeader = $derived(node.role === 'leader' && node.state === 'up');
+  const isBot = $derived(node.seat === 'bot');
+  const Icon = $derived.by(() => {
+    if (isWide && node.state !== 'up') return node.state === 'crashed' ? Power : Pause;
+    if (isBot) return Bot;
+    return isWide && node.seat === 'away' ? WifiOff : null;
+  });
+</script>
+
+<div
+  class={[node.seat, { leader: isLeader, stopped: node.state !== 'up', wide: isWide }]}
+  data-node={node.id}
+  data-flash={flash}
+>
+  {#if isLeader}<span class="crown"><Crown size="1.15em" /></span>{/if}
+  {#if Icon !== null}<Icon size="1.1em" />{/if}
+  {#if isWide}
+    <bdi translate="no">{name ?? node.id}</bdi>
+  {:else if !isBot}
+    {node.id.replace(/^n(?=\d+$)/, '')}
+  {/if}
+</div>
+
+<style>
+  div {
+    position: absolute;
+    inset: 0.06em;
+    display: flex;
+    gap: 0.2em;
+    align-items: center;
+    justify-content: center;
+    border-radius: 0.3em;
+    background: var(--surface);
+    color: var(--ink);
+    font-weight: 720;
+    letter-spacing: -0.03em;
+    white-space: nowrap;
+  }
+  .wide {
+    padding-inline: 0.25em;
+    letter-spacing: -0.01em;
+  }
+  div :global(svg) {
+    display: block;
+    flex: none;
+  }
+  bdi {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .bot {
+    background: none;
+    color: var(--ink-faint);
+    font-weight: 500;
+  }
+  /* In the colours of the real world: it is no part of the exercise. */
+  .away {
+    background: var(--system);
+    color: var(--on-system);
+  }
+  .leader {
+    z-index: 1;
+    background: #ffd54a;
+    box-shadow: 0 0 0 0.1em var(--ink);
+    color: #0f172a;
+  }
+  .crown :global(svg) {
+    fill: currentColor;
+  }
+  div:not(.wide) .crown {
+    position: absolute;
+    top: -0.5em;
+    right: -0.45em;
+    padding: 0.12em;
+    border-radius: 50%;
+    background: #ffd54a;
+    box-shadow: 0 0 0 0.08em var(--ink);
+    color: #0f172a;
+    font-size: 0.8em;
+  }
+  [data-flash] {
+    background: var(--group);
+    color: var(--group-on);
+  }
+  [data-flash='taken'] {
+    background: var(--line);
+    color: var(--ink);
+  }
+  [data-flash='failed'],
+  [data-flash='unknown'] {
+    background: var(--fail);
+    color: var(--surface);
+  }
+  .stopped {
+    background: var(--fail-tint);
+    box-shadow: inset 0 0 0 0.08em var(--fail);
+    color: var(--fail);
+    text-decoration: line-through;
+  }
+</style>

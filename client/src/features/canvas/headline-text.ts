@@ -1,0 +1,139 @@
+import type { CanvasHeadline } from '../../../../shared/canvas/headline.ts';
+import { t } from './messages.ts';
+
+/** A plain sentence, then the standard term if there is one, then the reason. */
+export type HeadlineText = {
+  readonly text: string;
+  readonly tone: 'ok' | 'info' | 'fail';
+  readonly term?: string;
+  readonly detail: string;
+};
+
+type Fact<Kind> = CanvasHeadline & { readonly kind: Kind };
+
+/** Words a round's headline, for every screen that shows one. */
+export function headlineText(fact: CanvasHeadline): HeadlineText {
+  switch (fact.kind) {
+    case 'lobby':
+    case 'blank':
+      return { text: t(fact.kind), tone: 'info', detail: t('rule') };
+    case 'warm-up': {
+      const cells = fact.promisedTwice;
+      const detail = cells === 0 ? t('warmUp.copies') : t('warmUp.crossed', { cells });
+      return { text: t('rule'), tone: cells === 0 ? 'ok' : 'info', term: t('term.warmUp'), detail };
+    }
+    case 'stopped':
+      return {
+        text: t('nobodyCanPaint'),
+        tone: 'fail',
+        detail: t(fact.isAnyNodeRunning ? 'stopped.tooFew' : 'stopped.none'),
+      };
+    case 'partitioned':
+      return partitionedText(fact);
+    case 'promised-twice':
+      return {
+        text: t('promisedTwice', { cells: fact.cells, owners: fact.mostOwners }),
+        tone: 'fail',
+        term: t('term.splitBrain'),
+        detail:
+          fact.oneWay === null
+            ? t('promisedTwice.apart', { sides: fact.sides })
+            : t('promisedTwice.oneWay', fact.oneWay),
+      };
+    case 'blocked':
+      return blockedText(fact);
+    case 'failing':
+      return {
+        text:
+          fact.errors > 0
+            ? t('errors', { strokes: fact.errors })
+            : t('failing.waiting', { strokes: fact.waiting }),
+        tone: 'fail',
+        term: t('term.unavailable'),
+        detail: t('failing.why'),
+      };
+    case 'cut-again':
+      return {
+        text: t('cutAgain'),
+        tone: 'info',
+        term: t('term.partition'),
+        detail: t(fact.isMerging ? 'cutAgain.merging' : 'cutAgain.over'),
+      };
+    case 'healed':
+      return {
+        text: t(`healed.${fact.state}`),
+        tone: 'info',
+        term: t('term.healed'),
+        detail: catchUpText(fact),
+      };
+    case 'nobody-painted':
+      return { text: t('nobodyPainted'), tone: 'info', detail: t('nobodyPainted.next') };
+    case 'no-harm':
+      return { text: t('noHarm'), tone: 'ok', detail: t('noHarm.why') };
+    case 'disputed':
+      return inconsistent(
+        t('disputed', { cells: fact.cells, owners: fact.mostOwners }),
+        fact.errors + fact.waiting === 0
+          ? t('disputed.answered')
+          : t('disputed.errors', { errors: fact.errors }),
+      );
+    case 'lost':
+      return inconsistent(t('lost', { strokes: fact.strokes }), lossText(fact));
+    case 'unsettled':
+      return inconsistent(t('unsettled', { cells: fact.cells }), t('unsettled.why', { cells: fact.cells }));
+    case 'errors':
+    case 'waited':
+      return {
+        // A stroke that was stored despite its error was not turned away.
+        text: t(fact.kind === 'errors' && fact.tookEffect === 0 ? 'turnedAway' : fact.kind, {
+          strokes: fact.strokes,
+        }),
+        tone: 'fail',
+        term: t('term.availability'),
+        detail: t(fact.isGuaranteed ? 'noDoublePromise.guaranteed' : 'noDoublePromise.luck'),
+      };
+  }
+}
+
+function partitionedText({ sides, oneWay }: Fact<'partitioned'>): HeadlineText {
+  const common = { text: t('partitioned'), tone: 'info' } as const;
+  if (oneWay !== null) return { ...common, term: t('term.oneWay'), detail: t('oneWay', oneWay) };
+  return {
+    ...common,
+    term: t('term.partition'),
+    detail: t(sides > 1 ? 'partitioned.apart' : 'partitioned.connected'),
+  };
+}
+
+/** Several sides are counted, because a side's name may itself be a list. */
+function blockedText({ blocked: names, able, sides, lacksQuorum, oneWay }: Fact<'blocked'>): HeadlineText {
+  const [blocked = '', count] = [names[0], names.length];
+  const common = { tone: 'fail', term: t(lacksQuorum ? 'term.noQuorum' : 'term.unavailable') } as const;
+  if (count === sides) return { ...common, text: t('nobodyCanPaint'), detail: t('blocked.all') };
+  const detail =
+    oneWay === null
+      ? t(lacksQuorum ? 'blocked.quorum' : 'blocked.owners', { count, blocked })
+      : t('oneWay', oneWay);
+  if (count > 1) return { ...common, text: t('blocked.several', { count, sides }), detail };
+  const text =
+    sides === 2 && able[0] !== undefined
+      ? t('blocked.oneOfTwo', { able: able[0], blocked })
+      : t('blocked.one', { blocked });
+  return { ...common, text, detail };
+}
+
+function catchUpText({ state, differing, waiting }: Fact<'healed'>): string {
+  if (state === 'done') return t('catchUp.agree');
+  return differing > 0
+    ? t('catchUp.differing', { cells: differing })
+    : t('catchUp.waiting', { strokes: waiting });
+}
+
+function lossText({ promisedTwice: cells, errors, waiting }: Fact<'lost'>): string {
+  if (cells === 0) return t('lost.dropped');
+  return t(errors + waiting === 0 ? 'lost.answered' : 'lost.twice', { cells });
+}
+
+function inconsistent(text: string, detail: string): HeadlineText {
+  return { text, tone: 'fail', term: t('term.consistency'), detail };
+}

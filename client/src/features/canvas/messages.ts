@@ -1,0 +1,76 @@
+import { defineMessages } from '../../text/define-messages.ts';
+
+export const t = defineMessages({
+  rule: 'The first to paint a cell keeps it.',
+
+  'term.warmUp': 'WARM-UP',
+  'term.partition': 'PARTITION',
+  'term.oneWay': 'ONE-WAY PARTITION',
+  'term.splitBrain': 'SPLIT BRAIN',
+  'term.noQuorum': 'NO QUORUM',
+  'term.unavailable': 'UNAVAILABLE',
+  'term.healed': 'HEALED',
+  'term.consistency': 'GAVE UP CONSISTENCY',
+  'term.availability': 'GAVE UP AVAILABILITY',
+
+  lobby: 'The class will paint one picture.',
+  blank: 'A blank picture. Next, the network is cut.',
+  'warmUp.copies': 'Every phone is a node with a copy of this picture.',
+  'warmUp.crossed':
+    'Strokes crossed, so {cells, plural, one {# cell was} other {# cells were}} promised twice without a partition.',
+  nobodyCanPaint: 'Nobody can paint.',
+  'stopped.tooFew': 'Too few nodes are running to decide who gets a cell.',
+  'stopped.none': 'No node is running.',
+
+  partitioned: 'The network is cut. Paint!',
+  'partitioned.apart': 'Messages stop at the cut.',
+  'partitioned.connected': 'Some links are cut, but others still connect the nodes.',
+  oneWay: '{listener} cannot hear {speaker}, but {speaker} hears {listener}.',
+  promisedTwice:
+    '{cells, plural, one {# cell is} other {# cells are}} promised to {owners, plural, =2 {two} other {two or more}} people.',
+  'promisedTwice.apart':
+    'Each side says “yours” without hearing from the {sides, plural, =2 {other} other {others}}.',
+  'promisedTwice.oneWay': '{listener} cannot hear {speaker}, so it promises {speaker}’s cells again.',
+  'blocked.one': '{blocked} cannot paint.',
+  'blocked.oneOfTwo': '{able} can paint. {blocked} cannot.',
+  'blocked.several': '{count} of {sides} sides cannot paint.',
+  'blocked.quorum':
+    '{count, plural, one {{blocked} cannot} other {They cannot}} reach enough nodes to be sure that a cell is free.',
+  'blocked.owners':
+    '{count, plural, one {{blocked} cannot} other {They cannot}} reach the nodes that decide who gets a cell.',
+  'blocked.all': 'No side can reach the nodes that it needs to give away a cell.',
+  'failing.waiting': '{strokes, plural, one {# stroke is} other {# strokes are}} waiting for an answer.',
+  'failing.why': 'Some strokes need nodes that are out of reach.',
+  cutAgain: 'The network is cut again.',
+  'cutAgain.merging': 'Choices and votes are saved. Merging continues after the heal.',
+  'cutAgain.over': 'Painting is over for this picture.',
+
+  'healed.done': 'One picture again. Is your stroke in it?',
+  'healed.running': 'The network is back. Nodes are catching up.',
+  'healed.overdue': 'Some nodes have not caught up.',
+  'catchUp.agree': 'The copies agree.',
+  'catchUp.differing': 'The copies of {cells, plural, one {# cell} other {# cells}} still differ.',
+  'catchUp.waiting': '{strokes, plural, one {# stroke has} other {# strokes have}} no answer yet.',
+
+  nobodyPainted: 'Nobody painted.',
+  'nobodyPainted.next': 'Cut again for another try.',
+  noHarm: 'No harm this time.',
+  'noHarm.why': 'Nobody was turned away, and no cell was promised twice.',
+  disputed:
+    '{cells, plural, one {# cell has} other {# cells have}} {owners, plural, =2 {two} other {two or more}} owners.',
+  'disputed.answered': 'Every stroke was answered, but somebody must now choose.',
+  'disputed.errors':
+    '{errors, plural, =0 {Somebody must now choose.} one {# stroke got an error, and somebody must now choose.} other {# strokes got an error, and somebody must now choose.}}',
+  lost: '{strokes, plural, one {# stroke was} other {# strokes were}} confirmed, then lost.',
+  'lost.answered':
+    'Every stroke was answered, but {cells, plural, one {# cell was} other {# cells were}} promised twice.',
+  'lost.twice': '{cells, plural, one {# cell was} other {# cells were}} promised twice.',
+  'lost.dropped': 'The copies dropped writes that had been confirmed.',
+  unsettled: '{cells, plural, one {# cell was} other {# cells were}} promised twice.',
+  'unsettled.why': 'The copies have not settled who keeps {cells, plural, one {it} other {them}}.',
+  turnedAway: '{strokes, plural, one {# stroke was} other {# strokes were}} turned away.',
+  errors: '{strokes, plural, one {# stroke} other {# strokes}} got an error.',
+  waited: '{strokes, plural, one {# stroke} other {# strokes}} had to wait.',
+  'noDoublePromise.guaranteed': 'In return, no cell was promised to two people.',
+  'noDoublePromise.luck': 'No cell was promised twice, but this system does not guarantee that.',
+});

@@ -1,0 +1,19 @@
+import { defineMessages } from '../../../text/define-messages.ts';
+
+export const t = defineMessages({
+  suspense: 'What became of your strokes?',
+  systemAt: '{place}: {system}',
+  sound: 'Sound',
+  'soundHint.on': 'Sound is on. Press S to switch it off.',
+  'soundHint.off': 'Sound is off. Press S to switch it on.',
+  predict: 'Predict what will happen.',
+  vote: 'Vote on your phone.',
+  answered: '{count} of {students} answered',
+  voted: 'This is how you voted.',
+  findOut: 'Now let’s cut the network and find out.',
+  rule: 'The system’s rule',
+  predictions: 'Your predictions',
+  wereRight: '{count} of {voters} predicted it.',
+  rightAnswer: 'Right answer:',
+  votes: '{count, plural, one {# vote} other {# votes}}',
+});

@@ -1,0 +1,19 @@
+import type { Component } from 'svelte';
+import type { Phase } from '../../../../../shared/canvas/round.ts';
+import ComparisonScreen from './ComparisonScreen.svelte';
+import type { PhaseProps } from './phase-props.ts';
+import RoundScreen from './RoundScreen.svelte';
+
+/** What the wall shows in each phase. Phases that share a screen keep it, so the picture moves from one to the next. */
+export const PHASE_SCREENS: Readonly<Record<Phase, Component<PhaseProps>>> = {
+  lobby: RoundScreen,
+  'warm-up': RoundScreen,
+  'drop-out': RoundScreen,
+  predict: RoundScreen,
+  paint: RoundScreen,
+  'catch-up': RoundScreen,
+  reveal: RoundScreen,
+  merge: RoundScreen,
+  'auto-merge': RoundScreen,
+  compare: ComparisonScreen,
+};

@@ -1,0 +1,51 @@
+<script lang="ts">
+  import Volume2 from '@lucide/svelte/icons/volume-2';
+  import VolumeX from '@lucide/svelte/icons/volume-x';
+  import { t } from '../messages.ts';
+  import { SOUND_KEY, sounds } from './sounds.svelte.ts';
+
+  function onkeydown({ key, ctrlKey, metaKey, altKey, repeat }: KeyboardEvent): void {
+    if (key.toLowerCase() === SOUND_KEY && !(ctrlKey || metaKey || altKey || repeat)) sounds.toggle();
+  }
+</script>
+
+<svelte:window {onkeydown} />
+
+<button
+  type="button"
+  aria-label={t('sound')}
+  aria-pressed={sounds.isOn}
+  aria-keyshortcuts={SOUND_KEY}
+  title={t(sounds.isOn ? 'soundHint.on' : 'soundHint.off')}
+  onclick={() => sounds.toggle()}
+>
+  {#if sounds.isOn}<Volume2 size="1em" />{:else}<VolumeX size="1em" />{/if}
+  <kbd translate="no">{SOUND_KEY.toUpperCase()}</kbd>
+</button>
+
+<style>
+  button {
+    /* Above the button that covers an enlarged cluster. */
+    z-index: 2;
+    display: grid;
+    gap: 0.15em;
+    place-content: center;
+    place-items: center;
+    width: 1.5em;
+    padding: 0;
+    border: 0;
+    border-radius: 0.3em;
+    background: none;
+    color: var(--ink-faint);
+  }
+  [aria-pressed='true'] {
+    background: var(--accent-tint);
+    color: var(--accent);
+  }
+  kbd {
+    padding-inline: 0.35em;
+    border: 1px solid;
+    border-radius: 0.25em;
+    font-size: 0.55em;
+  }
+</style>

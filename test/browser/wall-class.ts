@@ -1,0 +1,97 @@
+import type { Page } from 'playwright-core';
+import { expect, onTestFinished } from 'vitest';
+import { below, draw } from '../../shared/base/random.ts';
+import { stencilCells, stencilOf } from '../../shared/canvas/stencils.ts';
+import { nodesFor } from '../../shared/classroom/ready-setups.ts';
+import type { BrowserClass } from '../support/browser.ts';
+import { connectInstructor, join, newRef, type BrowserLine, type Seated } from '../support/browser-line.ts';
+import type { SteppedStage } from '../support/browser-stepped.ts';
+import { CUT } from '../support/guided-run.ts';
+
+/** A class on the canvas in which only the wall is a page. The teacher and the students are sockets. */
+export class WallClass {
+  #draws = 0;
+
+  private constructor(
+    readonly stage: SteppedStage,
+    readonly opened: BrowserClass,
+    readonly teacher: BrowserLine,
+    readonly students: Seated[],
+    readonly wall: Page,
+  ) {}
+
+  static async open(stage: SteppedStage, system: string, names: readonly string[]): Promise<WallClass> {
+    const opened = await stage.open({
+      system,
+      workload: 'canvas',
+      nodes: nodesFor(names.length),
+      overflow: 'share',
+    });
+    onTestFinished(() => opened.close());
+    const { code, secret } = opened.room;
+    const teacher = await stage.clock.during('the teacher', connectInstructor(opened.origin, code, secret));
+    const students = await stage.clock.during(
+      'the class to join',
+      Promise.all(names.map((name) => join(opened.origin, code, name))),
+    );
+    return new WallClass(stage, opened, teacher, students, await opened.wall('no-preference'));
+  }
+
+  get round() {
+    return this.teacher.all('canvas').at(-1).canvas;
+  }
+
+  async send(event: string, payload: object): Promise<void> {
+    const reply = await this.stage.clock.during(event, this.teacher.raw(event, payload));
+    expect(reply).toMatchObject({ ok: true });
+    await this.stage.clock.pass(300);
+  }
+
+  cue(cue: object): Promise<void> {
+    return this.send('cue', { ref: newRef(), cue });
+  }
+
+  async move(move: string): Promise<void> {
+    const before = this.round;
+    await this.cue({ kind: 'canvas', move, picture: before.picture.number });
+    await this.stage.until('the round to change', () => this.round !== before);
+  }
+
+  command(command: object): Promise<void> {
+    return this.send('command', { ref: newRef(), command });
+  }
+
+  async cut(command: object = CUT): Promise<void> {
+    await this.command(command);
+    await this.stage.until('painting to open', () => this.round.phase === 'paint');
+  }
+
+  /** The students vote for these choices in turn. */
+  async vote(...choices: number[]): Promise<void> {
+    const question = this.teacher.all('question').at(-1).question.number;
+    const votes = this.students.map(({ line }, i) =>
+      line.request('answer', { question, choice: choices[i % choices.length] }),
+    );
+    await this.stage.clock.during('the votes', Promise.all(votes));
+  }
+
+  /** Every student taps so many times, on cells of their stencil that their side has not tapped yet. */
+  async paint(taps = this.round.budget): Promise<void> {
+    const { picture } = this.round;
+    const left = Object.fromEntries(
+      ['A', 'B'].map((group) => [group, stencilCells(stencilOf(group), picture.size)]),
+    );
+    for (let tap = 0; tap < taps; tap++)
+      for (const [i, { line }] of this.students.entries()) {
+        const cells = left[line.all('class').at(-1).group];
+        const [cell] = cells.splice(below(draw(3, this.#draws++), Math.max(1, cells.length)), 1);
+        if (cell !== undefined) await line.request('paint', { picture: picture.number, cell });
+        if (i % 10 === 0) await this.stage.clock.pass(100);
+      }
+    await this.stage.clock.pass(500);
+  }
+
+  heading(name: string | RegExp): Promise<void> {
+    return this.wall.getByRole('heading', { name }).waitFor();
+  }
+}

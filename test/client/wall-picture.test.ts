@@ -1,0 +1,82 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { paintArt } from '../../client/src/diagrams/canvas/cell-art.ts';
+import { CellBitmap } from '../../client/src/diagrams/canvas/cell-bitmap.ts';
+import { arrangeNodes } from '../../client/src/diagrams/stage/picture/node-columns.ts';
+import { REVEAL_END, revealMomentAt } from '../../client/src/pages/wall/canvas/reveal-timeline.ts';
+import { Sounds } from '../../client/src/pages/wall/canvas/sound/sounds.svelte.ts';
+
+afterEach(() => vi.unstubAllGlobals());
+
+/** The stage on a wall, in em. */
+const STAGE = { width: 52.5, height: 25.3 };
+
+test('the bitmap redraws only the cells that have changed', () => {
+  vi.stubGlobal('Path2D', Object);
+  const context = { setTransform: vi.fn(), clearRect: vi.fn(), fill: vi.fn() };
+  const canvas = Object.assign(document.createElement('canvas'), { getContext: () => context });
+  const bitmap = new CellBitmap(canvas);
+  bitmap.draw([['A'], [], [], ['B']].map(paintArt), 2, 100);
+  context.setTransform.mockClear();
+  bitmap.draw([['A'], ['B'], [], ['B']].map(paintArt), 2, 100);
+  expect(context.setTransform.mock.calls).toEqual([[5, 0, 0, 5, 75, 25]]);
+});
+
+test.each([
+  [12, true, 0.9],
+  [30, true, 0.9],
+  [120, false, 0.65],
+  [300, false, 0.5],
+])('%i nodes have a place each, with names: %s, in type of at least %f em', (count, isList, fontSize) => {
+  const nodes = Array.from({ length: count }, (_, i) => `n${i + 1}`);
+  const sections = [nodes.slice(0, 0.4 * count), nodes.slice(0.4 * count)].map((members, i) => ({
+    group: 'AB'[i],
+    title: 'AB'[i],
+    nodes: members,
+  }));
+  const columns = arrangeNodes(sections, STAGE, true);
+  const tiles = [...columns.tiles.values()];
+  expect(columns.isList).toBe(isList);
+  expect(columns.fontSize).toBeGreaterThanOrEqual(fontSize);
+  expect(new Set(tiles.map(({ left, top }) => `${left} ${top}`)).size).toBe(count);
+  expect(
+    tiles.filter(({ left, top, width, height }) => left + width > STAGE.width || top + height > STAGE.height),
+  ).toEqual([]);
+});
+
+test.each([0, 1, 20, 400])(
+  'a reveal counts up to %i from the first one, and is over in ten seconds',
+  (cases) => {
+    const moments = Array.from({ length: 201 }, (_, i) => revealMomentAt(50 * i, cases));
+    const counts = [...new Set(moments.flatMap(({ counted }) => counted ?? []))];
+    expect(counts.slice(0, 2)).toEqual([0, 1].slice(0, cases + 1));
+    expect(counts).toEqual(counts.toSorted((a, b) => a - b));
+    expect(counts.at(-1)).toBe(cases);
+    expect(moments).toContainEqual({ counted: null, isAnswerShown: false });
+    expect(moments.at(-1)).toEqual(REVEAL_END);
+  },
+);
+
+test('sounds are off until switched on, and a flood of strokes plays only a few', () => {
+  const start = vi.fn();
+  const parameter = { setValueAtTime: () => parameter, exponentialRampToValueAtTime: () => parameter };
+  const node = { frequency: parameter, gain: parameter, connect: () => node, start, stop: vi.fn() };
+  const context = { currentTime: 0, createOscillator: () => node, createGain: () => node, close: vi.fn() };
+  vi.stubGlobal('AudioContext', function () {
+    return context;
+  });
+  const sounds = new Sounds();
+  function strokesPlayedInOneSecond(): number {
+    start.mockClear();
+    for (let stroke = 0; stroke < 100; stroke++) {
+      context.currentTime += 0.01;
+      sounds.play('stroke');
+    }
+    return start.mock.calls.length;
+  }
+  expect(strokesPlayedInOneSecond()).toBe(0);
+  sounds.toggle();
+  expect(strokesPlayedInOneSecond()).toBeOneOf([8, 9]);
+  sounds.toggle();
+  expect(strokesPlayedInOneSecond()).toBe(0);
+  expect(context.close).toHaveBeenCalledOnce();
+});

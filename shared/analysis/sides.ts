@@ -1,11 +1,10 @@
 import { keysOf, lookUp } from '../base/table.ts';
-import { listText } from '../describe/lists.ts';
 import type { Simulation, World } from '../engine/api.ts';
 import type { NodeId } from '../sim/operation.ts';
 import { partName } from './part-name.ts';
 import type { SideReport, Situation } from './situation.ts';
 
-/** Longer names are counted instead. */
+/** Longer names are shortened. */
 const NAME_MAX = 16;
 
 /** Nodes that are drawn together. Those in no group have the empty name. */
@@ -14,8 +13,8 @@ export type NamedGroup = { readonly name: string; readonly nodes: readonly NodeI
 /** What a side can do about writes. */
 export type Ability = 'can' | 'partly' | 'not yet' | 'cannot';
 
-/** A side, or the part of one whose nodes cannot hear its leader. */
-export type SideView = SideReport & { readonly isStranded?: true };
+/** A side, or the part of one that is cut off from its leader, `unreachableLeader`. It lacks the engine's sentence. */
+export type SideView = Omit<SideReport, 'text'> & { readonly unreachableLeader?: NodeId };
 export type SituationView = Omit<Situation, 'sides'> & { readonly sides: readonly SideView[] };
 
 /**
@@ -39,12 +38,7 @@ export function withStranded(
     const groupsOf = (some: readonly string[]): readonly string[] =>
       side.groups.filter((group) => world.groups[group]?.some((node) => some.includes(node)));
     const near = nodes.filter((node) => !far.includes(node));
-    const stranded = {
-      state: 'electing',
-      leader: null,
-      text: `cannot reach the leader, ${leader}.`,
-      isStranded: true,
-    } as const;
+    const stranded = { state: 'electing', leader: null, unreachableLeader: leader } as const;
     return [
       { ...side, nodes: near, groups: groupsOf(near) },
       { ...side, ...stranded, nodes: far, groups: groupsOf(far) },
@@ -53,8 +47,11 @@ export function withStranded(
   return { ...situation, sides };
 }
 
-export function abilityOf({ state, isStranded }: Pick<SideView, 'state' | 'isStranded'>): Ability {
-  if (isStranded) return 'cannot';
+export function abilityOf({
+  state,
+  unreachableLeader,
+}: Pick<SideView, 'state' | 'unreachableLeader'>): Ability {
+  if (unreachableLeader !== undefined) return 'cannot';
   switch (state) {
     case 'quorum':
     case 'serving':
@@ -89,7 +86,10 @@ export function inOrder(sides: readonly SideView[], groups: readonly NamedGroup[
   return [...sides].sort((a, b) => placeOf(a) - placeOf(b));
 }
 
-/** A side by its groups, their parts or its nodes: `A`, `B2`, `n1`, `A and n4`; if that is too long, `7 nodes`. */
+/**
+ * A side by its groups, their parts or its nodes: `A`, `B2`, `A + n4` or `n1 + n2 + …`. No two sides have the same name,
+ * and a name has no comma or word, so it reads as one item in a list of any language.
+ */
 export function sideName(
   { nodes }: Pick<SideView, 'nodes'>,
   groups: readonly NamedGroup[],
@@ -111,6 +111,8 @@ export function sideName(
     );
     return isElsewhere || group.name === '' ? own : [group.name];
   });
-  const text = listText(names);
-  return text.length <= NAME_MAX ? text : `${nodes.length} ${nodes.length === 1 ? 'node' : 'nodes'}`;
+  const nameWith = (count: number): string =>
+    [...names.slice(0, count), ...(count < names.length ? ['…'] : [])].join(' + ');
+  const isShort = (count: number): boolean => nameWith(count).length <= NAME_MAX;
+  return nameWith([names.length, 3, 2].find(isShort) ?? 1);
 }

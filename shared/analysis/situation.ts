@@ -6,7 +6,7 @@ import type { Simulation, World } from '../engine/api.ts';
 import { membersOf } from '../sim/members.ts';
 import type { NodeId } from '../sim/operation.ts';
 import type { DataView, ReplicaView } from '../sim/protocol.ts';
-import type { KeyService, SideStatus } from '../systems/system.ts';
+import { latestVoters, type KeyService, type SideMember, type SideStatus } from '../systems/system.ts';
 import { keysOfWorkload } from '../workloads/workload.ts';
 import { distinctData } from '../engine/key-snapshot.ts';
 import { expectedReplicas } from '../engine/replicas.ts';
@@ -21,7 +21,12 @@ export type SideReport = SideStatus & {
   readonly parts: readonly string[];
   /** Where availability is by key: what clients here can do with each key that is in use. Empty elsewhere. */
   readonly keys: Readonly<Table<KeyService>>;
+  /** Null unless the side's state follows from its share of the voters. */
+  readonly votes: Votes | null;
 };
+
+/** The voting nodes on a side, and in the whole cluster. `areAllNodes`: every node has a vote. */
+export type Votes = { readonly here: number; readonly of: number; readonly areAllNodes: boolean };
 
 /** The whole cluster in one word. */
 export type Headline =
@@ -34,19 +39,19 @@ export type Headline =
   | 'conflicts';
 
 /**
- * The cluster in words, as the wall says it: computed from the nodes as they are, never from what the
+ * The state of the cluster: computed from the nodes as they are, never from what the
  * instructor did.
  */
 export type Situation = {
   readonly headline: Headline;
-  /** One plain sentence. */
-  readonly text: string;
   readonly sides: readonly SideReport[];
   /**
    * More than one side accepts writes: to the same key, where availability is by key. The headline's rule and
    * the scorecard's.
    */
   readonly isSplit: boolean;
+  /** How many sides do so. */
+  readonly rivals: number;
   /** Running nodes that take themselves for the leader: two at once is worth seeing. */
   readonly leaders: readonly NodeId[];
   /** Keys under which some replica holds more than one value. */
@@ -106,7 +111,7 @@ export function assess(simulation: Simulation): Situation {
     const parts = groups.map(
       (name) => partName({ name, nodes: lookUp(world.groups, name) ?? [] }, nodes, found) ?? name,
     );
-    return { ...status, nodes, groups, parts, keys: service };
+    return { ...status, nodes, groups, parts, keys: service, votes: votesOn(simulation, members, status) };
   });
   const leaders = header.nodes.filter((node) => views.get(node)?.role === 'leader');
   const compared = compareData(views, expectedReplicas(simulation), isBoxOffice(simulation));
@@ -116,15 +121,30 @@ export function assess(simulation: Simulation): Situation {
   const headline = pickHeadline(world, sides, rivals, conflicts, diverged);
   return {
     headline,
-    text: describe(headline, sides, rivals, conflicts, diverged),
     sides,
     isSplit: rivals > 1,
+    rivals,
     leaders,
     conflicts,
     diverged,
     ...compared,
     late: lateIn(world),
   };
+}
+
+function votesOn(
+  { header, plan }: Simulation,
+  members: readonly SideMember[],
+  { state }: SideStatus,
+): Votes | null {
+  const { system, knobs } = plan;
+  if (system.family !== 'majority' || system.judgeKey !== undefined) return null;
+  const initial = membersOf(header);
+  const voters = latestVoters(members, system.voters?.(initial, knobs) ?? initial);
+  const here = members.filter(({ node }) => voters.includes(node)).length;
+  // A system may count otherwise, as during a change of members.
+  if (2 * here > voters.length === (state === 'no-quorum')) return null;
+  return { here, of: voters.length, areAllNodes: voters.length === header.nodes.length };
 }
 
 /** Its students may sell against the rule, and a replica keeps only one buyer of a seat that was sold twice. */
@@ -198,29 +218,6 @@ function someOf(table: Readonly<Table<KeyService>>, keys: readonly string[]): Ta
 function takesWrites({ keys }: SideReport, key: string): boolean {
   const service = lookUp(keys, key);
   return service === 'read-write' || service === 'write';
-}
-
-function describe(
-  headline: Headline,
-  sides: readonly SideReport[],
-  rivals: number,
-  conflicts: number,
-  diverged: number,
-): string {
-  switch (headline) {
-    case 'split-brain':
-      return `${rivals} sides accept writes and cannot reach each other.`;
-    case 'healing':
-      return `The links are up, but replicas still differ on ${countKeys(diverged)}.`;
-    case 'conflicts':
-      return `${countKeys(conflicts)} ${conflicts === 1 ? 'holds' : 'hold'} conflicting values from concurrent writes.`;
-    default:
-      return sides.find((side) => side.state === headline)?.text ?? 'No node is running.';
-  }
-}
-
-function countKeys(count: number): string {
-  return count === 1 ? '1 key' : `${count} keys`;
 }
 
 type Sides = readonly (readonly NodeId[])[];

@@ -7,7 +7,7 @@ import type { SideStatus } from '../systems/system.ts';
 import { keysOfWorkload } from '../workloads/workload.ts';
 import { fatesOf } from './fates/fates.ts';
 import { idsWith } from './fates/model.ts';
-import { assess, type Headline } from './situation.ts';
+import { assess, type Headline, type Situation } from './situation.ts';
 
 /**
  * How the writes of a run have ended. `lost`: how many of the confirmed ones have that fate. A correct refusal is
@@ -31,6 +31,7 @@ export type SideSummary = {
 /** A cluster in so few words that a wall has room for thirty. */
 export type ClusterSummary = {
   readonly headline: Headline;
+  /** For programs that read the socket contract. Pages word the other fields. */
   readonly text: string;
   readonly conflicts: number;
   readonly sides: readonly SideSummary[];
@@ -42,11 +43,12 @@ const SHOWN_MAX = 16;
 
 /** `lost`: the number of lost writes, where it is known. Finding it takes far longer than the rest. */
 export function summarize(simulation: Simulation, lost = countLost(simulation)): ClusterSummary {
-  const { headline, text, conflicts, sides } = assess(simulation);
+  const situation = assess(simulation);
+  const { headline, conflicts, sides } = situation;
   const key = keysOfWorkload(simulation.plan.workload)[0];
   return {
     headline,
-    text,
+    text: englishText(situation),
     conflicts,
     sides: sides.map(({ groups, nodes, state }) => {
       return {
@@ -58,6 +60,15 @@ export function summarize(simulation: Simulation, lost = countLost(simulation)):
     }),
     writes: { ...endsOf(simulation), lost },
   };
+}
+
+function englishText({ headline, sides, rivals, conflicts, diverged }: Situation): string {
+  if (headline === 'split-brain') return `${rivals} sides accept writes and cannot reach each other.`;
+  if (headline === 'healing')
+    return `The links are up, but replicas still differ on ${diverged} ${diverged === 1 ? 'key' : 'keys'}.`;
+  if (headline === 'conflicts')
+    return `${conflicts} ${conflicts === 1 ? 'key holds' : 'keys hold'} conflicting values from concurrent writes.`;
+  return sides.find((side) => side.state === headline)?.text ?? 'No node is running.';
 }
 
 function endsOf({ world }: Simulation): Omit<Writes, 'lost'> {

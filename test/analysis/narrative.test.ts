@@ -8,9 +8,11 @@ import { score } from '../../shared/checker/scorecard.ts';
 import type { Command } from '../../shared/engine/command.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 import { CUT, GuidedRun, HEAL, request } from '../support/guided-run.ts';
+import { factText, verdictText } from '../../client/src/text/narrative/fact-text.ts';
+import { verdictOf } from '../../shared/analysis/narrative/verdict.ts';
 
 const storyOf = (run: GuidedRun) =>
-  chaptersOf(run.narrative.lines).map(({ phase, text }) => `${phase}: ${text}`);
+  chaptersOf(run.narrative.lines).map(({ phase, fact }) => `${phase}: ${factText(fact)}`);
 
 describe('the chapters of the three ready set-ups', () => {
   test('losing the quorum', () => {
@@ -54,7 +56,8 @@ describe('the chapters of the three ready set-ups', () => {
 });
 
 /** Checks what a line claims against the replicas and the history, and returns how many claims it made. */
-function verify({ simulation: { world } }: GuidedRun, { text }: Line): number {
+function verify({ simulation: { world } }: GuidedRun, { fact }: Line): number {
+  const text = factText(fact);
   const key = world.operations[0]?.key ?? '';
   const copies = world.nodes
     .map((node) => world.view(node).data[key]?.values ?? [])
@@ -136,7 +139,8 @@ test('a split brain lasts although the sides write the same value, and its outco
     .wait(1000);
   expect(run.text).toMatch(/^Split brain/);
   const outcome = run.give(HEAL).wait(8000).narrative.lines.at(-1);
-  expect(outcome.verdict).toEqual({ text: 'At the heal, B’s write replaced A’s.', tone: 'info' });
+  expect(verdictOf(outcome.fact)).toEqual({ kind: 'overwritten', winner: 'B', loser: 'A', tone: 'info' });
+  expect(verdictText(verdictOf(outcome.fact))).toBe('At the heal, B’s write replaced A’s.');
   run.give(request('n5', 'write', 'colour', 'blue')).wait(60_000);
   expect(run.narrative.lines.at(-1)).toBe(outcome);
 });
@@ -167,8 +171,9 @@ test('a second partition is not blamed for what the first one lost', () => {
     .wait(1000)
     .give(request('n3', 'add', 'cart', 'eggs'))
     .wait(1000);
-  expect(run.give(HEAL).wait(8000).narrative.lines.at(-1).verdict).toEqual({
-    text: '1 confirmed write was lost.',
+  expect(verdictOf(run.give(HEAL).wait(8000).narrative.lines.at(-1).fact)).toEqual({
+    kind: 'lost',
+    count: 1,
     tone: 'fail',
   });
   run
@@ -176,7 +181,7 @@ test('a second partition is not blamed for what the first one lost', () => {
     .wait(1000)
     .give(HEAL)
     .wait(8000);
-  expect(run.narrative.lines.at(-1).verdict.tone).toBe('ok');
+  expect(verdictOf(run.narrative.lines.at(-1).fact).tone).toBe('ok');
 });
 
 test('a node that moves to the minority does not take its confirmed writes along, also after a reload', () => {
@@ -188,7 +193,8 @@ test('a node that moves to the minority does not take its confirmed writes along
       request('n1', 'write', 'colour', 'red'),
     )
     .wait(4000);
-  const reloaded = () => narrate(NO_NARRATIVE, run.simulation, assess(run.simulation)).lines[0].text;
+  const reloaded = () =>
+    factText(narrate(NO_NARRATIVE, run.simulation, assess(run.simulation)).lines[0].fact);
   expect([run.text, reloaded()]).toEqual(
     Array(2).fill('A, without a quorum, confirmed 0 of 1 write; B confirmed 2 of 2 writes.'),
   );
@@ -209,7 +215,7 @@ test('the parts of a divided group are B1 and B2, on the scorecard too', () => {
     compileScript({ system: 'last-write-wins', seed: 1, nodes, groups, steps, until: 1000 }),
     1000,
   );
-  expect(narrative.lines.at(-1).text).toBe(
+  expect(factText(narrative.lines.at(-1).fact)).toBe(
     'The network is partitioned: A, B1, and B2 can write independently.',
   );
   expect(
@@ -217,6 +223,25 @@ test('the parts of a divided group are B1 and B2, on the scorecard too', () => {
       .sides.map(({ name }) => name)
       .sort(),
   ).toEqual(['A', 'A + B', 'B1', 'B2']);
+});
+
+test('a side of several parts has a name that reads as one item in a list, however many parts it has', () => {
+  const nodes = Array.from({ length: 14 }, (_, i) => `n${i + 1}`);
+  const textAfter = (groups: object, ...sides: string[][]) => {
+    const steps = sides.map((side) => ({
+      at: 100,
+      do: 'cut',
+      between: [side, nodes.filter((node) => !side.includes(node))],
+    }));
+    const script = compileScript({ system: 'last-write-wins', seed: 1, nodes, groups, steps, until: 1000 });
+    return factText(narrated(script, 1000).narrative.lines.at(-1).fact);
+  };
+  expect(textAfter({ A: nodes.slice(0, 5), B: nodes.slice(5) }, nodes.slice(0, 4), nodes.slice(4, 9))).toBe(
+    'The network is partitioned: A1, n5 + B1, and B2 can write independently.',
+  );
+  expect(textAfter({ A: nodes.slice(0, 2) }, nodes.slice(0, 8))).toBe(
+    'The network is partitioned: A + n3 + n4 + … and n9 + n10 + … can write independently.',
+  );
 });
 
 test('a quorum can be lost without a partition', () => {
@@ -247,7 +272,7 @@ test('a seat that students sell on both sides is a split brain and a conflict, o
   expect(
     chaptersOf(narrative.lines)
       .slice(1)
-      .map(({ text }) => text),
+      .map(({ fact }) => factText(fact)),
   ).toEqual([
     'Split brain: 2A has been sold on both sides.',
     'The network has healed, but 2A has more than one buyer.',

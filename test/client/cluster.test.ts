@@ -1,7 +1,7 @@
 import { fireEvent, render, screen } from '@testing-library/svelte';
 import { describe, expect, test, vi } from 'vitest';
 import LiveStage from '../../client/src/diagrams/stage/live/LiveStage.svelte';
-import { whyOf } from '../../client/src/diagrams/status/late.ts';
+import { situationText } from '../../client/src/diagrams/status/situation-text.ts';
 import { networkViewOf } from '../../client/src/diagrams/status/network-view.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import { assess } from '../../shared/analysis/situation.ts';
@@ -49,13 +49,14 @@ describe('the picture as data', () => {
     expect(networkViewOf(simulation, during)).toBe(during);
     expect([whole.bundles[0]?.waiting, assess(simulation).late]).toEqual([0, null]);
     simulation.apply({ seq: 2, at: 9000, command: { kind: 'heal', between: null }, ref: null });
-    const { late, text } = assess(simulation);
+    const situation = assess(simulation);
+    const { late } = situation;
     expect(late?.messages).toBe(during.bundles[0]?.waiting);
     expect(late?.retryIn).toBeGreaterThan(0);
-    expect(whyOf({ text, late: { messages: 4, retryIn: 2100 } })).toMatch(
+    expect(situationText({ ...situation, late: { messages: 4, retryIn: 2100 } })).toMatch(
       /4 messages still queued: next retry in 3 s\.$/,
     );
-    expect(whyOf({ text, late: { messages: 4, retryIn: 900 } })).not.toContain('wait');
+    expect(situationText({ ...situation, late: { messages: 4, retryIn: 900 } })).not.toContain('queued');
     simulation.advance(20_000);
     expect(networkViewOf(simulation, during).bundles[0]?.waiting).toBe(0);
   });

@@ -9,6 +9,7 @@ import { assess, type Situation } from '../../shared/analysis/situation.ts';
 import { Simulation } from '../../shared/engine/simulation.ts';
 import type { Command } from '../../shared/engine/command.ts';
 import { CUT_AB, HEADER } from './console-support.ts';
+import { situationText } from '../../client/src/diagrams/status/situation-text.ts';
 
 afterEach(cleanup);
 
@@ -40,7 +41,7 @@ test('masters on both sides are no split brain while no key is written on both',
 test('two sides that write the same key are', () => {
   const { situation } = halved('riak');
   expect(situation.headline).toBe('split-brain');
-  expect(situation.text).toMatch(/^2 sides accept writes/);
+  expect(situationText(situation)).toMatch(/^2 sides accept writes/);
 });
 
 test('what each side can do with which key is in words on the console and on the wall', () => {

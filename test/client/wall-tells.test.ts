@@ -3,7 +3,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import LiveStage from '../../client/src/diagrams/stage/live/LiveStage.svelte';
 import { versionsOf } from '../../client/src/diagrams/stage/marks/crowd-values.ts';
 import { groupsOf } from '../../client/src/diagrams/status/groups.ts';
-import { LineReader } from '../../client/src/live/line-reader.ts';
+import { LineReader, spokenLineOf } from '../../client/src/live/line-reader.ts';
 import { NewAddress } from '../../client/src/pages/wall/new-address.svelte.ts';
 import {
   writeAvailabilityOf,
@@ -184,7 +184,7 @@ describe('who can write', () => {
     const told = withStranded(assess(played.simulation), played.simulation);
     const { parts, why } = writeAvailabilityOf(told, groupsIn(played));
     expect(parts.at(-1)?.text).toBe(`${far} cannot.`);
-    expect(why).toMatch(`${far}: cannot reach the leader, ${leader}`);
+    expect(why).toMatch(`${far}: The leader, ${leader}, is out of reach.`);
   });
 });
 
@@ -236,10 +236,12 @@ test('people who hear the wall are told of a cut, what it does, and its end, eac
     Array.from({ length: 2 * seconds }).flatMap(
       () =>
         reader.read(
-          run
-            .give(...taps)
-            .wait(500)
-            .narrative.lines.at(-1),
+          spokenLineOf(
+            run
+              .give(...taps)
+              .wait(500)
+              .narrative.lines.at(-1),
+          ),
           run.simulation.now,
         ) ?? [],
     );

@@ -7,6 +7,7 @@ import { createSimulation } from '../../shared/engine/engines.ts';
 import type { OperationKind } from '../../shared/sim/operation.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 import { nextMove, type NextMove } from '../../shared/teaching/guidance/next-move.ts';
+import { factText } from '../../client/src/text/narrative/fact-text.ts';
 
 const LOOK_MS = 250;
 
@@ -48,7 +49,8 @@ export class GuidedRun {
   }
 
   get text(): string {
-    return this.narrative.lines.at(-1)?.text ?? '';
+    const line = this.narrative.lines.at(-1);
+    return line === undefined ? '' : factText(line.fact);
   }
 
   get move(): NextMove | null {
@@ -82,7 +84,7 @@ export class GuidedRun {
   /** Makes the suggested move and lets a second pass. */
   step(): void {
     const { move } = this;
-    if (this.simulation.now > 240_000) throw new Error(`stuck at: ${move?.hint}`);
+    if (this.simulation.now > 240_000) throw new Error(`stuck at: ${JSON.stringify(move)}`);
     this.give(...commandsOf(move)).wait(1000);
   }
 

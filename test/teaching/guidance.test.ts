@@ -8,6 +8,7 @@ import { suggestQuestion } from '../../shared/teaching/guidance/questions.ts';
 import { isSuggested } from '../../shared/teaching/guidance/topic.ts';
 import { Question } from '../../shared/teaching/question.ts';
 import { CUT, GuidedRun, HEAL, request } from '../support/guided-run.ts';
+import { moveHint } from '../../client/src/pages/console/guidance/move-text.ts';
 
 const ON_A = request('n1', 'write', 'colour', 'red');
 const ON_B = request('n3', 'write', 'colour', 'green');
@@ -148,7 +149,8 @@ test('the next move writes only where no student has, and with another value', (
   const run = new GuidedRun('last-write-wins', 'key-value').give(CUT);
   run.give(request('n2', 'write', 'motto', 'red')).wait(1000);
   expect(run.move).toMatchObject({
-    label: 'Write on B',
+    kind: 'write',
+    sides: ['B'],
     commands: [request('n3', 'write', 'motto', 'green')],
   });
 });
@@ -161,8 +163,8 @@ test.each(['bank', 'chat', 'lock', 'seats', 'stock', 'feed'])('the moves also wo
 test('before two carts meet, the guide asks for a removal', () => {
   const run = new GuidedRun('vector-clock', 'cart').give(request('n1', 'add', 'cart', 'figs')).wait(1000);
   run.followUntil('heal');
-  expect(run.move?.hint).toMatch(/remove an item/);
-  expect(run.give(request('n1', 'remove', 'cart', 'figs')).wait(1000).move?.hint).toMatch(
+  expect(moveHint(run.move)).toMatch(/remove an item/);
+  expect(moveHint(run.give(request('n1', 'remove', 'cart', 'figs')).wait(1000).move)).toMatch(
     /raise their phones/,
   );
 });

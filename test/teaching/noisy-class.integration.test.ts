@@ -7,6 +7,7 @@ import { NoisyClass, SETUPS } from '../support/noisy-class.ts';
 import * as oracle from '../support/noisy-oracle.ts';
 import { sweepCases, sweepSeeds } from '../support/sweep.ts';
 import type { Screen } from './virtual-class.ts';
+import { factText } from '../../client/src/text/narrative/fact-text.ts';
 
 const CLASSES = SETUPS.flatMap(({ id }) => [
   ...sweepSeeds(40, 2).map((seed) => [id, 4, seed] as const),
@@ -65,9 +66,9 @@ async function followGuide(noisy: NoisyClass): Promise<number[]> {
   const steps = [];
   for (let looks = 1; steps.filter((step) => step === 2).length < 8; looks++) {
     const { move } = noisy.guide;
-    expect(looks, `stuck at: ${move.hint}`).toBeLessThan(200);
+    expect(looks, `stuck at: ${JSON.stringify(move)}`).toBeLessThan(200);
     // A small class can fall silent with equal copies, and is then rightly asked for another write.
-    if (move.kind !== 'wait' && !(noisy.size === 4 && move.hint.startsWith('The copies match')))
+    if (move.kind !== 'wait' && !(noisy.size === 4 && move.kind === 'write' && move.doCopiesMatch))
       steps.push(STEPS.indexOf(move.kind));
     if ('commands' in move && looks % 6 === 0) await noisy.command(...move.commands);
     await noisy.play(250);
@@ -143,8 +144,8 @@ describe.each(CLASSES)('%s with %i tapping students (seed %i)', (setup, size, se
     const carts = world.nodes.flatMap((node) => world.view(node).data['cart']?.values ?? []);
     expect(judged).toEqual(expect.arrayContaining(oracle.undoneRemovals(world.operations, carts)));
 
-    const announced = narrative.lines.map(({ text }) =>
-      Number(/(\d+) confirmed writes? \w+ lost/.exec(text)?.[1] ?? 0),
+    const announced = narrative.lines.map(({ fact }) =>
+      Number(/(\d+) confirmed writes? \w+ lost/.exec(factText(fact))?.[1] ?? 0),
     );
     expect(lost.length === 0 ? Math.max(...announced) : announced.at(-1)).toBe(
       lost.length - narrative.lostBefore.length,

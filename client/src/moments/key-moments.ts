@@ -8,6 +8,8 @@ import { isLessonRef } from '../../../shared/teaching/cluster-progress.ts';
 import { t } from '../text/moments/messages.ts';
 import { describeCommand } from '../text/commands.ts';
 import { operationText } from '../text/operations.ts';
+import { factText } from '../text/narrative/fact-text.ts';
+import { verdictOf } from '../../../shared/analysis/narrative/verdict.ts';
 
 /** How a key moment is marked on the scrubber. Null: listed, but not marked. */
 export type KeyMomentSign =
@@ -89,18 +91,21 @@ export function momentsOf(entries: readonly Entry[]): KeyMoment[] {
 /** The turns of the narrator's story that no command marks already. */
 export function momentsOfStory(lines: readonly Line[]): KeyMoment[] {
   const signs = lines.map(signOf);
-  return lines.flatMap(({ at, text }, i) => {
+  return lines.flatMap(({ at, fact }, i) => {
     const sign = signs[i] ?? null;
-    return sign === null || sign === signs[i - 1] ? [] : [{ at, sign, node: null, text }];
+    return sign === null || sign === signs[i - 1] ? [] : [{ at, sign, node: null, text: factText(fact) }];
   });
 }
 
-function signOf({ phase, verdict, lacksQuorum }: Line): KeyMomentSign {
-  if (verdict !== undefined) return verdict.tone === 'fail' ? 'loss' : 'converged';
+function signOf({ phase, fact }: Line): KeyMomentSign {
+  const verdict = verdictOf(fact);
+  if (verdict !== null) return verdict.tone === 'fail' ? 'loss' : 'converged';
   if (phase === 'diverged') return 'divergence';
   if (phase === 'refused') return 'refusal';
   if (phase === 'conflict') return 'conflict';
-  return lacksQuorum === true ? 'no-quorum' : null;
+  if (fact.kind === 'some-down') return fact.rest === 'no-quorum' ? 'no-quorum' : null;
+  const lacksQuorum = fact.kind === 'abilities' && fact.groups.some(({ ability }) => ability === 'no-quorum');
+  return lacksQuorum ? 'no-quorum' : null;
 }
 
 export function momentOfLeader({ at, node, term }: Leadership): KeyMoment {

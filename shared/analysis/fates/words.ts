@@ -1,5 +1,5 @@
 import type { OperationRecord } from '../../sim/operation.ts';
-import { quotedRequest } from '../narrative/words.ts';
+import { quotedRequest } from '../../describe/quotes.ts';
 import type { Fate } from './model.ts';
 
 /** A write's fate in a sentence or two, for its phone, the judge and the replay. */

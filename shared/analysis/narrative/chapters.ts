@@ -1,11 +1,11 @@
 import type { Line, Phase } from './model.ts';
 
-/** A run of lines in one phase. `text` is the last of them, and `at` the moment that it describes. */
+/** A run of lines in one phase. `fact` is that of the last, and `at` the moment that it describes. */
 export type Chapter = Line & { readonly from: number };
 
 const PARTITIONED: readonly Phase[] = ['cut', 'refused', 'diverged'];
 
-/** The sentence that was true at a time; null before the first. */
+/** The line that was true at a time; null before the first. */
 export function lineAt(lines: readonly Line[], at: number): Line | null {
   return lines.findLast((line) => line.at <= at) ?? null;
 }

@@ -1,13 +1,16 @@
 import { canonical } from '../../base/json.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
+import { listText } from '../../describe/lists.ts';
 import { outcomeOf } from '../../describe/outcome.ts';
+import { quotedRequest, quotedValue } from '../../describe/quotes.ts';
 import { valuesOf } from '../../describe/values.ts';
 import type { Simulation } from '../../engine/api.ts';
-import { isWrite, type OperationRecord } from '../../sim/operation.ts';
+import { isWrite, type OperationRecord, type Stored } from '../../sim/operation.ts';
 import { damageOf } from '../find-damage.ts';
 import { heldBy } from '../observation.ts';
 import { isConfirmed, isSame, itemsOf, valuesAt } from './data.ts';
-import { heldText, quotedRequest, quotedValue, someOf } from './words.ts';
+
+const LISTED_MAX = 4;
 
 /** A run at its end. `operations` may include those of a cluster that it has replaced. */
 export type FinishedRun = {
@@ -136,7 +139,7 @@ function finalValue(runs: Runs): Contrast | null {
     const missing = itemsOf(was).filter((item) => !kept.includes(item));
     const ending =
       was.length > 1 && missing.length > 0
-        ? `, without ${someOf(missing.map(quotedValue))}`
+        ? `, without ${listText(missing.map(quotedValue), LISTED_MAX)}`
         : ` instead of ${was.length === now.length && was.length > 1 ? 'the original ones' : heldText(was)}`;
     return atEnd(runs, `${key} would have ended as ${heldText(now)}${ending}`);
   }
@@ -152,4 +155,11 @@ function readOf({ pairs }: Runs): Contrast | null {
   if (!isConfirmed(now)) return around(pair, `${now.node} could not have read ${now.key}`);
   const instead = isConfirmed(was) ? heldText(valuesOf(was.result)) : 'getting no value';
   return around(pair, `${now.node} would have read ${heldText(valuesOf(now.result))} instead of ${instead}`);
+}
+
+/** What a key holds: `“red”`, `nothing`, `2 conflicting versions`. */
+function heldText(values: readonly Stored[]): string {
+  const [only] = values;
+  if (only === undefined) return 'nothing';
+  return values.length === 1 ? quotedValue(only) : `${values.length} conflicting versions`;
 }

@@ -1,33 +1,14 @@
 import type { NodeId, Stored } from '../../sim/operation.ts';
 import type { Ability } from '../sides.ts';
+import type { Fact } from './facts.ts';
 
 /** The stage that a run is in. `refused` and `diverged` are the two ways in which a partition shows. */
 export type Phase = 'connected' | 'down' | 'cut' | 'refused' | 'diverged' | 'healed' | 'conflict' | 'merged';
 
-export const PHASE_TITLES: Readonly<Record<Phase, string>> = {
-  connected: 'Connected',
-  down: 'Nodes down',
-  cut: 'Cut',
-  refused: 'Unavailable',
-  diverged: 'Diverged',
-  healed: 'Healed',
-  conflict: 'Conflict',
-  merged: 'Merged',
-};
+/** One fact, true from `at` (virtual milliseconds) until the next line. */
+export type Line = { readonly at: number; readonly phase: Phase; readonly fact: Fact };
 
-/** One sentence, true from `at` (virtual milliseconds) until the next line. */
-export type Line = {
-  readonly at: number;
-  readonly phase: Phase;
-  readonly text: string;
-  /** Set once it is known what a fault did to the writes. */
-  readonly verdict?: Verdict;
-  /** Some running nodes have no quorum. */
-  readonly lacksQuorum?: boolean;
-};
-
-/** A line's conclusion, short enough for the wall's headline. */
-export type Verdict = { readonly text: string; readonly tone: 'ok' | 'info' | 'fail' };
+export type Statement = Omit<Line, 'at'>;
 
 /** One side of a partition. `values`: what most of its nodes hold under the partition's key. */
 export type PartitionSide = {

@@ -1,3 +1,4 @@
+import { equal } from '../../base/json.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { isCanvas } from '../../workloads/canvas.ts';
@@ -5,10 +6,10 @@ import { storedForOthers } from '../copies.ts';
 import { withStranded, type SituationView } from '../sides.ts';
 import type { Situation } from '../situation.ts';
 import { isConfirmed, valuesAt, writesIn } from './data.ts';
-import type { Line, Narrative, Partition } from './model.ts';
-import { healOutcome, lossVerdict, lostSince, mergeOutcome, uncertainOutcome } from './outcome.ts';
+import { writeAbilityOf, type CopiesFact } from './facts.ts';
+import type { Narrative, Partition, Statement } from './model.ts';
+import { healOutcome, lostSince, mergeOutcome, uncertainOutcome } from './outcome.ts';
 import { describePartition, endPartition, namedSides } from './partition.ts';
-import { abilityText, confirmedWritesWere, keysText, quotedValue, someOf, writeCount } from './words.ts';
 
 /** More than a replay has samples, so only a very long live class forgets its oldest lines. */
 const LINES_MAX = 4000;
@@ -18,11 +19,10 @@ type Cluster = {
   readonly situation: SituationView;
   readonly running: readonly NodeId[];
 };
-type Statement = Omit<Line, 'at'>;
 
 /**
  * Continues a narrative with the cluster's current state. Times never go back. The wall, the guide, screen readers, key
- * moments, the replay and the report all take their sentences from here.
+ * moments, the replay and the report all take their facts from here.
  */
 export function narrate(before: Narrative, simulation: Simulation, assessed: Situation): Narrative {
   const { now, world } = simulation;
@@ -45,10 +45,10 @@ function describeWhole(
   { lines, partition, conflictKey, lostBefore }: Narrative,
 ): Statement {
   const { simulation, situation, running } = cluster;
-  if (running.length === 0) return { phase: 'down', text: 'No node is running.' };
-  if (partition?.convergedAt === null) return { phase: 'healed', text: healingText(cluster, partition) };
+  if (running.length === 0) return { phase: 'down', fact: { kind: 'all-down' } };
+  if (partition?.convergedAt === null) return { phase: 'healed', fact: healingFact(cluster, partition) };
   if (conflictKey !== null && situation.conflicts > 0)
-    return { phase: 'conflict', text: conflictText(cluster, conflictKey) };
+    return { phase: 'conflict', fact: conflictFact(cluster, conflictKey) };
   const phase = lines.at(-1)?.phase;
   const isNews = partition?.convergedAt === simulation.now || phase === 'conflict';
   const isStanding =
@@ -56,16 +56,16 @@ function describeWhole(
   if (isNews || isStanding) {
     const lost = lostSince(simulation, lostBefore);
     const uncertain = lost.length === 0 ? uncertainOutcome(simulation) : null;
-    if (uncertain !== null) return { phase: conflictKey === null ? 'healed' : 'merged', ...uncertain };
-    if (conflictKey !== null) return { phase: 'merged', ...mergeOutcome(simulation, conflictKey, lost) };
-    if (partition !== null) return { phase: 'healed', ...healOutcome(simulation, partition, lost) };
+    if (uncertain !== null) return { phase: conflictKey === null ? 'healed' : 'merged', fact: uncertain };
+    if (conflictKey !== null) return { phase: 'merged', fact: mergeOutcome(simulation, conflictKey, lost) };
+    if (partition !== null) return { phase: 'healed', fact: healOutcome(simulation, partition, lost) };
   }
   return describeEveryday(cluster);
 }
 
 function say(narrative: Narrative, at: number, statement: Statement): Narrative {
   const last = narrative.lines.at(-1);
-  if (last?.phase === statement.phase && last.text === statement.text) return narrative;
+  if (last?.phase === statement.phase && equal(last.fact, statement.fact)) return narrative;
   return { ...narrative, lines: [...narrative.lines.slice(1 - LINES_MAX), { at, ...statement }] };
 }
 
@@ -94,50 +94,37 @@ function hasRivalBuyers({ simulation, situation }: Cluster): boolean {
   return simulation.plan.workload.id === 'seats' && situation.conflicts > 0;
 }
 
-function rivalBuyers({ situation: { conflictingKeys: seats } }: Cluster): string {
-  return `${someOf(seats)} ${seats.length === 1 ? 'has' : 'each have'} more than one buyer`;
+function healingFact(cluster: Cluster, partition: Partition): CopiesFact {
+  if (hasRivalBuyers(cluster))
+    return { kind: 'rival-buyers', seats: cluster.situation.conflictingKeys, isHealing: true };
+  const keys = openKeys(cluster, partition);
+  return isCanvas(cluster.simulation.header)
+    ? { kind: 'cells-differ', cells: keys.length }
+    : { kind: 'keys-differ', keys };
 }
 
-function healingText(cluster: Cluster, partition: Partition): string {
-  if (hasRivalBuyers(cluster)) return `The network has healed, but ${rivalBuyers(cluster)}.`;
-  return `The network has healed, but the copies of ${keysText(cluster.simulation, openKeys(cluster, partition))} still differ.`;
-}
-
-function conflictText(cluster: Cluster, key: string): string {
-  if (hasRivalBuyers(cluster)) return `The copies conflict: ${rivalBuyers(cluster)}.`;
-  if (isCanvas(cluster.simulation.header))
-    return 'The cells that were promised twice hold conflicting versions, which somebody must merge.';
-  const versions = valuesAt(cluster.simulation, key, cluster.running);
-  if (versions.length < 2) return `Some copies of ${key} hold conflicting versions.`;
-  const listed = versions.length > 2 ? '' : `, ${someOf(versions.map(quotedValue))}`;
-  return `The copies of ${key} hold ${versions.length} conflicting versions${listed}, which somebody must merge.`;
+function conflictFact(cluster: Cluster, key: string): CopiesFact {
+  const { simulation, situation, running } = cluster;
+  if (hasRivalBuyers(cluster))
+    return { kind: 'rival-buyers', seats: situation.conflictingKeys, isHealing: false };
+  if (isCanvas(simulation.header)) return { kind: 'cell-conflicts' };
+  return { kind: 'conflict', key, versions: valuesAt(simulation, key, running) };
 }
 
 function describeEveryday({ simulation, situation, running }: Cluster): Statement {
   const { world, plan } = simulation;
   const [side] = namedSides(simulation, situation);
-  const isKnown = side !== undefined && !plan.system.isExternal;
+  const ability = side === undefined || plan.system.isExternal ? null : writeAbilityOf(side);
   const down = world.nodes.filter((node) => !running.includes(node));
-  if (down.length > 0) {
-    const others = isKnown ? `, and the rest ${abilityText(side)}` : '';
-    const text = `${someOf(down)} ${down.length === 1 ? 'is' : 'are'} not running${others}.`;
-    return { phase: 'down', text, lacksQuorum: side?.lacksQuorum === true };
-  }
+  if (down.length > 0) return { phase: 'down', fact: { kind: 'some-down', down, rest: ability } };
   const phase = 'connected';
-  const all = running.length === 1 ? 'The only node is running' : `All ${running.length} nodes are connected`;
-  if (isKnown && side.ability !== 'can' && side.ability !== 'partly')
-    return { phase, text: `${all}, but the cluster ${abilityText(side)}.` };
+  const nodes = running.length;
+  if (ability !== null && ability !== 'can' && ability !== 'partly')
+    return { phase, fact: { kind: 'connected-unavailable', nodes, ability } };
   const confirmed = writesIn(simulation, 0, null).filter(isConfirmed).length;
-  if (confirmed === 0) return { phase, text: `${all}, and no write has been confirmed yet.` };
-  const lost = lostSince(simulation, []);
-  if (lost.length > 0)
-    return {
-      phase,
-      verdict: lossVerdict(lost),
-      text: `${all}, but ${confirmedWritesWere(lost.length)} lost.`,
-    };
+  const lost = confirmed === 0 ? 0 : lostSince(simulation, []).length;
   return {
     phase,
-    text: `${all}, and ${writeCount(confirmed)} ${confirmed === 1 ? 'has' : 'have'} been confirmed.`,
+    fact: lost > 0 ? { kind: 'connected-with-losses', nodes, lost } : { kind: 'connected', nodes, confirmed },
   };
 }

@@ -1,15 +1,13 @@
-import { sampleText } from '../../describe/lists.ts';
+import { equal } from '../../base/json.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
 import { isCanvas } from '../../workloads/canvas.ts';
 import { fatesOf } from '../fates/fates.ts';
 import { isConfirmed, writesIn } from './data.ts';
-import type { Line, Partition, Verdict } from './model.ts';
-import { confirmedWritesWere, LISTED_MAX, quotedRequest } from './words.ts';
+import { NAMED_MAX, type Losses, type OutcomeFact, type RequestSummary, type SentWrite } from './facts.ts';
+import type { Partition } from './model.ts';
 
 /* What a heal or a merge did to the class's writes. Every claim comes from their fates. */
-
-type Outcome = Required<Pick<Line, 'text' | 'verdict'>>;
 
 /** The lost writes, apart from those that were known before. */
 export function lostSince(simulation: Simulation, known: readonly string[]): OperationRecord[] {
@@ -18,67 +16,28 @@ export function lostSince(simulation: Simulation, known: readonly string[]): Ope
   return simulation.world.operations.filter(({ id }) => fates.get(id)?.fate === 'lost' && !old.has(id));
 }
 
-export function lossVerdict(lost: readonly OperationRecord[]): Verdict {
-  return { text: `${confirmedWritesWere(lost.length)} lost.`, tone: 'fail' };
-}
-
 /** Null if every confirmed write is accounted for. Only then may an outcome say that none was lost. */
-export function uncertainOutcome(simulation: Simulation): Outcome | null {
+export function uncertainOutcome(simulation: Simulation): OutcomeFact | null {
   const fates = fatesOf(simulation);
   const { length } = simulation.world.operations.filter(
     (one) => fates.get(one.id)?.fate === 'unknown' && isConfirmed(one),
   );
-  if (length === 0) return null;
-  return {
-    verdict: { text: 'Some writes are unaccounted for.', tone: 'info' },
-    text: `The network is connected, but we can’t tell whether ${confirmedWritesWere(length)} kept.`,
-  };
-}
-
-function lossList({ header }: Simulation, lost: readonly OperationRecord[]): string {
-  return isCanvas(header) ? '' : `: ${sampleText(lost.map(quotedRequest), LISTED_MAX)}`;
+  return length === 0 ? null : { kind: 'unaccounted', writes: length };
 }
 
 export function healOutcome(
   simulation: Simulation,
   partition: Partition,
   lost: readonly OperationRecord[],
-): Outcome {
-  if (lost.length > 0) {
-    const text = `After the heal, ${confirmedWritesWere(lost.length)} lost${lossList(simulation, lost)}.`;
-    return { verdict: lossVerdict(lost), text };
-  }
-  if (partition.key === null) {
-    const text = 'The network has healed, and nobody wrote during the partition.';
-    return { verdict: { text: 'Healed. Nothing was tested.', tone: 'info' }, text };
-  }
+): OutcomeFact {
+  if (lost.length > 0) return { kind: 'lost', losses: lossesOf(simulation, lost) };
+  if (partition.key === null) return { kind: 'untested' };
   const [replacement] = replacementsIn(simulation, partition);
-  if (partition.isSplitBrain) return splitBrainOutcome(replacement, partition);
-  const verdict = { text: 'Healed. No confirmed write was lost.', tone: 'ok' } as const;
-  if (replacement === undefined)
-    return { verdict, text: 'After the heal, the copies caught up, and no confirmed write was lost.' };
-  const { write, cause } = replacement;
-  const late = cause === undefined ? 'an unconfirmed write' : signed(cause, partition);
-  return {
-    verdict,
-    text: `After the heal, ${late} arrived late and replaced ${signed(write, partition)}. Nothing was lost.`,
-  };
-}
-
-function splitBrainOutcome(replacement: Replacement | undefined, partition: Partition): Outcome {
-  if (replacement?.cause === undefined)
-    return {
-      verdict: { text: 'The split brain is over.', tone: 'info' },
-      text: 'After the heal, the copies agreed. Until then, the sides could give different answers.',
-    };
-  const { write, cause } = replacement;
-  return {
-    verdict: {
-      text: `At the heal, ${senderOf(cause, partition)}’s write replaced ${senderOf(write, partition)}’s.`,
-      tone: 'info',
-    },
-    text: `After the heal, ${signed(cause, partition)} replaced ${signed(write, partition)}, as it would on one copy. The harm came earlier: the sides could give different answers.`,
-  };
+  if (replacement === undefined) return { kind: partition.isSplitBrain ? 'split-brain-over' : 'caught-up' };
+  const replaced = sentWrite(replacement.write, partition);
+  const cause = replacement.cause === undefined ? null : sentWrite(replacement.cause, partition);
+  if (!partition.isSplitBrain) return { kind: 'late-write', late: cause, replaced };
+  return cause === null ? { kind: 'split-brain-over' } : { kind: 'overwritten', winner: cause, replaced };
 }
 
 /** `cause`: undefined if it was one of several writes that had timed out. */
@@ -103,24 +62,31 @@ export function replacementsIn(
   });
 }
 
-export function mergeOutcome(simulation: Simulation, key: string, lost: readonly OperationRecord[]): Outcome {
-  const merged = `The versions of ${isCanvas(simulation.header) ? 'the cells' : key} were merged`;
-  if (lost.length === 0)
-    return {
-      verdict: { text: 'Merged, and no write was lost.', tone: 'ok' },
-      text: `${merged}, and no confirmed write was lost.`,
-    };
-  const loss = `${confirmedWritesWere(lost.length)} lost`;
+export function mergeOutcome(
+  simulation: Simulation,
+  key: string,
+  lost: readonly OperationRecord[],
+): OutcomeFact {
   return {
-    verdict: { text: `Merged, but ${loss}.`, tone: 'fail' },
-    text: `${merged}, and ${loss}${lossList(simulation, lost)}.`,
+    kind: 'merged',
+    key: isCanvas(simulation.header) ? null : key,
+    losses: lossesOf(simulation, lost),
   };
 }
 
-function senderOf({ node }: OperationRecord, { sides }: Partition): string {
-  return sides.find(({ nodes }) => nodes.includes(node))?.name ?? node;
+function lossesOf({ header }: Simulation, lost: readonly OperationRecord[]): Losses {
+  const examples: RequestSummary[] = [];
+  for (const request of isCanvas(header) ? [] : lost.map(summaryOf))
+    if (examples.length < NAMED_MAX && !examples.some((other) => equal(other, request)))
+      examples.push(request);
+  return { count: lost.length, examples };
 }
 
-function signed(write: OperationRecord, partition: Partition): string {
-  return `${quotedRequest(write)} from ${senderOf(write, partition)}`;
+function sentWrite(write: OperationRecord, { sides }: Partition): SentWrite {
+  const side = sides.find(({ nodes }) => nodes.includes(write.node))?.name ?? write.node;
+  return { request: summaryOf(write), side };
+}
+
+function summaryOf({ kind, key, value, to }: OperationRecord): RequestSummary {
+  return { kind, key, value, ...(to !== undefined && { to }) };
 }

@@ -1,15 +1,14 @@
 import { groupBy } from '../../checker/history.ts';
 import { outcomeOf } from '../../describe/outcome.ts';
 import type { FailureCause } from '../../describe/failure.ts';
-import { listText } from '../../describe/lists.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { partitionId } from '../../engine/snapshot-log.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import { isCanvas } from '../../workloads/canvas.ts';
 import { abilityOf, disjointGroups, inOrder, sideName, type SituationView } from '../sides.ts';
 import { isConfirmed, valuesAt, writesIn } from './data.ts';
-import type { Line, Partition, PartitionSide } from './model.ts';
-import { abilityText, LISTED_MAX, sidesText, keysText, writeCount } from './words.ts';
+import { NAMED_MAX, writeAbilityOf, type PartitionFact, type SplitBrainFact } from './facts.ts';
+import type { Partition, PartitionSide, Statement } from './model.ts';
 
 /** Answers of the application, which say nothing about availability. */
 export const ANSWERS: readonly FailureCause[] = [
@@ -24,14 +23,13 @@ export const ANSWERS: readonly FailureCause[] = [
 const STALLED_MS = 3000;
 
 type Side = Omit<PartitionSide, 'values'>;
-type Said = Omit<Line, 'at'>;
 
-/** A partition that still lasts, and the sentence about it. `knownFrom`: its start, if it was seen before. */
+/** A partition that still lasts, and the main fact about it. `knownFrom`: its start, if it was seen before. */
 export function describePartition(
   simulation: Simulation,
   situation: SituationView,
   knownFrom: number | null,
-): Said & { readonly partition: Partition } {
+): Statement & { readonly partition: Partition } {
   const named = namedSides(simulation, situation);
   const { from, countedFrom } = periodOf(simulation, knownFrom);
   const writes = writesIn(simulation, countedFrom, null);
@@ -55,11 +53,10 @@ export function describePartition(
     convergedAt: null,
   };
   if (partition.isSplitBrain)
-    return { partition, phase: 'diverged', text: divergedText(simulation, sides, contested, confirmed) };
+    return { partition, phase: 'diverged', fact: splitBrainFact(simulation, sides, contested, confirmed) };
   if (refused !== undefined)
-    return { partition, phase: 'refused', text: refusedText(sides, writes, simulation.now) };
-  const lacksQuorum = sides.some((side) => side.lacksQuorum);
-  return { partition, phase: 'cut', text: cutText(simulation, sides, situation.isSplit), lacksQuorum };
+    return { partition, phase: 'refused', fact: refusedFact(sides, writes, simulation.now) };
+  return { partition, phase: 'cut', fact: cutFact(simulation, sides, situation.isSplit) };
 }
 
 /** Ends a partition, including the writes between the last sample and the heal. */
@@ -138,54 +135,56 @@ function contestedKeys(
   });
 }
 
-function divergedText(
-  simulation: Simulation,
+function splitBrainFact(
+  { header }: Simulation,
   sides: readonly PartitionSide[],
   keys: readonly string[],
   confirmed: readonly OperationRecord[],
-): string {
+): SplitBrainFact {
+  if (confirmed.every(({ kind }) => kind === 'reserve'))
+    return isCanvas(header)
+      ? { kind: 'promised-twice', cells: keys.length, sides: sides.length }
+      : { kind: 'sold-twice', seats: keys, sides: sides.length };
   const [key = ''] = keys;
-  if (confirmed.every(({ kind }) => kind === 'reserve')) {
-    const where = sides.length === 2 ? 'both sides' : 'more than one side';
-    return `Split brain: ${keysText(simulation, keys)} ${keys.length === 1 ? 'has' : 'have'} been ${isCanvas(simulation.header) ? 'promised' : 'sold'} on ${where}.`;
-  }
-  const writers = writersOf(key, sides, confirmed);
-  if (writers.length > LISTED_MAX)
-    return `Split brain: ${writers.length} sides have each confirmed their own writes to ${key}.`;
-  const counts = writers.map(({ name, nodes }, i) => {
-    const { length } = confirmed.filter((write) => write.key === key && nodes.includes(write.node));
-    return `${name} confirmed ${i === 0 ? `${writeCount(length)} to ${key}` : length}`;
-  });
-  return `Split brain: ${listText(counts)}, each without asking the other${writers.length > 2 ? 's' : ''}.`;
+  const writers = writersOf(key, sides, confirmed).map(({ name, nodes }) => ({
+    side: name,
+    confirmed: confirmed.filter((write) => write.key === key && nodes.includes(write.node)).length,
+  }));
+  return { kind: 'diverged', key, writers };
 }
 
-function refusedText(sides: readonly Side[], writes: readonly OperationRecord[], now: number): string {
+function refusedFact(sides: readonly Side[], writes: readonly OperationRecord[], now: number): PartitionFact {
   // Left out: correct refusals, such as a seat that is taken, and writes that are about to be confirmed.
   const counted = writes.filter(
     (write) => isConfirmed(write) || isUnserved(write, canWrite(sideOf(write, sides)) ? now : Infinity),
   );
   const parties =
-    sides.length <= LISTED_MAX
+    sides.length <= NAMED_MAX
       ? sides.map((side) => [side])
       : [sides.filter((side) => !canWrite(side)), sides.filter(canWrite)];
-  const clauses = parties.flatMap((party) => {
+  const tallies = parties.map((party) => {
     const own = counted.filter((write) => sideOf(write, party) !== undefined);
-    const quorum = party.every(({ lacksQuorum }) => lacksQuorum) ? ', without a quorum,' : '';
-    const share = `${own.filter(isConfirmed).length} of ${writeCount(own.length)}`;
-    return own.length === 0 ? [] : [`${sidesText(party)}${quorum} confirmed ${share}`];
+    return {
+      sides: namesOf(party),
+      lacksQuorum: party.every(({ lacksQuorum }) => lacksQuorum),
+      confirmed: own.filter(isConfirmed).length,
+      writes: own.length,
+    };
   });
-  return `${clauses.join('; ')}.`;
+  return { kind: 'refused', tallies: tallies.filter((tally) => tally.writes > 0) };
 }
 
-function cutText({ plan }: Simulation, sides: readonly Side[], isSplit: boolean): string {
-  if (sides.length < 2)
-    return 'Some links are cut, but the running nodes are still connected through the others.';
-  // Nobody knows what a student's program can do.
-  if (plan.system.isExternal) return `The network is partitioned into ${sidesText(sides)}.`;
-  const clauses = [...new Set(sides.map(abilityText))].map((ability) => {
-    const alike = sides.filter((side) => abilityText(side) === ability);
-    const isRival = isSplit && alike.length > 1 && alike[0]?.ability === 'can';
-    return `${sidesText(alike)} ${ability}${isRival ? ' independently' : ''}`;
+function cutFact({ plan }: Simulation, sides: readonly Side[], isSplit: boolean): PartitionFact {
+  if (sides.length < 2) return { kind: 'links-cut' };
+  if (plan.system.isExternal) return { kind: 'partitioned', sides: namesOf(sides) };
+  const groups = [...new Set(sides.map(writeAbilityOf))].map((ability) => {
+    const alike = sides.filter((side) => writeAbilityOf(side) === ability);
+    const areRivals = isSplit && alike.length > 1 && ability === 'can';
+    return { sides: namesOf(alike), ability: areRivals ? ('independent' as const) : ability };
   });
-  return `The network is partitioned: ${clauses.join(clauses.length === 2 ? ', and ' : '; ')}.`;
+  return { kind: 'abilities', groups };
+}
+
+function namesOf(sides: readonly Side[]): string[] {
+  return sides.map(({ name }) => name);
 }

@@ -1,6 +1,5 @@
 import { isConfirmed, isSame, itemsOf, valuesAt } from '../../analysis/narrative/data.ts';
 import type { Narrative, Partition } from '../../analysis/narrative/model.ts';
-import { sidesText } from '../../analysis/narrative/words.ts';
 import type { Situation } from '../../analysis/situation.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { ClusterCommand } from '../../sim/command.ts';
@@ -17,20 +16,28 @@ import {
 } from './attempts.ts';
 import { comparisonState } from './comparison.ts';
 import { areSeparated } from './layout.ts';
-import { guidanceWords as words } from './words.ts';
 import { isMergeable } from '../merge/conflict.ts';
 
-/** What the teacher could do now. `hint` says why, or what to ask of the class instead. */
-export type NextMove = { readonly hint: string } &
-  /** The dashboard has its own controls for these. `again`: the class has seen a partition through to its end. */
-  (
-    | { readonly kind: 'wait' | 'cut' | 'heal' | 'merge' | 'again' }
-    | {
-        readonly kind: 'write' | 'compare' | 'read' | 'restore';
-        readonly label: string;
-        readonly commands: readonly ClusterCommand[];
-      }
-  );
+/** The names of the sides on which a move acts, unless it acts on both of two. */
+export type TargetSides = readonly string[] | 'both';
+
+/** A move for which the dashboard has no control of its own. */
+export type CommandMove = { readonly commands: readonly ClusterCommand[] } & (
+  | { readonly kind: 'write'; readonly sides: TargetSides; readonly doCopiesMatch: boolean }
+  | { readonly kind: 'compare'; readonly sides: TargetSides }
+  | { readonly kind: 'read'; readonly key: string }
+  | { readonly kind: 'restore' }
+);
+
+/** What the teacher could do now. */
+export type NextMove =
+  /** `again`: the class has seen a partition through to its end. */
+  | { readonly kind: 'cut' | 'merge' | 'again' }
+  /** `couldRemove`: removing an item first would make the merge a dilemma. */
+  | { readonly kind: 'heal'; readonly couldRemove: boolean }
+  | { readonly kind: 'wait'; readonly reason: 'election' | 'write' | 'read' | 'catch-up' }
+  | { readonly kind: 'wait'; readonly reason: 'retransmission'; readonly seconds: number }
+  | CommandMove;
 
 /** A press writes on at most this many sides. */
 const WRITERS_MAX = 3;
@@ -46,15 +53,13 @@ export function nextMove(
   const { partition } = narrative;
   if (partition?.until === null) return duringPartition(simulation, partition);
   const restoring = restoreCommands(simulation);
-  if (restoring.length > 0) return { kind: 'restore', ...words.restore, commands: restoring };
+  if (restoring.length > 0) return { kind: 'restore', commands: restoring };
   const catchingUp = partition === null ? null : afterHeal(simulation, situation, partition);
   if (catchingUp !== null) return catchingUp;
   if (partition !== null && situation.conflictingKeys.some((key) => isMergeable(simulation, key)))
-    return { kind: 'merge', hint: words.merge };
+    return { kind: 'merge' };
   if (simulation.world.nodes.length < 2) return null;
-  return partition === null || partition.key === null
-    ? { kind: 'cut', hint: words.cut }
-    : { kind: 'again', hint: words.again };
+  return { kind: partition === null || partition.key === null ? 'cut' : 'again' };
 }
 
 function restoreCommands({ world }: Simulation): ClusterCommand[] {
@@ -69,17 +74,17 @@ function restoreCommands({ world }: Simulation): ClusterCommand[] {
 function duringPartition(simulation: Simulation, partition: Partition): NextMove {
   const isEarly = simulation.now - partition.from < PATIENCE_MS;
   if (isEarly && partition.sides.some(({ ability }) => ability === 'not yet'))
-    return { kind: 'wait', hint: words.electing };
+    return { kind: 'wait', reason: 'election' };
   const key = focusKey(simulation, partition);
   const attempts = attemptsIn(simulation, partition, key).slice(0, WRITERS_MAX);
   const write = writeMove(simulation, key, attempts);
   if (write !== null) return write;
-  if (attempts.some(({ state }) => state === 'pending')) return { kind: 'wait', hint: words.pending };
+  if (attempts.some(({ state }) => state === 'pending')) return { kind: 'wait', reason: 'write' };
   const compare = key === null ? null : compareMove(simulation, key, attempts);
   return (
     compare ?? {
       kind: 'heal',
-      hint: couldRemove(simulation, partition, attempts) ? words.remove : words.heal,
+      couldRemove: couldRemove(simulation, partition, attempts),
     }
   );
 }
@@ -101,9 +106,7 @@ function writeMove(
   const writers = isStuck ? attempts.slice(0, 1) : attempts.filter(({ state }) => state === 'untried');
   const commands = writeCommands(simulation, key, attempts, writers);
   if (commands.length === 0) return null;
-  const where = placeOf(writers, attempts);
-  const hint = isStuck ? words.write.same(where) : words.write.hint(where);
-  return { kind: 'write', label: words.write.label(where), hint, commands };
+  return { kind: 'write', sides: targetsOf(writers, attempts), doCopiesMatch: isStuck, commands };
 }
 
 function compareMove(simulation: Simulation, key: string, attempts: readonly Attempts[]): NextMove | null {
@@ -111,7 +114,7 @@ function compareMove(simulation: Simulation, key: string, attempts: readonly Att
     return null;
   const state = comparisonState(simulation, attempts, key);
   if (state === 'tried') return null;
-  if (state === 'pending') return { kind: 'wait', hint: words.compare.pending };
+  if (state === 'pending') return { kind: 'wait', reason: 'read' };
   const writers = holdSame(simulation, key, attempts) ? attempts.slice(0, 1) : [];
   const commands = [
     ...writeCommands(simulation, key, attempts, writers),
@@ -120,12 +123,11 @@ function compareMove(simulation: Simulation, key: string, attempts: readonly Att
       key,
     ),
   ];
-  const where = placeOf(attempts, attempts);
-  return { kind: 'compare', label: words.compare.label(where), hint: words.compare.hint(where), commands };
+  return { kind: 'compare', sides: targetsOf(attempts, attempts), commands };
 }
 
-function placeOf(some: readonly Attempts[], all: readonly Attempts[]): string {
-  return some.length === 2 && all.length === 2 ? words.bothSides : sidesText(some.map(({ side }) => side));
+function targetsOf(some: readonly Attempts[], all: readonly Attempts[]): TargetSides {
+  return some.length === 2 && all.length === 2 ? 'both' : some.map(({ side }) => side.name);
 }
 
 /** Every side has confirmed a write, so one more would be enough to set the copies apart. */
@@ -179,14 +181,15 @@ function afterHeal(simulation: Simulation, { late }: Situation, partition: Parti
   const { key, sides, convergedAt } = partition;
   if (convergedAt !== null && !mayStillArrive(simulation, late, partition)) return null;
   const until = partition.until ?? now;
-  if (late !== null) return { kind: 'wait', hint: words.retransmitting(Math.ceil(late.retryIn / 1000)) };
-  if (now - until < CATCH_UP_MS) return { kind: 'wait', hint: words.catchingUp };
+  if (late !== null)
+    return { kind: 'wait', reason: 'retransmission', seconds: Math.max(1, Math.ceil(late.retryIn / 1000)) };
+  if (now - until < CATCH_UP_MS) return { kind: 'wait', reason: 'catch-up' };
   const read = world.operations.find(
     (one) => one.kind === 'read' && one.key === key && one.invoked >= until + CATCH_UP_MS,
   );
   if (read !== undefined)
-    return now - read.invoked < CATCH_UP_MS ? { kind: 'wait', hint: words.catchingUp } : null;
+    return now - read.invoked < CATCH_UP_MS ? { kind: 'wait', reason: 'catch-up' } : null;
   if (key === null) return null;
   const commands = readCommands(sides.slice(0, WRITERS_MAX), key);
-  return { kind: 'read', label: words.read.label(key), hint: words.read.hint, commands };
+  return { kind: 'read', key, commands };
 }

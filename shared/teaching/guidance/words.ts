@@ -1,34 +1,4 @@
-/** The suggested moves. The class may see these on a mirrored screen, so they give no outcome away. */
-export const guidanceWords = {
-  cut: 'Let the class write a little, then cut the network.',
-  again: 'Drag back to discuss what happened, or cut again.',
-  electing: 'A side is electing a leader. This takes a few seconds.',
-  bothSides: 'both sides',
-  write: {
-    label: (where: string): string => `Write on ${where}`,
-    hint: (where: string): string => `Ask students on ${where} to write, or do it for them.`,
-    same: (where: string): string =>
-      `The copies match. Ask a student on ${where} to change theirs, or do it for them.`,
-  },
-  compare: {
-    label: (where: string): string => `Read on ${where}`,
-    hint: (where: string): string =>
-      `Ask students on ${where} to read, or do it for them. Do they get the same answer?`,
-    pending: 'A read is still waiting for its answer.',
-  },
-  pending: 'A write is still waiting for its answer.',
-  heal: 'Have the class raise their phones and compare, then heal the network.',
-  remove: 'Ask one student to remove an item that both sides hold, then heal the network.',
-  retransmitting: (seconds: number): string =>
-    `Messages that the partition held up will be sent again in ${Math.max(1, seconds)} s.`,
-  catchingUp: 'The replicas are catching up.',
-  read: {
-    label: (key: string): string => `Read ${key} on each side`,
-    hint: 'Some systems repair a copy only when somebody reads it.',
-  },
-  merge: 'Start a merge: every student proposes a result, and you write the class’s choice.',
-  restore: { label: 'Bring the nodes back', hint: 'Let the class try a write first.' },
-} as const;
+/* The guide's questions and their rulings are stored with the class and exported, so they stay English. */
 
 export const questionWords = {
   whoCanWrite: 'During the partition, which writes will be confirmed?',

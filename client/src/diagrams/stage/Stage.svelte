@@ -105,7 +105,8 @@
   style:font-size="{layout.scale}em"
 >
   <div class="field" bind:this={field}>
-    <div class="picture" role="img" aria-label={describeScene(scene)}>
+    <!-- A scene is worded in shared/scene, for lessons too, so it stays English. -->
+    <div class="picture" lang="en" role="img" aria-label={describeScene(scene)}>
       <Backdrop {elements} {layout} {network} showsSets={showsVerdicts} />
       {#each elements.regions as { name, label }, i (i)}
         {#if name !== null}
@@ -182,7 +183,7 @@
     {@render overlay?.(layout)}
   </div>
   {#if scene.versions !== null}
-    <div aria-hidden="true" style:visibility={showsVerdicts ? null : 'hidden'}>
+    <div lang="en" aria-hidden="true" style:visibility={showsVerdicts ? null : 'hidden'}>
       <VersionTableView table={scene.versions} />
     </div>
   {/if}

@@ -10,7 +10,7 @@
   import type { Headline, SideReport, Situation } from '../../../../shared/analysis/situation.ts';
   import KeyServices from './KeyServices.svelte';
   import { headlineTones as tones } from './tones.ts';
-  import { whyOf } from './late.ts';
+  import { sideStateText, situationText } from './situation-text.ts';
   import { t } from './messages.ts';
   import { sentence } from '../../text/format.ts';
   import { sideName } from '../../text/faults.ts';
@@ -58,14 +58,16 @@
     <strong>{title}</strong>
   </p>
   <p class="text">
-    {minority === undefined ? whyOf(situation) : `${sideName(minority)}: ${sentence(minority.text)}`}
+    {minority === undefined
+      ? situationText(situation)
+      : t('namedSide', { side: sideName(minority), state: sideStateText(minority) })}
   </p>
   <ul>
     {#each shown as side (side.nodes.join(' '))}
       {@const SideMark = markOf(side)}
       <li class={tones[side.state]} title={sentence(side.text)}>
         {#each side.groups as group (group)}<GroupShape {group} size={18} />{/each}
-        <span class="name">{sideName(side)}</span>
+        <span class="name" translate="no">{sideName(side)}</span>
         <span class="count tabular">{t('status.nodes', { count: side.nodes.length })}</span>
         <span class="state"><SideMark size={15} aria-hidden="true" />{t(`headline.${side.state}`)}</span>
         {#if side.leader !== null}

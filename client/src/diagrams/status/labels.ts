@@ -2,14 +2,11 @@ import { t as common } from '../../text/messages.ts';
 import { groupName } from '../../text/names.ts';
 import { t } from './messages.ts';
 
-const ROLES = ['leader', 'follower', 'candidate', 'pre-candidate', 'client', 'rollback', 'startup'] as const;
-
 export function groupLabel(name: string): string {
   return name === '' ? common('noGroup') : groupName(name);
 }
 
 /** Roles that only one system has are shown as its protocol names them. */
 export function roleLabel(role: string): string {
-  const known = ROLES.find((one) => one === role);
-  return known === undefined ? role : t(`role.${known}`);
+  return t.lookUp(`role.${role}`) ?? role;
 }

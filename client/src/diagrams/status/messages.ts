@@ -68,4 +68,27 @@ export const t = defineMessages({
   'styles.answer': 'reply',
   'styles.client': 'client',
   'styles.reset': 'reset',
+
+  'situation.split-brain': '{rivals} sides accept writes and cannot reach each other.',
+  'situation.healing':
+    'The links are up, but replicas still differ on {diverged, plural, one {# key} other {# keys}}.',
+  'situation.conflicts':
+    '{conflicts, plural, one {# key holds} other {# keys hold}} conflicting values from concurrent writes.',
+  'situation.down': 'No node is running.',
+
+  namedSide: '{side}: {state}',
+  'votes.quorum':
+    '{here} of {areAllNodes, select, true {{of, plural, one {# node} other {# nodes}}} other {{of, plural, one {# voter} other {# voters}}}}: a majority. Writes are accepted; {leader} leads.',
+  'votes.electing':
+    '{here} of {areAllNodes, select, true {{of, plural, one {# node} other {# nodes}}} other {{of, plural, one {# voter} other {# voters}}}}: a majority, but no leader yet.',
+  'votes.no-quorum':
+    '{here} of {areAllNodes, select, true {{of, plural, one {# node} other {# nodes}}} other {{of, plural, one {# voter} other {# voters}}}}: no majority ({needed} needed).',
+  'side.quorum': 'Enough nodes are reachable, so writes are accepted.',
+  sideWithLeader: 'Writes are accepted; {leader} leads.',
+  'side.electing': 'There is no leader yet.',
+  'side.no-quorum': 'Too few of the nodes that must confirm a write are reachable.',
+  'side.serving': 'The nodes are serving requests.',
+  'side.partly': 'Service is limited, so some requests may fail.',
+  'side.down': 'Too few of the nodes that hold the data are reachable.',
+  stranded: 'The leader, {leader}, is out of reach.',
 });

@@ -8,16 +8,17 @@
   import type { JoinDetails } from '../slides/join-details.ts';
   import MergeTally from './MergeTally.svelte';
   import Versions from './Versions.svelte';
-  import { mergeWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import { namedColour } from '../../diagrams/stage/parts/value-colours.ts';
+  import { mergeResultText } from './merge-text.ts';
 
   /** A merge on the wall: the versions during the vote and the cost after it, or what the system has discarded without asking. */
   const { merge, join }: { readonly merge: MergeView; readonly join: JoinDetails } = $props();
 
   const LOSSES_MAX = 3;
   const headline = $derived.by(() => {
-    if (merge.phase === 'open') return words.question(merge.key);
-    return merge.phase === 'written' ? words.result(merge) : words.discarded.headline;
+    if (merge.phase === 'open') return t('question', { key: merge.key });
+    return merge.phase === 'written' ? mergeResultText(merge) : t('discarded.headline');
   });
 </script>
 
@@ -26,7 +27,7 @@
 {/snippet}
 
 <Frame
-  section={merge.phase === 'discarded' ? words.discarded.section : words.section}
+  section={merge.phase === 'discarded' ? t('discarded.section') : t('section')}
   title=""
   progress={null}
   {join}
@@ -42,26 +43,30 @@
         {@const areReplaced = merge.loses.some(({ isReplaced }) => isReplaced === true)}
         <div class="fates">
           <section>
-            <h3>{words.discarded.kept}</h3>
+            <h3>{t('discarded.kept')}</h3>
             <p>{@render swatch(valuesText(merge.kept))}<bdi>{valuesText(merge.kept)}</bdi></p>
           </section>
           <section class={{ lost: !areReplaced }}>
-            <h3>{areReplaced ? words.discarded.replaced : words.discarded.lost}</h3>
+            <h3>{areReplaced ? t('discarded.replaced') : t('discarded.lost')}</h3>
             {#each merge.loses.slice(0, LOSSES_MAX) as { item, node, label, isRemoval }, i (i)}
               <p>
                 {@render swatch(String(item))}<bdi
                   >{shorten(isRemoval || item === null ? label : String(item))}</bdi
                 >
-                {words.discarded.told(node)}
+                {t('discarded.told', { node })}
               </p>
             {/each}
-            {#if merge.loses.length > LOSSES_MAX}<p>{words.more(merge.loses.length - LOSSES_MAX)}</p>{/if}
+            {#if merge.loses.length > LOSSES_MAX}<p>
+                {t('more', { count: merge.loses.length - LOSSES_MAX })}
+              </p>{/if}
           </section>
         </div>
       {/if}
     </Fitted>
     {#if merge.phase === 'open'}
-      <p class="count tabular">{words.waiting}: <b>{words.proposed(merge.proposed, merge.students)}</b></p>
+      <p class="count tabular">
+        {t('waiting')}: <b>{t('proposed', { count: merge.proposed, of: merge.students })}</b>
+      </p>
     {/if}
   </div>
 </Frame>

@@ -2,7 +2,8 @@
   import { valueText } from '../../../../shared/describe/values.ts';
   import { shorten } from '../../../../shared/scene/values.ts';
   import type { MergeView } from '../../../../shared/wire/merge.ts';
-  import { mergeWords as words } from './words.ts';
+  import { t } from './messages.ts';
+  import { lossesLabel } from './merge-text.ts';
 
   /** The cost of a merge: a row for each item or value, and a column for each way to merge. */
   const { merge }: { readonly merge: Extract<MergeView, { phase: 'written' }> } = $props();
@@ -33,7 +34,9 @@
     <tr>
       <td class="corner"></td>
       {#each options as { by } (by)}<th scope="col" class={by}
-          >{words.options[by]}{by === 'class' ? `: ${words.proposed(proposed, merge.students)}` : ''}</th
+          >{t(`options.${by}`)}{by === 'class'
+            ? `: ${t('proposed', { count: proposed, of: merge.students })}`
+            : ''}</th
         >{/each}
     </tr>
   </thead>
@@ -42,17 +45,17 @@
       <tr>
         <th scope="row"
           ><bdi>{shorten(valueText(item))}</bdi>
-          {#if removed.includes(item)}<em>{words.removed}</em>{/if}</th
+          {#if removed.includes(item)}<em>{t('removed')}</em>{/if}</th
         >
         {#each options as { by, keep, loses } (by)}
           {@const isLoss = loses.some((stake) => stake.item === item)}
           {@const verdict = keep.includes(item) ? 'keep' : 'drop'}
           <td class={by}>
             <div>
-              <b class={{ lost: isLoss }}>{words[verdict]}{isLoss ? ' ✕' : ''}</b>
+              <b class={{ lost: isLoss }}>{t(`${verdict}`)}{isLoss ? ' ✕' : ''}</b>
               {#if by === 'class'}
                 <i style:--share={votes / Math.max(1, proposed)}></i>
-                <span class="tabular">{words.votes(votes)}</span>
+                <span class="tabular">{t('votes', { count: votes })}</span>
               {/if}
             </div>
           </td>
@@ -60,14 +63,14 @@
       </tr>
     {/each}
     {#if merge.votes.length > rows.length}
-      <tr><td colspan={options.length + 1}>{words.more(merge.votes.length - rows.length)}</td></tr>
+      <tr><td colspan={options.length + 1}>{t('more', { count: merge.votes.length - rows.length })}</td></tr>
     {/if}
   </tbody>
   <tfoot>
     <tr>
-      <th scope="row">{words.losses}</th>
+      <th scope="row">{t('losses')}</th>
       {#each options as { by, loses } (by)}
-        <td class={[by, loses.length === 0 ? 'keep' : 'lost']}>{words.loses(loses)}</td>
+        <td class={[by, loses.length === 0 ? 'keep' : 'lost']}>{lossesLabel(loses)}</td>
       {/each}
     </tr>
   </tfoot>

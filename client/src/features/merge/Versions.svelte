@@ -4,7 +4,7 @@
   import type { Stored } from '../../../../shared/sim/operation.ts';
   import { areSets, candidatesOf } from '../../../../shared/teaching/merge/request.ts';
   import { fillOf } from './fill.ts';
-  import { mergeWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Versions side by side, in the phones' colours. An item has the same row in every cart, so gaps show the differences. */
   const { versions }: { readonly versions: readonly Stored[] } = $props();
@@ -15,8 +15,8 @@
 
 <div style:--columns={Math.min(COLUMNS_MAX, versions.length)} style:--rows={Math.max(1, rows.length)}>
   {#each versions as version, i (i)}
-    <section aria-label={words.version(i + 1)}>
-      <h3>{words.version(i + 1)}</h3>
+    <section aria-label={t('version', { number: i + 1 })}>
+      <h3>{t('version', { number: i + 1 })}</h3>
       <ul>
         {#each candidatesOf([version]) as item (item)}
           <li style={fillOf(item)} style:grid-row={Math.max(0, rows.indexOf(item)) + 1} dir="auto">

@@ -3,8 +3,8 @@ import { locationOf } from '../../../../shared/classroom/recording-id.ts';
 import { planOf } from '../../../../shared/engine/engines.ts';
 import { LOCALE } from '../../text/format.ts';
 import { judgeWords as words } from '../analysis/words.ts';
-import { CAP_CONCLUSIONS, guaranteeLines } from '../results/trade-off-words.ts';
-import { resultsWords } from '../results/words.ts';
+import { capConclusion, guaranteeLines } from '../results/trade-off-text.ts';
+import { t } from '../results/messages.ts';
 import type { EnclosedPlayer, ReportContent, ReportedRun } from './content.ts';
 import { escape } from './escape.ts';
 import { questionSection } from './questions.ts';
@@ -60,7 +60,7 @@ function singleRunTitle(run: ReportedRun): string {
 }
 
 function actTitle(run: ReportedRun): string {
-  return resultsWords.titledAct(actOf(run), subjectOf(run));
+  return t('titledAct', { number: actOf(run), title: subjectOf(run) });
 }
 
 /** What each system kept and paid, as on the closing wall. */
@@ -75,7 +75,7 @@ function overview(runs: readonly ReportedRun[]): string {
     ...guaranteeLines(run).map(({ title, evidence }) => `${title}. ${evidence}`),
   ]);
   const shown = capEvidenceOf(tested);
-  return table([reportWords.overview, ...rows]) + (shown === null ? '' : `<p>${CAP_CONCLUSIONS[shown]}</p>`);
+  return table([reportWords.overview, ...rows]) + (shown === null ? '' : `<p>${capConclusion(shown)}</p>`);
 }
 
 /** An act can have several systems side by side, or nothing but questions. */
@@ -88,7 +88,7 @@ function actSection(act: number, content: ReportContent): string {
       introduction(run, content),
       runSection(run, i === 0 ? questions : [], 3),
     ]);
-  if (parts.length === 0) parts.push(heading(2, resultsWords.act(act)), questionSection(questions, 3));
+  if (parts.length === 0) parts.push(heading(2, t('act', { number: act })), questionSection(questions, 3));
   return `<section class="act">\n${parts.join('\n')}\n</section>`;
 }
 

@@ -1,5 +1,4 @@
 import { describeDamage } from '../../../../shared/analysis/damage.ts';
-import { PHASE_TITLES } from '../../../../shared/analysis/narrative/model.ts';
 import { scenesFor } from '../../../../shared/teaching/captions.ts';
 import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
 import { momentsOf } from '../../moments/key-moments.ts';
@@ -10,6 +9,7 @@ import { escape } from './escape.ts';
 import { questionSection } from './questions.ts';
 import { heading, list, operationTable, scoreTables, verdictTable } from './tables.ts';
 import { reportWords } from './words.ts';
+import { factText, phaseTitle } from '../../text/narrative/fact-text.ts';
 
 /** Everything that a report says about one run. `level`: that of its headings. */
 export function runSection(run: ReportedRun, questions: readonly PastQuestion[], level: number): string {
@@ -54,8 +54,8 @@ function lessonSteps({ lesson, script: { entries, until } }: ReportedRun): strin
   return steps.length === 0 ? '' : list(steps, '');
 }
 
-function figure({ phase, at, text, still }: Figure): string {
-  const caption = `<b>${clockTime(at)} ${PHASE_TITLES[phase]}.</b> ${escape(text)}`;
+function figure({ phase, at, fact, still }: Figure): string {
+  const caption = `<b>${clockTime(at)} ${phaseTitle(phase)}.</b> ${escape(factText(fact))}`;
   if (still === null) return `<p>${caption}</p>`;
   return `<figure>
 <figcaption>${caption}</figcaption>

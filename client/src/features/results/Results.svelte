@@ -4,7 +4,7 @@
   import { playedActs, type ActResult } from '../../../../shared/wire/act-result.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import { pathOf } from '../../ui/router.ts';
-  import { resultsWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import { loadTitles, type Titles } from './titles.ts';
 
   /**
@@ -26,11 +26,6 @@
   const results = $derived(played.flat());
   const titles = $derived(loadTitles(results));
   const met = $derived(ENDS.filter((end) => results.some(({ writes }) => writes[end] > 0)));
-
-  function detailsOf({ workload, clusters }: ActResult, known: Titles | null): string {
-    const title = known?.workloads.get(workload) ?? workload;
-    return clusters === 1 ? title : `${title}, ${words.clusters(clusters)}`;
-  }
 </script>
 
 {#snippet list(known: Titles | null)}
@@ -40,13 +35,19 @@
       {@const system = known?.systems.get(result.system) ?? result.system}
       <li>
         <p class="what">
-          {#if played.length > 1}<span class="act">{words.act(act)}</span>{/if}
-          <b>{system}</b>
-          <span class="details">{detailsOf(result, known)}</span>
+          {#if played.length > 1}<span class="act">{t('act', { number: act })}</span>{/if}
+          <b lang="en">{system}</b>
+          <span class="details"
+            ><span lang="en">{known?.workloads.get(result.workload) ?? result.workload}</span
+            >{result.clusters === 1 ? '' : `, ${t('clusters', { count: result.clusters })}`}</span
+          >
         </p>
         {#if links}
-          <a href={pathOf({ name: 'replay', id: result.recording })} aria-label={words.replayOf(system, act)}>
-            {words.replay}
+          <a
+            href={pathOf({ name: 'replay', id: result.recording })}
+            aria-label={t('replayOf', { system, act })}
+          >
+            {t('replay')}
           </a>
         {/if}
         <ul>
@@ -54,11 +55,11 @@
             <li class={[end, { none: result.writes[end] === 0 }]}>
               <OutcomeMark outcome={end} size="1.1em" />
               <b>{result.writes[end]}</b>
-              {words.ends[end]}
+              {t(`ends.${end}`)}
             </li>
           {/each}
         </ul>
-        {#if result.conflicts > 0}<p class="conflicts">{words.conflicts(result.conflicts)}</p>{/if}
+        {#if result.conflicts > 0}<p class="conflicts">{t('conflicts', { count: result.conflicts })}</p>{/if}
         {#if details !== undefined && played.some((ofAct) => ofAct.at(-1) === result)}
           <div class="more">{@render details(act)}</div>
         {/if}
@@ -67,20 +68,20 @@
   </ol>
 {/snippet}
 
-<section aria-label={words.title}>
+<section aria-label={t('title')}>
   {#await titles}{@render list(null)}{:then known}{@render list(known)}{/await}
   {#if met.length === 0}
-    <p class="legend">{words.none}</p>
+    <p class="legend">{t('none')}</p>
   {:else}
     <dl class="legend">
       {#each met as end (end)}
         <div>
-          <dt>{words.ends[end]}</dt>
-          <dd>{words.means[end]}</dd>
+          <dt>{t(`ends.${end}`)}</dt>
+          <dd>{t(`means.${end}`)}</dd>
         </div>
       {/each}
     </dl>
-    <p class="legend">{words.writesOnly}</p>
+    <p class="legend">{t('writesOnly')}</p>
   {/if}
 </section>
 

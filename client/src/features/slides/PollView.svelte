@@ -48,7 +48,7 @@
             <p>{t('goalReachedIn', { count: clusters })}</p>
           {/if}
           {#if poll.by !== null}<p>{decidingRequestText(poll.by)}</p>{/if}
-          {#if poll.why !== null}<p dir="auto">{poll.why}</p>{/if}
+          {#if poll.why !== null}<p lang="en">{poll.why}</p>{/if}
         </div>
       </Fitted>
     </div>

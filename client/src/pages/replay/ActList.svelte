@@ -1,6 +1,6 @@
 <script lang="ts">
   import { loadTitles } from '../../features/results/titles.ts';
-  import { resultsWords } from '../../features/results/words.ts';
+  import { t } from '../../features/results/messages.ts';
   import { listActsAround } from '../../net/classes.ts';
   import Button from '../../ui/Button.svelte';
   import { pathOf } from '../../ui/router.ts';
@@ -16,7 +16,7 @@
     const { systems } = await loadTitles(acts);
     return acts.map(({ id, act, lesson, system }) => ({
       id,
-      title: resultsWords.titledAct(act, lesson?.title ?? systems.get(system) ?? system),
+      title: t('titledAct', { number: act, title: lesson?.title ?? systems.get(system) ?? system }),
     }));
   }
 </script>

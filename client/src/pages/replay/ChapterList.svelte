@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { PHASE_TITLES } from '../../../../shared/analysis/narrative/model.ts';
   import { clockTime } from '../../text/format.ts';
   import type { ReplayRun } from './replay-run.svelte.ts';
   import { replayWords as words } from './words.ts';
+  import { factText, phaseTitle } from '../../text/narrative/fact-text.ts';
 
   /** The story of the run. Each chapter leads to the moment that its sentence describes. */
   let { run }: { readonly run: ReplayRun } = $props();
@@ -23,12 +23,12 @@
 <section aria-label={words.story} tabindex="0">
   {#if run.chapters.length === 0 && run.surveyed === 1}<p>{words.noChapters}</p>{/if}
   <ol>
-    {#each run.chapters.slice(first, first + LISTED_MAX) as { phase, at, text }, i (first + i)}
+    {#each run.chapters.slice(first, first + LISTED_MAX) as { phase, at, fact }, i (first + i)}
       <li>
         <button aria-current={first + i === current ? 'step' : undefined} onclick={() => goTo(at)}>
-          <b>{PHASE_TITLES[phase]}</b>
+          <b>{phaseTitle(phase)}</b>
           <small class="tabular">{clockTime(at)}</small>
-          <span>{text}</span>
+          <span>{factText(fact)}</span>
         </button>
       </li>
     {/each}

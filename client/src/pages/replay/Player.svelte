@@ -19,6 +19,8 @@
   import Sidebar from './Sidebar.svelte';
   import { isAnalysisTab, type AnalysisTab, type Tab } from './tab.ts';
   import Transport from './Transport.svelte';
+  import { factText } from '../../text/narrative/fact-text.ts';
+  import { situationText } from '../../diagrams/status/situation-text.ts';
 
   /** The replay player: the cluster, the timeline, and either what happened or what one node knew of it. */
   type Props = {
@@ -56,6 +58,12 @@
     run.seenBy = node;
     if (judge !== undefined) tab = 'judge';
   }
+
+  const sentence = $derived.by(() => {
+    if (!isNarrated) return run.situation === null ? '' : situationText(run.situation);
+    const line = lineAt(run.lines, run.at);
+    return line === null ? '' : factText(line.fact);
+  });
 </script>
 
 <svelte:window
@@ -86,7 +94,7 @@
       {:else if scenes.length > 0}
         <CaptionBar {run} {scenes} index={sceneIndex} />
       {:else}
-        <p class="sentence">{isNarrated ? lineAt(run.lines, run.at)?.text : run.situation?.text}</p>
+        <p class="sentence">{sentence}</p>
       {/if}
     </div>
     {#if run.comparison === null}

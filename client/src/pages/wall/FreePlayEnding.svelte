@@ -1,15 +1,15 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { PHASE_TITLES } from '../../../../shared/analysis/narrative/model.ts';
   import { capEvidenceOf } from '../../../../shared/analysis/trade-off.ts';
   import type { ActResult } from '../../../../shared/wire/act-result.ts';
   import Results from '../../features/results/Results.svelte';
-  import { CAP_CONCLUSIONS } from '../../features/results/trade-off-words.ts';
+  import { capConclusion } from '../../features/results/trade-off-text.ts';
   import Canvas from '../../features/slides/Canvas.svelte';
   import Fitted from '../../features/slides/Fitted.svelte';
   import { reviewClass, SHOWN_RUNS_MAX, type ClassReview } from './class-review.ts';
   import TradeOffColumn from './TradeOffColumn.svelte';
   import { t } from './messages.ts';
+  import { factText, phaseTitle } from '../../text/narrative/fact-text.ts';
 
   /** The end of a class without lessons: what each system kept and paid or, failing that, the counts of its writes. */
   type Props = { readonly results: readonly ActResult[]; readonly replays: Snippet };
@@ -41,9 +41,9 @@
           {#each runs as run (run.result.recording)}<TradeOffColumn {run} />{/each}
           {#if story.length > 0}
             <dl>
-              {#each story as { from, phase, text } (from)}
-                <dt>{PHASE_TITLES[phase]}</dt>
-                <dd>{text}</dd>
+              {#each story as { from, phase, fact } (from)}
+                <dt>{phaseTitle(phase)}</dt>
+                <dd>{factText(fact)}</dd>
               {/each}
             </dl>
           {/if}
@@ -52,7 +52,7 @@
     </Fitted>
     <footer>
       <p class="conclusion" role="status">
-        {#if review === null}{t('reviewing')}{:else if evidence !== null}{CAP_CONCLUSIONS[evidence]}{/if}
+        {#if review === null}{t('reviewing')}{:else if evidence !== null}{capConclusion(evidence)}{/if}
       </p>
       <div class="replays">
         <h2>{t('replays')}</h2>

@@ -14,7 +14,7 @@
 <main>
   <p>{t('now')}</p>
   <h1 class={{ several: names.length > 1 }}>
-    {#each names as name (name)}<span>{name}</span>{/each}
+    {#each names as name (name)}<span lang="en">{name}</span>{/each}
   </h1>
 </main>
 

@@ -45,7 +45,7 @@
   <span class="said">
     <span class="top">
       <b aria-hidden="true">{number}</b>
-      {#if system !== null}<span class="system">{system}</span>{/if}
+      {#if system !== null}<span class="system" lang="en">{system}</span>{/if}
     </span>
     <span class="fate">
       <ClusterOutcomeMark {outcome} headline={isCut ? 'cut' : cluster.summary?.headline} />

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { guaranteeLines } from '../../features/results/trade-off-words.ts';
+  import { guaranteeLines } from '../../features/results/trade-off-text.ts';
   import type { ReviewedRun } from './class-review.ts';
   import { t } from './messages.ts';
 
@@ -11,8 +11,12 @@
 
 <section aria-label="{run.system}, {run.workload}">
   <div>
-    <h2>{run.system}</h2>
-    <span>{run.workload}{clusters > 1 ? ` · ${t('clusterOf', { number: 1, of: clusters })}` : ''}</span>
+    <h2 lang="en">{run.system}</h2>
+    <span
+      ><span lang="en">{run.workload}</span>{clusters > 1
+        ? ` · ${t('clusterOf', { number: 1, of: clusters })}`
+        : ''}</span
+    >
   </div>
   {#each guaranteeLines(run.tradeOff) as { result, title, evidence } (title)}
     <p class={result}><b>{title}</b> {evidence}</p>

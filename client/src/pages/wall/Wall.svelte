@@ -10,6 +10,8 @@
   import LivePicture from './LivePicture.svelte';
   import { pauseOf } from './pause.ts';
   import { headlineOf } from './headline.ts';
+  import { sideStateText } from '../../diagrams/status/situation-text.ts';
+  import { t as statusText } from '../../diagrams/status/messages.ts';
 
   /** The running class on the wall: who can write, what each side holds, and what became of what was asked. */
   type Props = {
@@ -53,7 +55,12 @@
     {#if sides.length > 1}
       <ul class="unseen">
         {#each sides as side (side.nodes[0])}
-          <li>{sideName(side, groups ?? [], sides)}: {side.text}</li>
+          <li>
+            {statusText('namedSide', {
+              side: sideName(side, groups ?? [], sides),
+              state: sideStateText(side),
+            })}
+          </li>
         {/each}
       </ul>
     {/if}

@@ -1,5 +1,4 @@
 import type { Headline } from '../../../../shared/analysis/situation.ts';
-import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts';
 import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
 import { t as statusText } from '../../diagrams/status/messages.ts';
 import type { ClusterOutcome, Tone } from './headline-style.ts';
@@ -53,13 +52,13 @@ export function outcomeText(cluster: ActClusterSummary): string {
   if (summary === null) return '…';
   switch (outcome) {
     case 'lost':
-      return `${summary.writes.lost} ${t('lost')}`;
+      return t('count.lost', { count: summary.writes.lost });
     case 'conflicts':
       return t('conflicts', { count: summary.conflicts });
     case 'ok':
     case 'fail':
     case 'info':
-      return `${summary.writes[outcome]} ${outcomeClassWords[outcome].short}`;
+      return t(`count.${outcome}`, { count: summary.writes[outcome] });
     default:
       return isUneven(summary) ? t('cut') : statusText(`headline.${summary.headline}`).toLowerCase();
   }

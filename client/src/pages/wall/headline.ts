@@ -1,9 +1,11 @@
 import { lineAt } from '../../../../shared/analysis/narrative/chapters.ts';
-import type { Line } from '../../../../shared/analysis/narrative/model.ts';
+import { verdictOf } from '../../../../shared/analysis/narrative/verdict.ts';
 import { withStranded } from '../../../../shared/analysis/sides.ts';
 import { t } from '../../diagrams/status/messages.ts';
 import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
 import { writeAvailabilityOf, type WriteAvailability } from './write-availability.ts';
+import { spokenLineOf, type SpokenLine } from '../../live/line-reader.ts';
+import { factText, splitBrainText, verdictText } from '../../text/narrative/fact-text.ts';
 
 const VERDICT_SIGNS = { ok: 'serving', info: 'healing', fail: 'no-quorum' } as const;
 
@@ -13,22 +15,28 @@ export function headlineOf(live: LiveCluster): WriteAvailability | null {
   if (situation === null || simulation === null || networkView === null) return null;
   const availability = writeAvailabilityOf(withStranded(situation, simulation), networkView.groups);
   const line = live.catchingUp ? null : lineAt(live.narrative.current.lines, live.pastView?.at ?? Infinity);
-  if (line?.verdict !== undefined) {
-    const { tone } = line.verdict;
-    return { parts: [line.verdict], sign: VERDICT_SIGNS[tone], tone, term: '', why: line.text };
-  }
-  if (line?.phase === 'diverged')
+  if (line === null) return availability;
+  const { phase, fact } = line;
+  const verdict = verdictOf(fact);
+  if (verdict !== null) {
+    const { tone } = verdict;
     return {
-      ...availability,
-      term: t('headline.split-brain'),
-      why: line.text.replace(/^Split brain: /, ''),
+      parts: [{ text: verdictText(verdict), tone }],
+      sign: VERDICT_SIGNS[tone],
+      tone,
+      term: '',
+      why: factText(fact),
     };
-  return line?.phase === 'refused' || line?.phase === 'conflict'
-    ? { ...availability, why: line.text }
+  }
+  if (fact.kind === 'diverged' || fact.kind === 'sold-twice' || fact.kind === 'promised-twice')
+    return { ...availability, term: t('headline.split-brain'), why: splitBrainText(fact) };
+  return phase === 'refused' || phase === 'conflict'
+    ? { ...availability, why: factText(fact) }
     : availability;
 }
 
 /** What a screen reader is told. */
-export function spokenLine({ narrative }: LiveCluster): Line | undefined {
-  return narrative.current.lines.at(-1);
+export function spokenLine({ narrative }: LiveCluster): SpokenLine | undefined {
+  const line = narrative.current.lines.at(-1);
+  return line && spokenLineOf(line);
 }

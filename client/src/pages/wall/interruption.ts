@@ -2,6 +2,7 @@ import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
 import { clockTime } from '../../text/format.ts';
 import { t as momentText } from '../../text/moments/messages.ts';
 import { t } from './messages.ts';
+import { situationText } from '../../diagrams/status/situation-text.ts';
 
 /** What replaces any headline: the class is over, is looking back, or is paused. Null while it runs. */
 export function interruptionOf({
@@ -15,6 +16,9 @@ export function interruptionOf({
   if (simulation === null) return null;
   if (simulation.class.ended) return { word: simulation.plan.system.title, text: t('ended') };
   if (pastView !== null)
-    return { word: momentText('wallAt', { time: clockTime(pastView.at) }), text: pastView.situation.text };
+    return {
+      word: momentText('wallAt', { time: clockTime(pastView.at) }),
+      text: situationText(pastView.situation),
+    };
   return simulation.class.held ? { word: t('paused'), text: t('pausedText') } : null;
 }

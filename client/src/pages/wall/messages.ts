@@ -12,7 +12,6 @@ export const t = defineMessages({
   everybody: 'Everybody',
   allBut: 'All but {names}',
   runners: 'All running nodes',
-  sidesCounted: '{count} sides',
 
   'can.can': '{who} can write.',
   'can.partly': '{who} can write some data.',
@@ -43,6 +42,11 @@ export const t = defineMessages({
   'outcome.ok': '{subject} <b>accepted every write</b>',
   'outcome.ready': '{subject} <b>{count, plural, one {is ready} other {are ready}}</b>',
   'outcome.unseen': '{subject} <b>{count, plural, one {begins} other {begin}}</b>',
+
+  'count.ok': '{count} OK',
+  'count.fail': '{count} failed',
+  'count.info': '{count} unknown',
+  'count.lost': '{count} lost',
 
   conflicts: '{count, plural, one {# conflict} other {# conflicts}}',
   lost: 'lost',

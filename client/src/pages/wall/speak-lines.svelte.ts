@@ -1,8 +1,6 @@
-import { LineReader } from '../../live/line-reader.ts';
+import { LineReader, type SpokenLine } from '../../live/line-reader.ts';
 import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
 import { announce } from '../../ui/announce.svelte.ts';
-
-type SpokenLine = Parameters<LineReader['read']>[0];
 
 /** Tells a screen reader of each turn in a running cluster. Call it while a component initialises. */
 export function speakLines(live: () => LiveCluster, line: () => SpokenLine | undefined): void {

@@ -10,10 +10,11 @@ import type { Headline } from '../../../../shared/analysis/situation.ts';
 import type { GroupView } from '../../diagrams/status/groups.ts';
 import { headlineTones } from '../../diagrams/status/tones.ts';
 import { t as statusText } from '../../diagrams/status/messages.ts';
-import { whyOf } from '../../diagrams/status/late.ts';
+import { sideStateText, situationText } from '../../diagrams/status/situation-text.ts';
 import type { Tone } from './headline-style.ts';
 import { formatList } from '../../text/lists.ts';
 import { t } from './messages.ts';
+import { sidesLabel } from '../../text/narrative/sides-label.ts';
 
 /** Who can write: the first thing that the back row wants to know. Each part is coloured by its meaning. */
 export type WriteAvailability = {
@@ -45,7 +46,12 @@ export function writeAvailabilityOf(
   const { headline, conflicts, isSplit } = situation;
   const sides = inOrder(situation.sides, groups);
   const tone = headlineTones[headline];
-  const whole = { sign: headline, tone, term: statusText(`headline.${headline}`), why: whyOf(situation) };
+  const whole = {
+    sign: headline,
+    tone,
+    term: statusText(`headline.${headline}`),
+    why: situationText(situation),
+  };
   const saying = (said: string): WriteAvailability => ({ ...whole, parts: [{ text: said, tone }] });
   if (headline === 'healing') return saying(t('healing'));
   if (headline === 'conflicts')
@@ -53,9 +59,7 @@ export function writeAvailabilityOf(
   const sidesThat = (ability: Ability): readonly SideView[] =>
     sides.filter((side) => abilityOf(side) === ability);
   const nameAll = (some: readonly SideView[]): string =>
-    some.length > NAMES_MAX
-      ? t('sidesCounted', { count: some.length })
-      : formatList(some.map((side) => sideName(side, groups, sides)));
+    sidesLabel(some.map((side) => sideName(side, groups, sides)));
   const shut = sidesThat('cannot');
   if (isSplit) {
     const apart = nameAll(sides.filter((side) => !shut.includes(side)));
@@ -82,8 +86,12 @@ export function writeAvailabilityOf(
     return { text: said, tone: TONES[ability] };
   });
   const worst = sidesThat(present.at(-1) ?? 'cannot')[0];
-  const why = worst === undefined ? '' : `${sideName(worst, groups, sides)}: ${firstOf(worst.text)}`;
-  const term = worst === undefined || worst.isStranded ? '' : statusText(`headline.${worst.state}`);
+  const why =
+    worst === undefined
+      ? ''
+      : statusText('namedSide', { side: sideName(worst, groups, sides), state: sideStateText(worst) });
+  const term =
+    worst === undefined || worst.unreachableLeader !== undefined ? '' : statusText(`headline.${worst.state}`);
   return { parts, sign: 'cut', tone: 'info', term, why };
 }
 
@@ -94,10 +102,4 @@ function runners(groups: readonly GroupView[], sides: readonly SideView[]): stri
   );
   if (missing.length === 0) return t('everybody');
   return missing.length <= NAMES_MAX ? t('allBut', { names: formatList(missing) }) : t('runners');
-}
-
-/** The first sentence of a system's words about a side: it tells more than a wall has room for. */
-function firstOf(text: string): string {
-  const first = /^.*?(?=[.;](?: |$))/.exec(text)?.[0] ?? text;
-  return `${first}.`;
 }

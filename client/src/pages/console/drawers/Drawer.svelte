@@ -58,7 +58,7 @@
       </Button>
     </header>
     {#key shown}
-      <div id="drawer" role="tabpanel" tabindex="0" aria-labelledby="drawer-{shown}" data-scrolls>
+      <div lang="en" id="drawer" role="tabpanel" tabindex="0" aria-labelledby="drawer-{shown}" data-scrolls>
         {#key clusterConsole}<DrawerPanel {clusterConsole} {controls} panel={shown} />{/key}
       </div>
     {/key}

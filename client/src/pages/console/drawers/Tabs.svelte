@@ -30,6 +30,7 @@
       bind:this={buttons[index]}
       type="button"
       role="tab"
+      lang="en"
       id="{panel}-{tab.value}"
       aria-controls={panel}
       aria-selected={tab.value === value}

@@ -2,7 +2,7 @@
   import Crown from '@lucide/svelte/icons/crown';
   import { LEADER } from '../../../../../shared/sim/command.ts';
   import { hasMembership } from '../../../../../shared/systems/system.ts';
-  import { nodeFaultWords } from '../node/words.ts';
+  import { t as nodeText } from '../node/messages.ts';
   import { faultWords } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
@@ -60,7 +60,7 @@
         </Button>
       {/if}
       <Refused commands={clusterConsole.commands} control="isolate" />
-      <p class="models">{nodeFaultWords.models.isolate}</p>
+      <p class="models">{nodeText('models.isolate')}</p>
     </section>
   {:else if kind === 'quality'}
     <QualityForm {clusterConsole} />

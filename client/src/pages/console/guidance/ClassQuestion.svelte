@@ -42,9 +42,9 @@
   <QuestionBar {classroom} question={classroom.poll} stacked />
 {:else if text !== undefined}
   <SideSection title={t('ask')}>
-    <p>{text}</p>
+    <p lang="en">{text}</p>
     {#if asked !== null}<p class="status tabular" role="status">{statusOf(asked)}</p>{/if}
-    {#if asked !== null && asked.why !== null}<p>{asked.why}</p>{/if}
+    {#if asked !== null && asked.why !== null}<p lang="en">{asked.why}</p>{/if}
     <Button wide onclick={advance}>{t(`advance.${asked?.is ?? 'suggested'}`)}</Button>
     <Refused commands={cues} control={asked === null ? 'ask' : 'question'} />
   </SideSection>

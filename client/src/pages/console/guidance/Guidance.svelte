@@ -8,6 +8,7 @@
   import { clockTime } from '../../../text/format.ts';
   import { t } from './messages.ts';
   import MergeGuide from './MergeGuide.svelte';
+  import { factText } from '../../../text/narrative/fact-text.ts';
 
   /** For a teacher who is no expert: what is happening, and what to do next. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
@@ -29,7 +30,7 @@
 
 {#if line !== null}
   <SideSection title={pastAt === null ? t('happening') : t('happened', { at: clockTime(pastAt) })}>
-    <p class="sentence">{line.text}</p>
+    <p class="sentence">{factText(line.fact)}</p>
   </SideSection>
 {/if}
 <MergeGuide {clusterConsole} />

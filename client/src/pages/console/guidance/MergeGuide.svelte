@@ -1,11 +1,12 @@
 <script lang="ts">
   import { valueText } from '../../../../../shared/describe/values.ts';
-  import { mergeWords } from '../../../features/merge/words.ts';
+  import { t as mergeText } from '../../../features/merge/messages.ts';
   import Button from '../../../ui/Button.svelte';
   import SideSection from '../shell/SideSection.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { discardedWrites, endMerge, startMerge } from './merge-moves.ts';
   import { t } from './messages.ts';
+  import { mergeResultText } from '../../../features/merge/merge-text.ts';
 
   /** The state of the class's merge, and the ways to end it that the large button does not offer. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
@@ -22,8 +23,10 @@
 
 {#if merge?.phase === 'open'}
   {@const [choice] = merge.options}
-  <SideSection title={mergeWords.section}>
-    <p class="tabular" role="status"><b>{mergeWords.proposed(merge.proposed, merge.students)}</b></p>
+  <SideSection title={mergeText('section')}>
+    <p class="tabular" role="status">
+      <b>{mergeText('proposed', { count: merge.proposed, of: merge.students })}</b>
+    </p>
     {#if choice !== undefined && merge.proposed > 0}
       <p>{t('merge.choice', { kept: valueText(choice.keep) })}</p>
     {/if}
@@ -34,8 +37,8 @@
     <Button wide tone="quiet" onclick={() => endMerge(clusterConsole, 'nothing')}>{t('merge.cancel')}</Button>
   </SideSection>
 {:else if merge?.phase === 'written'}
-  <SideSection title={mergeWords.section}>
-    <p>{mergeWords.result(merge)}</p>
+  <SideSection title={mergeText('section')}>
+    <p>{mergeResultText(merge)}</p>
     <Button wide onclick={toggleLoss}>{t('merge.hideLoss')}</Button>
   </SideSection>
 {:else if merge !== null || discarded !== null}

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { chaptersOf } from '../../../../../shared/analysis/narrative/chapters.ts';
-  import { PHASE_TITLES } from '../../../../../shared/analysis/narrative/model.ts';
   import { clockTime } from '../../../text/format.ts';
   import Button from '../../../ui/Button.svelte';
   import Refused from '../shell/Refused.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { REWIND_CONTROL } from '../state/rewinder.svelte.ts';
   import { t } from './messages.ts';
+  import { phaseTitle } from '../../../text/narrative/fact-text.ts';
 
   /** The last minutes as a slider. It moves walls and consoles; phones and virtual time are not affected. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
@@ -47,7 +47,7 @@
     />
     <div class="marks" aria-hidden="true">
       {#each chapters.slice(-30) as { phase, at }, i (i)}
-        <i class={phase} title={PHASE_TITLES[phase]} style:left="{(100 * (at - start)) / (end - start)}%"></i>
+        <i class={phase} title={phaseTitle(phase)} style:left="{(100 * (at - start)) / (end - start)}%"></i>
       {/each}
     </div>
   </div>

@@ -35,4 +35,28 @@ export const t = defineMessages({
   past: 'The wall shows {at}. The class plays on.',
   pastPaused: 'The wall shows {at}.',
   backToLive: 'Back to live',
+
+  'hint.cut': 'Let the class write a little, then cut the network.',
+  'hint.again': 'Drag back to discuss what happened, or cut again.',
+  'hint.merge': 'Start a merge: every student proposes a result, and you write the class’s choice.',
+  'hint.heal': 'Have the class raise their phones and compare, then heal the network.',
+  'hint.remove': 'Ask one student to remove an item that both sides hold, then heal the network.',
+  'hint.write':
+    '{isBoth, select, true {Ask students on both sides to write} other {Ask students on {sides} to write}}, or do it for them.',
+  'hint.change': 'The copies match. Ask a student on {sides} to change theirs, or do it for them.',
+  'hint.compare':
+    '{isBoth, select, true {Ask students on both sides to read} other {Ask students on {sides} to read}}, or do it for them. Do they get the same answer?',
+  'hint.read': 'Some systems repair a copy only when somebody reads it.',
+  'hint.restore': 'Let the class try a write first.',
+
+  'wait.election': 'A side is electing a leader. This takes a few seconds.',
+  'wait.write': 'A write is still waiting for its answer.',
+  'wait.read': 'A read is still waiting for its answer.',
+  'wait.catch-up': 'The replicas are catching up.',
+  'wait.retransmission': 'Messages that the partition held up will be sent again in {seconds} s.',
+
+  'move.write': '{isBoth, select, true {Write on both sides} other {Write on {sides}}}',
+  'move.compare': '{isBoth, select, true {Read on both sides} other {Read on {sides}}}',
+  'move.read': 'Read {key} on each side',
+  'move.restore': 'Bring the nodes back',
 });

@@ -3,6 +3,7 @@ import { isSolo } from '../../../ui/site.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { askedIn } from './suggested-question.ts';
 import { t } from './messages.ts';
+import { moveHint, moveLabel } from './move-text.ts';
 
 export const MOVE_CONTROL = 'next-move';
 
@@ -26,11 +27,11 @@ export function nextStepOf(clusterConsole: ClusterConsole): NextStep | null {
   if (move.kind === 'cut' && !isSolo && classroom.summary?.students === 0) return { hint: t('join') };
   const isAnswered = move.kind === 'again' || move.kind === 'merge';
   if (isAnswered && asked?.is === 'closed') return { hint: t('grading') };
-  const { hint } = move;
+  const hint = moveHint(move);
   if ('commands' in move)
     return {
       hint,
-      button: { label: move.label, press: () => commands.send(MOVE_CONTROL, ...move.commands) },
+      button: { label: moveLabel(move), press: () => commands.send(MOVE_CONTROL, ...move.commands) },
     };
   return { hint };
 }

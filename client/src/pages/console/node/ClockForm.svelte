@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { NodeId } from '../../../../../shared/sim/operation.ts';
-  import { nodeFaultWords as words } from './words.ts';
+  import { clockFaultWords as words } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';
 

@@ -2,7 +2,7 @@
   import type { ClusterCommand } from '../../../../../shared/sim/command.ts';
   import type { NodeId } from '../../../../../shared/sim/operation.ts';
   import Presets from '../controls/Presets.svelte';
-  import { nodeFaultWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Crashes, pauses or isolates one machine, or brings it back. */
   type Props = {
@@ -28,7 +28,7 @@
     down: ['restart', 'isolate'],
   };
   const presets = $derived(
-    possible[machine].map((id) => ({ id, name: words[id], models: words.models[id] })),
+    possible[machine].map((id) => ({ id, name: t(`fault.${id}`), models: t(`models.${id}`) })),
   );
 </script>
 

@@ -6,7 +6,7 @@
   import Refused from '../shell/Refused.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import NodeFaults from './NodeFaults.svelte';
-  import { nodeWords as words } from './words.ts';
+  import { t } from './messages.ts';
   import { roleLabel } from '../../../diagrams/status/labels.ts';
 
   /** The faults of the node that was tapped in the picture. It stays above the guide until the next cut or heal. */
@@ -38,10 +38,12 @@
 {#if inspection !== null}
   {@const { node, machine, role } = inspection}
   {@const control = `node ${node}`}
-  <section aria-label={words.faults} tabindex="-1" bind:this={element}>
+  <section aria-label={t('title')} tabindex="-1" bind:this={element}>
     <header>
-      <h2>{node}: {machine === 'up' ? roleLabel(role) : words[machine]}</h2>
-      <Button size="s" tone="quiet" onclick={() => clusterConsole.select(node)}>{words.inspect}</Button>
+      <h2>
+        <span translate="no">{node}</span>: {machine === 'up' ? roleLabel(role) : t(`machine.${machine}`)}
+      </h2>
+      <Button size="s" tone="quiet" onclick={() => clusterConsole.select(node)}>{t('inspect')}</Button>
       <Button size="s" tone="quiet" onclick={close}>{common('close')}</Button>
     </header>
     <NodeFaults {node} {machine} isCompact oncommand={(command) => void commands.send(control, command)} />

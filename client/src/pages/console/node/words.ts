@@ -33,30 +33,16 @@ export const nodeWords = {
   operate: 'Run an operation here',
   kind: 'Operation',
   run: (kind: string): string => kind,
-  inspect: 'Inspect',
   faults: 'Node faults',
 } as const;
 
-/** Node faults, each with a sentence on the real failure that it models. */
-export const nodeFaultWords = {
+/** Clock faults, each with a sentence on the real failure that it models. */
+export const clockFaultWords = {
   models: {
-    crash: 'A crash models a power cut or a killed process: anything not yet on disk is lost.',
-    crashLost: 'If the disk is lost, the machine restarts empty, as if its drive had been replaced.',
-    restart: 'A restart recovers the node from the data on its disk.',
-    pause:
-      'A pause models a long garbage collection or a suspended virtual machine: the node keeps its state while time passes.',
-    resume: 'The node resumes where it stopped, unaware of how long it was paused.',
-    isolate: 'Isolation models a failed network card: the node keeps running but can’t reach any other.',
     skew: 'Clock skew models a lost time server: the clock is ahead or behind, and the node doesn’t know.',
     drift: 'Drift models a bad oscillator: the clock runs fast or slow, and so do the node’s timers.',
     jump: 'A jump models a manual clock correction or a mishandled leap second.',
   },
-  crash: 'Crash, keep disk',
-  crashLost: 'Crash, lose disk',
-  restart: 'Restart',
-  pause: 'Pause',
-  resume: 'Resume',
-  isolate: 'Isolate',
   skew: 'Clock skew',
   drift: 'Clock drift',
   driftUnit: 'ms gained per second',

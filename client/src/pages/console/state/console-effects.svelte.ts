@@ -1,6 +1,6 @@
 import { untrack } from 'svelte';
 import { announce } from '../../../ui/announce.svelte.ts';
-import { LineReader } from '../../../live/line-reader.ts';
+import { LineReader, spokenLineOf } from '../../../live/line-reader.ts';
 import { FaultAnnouncer } from './fault-announcer.ts';
 import type { ClusterConsole } from './cluster-console.svelte.ts';
 import { announcementText } from './announcement-text.ts';
@@ -47,7 +47,7 @@ export function startConsoleEffects(clusterConsole: ClusterConsole): void {
     if (situation === null) return;
     const texts = announcer.read({ faults, leader, paused }, now).map(announcementText);
     const line = clusterConsole.narrative.current.lines.at(-1);
-    const narration = line === undefined ? null : lineReader.read(line, now);
+    const narration = line === undefined ? null : lineReader.read(spokenLineOf(line), now);
     if (narration !== null) texts.push(narration);
     if (texts.length > 0) announce(texts.join(' '));
   });

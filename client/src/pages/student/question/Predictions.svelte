@@ -3,7 +3,7 @@
   import type { ActResult } from '../../../../../shared/wire/act-result.ts';
   import type { PastQuestion } from '../../../../../shared/wire/past-question.ts';
   import Results from '../../../features/results/Results.svelte';
-  import { resultsWords } from '../../../features/results/words.ts';
+  import { t as resultsText } from '../../../features/results/messages.ts';
   import { answerText, happenedIn, decidingRequestText } from '../../../text/questions.ts';
   import { fetchQuestions } from '../../../net/questions.ts';
   import Button from '../../../ui/Button.svelte';
@@ -82,7 +82,9 @@
     {#if !results.some(({ recording }) => locationOf(recording).act === act)}
       {#if firsts.length > 1 || results.length > 0}
         <h3 class="act">
-          {lessonTitle === null ? resultsWords.act(act) : resultsWords.titledAct(act, lessonTitle)}
+          {lessonTitle === null
+            ? resultsText('act', { number: act })
+            : resultsText('titledAct', { number: act, title: lessonTitle })}
         </h3>
       {/if}
       {@render list(questions.filter((question) => question.act === act))}

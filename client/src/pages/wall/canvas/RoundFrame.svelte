@@ -21,10 +21,8 @@
   speakLines(
     () => live,
     () => ({
-      at: live.now,
-      phase: 'connected',
+      turn: `${headline.tone} ${headline.term}`,
       text: `${headline.text} ${headline.detail}`,
-      verdict: { text: `${headline.tone} ${headline.term}`, tone: 'info' },
     }),
   );
 </script>

@@ -84,7 +84,11 @@ function duringPartition(
   const oneWay = situation.sides.length === 2 ? oneWayCutBetween(sides, world) : null;
 
   const rivals = [...rivalStrokes(strokes).values()];
-  if (rivals.some((owners) => new Set(owners.map(({ operation }) => sideOf.get(operation.node))).size > 1))
+  if (
+    rivals.some(
+      (owners) => new Set(owners.flatMap(({ operation }) => sideOf.get(operation.node) ?? [])).size > 1,
+    )
+  )
     return { kind: 'promised-twice', ...rivalryOf(rivals), sides: sides.length, oneWay };
 
   const isTroubled = (stroke: Stroke): boolean => hasError(stroke) || isDelayed(stroke, now);

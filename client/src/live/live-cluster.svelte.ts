@@ -49,10 +49,10 @@ const RESYNC_EVERY_MS = 8000;
 const SITUATION_EVERY_MS = 250;
 /**
  * A cluster of more than `nodes` takes dozens of requests and sends 100,000 messages a second. Its requests wait for the
- * next update, its links and narrative update every `detailEveryMs`, and the canvas traces one in `stride` messages.
- * Updates are at least `restFactor` times their cost apart.
+ * next assessment, and its links and narrative update every `detailEveryMs`. Updates are at least `restFactor` times
+ * their cost apart.
  */
-const LARGE = { nodes: 60, detailEveryMs: 700, stride: 31, restFactor: 4 };
+const LARGE = { nodes: 60, detailEveryMs: 700, restFactor: 4 };
 const ROUTINE_COMMANDS: ReadonlySet<Command['kind']> = new Set(['operate', 'seat', 'presence', 'horizon']);
 
 /**
@@ -86,7 +86,7 @@ export class LiveCluster {
   /** The past moment that everybody is being shown; null for the present. */
   pastView: PastView | null = $state.raw(null);
 
-  /** The run's recent messages, for the picture. Null while catching up. */
+  /** The run's recent messages, for the picture. Null while catching up, and for the canvas, which draws none. */
   trace: Trace | null = $state.raw(null);
 
   readonly #host: LiveClusterHost;
@@ -102,7 +102,6 @@ export class LiveCluster {
   #isListenerNeeded = false;
   /** The host's listener, while it is being told of events. */
   #listener: RunListener | undefined;
-  #traceStride = 1;
   #lastResync = -Infinity;
   #publishedSeq = -1;
 
@@ -281,8 +280,7 @@ export class LiveCluster {
     const { world, header } = live.simulation;
     // Skip events while catching up: there may be an hour's worth of messages.
     world.observe = catchingUp ? null : this.#observe;
-    this.trace = catchingUp ? null : new Trace(live.simulation);
-    this.#traceStride = isLarge(world) && isCanvas(header) ? LARGE.stride : 1;
+    this.trace = catchingUp || isCanvas(header) ? null : new Trace(live.simulation);
     this.#updateListener();
   }
 
@@ -298,7 +296,7 @@ export class LiveCluster {
   }
 
   readonly #observe = (event: TimelineEvent): void => {
-    if (!('flight' in event) || event.flight.number % this.#traceStride === 0) this.trace?.observe(event);
+    this.trace?.observe(event);
     this.#listener?.observe(event);
   };
 
@@ -317,7 +315,7 @@ export class LiveCluster {
     this.#lastUpdate = realNow;
     this.#listener?.onUpdate();
     this.now = simulation.now;
-    const isSituationDue = hasChanged || realNow - this.#lastSituation >= SITUATION_EVERY_MS;
+    const isSituationDue = isUrgent || realNow - this.#lastSituation >= SITUATION_EVERY_MS;
     const isDetailDue =
       isUrgent ||
       !isLarge(simulation.world) ||

@@ -23,7 +23,7 @@
   }: Props = $props();
 </script>
 
-<RoundFrame {wall} {join} {headline}>
+<RoundFrame {wall} {join} {headline} isCounting={counted !== null}>
   <RoundStage live={wall.live} round={canvas} names={wall.live.names} {beside} {counted} />
   {#if aside !== undefined}<div>{@render aside()}</div>{/if}
 </RoundFrame>

@@ -6,8 +6,12 @@
   import RoundHeader from './RoundHeader.svelte';
 
   /** A screen of the round under its headline. 1em is 24 px at 1280×720. */
-  type Props = ComponentProps<typeof RoundHeader> & { readonly children: Snippet };
-  const { wall, join, headline, children }: Props = $props();
+  type Props = ComponentProps<typeof RoundHeader> & {
+    /** The headline's number is still on its way up, so it is not read aloud. */
+    readonly isCounting?: boolean;
+    readonly children: Snippet;
+  };
+  const { wall, join, headline, isCounting = false, children }: Props = $props();
 
   const { live } = $derived(wall);
   const shown = $derived.by((): Props['headline'] => {
@@ -20,10 +24,10 @@
   // The narrator would give the reveal away. A changed count is not worth another announcement.
   speakLines(
     () => live,
-    () => ({
-      turn: `${headline.tone} ${headline.term}`,
-      text: `${headline.text} ${headline.detail}`,
-    }),
+    () =>
+      isCounting
+        ? undefined
+        : { turn: `${headline.tone} ${headline.term}`, text: `${headline.text} ${headline.detail}` },
   );
 </script>
 

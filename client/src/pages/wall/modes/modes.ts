@@ -1,3 +1,4 @@
+import { isCanvas } from '../../../../../shared/workloads/canvas.ts';
 import { LazyTable } from '../../../net/lazy-table.svelte.ts';
 import type { Wall } from '../wall-state.svelte.ts';
 import type { WallMode } from './mode.ts';
@@ -15,5 +16,7 @@ export function modeOf({ view, classroom, live }: Wall): WallMode | 'failed' | n
   if (view === 'challenge') return MODES.get('challenge');
   if (classroom.slide !== null) return MODES.get('lesson');
   if (classroom.canvas !== null) return MODES.get('canvas');
-  return live.simulation === null ? null : MODES.get('free-play');
+  if (live.simulation === null) return null;
+  // The recording arrives before the round, which may say that its picture is hidden.
+  return classroom.summary === null && isCanvas(live.simulation.header) ? null : MODES.get('free-play');
 }

@@ -1,6 +1,8 @@
 <script lang="ts">
+  import { quorumCountOf } from '../../../../../shared/canvas/drop-out.ts';
   import { canvasHeadline } from '../../../../../shared/canvas/headline.ts';
   import SituationStrip from '../../../diagrams/status/SituationStrip.svelte';
+  import { dropOutHeadline } from '../../../features/canvas/drop-out/drop-out-headline.ts';
   import { headlineText } from '../../../features/canvas/headline-text.ts';
   import type { ModeProps } from '../modes/mode.ts';
 
@@ -12,6 +14,7 @@
     const { canvas } = classroom;
     const { simulation, situation } = live;
     if (canvas === null || simulation === null || situation === null) return null;
+    if (canvas.phase === 'drop-out') return dropOutHeadline(quorumCountOf(simulation));
     return classroom.wallForeground(live) === 'comparison'
       ? null
       : headlineText(canvasHeadline(canvas, simulation, situation));

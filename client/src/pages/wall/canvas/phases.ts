@@ -1,6 +1,7 @@
 import type { Component } from 'svelte';
 import type { Phase } from '../../../../../shared/canvas/round.ts';
 import ComparisonScreen from './ComparisonScreen.svelte';
+import DropOutScreen from './drop-out/DropOutScreen.svelte';
 import type { PhaseProps } from './phase-props.ts';
 import RoundScreen from './RoundScreen.svelte';
 
@@ -8,7 +9,7 @@ import RoundScreen from './RoundScreen.svelte';
 export const PHASE_SCREENS: Readonly<Record<Phase, Component<PhaseProps>>> = {
   lobby: RoundScreen,
   'warm-up': RoundScreen,
-  'drop-out': RoundScreen,
+  'drop-out': DropOutScreen,
   predict: RoundScreen,
   paint: RoundScreen,
   'catch-up': RoundScreen,

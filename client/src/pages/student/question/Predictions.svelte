@@ -2,6 +2,7 @@
   import { locationOf } from '../../../../../shared/classroom/recording-id.ts';
   import type { ActResult } from '../../../../../shared/wire/act-result.ts';
   import type { PastQuestion } from '../../../../../shared/wire/past-question.ts';
+  import { withPredictionTexts } from '../../../features/canvas/prediction/texts.ts';
   import Results from '../../../features/results/Results.svelte';
   import { t as resultsText } from '../../../features/results/messages.ts';
   import { answerText, happenedIn, decidingRequestText } from '../../../text/questions.ts';
@@ -29,7 +30,7 @@
 
   async function load(classCode: string): Promise<readonly PastQuestion[]> {
     const token = new SeatToken(classCode, location.search).value;
-    return token === null ? [] : fetchQuestions(classCode, token);
+    return token === null ? [] : (await fetchQuestions(classCode, token)).map(withPredictionTexts);
   }
 
   /** Both votes, or one where the student did not change their mind. */

@@ -61,7 +61,7 @@ export async function startRound(instructor: Instructor, system: string): Promis
   await waitForRound(instructor, ({ phase }) => phase === 'predict');
 }
 
-/** Merges the cell that the student has been handed, in favour of a group. Returns the cell. */
+/** Chooses a group's version of the cell that the student has been handed. Returns the cell. */
 export async function mergeCell(student: Student, group: string): Promise<number> {
   const { picture, merge } = await waitForPainting(student, ({ merge }) => merge !== null);
   const keep = merge.versions.find((version: string) => version.startsWith(group));

@@ -66,12 +66,8 @@ export async function finishCellMerges(fixture: string, serve: Serve, date: numb
   const [painterOfA, painterOfB] = [studentIn(students, 'A'), studentIn(students, 'B')];
   await instructor.commandAll(FAST);
   const cell = await mergeCell(painterOfA, 'B');
-  await waitForPainting(
-    painterOfA,
-    ({ results }) => results.find((one) => one.cell === cell).fate === 'lost',
-  );
 
-  // The rule gives the last two cells to whoever painted first.
+  // The rival never answers, so that choice stands. The rule gives the last two cells to whoever painted first.
   await cueMove(instructor, 'auto-merge');
   const lostByA = { [saved.mergedCell]: 'lost', [cell]: 'lost' };
   const keptByB = { [saved.mergedCell]: 'kept', [cell]: 'kept' };

@@ -19,7 +19,7 @@
   import CellButtons from './CellButtons.svelte';
   import { t } from './messages.ts';
   import NodeStrip from './node/NodeStrip.svelte';
-  import { ownStrokesOf, summarize } from './node/own-strokes.ts';
+  import { contestedCells, ownStrokesOf, summarize } from './node/own-strokes.ts';
   import { roleOf } from './node/role.ts';
   import type { PhaseScreenProps } from './screen.ts';
   import StrokeLine from './StrokeLine.svelte';
@@ -41,6 +41,7 @@
   const outline = $derived(stencilCells(stencil, size));
   const isPast = $derived(student.pastView.shown !== null);
   const strokes = $derived(ownStrokesOf(nodeView, view, isPast ? [] : student.painting.sent));
+  const contested = $derived(contestedCells(strokes, cells, painter));
   const colours = $derived(coloursOf(cells));
   const isEarly = $derived(phase === 'lobby' || phase === 'predict');
   const isStopped = $derived(role === 'down' || role === 'paused');
@@ -61,7 +62,11 @@
   });
   const marks = $derived([
     ...(isEarly ? outline : targetsIn(viewport)).map((cell): Mark => ({ cell, kind: 'target', group })),
-    ...strokes.map((stroke): Mark => ({ cell: stroke.cell, kind: statusOf(stroke), group })),
+    ...strokes.map((stroke): Mark => ({
+      cell: stroke.cell,
+      kind: contested.includes(stroke.cell) ? 'unclear' : statusOf(stroke),
+      group,
+    })),
   ]);
 
   const heading = $derived.by(() => {
@@ -133,7 +138,7 @@
     {/if}
   {/snippet}
   <NodeStrip {student} {nodeView} {view} {cells} {strokes} note={shownWarning?.detail ?? ''}>
-    <StrokeLine summary={summarize(strokes)} {hint} warning={shownWarning?.text ?? ''} />
+    <StrokeLine summary={summarize(strokes, contested)} {hint} warning={shownWarning?.text ?? ''} />
   </NodeStrip>
   {#snippet buttons()}
     <!-- It stays, or one tap too many would open the node. -->

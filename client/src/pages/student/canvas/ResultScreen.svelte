@@ -7,6 +7,7 @@
   import Sentence from '../../../ui/Sentence.svelte';
   import FreePlayQuestion from '../question/FreePlayQuestion.svelte';
   import CanvasFrame from './CanvasFrame.svelte';
+  import { t } from './messages.ts';
   import { trackerOf } from './node/tracker-of.ts';
   import PredictionResult from './PredictionResult.svelte';
   import { statusText, verdictOn, whyText } from './result-text.ts';
@@ -29,7 +30,7 @@
     const present = tracker.workOf(nodeView);
     // Without leaders the job never changes, so it is known even to a page that was reloaded after the heal.
     const work = tracker.workDuringPartition ?? (['alone', 'peer'].includes(present.role) ? present : null);
-    return work === null ? null : whyText(work, tracker.hasLed, verdict);
+    return whyText({ work, hasLed: tracker.hasLed, canMerge: nodeView.system.canMerge === true }, results);
   });
 
   $effect(() => {
@@ -51,7 +52,10 @@
     {#each byStatus(results) as { status, strokes } (status)}
       <p class={status}><MarkIcon kind={status} /> <Sentence parts={statusText(status, strokes)} /></p>
     {/each}
-    {#if why !== null}<p><Sentence parts={why} /></p>{/if}
+    <p>
+      {#if results.length > 0}<b>{t('why')}</b>{/if}
+      <Sentence parts={why} />
+    </p>
     {#if question?.prediction !== undefined && question.is === 'graded'}
       <PredictionResult {question} />
     {:else if !view.votes.some(({ number }) => number === question?.number)}

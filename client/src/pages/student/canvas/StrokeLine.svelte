@@ -22,7 +22,7 @@
 
 <p class={warning === '' ? summary?.kind : 'warning'} data-testid="stroke-line">
   {#if warning === '' && summary !== null}<MarkIcon
-      kind={summary.kind === 'sending' ? 'waiting' : summary.kind}
+      kind={summary.kind === 'sending' ? 'waiting' : summary.kind === 'contested' ? 'unclear' : summary.kind}
     />{/if}
   {text}
 </p>
@@ -39,6 +39,9 @@
   .waited,
   .error {
     color: var(--fail);
+  }
+  .contested {
+    color: var(--info);
   }
   .warning {
     border-radius: var(--radius-s);

@@ -60,7 +60,9 @@ export const t = defineMessages({
 
   'told.sending': '{count, plural, one {Your stroke is} other {# strokes are}} on the way…',
   'told.waiting': '{count, plural, one {Your stroke is} other {# strokes are}} waiting: {seconds, number} s',
-  'told.error': '{count, plural, one {# stroke} other {# strokes}} got an error.',
+  'told.error':
+    '{count, plural, one {# stroke} other {# strokes}} got an error{seconds, plural, =0 {} other { after # s}}.',
+  'told.contested': 'Others painted {count, number} of your cells too!',
   'told.waited': 'You waited {seconds, number} s for an answer.',
   'told.taken': 'Taken: somebody else was first.',
   'told.yours': '{count, plural, one {# cell} other {# cells}} confirmed as yours.',
@@ -101,23 +103,27 @@ export const t = defineMessages({
   'prediction.missed': '<b>You made no prediction.</b> The answer was “{answer}”.',
   'prediction.none': '<b>You made no prediction.</b>',
 
+  why: 'Why?',
   'why.leader.reached':
-    '<b>Why?</b> You were the leader. During the cut you reached {answering, number} of {voters, number} nodes, a majority, so you could confirm strokes.',
+    'You were the leader. During the cut you reached {answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}}, a majority, so you could confirm strokes.',
   'why.leader.missed':
-    '<b>Why?</b> You were the leader, but during the cut you reached only {answering, number} of {voters, number} nodes. A majority is {needed, number}.',
-  'why.leader.unchecked':
-    '<b>Why?</b> You were the leader during the cut, so your node decided who was first.',
+    'You were the leader, but during the cut you reached only {answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}}. A majority is {needed, number}.',
+  'why.leader.unchecked': 'You were the leader during the cut, so your node decided who was first.',
   'why.follower.served':
-    '<b>Why?</b> During the cut your node could reach a leader, <name>{node}</name>, which decided who was first.',
+    'During the cut your node could still reach a leader, <name>{node}</name>, which decided who was first.',
   'why.follower.troubled':
-    '<b>Why?</b> For most of the cut your node followed <name>{node}</name>. A stroke is safe only while that node can lead.',
+    'For most of the cut your node followed <name>{node}</name>. A stroke waits or fails whenever no leader can confirm it.',
   'why.leaderless.missed':
-    '<b>Why?</b> During the cut your node reached only {answering, number} of {voters, number} nodes. Without a majority of {needed, number}, it had no leader to confirm strokes.',
+    'During the cut your node reached only {answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}}. Without a majority of {needed, number}, it had no leader to confirm strokes.',
   'why.leaderless.deposed':
-    '<b>Why?</b> You led until the cut left you with {answering, number} of {voters, number} nodes. Without a majority of {needed, number}, nobody there could confirm strokes.',
-  'why.leaderless.electing': '<b>Why?</b> For most of the cut your node had no leader to confirm strokes.',
-  'why.alone':
-    '<b>Why?</b> Your node answered without asking anybody, so it could not know what was painted across the cut.',
-  'why.peer': '<b>Why?</b> During the cut your node could ask only the nodes on its own side.',
-  'why.stopped': '<b>Why?</b> Your node was out of action for most of the cut.',
+    'You led until the cut left you with {answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}}. Without a majority of {needed, number}, nobody there could confirm strokes.',
+  'why.leaderless.electing': 'For most of the cut your node had no leader to confirm strokes.',
+  'why.unseen': 'In this system, only a node that can reach a leader gets a stroke confirmed.',
+  'why.alone': 'Your node answered without asking anybody, so the cut did not hold it up.',
+  'why.alone.overwrites':
+    'Your node answered without asking anybody. When the copies met, the later stroke won.',
+  'why.alone.keepsBoth':
+    'Your node answered without asking anybody. When the copies met, neither stroke could replace the other.',
+  'why.peer': 'During the cut your node could ask only the nodes on its own side.',
+  'why.stopped': 'Your node was out of action for most of the cut.',
 });

@@ -51,24 +51,35 @@ export function statusText(status: Status, strokes: readonly OwnStroke[]): Messa
   return t.parts(`result.${status}`, { count });
 }
 
-/** Explains the result by what the student's node did during the partition. */
-export function whyText(
-  { role, leader, quorum }: NodeWork,
-  hasLed: boolean,
-  { tone }: Verdict,
-): MessagePart[] {
+/** What a student's node did during the partition. `work` is null if the page did not see it. */
+export type NodeStory = {
+  readonly work: NodeWork | null;
+  readonly hasLed: boolean;
+  /** The system keeps conflicting versions. */
+  readonly canMerge: boolean;
+};
+
+/** Explains what became of some strokes by what their node did. */
+export function whyText({ work, hasLed, canMerge }: NodeStory, strokes: readonly OwnStroke[]): MessagePart[] {
+  if (work === null) return t.parts('why.unseen');
+  const { role, leader, quorum } = work;
   switch (role) {
     case 'leader':
       if (quorum === null) return t.parts('why.leader.unchecked');
       return t.parts(`why.leader.${isReached(quorum) ? 'reached' : 'missed'}`, quorum);
     case 'follower':
-      return t.parts(`why.follower.${tone === 'fail' ? 'troubled' : 'served'}`, { node: leader?.id ?? '' });
+      return t.parts(`why.follower.${verdictOn(strokes).tone === 'fail' ? 'troubled' : 'served'}`, {
+        node: leader?.id ?? '',
+      });
     case 'leaderless':
       if (quorum === null || isReached(quorum)) return t.parts('why.leaderless.electing');
       return t.parts(`why.leaderless.${hasLed ? 'deposed' : 'missed'}`, quorum);
     case 'alone':
+      if (strokes.every(({ answer, rival }) => answer !== 'yours' || rival === null))
+        return t.parts('why.alone');
+      return t.parts(`why.alone.${canMerge ? 'keepsBoth' : 'overwrites'}`);
     case 'peer':
-      return t.parts(`why.${role}`);
+      return t.parts('why.peer');
     default:
       return t.parts('why.stopped');
   }

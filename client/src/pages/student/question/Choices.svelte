@@ -85,7 +85,7 @@
   .tick {
     position: absolute;
     top: -0.625rem;
-    right: -0.5rem;
+    right: -8px;
     display: grid;
     place-items: center;
     width: 1.625rem;

@@ -25,7 +25,12 @@
   const messages = $derived(
     trackerOf(student, nodeView)
       .log.entries.slice(0, MESSAGES_SHOWN)
-      .map((entry) => ({ id: entry.id, route: routeText(entry), content: contentText(entry, painterText) })),
+      .map((entry) => ({
+        id: entry.id,
+        route: routeText(entry),
+        content: contentText(entry, painterText),
+        seconds: Math.floor((nodeView.now - entry.lastAt) / 1000),
+      })),
   );
   let showsAllCells = $state(false);
 
@@ -58,11 +63,21 @@
           <p>
             <b>{placeText(stroke.cell, size)}</b>
             {t(`stroke.${stroke.answer}`)}
-            {#if stroke.waitedMs > 0}{t('stroke.waited', { seconds: longestWaitInSeconds([stroke]) })}{/if}
+            {#if stroke.waitedMs >= 1000}{t('stroke.waited', {
+                seconds: longestWaitInSeconds([stroke]),
+              })}{/if}
             {#if stroke.error !== null && stroke.answer !== 'taken'}<code lang="en">{stroke.error}</code>{/if}
           </p>
         {:else}
           <p>{t('strokes.none')}</p>
+        {/each}
+      </section>
+      <section class="card">
+        <h2 class="eyebrow">{t('messages')}</h2>
+        {#each messages as { id, route, content, seconds } (id)}
+          <p><small>{t('messages.age', { seconds })}</small> <b>{route}</b> {content}</p>
+        {:else}
+          <p>{t('messages.none')}</p>
         {/each}
       </section>
       <section class="card">
@@ -75,14 +90,6 @@
         {#if !showsAllCells && painted.length > CELLS_SHOWN}
           <Button onclick={() => (showsAllCells = true)}>{t('cells.all', { count: painted.length })}</Button>
         {/if}
-      </section>
-      <section class="card">
-        <h2 class="eyebrow">{t('messages')}</h2>
-        {#each messages as { id, route, content } (id)}
-          <p><b>{route}</b> {content}</p>
-        {:else}
-          <p>{t('messages.none')}</p>
-        {/each}
       </section>
     </main>
   </div>
@@ -115,6 +122,10 @@
   b,
   code {
     display: block;
+  }
+  small {
+    float: right;
+    color: var(--ink-soft);
   }
   code {
     color: var(--fail);

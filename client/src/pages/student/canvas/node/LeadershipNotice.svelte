@@ -46,7 +46,7 @@
     align-items: center;
     justify-content: center;
     gap: 12px;
-    min-height: 3.6rem;
+    min-height: 3.4rem;
     padding: 4px 12px;
     background: var(--leader);
     box-shadow: var(--shadow);
@@ -67,6 +67,11 @@
   .lost span {
     transform: translateY(6px) rotate(-40deg);
     animation: fall 600ms ease-in;
+  }
+  @media (min-aspect-ratio: 5/4) {
+    p {
+      left: 40%;
+    }
   }
   @keyframes land {
     from {

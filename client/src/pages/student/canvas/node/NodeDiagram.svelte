@@ -46,7 +46,7 @@
     <div class="others">
       <PeerDots peers={nodeView.peers} {heard} />
       {#if quorum === null}
-        <span>{t('caption.others')}</span>
+        <span>{t('caption.others', { heard: heard.size })}</span>
       {:else}
         <div class={['meter', { reached: isReached(quorum) }]}>
           {#key refill}

@@ -12,6 +12,7 @@ export type Topic =
   | 'ack'
   | 'refusal'
   | 'query'
+  | 'leader-check'
   | 'heartbeat'
   | 'pre-vote'
   | 'vote-request'
@@ -39,6 +40,7 @@ const TOPICS_BY_WORD: ReadonlyMap<string, Topic> = new Map([
   [HEARTBEAT.word, 'heartbeat'],
   [PRE_VOTE.word, 'pre-vote'],
   [VOTE_REQUEST.word, 'vote-request'],
+  ['leader?', 'leader-check'],
   ['writes', 'strokes'],
 ]);
 

@@ -14,7 +14,7 @@ export const t = defineMessages({
   'leadership.lost': 'You are no longer the leader.',
   'caption.you': 'you',
   'caption.leader': 'leader',
-  'caption.others': 'other nodes',
+  'caption.others': '{heard, plural, =0 {other nodes} other {heard from #}}',
   'transfer.own-stroke': 'your stroke',
   'transfer.own-copy': 'copy of your stroke',
   'transfer.own-waiting': 'your stroke waits',
@@ -23,7 +23,7 @@ export const t = defineMessages({
   'transfer.stroke-in': 'stroke from {node}',
   'transfer.strokes-in': 'strokes from {node}',
   'transfer.stroke-out': 'copies to store',
-  'transfer.heartbeat': '“still leading”',
+  'transfer.heartbeat': 'heartbeat',
   'transfer.acks': 'acknowledgements',
   'transfer.vote-request': '“who will lead?”',
   'transfer.replies': 'replies',
@@ -35,14 +35,14 @@ export const t = defineMessages({
     'Your node sends your strokes to {node}. It has stored {stored, plural, one {# stroke} other {# strokes}} by others.',
   'work.follower.silent': 'The leader, {node}, has gone silent. Your node cannot tell why.',
   'work.leader.reached':
-    'You confirm a stroke once {needed} nodes have it. {answering} of {voters} {answering, plural, one {answers} other {answer}}: that is enough.',
+    '{answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}} {answering, plural, one {answers} other {answer}}. Confirming strokes takes a quorum of {needed, number}: you have it.',
   'work.leader.missed':
-    'Only {answering} of {voters} nodes {answering, plural, one {answers} other {answer}}. You need {needed} to confirm a stroke.',
+    'Only {answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}} {answering, plural, one {answers} other {answer}}. Confirming strokes takes a quorum of {needed, number}.',
   'work.leader.unchecked': 'Your node decides who was first, and sends each stroke to the other copies.',
   'work.leaderless.reached':
-    '{answering} of {voters} nodes {answering, plural, one {answers} other {answer}}. That is enough to elect a leader.',
+    '{answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}} {answering, plural, one {answers} other {answer}}. That is a quorum, so they can elect a leader.',
   'work.leaderless.missed':
-    'Only {answering} of {voters} nodes {answering, plural, one {answers} other {answer}}. Electing a leader takes {needed}, so strokes must wait.',
+    'Only {answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}} {answering, plural, one {answers} other {answer}}. Electing a leader takes a quorum of {needed, number}.',
   'work.leaderless.unchecked': 'Your node knows of no leader, so strokes must wait.',
   'work.alone':
     '{stored, plural, =0 {Your node answers you without asking anybody, and tells the others afterwards.} one {Your node answers you without asking anybody. It has stored # stroke by another painter.} other {Your node answers you without asking anybody. It has stored # strokes by others.}}',

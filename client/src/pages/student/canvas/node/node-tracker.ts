@@ -12,7 +12,7 @@ type Round = Pick<PaintingView, 'picture' | 'phase'>;
 /** What a node remembers of a round: the few facts that its present view does not hold. */
 export class NodeTracker {
   readonly log: MessageLog;
-  /** It was the leader at some time during this picture. */
+  /** It was the leader at some time during this picture's partition. */
   hasLed = false;
   #since: Beginnings;
   #role: Role;
@@ -65,7 +65,7 @@ export class NodeTracker {
       role === 'follower' ? heardAt - this.#leaderHeardAt : nodeView.now - before,
     );
     if (phase === 'paint' && ms > 0) this.#addDuration(work, ms);
-    this.hasLed ||= role === 'leader';
+    this.hasLed ||= phase === 'paint' && role === 'leader';
     this.#leaderHeardAt = heardAt;
     this.#role = role;
     this.#picture = picture.number;

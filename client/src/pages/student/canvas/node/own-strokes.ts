@@ -1,4 +1,4 @@
-import type { Picture } from '../../../../../../shared/canvas/picture.ts';
+import { authorOf, type Cells, type Picture } from '../../../../../../shared/canvas/picture.ts';
 import { hasError, isDelayed, strokesIn, type Answer } from '../../../../../../shared/canvas/strokes.ts';
 import type { OwnNodeView } from '../../own-node-view.ts';
 
@@ -8,7 +8,7 @@ export type ToldStroke = {
   readonly answer: Answer;
   readonly sentAt: number;
   readonly answeredAt: number | null;
-  /** 0 unless it has had to wait. */
+  /** 0 if it was served at once. */
   readonly waitedMs: number;
   /** The database's own words. */
   readonly error: string | null;
@@ -16,7 +16,7 @@ export type ToldStroke = {
 
 /** The most pressing thing to say about a student's strokes. */
 export type StrokeSummary = {
-  readonly kind: 'sending' | 'waiting' | 'error' | 'waited' | 'taken' | 'yours';
+  readonly kind: 'sending' | 'waiting' | 'error' | 'contested' | 'waited' | 'taken' | 'yours';
   readonly count: number;
   readonly seconds: number;
 };
@@ -31,7 +31,7 @@ export function ownStrokesOf(
     .filter((stroke) => stroke.painter === painter)
     .map((stroke): ToldStroke => {
       const { invoked, returned, error } = stroke.operation;
-      const waitedMs = isDelayed(stroke, now) ? (returned ?? now) - invoked : 0;
+      const waitedMs = isDelayed(stroke, now) || hasError(stroke) ? (returned ?? now) - invoked : 0;
       return {
         cell: stroke.cell,
         answer: stroke.answer,
@@ -58,19 +58,36 @@ export function longestWaitInSeconds(strokes: readonly { readonly waitedMs: numb
   return Math.round(Math.max(0, ...strokes.map(({ waitedMs }) => waitedMs)) / 1000);
 }
 
+/** The cells that were promised to this painter, but in which the node now holds somebody else's stroke. */
+export function contestedCells(strokes: readonly ToldStroke[], cells: Cells, painter: string): number[] {
+  return strokes
+    .filter(
+      ({ answer, cell }) =>
+        answer === 'yours' && cells[cell]?.some((value) => authorOf(value).painter !== painter),
+    )
+    .map(({ cell }) => cell);
+}
+
 /** Null before the first stroke. */
-export function summarize(strokes: readonly ToldStroke[]): StrokeSummary | null {
-  const summary = (kind: StrokeSummary['kind'], some: readonly ToldStroke[]): StrokeSummary | null =>
-    some.length === 0 ? null : { kind, count: some.length, seconds: longestWaitInSeconds(some) };
-  const told = (wanted: Answer): ToldStroke[] => strokes.filter(({ answer }) => answer === wanted);
-  const waiting = told('waiting');
+export function summarize(
+  strokes: readonly ToldStroke[],
+  contested: readonly number[],
+): StrokeSummary | null {
+  const summary = (
+    kind: StrokeSummary['kind'],
+    matches: (stroke: ToldStroke) => boolean,
+  ): StrokeSummary | null => {
+    const some = strokes.filter(matches);
+    return some.length === 0 ? null : { kind, count: some.length, seconds: longestWaitInSeconds(some) };
+  };
+  const isWaiting = ({ answer }: ToldStroke): boolean => answer === 'waiting';
+  const isStuck = strokes.some((stroke) => isWaiting(stroke) && stroke.waitedMs > 0);
+  const latest = strokes.at(-1)?.answer === 'taken' ? 'taken' : 'yours';
   return (
-    summary(waiting.some(({ waitedMs }) => waitedMs > 0) ? 'waiting' : 'sending', waiting) ??
-    summary('error', strokes.filter(hasError)) ??
-    summary(
-      'waited',
-      strokes.filter(({ waitedMs }) => waitedMs > 0),
-    ) ??
-    (strokes.at(-1)?.answer === 'taken' ? summary('taken', told('taken')) : summary('yours', told('yours')))
+    summary(isStuck ? 'waiting' : 'sending', isWaiting) ??
+    summary('error', hasError) ??
+    summary('contested', ({ cell }) => contested.includes(cell)) ??
+    summary('waited', ({ waitedMs }) => waitedMs > 0) ??
+    summary(latest, ({ answer }) => answer === latest)
   );
 }

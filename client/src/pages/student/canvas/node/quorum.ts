@@ -2,7 +2,12 @@ import type { NodeId } from '../../../../../../shared/sim/operation.ts';
 import type { OwnNodeView } from '../../own-node-view.ts';
 
 /** How many voters answer this node, itself included, and how many make a majority. */
-export type Quorum = { readonly answering: number; readonly needed: number; readonly voters: number };
+export type Quorum = {
+  readonly answering: number;
+  readonly needed: number;
+  readonly voters: number;
+  readonly hasNonVoters: boolean;
+};
 
 /** The peers that were heard at or after a virtual time, and have not ignored this node since. */
 export function peersHeardSince({ peers }: OwnNodeView, since: number): Set<NodeId> {
@@ -24,6 +29,7 @@ export function quorumOf(
     answering: voters.filter((node) => node === id || heard.has(node)).length,
     needed: Math.floor(voters.length / 2) + 1,
     voters: voters.length,
+    hasNonVoters: voters.length <= peers.length,
   };
 }
 

@@ -70,7 +70,9 @@ function ownTraffic({ work, strokes, group, now }: TrafficSource): Traffic {
       outgoing: { id, kind: work.role === 'leaderless' ? 'own-waiting' : 'own-stroke', group },
       incoming: null,
     };
-  return { outgoing: { id, kind: 'own-stroke', group }, incoming: { id, kind: answer } };
+  const outgoing = { id, kind: 'own-stroke', group } as const;
+  // A leader gives the answer itself.
+  return { outgoing, incoming: work.role === 'leader' ? null : { id, kind: answer } };
 }
 
 function othersTraffic({ work, log, painter, now }: TrafficSource): Traffic {

@@ -1,0 +1,136 @@
+import { onTestFinished } from 'vitest';
+import { ownStrokesOf, summarize } from '../../client/src/pages/student/canvas/node/own-strokes.ts';
+import { trackerOf } from '../../client/src/pages/student/canvas/node/tracker-of.ts';
+import { trafficOf } from '../../client/src/pages/student/canvas/node/traffic.ts';
+import { loadRunner } from '../../client/src/pages/student/parts.ts';
+import { StudentState } from '../../client/src/pages/student/student-state.svelte.ts';
+import { cellKey, strokeValue } from '../../shared/canvas/picture.ts';
+import type { Simulation } from '../../shared/engine/api.ts';
+import type { Command } from '../../shared/engine/command.ts';
+import { createSimulation } from '../../shared/engine/engines.ts';
+import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
+import { compileScript } from '../../shared/simulate/compile.ts';
+import { flatten } from '../../shared/wire/frame.ts';
+import type { PaintingView } from '../../shared/wire/painting.ts';
+import { FakeConnection, summary } from './student-support.ts';
+
+const FRAME_MS = 200;
+const PICTURE = { number: 1, size: 7 };
+export const GROUPS = { A: ['n1', 'n2', 'n3'], B: ['n4', 'n5', 'n6', 'n7'] };
+
+const groupOf = (node: string) => (GROUPS.A.includes(node) ? 'A' : 'B');
+const painterAt = (node: string) => node.replace('n', 'p');
+
+/** A student's state at one node, which gets that node's inputs as the server would send them. */
+export class CanvasPhone {
+  readonly connection = new FakeConnection();
+  readonly student = new StudentState(
+    'K7M2QD',
+    { value: 'a-token-of-twenty-letters', isShared: false },
+    () => this.connection,
+  );
+  inputs: unknown[] = [];
+  inputsBefore = 0;
+
+  constructor(readonly node: string) {
+    onTestFinished(() => this.student.stop());
+  }
+
+  get tracker() {
+    return trackerOf(this.student, this.student.seat.nodeView);
+  }
+
+  /** Everything that the strip is drawn from. */
+  get strip() {
+    const { nodeView } = this.student.seat;
+    const { view } = this.student.painting;
+    const work = this.tracker.workOf(nodeView);
+    const strokes = ownStrokesOf(nodeView, view, []);
+    const log = this.tracker.log.entries;
+    const source = {
+      work,
+      log,
+      strokes,
+      painter: view.painter,
+      group: groupOf(this.node),
+      now: nodeView.now,
+    };
+    return structuredClone({ ...work, ...trafficOf(source), log, told: summarize(strokes, []) });
+  }
+
+  show(changes: Partial<PaintingView>): void {
+    const start = { picture: PICTURE, budget: 3, isHidden: false, results: null, merge: null, votes: [] };
+    const painting = { ...start, painter: painterAt(this.node), ...this.student.painting.view, ...changes };
+    this.connection.say('painting', { act: 1, painting });
+  }
+}
+
+/** Seven nodes on the canvas, three in A and four in B, and phones at some of them. */
+export class CanvasCluster {
+  readonly simulation: Simulation;
+  readonly #phones: CanvasPhone[] = [];
+
+  constructor(system: string) {
+    const script = { system, workload: 'canvas', groups: GROUPS, seed: 1, nodes: 7, until: 1, steps: [] };
+    this.simulation = createSimulation(compileScript(script).header);
+    this.simulation.advance(3000);
+    this.simulation.world.onInput = (node, input) => {
+      for (const phone of this.#phones) if (phone.node === node) flatten(input, phone.inputs);
+    };
+  }
+
+  async phone(node: string): Promise<CanvasPhone> {
+    const { world, header, plan } = this.simulation;
+    const choice = { system: header.system, knobs: plan.knobs, workload: 'canvas', nodes: [...world.nodes] };
+    await loadRunner(ENGINE_NUMBER, choice);
+    const phone = new CanvasPhone(node);
+    phone.inputsBefore = world.node(node).inputs;
+    const seat = { run: 'life-1', mirror: world.seat(node, {}), class: summary({ group: groupOf(node) }) };
+    phone.connection.say('seat', { ...choice, ...seat });
+    phone.show({ phase: 'warm-up' });
+    void phone.tracker;
+    this.#phones.push(phone);
+    return phone;
+  }
+
+  give(command: Command): void {
+    const { simulation } = this;
+    const refusal = simulation.refuse(command);
+    if (refusal !== null) throw new Error(refusal);
+    simulation.apply({ seq: simulation.seq + 1, at: simulation.now, command, ref: null });
+  }
+
+  /** Hands etcd's leadership to a node. */
+  crown(node: string): void {
+    this.give({ kind: 'operate', node, operation: { kind: 'lead', key: node } });
+    this.pass(1000);
+  }
+
+  cut(): void {
+    this.give({ kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false });
+    for (const phone of this.#phones) phone.show({ phase: 'paint' });
+  }
+
+  heal(): void {
+    this.give({ kind: 'heal', between: null });
+    for (const phone of this.#phones) phone.show({ phase: 'catch-up' });
+  }
+
+  paint(node: string, cell: number): void {
+    const value = strokeValue(groupOf(node), painterAt(node));
+    this.give({ kind: 'operate', node, operation: { kind: 'reserve', key: cellKey(PICTURE, cell), value } });
+  }
+
+  pass(ms: number): void {
+    const { simulation } = this;
+    for (let passed = 0; passed < ms; passed += FRAME_MS) {
+      simulation.advance(simulation.now + FRAME_MS);
+      for (const phone of this.#phones) {
+        const { inputs, inputsBefore: before } = phone;
+        phone.connection.say('frame', { run: 'life-1', now: simulation.now, before, inputs, report: false });
+        phone.inputs = [];
+        phone.inputsBefore = simulation.world.node(phone.node).inputs;
+      }
+    }
+  }
+}

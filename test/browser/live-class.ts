@@ -1,0 +1,123 @@
+import type { BrowserContextOptions, Locator, Page } from 'playwright-core';
+import { expect, onTestFinished } from 'vitest';
+import { below, draw } from '../../shared/base/random.ts';
+import { stencilCells, stencilOf } from '../../shared/canvas/stencils.ts';
+import { PHONE, type BrowserClass } from '../support/browser.ts';
+import { join, type Seated } from '../support/browser-line.ts';
+import type { SteppedStage } from '../support/browser-stepped.ts';
+import { inPseudoLanguage, pseudo } from '../support/pseudo-language.ts';
+import { Teacher } from '../support/teacher.ts';
+
+const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
+const WALL = { viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' } as const;
+
+type Options = {
+  /** Including the one whose phone is a page. */
+  readonly students: number;
+  readonly phone: BrowserContextOptions;
+  readonly isPseudoLanguage?: boolean;
+};
+
+/** A live class from the start page: the console, the wall and one phone are pages, and the other students sockets. */
+export class LiveClass {
+  stage: SteppedStage;
+  opened: BrowserClass;
+  teacher: Teacher;
+  console: Page;
+  wall: Page;
+  phone: Page;
+  students: Seated[];
+  #isPseudoLanguage = false;
+  #draws = 0;
+
+  static async open(stage: SteppedStage, options: Options): Promise<LiveClass> {
+    const live = new LiveClass();
+    await live.#open(stage, options);
+    return live;
+  }
+
+  /** What the other students' phones are told about the round. */
+  get round() {
+    return this.students[0].line.all('painting').at(-1).painting;
+  }
+
+  /** Matches this English text in the class's language. */
+  text(english: string, exact = false): string | RegExp {
+    return this.#isPseudoLanguage ? pseudo(english, { exact }) : english;
+  }
+
+  button(page: Page, name: string): Locator {
+    return page.getByRole('button', { name: this.text(name), exact: !this.#isPseudoLanguage }).last();
+  }
+
+  heading(page: Page, name: string): Promise<void> {
+    return page.getByRole('heading', { name: this.text(name) }).waitFor();
+  }
+
+  shows(page: Page, text: string): Promise<void> {
+    return page.getByText(this.text(text)).first().waitFor();
+  }
+
+  /** The teacher presses a button on the console. */
+  async press(name: string): Promise<void> {
+    await this.button(this.console, name).waitFor();
+    await this.teacher.press(this.button(this.console, name));
+  }
+
+  /** The other students answer the open question with these choices in turn. */
+  async othersVote(...choices: number[]): Promise<void> {
+    const questionOf = ({ line }: Seated) => line.all('question').at(-1)?.question;
+    await this.stage.until('the question', () =>
+      this.students.every((one) => questionOf(one)?.is === 'open'),
+    );
+    const votes = this.students.map((student, i) =>
+      student.line.request('answer', {
+        question: questionOf(student).number,
+        choice: choices[i % choices.length],
+      }),
+    );
+    await this.stage.clock.during('the votes', Promise.all(votes));
+  }
+
+  /** The other students finish their stencils at random, as far as their strokes go. */
+  async othersPaint(): Promise<void> {
+    const { picture, budget } = this.round;
+    const left = Object.fromEntries(
+      ['A', 'B'].map((group) => [group, stencilCells(stencilOf(group), picture.size)]),
+    );
+    for (let stroke = 0; stroke < budget; stroke++)
+      for (const [i, { line }] of this.students.entries()) {
+        const cells = left[line.all('class').at(-1).group];
+        const [cell] = cells.splice(below(draw(3, this.#draws++), Math.max(1, cells.length)), 1);
+        if (cell !== undefined)
+          expect(await line.request('paint', { picture: picture.number, cell })).toEqual({ ok: true });
+        if (i % 10 === 0) await this.stage.clock.pass(100);
+      }
+    await this.stage.clock.pass(500);
+  }
+
+  async #open(stage: SteppedStage, { students, phone, isPseudoLanguage = false }: Options): Promise<void> {
+    const opened = await stage.open({ system: 'single-copy', nodes: 2 });
+    onTestFinished(() => opened.close());
+    [this.stage, this.opened, this.#isPseudoLanguage] = [stage, opened, isPseudoLanguage];
+    const open = (address: string, context: BrowserContextOptions) =>
+      opened.page(isPseudoLanguage ? inPseudoLanguage(address) : address, context);
+    this.console = await open('/', LAPTOP);
+    this.teacher = await Teacher.at(this.console);
+    await this.press('Losing the quorum');
+    await this.shows(this.console, 'Students join at');
+    const code = /console\/([^#/?]+)/.exec(this.console.url())[1];
+    // The first to join is in A, the minority.
+    this.phone = await open(`/j/${code}`, { ...PHONE, hasTouch: true, ...phone });
+    await this.phone.getByLabel(this.text('Your name')).fill('Student 0');
+    await this.button(this.phone, 'Join').click();
+    await this.heading(this.phone, 'Get ready to paint');
+    this.students = await stage.clock.during(
+      'the class to join',
+      Promise.all(
+        Array.from({ length: students - 1 }, (_, i) => join(opened.origin, code, `Student ${i + 1}`)),
+      ),
+    );
+    this.wall = await open(`/screen/${code}`, WALL);
+  }
+}

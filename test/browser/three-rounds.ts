@@ -1,0 +1,193 @@
+import { expect } from 'vitest';
+import { positionOf } from '../../shared/canvas/picture.ts';
+import { stencilCells } from '../../shared/canvas/stencils.ts';
+import type { LiveClass } from './live-class.ts';
+
+/** Called whenever the class has reached a screen that is worth checking. */
+export type Checkpoint = (name: string) => Promise<void>;
+
+/** Leads a class from its lobby to its end, as a new teacher would. The phone's student is in A, and paints first. */
+export async function playThreeRounds(live: LiveClass, reached: Checkpoint): Promise<void> {
+  await warmUp(live, reached);
+  await loseTheQuorum(live, reached);
+  await dropOut(live, reached);
+  await splitBrain(live, reached);
+  await merge(live, reached);
+  await compare(live, reached);
+  expect(live.opened.errors).toEqual([]);
+}
+
+async function warmUp(live: LiveClass, reached: Checkpoint): Promise<void> {
+  const { phone, wall } = live;
+  await live.press('Show names on the wall');
+  await wall.getByText('Student 0').first().waitFor();
+  await reached('lobby');
+  await live.press('Start painting');
+  await live.heading(wall, 'The first to paint a cell keeps it.');
+  await live.button(phone, 'Pick for me').tap();
+  await live.shows(phone, '1 cell confirmed as yours.');
+  await reached('warm-up');
+  await live.press('Hide picture');
+  await live.shows(phone, 'Your teacher has hidden the picture');
+  await live.press('Clear picture');
+  await wall.getByRole('img', { name: live.text('The picture: 0 of') }).waitFor();
+}
+
+/** The phone claims two cells that both stencils have, before anybody else paints. */
+async function predictCutAndPaint(
+  live: LiveClass,
+  reached: Checkpoint,
+  round: number,
+  cut = () => live.press('Cut the network'),
+): Promise<void> {
+  const { phone, wall, students, stage } = live;
+  await live.heading(wall, 'Predict what will happen.');
+  await phone.getByText(live.text('Somebody waits or gets an error')).tap();
+  await live.othersVote(1, 2, 3, 0);
+  await live.shows(live.console, `${students.length + 1} of ${students.length + 1} answered`);
+  await reached(`prediction ${round}`);
+  await live.press('Show the votes');
+  await live.heading(wall, 'This is how you voted.');
+  await reached(`votes ${round}`);
+  await cut();
+  await live.heading(phone, 'Paint the house');
+  await stage.clock.pass(3000);
+  const { size } = live.round.picture;
+  const heart = stencilCells('heart', size);
+  const offered = await phone
+    .getByRole('button', { name: live.text('free to paint') })
+    .evaluateAll((cells) => cells.map((cell) => cell.getAttribute('aria-label').match(/\d+/g).join()));
+  const contested = stencilCells('house', size)
+    .filter((cell) => heart.includes(cell))
+    .map((cell) => positionOf(cell, size))
+    .filter(({ row, column }) => offered.includes(`${row + 1},${column + 1}`));
+  for (const { row, column } of contested.slice(0, 2))
+    await phone.getByRole('button', { name: live.text(`Row ${row + 1}, column ${column + 1}:`) }).dblclick();
+  await stage.clock.pass(500);
+  await live.othersPaint();
+}
+
+async function loseTheQuorum(live: LiveClass, reached: Checkpoint): Promise<void> {
+  const { phone, wall } = live;
+  await live.press('Next: predict');
+  await predictCutAndPaint(live, reached, 1);
+  await live.heading(wall, 'B can paint. A cannot.');
+  await reached('partition 1');
+  await live.shows(phone, '2 strokes got an error');
+  await wall.locator('[data-totals=A] [data-total=waiting]').waitFor({ state: 'detached' });
+  await live.press('Heal the network');
+  await live.press('Reveal');
+  await live.heading(phone, 'The system turned away your 2 strokes.');
+  await live.shows(phone, 'You predicted it:');
+  await live.shows(wall, 'predicted it.');
+  await reached('reveal 1');
+  await live.press('Clear picture');
+  await live.heading(live.console, 'Clear the picture?');
+  await reached('clear');
+  await live.press('Keep the round');
+}
+
+/** Switches off one node fewer than it takes, and then the phone's. */
+async function dropOut(live: LiveClass, reached: Checkpoint): Promise<void> {
+  const { phone, wall, students, stage } = live;
+  await live.press('Let students switch nodes off');
+  await live.heading(wall, 'How many nodes can we switch off?');
+  const nodes = Number(await wall.getByRole('meter').getAttribute('aria-valuemax'));
+  const spare = nodes - Math.floor(nodes / 2) - 1;
+  const switches = students.slice(0, spare).map(({ line }) => line.request('switch-node', { isOn: false }));
+  await stage.clock.during('the switches', Promise.all(switches));
+  for (let off = switches.length; off < spare; off++) {
+    await live.press('Switch a bot off');
+    await wall.locator(`[role=meter][aria-valuenow="${nodes - off - 1}"]`).waitFor();
+  }
+  await live.heading(wall, `${spare} nodes are off. Painting goes on.`);
+  await stage.clock.pass(3000);
+  await reached('just enough nodes');
+  await live.button(phone, 'Switch my node off').dblclick();
+  await live.heading(wall, 'Painting has stopped.');
+  await live.heading(phone, 'Your node is switched off');
+  await reached('too few nodes');
+  await live.button(phone, 'Switch my node on').tap();
+  await live.heading(wall, 'Painting goes on.');
+}
+
+async function splitBrain(live: LiveClass, reached: Checkpoint): Promise<void> {
+  const { phone, wall, teacher } = live;
+  await live.press('Next: Split brain');
+  await predictCutAndPaint(live, reached, 2);
+  await live.heading(wall, 'cells are promised to two');
+  await reached('partition 2');
+  await teacher.tapCut();
+  await live.press('Reveal');
+  await Promise.all([phone.reload(), wall.reload()]);
+  await live.heading(phone, 'You were promised 2 cells. You lost 2.');
+  await live.heading(wall, 'strokes were confirmed, then lost');
+  await reached('reveal 2');
+}
+
+async function merge(live: LiveClass, reached: Checkpoint): Promise<void> {
+  const { phone, wall, students, stage } = live;
+  await live.press('Next: Merging a conflict');
+  await predictCutAndPaint(live, reached, 3);
+  await reached('partition 3');
+  await live.press('Heal the network');
+  await live.press('Reveal');
+  await live.heading(phone, 'Somebody else owns 2 too.');
+  await live.heading(wall, 'owners');
+  await reached('reveal 3');
+  await live.press('Merge together');
+  await live.heading(phone, 'own this cell');
+  await reached('rivals');
+  await live.button(phone, 'I keep it').tap();
+  const choices = students.flatMap(({ line }) => {
+    const { picture, merge: task, painter } = line.all('painting').at(-1).painting;
+    const keep = task?.versions.find((version) => version.endsWith(` ${painter}`));
+    return keep === undefined
+      ? []
+      : line.request('merge-cell', { picture: picture.number, cell: task.cell, keep });
+  });
+  await stage.clock.during('the choices', Promise.all(choices));
+  await live.heading(phone, 'said “mine”');
+  await reached('mine twice');
+  await live.press('Vote on a rule');
+  await phone.getByText(live.text('The first painter')).tap();
+  await live.othersVote(0, 0, 1, 2);
+  await reached('rule vote');
+  await live.press('Apply the rule');
+  await live.heading(wall, 'promises had to be broken.');
+  await live.heading(phone, 'The rule cost you');
+  await reached('merged');
+}
+
+async function compare(live: LiveClass, reached: Checkpoint): Promise<void> {
+  const { phone, wall, students } = live;
+  await live.press('Compare three systems');
+  await live.heading(wall, 'CAP: ');
+  await live.heading(phone, 'Your strokes on three systems');
+  for (const outcome of ['turned away', 'confirmed, then lost', 'disputed'])
+    await live.shows(phone, `2 of yours ${outcome}`);
+  await reached('comparison');
+  for (const [use, system, choice] of [
+    ['concert seats', 'Wait for a majority', 0],
+    ['shared drawing', 'Last write wins', 1],
+  ] as const) {
+    await live.press(`Vote: ${use}`);
+    await phone.getByRole('button', { name: live.text(system) }).tap();
+    await live.othersVote(choice);
+    await live.shows(wall, `${students.length + 1} of ${students.length + 1} answered`);
+    await reached(`vote on ${use}`);
+    await live.press('Show the votes');
+    for (const page of [wall, phone])
+      await expect
+        .poll(() => page.getByText(live.text(`${students.length + 1} votes`)).count())
+        .toBe(choice + 1);
+  }
+  await reached('choices');
+  await live.press('End class');
+  await live.press('End the class');
+  await live.heading(live.console, 'The class has ended');
+  await wall.reload();
+  await live.heading(wall, 'CAP: ');
+  await live.shows(wall, `${students.length + 1} votes`);
+  await reached('end');
+}

@@ -1,8 +1,8 @@
 import { beforeAll, vi } from 'vitest';
 
 /*
- * A few seeds of every fuzzer in this folder, so that a new one joins `npm test` by itself. The seeds are beyond those
- * of the integration suite. owners.fuzz.ts needs Redis; test/server/rivals.integration.test.ts samples its simulated part.
+ * A few seeds of every fuzzer in this folder, so that a new one joins CI by itself. The seeds are beyond those
+ * of the other tests. owners.fuzz.ts needs Redis; test/server/rivals.integration.test.ts samples its simulated part.
  */
 const fuzzers = import.meta.glob(['./*.fuzz.ts', '!./owners.fuzz.ts']);
 

@@ -151,12 +151,13 @@
     font-size: var(--text-xl);
   }
   .code {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) auto;
+    display: flex;
+    flex-wrap: wrap;
     align-items: center;
+    justify-content: space-between;
   }
   .label {
-    grid-column: 1 / -1;
+    width: 100%;
     font-size: var(--text-s);
     font-weight: 600;
   }

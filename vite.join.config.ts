@@ -22,6 +22,16 @@ export default mergeConfig(
                 name: 'replica-support',
                 test: /shared.(systems.common.(step-context|data-viewer)|base.memoize|sim.protocol)\.ts$/,
               },
+              // What the phone's modes share: all of them, the canvas with later screens, and lessons with free play.
+              { name: 'questions', test: /pages.student.(Notices|question.FreePlayQuestion)\.svelte$/ },
+              {
+                name: 'canvas-support',
+                test: /(describe.messages.(etcd|available)|features.canvas.prediction.texts)\.ts$/,
+              },
+              {
+                name: 'node-screen',
+                test: /(pages.student.NodeScreen\.svelte|stage.parts.value-colours\.ts)$/,
+              },
               // Only for a challenge, whose screen would otherwise be one very large file.
               { name: 'codemirror', test: /@codemirror|@lezer/ },
             ],

@@ -35,7 +35,7 @@ test('gaining and losing the lead are events, and the reveal explains the wait b
   cluster.crown('n5');
   await tick();
   cluster.crown('n1');
-  expect(await pageText()).toContain('Group A· Leader');
+  expect(await pageText()).toContain('Leader· Group A');
   expect(announcements.assertive.text).toBe('You are the leader now!');
   cluster.cut();
   cluster.pass(6000);

@@ -38,8 +38,8 @@
   const place = $derived(activity?.role ?? (group === null ? null : groupName(group)));
   const isTeam = $derived(activity !== null && student.turns.turn !== null);
   const places = $derived([
-    ...(place !== null ? [place] : activity === null ? [common('noGroup')] : []),
     ...(badge === null ? [] : [badge.label]),
+    ...(place !== null ? [place] : activity === null ? [common('noGroup')] : []),
     ...(part !== null && part.clusters > 1
       ? [isTeam ? teamName(part.cluster) : t('cluster', { number: part.cluster, total: part.clusters })]
       : []),
@@ -75,7 +75,7 @@
       <span class="node">{others === 0 ? node : t('sharedNode', { node, others })}</span>
       <span translate="no" class="name">{student.seat.summary?.name ?? ''}</span>
     </h1>
-    <p class="group">
+    <p class={['group', { steady: badge !== null }]}>
       {#each places as place, index (index)}<span>{index === 0 ? '' : '· '}{place}</span>{/each}
     </p>
   </div>
@@ -145,6 +145,15 @@
     font-weight: 600;
     color: var(--ink-soft);
   }
+  /* A role can change under a finger, so it must not change the bar's height. */
+  .steady {
+    overflow: hidden;
+    white-space: nowrap;
+    text-overflow: ellipsis;
+  }
+  .steady span {
+    display: inline;
+  }
   .line {
     display: flex;
     align-items: center;
@@ -164,22 +173,18 @@
     border-color: var(--ok);
     background: var(--ok);
   }
-  /* On a narrow phone the full dot says enough, and the group and cluster fit on one line. */
+  /* On a narrow phone the dot says enough, and the group and cluster fit on one line. */
   @media (max-width: 22rem) {
     header {
       gap: var(--space-2);
     }
-    .online {
-      gap: 0;
-      font-size: 0;
-    }
-  }
-  /* With a font twice as large the node and the name matter more than the word beside the dot. */
-  @media (max-width: 16rem) {
     .line {
       gap: 0;
       font-size: 0;
     }
+  }
+  /* With a font twice as large the node and the name matter more than the dot. */
+  @media (max-width: 16rem) {
     .dot {
       width: 12px;
       height: 12px;
@@ -189,6 +194,8 @@
   .notices {
     position: absolute;
     inset: env(safe-area-inset-top) calc(var(--target) + var(--space-1)) auto 0;
+    display: grid;
+    min-height: calc(100% - env(safe-area-inset-top));
     line-height: 1.2;
   }
   .indented {
@@ -196,7 +203,6 @@
   }
   .notices > :global(div) {
     gap: 8px;
-    min-height: 3.3rem;
     padding: 2px 8px;
     font-size: var(--text-xs);
     overflow-wrap: anywhere;

@@ -87,13 +87,13 @@
     gap: 4px;
   }
   footer > :global(*) {
-    flex: 1 1 auto;
+    flex: 1 1 5.5rem;
     max-width: 100%;
   }
   footer > :global(.button) {
     min-height: 44px;
-    padding-inline: 8px;
-    font-size: min(var(--text-m), max(0.8rem, 4.4vw));
+    padding-inline: 4px;
+    font-size: min(var(--text-m), max(0.8rem, 4.2vw));
   }
   @media (min-aspect-ratio: 5/4) {
     .split {

@@ -11,7 +11,7 @@
     type Viewport,
   } from '../../../../../shared/canvas/stencils.ts';
   import CanvasGrid from '../../../diagrams/canvas/CanvasGrid.svelte';
-  import { coloursOf, statusOf, type Mark } from '../../../diagrams/canvas/marks.ts';
+  import { coloursOf, statusOf, type Mark, type MarkKind } from '../../../diagrams/canvas/marks.ts';
   import { formatList } from '../../../text/lists.ts';
   import { failureText } from '../../../text/refusals/refusal-text.ts';
   import Button from '../../../ui/Button.svelte';
@@ -19,7 +19,7 @@
   import CellButtons from './CellButtons.svelte';
   import { t } from './messages.ts';
   import NodeStrip from './node/NodeStrip.svelte';
-  import { contestedCells, ownStrokesOf, summarize } from './node/own-strokes.ts';
+  import { contestedCells, ownStrokesOf, summarize, type ToldStroke } from './node/own-strokes.ts';
   import { roleOf } from './node/role.ts';
   import type { PhaseScreenProps } from './screen.ts';
   import StrokeLine from './StrokeLine.svelte';
@@ -64,7 +64,7 @@
     ...(isEarly ? outline : targetsIn(viewport)).map((cell): Mark => ({ cell, kind: 'target', group })),
     ...strokes.map((stroke): Mark => ({
       cell: stroke.cell,
-      kind: contested.includes(stroke.cell) ? 'unclear' : statusOf(stroke),
+      kind: markOf(stroke),
       group,
     })),
   ]);
@@ -94,6 +94,11 @@
 
   function isOwn(cell: number): boolean {
     return strokes.some((stroke) => stroke.cell === cell);
+  }
+
+  function markOf(stroke: ToldStroke): MarkKind {
+    if (contested.includes(stroke.cell)) return 'unclear';
+    return stroke.answer === 'waiting' ? 'waiting' : statusOf(stroke);
   }
 
   function targetsIn(part: Viewport | null): number[] {

@@ -13,7 +13,7 @@
     readonly strokes: readonly ToldStroke[];
     /** The first line. */
     readonly children: Snippet;
-    /** Takes the place of the node's job, when something else must be explained. */
+    /** Takes the place of the node's work, when something else must be explained. */
     readonly note?: string;
   };
   const { student, nodeView, view, cells, strokes, children, note = '' }: Props = $props();
@@ -35,17 +35,18 @@
 
 <section class={{ leader: work.role === 'leader' }} aria-label={t('title')} data-role={work.role}>
   {@render children()}
-  <NodeDiagram {nodeView} {work} {traffic} />
+  {#if note === ''}<NodeDiagram {nodeView} {work} {traffic} />{/if}
   <p>{note || workText(work, cells, painter, tracker.hasVotedFor(work.leader?.id ?? ''))}</p>
 </section>
 
 <style>
   section {
+    --lines: 3;
     display: flex;
     flex: none;
     flex-direction: column;
     justify-content: space-between;
-    height: 8.9em;
+    height: calc(var(--lines) * 1.13em + 5.5em);
     padding: 5px 10px;
     overflow: hidden;
     border: 2px solid var(--line);
@@ -53,6 +54,10 @@
     background: var(--surface);
     font-size: min(0.9375rem, 4.3vw);
     line-height: 1.2;
+  }
+  /* Translations are longer. */
+  :global(:root:not([lang='en'])) section {
+    --lines: 5;
   }
   .leader {
     border-color: var(--leader);
@@ -65,11 +70,11 @@
   /* With large text the page scrolls anyway, so the strip takes the room that its words need. */
   @media (max-width: 18rem) {
     section {
-      height: 14em;
+      height: calc(var(--lines) * 2em + 5.5em);
       font-size: 0.72rem;
     }
     section > :global(.diagram) {
-      font-size: 15px;
+      font-size: 17px;
     }
   }
 </style>

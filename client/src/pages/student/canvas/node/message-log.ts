@@ -1,9 +1,15 @@
 import { authorOf, parseKey } from '../../../../../../shared/canvas/picture.ts';
-import { labelMessage, type MessageLabel } from '../../../../../../shared/describe/messages/index.ts';
-import { HEARTBEAT, PRE_VOTE, VOTE, VOTE_REQUEST } from '../../../../../../shared/describe/messages/label.ts';
+import {
+  HEARTBEAT,
+  PRE_VOTE,
+  VOTE,
+  VOTE_REQUEST,
+  type MessageLabel,
+} from '../../../../../../shared/describe/messages/label.ts';
 import type { Choice } from '../../../../../../shared/engine/api.ts';
 import type { NodeId } from '../../../../../../shared/sim/operation.ts';
 import type { MirrorEvent } from '../../../../../../shared/sim/timeline.ts';
+import { labelOf } from './message-labels.ts';
 
 /** What a message is about, as far as painting goes. `strokes`: several in one message. */
 export type Topic =
@@ -65,9 +71,9 @@ export class MessageLog {
   add(event: MirrorEvent, choice: Pick<Choice, 'system' | 'stores'>): void {
     if (event.kind !== 'sent' && event.kind !== 'heard') return;
     const peer = event.kind === 'sent' ? event.to : event.from;
-    const label = labelMessage(choice, event.body);
-    const topic = topicOf(label);
-    if (peer === this.#self || topic === null) return;
+    const label = labelOf(choice, event.body);
+    const topic = label && topicOf(label);
+    if (peer === this.#self || label === null || topic === null) return;
     const direction = event.kind === 'sent' ? 'sent' : 'received';
     if (direction === 'sent' && topic === 'vote') this.votedFor = peer;
     const { key } = label;

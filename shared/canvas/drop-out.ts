@@ -1,9 +1,6 @@
 import { isRunning } from '../analysis/situation.ts';
 import type { Simulation } from '../engine/api.ts';
 
-/** A node can be switched once in this time, so that the class can see what each switch does. Real milliseconds. */
-export const SWITCH_EVERY_MS = 3000;
-
 /** How close a cluster is to losing its quorum. `electing`: enough nodes are on, but none of them leads yet. */
 export type QuorumCount = {
   readonly state: 'painting' | 'electing' | 'stopped';

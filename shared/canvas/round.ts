@@ -67,6 +67,9 @@ export function withNewPicture(round: CanvasRound, phase: Phase, { size, budget 
   };
 }
 
+/** In `drop-out`, a node can be switched once in this time, so that the class sees each switch. Real milliseconds. */
+export const SWITCH_EVERY_MS = 3000;
+
 export function takesStrokes(phase: Phase): boolean {
   return phase === 'warm-up' || phase === 'drop-out' || phase === 'paint';
 }

@@ -1,5 +1,5 @@
 import { isRunning } from '../../../../shared/analysis/situation.ts';
-import { SWITCH_EVERY_MS } from '../../../../shared/canvas/drop-out.ts';
+import { SWITCH_EVERY_MS } from '../../../../shared/canvas/round.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import type { Clock } from '../../../base/clock.ts';
 import { newSecret } from '../../../base/secrets.ts';

@@ -15,6 +15,7 @@
   import { sentence } from '../../text/format.ts';
   import { sideName } from '../../text/faults.ts';
   import GroupShape from '../../ui/GroupShape.svelte';
+  import { currentLanguage } from '../../text/catalogue.ts';
 
   /** The cluster's status in the wall's wording: a headline, a sentence, and the state of each side. */
   let { situation }: { readonly situation: Situation } = $props();
@@ -39,8 +40,7 @@
   const headline = $derived(minority?.state ?? situation.headline);
   const title = $derived.by(() => {
     if (minority !== undefined) return t('status.minority');
-    const word = t(`headline.${headline}`);
-    return headline === 'conflicts' ? `${word} ${situation.conflicts}` : word;
+    return headline === 'conflicts' ? t('conflictCount', situation) : t(`headline.${headline}`);
   });
   const Mark = $derived(marks[headline]);
   const shown = $derived(
@@ -65,17 +65,20 @@
   <ul>
     {#each shown as side (side.nodes.join(' '))}
       {@const SideMark = markOf(side)}
-      <li class={tones[side.state]} title={sentence(side.text)}>
-        {#each side.groups as group (group)}<GroupShape {group} size={18} />{/each}
-        <span class="name" translate="no">{sideName(side)}</span>
-        <span class="count tabular">{t('status.nodes', { count: side.nodes.length })}</span>
-        <span class="state"><SideMark size={15} aria-hidden="true" />{t(`headline.${side.state}`)}</span>
-        {#if side.leader !== null}
-          <span class="leader"
-            ><Crown size={14} aria-hidden="true" />{t('status.leads', { node: side.leader })}</span
-          >
-        {/if}
-        <span class="keys"><KeyServices keys={side.keys} most={4} /></span>
+      <!-- The engine's own account has more detail, but only in English. -->
+      <li class={tones[side.state]} title={sentence(side.text)} lang="en">
+        <div lang={currentLanguage()}>
+          {#each side.groups as group (group)}<GroupShape {group} size={18} />{/each}
+          <span class="name" translate="no">{sideName(side)}</span>
+          <span class="count tabular">{t('status.nodes', { count: side.nodes.length })}</span>
+          <span class="state"><SideMark size={15} aria-hidden="true" />{t(`headline.${side.state}`)}</span>
+          {#if side.leader !== null}
+            <span class="leader"
+              ><Crown size={14} aria-hidden="true" />{t('status.leads', { node: side.leader })}</span
+            >
+          {/if}
+          <span class="keys"><KeyServices keys={side.keys} most={4} /></span>
+        </div>
       </li>
     {/each}
     {#if situation.sides.length > SIDES_MAX}
@@ -83,7 +86,7 @@
     {/if}
   </ul>
   {#if situation.conflicts > 0 && situation.headline !== 'conflicts'}
-    <p class="conflicts">{t('headline.conflicts')} {situation.conflicts}</p>
+    <p class="conflicts">{t('conflictCount', situation)}</p>
   {/if}
 </section>
 
@@ -127,6 +130,9 @@
     border-radius: var(--radius-m);
     background: var(--surface);
     font-size: 0.9em;
+  }
+  li > div {
+    display: contents;
   }
   .name {
     font-weight: 700;

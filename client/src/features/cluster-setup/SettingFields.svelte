@@ -54,7 +54,8 @@
           aria-describedby="{id}-{knob.name}-text"
           onchange={({ currentTarget }) => onchange(knob.name, currentTarget.value)}
         >
-          {#each knob.choices as choice (choice)}<option value={choice}>{choice}</option>{/each}
+          {#each knob.choices as choice (choice)}<option value={choice} translate="no">{choice}</option
+            >{/each}
         </select>
       {/if}
       {#if knob.kind === 'integer' && wrong.includes(knob.name)}
@@ -63,7 +64,7 @@
         </p>
       {/if}
       <p id="{id}-{knob.name}-text">
-        {knob.text}
+        <span lang="en">{knob.text}</span>
         <span>
           {#if knob.kind === 'integer'}{t('range', {
               min: knob.min,
@@ -118,7 +119,7 @@
     color: var(--fail);
     font-weight: 600;
   }
-  p span {
+  p span + span {
     color: var(--ink-faint);
   }
 </style>

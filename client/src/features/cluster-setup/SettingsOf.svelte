@@ -16,7 +16,7 @@
 <!-- A wrong value that is put away must be seen: a browser cannot point to what is hidden. -->
 <details bind:open oninvalidcapture={() => (open = true)}>
   <summary>{t('settings', { system: system.title })}</summary>
-  <p>{system.pacelc}</p>
+  <p lang="en">{system.pacelc}</p>
   <SettingFields
     knobs={system.knobs}
     {values}

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { t } from './messages.ts';
   import type { Offer } from '../../net/http.ts';
 
   /** The choice of one system more, or of none: a store for a part of the workload, or what half of the class plays. */
@@ -27,7 +26,7 @@
   >
     <option value="">{none}</option>
     {#each systems as system (system.id)}
-      <option value={system.id}>{t('systemWithLabel', { title: system.title, label: system.label })}</option>
+      <option value={system.id} lang="en">{system.title} · {system.label}</option>
     {/each}
   </select>
   <p id="{id}-text">{text}</p>

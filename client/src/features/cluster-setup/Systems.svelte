@@ -4,6 +4,7 @@
   import type { Offer } from '../../net/http.ts';
   import { familiesOf } from './families.ts';
   import { shortSystemTitle } from './short-system-title.ts';
+  import Sentence from '../../ui/Sentence.svelte';
 
   /** The choice of a system: families that open one at a time, so that a phone shows all of them at once. */
   type Props = {
@@ -25,7 +26,7 @@
     <details name={id} open={family.systems.some((system) => system.id === first)}>
       <summary>
         <span class="family">{t(`families.${family.name}`)}</span>
-        <span class={{ chosen: chosen !== undefined }}>
+        <span lang="en" class={{ chosen: chosen !== undefined }}>
           {chosen?.title ?? family.systems.map(({ title }) => shortSystemTitle(title)).join(', ')}
         </span>
       </summary>
@@ -40,9 +41,9 @@
               onchange={() => onchange(system.id)}
             />
             <span class="body">
-              <span class="title">{system.title}</span>
-              <span class="text">{system.summary}</span>
-              <span class="note">{t('usually', { label: system.label })}</span>
+              <span class="title" lang="en">{system.title}</span>
+              <span class="text" lang="en">{system.summary}</span>
+              <span class="note"><Sentence parts={t.parts('usually', { label: system.label })} /></span>
             </span>
           </label>
         {/each}

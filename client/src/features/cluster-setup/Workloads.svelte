@@ -25,15 +25,15 @@
           checked={workload.id === value}
           onchange={() => onchange(workload.id)}
         />
-        <span>{workload.title}</span>
+        <span lang="en">{workload.title}</span>
       </label>
     {/each}
   </div>
   {#if chosen !== undefined}
     <div class="text" id="{id}-text" aria-live="polite">
-      <p>{chosen.summary}</p>
-      <p><b>{t('invariant')}</b> {chosen.invariant}</p>
-      <p><b>{t('anomaly')}</b> {chosen.anomaly}</p>
+      <p lang="en">{chosen.summary}</p>
+      <p><b>{t('invariant')}</b> <span lang="en">{chosen.invariant}</span></p>
+      <p><b>{t('anomaly')}</b> <span lang="en">{chosen.anomaly}</span></p>
     </div>
   {/if}
 </fieldset>
@@ -59,7 +59,7 @@
     opacity: 0;
     cursor: pointer;
   }
-  span {
+  label span {
     display: grid;
     place-items: center;
     min-height: var(--target);

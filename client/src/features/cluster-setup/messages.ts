@@ -17,7 +17,7 @@ export const t = defineMessages({
   'families.owner': 'One owner per key',
   'families.textbook': 'Textbook protocols',
 
-  usually: 'usually called {label}',
+  usually: 'usually called <name>{label}</name>',
   strokeRule: 'On the canvas: {system}',
   workload: 'Workload',
   invariant: 'Invariant:',
@@ -25,7 +25,6 @@ export const t = defineMessages({
   store: 'Store for the {part}',
   sameStore: 'Same as the main system',
   storeText: 'Every node then runs two systems: one for the {part} and one for everything else.',
-  systemWithLabel: '{title} · {label}',
   nodes: 'Nodes',
   spares: 'Spare nodes',
   sparesHint: 'Spares start outside the cluster. You can add them under More faults, Advanced.',

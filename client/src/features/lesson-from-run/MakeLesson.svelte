@@ -2,8 +2,9 @@
   import { untrack } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
-  import { fromRunWords as t } from './words.ts';
+  import { fromRunWords as words } from './words.ts';
   import type { Run } from './script-from-run.ts';
+  import { t } from './messages.ts';
 
   /** The "Make this a lesson" button. `load` gives the whole run so far, or null if it cannot be had. */
   type Props = { readonly load: () => Promise<Run | null>; readonly size?: 's' | 'm' };
@@ -15,23 +16,25 @@
   const prepare = () => Promise.all([import('./RunSummary.svelte'), untrack(load)]);
 </script>
 
-<Button {size} onclick={() => (open = true)}>{t.make}</Button>
+<Button {size} onclick={() => (open = true)}>{t('make')}</Button>
 
-<Dialog title={t.make} bind:open>
-  {#await prepare()}
-    <p role="status">{t.preparing}</p>
-  {:then [{ default: RunSummary }, run]}
-    {#if run === null}
-      <p role="alert">{t.failed}</p>
-    {:else}
-      <svelte:boundary>
-        <RunSummary {run} />
-        {#snippet failed(error)}<p role="alert">
-            {t.impossible(error instanceof Error ? error.message : '')}
-          </p>{/snippet}
-      </svelte:boundary>
-    {/if}
-  {:catch}
-    <p role="alert">{t.failed}</p>
-  {/await}
+<Dialog title={t('make')} bind:open>
+  <div lang="en" style:display="contents">
+    {#await prepare()}
+      <p role="status">{words.preparing}</p>
+    {:then [{ default: RunSummary }, run]}
+      {#if run === null}
+        <p role="alert">{words.failed}</p>
+      {:else}
+        <svelte:boundary>
+          <RunSummary {run} />
+          {#snippet failed(error)}<p role="alert">
+              {words.impossible(error instanceof Error ? error.message : '')}
+            </p>{/snippet}
+        </svelte:boundary>
+      {/if}
+    {:catch}
+      <p role="alert">{words.failed}</p>
+    {/await}
+  </div>
 </Dialog>

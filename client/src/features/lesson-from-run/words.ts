@@ -2,7 +2,6 @@ import { counted } from '../../text/format.ts';
 
 /** Words of “Make this a lesson”. */
 export const fromRunWords = {
-  make: 'Make this a lesson',
   preparing: 'Bots are playing your run…',
   failed: 'Couldn’t load this run. Check your connection and try again.',
   impossible: (reason: string): string => `This run cannot be turned into a lesson: ${reason}`,

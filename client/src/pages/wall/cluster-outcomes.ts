@@ -1,6 +1,5 @@
 import type { Headline } from '../../../../shared/analysis/situation.ts';
 import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
-import { t as statusText } from '../../diagrams/status/messages.ts';
 import type { ClusterOutcome, Tone } from './headline-style.ts';
 import { t } from './messages.ts';
 
@@ -60,7 +59,7 @@ export function outcomeText(cluster: ActClusterSummary): string {
     case 'info':
       return t(`count.${outcome}`, { count: summary.writes[outcome] });
     default:
-      return isUneven(summary) ? t('cut') : statusText(`headline.${summary.headline}`).toLowerCase();
+      return isUneven(summary) ? t('cut') : t(`state.${summary.headline}`);
   }
 }
 

@@ -43,6 +43,16 @@ export const t = defineMessages({
   'outcome.ready': '{subject} <b>{count, plural, one {is ready} other {are ready}}</b>',
   'outcome.unseen': '{subject} <b>{count, plural, one {begins} other {begin}}</b>',
 
+  'state.quorum': 'quorum',
+  'state.electing': 'electing',
+  'state.no-quorum': 'no quorum',
+  'state.serving': 'serving',
+  'state.partly': 'partly serving',
+  'state.down': 'down',
+  'state.split-brain': 'split brain',
+  'state.healing': 'healing',
+  'state.conflicts': 'conflicts',
+
   'count.ok': '{count} OK',
   'count.fail': '{count} failed',
   'count.info': '{count} unknown',

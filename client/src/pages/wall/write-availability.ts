@@ -55,7 +55,7 @@ export function writeAvailabilityOf(
   const saying = (said: string): WriteAvailability => ({ ...whole, parts: [{ text: said, tone }] });
   if (headline === 'healing') return saying(t('healing'));
   if (headline === 'conflicts')
-    return { ...saying(t('meet', { keys: conflicts })), term: `${whole.term} ${conflicts}` };
+    return { ...saying(t('meet', { keys: conflicts })), term: statusText('conflictCount', { conflicts }) };
   const sidesThat = (ability: Ability): readonly SideView[] =>
     sides.filter((side) => abilityOf(side) === ability);
   const nameAll = (some: readonly SideView[]): string =>

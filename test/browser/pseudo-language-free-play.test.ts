@@ -1,0 +1,102 @@
+import type { Locator, Page } from 'playwright-core';
+import { expect, onTestFinished, test } from 'vitest';
+import { currentEngine } from '../../shared/engine/engines.ts';
+import { join, newRef } from '../support/browser-line.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
+import { expectTranslatable, inPseudoLanguage, pseudo } from '../support/pseudo-language.ts';
+import { cart } from '../../shared/workloads/cart.ts';
+
+const stage = new SteppedStage();
+const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
+const WALL = { viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' } as const;
+/** What people typed, and what the engine calls its systems, workloads, keys and requests. */
+const NAMES = [
+  ...['Ada', 'cart', 'bread', 'cheese', 'Add'],
+  ...[...currentEngine.systems, cart].map(({ title }) => title),
+];
+
+const button = (page: Page, name: string): Locator =>
+  page.getByRole('button', { name: pseudo(name, { exact: true }) });
+
+test('free play has no text outside the catalogues on the wall or the console', async () => {
+  const opened = await stage.open({ system: 'vector-clock', workload: 'cart', nodes: 5 });
+  onTestFinished(() => opened.close());
+  const { code, consoleUrl } = opened.room;
+  const page = await opened.page(inPseudoLanguage(consoleUrl), LAPTOP);
+  const wall = await opened.page(inPseudoLanguage(`/screen/${code}`), WALL);
+  const exempt = [...NAMES];
+  async function check(screen: string, ...pages: Page[]): Promise<void> {
+    for (const one of pages.length > 0 ? pages : [page, wall]) {
+      const name = `${one === wall ? 'wall' : 'console'} ${screen}`;
+      await expectTranslatable(one, name, exempt);
+    }
+  }
+  const shows = (screen: Page, text: string) => screen.getByText(pseudo(text)).first().waitFor();
+  await shows(page, 'let the students join');
+  await shows(wall, 'Scan the QR code');
+  await check('lobby');
+  const students = await stage.clock.during(
+    'the class to join',
+    Promise.all(Array.from({ length: 5 }, (_, i) => join(opened.origin, code, `Ada ${i}`))),
+  );
+
+  for (const name of [
+    'Show the join code',
+    'Links and keys',
+    'Keyboard shortcuts',
+    'Ask your own question',
+  ]) {
+    await button(page, 'Menu').click();
+    await check('menu', page);
+    await button(page, name).click();
+    await page.getByRole('dialog', { name: pseudo('Menu') }).waitFor({ state: 'hidden' });
+    await check(name, page);
+    await page.keyboard.press('Escape');
+  }
+  await button(page, 'Change system').click();
+  await button(page, 'Start this system').waitFor();
+  await check('change system', page);
+  await page.keyboard.press('Escape');
+  await button(page, 'People').click();
+  await check('drawer', page);
+  await button(page, 'People').click();
+
+  await button(page, 'Cut the network').click();
+  await button(page, 'Heal the network').waitFor();
+  for (const [group, value] of Object.entries({ A: 'bread', B: 'cheese' })) {
+    const { line } = students.find((student) => student.line.all('class').at(-1).group === group);
+    const request = { kind: 'add', key: 'cart', value };
+    expect(await line.request('operate', { ref: newRef(), request })).toMatchObject({ ok: true });
+  }
+  await shows(wall, 'each without asking the other');
+  await check('split brain');
+  await button(page, 'Put to the vote').click();
+  await shows(wall, 'of 5 answered');
+  // The guide's questions are stored with the class, in English.
+  const { text, choices } = students[0].line.all('question').at(-1).question;
+  exempt.push(text, ...choices);
+  await check('question');
+  await button(page, 'Close the vote').click();
+  await button(page, 'Heal the network').click();
+  await button(page, 'Back to the cluster').click();
+  await button(page, 'Merge together').click();
+  await Promise.all([shows(wall, 'of 5 proposed'), shows(page, 'of 5 proposed')]);
+  await students[0].line.request('propose', { merge: 1, keep: ['bread'] });
+  await shows(wall, '1 of 5 proposed');
+  await check('merge');
+  await button(page, 'Write the class’s choice').click();
+  await shows(wall, 'The class’s merge kept');
+  await check('merged');
+  await page.getByRole('slider').press('Home');
+  await shows(wall, 'As it was at');
+  await check('rewind');
+  await button(page, 'Back to live').click();
+
+  await button(page, 'Menu').click();
+  await button(page, 'End class').click();
+  await button(page, 'End the class').waitFor();
+  await check('end class', page);
+  await button(page, 'End the class').click();
+  await Promise.all([shows(wall, 'Gave up consistency'), shows(page, 'The class has ended')]);
+  await check('ended');
+});

@@ -9,6 +9,7 @@ import { controlsOf } from '../controls/controls.ts';
 import { t as guideText } from '../guidance/messages.ts';
 import type { Move } from '../modes/mode.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+import { mergeStepOf } from './merge/merge-step.ts';
 import { t } from './messages.ts';
 
 /** What the large button does on the canvas, what to say before pressing it, and what else the teacher can do now. */
@@ -103,10 +104,13 @@ function resultStep(context: Context): RoundStep {
   const { canvas, simulation, cue } = context;
   const { strokes, conflicts } = resultOf(simulation, canvas.picture);
   if (strokes.length === 0) return step('again', cue('predict'));
-  if (conflicts.length > 0 && simulation.plan.system.canMerge === true) {
-    if (canvas.phase === 'auto-merge') return step('merging');
-    return canvas.phase === 'merge' ? step('mergeRest', cue('auto-merge')) : step('merge', cue('merge'));
-  }
+  const merging = mergeStepOf({
+    canvas,
+    cue,
+    hasConflicts: conflicts.length > 0 && simulation.plan.system.canMerge === true,
+    hasStudents: context.clusterConsole.classroom.summary?.students !== 0,
+  });
+  if (merging !== null) return merging;
   const compare = step('compare', cue('compare'));
   const dropOut = allowsDropOut(simulation) ? [{ label: t('dropOut'), press: cue('drop-out') }] : [];
   const next = nextRound(context);

@@ -45,10 +45,6 @@ export class Painting {
     return failure;
   }
 
-  merge(choice: ClientPayload<'merge-cell'>): Promise<SendFailure | null> {
-    return this.send('merge-cell', choice);
-  }
-
   stop(): void {
     this.#state = null;
     this.#sync.stop();

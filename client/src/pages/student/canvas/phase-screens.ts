@@ -2,7 +2,7 @@ import type { Component } from 'svelte';
 import type { Phase } from '../../../../../shared/canvas/round.ts';
 import ComparisonScreen from './comparison/ComparisonScreen.svelte';
 import DropOutScreen from './drop-out/DropOutScreen.svelte';
-import MergeStep from './MergeStep.svelte';
+import MergeScreen from './merge/MergeScreen.svelte';
 import PaintScreen from './PaintScreen.svelte';
 import ResultScreen from './ResultScreen.svelte';
 import type { PhaseScreenProps } from './screen.ts';
@@ -16,7 +16,7 @@ export const PHASE_SCREENS: Readonly<Record<Phase, Component<PhaseScreenProps>>>
   paint: PaintScreen,
   'catch-up': PaintScreen,
   reveal: ResultScreen,
-  merge: MergeStep,
-  'auto-merge': ResultScreen,
+  merge: MergeScreen,
+  'auto-merge': MergeScreen,
   compare: ComparisonScreen,
 };

@@ -1,0 +1,27 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+
+  /** A few short lines of text on the merge's screens. */
+  type Props = { readonly tone?: 'plain' | 'ok' | 'fail'; readonly children: Snippet };
+  const { tone = 'plain', children }: Props = $props();
+</script>
+
+<div class={tone} aria-live="polite">{@render children()}</div>
+
+<style>
+  div {
+    display: grid;
+    gap: 3px;
+    padding: var(--gap) 10px;
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    font-size: min(1rem, max(0.72rem, 4.3vw));
+    line-height: 1.25;
+  }
+  .ok {
+    background: var(--ok-tint);
+  }
+  .fail {
+    background: var(--fail-tint);
+  }
+</style>

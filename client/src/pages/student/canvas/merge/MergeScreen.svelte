@@ -1,0 +1,35 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { vibrate } from '../../attention.ts';
+  import ResultScreen from '../ResultScreen.svelte';
+  import type { PhaseScreenProps } from '../screen.ts';
+  import ChoiceScreen from './ChoiceScreen.svelte';
+  import { ownPairOf } from './pair-text.ts';
+  import PairScreen from './PairScreen.svelte';
+  import RuleScreen from './RuleScreen.svelte';
+  import VoteScreen from './VoteScreen.svelte';
+
+  /** Merging, step by step. A pair's outcome stays on every later step. */
+  const props: PhaseScreenProps = $props();
+
+  const { student, view } = $derived(props);
+  const merge = $derived(view.cellMerge);
+  const pair = $derived(ownPairOf(merge?.pair ?? null, view.painter));
+  const isVoting = $derived(merge?.step === 'vote');
+
+  $effect(() => {
+    if (isVoting) untrack(vibrate);
+  });
+</script>
+
+{#if merge === null || student.ended}
+  <ResultScreen {...props} />
+{:else if merge.ruling !== null}
+  <RuleScreen {...props} {merge} {pair} ruling={merge.ruling} />
+{:else if isVoting}
+  <VoteScreen {...props} {merge} {pair} />
+{:else if pair?.stage === 'choosing'}
+  <ChoiceScreen {...props} {merge} {pair} />
+{:else}
+  <PairScreen {...props} {merge} {pair} />
+{/if}

@@ -1,0 +1,31 @@
+<script lang="ts">
+  import Sentence from '../../../../ui/Sentence.svelte';
+  import Card from './Card.svelte';
+  import { t } from './messages.ts';
+  import { outcomeOf, type OwnPair } from './pair-text.ts';
+
+  /** How this student's pair ended, under the later steps. */
+  const { pair }: { readonly pair: OwnPair } = $props();
+
+  const { heading, tone, sentences } = $derived(outcomeOf(pair));
+</script>
+
+<Card {tone}>
+  <h3>{t('recap', { outcome: heading })}</h3>
+  <p>
+    {#each sentences as parts, i (i)}<span><Sentence {parts} /></span>{' '}{/each}
+  </p>
+</Card>
+
+<style>
+  h3 {
+    font-size: inherit;
+    font-weight: 800;
+  }
+  p {
+    font-size: 0.9em;
+  }
+  p :global(strong) {
+    font-weight: inherit;
+  }
+</style>

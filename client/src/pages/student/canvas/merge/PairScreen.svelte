@@ -1,0 +1,40 @@
+<script lang="ts">
+  import Sentence from '../../../../ui/Sentence.svelte';
+  import CanvasFrame from '../CanvasFrame.svelte';
+  import Card from './Card.svelte';
+  import type { MergeProps } from './merge-props.ts';
+  import MergePicture from './MergePicture.svelte';
+  import { t } from './messages.ts';
+  import { outcomeOf } from './pair-text.ts';
+
+  /** While other pairs are still choosing: how this student's pair ended, or why they have none. */
+  const { student, view, cells, merge, pair, inside }: MergeProps = $props();
+
+  const { heading, tone, sentences } = $derived(
+    pair === null
+      ? {
+          heading: t(merge.cost.open > 0 ? 'unpaired.busy' : 'unpaired.none'),
+          tone: 'plain' as const,
+          sentences: [t.parts('unpaired.what')],
+        }
+      : outcomeOf(pair),
+  );
+</script>
+
+<CanvasFrame {heading} {tone} buttons={inside}>
+  {#snippet picture()}<MergePicture {student} {view} {cells} cell={pair?.cell} />{/snippet}
+  <Card>
+    <p>
+      {#each sentences as parts, i (i)}<span><Sentence {parts} /></span>{' '}{/each}
+    </p>
+  </Card>
+  <p class="next">{merge.isCut ? t('status.cut') : t('next', { count: merge.cost.open })}</p>
+</CanvasFrame>
+
+<style>
+  .next {
+    color: var(--ink-soft);
+    font-size: min(0.9375rem, max(0.72rem, 4.2vw));
+    text-align: center;
+  }
+</style>

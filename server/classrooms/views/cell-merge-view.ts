@@ -74,7 +74,8 @@ function boardOf(sources: MergeViewSources, cluster: Cluster): MergeBoard | null
   );
   return {
     cluster: cluster.id,
-    cellsLeft: result.conflicts.length,
+    // Between two concurrent writes, a cell can seem settled for an instant.
+    cellsLeft: new Set([...result.conflicts, ...at('writing')].map(({ cell }) => cell)).size,
     brokenPromises: lostStrokes(result).length,
     pairs: {
       open: at('choosing').length + at('writing').length,

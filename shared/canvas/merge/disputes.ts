@@ -1,6 +1,6 @@
 import type { World } from '../../engine/api.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
-import { authorOf } from '../picture.ts';
+import { authorOf, strokeValue } from '../picture.ts';
 import type { CellConflict } from '../results.ts';
 import type { Stroke } from '../strokes.ts';
 import type { Dispute, Rival } from './model.ts';
@@ -30,7 +30,8 @@ export function painterOf({ value }: Pick<Rival, 'value'>): string {
 
 /** A painter's own part in a dispute. */
 export function rivalOf({ rivals }: Dispute, painter: string): Rival | undefined {
-  return rivals.find((rival) => painterOf(rival) === painter);
+  const ending = strokeValue(null, painter);
+  return rivals.find(({ value }) => value.endsWith(ending));
 }
 
 export function isBot(rival: Rival): boolean {

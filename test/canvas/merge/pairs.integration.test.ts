@@ -245,3 +245,34 @@ test('a choice is refused outside its step, its cell and its versions', async ()
   expect(await send(a)).toEqual(refusal('choosing-over'));
   expect(mergeRequests(painting)).toEqual([]);
 });
+
+test('a choice that the store cannot take is not acknowledged, and its retry counts', async () => {
+  const { room, a, b } = await rivalsAt([8]);
+  room.medium.isFull = true;
+  await expect(choose(a, a)).rejects.toThrow('the disk is full');
+  room.medium.isFull = false;
+  await room.pass(600);
+  expect(pairOf(b).rivals[0].hasChosen).toBe(false);
+  expect(await room.settle(choose(a, a))).toEqual(OK);
+  await room.pass(600);
+  expect(pairOf(b).rivals[0].hasChosen).toBe(true);
+});
+
+test('300 students on 12 nodes choose at once, and each choice adds a few bytes to the store', async () => {
+  const painting = await PaintingClass.open('vector-clock', 300, 12);
+  const { room } = painting;
+  await painting.command(CUT);
+  const paintAll = (group) => painting.on(group).map((one, cell) => one.send('paint', { picture: 1, cell }));
+  await room.settle(Promise.all(['A', 'B'].flatMap(paintAll)));
+  await room.pass(300);
+  await startMerge(painting);
+  const paired = room.students.filter((student) => pairOf(student) !== null);
+  expect(paired).toHaveLength(2 * painting.on('A').length);
+  const storedLines = () => [...room.medium.sides.values()].join().split('\n');
+  const [first, ...others] = paired;
+  await room.settle(choose(first, first));
+  expect(storedLines().at(-1).length).toBeLessThan(600);
+  await room.settle(Promise.all(others.map((student) => choose(student, student))));
+  await room.until(() => boardOf(painting).pairs.open === 0, 10_000);
+  expect(boardOf(painting).pairs).toEqual({ open: 0, settled: 0, conflicting: paired.length / 2 });
+});

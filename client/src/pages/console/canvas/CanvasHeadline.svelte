@@ -4,6 +4,7 @@
   import SituationStrip from '../../../diagrams/status/SituationStrip.svelte';
   import { dropOutHeadline } from '../../../features/canvas/drop-out/drop-out-headline.ts';
   import { headlineText } from '../../../features/canvas/headline-text.ts';
+  import { mergeHeadline } from '../../../features/canvas/merge/merge-headline.ts';
   import type { ModeProps } from '../modes/mode.ts';
 
   /** The wall's headline. The comparison has its own. */
@@ -17,7 +18,7 @@
     if (canvas.phase === 'drop-out') return dropOutHeadline(quorumCountOf(simulation));
     return classroom.wallForeground(live) === 'comparison'
       ? null
-      : headlineText(canvasHeadline(canvas, simulation, situation));
+      : (mergeHeadline(canvas, simulation) ?? headlineText(canvasHeadline(canvas, simulation, situation)));
   });
 </script>
 

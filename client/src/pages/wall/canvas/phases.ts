@@ -2,6 +2,7 @@ import type { Component } from 'svelte';
 import type { Phase } from '../../../../../shared/canvas/round.ts';
 import ComparisonScreen from './ComparisonScreen.svelte';
 import DropOutScreen from './drop-out/DropOutScreen.svelte';
+import MergeWall from './merge/MergeWall.svelte';
 import type { PhaseProps } from './phase-props.ts';
 import RoundScreen from './RoundScreen.svelte';
 
@@ -14,7 +15,7 @@ export const PHASE_SCREENS: Readonly<Record<Phase, Component<PhaseProps>>> = {
   paint: RoundScreen,
   'catch-up': RoundScreen,
   reveal: RoundScreen,
-  merge: RoundScreen,
-  'auto-merge': RoundScreen,
+  merge: MergeWall,
+  'auto-merge': MergeWall,
   compare: ComparisonScreen,
 };

@@ -7,7 +7,7 @@
   import { ownPairOf } from './pair-text.ts';
   import PairScreen from './PairScreen.svelte';
   import RuleScreen from './RuleScreen.svelte';
-  import VoteScreen from './VoteScreen.svelte';
+  import RuleVoteScreen from './RuleVoteScreen.svelte';
 
   /** Merging, step by step. A pair's outcome stays on every later step. */
   const props: PhaseScreenProps = $props();
@@ -27,7 +27,7 @@
 {:else if merge.ruling !== null}
   <RuleScreen {...props} {merge} {pair} ruling={merge.ruling} />
 {:else if isVoting}
-  <VoteScreen {...props} {merge} {pair} />
+  <RuleVoteScreen {...props} {merge} {pair} />
 {:else if pair?.stage === 'choosing'}
   <ChoiceScreen {...props} {merge} {pair} />
 {:else}

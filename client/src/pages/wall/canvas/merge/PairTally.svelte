@@ -1,0 +1,108 @@
+<script lang="ts">
+  import type { MergeBoard, PairView } from '../../../../../../shared/wire/cell-merge.ts';
+  import MarkIcon from '../../../../diagrams/canvas/MarkIcon.svelte';
+  import { rivalName } from '../../../../features/canvas/merge/rival-name.ts';
+  import { formatList } from '../../../../text/lists.ts';
+  import type { MessagePart } from '../../../../text/message-types.ts';
+  import Sentence from '../../../../ui/Sentence.svelte';
+  import { t } from './messages.ts';
+
+  /** How the pairs stand, and what a few of them decided. */
+  const { board }: { readonly board: MergeBoard } = $props();
+
+  const STATES = ['open', 'settled', 'conflicting'] as const;
+
+  function exampleText({ rivals, agreement, kept }: PairView): MessagePart[] {
+    const choosers = rivals.filter(({ hasChosen }) => hasChosen);
+    const names = formatList(choosers.map(rivalName));
+    if (agreement === 'all-mine' || agreement === 'all-yours')
+      return t.parts(`example.${agreement}`, { names, count: choosers.length });
+    const keeper = rivals.find(({ value }) => value === kept);
+    return keeper === undefined || agreement === null || agreement === 'mixed'
+      ? t.parts('example.mixed', { names })
+      : t.parts(`example.${agreement}`, { names, keeper: rivalName(keeper) });
+  }
+</script>
+
+{#if STATES.every((state) => board.pairs[state] === 0)}
+  <p>{t('pairs.none')}</p>
+{:else}
+  <div class="tally">
+    {#each STATES as state (state)}
+      {@const count = board.pairs[state]}
+      <p class={[state, { zero: count === 0 }]}>
+        <b class="tabular">{count}</b>
+        {t(`pairs.${state}`, { count })}
+      </p>
+    {/each}
+  </div>
+  <ul>
+    {#each board.examples as pair (pair.cell)}
+      {@const kind = pair.stage === 'conflict' ? 'conflicting' : 'kept'}
+      <li class={kind}><MarkIcon {kind} /><span><Sentence parts={exampleText(pair)} /></span></li>
+    {/each}
+  </ul>
+{/if}
+
+<style>
+  .tally p {
+    display: flex;
+    align-items: baseline;
+    gap: 0.5em;
+    font-size: 1.1em;
+    font-weight: 700;
+  }
+  .tally b {
+    flex: none;
+    min-width: 2ch;
+    font-size: 2em;
+    font-weight: 850;
+    text-align: end;
+  }
+  .settled {
+    color: var(--ok);
+  }
+  .tally .conflicting {
+    color: var(--fail);
+  }
+  .tally .zero {
+    color: var(--ink-faint);
+  }
+  /* An example that does not fit wraps into a second column, out of sight, instead of being cut in half. */
+  ul {
+    display: flex;
+    flex: 1 1 0;
+    flex-flow: column wrap;
+    gap: 0.35em 2em;
+    min-height: 0;
+    margin: 0;
+    padding: 0;
+    overflow: hidden;
+    list-style: none;
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: 0.45em;
+    width: 100%;
+    padding: 0.35em 0.5em;
+    border-radius: 0.35em;
+    background: var(--ok-tint);
+    animation: appear var(--gentle) ease-out;
+  }
+  li > :global(svg) {
+    color: var(--ok);
+    font-size: 1.2em;
+  }
+  li.conflicting {
+    background: var(--fail-tint);
+  }
+  li.conflicting > :global(svg) {
+    color: var(--fail);
+  }
+  @keyframes appear {
+    from {
+      opacity: 0;
+    }
+  }
+</style>

@@ -1,0 +1,53 @@
+<script lang="ts">
+  import type { MergeBoard } from '../../../../../../shared/wire/cell-merge.ts';
+  import { groupStyle } from '../../../../ui/groups.ts';
+  import GroupShape from '../../../../ui/GroupShape.svelte';
+  import Sentence from '../../../../ui/Sentence.svelte';
+  import { t } from './messages.ts';
+
+  /** The cells that each side has lost to the rule so far. */
+  const { costs }: Pick<MergeBoard, 'costs'> = $props();
+
+  const atStake = $derived(Math.max(1, ...costs.map(({ kept, lost, open }) => kept + lost + open)));
+</script>
+
+<h2>{t('paid')}</h2>
+{#each costs as { group, lost } (group)}
+  <div data-group={groupStyle(group).hue}>
+    <p class="tabular">
+      <GroupShape {group} letter={false} /><span
+        ><Sentence parts={t.parts('paid.lost', { group, count: lost })} /></span
+      >
+    </p>
+    <div class="track"><div style:scale="{lost / atStake} 1"></div></div>
+  </div>
+{/each}
+
+<style>
+  h2 {
+    margin-top: 0.3em;
+    font-size: 1.15em;
+    font-weight: 850;
+  }
+  p {
+    display: flex;
+    align-items: center;
+    gap: 0.3em;
+    font-size: 1.5em;
+    font-weight: 850;
+  }
+  p > :global(svg) {
+    width: 1em;
+    height: 1em;
+  }
+  .track {
+    margin-top: 0.2em;
+    background: var(--group-tint);
+  }
+  .track div {
+    height: 0.7em;
+    background: var(--group);
+    transform-origin: left;
+    transition: scale var(--gentle);
+  }
+</style>

@@ -1,0 +1,19 @@
+import { defineMessages } from '../../../../text/define-messages.ts';
+
+/** The panel beside the picture while the class merges. */
+export const t = defineMessages({
+  'pairs.open': '{count, plural, one {pair is} other {pairs are}} choosing',
+  'pairs.settled': '{count, plural, one {cell} other {cells}} settled',
+  'pairs.conflicting': '{count, plural, one {conflicts} other {conflict}} again',
+  'pairs.none': 'No student has a disputed cell.',
+  'example.all-mine': '<b><name>{names}</name></b> {count, plural, =2 {both} other {all}} said “mine”.',
+  'example.all-yours': '<b><name>{names}</name></b> {count, plural, =2 {both} other {all}} said “yours”.',
+  'example.mixed': '<b><name>{names}</name></b> chose differently.',
+  'example.agreed': '<b><name>{names}</name></b> agreed: <name>{keeper}</name> keeps it.',
+  'example.alone': '<b><name>{names}</name></b> chose alone: <name>{keeper}</name> keeps it.',
+
+  voted: '{count, number} of {of, number} have voted',
+  votes: '{count, plural, one {# vote} other {# votes}}',
+  paid: 'Who paid for the rule?',
+  'paid.lost': '<name>{group}</name> lost {count, plural, one {# cell} other {# cells}}',
+});

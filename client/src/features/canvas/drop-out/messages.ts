@@ -8,7 +8,7 @@ export const t = defineMessages({
   electing: 'Enough nodes are on, but none leads.',
   'electing.detail': 'Painting resumes when they have elected a leader.',
   stopped: 'Painting has stopped.',
-  'stopped.detail': 'No link is cut, but {on} of {total} nodes are no majority. Who comes back?',
+  'stopped.detail': 'No link is cut, but {on} of {total} nodes are not a majority. Who comes back?',
   'term.painting': 'QUORUM',
   'term.electing': 'ELECTION',
   'term.stopped': 'NO QUORUM',

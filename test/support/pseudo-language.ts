@@ -13,6 +13,8 @@ export type PseudoLanguageReport = {
 const UNTRANSLATED = ['Quorum Call', 'min', 'and', 'or'];
 const ADDRESSES_AND_CODES = /\S*(?::\/\/|\/j\b)\S*|\b[\dA-Z]{3}[- ]?[\dA-Z]{3}\b/g;
 
+const escape = (text: string): string => text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
+
 /** `/console/K7M2QD#secret` becomes `/console/K7M2QD?lang=en-XA#secret`. */
 export function inPseudoLanguage(address: string): string {
   const url = new URL(address, 'http://localhost');
@@ -23,10 +25,13 @@ export function inPseudoLanguage(address: string): string {
 /** Matches this English text in the pseudo-language, for locators: `getByRole('button', { name: pseudo('Join') })`. */
 export function pseudo(english: string, { exact = false } = {}): RegExp {
   const accented = { a: 'á', e: 'é', i: 'í', o: 'ó', u: 'ú', y: 'ý' };
-  const pattern = english
-    .replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')
-    .replace(/[aeiouy]/gi, (vowel) => `[${vowel}${accented[vowel.toLowerCase()]}]+`);
-  return new RegExp(exact ? `^\\[${pattern}\\]$` : pattern, 'i');
+  const letters = [...english].map((letter) => {
+    const accent = accented[letter.toLowerCase()];
+    return accent === undefined ? escape(letter) : `[${letter}${accent}]+`;
+  });
+  // A message that is an argument of another has brackets of its own.
+  const pattern = letters.join('[[\\]]*');
+  return new RegExp(exact ? `^\\[+${pattern}\\]+$` : pattern, 'i');
 }
 
 /**
@@ -39,9 +44,7 @@ export async function inspectPseudoLanguage(
 ): Promise<PseudoLanguageReport> {
   const { language, texts, overflow } = await page.evaluate(collectText);
   if (language !== PSEUDO_LANGUAGE) throw new Error(`the page's language is ${language}: ${page.url()}`);
-  const exempt = [...names, ...UNTRANSLATED]
-    .sort((a, b) => b.length - a.length)
-    .map((name) => name.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'));
+  const exempt = [...names, ...UNTRANSLATED].sort((a, b) => b.length - a.length).map(escape);
   const exemptPattern = new RegExp(`(?<!\\p{L})(?:${exempt.join('|')})(?!\\p{L})`, 'gu');
   const isUnmarked = (text: string) =>
     (
@@ -83,12 +86,14 @@ function collectText(): { language: string; texts: string[]; overflow: string[] 
     if (text.width === 0) return false;
     let isOutside = leaves(0, root.clientWidth);
     for (let box = node.parentElement; box !== document.body; box = box.parentElement) {
-      const { overflowX, textOverflow, display } = getComputedStyle(box);
+      const { overflowX, textOverflow, display, position } = getComputedStyle(box);
       const { left, right, width } = box.getBoundingClientRect();
       // Text for screen readers only, and text that is shortened on purpose.
       if ((width <= 1 && overflowX !== 'visible') || textOverflow === 'ellipsis') return false;
       const confines = display !== 'contents' && (overflowX !== 'visible' || box.matches('button'));
       isOutside ||= confines && leaves(left, right);
+      // A dialog is not clipped by the elements around it.
+      if (position === 'fixed') break;
     }
     return isOutside;
   }

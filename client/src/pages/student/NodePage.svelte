@@ -24,7 +24,12 @@
   /** A moment of the past, where the instructor has everybody look at one. */
   const moment = $derived(student.pastView.shown);
   const nodeView = $derived(moment?.nodeView ?? seat.nodeView);
-  const focus = $derived(student.ended ? null : focusOf(lesson.activity, voting.question, foreground));
+  const question = $derived(
+    voting.question && (mode?.wordQuestion?.(voting.question, student) ?? voting.question),
+  );
+  const focus = $derived(
+    student.ended || mode === null ? null : focusOf(lesson.activity, question, foreground),
+  );
   const hasScreen = $derived(mode?.hasScreen?.(student) ?? true);
   const isByHand = $derived(student.turns.turn !== null && !student.ended);
   /** A decision, or the list of one's moves, takes the page's place. */

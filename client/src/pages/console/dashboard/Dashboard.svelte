@@ -25,7 +25,7 @@
   import Refused from '../shell/Refused.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { t as consoleText } from '../messages.ts';
-  import { factsOf } from './facts.ts';
+  import { factsOf, setupNamesOf } from './facts.ts';
   import Picture from './Picture.svelte';
   import SidePanel from './SidePanel.svelte';
   import { t } from './messages.ts';
@@ -70,6 +70,7 @@
 
 <Layout
   {title}
+  setupNames={setupNamesOf(clusterConsole)}
   facts={factsOf(clusterConsole)}
   sideWidth={drawer.panel === null ? 'narrow' : drawer.panel === 'diagram' ? 'full' : 'wide'}
 >

@@ -12,7 +12,7 @@
   import MomentBanner from '../shell/MomentBanner.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { t as consoleText } from '../messages.ts';
-  import { factsOf } from './facts.ts';
+  import { factsOf, setupNamesOf } from './facts.ts';
   import { t } from './messages.ts';
 
   /** The console after the class: only what can still be done. */
@@ -27,6 +27,7 @@
 
 <Layout
   title={t('ended.title')}
+  setupNames={setupNamesOf(clusterConsole)}
   facts={factsOf(clusterConsole)}
   sideWidth={isOpen ? (drawer.panel === 'diagram' ? 'full' : 'wide') : 'narrow'}
 >

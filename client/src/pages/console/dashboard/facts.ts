@@ -4,15 +4,18 @@ import { isSolo } from '../../../ui/site.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { t } from './messages.ts';
 
-/** The line beside the title. It also names settings that are easily forgotten in their drawers. */
+/** The start of the line beside the title. These names come from the engine, and are English in every language. */
+export function setupNamesOf({ system, workload }: ClusterConsole): string[] {
+  return [system, workload].flatMap((part) => part?.title ?? []);
+}
+
+/** The rest of that line. It also names settings that are easily forgotten in their drawers. */
 export function factsOf(clusterConsole: ClusterConsole): string {
-  const { classroom, system, workload, recording, attendance } = clusterConsole;
+  const { classroom, recording, attendance } = clusterConsole;
   const { clusters = [], students = 0, sharing = [], ended = false } = classroom.summary ?? {};
   const hasOwnNodes = !classroom.isMany && sharing.length === 0 && !ended;
   const { pacePerMille = 1000, locked = false } = clusterConsole.class ?? {};
   return [
-    system !== null && system.title,
-    workload !== null && workload.title,
     hasOwnNodes ? t('attendance', attendance) : t('students', { count: students }),
     classroom.isMany &&
       t('cluster', { number: clusters.findIndex(({ id }) => id === recording) + 1, count: clusters.length }),

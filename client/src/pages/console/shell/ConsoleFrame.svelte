@@ -6,20 +6,21 @@
   /** The header, alerts and footer around the presenter view and the dashboard. Sets `--gutter` for their `main`. */
   type Props = {
     readonly title: string;
+    readonly setupNames: readonly string[];
     readonly facts: string;
     readonly links?: Snippet | undefined;
     readonly alerts?: Snippet | undefined;
     readonly children: Snippet;
     readonly footer: Snippet;
   };
-  const { title, facts, links, alerts, children, footer }: Props = $props();
+  const { title, setupNames, facts, links, alerts, children, footer }: Props = $props();
 </script>
 
 <div class="frame">
   <header>
     <div class="title">
       <h1 dir="auto">{title}</h1>
-      <p><Sentence text={facts} /></p>
+      <p><span lang="en">{setupNames.map((name) => `${name} · `).join('')}</span><Sentence text={facts} /></p>
     </div>
     <nav aria-label={t('views')}>{@render links?.()}</nav>
   </header>

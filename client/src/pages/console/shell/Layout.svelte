@@ -5,6 +5,7 @@
   /** The presenter view's arrangement for a live picture: a header, the picture beside a column, and a row of buttons. */
   type Props = {
     readonly title: string;
+    readonly setupNames?: readonly string[];
     readonly facts: string;
     readonly links?: Snippet;
     readonly alerts?: Snippet;
@@ -17,6 +18,7 @@
   };
   const {
     title,
+    setupNames = [],
     facts,
     links,
     alerts,
@@ -28,7 +30,7 @@
   }: Props = $props();
 </script>
 
-<ConsoleFrame {title} {facts} {links} {alerts}>
+<ConsoleFrame {title} {setupNames} {facts} {links} {alerts}>
   <main class={sideWidth}>
     {#if sideWidth !== 'full'}<div class="picture">{@render children()}</div>{/if}
     <div class="side">{@render side()}</div>

@@ -1,4 +1,5 @@
 import type { Component } from 'svelte';
+import type { QuestionView } from '../../../text/questions.ts';
 import type { OwnNodeView } from '../own-node-view.ts';
 import type { StudentState } from '../student-state.svelte.ts';
 
@@ -23,6 +24,8 @@ export type NodeMode = {
   /** False while there is only `Inside` to show. */
   readonly hasScreen?: (student: StudentState) => boolean;
   readonly badgeOf?: (nodeView: OwnNodeView) => RoleBadge;
+  /** Rewords a question of the activity's own, whose stored text is English, as its screen shows it. */
+  readonly wordQuestion?: (question: QuestionView, student: StudentState) => QuestionView;
   /** Names the activity's current step. A new step brings the student back to `Screen`. */
   readonly stepOf?: (student: StudentState) => string | null;
 };

@@ -3,7 +3,7 @@ import type { Knobs, System } from '../systems/system.ts';
 import type { StrokeRule } from './prediction.ts';
 
 /** A system and its resolved settings. */
-export type ConfiguredSystem = {
+type ConfiguredSystem = {
   readonly system: Pick<System, 'id' | 'systemFor'>;
   readonly knobs: Readonly<Knobs>;
 };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { predictionTexts, ruleLine } from '../../client/src/features/canvas/prediction/texts.ts';
+import { predictionTexts } from '../../client/src/features/canvas/prediction/texts.ts';
 import { onQuestion } from '../../client/src/net/on-question.ts';
 import { ruleSentences } from '../../client/src/text/stroke-rule/rule-text.ts';
 import { Reason, StrokeRule } from '../../shared/canvas/prediction.ts';
@@ -30,15 +30,13 @@ const textsOf = (simulation) =>
 test.each(READY_SETUPS)(
   'the prediction of $id is short and has no term that the class has yet to meet',
   ({ system }) => {
-    const simulation = start(system);
-    const { rule, question, choices } = textsOf(simulation);
+    const { rule, question, choices } = textsOf(start(system));
     expect(rule).toHaveLength(2);
     expect([...rule, question].join(' ').length).toBeLessThanOrEqual(180);
     for (const choice of choices) expect(choice.length).toBeLessThanOrEqual(32);
     expect([...rule, question, ...choices].join(' ')).not.toMatch(
       /vector|clock|quorum|timestamp|replica|version|conditional|partition/i,
     );
-    expect(ruleLine(simulation.plan)).toContain(rule[0]);
   },
 );
 

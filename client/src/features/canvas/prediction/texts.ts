@@ -1,6 +1,5 @@
 import { OUTCOMES, type Prediction, type Reason } from '../../../../../shared/canvas/prediction.ts';
-import { premiseStatements, shortRule } from '../../../../../shared/canvas/rule-statements.ts';
-import { strokeRuleOf, type ConfiguredSystem } from '../../../../../shared/canvas/stroke-rule.ts';
+import { premiseStatements } from '../../../../../shared/canvas/rule-statements.ts';
 import { ruleSentences } from '../../../text/stroke-rule/rule-text.ts';
 import { t } from './messages.ts';
 
@@ -39,12 +38,6 @@ export function predictionTexts({ text, choices, right, why, prediction }: Asked
 export function withPredictionTexts<Question extends Asked>(asked: Question): Question {
   const { rule, question, choices, reason } = predictionTexts(asked);
   return { ...asked, text: [...rule, question].join(' '), choices, why: reason };
-}
-
-/** A system's rule for a stroke in one line. Null if it has none. */
-export function ruleLine(configured: ConfiguredSystem): string | null {
-  const rule = strokeRuleOf(configured);
-  return rule === null ? null : ruleSentences(shortRule(rule)).join(' ');
 }
 
 function reasonText(reason: Reason, isMarked: boolean): string {

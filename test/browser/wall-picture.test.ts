@@ -128,7 +128,7 @@ test('a hidden picture stays hidden when looking back, and a key skips the revea
   await room.move('hide');
   await room.move('clear');
   await wall.getByRole('img', { name: /^The picture: / }).waitFor();
-  await room.send('show', { at });
+  await room.send('show', { at, screensOnly: true });
   await wall.getByRole('img', { name: 'The picture is hidden.' }).waitFor();
   await room.send('show', { at: null });
 
@@ -145,9 +145,8 @@ test('a hidden picture stays hidden when looking back, and a key skips the revea
   const headlines = await recordHeadlines(wall);
   await room.move('reveal');
   await room.heading('3 of 10 predicted it.');
-  expect((await headlines()).filter((text) => /^\d+ stroke/.test(text) && !text.endsWith('(lit)'))).toEqual(
-    [],
-  );
+  const counts = (await headlines()).map((text) => parseInt(text)).filter((count) => count > 0);
+  expect(new Set(counts).size).toBe(1);
 
   await room.command({ kind: 'end' });
   await wall.getByText('This class is over').first().waitFor({ state: 'attached' });

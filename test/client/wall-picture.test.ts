@@ -22,11 +22,11 @@ test('the bitmap redraws only the cells that have changed', () => {
 });
 
 test.each([
-  [12, true, 0.9],
-  [30, true, 0.9],
-  [120, false, 0.65],
-  [300, false, 0.5],
-])('%i nodes have a place each, with names: %s, in type of at least %f em', (count, isList, fontSize) => {
+  [12, 'list', 0.9],
+  [30, 'list', 0.9],
+  [120, 'grid', 0.65],
+  [300, 'ruled', 0.85],
+])('%i nodes have a place each, as a %s, in type of at least %f em', (count, style, fontSize) => {
   const nodes = Array.from({ length: count }, (_, i) => `n${i + 1}`);
   const sections = [nodes.slice(0, 0.4 * count), nodes.slice(0.4 * count)].map((members, i) => ({
     group: 'AB'[i],
@@ -35,7 +35,7 @@ test.each([
   }));
   const columns = arrangeNodes(sections, STAGE, true);
   const tiles = [...columns.tiles.values()];
-  expect(columns.isList).toBe(isList);
+  expect(columns.style).toBe(style);
   expect(columns.fontSize).toBeGreaterThanOrEqual(fontSize);
   expect(new Set(tiles.map(({ left, top }) => `${left} ${top}`)).size).toBe(count);
   expect(

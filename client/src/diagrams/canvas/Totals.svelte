@@ -40,7 +40,7 @@
   </p>
   {#each totals as { kind, count } (kind)}
     {@const art = artOf(kind)}
-    <p class={['total', { harmful: count > 0 && HARMFUL.includes(kind) }]} data-total={kind}>
+    <p class={['total', { harmful: HARMFUL.includes(kind) }]} data-total={kind}>
       <b class="tabular">
         {#if art === null}<MarkIcon {kind} />{:else}<svg viewBox="-5 -5 10 10" aria-hidden="true"
             ><CellArt {art} /></svg

@@ -50,10 +50,8 @@ export function sideMarksOf(
   if (counted !== null) {
     const own = new Set(panel.strokes.map(({ operation }) => operation.id));
     const shown = harm.cases.slice(0, counted).flatMap((one) => one.strokes);
-    return {
-      marks,
-      totals: [{ kind, count: shown.filter(({ operation }) => own.has(operation.id)).length }],
-    };
+    const count = shown.filter(({ operation }) => own.has(operation.id)).length;
+    return { marks, totals: count === 0 ? [] : [{ kind, count }] };
   }
   // While cells are merged, these show who has paid so far.
   const mergedAway = harm.kind === 'disputed' ? strokes.filter((stroke) => statusOf(stroke) === 'lost') : [];

@@ -3,10 +3,10 @@
   import type { NodeId } from '../../../../../shared/sim/operation.ts';
   import { formatList } from '../../../text/lists.ts';
   import { groupStyle } from '../../../ui/groups.ts';
-  import { areaStyle } from '../../canvas/picture-layout.ts';
+  import { areaStyle, type Area } from '../../canvas/picture-layout.ts';
   import type { NodeView } from '../../status/network-view.ts';
   import { t } from './messages.ts';
-  import { TITLE_HEIGHT, type NodeColumns, type NodeSection } from './node-columns.ts';
+  import { numberOf, TITLE_HEIGHT, type NodeColumns, type NodeSection } from './node-columns.ts';
   import NodeTile from './NodeTile.svelte';
 
   /** The class's nodes by group, so that each student can find their own. */
@@ -19,6 +19,10 @@
   const { columns, nodes, names, flashes }: Props = $props();
 
   const byId = $derived(new Map(nodes.map((node) => [node.id, node])));
+
+  function styleWithin(outer: Area, inner: Area): string {
+    return areaStyle({ ...inner, left: inner.left - outer.left, top: inner.top - outer.top });
+  }
 
   function describe({ title, nodes: ids }: NodeSection): string {
     const members = ids.flatMap((id) => byId.get(id) ?? []);
@@ -57,10 +61,16 @@
     {#each section.nodes as id (id)}
       {@const node = byId.get(id)}
       {@const tile = columns.tiles.get(id)}
+      {@const label = columns.rowLabels.get(id)}
+      {#if label !== undefined}
+        <div class="label" style={styleWithin(area, label)}>
+          <span style:font-size="{columns.fontSize}em">{numberOf(id)}</span>
+        </div>
+      {/if}
       {#if node !== undefined && tile !== undefined}
-        <div style={areaStyle({ ...tile, left: tile.left - area.left, top: tile.top - area.top })}>
+        <div style={styleWithin(area, tile)}>
           <span style:font-size="{columns.fontSize}em">
-            <NodeTile {node} name={names[id]} isWide={columns.isList} flash={flashes.get(id)} />
+            <NodeTile {node} name={names[id]} style={columns.style} flash={flashes.get(id)} />
           </span>
         </div>
       {/if}
@@ -78,6 +88,13 @@
     border-radius: 0.5em;
     background: var(--group-tint);
   }
+  .label {
+    display: grid;
+    place-content: center end;
+    padding-inline-end: 0.1em;
+    font-weight: 720;
+    letter-spacing: -0.03em;
+  }
   p {
     display: flex;
     gap: 0.3em;
@@ -85,9 +102,9 @@
     justify-content: center;
     overflow: hidden;
     color: var(--group-line);
-    white-space: nowrap;
   }
   b {
+    flex: none;
     font-size: 1.4em;
     font-weight: 850;
   }
@@ -95,6 +112,9 @@
     font-size: 0.9em;
   }
   p span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
     font-size: 0.85em;
     font-weight: 700;
   }

@@ -6,21 +6,23 @@
   import WifiOff from '@lucide/svelte/icons/wifi-off';
   import type { Answer } from '../../../../../shared/canvas/strokes.ts';
   import type { NodeView } from '../../status/network-view.ts';
+  import { numberOf, type NodeColumns } from './node-columns.ts';
 
   /** One node beside the picture. It fills its box. */
   type Props = {
     readonly node: NodeView;
     readonly name: string | undefined;
-    /** It has a line of its own. Otherwise there is room for a number or an icon only. */
-    readonly isWide: boolean;
+    readonly style: NodeColumns['style'];
     /** The answer to its stroke, for a moment after it has come. */
     readonly flash: Answer | undefined;
   };
-  const { node, name, isWide, flash }: Props = $props();
+  const { node, name, style, flash }: Props = $props();
 
+  const isWide = $derived(style === 'list');
   const isLeader = $derived(node.role === 'leader' && node.state === 'up');
   const isBot = $derived(node.seat === 'bot');
   const Icon = $derived.by(() => {
+    if (style === 'ruled') return null;
     if (isWide && node.state !== 'up') return node.state === 'crashed' ? Power : Pause;
     if (isBot) return Bot;
     return isWide && node.seat === 'away' ? WifiOff : null;
@@ -28,7 +30,7 @@
 </script>
 
 <div
-  class={[node.seat, { leader: isLeader, stopped: node.state !== 'up', wide: isWide }]}
+  class={[style, node.seat, { leader: isLeader, stopped: node.state !== 'up' }]}
   data-node={node.id}
   data-flash={flash}
 >
@@ -36,8 +38,8 @@
   {#if Icon !== null}<Icon size="1.1em" />{/if}
   {#if isWide}
     <bdi translate="no">{name ?? node.id}</bdi>
-  {:else if !isBot}
-    {node.id.replace(/^n(?=\d+$)/, '')}
+  {:else if style === 'grid' && !isBot}
+    {numberOf(node.id)}
   {/if}
 </div>
 
@@ -56,7 +58,7 @@
     letter-spacing: -0.03em;
     white-space: nowrap;
   }
-  .wide {
+  .list {
     padding-inline: 0.25em;
     letter-spacing: -0.01em;
   }
@@ -73,6 +75,14 @@
     color: var(--ink-faint);
     font-weight: 500;
   }
+  .ruled {
+    inset: 0.25em 0.05em;
+    border: 1px solid var(--line-strong);
+    border-radius: 0.15em;
+  }
+  .ruled.bot {
+    border-style: dotted;
+  }
   /* In the colours of the real world: it is no part of the exercise. */
   .away {
     background: var(--system);
@@ -87,7 +97,7 @@
   .crown :global(svg) {
     fill: currentColor;
   }
-  div:not(.wide) .crown {
+  div:not(.list) .crown {
     position: absolute;
     top: -0.5em;
     right: -0.45em;

@@ -17,15 +17,19 @@ export type NodeColumns = {
   readonly sections: readonly (NodeSection & { readonly area: Area; readonly column: 0 | 1 })[];
   readonly tiles: ReadonlyMap<NodeId, Area>;
   readonly fontSize: number;
-  /** Each node has a line of its own, with room for a name and icons. */
-  readonly isList: boolean;
+  /** `list`: a line for each node, with its name and icons. `grid`: numbered tiles. `ruled`: only rows are numbered. */
+  readonly style: 'list' | 'grid' | 'ruled';
+  /** By the first node of each row, if the style is `ruled`. */
+  readonly rowLabels: ReadonlyMap<NodeId, Area>;
 };
 
 export const TITLE_HEIGHT = 1.7;
 const PADDING = 0.22;
 const SECTION_GAP = 0.4;
-const COLUMN = { width: 6.2, crowdedWidth: 7.4, crowdedFrom: 160, shareMax: 0.17 };
-const TILE = { heightMax: 2.1, listHeightMin: 0.95, fontMax: 1.1, perRowMax: 16 };
+const COLUMN = { width: 6.2, crowdedWidth: 7.4, crowdedFrom: 160, shareMax: 0.17, listWidthMin: 4.5 };
+const TILE = { heightMax: 2.1, listHeightMin: 0.95, fontMax: 1.1, nameFontMax: 0.9, perRowMax: 16 };
+/** Where a number for each node would be too small to read, there is a larger one for each ten. */
+const RULED = { nodesMin: 100, belowFontSize: 0.6, perRow: 10, labelShare: 0.27 };
 /** In em of its own font. */
 const DIGIT_WIDTH = 0.62;
 
@@ -58,54 +62,60 @@ export function arrangeNodes(sections: readonly NodeSection[], stage: Size, hasN
   );
 
   const rowsOf = ({ nodes }: NodeSection, perRow: number): number => Math.ceil(nodes.length / perRow);
-  const tileWith = (perRow: number): Size => {
+  const rowHeightWith = (perRow: number): number => {
     const heights = columns.map((column) => {
       const room = stage.height - column.length * (TITLE_HEIGHT + PADDING + SECTION_GAP) + SECTION_GAP;
       return room / column.reduce((sum, section) => sum + rowsOf(section, perRow), 0);
     });
-    return {
-      width: (width - 2 * PADDING) / perRow,
-      height: Math.max(0.1, Math.min(TILE.heightMax, ...heights)),
-    };
+    return Math.max(0.1, Math.min(TILE.heightMax, ...heights));
   };
-  const fontWith = (perRow: number): number => {
-    const tile = tileWith(perRow);
-    return Math.min(
+  const rowWidth = width - 2 * PADDING;
+  const fontWith = (perRow: number, numberWidth = rowWidth / perRow): number =>
+    Math.min(
       TILE.fontMax,
-      0.72 * tile.height,
-      tile.width / (DIGIT_WIDTH * String(count).length + 0.25),
+      0.72 * rowHeightWith(perRow),
+      numberWidth / (DIGIT_WIDTH * String(count).length + 0.25),
     );
-  };
-  const perRow =
-    hasNames && tileWith(1).height >= TILE.listHeightMin
+  const bestPerRow =
+    hasNames && rowHeightWith(1) >= TILE.listHeightMin
       ? 1
       : cheapest(
           Array.from({ length: TILE.perRowMax }, (_, i) => i + 1),
           (candidate) => -fontWith(candidate),
         );
+  const isRuled = count > RULED.nodesMin && fontWith(bestPerRow) < RULED.belowFontSize;
+  const style = isRuled ? 'ruled' : bestPerRow === 1 && width >= COLUMN.listWidthMin ? 'list' : 'grid';
+  const perRow = isRuled ? RULED.perRow : bestPerRow;
+  const labelWidth = isRuled ? RULED.labelShare * rowWidth : 0;
 
-  const tile = tileWith(perRow);
+  const tile = { width: (rowWidth - labelWidth) / perRow, height: rowHeightWith(perRow) };
   const tiles = new Map<NodeId, Area>();
+  const rowLabels = new Map<NodeId, Area>();
   const tops = [0, 0];
   const placed = sections.map((section) => {
     const column = columnOf(section);
     const [left, top] = [column * (stage.width - width), tops[column] ?? 0];
     const height = TITLE_HEIGHT + rowsOf(section, perRow) * tile.height + PADDING;
     tops[column] = top + height + SECTION_GAP;
-    for (const [i, node] of section.nodes.entries())
-      tiles.set(node, {
-        ...tile,
-        left: left + PADDING + (i % perRow) * tile.width,
-        top: top + TITLE_HEIGHT + Math.floor(i / perRow) * tile.height,
-      });
+    for (const [i, node] of section.nodes.entries()) {
+      const row = { left: left + PADDING, top: top + TITLE_HEIGHT + Math.floor(i / perRow) * tile.height };
+      tiles.set(node, { ...tile, ...row, left: row.left + labelWidth + (i % perRow) * tile.width });
+      if (isRuled && i % perRow === 0) rowLabels.set(node, { ...tile, ...row, width: labelWidth });
+    }
     return { ...section, column, area: { left, top, width, height } };
   });
-  const isList = perRow === 1;
+  const fontSize = isRuled ? fontWith(perRow, labelWidth) : fontWith(perRow);
   return {
     width,
     sections: placed,
     tiles,
-    isList,
-    fontSize: Math.min(isList && hasNames ? 0.9 : Infinity, fontWith(perRow)),
+    rowLabels,
+    style,
+    fontSize: style === 'list' && hasNames ? Math.min(TILE.nameFontMax, fontSize) : fontSize,
   };
+}
+
+/** `n12` is `12` where there is little room. */
+export function numberOf(node: NodeId): string {
+  return node.replace(/^n(?=\d+$)/, '');
 }

@@ -30,15 +30,16 @@
 </script>
 
 <header class={tone}>
-  <Fitted>
-    <div class="headline">
-      <h1>{text}</h1>
-      <p>
+  <!-- Fitted separately, so that the headline keeps its size when a long reason appears. -->
+  <div class="headline">
+    <Fitted><h1>{text}</h1></Fitted>
+    <Fitted
+      ><p>
         {#if term !== undefined}<b>{term}</b>{/if}
         {detail}
-      </p>
-    </div>
-  </Fitted>
+      </p></Fitted
+    >
+  </div>
   <div class="corner">
     <Fitted>
       <div class="details">
@@ -77,20 +78,23 @@
     --tone: var(--accent);
     background: var(--accent-tint);
   }
-  .headline,
+  .headline {
+    display: grid;
+    grid-template: minmax(0, 1fr) 1.25em / minmax(0, 1fr);
+  }
+  h1,
   .details {
     align-self: center;
   }
   h1 {
     color: var(--tone);
-    font-size: 1.85em;
+    font-size: 1.8em;
     font-variant-numeric: tabular-nums;
     font-weight: 850;
     letter-spacing: -0.02em;
-    line-height: 1.12;
+    line-height: 1.2;
   }
   .headline p {
-    min-height: 1.2em;
     font-weight: 550;
     line-height: 1.2;
   }

@@ -38,7 +38,7 @@
 <style>
   section {
     display: grid;
-    grid-template-rows: auto minmax(min-content, 13em) auto;
+    grid-template-rows: auto minmax(min-content, 15em) auto;
     gap: 0.55em;
     align-content: start;
     padding: 0.1em 0.3em;

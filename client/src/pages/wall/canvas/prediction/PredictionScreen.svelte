@@ -54,11 +54,11 @@
   section {
     display: grid;
     gap: 0.7em;
-    align-content: start;
+    align-content: center;
     padding: 0.7em;
     border-radius: 0.5em;
     background: var(--accent-tint);
-    font-size: 1.45em;
+    font-size: 1.6em;
     font-weight: 620;
     line-height: 1.2;
   }

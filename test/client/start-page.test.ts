@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { DemoCluster } from '../../client/src/pages/home/demo-cluster.ts';
+import { headlineText } from '../../client/src/features/canvas/headline-text.ts';
 import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
 import { GUIDES } from '../../client/src/features/lesson-picker/guides.ts';
 import { searchLessons } from '../../client/src/features/lesson-picker/search.ts';
@@ -19,11 +20,11 @@ test.each([1, 2, 3])(
     const [a, b] = cluster.view.pictures.panels;
     const shared = a.cells.filter((cell, i) => cell.length > 0 && b.cells[i].length > 0).length;
     expect(shared).toBeGreaterThan(10);
-    expect(cluster.view.headline.text).toBe(`${shared} cells are promised to two people.`);
+    expect(headlineText(cluster.view.headline).text).toBe(`${shared} cells are promised to two people.`);
     cluster.heal();
     settle(cluster);
     expect(cluster.view.pictures.state).toBe('whole');
-    expect(cluster.view.headline.text).toBe(`${shared} strokes were confirmed, then lost.`);
+    expect(headlineText(cluster.view.headline).text).toBe(`${shared} strokes were confirmed, then lost.`);
   },
 );
 
@@ -32,7 +33,7 @@ test.each([0, 600])('a heal after %i ms, before anybody paints, loses nothing', 
   cluster.advance(ms);
   cluster.heal();
   settle(cluster);
-  expect(cluster.view.headline.text).toBe('Nobody painted.');
+  expect(headlineText(cluster.view.headline).text).toBe('Nobody painted.');
 });
 
 test.each([

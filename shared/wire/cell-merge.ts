@@ -45,7 +45,7 @@ export type MergeBoard = {
   /** Confirmed strokes that have lost their cell. */
   readonly brokenPromises: number;
   readonly pairs: { readonly open: number; readonly settled: number; readonly conflicting: number };
-  /** A few of the pairs that have finished: the latest, and conflicts before the others. */
+  /** A few pairs: the latest conflicts, then the latest agreements, then those that are still choosing. */
   readonly examples: readonly PairView[];
   /** For each group, its cells that are left to the rule. */
   readonly costs: readonly (RuleCost & { readonly group: string })[];

@@ -82,7 +82,7 @@ function boardOf(sources: MergeViewSources, cluster: Cluster): MergeBoard | null
       settled: settled.length,
       conflicting: conflicting.length,
     },
-    examples: [...conflicting, ...settled]
+    examples: [...conflicting, ...settled, ...at('choosing')]
       .slice(0, EXAMPLES_MAX)
       .map((pair) => pairView(sources, merge, pair, null)),
     costs: [...groups]

@@ -19,8 +19,7 @@ export function mergeHeadline(canvas: CanvasView, simulation: Simulation): Headl
   const { cellsLeft: cells, brokenPromises: promises, pairs } = board;
   const common = { tone: 'info', term: t('term.merge') } as const;
   if (cells === 0) return { text: t('merged', { promises }), tone: 'fail', detail: t('merged.why') };
-  if (ruling !== null)
-    return { ...common, text: t(`ruling.${ruling.rule}`), detail: t('applying', { cells }) };
+  if (ruling !== null) return { ...common, text: t(`ruling.${ruling.rule}`), detail: t('applying') };
   if (step === 'vote') {
     const detail = t(ruleVoteOf(canvas.votes)?.isOpen === true ? 'vote.how' : 'vote.closed');
     return { ...common, text: t('vote', { cells }), detail };

@@ -29,7 +29,7 @@ export const t = defineMessages({
   vote: 'Who keeps the {cells, plural, one {last cell} other {remaining # cells}}?',
   'vote.how': 'Vote for one rule on your phone. There is no right answer.',
   'vote.closed': 'The vote is closed.',
-  applying: 'Applying the rule: {cells, plural, one {# cell} other {# cells}} left.',
+  applying: 'The rule is being applied, cell by cell.',
   merged: 'Merged: {promises, plural, one {# promise} other {# promises}} had to be broken.',
   'merged.why': 'We could choose who loses. No rule can give one cell to two people.',
 });

@@ -20,15 +20,15 @@ export function mergeStepOf({ canvas, hasConflicts, hasStudents, cue }: MergeCon
   const sum = (countIn: (board: MergeBoard) => number): number =>
     cellMerge?.boards.reduce((total, board) => total + countIn(board), 0) ?? 0;
   if (!hasConflicts && sum(({ cellsLeft }) => cellsLeft) === 0) return null;
-  const compare = { label: t('skipRest'), press: cue('compare') };
-  if (cellMerge?.step === 'rule') return { label: t('merging'), hint: t('merging.hint'), options: [compare] };
-  if (cellMerge?.step === 'vote')
-    return { label: t('apply'), hint: t('apply.hint'), press: cue('auto-merge') };
-  const skipVote = { label: t('skipVote'), press: cue('auto-merge') };
-  if (!hasStudents) return { ...skipVote, hint: t('skipVote.hint') };
   const names = areNamesHidden
     ? { label: t('showNames'), press: cue('show-names') }
     : { label: t('hideNames'), press: cue('hide-names') };
+  const compare = { label: t('skipRest'), press: cue('compare') };
+  if (cellMerge?.step === 'rule') return { label: t('merging'), hint: t('merging.hint'), options: [compare] };
+  if (cellMerge?.step === 'vote')
+    return { label: t('apply'), hint: t('apply.hint'), press: cue('auto-merge'), options: [names] };
+  const skipVote = { label: t('skipVote'), press: cue('auto-merge') };
+  if (!hasStudents) return { ...skipVote, hint: t('skipVote.hint') };
   if (cellMerge === null)
     return { label: t('start'), hint: t('start.hint'), press: cue('merge'), options: [names] };
   const open = sum(({ pairs }) => pairs.open);

@@ -76,6 +76,11 @@
     color: var(--ink-soft);
     font-size: 0.9em;
   }
+  @media (max-height: 400px) {
+    .aside {
+      display: none;
+    }
+  }
   .choices {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(8rem, 100%), 1fr));

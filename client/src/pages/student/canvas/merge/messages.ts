@@ -31,9 +31,9 @@ export const t = defineMessages({
   'outcome.gone': 'Nobody keeps the cell',
   'outcome.all-mine': 'You {count, plural, =2 {both} other {all}} said “mine”',
   'outcome.all-yours': 'You {count, plural, =2 {both} other {all}} said “yours”',
-  'outcome.mixed': 'You chose differently',
+  'outcome.mixed': 'The choices differed',
 
-  'you.self': 'You chose yourself.',
+  'you.self': 'You said “mine”.',
   'you.other': 'You chose <name>{keeper}</name>.',
   'you.absent': 'You did not choose in time.',
   'rival.self': '<name>{name}</name> said “mine”.',

@@ -50,10 +50,13 @@ export function outcomeOf(pair: OwnPair): PairOutcome {
   const choices = [own, ...others].map((rival) => choiceText(rival, pair));
   if (stage === 'writing') return { heading: t('outcome.writing'), tone: 'plain', sentences: choices };
   if (stage === 'conflict') {
-    const isUnanimous = agreement === 'all-mine' || agreement === 'all-yours';
-    const count = rivals.filter(({ hasChosen }) => hasChosen).length;
-    const heading = isUnanimous && own.hasChosen ? t(`outcome.${agreement}`, { count }) : t('outcome.mixed');
-    return { heading, tone: 'fail', sentences: [...choices, t.parts('why.conflict')] };
+    const why = t.parts('why.conflict');
+    if ((agreement !== 'all-mine' && agreement !== 'all-yours') || rivals.some(({ hasChosen }) => !hasChosen))
+      return { heading: t('outcome.mixed'), tone: 'fail', sentences: [...choices, why] };
+    // The heading says what everybody chose, but not why a bot did.
+    const bots = others.filter(({ isBot }) => isBot).map((bot) => choiceText(bot, pair));
+    const heading = t(`outcome.${agreement}`, { count: rivals.length });
+    return { heading, tone: 'fail', sentences: [...bots, why] };
   }
   const why = agreement === 'agreed' || agreement === 'alone' ? agreement : 'ordered';
   const sentences = [...choices, t.parts(`why.${why}`)];

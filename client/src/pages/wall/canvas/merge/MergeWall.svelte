@@ -24,7 +24,8 @@
   <RoundScreen {...props} />
 {:else}
   {@const { step, ruling } = canvas.cellMerge}
-  <PictureScreen {...props} {headline}>
+  <!-- The totals include what was lost in pairs, so they would seem to contradict the rule's cost. -->
+  <PictureScreen {...props} {headline} beside={ruling === null ? 'totals' : 'nodes'}>
     {#snippet aside()}
       <Fitted
         ><section>

@@ -11,14 +11,16 @@
   const { board }: { readonly board: MergeBoard } = $props();
 
   const STATES = ['open', 'settled', 'conflicting'] as const;
+  const MARKS = { conflict: 'conflicting', settled: 'kept' } as const;
 
   function exampleText({ rivals, agreement, kept }: PairView): MessagePart[] {
+    if (agreement === null) return t.parts('example.choosing', { names: formatList(rivals.map(rivalName)) });
     const choosers = rivals.filter(({ hasChosen }) => hasChosen);
     const names = formatList(choosers.map(rivalName));
     if (agreement === 'all-mine' || agreement === 'all-yours')
       return t.parts(`example.${agreement}`, { names, count: choosers.length });
     const keeper = rivals.find(({ value }) => value === kept);
-    return keeper === undefined || agreement === null || agreement === 'mixed'
+    return keeper === undefined || agreement === 'mixed'
       ? t.parts('example.mixed', { names })
       : t.parts(`example.${agreement}`, { names, keeper: rivalName(keeper) });
   }
@@ -38,7 +40,7 @@
   </div>
   <ul>
     {#each board.examples as pair (pair.cell)}
-      {@const kind = pair.stage === 'conflict' ? 'conflicting' : 'kept'}
+      {@const kind = pair.stage === 'conflict' || pair.stage === 'settled' ? MARKS[pair.stage] : 'waiting'}
       <li class={kind}><MarkIcon {kind} /><span><Sentence parts={exampleText(pair)} /></span></li>
     {/each}
   </ul>
@@ -87,12 +89,17 @@
     width: 100%;
     padding: 0.35em 0.5em;
     border-radius: 0.35em;
-    background: var(--ok-tint);
+    background: var(--sunken);
     animation: appear var(--gentle) ease-out;
   }
   li > :global(svg) {
-    color: var(--ok);
     font-size: 1.2em;
+  }
+  li.kept {
+    background: var(--ok-tint);
+  }
+  li.kept > :global(svg) {
+    color: var(--ok);
   }
   li.conflicting {
     background: var(--fail-tint);

@@ -8,6 +8,7 @@ export const t = defineMessages({
   'pairs.none': 'No student has a disputed cell.',
   'example.all-mine': '<b><name>{names}</name></b> {count, plural, =2 {both} other {all}} said “mine”.',
   'example.all-yours': '<b><name>{names}</name></b> {count, plural, =2 {both} other {all}} said “yours”.',
+  'example.choosing': '<b><name>{names}</name></b> are choosing.',
   'example.mixed': '<b><name>{names}</name></b> chose differently.',
   'example.agreed': '<b><name>{names}</name></b> agreed: <name>{keeper}</name> keeps it.',
   'example.alone': '<b><name>{names}</name></b> chose alone: <name>{keeper}</name> keeps it.',

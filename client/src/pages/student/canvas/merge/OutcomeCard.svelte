@@ -2,7 +2,7 @@
   import Sentence from '../../../../ui/Sentence.svelte';
   import Card from './Card.svelte';
   import { t } from './messages.ts';
-  import { outcomeOf, type OwnPair } from './pair-text.ts';
+  import { joinSentences, outcomeOf, type OwnPair } from './pair-text.ts';
 
   /** How this student's pair ended, under the later steps. */
   const { pair }: { readonly pair: OwnPair } = $props();
@@ -13,7 +13,7 @@
 <Card {tone}>
   <h3>{t('recap', { outcome: heading })}</h3>
   <p>
-    {#each sentences as parts, i (i)}<span><Sentence {parts} /></span>{' '}{/each}
+    <Sentence parts={joinSentences(sentences)} />
   </p>
 </Card>
 

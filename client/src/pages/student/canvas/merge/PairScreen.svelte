@@ -5,7 +5,7 @@
   import type { MergeProps } from './merge-props.ts';
   import MergePicture from './MergePicture.svelte';
   import { t } from './messages.ts';
-  import { outcomeOf } from './pair-text.ts';
+  import { joinSentences, outcomeOf } from './pair-text.ts';
 
   /** While other pairs are still choosing: how this student's pair ended, or why they have none. */
   const { student, view, cells, merge, pair, inside }: MergeProps = $props();
@@ -25,7 +25,7 @@
   {#snippet picture()}<MergePicture {student} {view} {cells} cell={pair?.cell} />{/snippet}
   <Card>
     <p>
-      {#each sentences as parts, i (i)}<span><Sentence {parts} /></span>{' '}{/each}
+      <Sentence parts={joinSentences(sentences)} />
     </p>
   </Card>
   <p class="next">{merge.isCut ? t('status.cut') : t('next', { count: merge.cost.open })}</p>

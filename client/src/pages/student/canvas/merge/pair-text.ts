@@ -66,6 +66,10 @@ export function outcomeOf(pair: OwnPair): PairOutcome {
   return { heading, tone: 'plain', sentences };
 }
 
+export function joinSentences(sentences: PairOutcome['sentences']): MessagePart[] {
+  return sentences.flatMap((parts) => [...parts, { text: ' ', isBold: false, isName: false }]);
+}
+
 function choiceText(rival: RivalView, { own, rivals }: OwnPair): MessagePart[] {
   const name = rivalName(rival);
   const chosen = rivals.find(({ value }) => value === rival.choice);

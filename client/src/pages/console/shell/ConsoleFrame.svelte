@@ -6,14 +6,14 @@
   /** The header, alerts and footer around the presenter view and the dashboard. Sets `--gutter` for their `main`. */
   type Props = {
     readonly title: string;
-    readonly setupNames: readonly string[];
+    readonly setupNames?: readonly string[];
     readonly facts: string;
     readonly links?: Snippet | undefined;
     readonly alerts?: Snippet | undefined;
     readonly children: Snippet;
     readonly footer: Snippet;
   };
-  const { title, setupNames, facts, links, alerts, children, footer }: Props = $props();
+  const { title, setupNames = [], facts, links, alerts, children, footer }: Props = $props();
 </script>
 
 <div class="frame">

@@ -79,15 +79,20 @@ export class LiveClass {
     await this.stage.clock.during('the votes', Promise.all(votes));
   }
 
-  /** The other students finish their stencils at random, as far as their strokes go. */
-  async othersPaint(): Promise<void> {
+  /** The other students finish their stencils at random, as far as their strokes go. B begins with `wanted`. */
+  async othersPaint(wanted: readonly number[]): Promise<void> {
     const { picture, budget } = this.round;
     const left = Object.fromEntries(
-      ['A', 'B'].map((group) => [group, stencilCells(stencilOf(group), picture.size)]),
+      ['A', 'B'].map((group) => [
+        group,
+        stencilCells(stencilOf(group), picture.size).filter((cell) => !wanted.includes(cell)),
+      ]),
     );
+    const first = { A: [], B: [...wanted] };
     for (let stroke = 0; stroke < budget; stroke++)
       for (const [i, { line }] of this.students.entries()) {
-        const cells = left[line.all('class').at(-1).group];
+        const { group } = line.all('class').at(-1);
+        const cells = first[group].length > 0 ? first[group] : left[group];
         const [cell] = cells.splice(below(draw(3, this.#draws++), Math.max(1, cells.length)), 1);
         if (cell !== undefined)
           expect(await line.request('paint', { picture: picture.number, cell })).toEqual({ ok: true });

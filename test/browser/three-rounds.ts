@@ -58,13 +58,13 @@ async function predictCutAndPaint(
     .getByRole('button', { name: live.text('free to paint') })
     .evaluateAll((cells) => cells.map((cell) => cell.getAttribute('aria-label').match(/\d+/g).join()));
   const contested = stencilCells('house', size)
-    .filter((cell) => heart.includes(cell))
-    .map((cell) => positionOf(cell, size))
-    .filter(({ row, column }) => offered.includes(`${row + 1},${column + 1}`));
-  for (const { row, column } of contested.slice(0, 2))
+    .map((cell) => ({ cell, ...positionOf(cell, size) }))
+    .filter(({ cell, row, column }) => heart.includes(cell) && offered.includes(`${row + 1},${column + 1}`))
+    .slice(0, 2);
+  for (const { row, column } of contested)
     await phone.getByRole('button', { name: live.text(`Row ${row + 1}, column ${column + 1}:`) }).dblclick();
   await stage.clock.pass(500);
-  await live.othersPaint();
+  await live.othersPaint(contested.map(({ cell }) => cell));
 }
 
 async function loseTheQuorum(live: LiveClass, reached: Checkpoint): Promise<void> {

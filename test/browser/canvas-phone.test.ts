@@ -3,6 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
 import { PHONE } from '../support/browser.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
+import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 
 const stage = new SteppedStage();
@@ -65,7 +66,7 @@ test('a round fits a phone that is sideways or has large text, and nothing moves
   await move('predict');
   await phone.locator('ol button').nth(2).tap();
   await phone.getByText('Your answer is in.').waitFor();
-  expect(await phone.locator('body').getAttribute('data-hits-choice')).toBe('false');
+  await expectNow(phone.locator('body').getAttribute('data-hits-choice')).toBe('false');
   await expectToFit(phone);
 
   await send('command', { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false });
@@ -76,7 +77,7 @@ test('a round fits a phone that is sideways or has large text, and nothing moves
   await phone.getByTestId('stroke-line').getByText('1 cell confirmed as yours.').waitFor();
   await move('hide');
   await phone.getByText('Your teacher has hidden the picture').waitFor();
-  expect(await picture.boundingBox()).toEqual(place);
+  await expectNow(picture.boundingBox()).toEqual(place);
   await move('show');
   await expectAccessible(phone);
   await expectToFit(phone);
@@ -91,5 +92,5 @@ test('a round fits a phone that is sideways or has large text, and nothing moves
   const before = await phone.locator('main').boundingBox();
   await phone.context().setOffline(true);
   await phone.locator('.banner.lost').waitFor();
-  expect(await phone.locator('main').boundingBox()).toEqual(before);
+  await expectNow(phone.locator('main').boundingBox()).toEqual(before);
 });

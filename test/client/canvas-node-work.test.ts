@@ -47,6 +47,16 @@ describe('with etcd', () => {
   });
 });
 
+test('a node that has just lost its leader does not count that leader among those who answer', async () => {
+  const cluster = new CanvasCluster('etcd');
+  const phone = await cluster.phone('n1');
+  cluster.crown('n5');
+  cluster.cut();
+  for (let frames = 0; frames < 20 && phone.strip.role === 'follower'; frames++) cluster.pass(200);
+  expect(phone.strip.role).toBe('leaderless');
+  expect(phone.strip.heard).not.toContain('n5');
+});
+
 test('a node that answers alone copies its stroke afterwards, and a quiet class is no fault', async () => {
   const cluster = new CanvasCluster('last-write-wins');
   const phone = await cluster.phone('n1');

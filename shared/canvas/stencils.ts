@@ -54,10 +54,18 @@ function houseCells(size: number): number[] {
   });
 }
 
-/** The cells to offer a painter: what is left of the stencil, or any free cell once it is complete. */
-export function targetCells(group: string | null, size: number, isFree: (cell: number) => boolean): number[] {
+/**
+ * The cells to offer a painter: what is left of the stencil. Spare strokes would blot out a finished shape, so only a
+ * painter who `needsCell` is offered the other free cells after that.
+ */
+export function targetCells(
+  group: string | null,
+  size: number,
+  isFree: (cell: number) => boolean,
+  needsCell: boolean,
+): number[] {
   const left = stencilCells(stencilOf(group), size).filter(isFree);
-  return left.length > 0 ? left : cellNumbers(size).filter(isFree);
+  return left.length > 0 || !needsCell ? left : cellNumbers(size).filter(isFree);
 }
 
 /** The phone-sized part of a picture that contains a cell. */

@@ -61,7 +61,7 @@ export class Painters {
       bots.filter((bot) => this.#cellsOf(bot).size < allowance),
       'painter',
     );
-    const cell = node === undefined ? undefined : this.#freeCellAt(node);
+    const cell = node === undefined ? undefined : this.#freeCellAt(node, false);
     if (node !== undefined && cell !== undefined) await this.paint(node, node, cell);
   }
 
@@ -78,7 +78,7 @@ export class Painters {
       'painter',
     );
     if (node === undefined || waiting.length >= STEADY.waitingMax) return 'painting';
-    const cell = this.#freeCellAt(node);
+    const cell = this.#freeCellAt(node, true);
     if (cell === undefined) return 'full';
     await this.#send(node, node, cell);
     return 'painting';
@@ -99,12 +99,12 @@ export class Painters {
   }
 
   /** A cell that is blank in the node's own copy, and that its bot has not tried. */
-  #freeCellAt(node: NodeId): number | undefined {
+  #freeCellAt(node: NodeId, needsCell: boolean): number | undefined {
     const { simulation } = this.#cluster.sequencer;
     const copy = cellsIn([simulation.world.view(node)], this.#picture);
     const isFree = (cell: number): boolean => copy[cell]?.length === 0 && !this.hasPainted(node, cell);
     return this.#pick(
-      targetCells(groupsOf(simulation).get(node) ?? null, this.#picture.size, isFree),
+      targetCells(groupsOf(simulation).get(node) ?? null, this.#picture.size, isFree, needsCell),
       'cell',
     );
   }

@@ -48,7 +48,12 @@
   const hasStrokesLeft = $derived(takesStrokes(phase) && strokes.length < budget && !isPast);
   const targets = $derived(
     hasStrokesLeft && !isStopped
-      ? targetCells(group, size, (cell) => cells[cell]?.length === 0 && !isOwn(cell))
+      ? targetCells(
+          group,
+          size,
+          (cell) => cells[cell]?.length === 0 && !isOwn(cell),
+          strokes.length === 0 || phase === 'drop-out',
+        )
       : [],
   );
 
@@ -73,9 +78,9 @@
     if (role === 'down' && phase === 'drop-out') return t('heading.off');
     if (isEarly && !isStopped) return t('heading.ready');
     if (phase === 'catch-up' && !isStopped) return t('heading.catchUp');
-    if (viewport === null) return t(`heading.${role}`);
-    const shape = outline.includes(targets[0] ?? -1) ? stencil : 'free';
-    return t(`heading.paint.${shape}`, { left: budget - strokes.length });
+    if (viewport === null) return hasStrokesLeft && !isStopped ? t('heading.finished') : t(`heading.${role}`);
+    if (!outline.includes(targets[0] ?? -1)) return t('heading.paint.free');
+    return t(`heading.paint.${stencil}`, { left: budget - strokes.length });
   });
   const hint = $derived.by(() => {
     if (viewport !== null) return t('hint.tap');

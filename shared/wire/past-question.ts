@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { Prediction } from '../canvas/prediction.ts';
+import { VOTE_SUBJECTS } from '../canvas/votes.ts';
 import { DecidingRequest } from '../teaching/deciding-request.ts';
 import { Count } from './event.ts';
 import { QuestionKind } from './question.ts';
@@ -30,6 +31,8 @@ export const PastQuestion = v.object({
   why: v.nullable(v.string()),
   /** For a canvas prediction: its rule and reason as facts. */
   prediction: v.optional(Prediction),
+  /** For a vote on the canvas: what it was about. */
+  about: v.optional(v.picklist(VOTE_SUBJECTS)),
   /** A student's own answer in each vote: a choice's index, or a number. Null for everyone else. */
   mine: v.nullable(v.array(v.nullable(Count))),
   /** Whether their last answer was right. Null if that cannot be determined. */

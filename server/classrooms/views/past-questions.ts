@@ -55,6 +55,7 @@ export function pastQuestions(
         unit: question.number?.unit ?? '',
         ...findingsOf(asked, grades),
         ...(prediction === null ? {} : { prediction }),
+        ...(question.topic?.kind === 'canvas-vote' && { about: question.topic.about }),
         mine: person === null ? null : finalVotes(votes).map((round) => reportedAnswer(asked, round[person])),
         isRight: isAnswerRight(asked, last, clusters),
         votes: requester.is === 'instructor' ? votesOf(asked, roster, requester.names) : null,

@@ -4,6 +4,7 @@ import { defineMessages } from '../../../text/define-messages.ts';
 export const t = defineMessages({
   bot: 'Bot {node}',
 
+  ruleQuestion: 'Who keeps the cells that are left?',
   'rule.first-painter': 'The first painter',
   'rule.last-painter': 'The last painter',
   'rule.larger-side': 'The larger side',

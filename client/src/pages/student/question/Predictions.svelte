@@ -3,6 +3,7 @@
   import type { ActResult } from '../../../../../shared/wire/act-result.ts';
   import type { PastQuestion } from '../../../../../shared/wire/past-question.ts';
   import { withPredictionTexts } from '../../../features/canvas/prediction/texts.ts';
+  import { voteTexts } from '../../../features/canvas/vote-texts.ts';
   import Results from '../../../features/results/Results.svelte';
   import { t as resultsText } from '../../../features/results/messages.ts';
   import { answerText, happenedIn, decidingRequestText } from '../../../text/questions.ts';
@@ -30,7 +31,12 @@
 
   async function load(classCode: string): Promise<readonly PastQuestion[]> {
     const token = new SeatToken(classCode, location.search).value;
-    return token === null ? [] : (await fetchQuestions(classCode, token)).map(withPredictionTexts);
+    const questions = token === null ? [] : await fetchQuestions(classCode, token);
+    return questions.map((question) =>
+      question.about === undefined
+        ? withPredictionTexts(question)
+        : { ...question, ...voteTexts(question.about) },
+    );
   }
 
   /** Both votes, or one where the student did not change their mind. */

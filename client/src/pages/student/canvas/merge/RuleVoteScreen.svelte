@@ -21,7 +21,7 @@
   });
 </script>
 
-<CanvasFrame heading={t('vote.heading')}>
+<CanvasFrame heading={mergeText('ruleQuestion')}>
   <div class="rules">
     {#each MERGE_RULES as rule, place (rule)}
       <button

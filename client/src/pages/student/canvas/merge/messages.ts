@@ -57,7 +57,6 @@ export const t = defineMessages({
   'unpaired.none': 'None of your cells is disputed',
   'unpaired.what': 'Painters who own the same cell are deciding in pairs who keeps it. Watch the wall.',
 
-  'vote.heading': 'Who keeps the cells that are left?',
   'vote.stake':
     '{count, plural, =0 {None of them is yours, but your vote counts.} one {# of them is yours too.} other {# of them are yours too.}}',
   'vote.saved': 'Your vote is in. You can still change it.',

@@ -33,7 +33,7 @@
             <PairTally {board} />
           {:else}
             <RuleVotes vote={ruleVoteOf(canvas.votes)} {ruling} />
-            {#if ruling !== null}<RuleCosts costs={board.costs} />{/if}
+            {#if ruling !== null}<RuleCosts costs={board.costs} pairs={board.pairs} />{/if}
           {/if}
         </section></Fitted
       >

@@ -13,6 +13,8 @@
   const STATES = ['open', 'settled', 'conflicting'] as const;
   const MARKS = { conflict: 'conflicting', settled: 'kept' } as const;
 
+  const unpaired = $derived(board.cellsLeft - board.pairs.open - board.pairs.conflicting);
+
   function exampleText({ rivals, agreement, kept }: PairView): MessagePart[] {
     if (agreement === null) return t.parts('example.choosing', { names: formatList(rivals.map(rivalName)) });
     const choosers = rivals.filter(({ hasChosen }) => hasChosen);
@@ -38,6 +40,7 @@
       </p>
     {/each}
   </div>
+  {#if unpaired > 0}<p>{t('pairs.rest', { count: unpaired })}</p>{/if}
   <ul>
     {#each board.examples as pair (pair.cell)}
       {@const kind = pair.stage === 'conflict' || pair.stage === 'settled' ? MARKS[pair.stage] : 'waiting'}

@@ -6,7 +6,7 @@
   import { t } from './messages.ts';
 
   /** The cells that each side has lost to the rule so far. */
-  const { costs }: Pick<MergeBoard, 'costs'> = $props();
+  const { costs, pairs }: Pick<MergeBoard, 'costs' | 'pairs'> = $props();
 
   const atStake = $derived(Math.max(1, ...costs.map(({ kept, lost, open }) => kept + lost + open)));
 </script>
@@ -22,6 +22,7 @@
     <div class="track"><div style:scale="{lost / atStake} 1"></div></div>
   </div>
 {/each}
+{#if pairs.settled > 0}<small>{t('paid.pairs', { count: pairs.settled })}</small>{/if}
 
 <style>
   h2 {
@@ -49,5 +50,9 @@
     background: var(--group);
     transform-origin: left;
     transition: scale var(--gentle);
+  }
+  small {
+    font-size: 1em;
+    font-weight: 600;
   }
 </style>

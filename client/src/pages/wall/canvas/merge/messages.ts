@@ -5,6 +5,7 @@ export const t = defineMessages({
   'pairs.open': '{count, plural, one {pair is} other {pairs are}} choosing',
   'pairs.settled': '{count, plural, one {cell} other {cells}} settled',
   'pairs.conflicting': '{count, plural, one {conflicts} other {conflict}} again',
+  'pairs.rest': '{count, plural, one {# more cell waits} other {# more cells wait}} for a rule.',
   'pairs.none': 'No student has a disputed cell.',
   'example.all-mine': '<b><name>{names}</name></b> {count, plural, =2 {both} other {all}} said “mine”.',
   'example.all-yours': '<b><name>{names}</name></b> {count, plural, =2 {both} other {all}} said “yours”.',
@@ -17,4 +18,5 @@ export const t = defineMessages({
   votes: '{count, plural, one {# vote} other {# votes}}',
   paid: 'Who paid for the rule?',
   'paid.lost': '<name>{group}</name> lost {count, plural, one {# cell} other {# cells}}',
+  'paid.pairs': 'Pairs settled {count, number} more.',
 });

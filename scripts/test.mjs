@@ -99,7 +99,7 @@ async function prepareAndRun() {
     const code = await runVitest([...defaults, ...withoutOptions('--project', '--since')], {
       ...process.env,
       ...found,
-      TEST_RUN_FOLDER: folder,
+      TEST_RUN_FOLDER: process.env.TEST_RUN_FOLDER ?? folder,
       TEST_SUMMARY_FILE: file,
     });
     return judge(code, readSummary(file));

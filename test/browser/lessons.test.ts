@@ -9,12 +9,12 @@ describe('a lesson with', () => {
   const stage = new SteppedStage();
 
   test('MongoDB: what only the old primary has is rolled back', async () => {
-    const lesson = await Lesson.start(stage, 'mongodb');
+    const lesson = await Lesson.start(stage, 'mongodb', ['n1', 'n2', 'n4']);
     const { consolePage } = lesson;
     await consolePage.getByText('leader: n1').first().waitFor();
     await operate(lesson.at('n4'), 'Write', 'red');
     await latestOperation(lesson.at('n4'), /write colour = red.*OK/s);
-    for (const page of lesson.everybody) await holds(page, 'red');
+    for (const page of lesson.phones) await holds(page, 'red');
 
     // The old primary takes writes for ten more seconds, which a class must have time for.
     await lesson.pace('1/5');
@@ -36,10 +36,10 @@ describe('a lesson with', () => {
     await latestOperation(grace, /write colour = gold.*unknown.*timed out/s);
     await operate(ada, 'Write', 'blue');
     await latestOperation(ada, /write colour = blue.*failed.*timed out/s);
-    await lesson.wallSays(/3 of 5 voters: a majority\. Writes are accepted/);
+    await lesson.wallSays(/3 of 5 nodes: a majority\. Writes are accepted/);
 
     await lesson.heal();
-    for (const page of lesson.everybody) {
+    for (const page of lesson.phones) {
       await holds(page, 'green');
       await holds(page, 'red');
     }
@@ -52,7 +52,7 @@ describe('a lesson with', () => {
   });
 
   test('Redis Cluster: a failover forgets what only the old master had', async () => {
-    const lesson = await Lesson.start(stage, 'redis-cluster');
+    const lesson = await Lesson.start(stage, 'redis-cluster', ['n1', 'n2', 'n5']);
     // n2 is the master of the key's slot, and n5 its replica.
     const [ada, grace] = [lesson.at('n1'), lesson.at('n2')];
     await operate(ada, 'Write', 'red');
@@ -76,7 +76,7 @@ describe('a lesson with', () => {
 
     await lesson.pace('10×');
     await latestOperation(ada, /write colour = green.*unknown.*Cluster retry deadline exceeded/s);
-    await lesson.wallSays(/All 3 slot ranges are served here/);
+    await lesson.wallSays(/n1 \+ B can write/);
     await operate(grace, 'Write', 'blue');
     await latestOperation(grace, /write colour = blue.*failed.*CLUSTERDOWN The cluster is down/s);
     await operate(ada, 'Read');
@@ -98,7 +98,7 @@ describe('a lesson with', () => {
   });
 
   test('Cassandra: the level of each statement decides, and then the later clock', async () => {
-    const lesson = await Lesson.start(stage, 'cassandra');
+    const lesson = await Lesson.start(stage, 'cassandra', ['n1', 'n2', 'n3', 'n4']);
     // Two of the key's three replicas, n1 and n2, are on one side; n4 is on the other.
     const [ada, barbara, radia] = [lesson.at('n1'), lesson.at('n3'), lesson.at('n4')];
     await operate(barbara, 'Write', 'red');
@@ -146,11 +146,11 @@ describe('a lesson with', () => {
   });
 
   test('CouchDB: everybody goes on, the longer history wins, and somebody merges', async () => {
-    const lesson = await Lesson.start(stage, 'couchdb');
+    const lesson = await Lesson.start(stage, 'couchdb', ['n1', 'n2', 'n3']);
     const [ada, grace, barbara] = [lesson.at('n1'), lesson.at('n2'), lesson.at('n3')];
     await operate(ada, 'Write', 'red');
     await latestOperation(ada, /write colour = red.*OK.*HTTP 201/s);
-    for (const page of lesson.everybody) await holds(page, 'red');
+    for (const page of lesson.phones) await holds(page, 'red');
 
     await lesson.cut();
     await operate(barbara, 'Write', 'green');
@@ -181,7 +181,7 @@ describe('a lesson with', () => {
     await expectAccessible(ada);
     await dialog.getByRole('button', { name: 'Write the merged value' }).click();
     await dialog.waitFor({ state: 'hidden' });
-    for (const page of lesson.everybody) await holds(page, 'blue + gold');
+    for (const page of lesson.phones) await holds(page, 'blue + gold');
     await lesson.wall.getByText(/CONFLICTS 1/).waitFor({ state: 'detached' });
     await operate(barbara, 'Read');
     await latestOperation(barbara, /read colour.*OK.*read blue \+ gold(?!.*conflicts)/s);

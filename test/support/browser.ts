@@ -6,6 +6,7 @@ import path from 'node:path';
 import type { Browser, BrowserContext, BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect } from 'vitest';
 import type { SteppedClock } from '../../scripts/support/storyboard/stepped-clock.ts';
+import type { Seated } from './browser-line.ts';
 import { launchBrowser, limitFrameRate } from './chromium.ts';
 
 /** How long a test waits for a page, in real time. Only a failing test reaches it. */
@@ -248,6 +249,17 @@ export class BrowserClass {
   async student(name: string, options: BrowserContextOptions = PHONE): Promise<Page> {
     const page = await this.page(this.room.joinUrl, options);
     await join(page, name);
+    return page;
+  }
+
+  /** Opens a page for a student who has joined as a socket, and closes that socket. */
+  async moveToPhone({ line, token }: Seated): Promise<Page> {
+    line.close();
+    const key = `quorum-call:seat:${this.room.code.replace('-', '')}`;
+    const page = await this.page(this.room.joinUrl, PHONE, async (context) => {
+      await context.addInitScript(`localStorage.setItem('${key}', '${token}')`);
+    });
+    await page.getByRole('button', { name: 'Menu', exact: true }).waitFor();
     return page;
   }
 }

@@ -1,53 +1,51 @@
 import type { Locator, Page } from 'playwright-core';
 import { onTestFinished } from 'vitest';
-import { nodeOf, type BrowserClass, openNode } from './browser.ts';
+import { type BrowserClass, openNode } from './browser.ts';
+import { join } from './browser-line.ts';
 import type { SteppedStage } from './browser-stepped.ts';
 import { endClass, healNetwork, openTab } from './dashboard.ts';
 
 const NAMES = ['Ada', 'Grace', 'Barbara', 'Radia', 'Frances'];
 
-/** A class of five in browsers, every node a student's, ended with the test. Group A has n1 and n2, B the others. */
+/** A class of five, every node a student's, ended with the test. Group A has n1 and n2, B the others. */
 export class Lesson {
   readonly room: BrowserClass;
   readonly consolePage: Page;
   readonly wall: Page;
-  readonly #students: ReadonlyMap<string, Page>;
+  readonly #phones: ReadonlyMap<string, Page>;
 
-  private constructor(
-    room: BrowserClass,
-    consolePage: Page,
-    wall: Page,
-    students: ReadonlyMap<string, Page>,
-  ) {
+  private constructor(room: BrowserClass, consolePage: Page, wall: Page, phones: ReadonlyMap<string, Page>) {
     this.room = room;
     this.consolePage = consolePage;
     this.wall = wall;
-    this.#students = students;
+    this.#phones = phones;
   }
 
-  static async start(stage: SteppedStage, system: string): Promise<Lesson> {
+  /** Only the students at `phoneNodes` get a page, because each costs seconds. The others are sockets. */
+  static async start(stage: SteppedStage, system: string, phoneNodes: readonly string[]): Promise<Lesson> {
     const room = await stage.open({ system, nodes: NAMES.length, groups: 2, seed: 7 });
     onTestFinished(() => room.close());
-    const [consolePage, wall, ...pages] = await Promise.all([
-      room.console(),
-      room.wall(),
-      ...NAMES.map((name) => room.student(name)),
-    ]);
-    const seated = pages.map(async (page): Promise<[string, Page]> => [await nodeOf(page), page]);
-    const lesson = new Lesson(room, consolePage, wall, new Map(await Promise.all(seated)));
+    const students = await stage.clock.during(
+      'the class to join',
+      Promise.all(NAMES.map((name) => join(room.origin, room.room.code, name))),
+    );
+    const phones = students
+      .filter(({ node }) => phoneNodes.includes(node))
+      .map(async (student): Promise<[string, Page]> => [student.node, await room.moveToPhone(student)]);
+    const [consolePage, wall, ...pages] = await Promise.all([room.console(), room.wall(), ...phones]);
     await consolePage.getByText(`${NAMES.length} of ${NAMES.length} here`).waitFor();
-    return lesson;
+    return new Lesson(room, consolePage, wall, new Map(pages));
   }
 
-  /** The student whose node this is. */
+  /** The phone of the student whose node this is. */
   at(node: string): Page {
-    const page = this.#students.get(node);
-    if (page === undefined) throw new Error(`nobody sits at ${node}`);
+    const page = this.#phones.get(node);
+    if (page === undefined) throw new Error(`${node} has no phone`);
     return page;
   }
 
-  get everybody(): readonly Page[] {
-    return [...this.#students.values()];
+  get phones(): readonly Page[] {
+    return [...this.#phones.values()];
   }
 
   /** Turns the pace down until people can follow within a timeout of the system, or up until it is over soon. */

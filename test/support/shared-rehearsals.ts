@@ -7,7 +7,7 @@ import { currentEngine } from '../../shared/engine/engines.ts';
 
 /*
  * Importing this makes the servers inside a test run rehearse and cast each lesson once between them. Both jobs are
- * pure. `scripts/test.mjs` deletes the folder after the run, so no result outlives the code that computed it.
+ * pure. The folder is deleted after the run, so no result outlives the code that computed it.
  */
 
 const folder = process.env['TEST_RUN_FOLDER'];

@@ -107,7 +107,7 @@ test('sequential consistency is decided for 250 requests, and refused with its p
   const { url } = await startApp();
   const open = (lesson: object) => request(url, 'POST /api/classrooms', null, { lesson });
   expect((await open(sequentialFeed(200))).status).toBe(201);
-  setWorkLimit('work', sweepSize(LESSON_LIMITS.work, 1_500_000));
+  setWorkLimit(sweepSize(LESSON_LIMITS.work, 1_500_000));
   expect((await open(HEAVY.sequential)).body.error.message).toMatch(/^lesson\.choices\[0\]: .* the limit/);
 });
 

@@ -28,7 +28,7 @@ test.each([
   ['slides[6]', TOO_MUCH, costlyAt(6, { when: choices[0] })],
   ['script', TOO_MUCH, HEAVY.lateDecision],
 ])('a server, a tab and the editor give the same refusal at %s', async (place, problem, lesson) => {
-  setWorkLimit('planningWork', sweepSize(LESSON_LIMITS.planningWork, 3000));
+  setWorkLimit(sweepSize(LESSON_LIMITS.work, 1_000_000));
   const { url } = await startApp();
   const { status, body } = await request(url, 'POST /api/classrooms', null, { lesson });
   const { message } = body.error;

@@ -41,6 +41,11 @@ const nativeModules = {
 const nodeOptions = { ...nativeModules, setupFiles: ['./test/support/property-seed.ts'] };
 const uiOptions = {
   ...nativeModules,
+  // Newer versions of Node.js have a `localStorage`, which would hide the window's.
+  execArgv: [
+    ...nativeModules.execArgv,
+    ...('localStorage' in globalThis ? ['--no-experimental-webstorage'] : []),
+  ],
   environment: 'happy-dom',
   setupFiles: ['./test/support/ui-reset.ts', './test/support/ui-timeouts.ts'],
 };

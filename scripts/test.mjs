@@ -84,9 +84,9 @@ async function prepareAndRun() {
     console.error('The build failed, so the tests did not run: see the messages above.');
     return { code: 1, summary: couldNotRun };
   }
-  // Many tests wait for sockets, timers or Redis, so one more worker than cores keeps the cores busy. Browsers and
-  // fuzzers do that by themselves.
-  const isCpuBound = suite === 'fuzz' || projects.includes('browser');
+  // Many integration tests wait for sockets, timers or Redis, so one more worker than cores keeps the cores busy. The
+  // other tests do that by themselves, and each worker has to load the product.
+  const isCpuBound = suite !== 'integration' || projects.includes('browser');
   const workers = os.availableParallelism() + (isCpuBound ? 0 : 1);
   const defaults = [
     ...projects.map((project) => `--project=${project}`),

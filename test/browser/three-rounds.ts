@@ -130,6 +130,8 @@ async function merge(live: LiveClass, reached: Checkpoint): Promise<void> {
   await live.press('Next: Merging a conflict');
   await predictCutAndPaint(live, reached, 3);
   await reached('partition 3');
+  // Long enough for strokes to time out when the comparison replays this round on etcd.
+  await stage.clock.pass(8000);
   await live.press('Heal the network');
   await live.press('Reveal');
   await live.heading(phone, 'Somebody else owns 2 too.');

@@ -22,7 +22,7 @@
   );
 </script>
 
-<span class="card">
+<span class="summary">
   {#if run.colours.length > 0}
     <span class="picture">
       <CanvasGrid
@@ -45,7 +45,7 @@
 </span>
 
 <style>
-  .card {
+  .summary {
     display: flex;
     flex-wrap: wrap;
     align-items: center;

@@ -59,7 +59,7 @@ test('a student’s ID takes their mark into the gradebook of a course site', as
   await page.getByText('grades.xlsx is not a CSV file').waitFor();
   await choose('moodle.csv', Buffer.from('First name;ID number;CAP (Real);Lab (Real)\nMaría;12345;-;-\n'));
   await page.getByLabel('Column to fill').selectOption('CAP (Real)');
-  await page.getByText('The file doesn’t state this column’s maximum.').waitFor();
+  await page.getByText('Couldn’t find this column’s maximum in the file.').waitFor();
   await expect.poll(() => button(page, 'Save the filled file').isDisabled()).toBe(true);
   await page.getByLabel('Points for 1 question').fill('2,5');
   await page.getByRole('table', { name: '1 student will get a grade out of 2.5' }).getByText('2.5').waitFor();

@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readCourseGradebook } from '../../client/src/features/results/course-gradebook/course-gradebook.ts';
 import {
@@ -32,6 +33,7 @@ function fill(file: string | Buffer, students: Gradebook['students'], changes: P
   const plan = planFill(course, { questions: QUESTIONS, students }, options);
   return {
     course,
+    plan,
     bytes: Buffer.from(filledFile(course, plan, index)),
     onlyInClass: plan.onlyInClass.map(({ student: { name }, reason }) => `${name}: ${reason}`),
     onlyInFile: plan.onlyInFile.map(({ name }) => name),
@@ -133,13 +135,143 @@ test('a student who joined twice gets one grade, unless their answers differ', (
 });
 
 test('an ID is never guessed, but a student who is listed twice is filled twice', () => {
-  const rows =
-    'Ana,7,,\nBen,7,,\nCleo,08,,«|1»\nDan,8,,\nEva,9,,«|2»\nEva,9,,«|2»\nFinn,finn,finn@uni.example,';
+  const rows = 'Ana,7,,\nBen,7,,\nCleo,08,,\nDan,8,,\nEva,9,,«|2»\nEva,9,,«|2»\nFinn,finn,finn@uni.example,';
   const { onlyInClass } = expectFilled(rows, [
     ...[student('Ana', '7', '1...'), student('Cleo', '08', '1...'), student('Dan', '008', '1...')],
     ...[student('Eva', '9', '11..'), student('Finn', 'finn@other.example', '1...')],
   ]);
-  expect(onlyInClass).toEqual(['Ana: ambiguous', 'Dan: ambiguous', 'Finn: not-found']);
+  expect(onlyInClass).toEqual(['Ana: ambiguous', 'Cleo: ambiguous', 'Dan: ambiguous', 'Finn: not-found']);
+});
+
+test.each([
+  ['48213', 'Ada,0048213,,\nBen,48213,,'],
+  ['0048213', 'Ada,0048213,,\nBen,48213,,'],
+  ['ada', 'Ada,1,ada@uni.example,\nBen,ada,,'],
+  ['48213', 'Ada,1,048213@uni.example,\nBen,48213,,'],
+  ['ada@uni.example', 'Ada,1,ada@uni.example,\nBen,ada,ben@uni.example,'],
+])('%s fills no row if it fits two people by different rules', (id, rows) => {
+  const { onlyInClass } = expectFilled(rows, [student('Ada', id, '1111')], { matchesNames: true });
+  expect(onlyInClass).toEqual(['Ada: ambiguous']);
+});
+
+test('Canvas’s internal ID of a classmate does not take a student’s grade', () => {
+  const file = `Student,ID,SIS User ID,SIS Login ID,Section,CAP (812)
+    Points Possible,,,,,10.00
+"Example, Ada",51234,0048213,aexample,Section 1,
+"Sample, Ben",48213,0051877,bsample,Section 1,«|2.5»`;
+  const result = fill(before(file), [student('Ada', '48213', '1111'), student('Ben', 'bsample', '1000')]);
+  expect([result.bytes.toString(), result.onlyInClass]).toEqual([after(file), ['Ada: ambiguous']]);
+});
+
+test('an address matches a username if the student has an address at that domain', () => {
+  const rows = 'Ada,aexample,ada.example@uni.example,«|4»\nBen,bsample,ben.sample@uni.example,';
+  const students = [
+    student('Ada', 'aexample@uni.example', '1111'),
+    student('Ben', 'bsample@other.example', '1111'),
+  ];
+  expect(expectFilled(rows, students).onlyInClass).toEqual(['Ben: not-found']);
+});
+
+test('a mistyped ID does not fill a classmate’s row', () => {
+  const rows = 'Ada Example,1,,\nBen Sample,2,,';
+  expect(expectFilled(rows, [student('Ada Example', '2', '1111')]).onlyInClass).toEqual([
+    'Ada Example: other-name',
+  ]);
+  const { onlyInClass } = expectFilled(rows, [student('Ada', '2', '11..'), student('Ben', '2', '..11')]);
+  expect(onlyInClass).toEqual(['Ada: contested', 'Ben: contested']);
+  expectFilled('Ada Example,1,,«|4»', [student('Ada E.', '1', '11..'), student('example', '1', '..11')]);
+});
+
+test('a grade in any of a student’s rows stays, and the preview lists the student once', () => {
+  const students = [student('Ada', 'ada@uni.example', '1111')];
+  const { plan } = expectFilled('Ada,48213,,3\nAda,048213,ada@uni.example,\nBen,2,,\nBen,2,,', students);
+  expect([plan.filled.length, plan.kept.length, plan.onlyInFile.length]).toEqual([0, 1, 1]);
+  const replacing = { replacesGrades: true };
+  const replaced = expectFilled(
+    'Ada,1,ada@uni.example,«3|4»\nAda,1,ada@uni.example,«|4»',
+    students,
+    replacing,
+  );
+  expect(replaced.plan.filled).toMatchObject([{ existing: ['3'], points: '4' }]);
+  expectFilled('Ada,1,ada@uni.example,EX\nAda,1,ada@uni.example,', students, replacing);
+});
+
+test('a student on a second device never gets only a part of their points', () => {
+  const byName = { matchesNames: true };
+  const laptop = student('Ben Sample 2', undefined, '..11');
+  expectFilled('Ben Sample,2,,«|4»', [student('Ben Sample', undefined, '11..'), laptop], byName);
+  const students = [student('Ben Sample', '2', '11..'), student('Guest', undefined, '1111'), laptop];
+  expectFilled('Ben Sample,2,,«|4»', students, byName);
+  expect(expectFilled('Ben Sample,2,,', students).onlyInClass).toEqual([
+    'Ben Sample: split',
+    'Ben Sample 2: no-id',
+    'Guest: no-id',
+  ]);
+});
+
+test('namesakes are not taken for one student', () => {
+  const byName = { matchesNames: true };
+  expectFilled('Ben,2,,«|2»', [student('Ben', '2', '1100'), student('Ben 2', undefined, '1111')]);
+  expectFilled('Ben,2,,', [student('Ben', '2', '11..'), student('Ben 2', '3', '..11')], byName);
+  expectFilled('Ben,,,\nBen,,,\nAda,1,,', [student('Ben', undefined, '1111')], byName);
+});
+
+test.each([
+  ['"CAP [20]","* CAP","Email [10]","* Email","Total [30]"', [20, 10]],
+  ['CAP /20,CAP comments,Lab 1 (/7.5),Feedback: Lab 1', [20, 7.5]],
+  ['CAP (20 pts),Lab (max. 5),Quiz out of 8', [20, 5, 8]],
+  ['CAP (20),Lab 10/12,Essay [2026],Peer feedback', [null, null, null, null]],
+])('the titles %s offer columns out of %j', (titles, maxima) => {
+  const { course } = fill(`Student ID,Name,${titles}\n48213,Ada`, []);
+  expect(course.columns.map(({ maximum }) => maximum)).toEqual(maxima);
+});
+
+test('a row is filled exactly when one student fits one person, however their IDs are written', () => {
+  const NAMES = ['Ada', 'Ben', 'Cleo', 'Dan'];
+  // Few accounts, so that they often collide. Each has several spellings, which all fit each other.
+  const id = fc
+    .record({ account: fc.integer({ min: 0, max: 9 }), spelling: fc.nat(3) })
+    .map(({ account, spelling }) => {
+      const plain = account < 6 ? `4821${account}` : `user${account}`;
+      const padded = account < 6 ? `00${plain}` : plain.toUpperCase();
+      return { account, text: [plain, padded, `#${plain}`, `${plain}@uni.example`][spelling] };
+    });
+  const person = fc.record({
+    ids: fc.tuple(id, id),
+    grades: fc.array(fc.constantFrom('', '', '9'), { minLength: 1, maxLength: 2 }),
+  });
+  const course = fc.array(person, { minLength: 1, maxLength: NAMES.length });
+  const property = fc.property(
+    course,
+    fc.array(id, { maxLength: 4 }),
+    fc.boolean(),
+    (people, typed, replacesGrades) => {
+      // Entry i has a nickname and earns i + 1 points, so a grade shows whose it is.
+      const entries = typed.map(({ text }, i) =>
+        student(['Wim', 'Xia', 'Yan', 'Zoe'][i], text, '1'.repeat(i + 1).padEnd(4, '.')),
+      );
+      const fits = typed.map(({ account }) =>
+        people.filter(({ ids }) => ids.some((own) => own.account === account)),
+      );
+      const claimsOn = (one) =>
+        fits.flatMap((found, i) => (found.length === 1 && found[0] === one ? [i] : []));
+      const rows = people.flatMap((one, position) => {
+        const claims = claimsOn(one);
+        const isFilled = claims.length === 1 && (replacesGrades || !one.grades.includes('9'));
+        const cells = `${NAMES[position]},${one.ids[0].text},${one.ids[1].text}`;
+        return one.grades.map((grade) => `${cells},${isFilled ? `«${grade}|${claims[0] + 1}»` : grade}`);
+      });
+      const { plan } = expectFilled(rows.join('\n'), entries, { replacesGrades });
+      const matched = [...plan.filled, ...plan.kept];
+      const listed = [
+        ...matched.flatMap(({ names }) => names),
+        ...plan.onlyInClass.map((one) => one.student.name),
+      ];
+      expect(listed.sort()).toEqual(entries.map(({ name }) => name));
+      expect(matched.length + plan.onlyInFile.length).toBe(people.length);
+    },
+  );
+  fc.assert(property, { numRuns: 200 });
 });
 
 test('names match only on request, in any order and without accents', () => {

@@ -8,7 +8,6 @@
   import { countedQuestions } from './score.ts';
   import type { GradeColumn } from './sites/layout.ts';
   import StudentList from './StudentList.svelte';
-  import { isBlank } from './table.ts';
   import { fillWords as t } from './words.ts';
 
   /** Chooses the column and the points, previews each student's grade, and saves the file. */
@@ -122,7 +121,7 @@
       rows={plan.filled.map(({ student, names, points, existing }) => [
         student.name || student.ids.join(', '),
         t.joinedAs(names),
-        isBlank(existing) ? points : t.replacing(points, existing),
+        existing.length === 0 ? points : t.replacing(points, existing),
       ])}
     />
     <StudentList
@@ -130,7 +129,7 @@
       rows={plan.kept.map(({ student, names, existing }) => [
         student.name || student.ids.join(', '),
         t.joinedAs(names),
-        student.isLocked ? t.locked : existing,
+        student.isLocked ? t.locked : t.existing(existing),
       ])}
     />
     <StudentList

@@ -1,6 +1,6 @@
 import { FileTextError } from '../../../../../shared/base/file-text.ts';
 import { readDelimitedFile, type DelimitedFile, type Row } from './delimited-file.ts';
-import { exactKey, numericKey } from './match.ts';
+import { exactKey, idKey, nameKey, parseId } from './keys.ts';
 import { blackboardLayout } from './sites/blackboard.ts';
 import { brightspaceLayout } from './sites/brightspace.ts';
 import { canvasLayout } from './sites/canvas.ts';
@@ -11,7 +11,8 @@ import { spreadsheetLayout } from './sites/spreadsheet.ts';
 import { mostlyHolds, tableOf, textAt, type Column, type Table } from './table.ts';
 
 export type CourseStudent = {
-  readonly row: Row;
+  /** Several if they are listed once for each section, for example. */
+  readonly rows: readonly Row[];
   readonly name: string;
   readonly ids: readonly string[];
   /** The course site would ignore a new grade. */
@@ -48,15 +49,16 @@ export function readCourseGradebook(bytes: Uint8Array, knownIds: readonly string
     knownIds,
   );
 
-  const students = table.rows
+  const listings = table.rows
     .filter((row) => row !== layout.pointsRow)
     .map((row) => {
       const cellsIn = (columns: readonly Column[]): string[] =>
         columns.map(({ index }) => textAt(row, index)).filter((text) => exactKey(text) !== '');
       const isLocked = layout.isLocked?.(row) ?? false;
-      return { row, name: cellsIn(nameColumns).join(' '), ids: cellsIn(idColumns), isLocked };
+      return { rows: [row], name: cellsIn(nameColumns).join(' '), ids: cellsIn(idColumns), isLocked };
     })
     .filter(({ name, ids }) => name !== '' || ids.length > 0);
+  const students = mergeListings(listings);
   if (students.length === 0) throw new FileTextError('has no students');
 
   const identities = new Set([...idColumns, ...nameColumns].map(({ index }) => index));
@@ -79,6 +81,35 @@ export function readCourseGradebook(bytes: Uint8Array, knownIds: readonly string
   };
 }
 
+/** Rows are one student's if they have the same name, and one has all of the other's IDs. A name alone is not enough. */
+function mergeListings(listings: readonly CourseStudent[]): CourseStudent[] {
+  const includesIds = (one: CourseStudent, other: CourseStudent): boolean =>
+    other.ids.length > 0 && other.ids.every((id) => one.ids.some((own) => idKey(own) === idKey(id)));
+  const students: CourseStudent[] = [];
+  const positionsByName = new Map<string, number[]>();
+  for (const listing of listings) {
+    const key = nameKey(listing.name) || listing.ids.map(idKey).join(' ');
+    const positions = positionsByName.get(key) ?? [];
+    const position = positions.find((at) => {
+      const student = students[at];
+      return student !== undefined && (includesIds(student, listing) || includesIds(listing, student));
+    });
+    const earlier = students[position ?? -1];
+    if (position === undefined || earlier === undefined) {
+      positionsByName.set(key, [...positions, students.length]);
+      students.push(listing);
+      continue;
+    }
+    students[position] = {
+      rows: [...earlier.rows, ...listing.rows],
+      name: earlier.name,
+      ids: includesIds(earlier, listing) ? earlier.ids : listing.ids,
+      isLocked: earlier.isLocked || listing.isLocked,
+    };
+  }
+  return students;
+}
+
 function layoutOf(table: Table): Layout {
   return (
     canvasLayout(table) ??
@@ -91,15 +122,14 @@ function layoutOf(table: Table): Layout {
 }
 
 function identityColumns(columns: readonly Column[], knownIds: readonly string[]) {
-  const keyOf = (id: string): string => numericKey(id) || exactKey(id);
-  const known = new Set(knownIds.map(keyOf));
+  const known = new Set(knownIds.flatMap((id) => [idKey(id), parseId(id).account]));
   // A short number might also be a grade, and a capitalised word a name.
   const isKnownId = (text: string): boolean =>
-    known.has(keyOf(text)) && keyOf(text).length > 3 && /[\d@]/.test(text);
+    known.has(idKey(text)) && idKey(text).length > 3 && /[\d@]/.test(text);
   const holdsUsernames = (column: Column): boolean =>
     !NAME_TITLE.test(column.title) &&
     mostlyHolds(column, /^#?[a-z][a-z\d._-]+$/) &&
-    column.values.some((text) => known.has(keyOf(text)));
+    column.values.some((text) => known.has(idKey(text)));
   const idColumns = columns.filter(
     (column) =>
       ID_TITLE.test(column.title) ||

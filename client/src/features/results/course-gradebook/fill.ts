@@ -1,11 +1,9 @@
 import type { Gradebook } from '../../../../../shared/wire/gradebook.ts';
 import type { CourseGradebook, CourseStudent } from './course-gradebook.ts';
 import { writeCells } from './delimited-file.ts';
-import { CourseIndex, isOnePerson } from './match.ts';
+import { matchStudents, type ClassEntry, type UnmatchedReason } from './match.ts';
 import { scoreOf, type Scoring } from './score.ts';
 import { isBlank, textAt } from './table.ts';
-
-type ClassStudent = Gradebook['students'][number];
 
 export type FillOptions = Scoring & {
   readonly column: number;
@@ -15,10 +13,8 @@ export type FillOptions = Scoring & {
   readonly replacesGrades: boolean;
 };
 
-/** `conflict`: several people in the class gave this student's ID, and different answers to one question. */
-export type UnmatchedReason = 'no-id' | 'not-found' | 'ambiguous' | 'conflict';
 type Unmatched = {
-  readonly student: ClassStudent;
+  readonly student: ClassEntry;
   readonly reason: UnmatchedReason;
   readonly points: string;
 };
@@ -27,13 +23,13 @@ type Match = {
   /** The names under which they joined. */
   readonly names: readonly string[];
   readonly points: string;
-  /** The cell's text before. */
-  readonly existing: string;
+  /** The different grades that their rows already have. */
+  readonly existing: readonly string[];
 };
 
 export type FillPlan = {
   readonly filled: readonly Match[];
-  /** Matched, but their cell keeps the grade that it has. */
+  /** Matched, but their rows stay as they are. */
   readonly kept: readonly Match[];
   readonly onlyInClass: readonly Unmatched[];
   readonly onlyInFile: readonly CourseStudent[];
@@ -43,30 +39,29 @@ export type FillPlan = {
 const EXEMPT = /^(?:EX|N\/A)$/i;
 
 export function planFill(course: CourseGradebook, marks: Gradebook, options: FillOptions): FillPlan {
-  const pointsOf = (students: readonly ClassStudent[]): string => {
-    const points = Math.round(100 * options.maximum * scoreOf(marks, students, options).share) / 100;
+  const pointsOf = (entries: readonly ClassEntry[]): string => {
+    const points = Math.round(100 * options.maximum * scoreOf(marks, entries, options).share) / 100;
     return String(points).replace('.', course.decimalMark);
   };
 
-  const { matches, reasons } = matchStudents(course.students, marks.students, options.matchesNames);
+  const { matches, unmatched } = matchStudents(course.students, marks, options);
   const filled: Match[] = [];
   const kept: Match[] = [];
   const onlyInFile: CourseStudent[] = [];
   for (const student of course.students) {
-    const joined = matches.get(student) ?? [];
-    const { hasConflict } = scoreOf(marks, joined, options);
-    if (hasConflict) for (const each of joined) reasons.set(each, 'conflict');
-    if (hasConflict || joined.length === 0) {
+    const joined = matches.get(student);
+    if (joined === undefined) {
       onlyInFile.push(student);
       continue;
     }
-    const existing = textAt(student.row, options.column);
+    const cells = student.rows.map((row) => textAt(row, options.column));
+    const existing = [...new Set(cells.filter((text) => !isBlank(text)))];
     const isWritable =
-      !student.isLocked && (isBlank(existing) || (options.replacesGrades && !EXEMPT.test(existing)));
+      !student.isLocked && existing.every((text) => options.replacesGrades && !EXEMPT.test(text));
     const names = joined.map(({ name }) => name);
     (isWritable ? filled : kept).push({ student, names, points: pointsOf(joined), existing });
   }
-  const onlyInClass = [...reasons].map(([student, reason]) => ({
+  const onlyInClass = [...unmatched].map(([student, reason]) => ({
     student,
     reason,
     points: pointsOf([student]),
@@ -75,26 +70,8 @@ export function planFill(course: CourseGradebook, marks: Gradebook, options: Fil
 }
 
 export function filledFile(course: CourseGradebook, plan: FillPlan, column: number): Uint8Array<ArrayBuffer> {
-  const changes = plan.filled.map(({ student, points }) => ({ row: student.row, column, text: points }));
+  const changes = plan.filled.flatMap(({ student, points }) =>
+    student.rows.map((row) => ({ row, column, text: points })),
+  );
   return writeCells(course.file, changes);
-}
-
-/** A student who came back on another phone is in the class twice, so a row can have several matches. */
-function matchStudents(
-  rows: readonly CourseStudent[],
-  students: readonly ClassStudent[],
-  matchesNames: boolean,
-) {
-  const index = new CourseIndex(rows);
-  const matches = new Map<CourseStudent, ClassStudent[]>();
-  const reasons = new Map<ClassStudent, UnmatchedReason>();
-  for (const student of students) {
-    const { name, studentId } = student;
-    const byId = studentId === undefined ? [] : index.byId(studentId);
-    const found = byId.length === 0 && matchesNames ? index.byName(name) : byId;
-    if (found.length === 0) reasons.set(student, studentId === undefined ? 'no-id' : 'not-found');
-    else if (!isOnePerson(found)) reasons.set(student, 'ambiguous');
-    else for (const row of found) matches.set(row, [...(matches.get(row) ?? []), student]);
-  }
-  return { matches, reasons };
 }

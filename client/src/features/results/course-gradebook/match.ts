@@ -1,78 +1,91 @@
-type Person = { readonly name: string; readonly ids: readonly string[] };
+import type { Gradebook } from '../../../../../shared/wire/gradebook.ts';
+import type { CourseStudent } from './course-gradebook.ts';
+import { CourseIndex } from './course-index.ts';
+import { idKey, isShortFor } from './keys.ts';
+import { scoreOf, type Scoring } from './score.ts';
 
-/** An ID without case, Brightspace's `#`, or the `'` and `="…"` that keep it as text in a spreadsheet. */
-export function exactKey(id: string): string {
-  return id
-    .normalize('NFKC')
-    .replace(/[\s\p{Cf}]/gu, '')
-    .replace(/^="(.*)"$/, '$1')
-    .replace(/^['#]+/, '')
-    .toLowerCase();
-}
+/** One time that somebody joined. A student who came back on another device has several. */
+export type ClassEntry = Gradebook['students'][number];
 
-/** A numeric ID without what a spreadsheet drops or adds: leading zeros, separators and `.0`. */
-export function numericKey(id: string): string {
-  const digits = exactKey(id)
-    .replace(/[.,]00?$/, '')
-    .replace(/-|[.,'](?=\d{3}(?!\d))/g, '');
-  return /^\d+$/.test(digits) ? digits.replace(/^0+/, '') : '';
-}
+export type UnmatchedReason =
+  | 'no-id'
+  | 'not-found'
+  /** The entry fits several students of the course. */
+  | 'ambiguous'
+  /** Its ID is one student's, and its name another's. */
+  | 'other-name'
+  /** Entries that seem to be different people fit the same student. */
+  | 'contested'
+  /** Entries that fit the same student answered one question differently. */
+  | 'conflict'
+  /** An unmatched entry with a similar name has answers that this student lacks. */
+  | 'split';
 
-function mailboxKey(id: string): string {
-  return /^(.+)@/.exec(exactKey(id))?.[1] ?? '';
-}
+export type Matching = {
+  readonly matches: ReadonlyMap<CourseStudent, readonly ClassEntry[]>;
+  /** Entries that must be judged together are next to each other. */
+  readonly unmatched: ReadonlyMap<ClassEntry, UnmatchedReason>;
+};
 
-/** A name's words in any order, without case or accents. */
-function nameKey(name: string): string {
-  const plain = name.normalize('NFKD').replace(/[\u0300-\u036F]/g, '');
-  return (plain.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? []).sort().join(' ');
-}
-
-/** Finds the people of a course by what a student typed. */
-export class CourseIndex<P extends Person> {
-  readonly #exact: ReadonlyMap<string, P[]>;
-  readonly #numeric: ReadonlyMap<string, P[]>;
-  readonly #mailbox: ReadonlyMap<string, P[]>;
-  readonly #names: ReadonlyMap<string, P[]>;
-
-  constructor(people: readonly P[]) {
-    this.#exact = indexBy(people, ({ ids }) => ids.map(exactKey));
-    this.#numeric = indexBy(people, ({ ids }) => ids.map(numericKey));
-    this.#mailbox = indexBy(people, ({ ids }) => ids.map(mailboxKey));
-    this.#names = indexBy(people, ({ name }) => [nameKey(name)]);
+/** Matches a student only if their entries fit nobody else and are all one person's. Every other entry gets a reason. */
+export function matchStudents(
+  students: readonly CourseStudent[],
+  marks: Gradebook,
+  options: Scoring & { readonly matchesNames: boolean },
+): Matching {
+  const index = new CourseIndex(students);
+  const claims = new Map<CourseStudent, ClassEntry[]>();
+  const strays = new Map<ClassEntry, UnmatchedReason>();
+  for (const entry of marks.students) {
+    const found = identify(entry, index, options.matchesNames);
+    if (typeof found === 'string') strays.set(entry, found);
+    else claims.set(found, [...(claims.get(found) ?? []), entry]);
   }
 
-  /** The closest matches. An address also matches a username, but not an address at another domain. */
-  byId(id: string): readonly P[] {
-    const hasNoAddress = ({ ids }: P): boolean => ids.every((each) => mailboxKey(each) === '');
-    return (
-      this.#exact.get(exactKey(id)) ??
-      this.#numeric.get(numericKey(id)) ??
-      this.#mailbox.get(exactKey(id)) ??
-      this.#exact.get(mailboxKey(id))?.filter(hasNoAddress) ??
-      []
-    );
+  const matches = new Map<CourseStudent, ClassEntry[]>();
+  const doubts = new Map<ClassEntry, UnmatchedReason>();
+  for (const [student, entries] of claims) {
+    const { share, hasConflict } = scoreOf(marks, entries, options);
+    const otherDevices = [...strays.keys()].filter((stray) => {
+      if (![student, ...entries].some(({ name }) => areSimilar(name, stray.name))) return false;
+      const together = scoreOf(marks, [...entries, stray], options);
+      return !together.hasConflict && together.share > share;
+    });
+    if (!isOnePerson(entries, student, index)) for (const entry of entries) doubts.set(entry, 'contested');
+    else if (hasConflict) for (const entry of entries) doubts.set(entry, 'conflict');
+    else if (otherDevices.length > 0)
+      for (const entry of [...entries, ...otherDevices]) doubts.set(entry, 'split');
+    else matches.set(student, entries);
   }
-
-  byName(name: string): readonly P[] {
-    return this.#names.get(nameKey(name)) ?? [];
-  }
+  // A stray keeps its own reason, but takes its place beside the entries that it may belong to.
+  return { matches, unmatched: new Map([...doubts, ...strays]) };
 }
 
-/** Whether the rows are all of one person, who is listed once for each section, for example. */
-export function isOnePerson(people: readonly Person[]): boolean {
-  return new Set(people.map(({ name, ids }) => JSON.stringify([name, ids]))).size === 1;
+function identify(
+  { name, studentId }: ClassEntry,
+  index: CourseIndex,
+  matchesNames: boolean,
+): CourseStudent | UnmatchedReason {
+  const byId = studentId === undefined ? [] : index.byId(studentId);
+  const byName = index.byName(name);
+  const [student, ...others] = byId.length === 0 && matchesNames ? byName : byId;
+  if (student === undefined) return studentId === undefined ? 'no-id' : 'not-found';
+  if (others.length > 0) return 'ambiguous';
+  // A mistyped number is often a classmate's.
+  const isOtherName = byName.length > 0 && !byName.includes(student) && !isShortFor(name, student.name);
+  return isOtherName ? 'other-name' : student;
 }
 
-function indexBy<P>(people: readonly P[], keysOf: (person: P) => readonly string[]): Map<string, P[]> {
-  const index = new Map<string, P[]>();
-  for (const person of people) {
-    for (const key of new Set(keysOf(person))) {
-      if (key === '') continue;
-      const found = index.get(key) ?? [];
-      found.push(person);
-      index.set(key, found);
-    }
-  }
-  return index;
+function isOnePerson(entries: readonly ClassEntry[], student: CourseStudent, index: CourseIndex): boolean {
+  const ids = entries.flatMap(({ studentId }) => studentId ?? []);
+  // An ID that is not in the file may belong to a namesake.
+  if (new Set(ids.map(idKey)).size > 1 && ids.some((id) => index.byId(id).length === 0)) return false;
+  return (
+    entries.every(({ name }) => isShortFor(name, student.name)) ||
+    entries.every((one) => entries.every((other) => areSimilar(one.name, other.name)))
+  );
+}
+
+function areSimilar(one: string, other: string): boolean {
+  return isShortFor(one, other) || isShortFor(other, one);
 }

@@ -1,5 +1,5 @@
 import { counted } from '../../../text/format.ts';
-import type { UnmatchedReason } from './fill.ts';
+import type { UnmatchedReason } from './match.ts';
 
 const students = (count: number): string => counted(count, { one: 'student', other: 'students' });
 
@@ -20,7 +20,7 @@ export const fillWords = {
     `Points for ${counted(questions, { one: 'question', other: 'questions' })}`,
   badMaximum: 'Enter a number above 0, such as 10 or 2.5.',
   unknownMaximum:
-    'The file doesn’t state this column’s maximum. Enter the points that it has in your course site.',
+    'Couldn’t find this column’s maximum in the file. Enter the points that it has in your course site.',
   otherMaximum: (stated: number): string => `In the file, this column is out of ${stated}.`,
   decimalMark: 'Your site’s decimal mark',
   decimalComma: 'Comma (7,5)',
@@ -35,11 +35,16 @@ export const fillWords = {
   onlyInClass: (count: number): string => `In the class, but not matched: ${students(count)}`,
   onlyInFile: (count: number): string => `In the file, but not matched: ${students(count)}`,
   joinedAs: (names: readonly string[]): string => `joined as ${names.join(' and ')}`,
-  replacing: (points: string, existing: string): string => `${points} (was ${existing})`,
+  replacing: (points: string, existing: readonly string[]): string =>
+    `${points} (was ${existing.join(' and ')})`,
+  existing: (grades: readonly string[]): string => grades.join(' and '),
   reasons: {
     'no-id': 'gave no ID',
     'not-found': 'ID is not in the file',
     ambiguous: 'matches several students',
+    'other-name': 'name and ID belong to different students',
+    contested: 'somebody else matches the same student',
+    split: 'may have answered on another device too',
     conflict: 'joined more than once, with different answers',
   } satisfies Record<UnmatchedReason, string>,
   save: 'Save the filled file',

@@ -1,4 +1,4 @@
-import type { Column, Table } from '../table.ts';
+import { parseMaximum, type Column, type Table } from '../table.ts';
 import { gradeColumn, type Layout } from './layout.ts';
 
 /** A sum, but not an item such as "Total order broadcast". */
@@ -9,13 +9,41 @@ const NOT_A_GRADE =
 /** Points, or the mark of an excused student. Longer numbers are IDs, years or times. */
 const GRADE = /^-?(?:\d{1,3}|\d*[.,]\d+)$|^(?:EX|N\/A)$/i;
 
+const POINTS = String.raw`(\d{1,3}(?:[.,]\d{1,2})?)`;
+const UNIT = String.raw` ?(?:pts?\.?|points?|marks?)`;
+/** An item's name and its maximum. A bare `(20)` is not among them, because Canvas writes an item's ID like that. */
+const TITLES_WITH_MAXIMUM = [
+  String.raw`(.+)\[${POINTS}\]`,
+  String.raw`(.+)[[(]${POINTS}${UNIT}[\])]`,
+  String.raw`(.+?)[ [(]{1,2}(?:max(?:imum)?\.?:?|out of) ?${POINTS}(?:${UNIT})?[\])]?`,
+  String.raw`(.*?\D)[[(]?/${POINTS}[\])]?`,
+].map((pattern) => new RegExp(`^${pattern}$`, 'i'));
+/** What a title adds to an item's name if the column has comments on that item. */
+const COMMENT_MARK =
+  /^\* ?|^(?:comments?|feedback|notes?|remarks?)(?: on| for)?[ :-]{1,3}|[ :(-]{1,3}(?:comments?|feedback|notes?|remarks?)\)?$/i;
+
 /** A table from no known course site. */
 export function spreadsheetLayout({ columns }: Table): Layout {
+  const items = columns.map((column) => ({ column, ...parseTitle(column.title) }));
+  const isComment = (name: string): boolean =>
+    COMMENT_MARK.test(name) && items.some((item) => item.name === name.replace(COMMENT_MARK, ''));
+  // A title such as "Quiz: Email" or "Login (12)" belongs to a grade item.
+  const results = items.filter(
+    ({ column, name, maximum }) =>
+      maximum !== null || isComment(name) || /\(\d+\)$|^\p{L}+ ?: /u.test(column.title),
+  );
   return {
-    // A title such as "Quiz: Email" or "Login (12)" belongs to a grade item.
-    results: columns.filter(({ title }) => /\(\d+\)$|^\p{L}+ ?: /u.test(title)),
-    grades: columns.filter(couldTakePoints).map((column) => gradeColumn(column, null)),
+    results: results.map(({ column }) => column),
+    grades: items
+      .filter(({ column, name }) => !isComment(name) && couldTakePoints({ ...column, title: name }))
+      .map(({ column, maximum }) => gradeColumn(column, maximum)),
   };
+}
+
+function parseTitle(title: string): { readonly name: string; readonly maximum: number | null } {
+  const match = TITLES_WITH_MAXIMUM.map((pattern) => pattern.exec(title)).find((found) => found !== null);
+  const [, name = title, points = ''] = match ?? [];
+  return { name: name.trim(), maximum: parseMaximum(points) };
 }
 
 export function couldTakePoints({ title, values }: Column): boolean {

@@ -91,8 +91,10 @@ export async function createApp(deps: AppDeps): Promise<App> {
   });
   const tunnel = deps.tunnel === undefined ? null : new Tunnel(http, config, clock, deps.tunnel);
   // The shared address replaces all others, including one that the instructor chose and phones could not reach.
-  const studentAddresses = (openedAt: string | null) =>
-    tunnel?.status.state === 'on' ? [tunnel.status.url] : serverAddresses(settings(), openedAt);
+  const studentAddresses = (openedAt: string | null) => {
+    const shared = tunnel?.url ?? null;
+    return shared === null ? serverAddresses(settings(), openedAt) : [shared];
+  };
   const isOwnHost = ownHosts(config);
   const service = createService({
     config,

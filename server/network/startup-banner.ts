@@ -1,5 +1,5 @@
 import { renderUnicodeCompact } from 'uqr';
-import { TUNNEL_STUDENTS_MAX, type TunnelStatus } from '../../shared/wire/tunnel.ts';
+import { sharedUrlOf, TUNNEL_STUDENTS_MAX, type TunnelStatus } from '../../shared/wire/tunnel.ts';
 import { isLoopback } from './urls.ts';
 
 /** What the startup banner shows. */
@@ -64,7 +64,7 @@ export function tunnelNotice(status: TunnelStatus, isTerminal: boolean): string 
       ].join('\n');
     case 'failed':
     case 'unavailable':
-      return `Not sharing. ${status.message}\nQuorum Call is still running at its own addresses.`;
+      return `${sharedUrlOf(status) === null ? 'Not sharing.' : 'Sharing is interrupted.'} ${status.message}\nQuorum Call is still running at its own addresses.`;
     case 'off':
       return 'Sharing has stopped.';
   }

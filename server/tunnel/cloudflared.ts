@@ -80,15 +80,21 @@ export function cloudflared(program: string): TunnelClient {
   };
 }
 
-/** The messages are those of cloudflared 2026.8.2. */
+/** The messages are those of cloudflared 2026.8.2, and the refusals of later versions. */
 function parseLogLine(line: string): TunnelEvent | null {
   // The address is printed in a box. Error messages name Cloudflare's API, which has the same domain.
   const boxed = line.split('|')[1]?.trim() ?? '';
   if (isTunnelUrl(boxed) && URL.canParse(boxed)) return { kind: 'address', url: new URL(boxed).origin };
   if (line.includes('Registered tunnel connection')) return { kind: 'connected' };
   if (line.includes('Unauthorized: Tunnel not found')) return { kind: 'not-found' };
-  if (line.includes('failed to request quick Tunnel')) return { kind: 'failed', message: FAILURES.offline };
-  if (line.includes('failed to unmarshal quick Tunnel')) return { kind: 'failed', message: FAILURES.refused };
+  const status = /quick tunnel provisioning failed with status (\d+)/i.exec(line)?.[1];
+  // 403 comes from a network's filter, not from Cloudflare.
+  if (status !== undefined)
+    return { kind: 'failed', message: status === '403' ? FAILURES.offline : FAILURES.refused };
+  if (/failed to (?:request|read) quick.tunnel/i.test(line))
+    return { kind: 'failed', message: FAILURES.offline };
+  if (/failed to (?:unmarshal|parse) quick.tunnel/i.test(line))
+    return { kind: 'failed', message: FAILURES.refused };
   return null;
 }
 

@@ -14,6 +14,8 @@ export const FAILURES = {
   refused: 'Cloudflare refused to open a tunnel. Try again in a few minutes.',
   blocked: `The tunnel did not connect. This network may block outgoing port 7844. ${USE_HOTSPOT}`,
   unreachable: `The shared address does not answer. This network may block trycloudflare.com. ${USE_HOTSPOT}`,
+  interrupted:
+    "The shared address has stopped answering. Check this computer's internet connection, or connect it to a phone's hotspot. If the address answers again, students reconnect by themselves.",
   exited: (lastLine: string): string =>
     `cloudflared stopped unexpectedly. Try again, and update it if this repeats.${lastLine === '' ? '' : ` Its last message: ${lastLine}`}`,
 };

@@ -1,5 +1,5 @@
 import type { Server as HttpServer } from 'node:http';
-import type { TunnelStatus } from '../../shared/wire/tunnel.ts';
+import { sharedUrlOf, type TunnelStatus } from '../../shared/wire/tunnel.ts';
 import type { Clock } from '../base/clock.ts';
 import type { Config } from '../config.ts';
 import type { TunnelClient, TunnelEvent } from './cloudflared.ts';
@@ -25,6 +25,9 @@ const CONNECT_TIMEOUT_MS = 30_000;
 const DNS_DELAY_MS = 20_000;
 const HEALTH_CHECKS = 3;
 const HEALTH_RETRY_MS = 5000;
+/** With two checks that time out, an outage is reported after at most 35 seconds. */
+const MONITOR_INTERVAL_MS = 10_000;
+const OUTAGE_CHECKS = 2;
 /** A tunnel has expired when Cloudflare fails to find it this often in a row. */
 const NOT_FOUND_MAX = 3;
 
@@ -48,10 +51,16 @@ export class Tunnel {
     return this.#status;
   }
 
-  /** Does nothing if the tunnel is starting or on. */
+  /** The address that students have been given, even while it does not answer. */
+  get url(): string | null {
+    return sharedUrlOf(this.#status);
+  }
+
+  /** Does nothing if the tunnel is starting or on. An address that has stopped answering is replaced. */
   start(): void {
-    if (this.#status.state === 'unavailable') this.#options.onStatus(this.#status);
-    else if (this.#attempt === null) void this.#launch(false);
+    const { state } = this.#status;
+    if (state === 'unavailable') this.#options.onStatus(this.#status);
+    else if (state === 'off' || state === 'failed') void this.#launch(false);
   }
 
   stop(): void {
@@ -61,6 +70,7 @@ export class Tunnel {
   }
 
   async #launch(isRestart: boolean): Promise<void> {
+    this.#endAttempt();
     const abort = new AbortController();
     const listener = new TunnelListener(this.#http);
     const attempt: Attempt = { abort, listener, url: null, hasConnected: false, notFoundCount: 0 };
@@ -96,8 +106,7 @@ export class Tunnel {
       }
       case 'not-found':
         // Only a tunnel that has worked is replaced, so a refusing service is never retried in a loop.
-        if (this.#status.state !== 'on' || ++attempt.notFoundCount < NOT_FOUND_MAX) return;
-        this.#endAttempt();
+        if (this.url === null || ++attempt.notFoundCount < NOT_FOUND_MAX) return;
         return void this.#launch(true);
       case 'failed':
         return this.#fail(event.message);
@@ -107,9 +116,20 @@ export class Tunnel {
   async #checkHealth(attempt: Attempt, url: string, checksLeft: number): Promise<void> {
     const isReachable = await this.#options.client.isReachable(url);
     if (attempt !== this.#attempt) return;
-    if (isReachable) this.#setStatus({ state: 'on', url });
+    if (isReachable) this.#recordCheck(attempt, url, 0);
     else if (checksLeft === 1) this.#fail(FAILURES.unreachable);
     else this.#setTimer(HEALTH_RETRY_MS, () => void this.#checkHealth(attempt, url, checksLeft - 1));
+  }
+
+  /** Keeps checking an address that has worked. The client is left running, because it reconnects under the same name. */
+  #recordCheck(attempt: Attempt, url: string, failures: number): void {
+    const checkAgain = async (): Promise<void> => {
+      const isReachable = await this.#options.client.isReachable(url);
+      if (attempt === this.#attempt) this.#recordCheck(attempt, url, isReachable ? 0 : failures + 1);
+    };
+    this.#setTimer(failures === 0 ? MONITOR_INTERVAL_MS : HEALTH_RETRY_MS, () => void checkAgain());
+    if (failures === OUTAGE_CHECKS) this.#setStatus({ state: 'failed', message: FAILURES.interrupted, url });
+    else if (failures === 0 && this.#status.state !== 'on') this.#setStatus({ state: 'on', url });
   }
 
   #fail(message: string): void {

@@ -6,10 +6,16 @@ export const TunnelStatus = v.variant('state', [
   /** `isRestart`: the previous address has expired. */
   v.object({ state: v.literal('starting'), isRestart: v.boolean() }),
   v.object({ state: v.literal('on'), url: v.string() }),
-  v.object({ state: v.literal('failed'), message: v.string() }),
+  /** `url`: an address that has stopped answering. It is kept, and the state returns to `on` if it answers again. */
+  v.object({ state: v.literal('failed'), message: v.string(), url: v.optional(v.string()) }),
   v.object({ state: v.literal('unavailable'), message: v.string() }),
 ]);
 export type TunnelStatus = v.InferOutput<typeof TunnelStatus>;
+
+/** The address that students have been given, whether or not it answers. */
+export function sharedUrlOf(status: TunnelStatus): string | null {
+  return status.state === 'on' || status.state === 'failed' ? (status.url ?? null) : null;
+}
 
 /** `canControl`: whether this caller may start and stop the tunnel. */
 export const TunnelReply = v.object({ status: TunnelStatus, canControl: v.boolean() });

@@ -69,6 +69,13 @@ test("a teacher shares from a lesson's empty lobby, a student joins there, and t
   await server.wait(download);
   await remote.close();
 
+  server.isReachable.mockResolvedValue(false);
+  await server.wait(page.getByText('The shared address has stopped answering.').waitFor());
+  await expectNow(page.getByText(/must scan the new QR code/).count()).toBe(0);
+  server.isReachable.mockResolvedValue(true);
+  await server.wait(page.getByText('Sharing is on').waitFor());
+  await page.keyboard.press('Escape');
+
   run.exit();
   await server.wait(
     page

@@ -70,6 +70,9 @@ describe('the launcher', () => {
     ['offline', [LOG.offline], /offline.*hotspot/],
     ['silent', [], /offline.*hotspot/],
     ['refused', [LOG.refused], /refused.*few minutes/],
+    ['rate-limited', [LOG.status(429)], /refused.*few minutes/],
+    ['filtered', [LOG.status(403)], /blocks it.*hotspot/],
+    ['given no ID', [LOG.noId], /refused.*few minutes/],
     ['blocked', [LOG.address()], /7844.*hotspot/],
     ['unreachable', [LOG.address(), LOG.connected], /does not answer.*hotspot/],
   ])('%s: says what to do, keeps the class, and retries only when asked', async (_, lines, advice) => {
@@ -118,6 +121,55 @@ describe('the launcher', () => {
     await until('it has failed', () => tunnel.status.state === 'failed');
     expect(tunnel.status.message).toMatch(/stopped unexpectedly.*out of memory/);
   });
+
+  test('reports an address that stops answering, and keeps its name for when it answers again', async () => {
+    const { url, tunnel, clock, launch, isReachable, notices, wait } = await startShared();
+    const room = await wait(openClass(url));
+    const noticesBefore = notices.length;
+    isReachable.mockResolvedValueOnce(false);
+    await clock.pass(30_000);
+    expect(notices).toHaveLength(noticesBefore);
+
+    // The slowest failure: every check runs into its timeout.
+    isReachable.mockImplementation(() => new Promise((resolve) => clock.after(10_000, () => resolve(false))));
+    await clock.pass(50_000);
+    const { body } = await wait(request(url, `GET /api/classrooms/${room.code}/tunnel`, room.secret));
+    expect(body.status).toEqual({
+      state: 'failed',
+      message: expect.stringMatching(/stopped answering/),
+      url: SHARED_URL,
+    });
+    const wall = await wait(connectScreen(url, room.code));
+    expect((await wait(wall.next('names'))).joinUrls).toEqual([SHARED_URL + room.joinUrl]);
+    await clock.pass(30_000);
+
+    isReachable.mockResolvedValue(true);
+    await clock.pass(20_000);
+    expect(tunnel.status).toEqual({ state: 'on', url: SHARED_URL });
+    expect(launch).toHaveBeenCalledOnce();
+    expect(notices.slice(noticesBefore)).toEqual([
+      expect.stringMatching(/^Sharing is interrupted.*stopped answering/),
+      expect.stringContaining(SHARED_URL),
+    ]);
+  });
+
+  test.each(['expires', 'is started again', 'is stopped'])(
+    'gives up a failing address that %s',
+    async (how) => {
+      const { tunnel, clock, isReachable, run, log, nextRun } = await startShared();
+      isReachable.mockResolvedValue(false);
+      await clock.until('the outage', () => tunnel.status.state === 'failed');
+      if (how === 'expires') await log(run, LOG.notFound, LOG.notFound, LOG.notFound);
+      else if (how === 'is started again') tunnel.start();
+      else tunnel.stop();
+      await run.ended();
+      if (how !== 'is stopped') await nextRun();
+      isReachable.mockClear();
+      await clock.pass(20_000);
+      expect(tunnel.status.state).toBe(how === 'is stopped' ? 'off' : 'starting');
+      expect(isReachable).not.toHaveBeenCalled();
+    },
+  );
 
   test('stays off when it is stopped at once, or during the health check', async () => {
     const { tunnel, launch, isReachable, connect } = await startShareableApp();

@@ -4,6 +4,7 @@ import { createServer, type Socket } from 'node:net';
 import path from 'node:path';
 import { onTestFinished, vi } from 'vitest';
 import { SteppedClock } from '../../scripts/support/storyboard/stepped-clock.ts';
+import { tunnelNotice } from '../../server/network/startup-banner.ts';
 import { cloudflared } from '../../server/tunnel/cloudflared.ts';
 import { startApp, temporaryFolder, until, type TestAppOptions } from './app.ts';
 import { runHaproxy } from './haproxy.ts';
@@ -18,6 +19,8 @@ export const LOG = {
   notFound: 'ERR Register tunnel error from server side error="Unauthorized: Tunnel not found"',
   offline: 'failed to request quick Tunnel: Post "https://api.trycloudflare.com/tunnel": no such host',
   refused: 'failed to unmarshal quick Tunnel: invalid character',
+  status: (status: number) => `quick tunnel provisioning failed with status ${status}`,
+  noId: 'failed to parse quick Tunnel ID: invalid UUID length: 0',
 };
 
 /** Reports how it was started, logs what the test sends it in small chunks, and exits when the test hangs up. */
@@ -70,6 +73,7 @@ export async function startShareableApp(options: TestAppOptions & { readonly pro
   const standIn = await createStandIn();
   const clock = new SteppedClock();
   const events: unknown[] = [];
+  const notices: string[] = [];
   const isReachable = vi.fn(() => Promise.resolve(true));
   const launch = vi.fn((port, signal, onEvent) =>
     cloudflared(options.program ?? standIn.program).launch(port, signal, (event) => {
@@ -80,7 +84,10 @@ export async function startShareableApp(options: TestAppOptions & { readonly pro
   const server = await startApp({
     ...options,
     clock,
-    tunnel: { client: { launch, isReachable }, onStatus() {} },
+    tunnel: {
+      client: { launch, isReachable },
+      onStatus: (status) => notices.push(tunnelNotice(status, false)),
+    },
   });
   const wait = <T>(work: Promise<T>) => clock.during('the server', work);
   onTestFinished(() => wait(server.stop()));
@@ -99,7 +106,7 @@ export async function startShareableApp(options: TestAppOptions & { readonly pro
     await clock.until('the tunnel', () => tunnel.status.state !== 'starting');
     return run;
   }
-  return { ...server, ...standIn, tunnel, clock, wait, launch, isReachable, log, connect };
+  return { ...server, ...standIn, tunnel, clock, wait, launch, isReachable, notices, log, connect };
 }
 
 /** HAProxy in Cloudflare's place. Clients reach it at a loopback address, so it fills in the public name for them. */

@@ -12,7 +12,7 @@ export const TUNNEL_ROUTES: readonly ApiRoute[] = [
     doc: {
       request: 'Says whether the server is shared.',
       response:
-        'Returns `{status, canControl}`. `status.state` is `off`, `starting` (with `isRestart`, true if an address has expired), `on` (with `url`), or `failed` or `unavailable` (with `message`). `canControl` says whether this caller may use the next two routes.',
+        'Returns `{status, canControl}`. `status.state` is `off`, `starting` (with `isRestart`, true if an address has expired), `on` (with `url`), or `failed` or `unavailable` (with `message`). `failed` also has `url` while an address that has stopped answering is kept; if it answers again, the state returns to `on`. `canControl` says whether this caller may use the next two routes.',
     },
     handle: describeTunnel,
   },

@@ -1,11 +1,10 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { TunnelReply } from '../../../../../shared/wire/tunnel.ts';
+  import { sharedUrlOf, TUNNEL_STUDENTS_MAX, type TunnelReply } from '../../../../../shared/wire/tunnel.ts';
   import { requestTunnel, type TunnelAction } from '../../../net/tunnel.ts';
   import Button from '../../../ui/Button.svelte';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';
   import { t } from './messages.ts';
-  import { TUNNEL_STUDENTS_MAX } from '../../../../../shared/wire/tunnel.ts';
 
   /** Shows whether the server is shared over the internet, and starts or stops that. */
   let { code, secret }: { readonly code: string; readonly secret: string } = $props();
@@ -47,13 +46,14 @@
     <p role="status" class={{ failure: status.state === 'failed' }}>
       {#if status.state === 'on'}{t('on')} <b translate="no">{status.url}</b>
       {:else if status.state === 'starting'}{t('starting')}
+      {:else if sharedUrlOf(status) !== null}{t('interrupted')}
       {:else if status.state === 'failed'}{status.message}
       {:else}{t('offer')}{/if}
     </p>
     <p class="terms"><b>{t('carrier')}</b> {t('limits', { max: TUNNEL_STUDENTS_MAX })}</p>
     {#if !canControl}
       <p>{t('localOnly')}</p>
-    {:else if status.state === 'on' || status.state === 'starting'}
+    {:else if status.state === 'starting' || sharedUrlOf(status) !== null}
       <ConfirmButton
         words={{
           open: t('stop.open'),

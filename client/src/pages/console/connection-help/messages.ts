@@ -17,6 +17,8 @@ export const t = defineMessages({
   start: 'Share through Cloudflare',
   starting: 'Opening a public address. This takes about half a minute.',
   on: 'Sharing is on. The wall and its QR code now use:',
+  interrupted:
+    'The shared address has stopped answering. Check the server’s internet connection, or connect it to a phone’s hotspot. If the address answers again, students reconnect by themselves.',
   localOnly: 'To start or stop sharing, open your private link on the server’s own computer, at localhost.',
   lost: 'The previous shared address no longer works. Students who used it must scan the new QR code and join again.',
   unreachable: 'Couldn’t reach the server. Check that it is running.',

@@ -36,7 +36,7 @@ jobs:
           npm pack --pack-destination packages
           version=$(jq -r .version package.json)
           node scripts/windows-zip.mjs "$RUNNER_TEMP/windows-node" "packages/quorum-call-$version-windows-x64.zip"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: packages
           path: packages
@@ -56,7 +56,7 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 24
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: packages
           path: packages
@@ -79,7 +79,7 @@ jobs:
         shell: pwsh
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: packages
           path: packages

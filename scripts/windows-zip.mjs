@@ -24,11 +24,14 @@ exit /b 1
 
 const README = `Quorum Call for Windows
 
-1. Extract the whole ZIP file.
-2. Double-click quorum-call.cmd. If the firewall asks, allow Node.js, or phones cannot connect.
-3. Open http://localhost:3000/ in your browser. That page links to the manual.
+1. Right-click the ZIP file, choose Properties, and tick Unblock if it is there. Otherwise Windows may refuse to start
+   quorum-call.cmd. If you have already extracted the file, extract it again afterwards.
+2. Extract the whole ZIP file.
+3. Double-click quorum-call.cmd. If the firewall asks, allow Node.js, or phones cannot connect.
+4. Open http://localhost:3000/ in your browser. That page links to the manual.
 
 Keep the window open during class. Press Ctrl-C in it to stop.
+A click in the window can select text, which pauses the class for everybody. Press Esc in the window to resume.
 
 Classes are stored in the folder quorum-call-data. To upgrade, extract the new version and move that folder into it.
 `;

@@ -14,7 +14,13 @@ export function packageList(): Plugin {
       const page = readFileSync(path.join(dir, 'solo.html'), 'utf8');
       // A class that was begun with an earlier package finishes on its own engine.
       const engines = readdirSync(path.join(dir, 'engines')).map((file) => `engines/${file}`);
-      const files = ['icon.svg', 'inter-licence.txt', ...engines, ...assetsReachedFrom(page, dir)];
+      const files = [
+        'icon.svg',
+        'inter-licence.txt',
+        'retry-start.js',
+        ...engines,
+        ...assetsReachedFrom(page, dir),
+      ];
       const list: PackageList = { page, files };
       writeFileSync(path.join(dir, PACKAGE_LIST), JSON.stringify(list));
     },

@@ -26,20 +26,36 @@ async function open(lesson: string): Promise<{ room: BrowserClass; page: Page }>
   return { room, page: await room.page('/icon.svg') };
 }
 
-/** Drops requests for a file, and counts them and the page's loads from now on. */
-async function drop(page: Page, file: RegExp, times?: number) {
+/** Drops or refuses requests for a file, and counts them and the page's loads from now on. */
+async function drop(page: Page, file: RegExp, times?: number, status?: number) {
   const counts = { dropped: 0, loads: 0 };
   page.on('request', (request) => void (counts.loads += Number(request.isNavigationRequest())));
   await page.route(
     file,
     (route) => {
       counts.dropped += 1;
-      return route.abort();
+      return status === undefined ? route.abort() : route.fulfill({ status });
     },
     { times },
   );
   return counts;
 }
+
+test.each([
+  ['script', /\/join-.*\.js/, 2],
+  ['stylesheet', /\/(?:join|common)-.*\.css/, 1],
+])('a phone whose first %s is refused gets it without a tap', async (_, file, loads) => {
+  const { room, page } = await open('05-both-said-yes');
+  const counts = await drop(page, file, 1, 429);
+  await page.goto(room.origin + room.room.joinUrl);
+  await page.getByLabel('Your name').waitFor();
+  const isStyled = () =>
+    [...document.querySelectorAll('link')].every(
+      ({ rel, sheet }) => rel !== 'stylesheet' || sheet?.cssRules.length > 0,
+    );
+  await expect.poll(() => page.evaluate(isStyled), { timeout: 20_000 }).toBe(true);
+  expect(counts).toEqual({ dropped: 1, loads });
+});
 
 test('a lost decision screen arrives without a reload', async () => {
   const { room, page } = await open('31-box-office');

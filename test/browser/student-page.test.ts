@@ -1,11 +1,17 @@
-import { statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { SteppedStage } from '../support/browser-stepped.ts';
 
 /** Bytes of scripts as a phone on a school's network has to fetch them: over plain http browsers take gzip at best. */
 const SCRIPTS_MAX = 150_000;
-const assets = path.join(import.meta.dirname, '../../dist/client/assets');
+const built = path.join(import.meta.dirname, '../../dist/client');
+
+/** The build does not compress very small files. */
+function bytesOf(pathname: string): number {
+  const file = path.join(built, pathname);
+  return statSync(existsSync(`${file}.gz`) ? `${file}.gz` : file).size;
+}
 
 describe('the student’s page', () => {
   const stage = new SteppedStage();
@@ -20,9 +26,9 @@ describe('the student’s page', () => {
     const loaded = await student.evaluate(() =>
       performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname),
     );
-    const scripts = loaded.filter((name) => name.endsWith('.js')).map((name) => path.basename(name));
-    const sum = scripts.reduce((all, name) => all + statSync(path.join(assets, `${name}.gz`)).size, 0);
-    expect(scripts.length).toBeLessThan(10);
+    const scripts = loaded.filter((name) => name.endsWith('.js'));
+    const sum = scripts.reduce((all, name) => all + bytesOf(name), 0);
+    expect(scripts.filter((name) => name.startsWith('/assets/')).length).toBeLessThan(10);
     expect(sum).toBeGreaterThan(SCRIPTS_MAX / 2);
     expect(sum).toBeLessThan(SCRIPTS_MAX);
     await lesson.close();

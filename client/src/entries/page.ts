@@ -5,6 +5,8 @@ import '../ui/styles/base.css';
 import { mount, type Component } from 'svelte';
 import { installChunkLoader } from '../net/import-chunk.ts';
 import { reloadWhenOutdated } from '../net/outdated.ts';
+import { retryLoad } from '../net/retry-load.ts';
+import { reloadFailedStylesheets } from '../net/stylesheets.ts';
 import { applyLanguage, requestedLanguage } from '../ui/language.ts';
 import { router } from '../ui/router.svelte.ts';
 import { theme } from '../ui/theme.svelte.ts';
@@ -24,6 +26,8 @@ export function startPage<Props extends object>(component: Component<Props>, pro
   target.textContent = '';
   router.start();
   reloadWhenOutdated();
+  // If they still fail, the next lazy import tries again and reports it.
+  retryLoad(reloadFailedStylesheets).catch(() => undefined);
   supportTranslation(target);
   addEventListener('wheel', releaseNumberField, { passive: true, capture: true });
   void applyLanguage(language).then(() => mount(component, { target, props }));

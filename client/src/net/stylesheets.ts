@@ -4,16 +4,31 @@ const failedLinks = new Set<HTMLLinkElement>();
 let reloading: Promise<unknown> | null = null;
 
 export function trackFailedStylesheets(): void {
+  // The page's own stylesheets have loaded or failed before any script runs.
+  for (const link of document.querySelectorAll('link'))
+    if (isOwnStylesheet(link) && !hasRules(link)) failedLinks.add(link);
   const onError = ({ target }: Event): void => {
-    if (!(target instanceof HTMLLinkElement) || target.rel !== 'stylesheet') return;
-    // A translator or an extension may add its own, which the content security policy refuses for good.
-    if (target.href.startsWith(`${location.origin}/`)) failedLinks.add(target);
+    if (target instanceof HTMLLinkElement && isOwnStylesheet(target)) failedLinks.add(target);
   };
   document.addEventListener('error', onError, { capture: true });
   // Lets the import go ahead, which requests the stylesheet again.
   addEventListener('vite:preloadError', (event) => {
     if (String(event.payload).includes('preload CSS')) event.preventDefault();
   });
+}
+
+/** A translator or an extension may add its own, which the content security policy refuses for good. */
+function isOwnStylesheet({ rel, href }: HTMLLinkElement): boolean {
+  return rel === 'stylesheet' && href.startsWith(`${location.origin}/`);
+}
+
+/** Depending on the browser and the failure, a failed link has no sheet, an empty one, or one that cannot be read. */
+function hasRules({ sheet }: HTMLLinkElement): boolean {
+  try {
+    return sheet !== null && sheet.cssRules.length > 0;
+  } catch {
+    return false;
+  }
 }
 
 /** Rejects if a stylesheet is still missing. */

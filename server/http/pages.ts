@@ -71,10 +71,16 @@ export async function builtPages(root: string, base = '', shared?: SharedAssets)
     router.use(serveOtherBuilds(shared, FOR_EVER));
   }
   router.use('/assets', (_request, _response, next) => next('router'));
+  router.get(ESCAPED_FRAGMENT, (request, response) => {
+    response.redirect(base + request.path.replace(ESCAPED_FRAGMENT, '/solo.html#'));
+  });
   router.get(['/j', '/j/{*code}'], page('/join.html'));
   router.get('/{*route}', page('/index.html'));
   return { router, close: () => Promise.resolve() };
 }
+
+/** A link whose `#` was escaped by a slide program or a PDF reader. */
+const ESCAPED_FRAGMENT = /^\/solo\.html%(?:25)*23/;
 
 /** solo.html shows its screens in frames. This page talks only to its parent's worker, never to a live class. */
 const allowOwnFrames: RequestHandler = (_request, response, next) => {

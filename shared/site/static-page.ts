@@ -3,8 +3,10 @@ const POLICY =
   "default-src 'self'; img-src 'self' data:; base-uri 'self'; form-action 'none'; object-src 'none'";
 
 /** Shown where the page's scripts cannot run. */
-const FILE_HINT =
-  'If you opened this page from a folder on your computer, put the folder on a web host first.';
+const START_HINTS = [
+  'If you opened this page from a folder on your computer, put the folder on a web host first.',
+  'If it is embedded in a frame with a sandbox, the sandbox must include allow-scripts and allow-same-origin.',
+].join(' ');
 
 const CHARSET = /<meta charset[^>]*>/;
 
@@ -14,7 +16,7 @@ export function staticPage(html: string): string {
     .replace('<html ', '<html data-static-site ')
     .replace(/ (src|href)="\//g, ' $1="./')
     .replace(CHARSET, `$&\n    <meta http-equiv="Content-Security-Policy" content="${POLICY}" />`)
-    .replace(/(class="unstarted">[^<]*)/, `$1${FILE_HINT}`);
+    .replace(/(class="unstarted">[^<]*)/, `$1${START_HINTS}`);
 }
 
 /**

@@ -79,6 +79,34 @@ test('a slide of a teacher’s own lesson plays in a page on another site, witho
       return document.querySelector('[data-moving=true]') !== null;
     });
   await expectNow(isMovingAgain).toBe(true);
+
+  await course.evaluate(() => addEventListener('keydown', ({ key }) => (document.title = key)));
+  await frame.getByRole('button', { name: 'Play again' }).click();
+  await course.keyboard.press('PageDown');
+  await expectNow(course.title()).toBe('PageDown');
+
+  // The course site Canvas removes this property and keeps the others.
+  await course.locator('iframe').evaluate(({ style }) => style.removeProperty('aspect-ratio'));
+  await expectNow(course.locator('iframe').boundingBox()).toMatchObject({ width: 800, height: 450 });
+
+  await course.setContent(code.replace('<iframe', '<iframe sandbox="allow-scripts"'));
+  await frame.getByText(/sandbox must include allow-scripts and allow-same-origin/).waitFor();
+});
+
+test('a slide opens although its # was escaped, and prints in colour on one page', async () => {
+  const fragment = '%23slide=question&open=05-both-said-yes';
+  const fromServer = await open(`http://127.0.0.1:${stage.server.port}/solo.html${fragment}`);
+  await fromServer.getByText(words.question).waitFor();
+
+  const page = await open(`${host.url}solo.html?slides${fragment}`);
+  const question = page.getByText(words.question);
+  await question.waitFor();
+  await page.emulateMedia({ media: 'print' });
+  const adjustment = question.evaluate((text) =>
+    getComputedStyle(text).getPropertyValue('-webkit-print-color-adjust'),
+  );
+  await expectNow(adjustment).toBe('exact');
+  await expectNow(printedPages(page)).toBe(1);
 });
 
 test.each([

@@ -111,6 +111,23 @@ describe('a homework link', () => {
     });
   });
 
+  test('to slides survives an escaped #, and opens as release 0.5 wrote it', () => {
+    for (const [link, slide] of [
+      [slideLink(ID, 'heal'), 'heal'],
+      [deckLink(ID), null],
+    ]) {
+      const escaped = [
+        link.replace('#', '%23'),
+        link.replace('#', '%2523'),
+        link.replace(/#.*/, encodeURIComponent),
+      ];
+      for (const damaged of [...escaped, link.replace('?slides', '')]) {
+        expect(new URL(damaged, 'https://school.example').pathname).toBe('/solo.html');
+        expect(open(damaged)).toEqual({ kind: 'deck', lesson: ID, slide });
+      }
+    }
+  });
+
   test('survives a host that drops the query', () => {
     for (const [link, address] of LINKS.filter(([one]) => one.includes('#')))
       expect(open(link.replace('.html?homework', ''))).toEqual(address);

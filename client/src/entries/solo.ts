@@ -1,4 +1,5 @@
 import { startPage } from './page.ts';
 import Solo from '../pages/solo/Solo.svelte';
 
-startPage(Solo);
+// A frame whose sandbox lacks `allow-same-origin` cannot start workers. The page's own text says so.
+if (window.origin !== 'null') startPage(Solo);

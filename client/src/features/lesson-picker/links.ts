@@ -35,12 +35,12 @@ export function rehearsalLink(lesson: LessonSource): string {
 
 /** All slides of a lesson, to print or to choose from. */
 export function deckLink(lesson: LessonSource): string {
-  return serverPath(`/solo.html#slides&${publicParameter(lesson)}`);
+  return sharedPath('slides', `slides&${publicParameter(lesson)}`);
 }
 
 /** One moving slide. */
 export function slideLink(lesson: LessonSource, slide: string): string {
-  return serverPath(`/solo.html#slide=${slide}&${publicParameter(lesson)}`);
+  return sharedPath('slides', `slide=${slide}&${publicParameter(lesson)}`);
 }
 
 export function freePlayLink(): string {
@@ -74,9 +74,13 @@ export function absoluteLink(link: string): string {
   return new URL(link, location.href).href;
 }
 
-/** Some mail filters escape the `#`. The query then keeps the fragment from becoming part of the file's name. */
 function homeworkPath(fragment: string): string {
-  return serverPath(`/solo.html?homework#${fragment}`);
+  return sharedPath('homework', fragment);
+}
+
+/** Some mail filters, slide programs and PDF readers escape the `#`. The query keeps the rest out of the file's name. */
+function sharedPath(query: 'homework' | 'slides', fragment: string): string {
+  return serverPath(`/solo.html?${query}#${fragment}`);
 }
 
 /** It is not called `lesson`, so that no remnant of a homework link is the teacher's `?lesson=ID`. */

@@ -40,11 +40,13 @@
     line-height: 1.25;
     text-align: start;
   }
-  /* The box is not measured again for paper. */
   @media print {
     .canvas {
+      /* The box is not measured again for paper. */
       --box-width: 100cqw !important;
       --box-height: 100cqh !important;
+      --ground: white;
+      print-color-adjust: exact;
     }
   }
   /* A rehearsal on a phone. Slides stack their columns under the same condition. */

@@ -19,6 +19,8 @@ export type SoloAddress =
   | { readonly kind: 'results' }
   | { readonly kind: 'incomplete' };
 
+const ESCAPED_FRAGMENT = /%(?:25)*23.*/;
+
 /**
  * A link that has lost a part must never show more than it was meant to, so a lesson is homework unless the link asks
  * for something else. Throws LessonLinkError.
@@ -39,9 +41,11 @@ export function parseAddress({ search, hash }: Pick<URL, 'search' | 'hash'>): So
   const lesson = given.file === undefined ? id : unpackLesson(given.file);
   if (lesson === null) return { kind: 'incomplete' };
   if (/homework/i.test(search)) return { kind: 'homework', lesson };
-  if (fragment.slide !== undefined)
-    return { kind: 'deck', lesson, slide: fragment.slide.replace(/^3D/, '').toLowerCase() };
-  if (fragment.slides !== undefined) return { kind: 'deck', lesson, slide: null };
+  // Course sites may add a `slide` of their own, so only the fragment counts, even if its `#` was escaped.
+  const { slide, slides } =
+    given === fragment ? fragment : linkParameters(ESCAPED_FRAGMENT.exec(search)?.[0] ?? '');
+  if (slide !== undefined) return { kind: 'deck', lesson, slide: slide.replace(/^3D/, '').toLowerCase() };
+  if (slides !== undefined) return { kind: 'deck', lesson, slide: null };
   // Release 0.3 linked to the teacher's view as `?lesson=ID`.
   const isOldRehearsal = given === query && search.startsWith('?lesson=');
   return { kind: modeIn(given) ?? (isOldRehearsal ? 'rehearse' : 'homework'), lesson };

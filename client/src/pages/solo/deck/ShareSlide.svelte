@@ -11,14 +11,14 @@
 
   const address = $derived(absoluteLink(link));
   const embedCode = $derived.by(() => {
-    // The browser escapes the title. Width and height serve course sites that remove styles.
+    // The browser escapes the title. The size is in attributes, because course sites remove some styles or all.
     const frame = Object.assign(document.createElement('iframe'), {
       src: address,
       title,
       width: '800',
       height: '450',
     });
-    frame.style.cssText = 'width: 100%; height: auto; aspect-ratio: 16 / 9; border: 0';
+    frame.style.cssText = 'max-width: 100%; border: 0';
     return frame.outerHTML;
   });
 </script>

@@ -22,8 +22,14 @@
     observer.observe(element);
     return () => observer.disconnect();
   };
+
+  /** A click would move the focus into the frame, and a clicker's keys would no longer reach the page around it. */
+  function keepFocusOutside(event: MouseEvent): void {
+    if (window.parent !== window) event.preventDefault();
+  }
 </script>
 
+<svelte:window onmousedown={keepFocusOutside} />
 <svelte:head><title>{title}</title></svelte:head>
 
 <main {@attach playWhenVisible}>
@@ -52,5 +58,10 @@
     background: var(--surface);
     color: var(--ink-soft);
     cursor: pointer;
+  }
+  @media print {
+    button {
+      display: none;
+    }
   }
 </style>

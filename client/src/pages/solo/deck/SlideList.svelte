@@ -86,9 +86,7 @@
       background: none;
     }
     .sheet {
-      --ground: white;
       outline: none;
-      print-color-adjust: exact;
     }
     section + section {
       break-before: page;

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { sacrificeOf } from '../../shared/canvas/comparison.ts';
+import { quorumCountOf } from '../../shared/canvas/drop-out.ts';
 import { nodesFor, READY_SETUPS } from '../../shared/classroom/ready-setups.ts';
 import { currentEngine } from '../../shared/engine/engines.ts';
 import { CUT } from '../support/guided-run.ts';
@@ -30,7 +31,35 @@ function expectTruePhones({ room, strokes, simulation: { world } }: PaintingClas
   }
 }
 
-test.each(sweepCases([4, 30, 150], (size) => size < 150))(
+/** Everybody hammers their switch, and the teacher adds bots until the painting stops. Then all come back. */
+async function dropOut(painting: PaintingClass): Promise<void> {
+  const { room } = painting;
+  const hammer = async (isOn: boolean) => {
+    const taps = room.students.flatMap((student) =>
+      [isOn, isOn, !isOn].map((wanted) => student.send('switch-node', { isOn: wanted })),
+    );
+    await room.settle(Promise.all(taps));
+    await painting.tap(4000);
+  };
+  await painting.move('drop-out');
+  await hammer(false);
+  while (quorumCountOf(painting.simulation).state !== 'stopped') await painting.move('switch-bot-off');
+  const confirmed = () => painting.strokes.filter((stroke) => stroke.class === 'ok').length;
+  const before = confirmed();
+  await painting.tap(3000);
+  expect(confirmed()).toBe(before);
+  await hammer(true);
+  await room.until(() => confirmed() > before, 20_000);
+}
+
+async function voteOn(painting: PaintingClass, move: string): Promise<void> {
+  await painting.move(move);
+  await painting.room.pass(300);
+  await Promise.all([painting.vote(3), painting.vote(3)]);
+  await painting.tap(500);
+}
+
+test.each(sweepCases([4, 30, 120, 150], (size) => size < 120))(
   '%i students who never stop tapping play the three rounds',
   async (size) => {
     const painting = await PaintingClass.open('etcd', size - 1);
@@ -66,11 +95,13 @@ test.each(sweepCases([4, 30, 150], (size) => size < 150))(
       );
       expect(room.wall.question.right.indexOf(1)).toBe(i + 1);
       expectTruePhones(painting);
+      if (i === 0) await dropOut(painting);
     }
 
     const { brokenPromises } = expectedCosts(painting);
     await painting.move('merge');
     await painting.tap(5000);
+    await voteOn(painting, 'vote-rule');
     await painting.move('auto-merge');
     await room.until(() => boardOf(painting).cellsLeft === 0);
     await room.pass(1000);
@@ -80,6 +111,16 @@ test.each(sweepCases([4, 30, 150], (size) => size < 150))(
     expect(strokes).toBe(painting.strokes.length);
     expect(runs.map(sacrificeOf)).toEqual(['availability', 'consistency', 'consistency']);
     expect(runs[1].costs.lost).toBe(brokenPromises);
+    await voteOn(painting, 'vote-seats');
+    await voteOn(painting, 'vote-drawing');
+    await room.cue({ kind: 'reveal' });
+    const turnouts = painting.round.votes.map(({ counts }) => counts[0] + counts[1] + counts[2]);
+    expect(turnouts).toEqual([size, size, size]);
+    const lostOnPhones = room.students
+      .flatMap((student) => student.latest['own-comparison'].comparison.runs[1].strokes)
+      .filter(({ outcome }) => outcome === 'lost');
+    // In a smaller class, bots lose some of the strokes.
+    if (size === nodesFor(size)) expect(lostOnPhones).toHaveLength(brokenPromises);
     expect(room.errors).toEqual([]);
   },
 );

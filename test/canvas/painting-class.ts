@@ -81,11 +81,11 @@ export class PaintingClass {
     await this.room.pass(300);
   }
 
-  async vote(): Promise<void> {
+  async vote(choices = 4): Promise<void> {
     await this.room.settle(
       Promise.all(
         this.room.students.map((student, i) =>
-          student.send('answer', { question: student.question.number, choice: i % 4 }),
+          student.send('answer', { question: student.question.number, choice: i % choices }),
         ),
       ),
     );

@@ -165,7 +165,7 @@ async function compare(live: LiveClass, reached: Checkpoint): Promise<void> {
   const { phone, wall, students } = live;
   await live.press('Compare three systems');
   await live.heading(wall, 'CAP: ');
-  await live.heading(phone, 'Your strokes on three systems');
+  await live.heading(phone, 'Your last round, replayed on three systems');
   for (const outcome of ['turned away', 'confirmed, then lost', 'disputed'])
     await live.shows(phone, `2 of yours ${outcome}`);
   await reached('comparison');

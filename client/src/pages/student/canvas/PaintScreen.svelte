@@ -76,6 +76,7 @@
 
   const heading = $derived.by(() => {
     if (role === 'down' && phase === 'drop-out') return t('heading.off');
+    if (phase === 'drop-out') return role === 'follower' ? t('heading.dropOut') : t(`heading.${role}`);
     if (isEarly && !isStopped) return t('heading.ready');
     if (phase === 'catch-up' && !isStopped) return t('heading.catchUp');
     if (viewport === null) return hasStrokesLeft && !isStopped ? t('heading.finished') : t(`heading.${role}`);

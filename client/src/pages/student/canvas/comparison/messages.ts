@@ -1,8 +1,8 @@
 import { defineMessages } from '../../../../text/define-messages.ts';
 
 export const t = defineMessages({
-  heading: 'Your strokes on three systems',
-  headingWithoutStrokes: 'The class’s picture on three systems',
+  heading: 'Your last round, replayed on three systems',
+  headingWithoutStrokes: 'The last round, replayed on three systems',
   noStrokes: 'You did not paint in this picture.',
   'outcome.lost': '{count} of yours confirmed, then lost',
   'outcome.conflicting': '{count} of yours disputed',

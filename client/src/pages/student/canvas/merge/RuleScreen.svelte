@@ -27,5 +27,6 @@
     {#if open === 0 && kept > 0}<p>{t('cost.won', { count: kept })}</p>{/if}
     {#if student.voting.lost !== null}<p>{t('vote.lost')}</p>{/if}
   </Card>
-  {#if pair !== null}<OutcomeCard {pair} />{/if}
+  <!-- The rule has taken over from a pair that settled nothing. -->
+  {#if pair?.stage === 'settled'}<OutcomeCard {pair} />{/if}
 </CanvasFrame>

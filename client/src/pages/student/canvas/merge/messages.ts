@@ -49,7 +49,7 @@ export const t = defineMessages({
   'why.alone': '<b>That one choice settled it.</b>',
   'why.ordered': '<b>You disagreed, but only one of the writes survived.</b>',
   'why.conflict':
-    'Your nodes wrote at once, so the cell <b>conflicted again. The database cannot decide this.</b>',
+    'Your nodes wrote these choices at once, so the cell <b>conflicted again. The database cannot decide this.</b>',
   'why.undecided': 'Your cell is left to the class’s rule.',
 
   next: '{count, plural, =0 {If cells are left, you vote on a rule for them next.} one {You still have # disputed cell. The class votes on a rule for it next.} other {You still have # disputed cells. The class votes on a rule for them next.}}',

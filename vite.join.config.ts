@@ -26,7 +26,7 @@ export default mergeConfig(
               { name: 'questions', test: /pages.student.(Notices|question.FreePlayQuestion)\.svelte$/ },
               {
                 name: 'canvas-support',
-                test: /(describe.messages.(etcd|available)|features.canvas.prediction.texts)\.ts$/,
+                test: /(describe.messages.(etcd|available)|features.canvas.(prediction.texts|vote-texts)|shared.canvas.votes)\.ts$/,
               },
               {
                 name: 'node-screen',

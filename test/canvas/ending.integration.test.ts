@@ -1,7 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { isPictureHidden } from '../../shared/canvas/round.ts';
-import { stencilCells } from '../../shared/canvas/stencils.ts';
-import { strokesIn } from '../../shared/canvas/strokes.ts';
 import { CUT } from '../support/guided-run.ts';
 import { PaintingClass, refusal, viewOf } from './painting-class.ts';
 
@@ -93,17 +91,6 @@ describe('the closing votes', () => {
 });
 
 describe('a new picture', () => {
-  test('shows a clean shape when bots have strokes to spare', async () => {
-    const painting = await PaintingClass.open('last-write-wins', 0);
-    await painting.command(CUT);
-    await painting.room.pass(30_000);
-    const { picture } = painting.round;
-    const painted = strokesIn(painting.simulation.world.operations, picture).filter(
-      ({ group }) => group === 'B',
-    );
-    expect(new Set(painted.map(({ cell }) => cell))).toEqual(new Set(stencilCells('heart', picture.size)));
-  });
-
   test('follows a cut after a round in which nobody painted, and its strokes decide the prediction', async () => {
     const painting = await PaintingClass.inPartition('last-write-wins');
     await painting.healAndReveal();

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { sacrificeOf } from '../../shared/canvas/comparison.ts';
 import { panelsOf } from '../../shared/canvas/panels.ts';
+import { stencilCells, stencilOf } from '../../shared/canvas/stencils.ts';
+import { strokesIn } from '../../shared/canvas/strokes.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { newRef } from '../teaching/virtual-class.ts';
 import { PaintingClass, refusal, viewOf } from './painting-class.ts';
@@ -117,11 +119,16 @@ describe('the teacher', () => {
     expect(painting.strokes).toHaveLength(24);
   });
 
-  test('sees a whole round alone, with bots', async () => {
+  test('sees a whole round alone, with bots that finish both shapes and paint nothing else', async () => {
     const painting = await PaintingClass.open('last-write-wins', 0);
     await painting.command(CUT);
     await painting.room.pass(12_000);
-    expect(painting.strokes).toHaveLength(12 * painting.round.budget);
+    const { picture } = painting.round;
+    const strokes = strokesIn(painting.simulation.world.operations, picture);
+    for (const group of ['A', 'B'])
+      expect(new Set(strokes.flatMap((stroke) => (stroke.group === group ? stroke.cell : [])))).toEqual(
+        new Set(stencilCells(stencilOf(group), picture.size)),
+      );
     expect(painting.headline.term).toBe('SPLIT BRAIN');
   });
 });

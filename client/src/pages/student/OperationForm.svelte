@@ -71,7 +71,7 @@
   }
 
   function errorMessageFor(kind: OperationKind): string | null {
-    if (!isName(key)) return t('needsKey');
+    if (!isName(key)) return t('needsKey', { brace: '{', symbols: '. _ : / - { }' });
     if (!has(kind, 'value') || valued === undefined) return null;
     if (value.trim() === '') return t('needsValue');
     return wantsNumbers(quick) && typeof valueFrom(value, quick) !== 'number' ? t('needsNumber') : null;

@@ -75,7 +75,7 @@ export const t = defineMessages({
   needsValue: 'Choose or type a value first.',
   needsNumber: 'Enter a whole number.',
   needsKey:
-    "Start the key with a letter, a digit, / or '{'. Use up to 48 letters, digits, spaces or . _ : / - '{' '}'",
+    'Start the key with a letter, a digit, / or {brace}. Use up to 48 letters, digits, spaces or {symbols}',
 
   history: 'Your operations',
   earlier: '{count, plural, one {# earlier one} other {# earlier ones}}',

@@ -9,6 +9,7 @@ const STROKES = [
   'Row 4, column 4',
   'Row 4, column 5',
   'Row 3, column 4',
+  'Row 5, column 4',
   'Row 1, column 4',
 ];
 /** The film is a time lapse: a frame covers STEP_MS of the class. */
@@ -46,6 +47,7 @@ async function filmRound(): Promise<Frame[]> {
   await session.press(teacher, 'Next: predict');
   await clock.pass(SETTLE_MS);
 
+  await session.press(teacher, 'Show the votes');
   await session.press(teacher, 'Cut the network');
   const painting = await film(screens, 2);
   // The clock is stopped, so that no bot takes these cells first.

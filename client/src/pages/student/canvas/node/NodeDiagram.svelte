@@ -15,7 +15,7 @@
 
   const { role, leader, quorum, heard } = $derived(work);
   const isStopped = $derived(role === 'down' || role === 'paused');
-  /** Each stroke that a leader sends out collects its acknowledgements anew. */
+  /** Each stroke that a leader sends out collects its own acknowledgements. */
   const refill = $derived(
     role === 'leader' && ['own-stroke', 'stroke-out'].includes(traffic.outgoing?.kind ?? '')
       ? traffic.outgoing?.id

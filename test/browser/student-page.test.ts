@@ -23,9 +23,13 @@ describe('the student’s page', () => {
     const lesson = await stage.open({ system: 'etcd', workload, nodes: 3 });
     const student = await lesson.student('Ada');
     await student.getByText(text).waitFor();
-    const loaded = await student.evaluate(() =>
-      performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname),
-    );
+    const loaded = await student.evaluate(() => {
+      const [prefetch] = performance.getEntriesByName('prefetch');
+      return performance
+        .getEntriesByType('resource')
+        .filter(({ startTime }) => startTime < (prefetch?.startTime ?? Infinity))
+        .map(({ name }) => new URL(name).pathname);
+    });
     const scripts = loaded.filter((name) => name.endsWith('.js'));
     const sum = scripts.reduce((all, name) => all + bytesOf(name), 0);
     expect(scripts.filter((name) => name.startsWith('/assets/')).length).toBeLessThan(10);

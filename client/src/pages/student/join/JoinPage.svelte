@@ -8,6 +8,8 @@
   import { failureText, connectionRefusalText } from '../../../text/refusals/refusal-text.ts';
   import { pathOf } from '../../../ui/router.ts';
   import { router } from '../../../ui/router.svelte.ts';
+  import { modeNameOf } from '../modes/modes.ts';
+  import { prefetch } from '../prefetch.ts';
   import { StudentState } from '../student-state.svelte.ts';
   import { SeatToken } from '../token.ts';
   import { retryLoad } from '../../../net/retry-load.ts';
@@ -39,6 +41,12 @@
     });
   });
   onDestroy(() => student?.stop());
+
+  const modeName = $derived(student?.phase === 'seated' ? modeNameOf(student) : null);
+  $effect(() => {
+    if (modeName === null) return;
+    return prefetch(modeName, () => student?.connection.online === true);
+  });
 
   const codeError = $derived.by(() => {
     if (code !== null && room === null) return t('badCode');

@@ -10,9 +10,15 @@ export const MODES = new LazyTable({
   lesson: async (): Promise<PhoneMode> => (await import('./lesson.ts')).mode,
 });
 
+export type ModeName = Parameters<typeof MODES.get>[0];
+
+export function modeNameOf({ foreground, lesson, painting }: StudentState): ModeName {
+  if (foreground === 'challenge') return 'challenge';
+  if (lesson.activity !== null) return 'lesson';
+  return painting.view === null ? 'free-play' : 'canvas';
+}
+
 /** Null while it loads. Reactive. */
-export function modeOf({ foreground, lesson, painting }: StudentState): PhoneMode | 'failed' | null {
-  if (foreground === 'challenge') return MODES.get('challenge');
-  if (lesson.activity !== null) return MODES.get('lesson');
-  return MODES.get(painting.view === null ? 'free-play' : 'canvas');
+export function modeOf(student: StudentState): PhoneMode | 'failed' | null {
+  return MODES.get(modeNameOf(student));
 }

@@ -24,6 +24,9 @@ export function isAnswer({ role, word }: MessageLabel): boolean {
   return role === 'ack' || role === 'refusal' || word === 'value';
 }
 
+export const messageLabels = () =>
+  retryLoad(() => import('../../../../../shared/describe/messages/index.ts'));
+
 /** The latest burst of messages that a node sent and heard, without background traffic. */
 export class Exchange {
   messages: readonly OwnMessage[] = [];
@@ -42,7 +45,7 @@ export class Exchange {
   load(onLoaded: () => void): void {
     if (this.#isLoading) return;
     this.#isLoading = true;
-    retryLoad(() => import('../../../../../shared/describe/messages/index.ts')).then(
+    messageLabels().then(
       ({ labelMessage }) => {
         this.#labelOf = (body) => labelMessage(this.#choice, body);
         for (const event of this.#backlog.splice(0)) this.take(event);

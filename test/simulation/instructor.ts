@@ -1,3 +1,4 @@
+import type { CanvasCue, CanvasView } from '../../shared/wire/canvas.ts';
 import { WIRE_VERSION } from '../../shared/wire/event.ts';
 import type { ClientPayload, Hello, ServerPayload } from '../../shared/wire/events.ts';
 import type { InstructorCommand, PeopleAction } from '../../shared/wire/watch.ts';
@@ -9,6 +10,9 @@ import { Screen } from './screen.ts';
 import { findSystem } from '../../shared/systems/index.ts';
 
 const QUESTION = { text: 'What will n1 say?', choices: [{ text: 'Red' }, { text: 'Nothing' }] };
+
+/** One a second, for longer than a class waits for its copies to agree. */
+const REVEAL_TRIES = 35;
 
 /** What the whole classroom follows. It stays with one cluster: whoever finds no free node is refused. */
 const CUES: readonly ClientPayload<'cue'>['cue'][] = [
@@ -31,6 +35,7 @@ export class Instructor extends Screen {
   /** The next point of the lesson that is given; null where there is none. */
   #point: number | null = null;
   #slide: ServerPayload<'slide'> = { slide: null, notes: null };
+  #canvas: CanvasView | null = null;
 
   constructor(
     name: string,
@@ -61,6 +66,7 @@ export class Instructor extends Screen {
   protected override heard(event: string, text: string): void {
     super.heard(event, text);
     if (event === 'slide') this.#slide = JSON.parse(text) as ServerPayload<'slide'>;
+    if (event === 'canvas') this.#canvas = (JSON.parse(text) as ServerPayload<'canvas'>).canvas;
     if (event === 'deciding') this.isByHand = true;
     if (event !== 'lesson') return;
     const { lesson } = JSON.parse(text) as ServerPayload<'lesson'>;
@@ -102,6 +108,23 @@ export class Instructor extends Screen {
     });
     await machine.wait(1000);
     await this.request('cue', { ref: this.newRef(), cue: { kind: 'end-merge', merge: 1, write: 'class' } });
+  }
+
+  /** Leads one round of the canvas, from the prediction to the comparison. */
+  async playRound(): Promise<void> {
+    if (this.#canvas === null) return;
+    const move = async (name: CanvasCue['move']): Promise<boolean> => {
+      const cue = { kind: 'canvas', move: name, picture: this.#canvas.picture.number } as const;
+      const answer = await this.request('cue', { ref: this.newRef(), cue });
+      await this.world.machine.wait(1000);
+      return answer?.ok === true;
+    };
+    await move('predict');
+    await this.command({ kind: 'isolate', node: this.#nodes[0] });
+    await this.world.machine.wait(1000);
+    await this.command({ kind: 'heal', between: null });
+    for (let tries = 0; tries < REVEAL_TRIES; tries++) if (await move('reveal')) break;
+    await move('compare');
   }
 
   async setChallenge(): Promise<void> {

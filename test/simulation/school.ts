@@ -162,6 +162,7 @@ export class School {
     }
     if (instructor.shownTo < before + 500) promises.break('P8', `time stands in ${room.id} at ${before}`);
     await instructor.mergeConflict();
+    await instructor.playRound();
     await instructor.setChallenge();
   }
 

@@ -96,7 +96,7 @@ test('English, also as the substitute for an unknown language, downloads no tran
   const phone = await opened.page(`${opened.room.joinUrl}?lang=constructor`);
   await phone.getByRole('button', { name: 'Join', exact: true }).click();
   await phone.getByText('Get ready').first().waitFor();
-  expect(await phone.locator('html').getAttribute('lang')).toBe('en');
+  await expect.poll(() => phone.locator('html').getAttribute('lang')).toBe('en');
   expect(await translationsOf(phone)).toEqual([]);
 });
 

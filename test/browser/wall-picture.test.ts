@@ -1,6 +1,7 @@
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
+import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { HEAL } from '../support/guided-run.ts';
 import { WallClass } from './wall-class.ts';
@@ -66,8 +67,10 @@ test('the wall draws a round on large pictures, counts the lost strokes, and the
   await room.send('people', { kind: 'names', shown: true });
   await playUntilHealed(room, async () => {
     const [student] = room.students;
-    expect(await wall.locator(`[data-node=${student.node}]`).textContent()).toContain(student.name);
-    expect(await wall.locator('[data-node].bot').count()).toBe(2);
+    await expect
+      .poll(() => wall.locator(`[data-node=${student.node}]`).textContent())
+      .toContain(student.name);
+    await expect.poll(() => wall.locator('[data-node].bot').count()).toBe(2);
     for (const side of ['A', 'B']) {
       const told = Number(await wall.locator(`[data-totals=${side}] [data-total=yours] b`).textContent());
       await expect.poll(() => drawnCells(wall, side, 'paint', room.round.picture.size)).toBe(told);
@@ -97,7 +100,7 @@ test('the wall draws a round on large pictures, counts the lost strokes, and the
 
   await wall.reload();
   await wall.getByRole('img', { name: /^The picture/ }).waitFor();
-  expect(await wall.getByRole('heading', { level: 1 }).textContent()).toBe(
+  await expectNow(wall.getByRole('heading', { level: 1 }).textContent()).toBe(
     `${lost} strokes were confirmed, then lost.`,
   );
 
@@ -154,6 +157,6 @@ test('a hidden picture stays hidden when looking back, and a key skips the revea
   await stage.clock.pass(10_000);
   await wall.reload();
   await wall.getByText('This class is over').first().waitFor({ state: 'attached' });
-  expect(await wall.getByText('still running').count()).toBe(0);
+  await expectNow(wall.getByText('still running').count()).toBe(0);
   expect(room.opened.errors).toEqual([]);
 });

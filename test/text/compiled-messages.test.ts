@@ -49,36 +49,36 @@ async function buildPage({ english = ENGLISH, german = GERMAN, englishOnly = fal
   return {
     filesWith: (word: string) =>
       files.filter((file) => readFileSync(path.join(root, 'dist', file), 'utf8').includes(word)),
-    page: await import(pathToFileURL(path.join(root, 'dist/page.mjs')).href),
+    bundle: await import(pathToFileURL(path.join(root, 'dist/page.mjs')).href),
   };
 }
 
 test('a file alone adds a language, in a chunk of its own, and what it lacks falls back to English', async () => {
-  const { page, filesWith } = await buildPage();
+  const { bundle, filesWith } = await buildPage();
   expect(filesWith('Felder')).toEqual([expect.stringMatching(/^translation-de-/)]);
   expect(filesWith('new Function')).toEqual([]);
-  page.setLanguage('de');
-  expect(page.t('cells', { count: 1200 })).toBe('1,200 cells');
-  await page.loadTranslations();
-  expect(page.t('cells', { count: 1 })).toBe('1 Feld');
-  expect(page.t('cells', { count: 1200 })).toBe('1.200 Felder');
-  expect(page.formatList(['A', 'B'], 'or')).toBe('A oder B');
-  expect(page.t('untranslated')).toBe('Only in English');
-  page.setLanguage('fr');
-  expect(page.currentLanguage()).toBe('en');
+  bundle.setLanguage('de');
+  expect(bundle.t('cells', { count: 1200 })).toBe('1,200 cells');
+  await bundle.loadTranslations();
+  expect(bundle.t('cells', { count: 1 })).toBe('1 Feld');
+  expect(bundle.t('cells', { count: 1200 })).toBe('1.200 Felder');
+  expect(bundle.formatList(['A', 'B'], 'or')).toBe('A oder B');
+  expect(bundle.t('untranslated')).toBe('Only in English');
+  bundle.setLanguage('fr');
+  expect(bundle.currentLanguage()).toBe('en');
 });
 
 test('tags become parts, and tags in a value stay text', async () => {
-  const { page, filesWith } = await buildPage({ englishOnly: true });
+  const { bundle, filesWith } = await buildPage({ englishOnly: true });
   const name = '<b>{name}</b>';
-  expect(page.t('greeting', { name })).toBe(`Hello, dear ${name}.`);
-  expect(page.t.parts('greeting', { name })).toEqual([
+  expect(bundle.t('greeting', { name })).toBe(`Hello, dear ${name}.`);
+  expect(bundle.t.parts('greeting', { name })).toEqual([
     { text: 'Hello, ', isBold: false, isName: false },
     { text: 'dear ', isBold: true, isName: false },
     { text: name, isBold: true, isName: true },
     { text: '.', isBold: false, isName: false },
   ]);
-  expect(page.t('bare', { value: 0 })).toBe('0');
+  expect(bundle.t('bare', { value: 0 })).toBe('0');
   expect(filesWith('Felder')).toEqual([]);
 });
 

@@ -58,6 +58,12 @@ export class LiveClass {
     return page.getByText(this.text(text)).first().waitFor();
   }
 
+  /** Unlike a click, a tap does not let server time pass while it waits. */
+  async tap(target: Locator): Promise<void> {
+    await target.waitFor();
+    await target.tap();
+  }
+
   /** The teacher presses a button on the console. */
   async press(name: string): Promise<void> {
     await this.button(this.console, name).waitFor();

@@ -24,7 +24,7 @@ async function warmUp(live: LiveClass, reached: Checkpoint): Promise<void> {
   await reached('lobby');
   await live.press('Start painting');
   await live.heading(wall, 'The first to paint a cell keeps it.');
-  await live.button(phone, 'Pick for me').tap();
+  await live.tap(live.button(phone, 'Pick for me'));
   await live.shows(phone, '1 cell confirmed as yours.');
   await reached('warm-up');
   await live.press('Hide picture');
@@ -42,7 +42,7 @@ async function predictCutAndPaint(
 ): Promise<void> {
   const { phone, wall, students, stage } = live;
   await live.heading(wall, 'Predict what will happen.');
-  await phone.getByText(live.text('Somebody waits or gets an error')).tap();
+  await live.tap(phone.getByText(live.text('Somebody waits or gets an error')));
   await live.othersVote(1, 2, 3, 0);
   await live.shows(live.console, `${students.length + 1} of ${students.length + 1} answered`);
   await reached(`prediction ${round}`);
@@ -107,7 +107,7 @@ async function dropOut(live: LiveClass, reached: Checkpoint): Promise<void> {
   await live.heading(wall, 'Painting has stopped.');
   await live.heading(phone, 'Your node is switched off');
   await reached('too few nodes');
-  await live.button(phone, 'Switch my node on').tap();
+  await live.tap(live.button(phone, 'Switch my node on'));
   await live.heading(wall, 'Painting goes on.');
 }
 
@@ -140,7 +140,7 @@ async function merge(live: LiveClass, reached: Checkpoint): Promise<void> {
   await live.press('Merge together');
   await live.heading(phone, 'own this cell');
   await reached('rivals');
-  await live.button(phone, 'I keep it').tap();
+  await live.tap(live.button(phone, 'I keep it'));
   const choices = students.flatMap(({ line }) => {
     const { picture, merge: task, painter } = line.all('painting').at(-1).painting;
     const keep = task?.versions.find((version) => version.endsWith(` ${painter}`));
@@ -152,7 +152,7 @@ async function merge(live: LiveClass, reached: Checkpoint): Promise<void> {
   await live.heading(phone, 'said “mine”');
   await reached('mine twice');
   await live.press('Vote on a rule');
-  await phone.getByText(live.text('The first painter')).tap();
+  await live.tap(phone.getByText(live.text('The first painter')));
   await live.othersVote(0, 0, 1, 2);
   await reached('rule vote');
   await live.press('Apply the rule');
@@ -174,7 +174,7 @@ async function compare(live: LiveClass, reached: Checkpoint): Promise<void> {
     ['shared drawing', 'Last write wins', 1],
   ] as const) {
     await live.press(`Vote: ${use}`);
-    await phone.getByRole('button', { name: live.text(system) }).tap();
+    await live.tap(phone.getByRole('button', { name: live.text(system) }));
     await live.othersVote(choice);
     await live.shows(wall, `${students.length + 1} of ${students.length + 1} answered`);
     await reached(`vote on ${use}`);

@@ -6,6 +6,8 @@ import { LiveClass } from './live-class.ts';
 import { playThreeRounds } from './three-rounds.ts';
 
 const stage = new SteppedStage();
+/** What students typed, and the engine's titles of the three systems. */
+const NAMES = ['Student', 'etcd (Raft)', 'Textbook: last write wins', 'Textbook: vector clocks'];
 
 test('a new teacher leads a class from the start page to the theorem, and a student learns the fate of each stroke', async () => {
   const live = await LiveClass.open(stage, {
@@ -29,6 +31,6 @@ test('the whole class can be played in a longer language, on a small phone, with
   const live = await LiveClass.open(stage, { students: 12, phone, isPseudoLanguage: true });
   await playThreeRounds(live, async (screen) => {
     for (const page of ['phone', 'wall', 'console'])
-      await expectTranslatable(live[page], `${screen}: ${page}`, ['Student']);
+      await expectTranslatable(live[page], `${screen}: ${page}`, NAMES);
   });
 });

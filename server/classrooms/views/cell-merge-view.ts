@@ -20,7 +20,7 @@ export type MergeViewSources = {
 };
 
 /** The wall has room for this many pairs. */
-const EXAMPLES_MAX = 4;
+const EXAMPLES_MAX = 3;
 
 /** A student's part in the merge, and the cell that still needs their choice. */
 export function ownMergeView(

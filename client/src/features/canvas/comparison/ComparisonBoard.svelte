@@ -42,7 +42,7 @@
       <div class="top">
         <div>
           {#if openVote === null}
-            <p class="title">{t('title', { strokes: comparison.strokes })}</p>
+            {#if choices.length === 0}<p class="title">{t('title', { strokes: comparison.strokes })}</p>{/if}
             <h2>
               {comparison.runs.every((run) => sacrificeOf(run) !== null) ? t('theorem') : t('inconclusive')}
             </h2>
@@ -55,7 +55,7 @@
         </div>
         {@render corner?.()}
       </div>
-      <ul>
+      <ul class={{ compact: choices.length > 0 }}>
         {#each comparison.runs as run, place (run.system)}
           {@const { kind, text } = largestCost(run.costs)}
           <li>
@@ -114,6 +114,10 @@
     gap: 0.7em;
     margin: 0;
     padding: 0;
+  }
+  /* The votes take room from the text as well as from the pictures. */
+  .compact {
+    font-size: 0.88em;
   }
   li {
     display: grid;

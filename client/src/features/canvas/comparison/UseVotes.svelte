@@ -36,6 +36,7 @@
     border-radius: 0.35em;
     background: var(--sunken);
     font-weight: 600;
+    text-align: start;
   }
   div::after {
     position: absolute;

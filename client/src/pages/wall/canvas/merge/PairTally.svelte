@@ -73,23 +73,17 @@
   .tally .zero {
     color: var(--ink-faint);
   }
-  /* An example that does not fit wraps into a second column, out of sight, instead of being cut in half. */
   ul {
-    display: flex;
-    flex: 1 1 0;
-    flex-flow: column wrap;
-    gap: 0.35em 2em;
-    min-height: 0;
+    display: grid;
+    gap: 0.35em;
     margin: 0;
     padding: 0;
-    overflow: hidden;
     list-style: none;
   }
   li {
     display: flex;
     align-items: center;
     gap: 0.45em;
-    width: 100%;
     padding: 0.35em 0.5em;
     border-radius: 0.35em;
     background: var(--sunken);

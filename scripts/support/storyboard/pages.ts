@@ -3,6 +3,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Plugin } from 'vite';
 import { loaders } from '../loaders.ts';
+import { messages } from '../messages/plugin.ts';
 
 type Stamp = { readonly sources: readonly string[]; readonly hash: string };
 
@@ -36,6 +37,7 @@ export async function buildPages(project: string): Promise<string> {
       wallOnly,
       svelte({ configFile: path.join(project, 'svelte.config.js') }),
       loaders(),
+      messages({ englishOnly: true }),
       collectSources,
     ],
     build: {
@@ -45,7 +47,7 @@ export async function buildPages(project: string): Promise<string> {
       minify: false,
       reportCompressedSize: false,
     },
-    worker: { format: 'es' },
+    worker: { format: 'es', plugins: () => [messages({ englishOnly: true })] },
   });
   const sources = [...files];
   writeFileSync(stampFile, JSON.stringify({ sources, hash: hashOf(sources) } satisfies Stamp));

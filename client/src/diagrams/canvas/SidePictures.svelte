@@ -56,6 +56,7 @@
     class="copy"
     class:covered={isCovered}
     role="img"
+    aria-hidden={isCovered}
     aria-label={isHidden
       ? t('hidden')
       : isWhole

@@ -118,9 +118,18 @@ export class WebKit {
     await this.waitFor('return document.body.innerText.includes(arguments[0])', text);
   }
 
-  /** Waits for an enabled button. */
+  /** Waits for an enabled button. One that has just appeared or moved takes no tap yet, so the driver refuses that. */
   async press(name: RegExp): Promise<void> {
-    await this.#post(`/element/${idOf(await this.waitFor(FIND_BUTTON, name.source))}/click`, {});
+    await poll(`a press on ${name.source}`, async () => {
+      const button = await this.waitFor(FIND_BUTTON, name.source);
+      try {
+        await this.#post(`/element/${idOf(button)}/click`, {});
+        return true;
+      } catch (error) {
+        if (/not interactable|click intercepted/.test(error.message)) return false;
+        throw error;
+      }
+    });
   }
 
   async type(selector: string, text: string): Promise<void> {

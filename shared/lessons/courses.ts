@@ -1,14 +1,17 @@
-/** The core course, as two classes of at most 50 minutes. */
+/** The lessons of the core course, as three classes of at most 50 minutes. The live class opens the first. */
 export const CORE_CLASSES = [
-  ['31-box-office', '01-who-may-write', '36-could-one-copy'],
-  [
-    '37-nobody-has-both',
-    '34-quorums-by-hand',
-    '05-both-said-yes',
-    '35-merging-by-hand',
-    '23-one-shop-two-stores',
-  ],
+  ['01-who-may-write', '37-nobody-has-both'],
+  ['36-could-one-copy', '34-quorums-by-hand', '05-both-said-yes'],
+  ['35-merging-by-hand', '23-one-shop-two-stores'],
 ] as const;
+
+export const LIVE_CLASS_MINUTES = 15;
+export const JOINING_MINUTES = 5;
+
+/** How long the class at `index` of `CORE_CLASSES` takes, if its lessons take `lessonMinutes` in all. */
+export function classMinutes(index: number, lessonMinutes: number): number {
+  return JOINING_MINUTES + (index === 0 ? LIVE_CLASS_MINUTES : 0) + lessonMinutes;
+}
 
 /**
  * Every built-in lesson once, in teaching order: the core course, then the other lessons by topic. Screens show a
@@ -16,6 +19,7 @@ export const CORE_CLASSES = [
  */
 export const UNITS = {
   core: CORE_CLASSES.flat(),
+  practice: ['31-box-office'],
   partitions: [
     '02-fourth-server',
     '04-one-copy',
@@ -56,6 +60,7 @@ export type UnitId = keyof typeof UNITS;
 
 export const UNIT_IDS: readonly UnitId[] = [
   'core',
+  'practice',
   'partitions',
   'conflicts',
   'consistency',
@@ -65,9 +70,8 @@ export const UNIT_IDS: readonly UnitId[] = [
 
 /** All lessons, week by week. */
 export const SEMESTER: readonly (readonly string[])[] = [
-  ['31-box-office', '01-who-may-write'],
-  ['36-could-one-copy', '37-nobody-has-both', '34-quorums-by-hand'],
-  ['05-both-said-yes', '35-merging-by-hand', '23-one-shop-two-stores'],
+  ...CORE_CLASSES,
+  UNITS.practice,
   ['02-fourth-server', '04-one-copy', '03-everything-is-up'],
   ['25-b-hears-both', '26-no-cable-is-cut', '29-break-the-promise'],
   ['06-two-shoppers', '08-who-decides', '07-apples-are-back'],
@@ -84,9 +88,22 @@ export const COURSE_IDS = ['core', 'semester', 'evening', 'seminar'] as const;
 
 export type CourseId = (typeof COURSE_IDS)[number];
 
-/** What a homework link can assign. `evening` and `seminar` are not offered, but release 0.3 handed out links to them. */
+/**
+ * What a homework link can assign. Links and SCORM scores depend on these lists, so a course never loses a lesson.
+ * `evening` and `seminar` are not offered, but release 0.3 handed out links to them.
+ */
 export const COURSES: Readonly<Record<CourseId, readonly string[]>> = {
-  core: UNITS.core,
+  // Nobody can play the live class alone, so Box office takes its place.
+  core: [
+    '31-box-office',
+    '01-who-may-write',
+    '36-could-one-copy',
+    '37-nobody-has-both',
+    '34-quorums-by-hand',
+    '05-both-said-yes',
+    '35-merging-by-hand',
+    '23-one-shop-two-stores',
+  ],
   semester: SEMESTER.flat(),
   evening: [
     '31-box-office',

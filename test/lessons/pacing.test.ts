@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { CORE_CLASSES, UNITS } from '../../shared/lessons/courses.ts';
+import { classMinutes, CORE_CLASSES, UNITS } from '../../shared/lessons/courses.ts';
 import { minutesOf } from '../../shared/teaching/minutes.ts';
 import { planOf } from '../../shared/teaching/plan.ts';
 import { isOwnScene } from '../../shared/teaching/slides/builder.ts';
@@ -7,19 +7,24 @@ import { slideKind } from '../../shared/teaching/slides/kinds.ts';
 import { BUILT_IN, releasedLesson } from './support.ts';
 
 test.each([
-  ['01-who-may-write', 16 * 0.5 + 2 * 1.5 + 2],
-  ['34-quorums-by-hand', 23 * 0.5 + 5 * 1.5 + 2],
-  ['31-box-office', 23 * 0.5 + 3 * 1.5 + 5 * 2 + 2],
-])('the minutes of %s count its slides, votes, rounds and one discussion', (id, minutes) => {
+  ['01-who-may-write', 17 * 0.5 + 2 * 1.5 + 3],
+  ['34-quorums-by-hand', 24 * 0.5 + 5 * 1.5 + 3],
+  ['31-box-office', 24 * 0.5 + 3 * 1.5 + 5 * 2 + 3],
+])('the minutes of %s count its slides, votes, rounds, one discussion and its second vote', (id, minutes) => {
   const lesson = releasedLesson(id);
-  expect(minutesOf(lesson, lesson.slides)).toBe(minutes);
+  expect(minutesOf(lesson, lesson.slides)).toBe(Math.ceil(minutes));
 });
 
-test.each([0, 1])(
+test('every class of the core course begins with joining, and the first with the live class', () => {
+  expect(CORE_CLASSES.map((_, index) => classMinutes(index, 30))).toEqual([50, 35, 35]);
+});
+
+test.each([0, 1, 2])(
   'class %i of the core course fits 50 minutes, and applies an idea to a new case',
   (index) => {
     const lessons = BUILT_IN.filter(({ id }) => CORE_CLASSES[index].includes(id));
-    expect(lessons.reduce((sum, { minutes }) => sum + minutes, 0)).toBeLessThanOrEqual(50);
+    const total = lessons.reduce((sum, { minutes }) => sum + minutes, 0);
+    expect(classMinutes(index, total)).toBeLessThanOrEqual(50);
     expect(lessons.some(({ apply }) => apply !== undefined)).toBe(true);
   },
 );

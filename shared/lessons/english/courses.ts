@@ -2,12 +2,20 @@ import type { CourseId, UnitId } from '../courses.ts';
 
 export const UNIT_TITLES: Readonly<Record<UnitId, string>> = {
   core: 'Core course',
+  practice: 'Practice',
   partitions: 'Partitions and availability',
   conflicts: 'Conflicts and repair',
   consistency: 'Quorums and consistency',
   transactions: 'Retries, transactions and locks',
   failover: 'Failover in real systems',
 };
+
+/** In the order of `CORE_CLASSES`. */
+export const CORE_CLASS_TITLES = [
+  'The CAP theorem',
+  'Consistency and its cost',
+  'Choosing CP or AP',
+] as const;
 
 export const COURSE_TITLES: Readonly<Record<CourseId, string>> = {
   core: UNIT_TITLES.core,

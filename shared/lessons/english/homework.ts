@@ -3,6 +3,7 @@ export const homework: readonly string[] = [
   'Find a partition that stops a cluster of seven nodes.',
   'Choose W and R for five copies, one of which may be lost.',
   'Set prices for refused and duplicate orders, and choose a system.',
+  'Pick an app that you use. Choose CP or AP for three of its features.',
   'Look at three status pages. Do they count running servers or successful requests?',
   'Find a cause of partitions that these lessons do not cover.',
   'Describe a cart in which removed items stay removed.',

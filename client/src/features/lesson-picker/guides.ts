@@ -29,9 +29,9 @@ export const GUIDES: Readonly<Record<string, Guide | undefined>> = {
     ['01-who-may-write'],
   ),
   '37-nobody-has-both': guide(
-    'state the CAP theorem precisely, and prove it',
-    ['CAP theorem', 'Availability', 'Linearizability'],
-    ['36-could-one-copy'],
+    'say what C, A and P stand for and what CP and AP mean, and prove the CAP theorem',
+    ['CAP theorem', 'Availability', 'Partition tolerance', 'CP', 'AP'],
+    ['01-who-may-write'],
   ),
   '02-fourth-server': guide(
     'work out how many failures a cluster of a given size tolerates',

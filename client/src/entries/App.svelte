@@ -48,6 +48,8 @@
       }
       case 'recordings':
         return show('recordings', {}, (await import('../pages/replay/list/Recordings.svelte')).default);
+      case 'revision':
+        return show('revision', {}, (await import('../pages/revision/Revision.svelte')).default);
       case 'check':
         return show('check', {}, (await import('../pages/check/Check.svelte')).default);
       case 'lesson': {

@@ -14,6 +14,7 @@ export type Route =
   /** `id`: of a draft, or of the built-in lesson to copy. */
   | { readonly name: 'editor'; readonly id: string | null }
   | { readonly name: 'challenge'; readonly id: string | null }
+  | { readonly name: 'revision' }
   | { readonly name: 'check' }
   | { readonly name: 'unknown' };
 
@@ -41,9 +42,9 @@ export function parseRoute(pathname: string): Route {
     case 'replay':
       return { name: first, id: second };
     case 'recordings':
-      return { name: 'recordings' };
+    case 'revision':
     case 'check':
-      return { name: 'check' };
+      return { name: first };
     default:
       return { name: 'unknown' };
   }
@@ -87,6 +88,7 @@ function placeOf(route: Exclude<Route, { name: 'unknown' }>): string {
     case 'replay':
       return route.id === null ? `/${route.name}` : `/${route.name}/${encodeURIComponent(route.id)}`;
     case 'recordings':
+    case 'revision':
     case 'check':
       return `/${route.name}`;
   }

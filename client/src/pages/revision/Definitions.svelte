@@ -1,0 +1,94 @@
+<script lang="ts">
+  import { CHOICES, PROPERTIES } from './content.ts';
+  import RunLink from './RunLink.svelte';
+  import { revisionWords as t } from './words.ts';
+</script>
+
+<section>
+  <h2>{t.properties}</h2>
+  <ul>
+    {#each PROPERTIES as { letter, name, definition, note, evidence } (letter)}
+      <li class="card">
+        <h3><span class="badge">{letter}</span> {name}</h3>
+        <p><b>{definition}</b></p>
+        <p class="note">{note}</p>
+        <RunLink {evidence} subject={name} />
+      </li>
+    {/each}
+  </ul>
+</section>
+<section>
+  <h2>{t.choices}</h2>
+  <p>{t.pickTwo}</p>
+  <ul>
+    {#each CHOICES as { name, meaning, facts, evidence } (name)}
+      <li class="card">
+        <h3><span class="badge">{name}</span> {meaning}</h3>
+        <dl>
+          {#each facts as [label, text] (label)}
+            <dt>{label}</dt>
+            <dd>{text}</dd>
+          {/each}
+        </dl>
+        <RunLink {evidence} subject={name} />
+      </li>
+    {/each}
+  </ul>
+</section>
+
+<style>
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 15rem), 1fr));
+    gap: var(--space-3);
+  }
+  li {
+    display: flex;
+    flex-direction: column;
+    gap: var(--space-2);
+  }
+  li > :global(a) {
+    margin-top: auto;
+  }
+  h3 {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    font-size: var(--text-m);
+  }
+  .badge {
+    display: grid;
+    flex: none;
+    place-items: center;
+    min-width: 2rem;
+    height: 2rem;
+    padding: 0 var(--space-2);
+    border-radius: var(--radius-s);
+    background: var(--accent-tint);
+    color: var(--accent);
+    font-size: var(--text-l);
+    font-weight: 800;
+  }
+  b {
+    font-weight: 600;
+  }
+  .note,
+  dt {
+    color: var(--ink-soft);
+  }
+  dl {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: var(--space-1) var(--space-3);
+  }
+  dt {
+    font-weight: 600;
+  }
+  @media print {
+    li.card {
+      gap: var(--space-1);
+      padding: var(--space-2) var(--space-3);
+      border-radius: var(--radius-m);
+    }
+  }
+</style>

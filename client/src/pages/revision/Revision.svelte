@@ -1,0 +1,133 @@
+<script lang="ts">
+  import Printer from '@lucide/svelte/icons/printer';
+  import { absoluteLink, courseHomeworkLink } from '../../features/lesson-picker/links.ts';
+  import Button from '../../ui/Button.svelte';
+  import Page from '../../ui/Page.svelte';
+  import { pathOf } from '../../ui/router.ts';
+  import { CHECKLIST } from './content.ts';
+  import Definitions from './Definitions.svelte';
+  import RunLink from './RunLink.svelte';
+  import SelfTest from './SelfTest.svelte';
+  import SystemTable from './SystemTable.svelte';
+  import { revisionWords as t } from './words.ts';
+
+  /** What a student needs for an exam. Printed, the facts are on the front, and the questions on the back. */
+  const address = absoluteLink(pathOf({ name: 'revision' }));
+</script>
+
+<Page title={t.title} wide>
+  {#snippet links()}
+    <Button onclick={() => print()}>
+      {#snippet icon()}<Printer size={18} aria-hidden="true" />{/snippet}
+      {t.print}
+    </Button>
+  {/snippet}
+  <div class="revision">
+    <section>
+      <h1>{t.title}</h1>
+      <div class="theorem">
+        <p><b>{t.theorem}</b></p>
+        <p>{t.why}</p>
+      </div>
+    </section>
+    <Definitions />
+    <SystemTable />
+    <section class="back">
+      <h2>{t.checklist}</h2>
+      <p>{t.checklistText}</p>
+      <ul>
+        {#each CHECKLIST as { question, advice, evidence } (question)}
+          <li><b>{question}</b> {advice} <RunLink {evidence} subject={question} /></li>
+        {/each}
+      </ul>
+    </section>
+    <SelfTest />
+    <nav aria-label={t.practise}>
+      <Button href={courseHomeworkLink('core')}>{t.course}</Button>
+      <Button href={pathOf({ name: 'interview', code: null })}>{t.interview}</Button>
+    </nav>
+    <p class="address">{t.online} <b>{address}</b></p>
+  </div>
+</Page>
+
+<style>
+  .revision {
+    overflow-wrap: break-word;
+  }
+  .revision > :global(section) {
+    margin-bottom: var(--space-6);
+  }
+  .revision > :global(section > * + *) {
+    margin-top: var(--space-3);
+  }
+  h1 {
+    font-size: var(--text-2xl);
+  }
+  .revision :global(h2) {
+    font-size: var(--text-xl);
+  }
+  .theorem {
+    padding: var(--space-3) var(--space-4);
+    border-left: 4px solid var(--accent);
+    border-radius: var(--radius-s);
+    background: var(--accent-tint);
+  }
+  .theorem b {
+    font-size: var(--text-l);
+    line-height: 1.3;
+  }
+  ul {
+    display: grid;
+    gap: var(--space-2);
+    padding-left: 1.2em;
+    list-style: disc;
+  }
+  li b {
+    display: block;
+    font-weight: 650;
+  }
+  nav {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+  .address {
+    display: none;
+  }
+  @page {
+    margin: 12mm;
+  }
+  @media print {
+    :global(html):has(.revision) {
+      background: none;
+      font-size: 9pt;
+      line-height: 1.32;
+      print-color-adjust: exact;
+    }
+    :global(:is(body, #app .page)):has(.revision) {
+      max-width: none;
+      min-height: 0;
+      padding: 0;
+    }
+    :global(.page):has(.revision) > :global(header),
+    nav {
+      display: none;
+    }
+    .revision > :global(section) {
+      margin-bottom: var(--space-4);
+    }
+    .revision > :global(section > * + *) {
+      margin-top: var(--space-2);
+    }
+    .revision :global(h2) {
+      font-size: var(--text-l);
+    }
+    .back {
+      break-before: page;
+    }
+    .address {
+      display: block;
+      color: var(--ink-soft);
+    }
+  }
+</style>

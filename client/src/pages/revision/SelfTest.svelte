@@ -1,0 +1,122 @@
+<script lang="ts">
+  import Button from '../../ui/Button.svelte';
+  import { STATEMENTS } from './content.ts';
+  import RunLink from './RunLink.svelte';
+  import { revisionWords as t } from './words.ts';
+
+  /** On screen, an answer reveals its reason. On paper, the reasons follow as a key. */
+  const id = $props.id();
+  /** By statement. The first answer counts. */
+  let answers = $state<Record<number, boolean | undefined>>({});
+
+  const isFinished = $derived(STATEMENTS.every((_, index) => answers[index] !== undefined));
+  const score = $derived(STATEMENTS.filter(({ isTrue }, index) => answers[index] === isTrue).length);
+</script>
+
+<section>
+  <h2>{t.selfTest}</h2>
+  <ol class="statements">
+    {#each STATEMENTS as { claim, isTrue, reason, evidence }, index (claim)}
+      {@const answer = answers[index]}
+      <li>
+        <div class="question">
+          <p id="{id}-{index}">{claim}</p>
+          <div class="choices screen" role="group" aria-labelledby="{id}-{index}">
+            {#each [true, false] as choice (choice)}
+              <Button
+                tone={answer === choice ? 'primary' : 'plain'}
+                aria-pressed={answer === choice}
+                aria-disabled={answer !== undefined}
+                onclick={() => (answers[index] ??= choice)}>{choice ? t.true : t.false}</Button
+              >
+            {/each}
+          </div>
+          <span class="paper boxes"><i></i>{t.true} <i></i>{t.false}</span>
+        </div>
+        <div class="screen" aria-live="polite">
+          {#if answer !== undefined}
+            <p class={['reason', { right: answer === isTrue }]}>
+              <b>{answer === isTrue ? t.right : t.wrong} {t.verdictOn(isTrue)}</b>
+              {reason}
+              <RunLink {evidence} subject={claim} />
+            </p>
+          {/if}
+        </div>
+      </li>
+    {/each}
+  </ol>
+  <div class="score screen" aria-live="polite">
+    {#if isFinished}
+      <b>{t.score(score, STATEMENTS.length)}</b>
+      <Button onclick={() => (answers = {})}>{t.again}</Button>
+    {/if}
+  </div>
+</section>
+<section class="paper key">
+  <h2>{t.answers}</h2>
+  <ol>
+    {#each STATEMENTS as { claim, isTrue, reason } (claim)}
+      <li><b>{isTrue ? t.true : t.false}.</b> {reason}</li>
+    {/each}
+  </ol>
+</section>
+
+<style>
+  ol {
+    padding-left: 1.9em;
+    list-style: decimal;
+  }
+  .statements li {
+    padding: var(--space-2) 0;
+    border-bottom: 1px solid var(--line);
+  }
+  .question {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: var(--space-2) var(--space-4);
+  }
+  .question p {
+    flex: 1 1 18rem;
+  }
+  .choices,
+  .score {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2);
+  }
+  .reason {
+    margin-top: var(--space-2);
+    padding: var(--space-2) var(--space-3);
+    border-radius: var(--radius-m);
+    background: var(--info-tint);
+  }
+  .right {
+    background: var(--ok-tint);
+  }
+  @media screen {
+    section.key,
+    .paper {
+      display: none;
+    }
+  }
+  @media print {
+    .screen {
+      display: none;
+    }
+    .statements li {
+      padding: 0.3rem 0;
+    }
+    .boxes i {
+      display: inline-block;
+      width: 0.8em;
+      height: 0.8em;
+      margin: 0 0.3em 0 0.5em;
+      border: 1px solid var(--line-strong);
+    }
+    .key ol {
+      font-size: var(--text-s);
+    }
+  }
+</style>

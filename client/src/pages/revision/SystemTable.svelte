@@ -1,0 +1,93 @@
+<script lang="ts">
+  import { SYSTEMS } from './content.ts';
+  import RunLink from './RunLink.svelte';
+  import { revisionWords as t } from './words.ts';
+</script>
+
+<section>
+  <h2>{t.systems}</h2>
+  <table>
+    <thead>
+      <tr>
+        <th scope="col">{t.system}</th>
+        <th scope="col">{t.usualLabel}</th>
+        <th scope="col">{t.verdict}</th>
+        <th scope="col">{t.behaviour}</th>
+      </tr>
+    </thead>
+    <tbody>
+      {#each SYSTEMS as { name, usualLabel, verdict, behaviour, evidence } (name)}
+        <tr>
+          <th scope="row" translate="no">{name}</th>
+          <td class="usual" data-label={t.usualLabel}>{usualLabel}</td>
+          <td class="verdict" data-label={t.verdict}>{verdict}</td>
+          <td class="behaviour">{behaviour} <RunLink {evidence} subject={name} /></td>
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+</section>
+
+<style>
+  table {
+    width: 100%;
+    border-collapse: collapse;
+  }
+  tr {
+    border-bottom: 1px solid var(--line);
+  }
+  th,
+  td {
+    padding: var(--space-2) var(--space-3) var(--space-2) 0;
+    text-align: left;
+    vertical-align: baseline;
+  }
+  th,
+  .verdict {
+    white-space: nowrap;
+  }
+  thead {
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+  }
+  .verdict {
+    color: var(--accent);
+    font-weight: 650;
+  }
+  @media screen and (max-width: 44rem) {
+    thead {
+      display: none;
+    }
+    tr {
+      display: flex;
+      flex-wrap: wrap;
+      gap: 0 var(--space-3);
+      padding: var(--space-2) 0;
+    }
+    th,
+    td {
+      padding: 0;
+    }
+    th,
+    .behaviour {
+      width: 100%;
+    }
+    .verdict {
+      white-space: normal;
+    }
+    [data-label]::before {
+      content: attr(data-label) ': ';
+      color: var(--ink-soft);
+      font-weight: 400;
+    }
+    .behaviour > :global(a) {
+      display: flex;
+    }
+  }
+  @media print {
+    th,
+    td {
+      padding-block: 0.2rem;
+    }
+  }
+</style>

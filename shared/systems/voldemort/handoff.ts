@@ -1,11 +1,11 @@
 import type { NodeId } from '../../sim/operation.ts';
-import { call, type Call, type ClientContext, ownersOf, serversFrom } from './client.ts';
+import { call, type Call, type ClientContext, serversFrom } from './client.ts';
 import { isAvailable } from './detector.ts';
 import type { Task } from './task.ts';
 
 /**
- * Hinted handoff (store/slop/HintedHandoff.java): once a write has its quorum, the client has a node that is no
- * owner keep it for each owner that missed it. These slops count for no quorum; of a write that failed there are none.
+ * Hinted handoff (store/slop/HintedHandoff.java): once a write has its quorum, the client asks another node to
+ * keep it for each owner that missed it. That node may be an owner too (HandoffToAnyStrategy.java). These slops count for no quorum; of a write that failed there are none.
  */
 export function handOff(ctx: ClientContext, task: Task, owners: readonly NodeId[]): void {
   const { write, operation } = task;
@@ -26,9 +26,8 @@ type StoredHint = Omit<Call & { purpose: 'slop' }, 'node' | 'purpose'>;
 function keepSomewhere(ctx: ClientContext, slop: StoredHint): void {
   const { state } = ctx;
   const { owner, key, write, tried } = slop;
-  const owners = ownersOf(state, key);
   for (const node of serversFrom(state, key)) {
-    if (owners.includes(node) || tried.includes(node) || !isAvailable(state.detector, node)) continue;
+    if (node === owner || tried.includes(node) || !isAvailable(state.detector, node)) continue;
     call(ctx, { node, purpose: 'slop', ...slop }, { kind: 'slop', owner, key, write });
     return;
   }

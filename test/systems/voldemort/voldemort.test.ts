@@ -58,13 +58,23 @@ describe('conformance', () => {
     cluster.pass(6000);
     const holder = cluster.world.setup.nodes.find((node) => cluster.facts(node).length > 0) ?? '';
     expect(cluster.facts(holder)).toEqual([['slops for n2', key]]);
-    expect(['n3', 'n5']).toContain(holder);
+    expect(holder).not.toBe('n2');
     cluster.restart('n2');
     cluster.pass(1000);
     expect(cluster.world.view('n2').data).toEqual({});
     cluster.pass(INTERVAL);
     expect(cluster.world.view('n2').data[key]?.values).toEqual(['tea']);
     expect(cluster.facts(holder)).toEqual([]);
+  });
+
+  test('an owner keeps the slop when every node is an owner', () => {
+    const cluster = new RingCluster(voldemort, 3, { n: 3 });
+    cluster.crash('n2');
+    expect(cluster.request('n1', 'write', 'order', { value: 'tea' }).class).toBe('ok');
+    cluster.pass(6000);
+    cluster.restart('n2');
+    cluster.pass(INTERVAL + 1000);
+    expect(cluster.world.view('n2').data['order']?.values).toEqual(['tea']);
   });
 
   test('[VO2] writes on both sides: two versions on the servers; the default client shows one, a merging resolver both', () => {

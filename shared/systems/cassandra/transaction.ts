@@ -6,7 +6,7 @@ import { cellsOf, holds, read } from './columns.ts';
 import { type Consistency, quorumOf } from './consistency.ts';
 import { isAfter, isSame, newestOf, NO_BALLOT, restamped } from './paxos.ts';
 import { startRead } from './read.ts';
-import { setTimer } from '../common/step-context.ts';
+import { cancelTimer, setTimer } from '../common/step-context.ts';
 import {
   startWork,
   chance,
@@ -169,6 +169,8 @@ function onPromises(ctx: StepContext, work: TransactionWork): void {
     return;
   }
   work.stage = 'read';
+  // The read has its own timeout, and nothing has been proposed yet.
+  cancelTimer(ctx, `wait-${work.id}`);
   const { id, key, column, write } = work;
   const readsWholeRow = write !== null && write.condition.kind !== 'equals';
   startRead(ctx, { kind: 'transaction', id }, { key, column, readsWholeRow, consistency: 'QUORUM' });

@@ -1,9 +1,10 @@
-import type { OperationRecord, Stored } from '../../../shared/sim/operation.ts';
+import { valuesOf } from '../../../shared/describe/values.ts';
+import type { OperationRecord } from '../../../shared/sim/operation.ts';
 import type { Probe, Played, When, Witness, Written } from './play.ts';
 
 /** The outcome of a write, as all clients see it after the heal. docs/reference/scenarios.md explains the words. */
 export type WriteOutcome =
-  'kept' | 'overwritten' | 'in conflict' | 'dropped' | 'lost' | 'happened' | 'unseen' | 'none';
+  'kept' | 'overwritten' | 'in conflict' | 'diverged' | 'dropped' | 'lost' | 'happened' | 'unseen' | 'none';
 
 /** The outcome of a client's write to a key that only it writes. */
 export function outcomeAlone({ write, after }: Written): WriteOutcome {
@@ -28,7 +29,7 @@ type Rival = { readonly write: OperationRecord; readonly wasBlind: boolean };
 /** True if the client read a value although another client's later write had been acknowledged. */
 export function isOld({ witnesses }: Played, { read }: Probe, when: When): boolean {
   if (read.class !== 'ok' || read.returned === null) return false;
-  const seen = valuesOf(read);
+  const seen = valuesOf(read.result);
   const writes = witnesses.map((witness: Witness) => witness[when].shared.write);
   const until = read.returned;
   // The read may return the newest write that ended before it, or one that was under way then.
@@ -47,9 +48,10 @@ function writeOutcomeOf(
   rivals: readonly Rival[],
 ): WriteOutcome {
   const reads = after.filter((read) => read.class === 'ok');
-  const isSeen = reads.some((read) => valuesOf(read).includes(write.value));
+  const sightings = reads.filter((read) => valuesOf(read.result).includes(write.value)).length;
+  const isSeen = sightings > 0;
   const isContested = reads.some(
-    (read) => valuesOf(read).length > 1 || (read.result?.conflicts ?? []).length > 0,
+    (read) => valuesOf(read.result).length > 1 || (read.result?.conflicts ?? []).length > 0,
   );
   if (write.class === 'info') return isSeen ? 'happened' : 'unseen';
   if (write.class === 'fail') {
@@ -57,13 +59,11 @@ function writeOutcomeOf(
     return 'none';
   }
   if (isContested && rivals.some((rival) => rival.write.class !== 'fail')) return 'in conflict';
-  if (isSeen) return 'kept';
-  const winner = rivals.find((rival) => reads.some((read) => valuesOf(read).includes(rival.write.value)));
+  if (isSeen) return sightings === reads.length ? 'kept' : 'diverged';
+  const winner = rivals.find((rival) =>
+    reads.some((read) => valuesOf(read.result).includes(rival.write.value)),
+  );
   if (winner === undefined || winner.write.class === 'fail') return 'lost';
   const wasEarlier = (winner.write.returned ?? Infinity) < write.invoked;
   return wasEarlier || winner.wasBlind ? 'dropped' : 'overwritten';
-}
-
-function valuesOf({ result }: OperationRecord): readonly Stored[] {
-  return result?.values ?? (result?.value === undefined ? [] : [result.value]);
 }

@@ -1,3 +1,4 @@
+import { valuesOf } from '../../../shared/describe/values.ts';
 import type { Simulation } from '../../../shared/engine/simulation.ts';
 import type { ClusterCommand } from '../../../shared/sim/command.ts';
 import type { NodeId, OperationRecord, OperationRequest } from '../../../shared/sim/operation.ts';
@@ -35,6 +36,8 @@ const BETWEEN_CLIENTS = 600;
 const READ_FIRST = 450;
 const LASTS_AT_MOST = 400_000;
 const AFTER_HEAL = 60_000;
+/** Longer than any system's pause between attempts to repair a copy. */
+const SECOND_LOOK = 540_000;
 const TIMEOUT_MS = 600_000;
 
 /** Plays a scenario: writes before it, reads and writes soon after the fault and late, and reads after the heal. */
@@ -71,20 +74,25 @@ export function play(subject: Subject, scenario: Scenario): Played {
   run.command(...scenario.end(cast));
   run.until(simulation.now + AFTER_HEAL);
   const readAll = (key: string) => scenario.clients.map((client) => run.read(client, key));
-  const after = {
-    shared: { soon: readAll(plan.soon), late: readAll(plan.late) },
-    alone: own.map((keysOf) => ({ soon: readAll(keysOf.soon), late: readAll(keysOf.late) })),
-  };
+  const after = new Map(
+    [plan, ...own].flatMap(({ soon, late }) => [soon, late]).map((key) => [key, readAll(key)]),
+  );
   run.settle(TIMEOUT_MS + simulation.now);
+  const finalReads = (key = ''): OperationRecord[] => (after.get(key) ?? []).map((id) => run.record(id));
+  const disputed = [...after.keys()].filter((key) => disagree(finalReads(key)));
+  if (disputed.length > 0) {
+    run.until(simulation.now + SECOND_LOOK);
+    for (const key of disputed) after.set(key, readAll(key));
+    run.settle(TIMEOUT_MS + simulation.now);
+  }
 
   const asked = (name: When, index: number): Probe => {
     const ids = (name === 'soon' ? soon : late)[index];
     if (ids === undefined) throw new Error(`${scenario.id}: client ${index} has not asked`);
-    const records = (list: readonly string[]) => list.map((id) => run.record(id));
     return {
       read: run.record(ids.read),
-      alone: { write: run.record(ids.alone), after: records(after.alone[index]?.[name] ?? []) },
-      shared: { write: run.record(ids.shared), after: records(after.shared[name]) },
+      alone: { write: run.record(ids.alone), after: finalReads(own[index]?.[name]) },
+      shared: { write: run.record(ids.shared), after: finalReads(plan[name]) },
     };
   };
   return {
@@ -95,6 +103,13 @@ export function play(subject: Subject, scenario: Scenario): Played {
       late: asked('late', index),
     })),
   };
+}
+
+function disagree(reads: readonly OperationRecord[]): boolean {
+  const answers = reads.flatMap(({ result }) =>
+    result === null ? [] : [valuesOf(result).map(String).sort().join()],
+  );
+  return new Set(answers).size > 1;
 }
 
 /** A simulation that is given one command at a time. */

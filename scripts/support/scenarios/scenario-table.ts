@@ -18,6 +18,9 @@ type Row = { readonly clients: string } & Readonly<Record<When, readonly Cell[]>
 const COLUMNS = ['read', 'write', 'fate'];
 const HEAD = ['scenario', 'clients', ...COLUMNS];
 
+/** The fates that are shown in bold, worst first. */
+const HARMS: readonly WriteOutcome[] = ['lost', 'diverged', 'dropped', 'in conflict'];
+
 /** Latencies below this are summarised under the table instead of shown in every cell. */
 export const FAST_MS = 200;
 
@@ -137,7 +140,7 @@ export function summaryCell({ played }: PlayedScenario): string {
       outcomeShared(played, witness[when], when),
     ]),
   );
-  const worst = (['lost', 'dropped', 'in conflict'] as const).find((outcome) => outcomes.includes(outcome));
+  const worst = HARMS.find((outcome) => outcomes.includes(outcome));
   const count = [...new Set([acknowledged('soon'), acknowledged('late')])].join(' → ');
   return worst === undefined ? count : `${count} ${writeOutcomeText(worst)}`;
 }
@@ -196,5 +199,5 @@ function duration(milliseconds: number): string {
 
 function writeOutcomeText(outcome: WriteOutcome): string {
   if (outcome === 'none') return '–';
-  return ['lost', 'dropped', 'in conflict'].includes(outcome) ? `**${outcome}**` : outcome;
+  return HARMS.includes(outcome) ? `**${outcome}**` : outcome;
 }

@@ -23,7 +23,7 @@ const HOW_TO_READ = `**The decider** is the leader. In Redis Cluster and HBase i
 2. The fault is injected.
 3. Clients send requests 1 s and 90 s after the fault, in turn and 600 ms apart. Each reads a shared key, and 450 ms later writes both that key and a private key.
 4. The fault ends when every request has been answered, or after 400 s.
-5. A minute later, every client reads every key.
+5. A minute later, every client reads every key. If they disagree about a key, they read it again nine minutes later.
 
 ## How to read a table
 
@@ -41,9 +41,10 @@ A slash separates two writes with different outcomes: first the private key, the
 
 | fate | meaning |
 | --- | --- |
-| *kept* | The write is still there. On its own, *kept* also covers the normal case in which the shared key was *overwritten*. |
+| *kept* | Every client that got an answer read the write. On its own, *kept* also covers the normal case in which the shared key was *overwritten*. |
 | *overwritten* | A later or concurrent write replaced it. |
 | **in conflict** | Several values are kept as siblings, or a losing revision is kept. |
+| **diverged** | The write was acknowledged, and ten minutes after the fault ended, some clients read it and others did not. |
 | **dropped** | The write was acknowledged, but a write acknowledged before it won. In a system that does not order writes, the winner may also come from a client that had just read a stale value and could not know of this write. |
 | **lost** | The write was acknowledged, but neither it nor any other acknowledged write is there. |
 | *happened*, *unseen* | A write with outcome info took effect, or was never read. |

@@ -4,7 +4,7 @@ import type { StrokeRule } from './prediction.ts';
 
 /** A system and its resolved settings. */
 type ConfiguredSystem = {
-  readonly system: Pick<System, 'id' | 'systemFor'>;
+  readonly system: Pick<System, 'id' | 'systemFor' | 'claims'>;
   readonly knobs: Readonly<Knobs>;
 };
 
@@ -14,7 +14,7 @@ const majorityOf = (copies: number): number => Math.floor(copies / 2) + 1;
 const copies = (count: number, of: number): Needs =>
   of === 1 ? { kind: 'owner' } : { kind: 'copies', count, of };
 
-/** A stroke reads its cell before it writes, so it needs whichever quorum is larger. */
+/** Where a stroke reads its cell before it writes, it needs whichever quorum is larger. */
 const larger = (reads: unknown, writes: unknown): number => Math.max(Number(reads), Number(writes));
 
 const conditional = (needs: Needs): StrokeRule => ({ write: 'conditional', needs, heal: 'one-history' });
@@ -24,11 +24,15 @@ const local = (heal: StrokeRule['heal']): StrokeRule => ({
   heal,
 });
 
-function cassandra({ replicationFactor, consistency }: Knobs): StrokeRule {
+function cassandra(
+  { replicationFactor, consistency }: Knobs,
+  { claims }: ConfiguredSystem['system'],
+): StrokeRule {
   const of = Number(replicationFactor);
-  // Paxos needs a majority at any level, and a stricter level also applies to the read and the commit.
+  // Paxos needs a majority at any level, and a stricter level also applies to the commit.
   const level = lookUp({ TWO: 2, THREE: 3, ALL: of }, String(consistency)) ?? 1;
-  const isRefused = consistency === 'ANY' || level > of;
+  // Older engines read the cell first, and no read is allowed at ANY.
+  const isRefused = consistency === 'ANY' && claims === undefined;
   return {
     write: 'lightweight-transaction',
     needs: isRefused ? { kind: 'impossible' } : copies(Math.max(level, majorityOf(of)), of),
@@ -65,7 +69,7 @@ function primaryReplica({ mode, acks, failover }: Knobs): StrokeRule {
   return failover === 'automatic' ? { ...rule, heal: 'keeps-one', exception: 'failover' } : rule;
 }
 
-const RULES: Readonly<Table<(knobs: Knobs) => StrokeRule>> = {
+const RULES: Readonly<Table<(knobs: Knobs, system: ConfiguredSystem['system']) => StrokeRule>> = {
   etcd: ({ learners }) => conditional({ kind: learners === 0 ? 'majority' : 'voters' }),
   zookeeper: () => conditional({ kind: 'majority' }),
   mongodb: () => conditional({ kind: 'voters' }),
@@ -111,7 +115,7 @@ const RULES: Readonly<Table<(knobs: Knobs) => StrokeRule>> = {
  * student's program, and for a cluster of several stores.
  */
 export function strokeRuleOf({ system, knobs }: ConfiguredSystem): StrokeRule | null {
-  const rule = system.systemFor === undefined ? lookUp(RULES, system.id)?.(knobs) : undefined;
+  const rule = system.systemFor === undefined ? lookUp(RULES, system.id)?.(knobs, system) : undefined;
   if (rule === undefined) return null;
   return knobs['byHand'] === undefined ? rule : { ...rule, exception: 'by-hand' };
 }

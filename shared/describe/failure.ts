@@ -51,7 +51,7 @@ const PATTERNS: readonly (readonly [FailureCause, RegExp])[] = [
   ['leader-changed', /leader changed|stepped down|^UNBLOCKED/],
   [
     'no-quorum',
-    /quorum (not reached|check failed)|not a quorum|guarantee consistency|required,? but only|nodes up in preference|value unsatisfied|insufficient_vnodes|data-bearing|^NOREPLICAS|^No master node/i,
+    /quorum (not reached|check failed)|not a quorum|guarantee consistency|required,? but only|nodes up in preference|value unsatisfied|insufficient_vnodes|data-bearing|^NOREPLICAS|^No master node|^etcdserver: no leader$/i,
   ],
   ['conflict', /^(409 |ConditionalCheckFailed|ReplicatedWriteConflict)|is obsolete/],
   ['server-error', /^(500 |InternalServerError)/],

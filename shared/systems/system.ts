@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { keysOf, type Table } from '../base/table.ts';
 import type { Driver } from '../sim/driver.ts';
-import { isMembershipChange, type NodeId, type OperationKind } from '../sim/operation.ts';
+import { isMembershipChange, type NodeId, type OperationKind, type Options } from '../sim/operation.ts';
 import type { Protocol, ReplicaView } from '../sim/protocol.ts';
 import type { DecisionKind } from './decisions.ts';
 import type { OperationOption } from './options.ts';
@@ -32,6 +32,15 @@ export type Knobs = Table<number | boolean | string>;
 
 /** A literal error of the real client. */
 export type ErrorEntry = { readonly error: string; readonly when: string; readonly class: 'fail' | 'info' };
+
+/** How an application uses `cas` to take a free key, such as a seat. An error is given by a part of its text. */
+export type ClaimRules = {
+  readonly options?: Options;
+  /** Errors that mean that the condition did not hold, where the client does not report that as a result. */
+  readonly conditionErrors?: readonly string[];
+  /** Errors after which the same request may succeed at once. */
+  readonly retryErrors?: readonly string[];
+};
 
 /** A running node on one side of a partition, as passed to `System.judge`. */
 export type SideMember = { readonly node: NodeId; readonly view: ReplicaView };
@@ -67,6 +76,8 @@ export interface System {
   readonly kinds: readonly OperationKind[];
   readonly options: readonly OperationOption[];
   readonly errors: readonly ErrorEntry[];
+  /** Absent if a plain `cas` will do, and before engine 10, where an application reads the key first. */
+  readonly claims?: ClaimRules;
   readonly hasLeader: boolean;
   /**
    * True if a program outside the engine does the work. Its output is recorded and cannot react to a change, so such a

@@ -3,7 +3,7 @@ import { lookUp, type Table } from '../base/table.ts';
 import type { Driver, DriverInput, DriverOutput, DriverShape } from '../sim/driver.ts';
 import type { Operation, OperationKind, Outcome } from '../sim/operation.ts';
 import type { StepEnvironment } from '../sim/protocol.ts';
-import { play, type Native, type Program } from './program.ts';
+import { play, type StoreOf, type Program } from './program.ts';
 
 /** Programs by the operation they carry out. */
 export type Programs = Readonly<Partial<Record<OperationKind, Program>>>;
@@ -15,9 +15,9 @@ type OpenOperation = { readonly operation: Operation; readonly answers: Outcome[
 
 /**
  * A driver with an application on top: an operation the driver does not have is carried out by a program that asks the
- * driver for several it has. `native`: what the driver carries out by itself.
+ * driver for several it has. `storeOf` tells what the driver carries out by itself.
  */
-export function withApplication(driver: Driver, programs: Programs, native: Native): Driver {
+export function withApplication(driver: Driver, programs: Programs, storeOf: StoreOf): Driver {
   return {
     refused: driver.refused,
     interrupted: driver.interrupted,
@@ -26,7 +26,7 @@ export function withApplication(driver: Driver, programs: Programs, native: Nati
     describeReply: (reply) => driver.describeReply(reply),
     init: (config): ApplicationState => ({ driver: driver.init(config), open: {} }),
     step: (state, input, env) =>
-      new Application(driver, programs, native, state as ApplicationState, env).take(input),
+      new Application(driver, programs, storeOf, state as ApplicationState, env).take(input),
   };
 }
 
@@ -34,7 +34,7 @@ export function withApplication(driver: Driver, programs: Programs, native: Nati
 class Application {
   readonly #driver: Driver;
   readonly #programs: Programs;
-  readonly #native: Native;
+  readonly #storeOf: StoreOf;
   readonly #state: ApplicationState;
   readonly #environment: StepEnvironment;
   readonly #outputs: DriverOutput<DriverShape>[] = [];
@@ -42,13 +42,13 @@ class Application {
   constructor(
     driver: Driver,
     programs: Programs,
-    native: Native,
+    storeOf: StoreOf,
     state: ApplicationState,
     env: StepEnvironment,
   ) {
     this.#driver = driver;
     this.#programs = programs;
-    this.#native = native;
+    this.#storeOf = storeOf;
     this.#state = state;
     this.#environment = env;
   }
@@ -82,7 +82,7 @@ class Application {
     const { operation, answers } = open;
     const program = this.#programOf(operation);
     assert(program !== undefined, `there is no program for a ${operation.kind}`);
-    const move = play(program, operation, this.#native, answers);
+    const move = play(program, operation, this.#storeOf, answers);
     if (move.kind === 'done') {
       delete this.#state.open[id];
       this.#outputs.push({ kind: 'finish', id, outcome: move.outcome });
@@ -93,7 +93,7 @@ class Application {
   }
 
   #programOf({ kind, key }: Operation): Program | undefined {
-    return this.#native(key).includes(kind) ? undefined : this.#programs[kind];
+    return this.#storeOf(key).kinds.includes(kind) ? undefined : this.#programs[kind];
   }
 }
 

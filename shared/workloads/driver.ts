@@ -12,5 +12,5 @@ export function driverFor(system: RunnableSystem, workload: Workload): Driver {
 
 /** A system's driver with the application of every workload on top. */
 export function applicationOn(system: RunnableSystem): Driver {
-  return withApplication(system.driver, programs, (key) => systemFor(system, key).kinds);
+  return withApplication(system.driver, programs, (key) => systemFor(system, key));
 }

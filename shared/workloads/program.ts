@@ -1,7 +1,9 @@
-import type { OperationKind, OperationRequest, Outcome, Stored, Value } from '../sim/operation.ts';
+import type { OperationRequest, Outcome, Stored, Value } from '../sim/operation.ts';
+import type { System } from '../systems/system.ts';
 
-/** The operations that the store of a key has by itself. */
-export type Native = (key: string) => readonly OperationKind[];
+/** What a program needs to know about the store that serves a key. */
+export type Store = Pick<System, 'kinds' | 'claims'>;
+export type StoreOf = (key: string) => Store;
 
 /**
  * An application's way through one operation: it asks the store for one thing after another, is told how each
@@ -10,7 +12,7 @@ export type Native = (key: string) => readonly OperationKind[];
  */
 export type Program = (
   operation: OperationRequest,
-  native: Native,
+  storeOf: StoreOf,
 ) => Generator<OperationRequest, Outcome, Outcome>;
 
 /** A program's next move, given the answers to everything it has asked so far. */
@@ -22,10 +24,10 @@ export type Move =
 export function play(
   program: Program,
   operation: OperationRequest,
-  native: Native,
+  storeOf: StoreOf,
   answers: readonly Outcome[],
 ): Move {
-  const run = program(operation, native);
+  const run = program(operation, storeOf);
   try {
     let turn = run.next();
     for (const answer of answers) turn = run.next(answer);
@@ -47,26 +49,22 @@ export class Ended extends Error {
   }
 }
 
-type Part<T> = Generator<OperationRequest, T, Outcome>;
+export type Part<T> = Generator<OperationRequest, T, Outcome>;
 
 /** How often a program tries again when somebody else was faster, or the store certainly did nothing. */
-const ATTEMPTS_MAX = 10;
+export const ATTEMPTS_MAX = 10;
 
 /**
  * Changes the value under a key and returns the new one. Where the store compares and sets, it is done in one step and
  * tried again when somebody was faster. Elsewhere it is a read and then a write, as careless applications do: what
  * others wrote in between is lost. `change` may end the program.
  */
-export function* update(
-  key: string,
-  native: Native,
-  change: (before: Stored, siblings: readonly Stored[]) => Value,
-): Part<Value> {
+export function* update(key: string, storeOf: StoreOf, change: (before: Stored) => Value): Part<Value> {
   for (let attempt = 1; ; attempt++) {
     const { value, values = [] } = yield* demand({ kind: 'read', key });
     const before = value ?? values[0] ?? null;
-    const after = change(before, values);
-    if (!native(key).includes('cas') || Array.isArray(before)) {
+    const after = change(before);
+    if (!storeOf(key).kinds.includes('cas') || Array.isArray(before)) {
       yield* demand({ kind: 'write', key, value: after });
       return after;
     }

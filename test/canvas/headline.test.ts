@@ -101,8 +101,8 @@ describe('during a partition', () => {
 describe('at the reveal', () => {
   test('strokes that waited for the heal have a status, a mark and a total', () => {
     const run = cluster('etcd');
+    // A's nodes have yet to notice the cut, so they forward their strokes to the leader in B.
     run.give(CUT);
-    run.pass(6000);
     run.paint('n1', 0, 1);
     run.paint('n3', 1, 2);
     run.pass(1500);

@@ -157,6 +157,8 @@ export const cassandra: RunnableSystem = {
       default: null,
     },
   ],
+  // The driver reports a failed condition as a result, with the current value.
+  claims: { conditionErrors: [] },
   errors: CASSANDRA_ERRORS,
   hasLeader: false,
   refuseKnobs({ replicationFactor, consistency }, nodes) {

@@ -115,6 +115,7 @@ export const couchdb: RunnableSystem = {
       default: true,
     },
   ],
+  claims: { conditionErrors: ['Document update conflict'] },
   errors: COUCHDB_ERRORS,
   refuseKnobs({ mode, n }, nodes) {
     if (mode === 'cluster' && Number(n) > nodes) return `n: ${n} is more than the number of nodes, ${nodes}`;

@@ -1,4 +1,4 @@
-import { dynamoDbDriver } from './driver.ts';
+import { CONDITION_FAILED, dynamoDbDriver, WRITE_CONFLICT } from './driver.ts';
 import { dynamoDb as protocol } from './replica.ts';
 import { groupsOf, partitionOf, regionsOf } from './placement.ts';
 import type { DynamoDbKnobs } from './types.ts';
@@ -102,6 +102,7 @@ export const dynamodb: RunnableSystem = {
       default: null,
     },
   ],
+  claims: { conditionErrors: [CONDITION_FAILED], retryErrors: [WRITE_CONFLICT] },
   errors: DYNAMODB_ERRORS,
   refuseKnobs({ mode, regions }, nodes) {
     if (mode === 'global-strong' && regions !== 3) {

@@ -28,7 +28,8 @@ export function ask(state: EtcdDriverState, open: OpenOperation, request: Reques
   open.request = ++state.requests;
   open.attempts++;
   open.harmless = HARMLESS.includes(request.kind);
-  return { kind: 'request', to, id: open.request, request: { ...request, until: open.until } };
+  const metadata = open.operation.options?.['requireLeader'] === true ? { requireLeader: true as const } : {};
+  return { kind: 'request', to, id: open.request, request: { ...request, until: open.until, ...metadata } };
 }
 
 export function onError(

@@ -24,6 +24,11 @@ export const ETCD_ERRORS: readonly ErrorEntry[] = [
     class: 'info',
   },
   {
+    error: 'etcdserver: no leader',
+    when: 'The request required a leader, and the node knows of none: it is cut off from the majority, or an election is under way.',
+    class: 'fail',
+  },
+  {
     error: 'etcdserver: leader changed',
     when: 'The leader changed during a linearizable read. The client library retries.',
     class: 'fail',

@@ -156,7 +156,16 @@ export const etcd: RunnableSystem = {
       unit: 'revision',
       default: null,
     },
+    {
+      kind: 'choice',
+      name: 'requireLeader',
+      kinds: ['cas'],
+      choices: [false, true],
+      default: false,
+      text: 'A node that knows of no leader refuses at once, instead of waiting for one. A `reserve` always asks for this.',
+    },
   ],
+  claims: { options: { requireLeader: true } },
   errors: ETCD_ERRORS,
   refuseKnobs({ heartbeatMs, electionMs, learners, readMode, checkQuorum }, nodes) {
     if (Number(learners) >= nodes) return `learners: ${String(learners)} of ${nodes} leave no voter`;

@@ -30,9 +30,10 @@ export type Request =
 
 /**
  * A request with its client's deadline, which travels with it (gRPC's grpc-timeout, and the reset of its stream): after
- * `until`, by the clock of the client's node, no member starts it.
+ * `until`, by the clock of the client's node, no member starts it. With `requireLeader` (clientv3.WithRequireLeader), a
+ * member that knows of no leader refuses it.
  */
-export type TimedRequest = Request & { readonly until?: number };
+export type TimedRequest = Request & { readonly until?: number; readonly requireLeader?: true };
 
 /** The answers of a member. `revision` is the store's, `modified` the key's (0 where there is none). */
 export type Reply =

@@ -27,7 +27,7 @@ import type {
 
 /** The work of etcd's server around its Raft node: clients' requests in, applied entries and answers out. */
 export function onRequest(ctx: StepContext, from: NodeId, id: number, timed: TimedRequest): void {
-  const { until = Infinity, ...request } = timed;
+  const { until = Infinity, requireLeader, ...request } = timed;
   // A process that was paused finds requests whose clients have given up.
   if (ctx.now >= until) return;
   if (!isMember(ctx.state)) {
@@ -39,6 +39,11 @@ export function onRequest(ctx: StepContext, from: NodeId, id: number, timed: Tim
     // Both are Unavailable on the wire; clientv3 asks again for reads alone, and a change has certainly not happened.
     const code = request.kind === 'range' ? 'unavailable' : 'failed-precondition';
     reply(ctx, from, id, { kind: 'error', code, error });
+    return;
+  }
+  if (requireLeader === true && ctx.state.leader === null) {
+    // Unavailable on the wire, but refused before it is proposed (v3rpc/interceptor.go), so it certainly has no effect.
+    reply(ctx, from, id, { kind: 'error', code: 'failed-precondition', error: 'etcdserver: no leader' });
     return;
   }
   switch (request.kind) {

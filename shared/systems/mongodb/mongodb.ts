@@ -156,6 +156,7 @@ export const mongodb: RunnableSystem = {
       text: 'causal: uses this client’s causally consistent session. A read waits until its member has everything the session has seen; full guarantees need readConcern and w majority.',
     },
   ],
+  claims: { conditionErrors: ['E11000 duplicate key'] },
   errors: MONGODB_ERRORS,
   refuseKnobs({ arbiters, priority }, nodes) {
     if (Number(arbiters) >= nodes) return `arbiters: ${arbiters} of ${nodes} leave no member with data`;

@@ -145,6 +145,7 @@ export const voldemort: RunnableSystem = {
       default: false,
     },
   ],
+  claims: { conditionErrors: ['is obsolete'] },
   errors: voldemortErrors,
   hasLeader: false,
   refuseKnobs(knobs, nodes) {

@@ -109,6 +109,7 @@ export const zooKeeper: RunnableSystem = {
       text: 'true: the server first catches up with its leader (sync). false: it reads its own copy, which may be stale.',
     },
   ],
+  claims: { conditionErrors: ['= NodeExists', '= BadVersion'], retryErrors: ['= NoNode'] },
   errors: [
     {
       error: 'KeeperErrorCode = ConnectionLoss for /p',

@@ -2,27 +2,20 @@ import { namedSides } from '../analysis/narrative/partition.ts';
 import { withStranded } from '../analysis/sides.ts';
 import type { Situation } from '../analysis/situation.ts';
 import type { Simulation, World } from '../engine/api.ts';
-import { harmOf } from './harm.ts';
 import { canHear } from './panels.ts';
-import { catchUpOf, hasCut, resultOf, type CatchUp, type PictureResult } from './results.ts';
+import { catchUpOf, hasCut, resultOf, type CatchUp } from './results.ts';
 import { isMerging, isRevealed, type CanvasRound } from './round.ts';
-import { preventsDoublePromise } from './stroke-rule.ts';
 import { hasError, isDelayed, promisedTwice, rivalStrokes, strokesIn, type Stroke } from './strokes.ts';
+import { rivalryOf, verdictOn, type Rivalry, type RoundVerdict, type Unanswered } from './verdict.ts';
 
 type Side = ReturnType<typeof namedSides>[number];
 
 /** A cut that stops only the speaker's messages to the listener. */
 export type OneWayCut = { readonly listener: string; readonly speaker: string };
 
-/** Cells with several owners. `mostOwners`: of any one of them. */
-type Rivalry = { readonly cells: number; readonly mostOwners: number };
-
-/** Strokes that got an error, and those that have no answer yet. */
-type Unanswered = { readonly errors: number; readonly waiting: number };
-
 /** The most important fact about a round. */
 export type CanvasHeadline =
-  | { readonly kind: 'lobby' | 'blank' | 'nobody-painted' | 'no-harm' }
+  | { readonly kind: 'lobby' | 'blank' }
   | { readonly kind: 'warm-up'; readonly promisedTwice: number }
   | { readonly kind: 'stopped'; readonly isAnyNodeRunning: boolean }
   | { readonly kind: 'partitioned'; readonly sides: number; readonly oneWay: OneWayCut | null }
@@ -39,17 +32,7 @@ export type CanvasHeadline =
   | ({ readonly kind: 'failing' } & Unanswered)
   | { readonly kind: 'cut-again'; readonly isMerging: boolean }
   | ({ readonly kind: 'healed' } & CatchUp)
-  | ({ readonly kind: 'disputed' } & Rivalry & Unanswered)
-  | ({ readonly kind: 'lost'; readonly strokes: number; readonly promisedTwice: number } & Unanswered)
-  | { readonly kind: 'unsettled'; readonly cells: number }
-  | {
-      readonly kind: 'errors' | 'waited';
-      readonly strokes: number;
-      /** Strokes that were stored although they got an error. */
-      readonly tookEffect: number;
-      /** The system's rule, and not luck, kept a cell from being promised twice. */
-      readonly isGuaranteed: boolean;
-    };
+  | RoundVerdict;
 
 /** What the wall and the console say about a round. Until the reveal, it does not say whose strokes are kept. */
 export function canvasHeadline(
@@ -128,31 +111,4 @@ function oneWayCutBetween(sides: readonly Side[], world: World): OneWayCut | nul
   if (one === undefined || other === undefined || sides.length > 2) return null;
   if (canHear(world, one.nodes, other.nodes)) return { listener: other.name, speaker: one.name };
   return canHear(world, other.nodes, one.nodes) ? { listener: one.name, speaker: other.name } : null;
-}
-
-function verdictOn(result: PictureResult, { now, plan }: Simulation): CanvasHeadline {
-  const { strokes, conflicts } = result;
-  if (strokes.length === 0) return { kind: 'nobody-painted' };
-  const harm = harmOf(result, now);
-  const twice = promisedTwice(strokes).size;
-  const unanswered = {
-    errors: strokes.filter(hasError).length,
-    waiting: strokes.filter(({ answer }) => answer === 'waiting').length,
-  };
-  if (harm?.kind === 'disputed')
-    return { kind: harm.kind, ...rivalryOf(conflicts.map(({ versions }) => versions)), ...unanswered };
-  if (harm?.kind === 'lost')
-    return { kind: harm.kind, strokes: harm.cases.length, promisedTwice: twice, ...unanswered };
-  if (twice > 0) return { kind: 'unsettled', cells: twice };
-  if (harm === null) return { kind: 'no-harm' };
-  return {
-    kind: harm.kind,
-    strokes: harm.cases.length,
-    tookEffect: strokes.filter((stroke) => hasError(stroke) && stroke.fate === 'kept').length,
-    isGuaranteed: preventsDoublePromise(plan),
-  };
-}
-
-function rivalryOf(owners: readonly (readonly unknown[])[]): Rivalry {
-  return { cells: owners.length, mostOwners: Math.max(...owners.map(({ length }) => length)) };
 }

@@ -3,7 +3,8 @@ import type { OperationRecord } from '../sim/operation.ts';
 import { authorOf, parseKey, type Picture } from './picture.ts';
 
 /** What a painter was told. `taken` is a correct answer. After `unknown`, the stroke may still take effect. */
-export type Answer = 'waiting' | 'yours' | 'taken' | 'failed' | 'unknown';
+export const ANSWERS = ['waiting', 'yours', 'taken', 'failed', 'unknown'] as const;
+export type Answer = (typeof ANSWERS)[number];
 
 export type Stroke = {
   readonly operation: OperationRecord;
@@ -70,6 +71,10 @@ export function hasWaited({ answer, waitedMs }: Pick<Stroke, 'answer' | 'waitedM
 /** It got no error, but had to wait or is still waiting. `now`: virtual time. */
 export function isDelayed(stroke: Stroke, now: number): boolean {
   return stroke.answer === 'waiting' ? now - stroke.operation.invoked > DELAY_MS : hasWaited(stroke);
+}
+
+export function longestWaitInSeconds(strokes: readonly { readonly waitedMs: number }[]): number {
+  return Math.round(Math.max(0, ...strokes.map(({ waitedMs }) => waitedMs)) / 1000);
 }
 
 /** For each cell that more than one painter was told is theirs, the strokes that were confirmed. */

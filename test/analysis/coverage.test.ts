@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { judgeScript } from '../../client/src/features/analysis/analysed-run.ts';
+import { judgeScript } from '../../shared/analysis/analysed-run.ts';
 import { scoreTables } from '../../client/src/features/report/tables.ts';
 import { CUT, GuidedRun, HEAL, request } from '../support/guided-run.ts';
 

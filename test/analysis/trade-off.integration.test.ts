@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { judgeScript } from '../../client/src/features/analysis/analysed-run.ts';
-import { NOTHING_PROMISED } from '../../client/src/features/analysis/targets.ts';
+import { judgeScript } from '../../shared/analysis/analysed-run.ts';
+import { NOTHING_PROMISED } from '../../shared/analysis/targets.ts';
 import { capEvidenceOf, tradeOffOf } from '../../shared/analysis/trade-off.ts';
 import { below, draw } from '../../shared/base/random.ts';
 import { CUT, GuidedRun, HEAL, request } from '../support/guided-run.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { operationRows, toCsv } from '../../client/src/features/analysis/csv.ts';
 import { revealFor } from '../../client/src/features/analysis/reveal.ts';
-import type { Script } from '../../client/src/features/analysis/analysed-run.ts';
+import type { Script } from '../../shared/analysis/analysed-run.ts';
 import { carryOut, type Order, type Report } from '../../client/src/features/analysis/orders.ts';
 import { pack, unpack } from '../../client/src/features/report/packed.ts';
 import { reportHtml } from '../../client/src/features/report/report.ts';

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { Script } from '../../client/src/features/analysis/analysed-run.ts';
+import type { Script } from '../../shared/analysis/analysed-run.ts';
 import { carryOut } from '../../client/src/features/analysis/orders.ts';
 import type { OtherRun, SystemRow } from '../../client/src/features/analysis/other-runs.ts';
 import { NO_CHANGE, type Change } from '../../shared/recording/what-if.ts';

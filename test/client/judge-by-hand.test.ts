@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { judgeScript } from '../../client/src/features/analysis/analysed-run.ts';
+import { judgeScript } from '../../shared/analysis/analysed-run.ts';
 import { compare, playOther } from '../../client/src/features/analysis/other-runs.ts';
 import { judgeWords } from '../../client/src/features/analysis/words.ts';
 import { NO_CHANGE } from '../../shared/recording/what-if.ts';

@@ -6,8 +6,8 @@ import { LiveJudge } from '../../client/src/features/analysis/live-judge.svelte.
 import { recordingText } from '../../shared/recording/recording-text.ts';
 import { Backfill } from '../../client/src/features/analysis/backfill.svelte.ts';
 import { LiveRun } from '../../client/src/features/analysis/live-run.ts';
-import { promisedIn, targetFieldsOf } from '../../client/src/features/analysis/targets.ts';
-import type { Script } from '../../client/src/features/analysis/analysed-run.ts';
+import { promisedIn, targetFieldsOf } from '../../shared/analysis/targets.ts';
+import type { Script } from '../../shared/analysis/analysed-run.ts';
 import { carryOut, type Order } from '../../client/src/features/analysis/orders.ts';
 import JudgePanel from '../../client/src/features/analysis/JudgePanel.svelte';
 import WhatIf from '../../client/src/features/analysis/WhatIf.svelte';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { promisedIn } from '../../client/src/features/analysis/targets.ts';
+import { promisedIn } from '../../shared/analysis/targets.ts';
 import type { Command } from '../../shared/engine/command.ts';
 import { Simulation } from '../../shared/engine/simulation.ts';
 import { readRecording } from '../../shared/recording/read.ts';

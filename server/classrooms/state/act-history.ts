@@ -109,6 +109,15 @@ export function lessonState(lesson: Lesson | null): {
 } {
   if (lesson === null) return { label: null, position: null };
   const { title, headline, term } = lesson.words;
-  const label = { id: lesson.id, title, headline, term: term?.name, roles: rolesOf(planOf(lesson)) };
+  const plan = planOf(lesson);
+  const label = {
+    id: lesson.id,
+    title,
+    headline,
+    term: term?.name,
+    definition: term?.definition,
+    takeaway: plan.slides.findLast(({ spec }) => spec.kind === 'summary')?.words.takeaway,
+    roles: rolesOf(plan),
+  };
   return { label, position: startOf(lesson) };
 }

@@ -1,5 +1,6 @@
 import type { Comparison, StrokeOutcomes } from '../../../shared/canvas/comparison.ts';
 import type { CellMerge } from '../../../shared/canvas/merge/model.ts';
+import type { RoundRecord } from '../../../shared/canvas/round-record.ts';
 import type { CanvasRound } from '../../../shared/canvas/round.ts';
 import type { Round } from '../../../shared/challenges/class/round.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
@@ -45,6 +46,9 @@ export type ActLesson = {
   readonly headline?: string;
   /** The name of its standard term. */
   readonly term?: string;
+  /** The term's definition, and the sentence of the summary slide. Missing up to release 0.5.0. */
+  readonly definition?: string;
+  readonly takeaway?: string;
   readonly roles: readonly NodeId[];
   /** Kept for replays once the act is over. */
   readonly captions?: Captions;
@@ -65,6 +69,8 @@ export type Act = {
   readonly canvas?: CanvasRound | undefined;
   readonly comparison?: Comparison | undefined;
   readonly strokeOutcomes?: StrokeOutcomes | undefined;
+  /** The rounds of its canvas. Missing if release 0.5.0 began the act. */
+  readonly rounds?: readonly RoundRecord[] | undefined;
   /** The latest merge of one of its pictures. */
   readonly cellMerge?: CellMerge | undefined;
   /** Its programming challenge, if it has had one; null once the teacher has ended it. */

@@ -71,6 +71,7 @@ function contentOf(state: ClassroomState): Version3 {
         canvas,
         comparison,
         strokeOutcomes,
+        rounds,
         cellMerge,
       }) => ({
         clusters: [...clusters],
@@ -81,6 +82,7 @@ function contentOf(state: ClassroomState): Version3 {
         ...(canvas === undefined ? {} : { canvas }),
         ...(comparison === undefined ? {} : { comparison }),
         ...(strokeOutcomes === undefined ? {} : { strokeOutcomes }),
+        ...(rounds === undefined ? {} : { rounds: [...rounds] }),
         ...(cellMerge === undefined ? {} : { cellMerge }),
         ...(label === null ? {} : { lesson: { ...label, roles: [...label.roles] } }),
         ...(challenge === undefined ? {} : { challenge }),

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { Comparison, StrokeOutcomes } from '../../../shared/canvas/comparison.ts';
 import { CellMerge } from '../../../shared/canvas/merge/model.ts';
+import { RoundRecord } from '../../../shared/canvas/round-record.ts';
 import { CanvasRound } from '../../../shared/canvas/round.ts';
 import { Round } from '../../../shared/challenges/class/round.ts';
 import { isName } from '../../../shared/base/table.ts';
@@ -74,6 +75,8 @@ const ActLesson = v.strictObject({
   title: v.string(),
   headline: v.optional(v.string()),
   term: v.optional(v.string()),
+  definition: v.optional(v.string()),
+  takeaway: v.optional(v.string()),
   roles: v.array(Node),
   captions: v.optional(Captions),
 });
@@ -91,6 +94,7 @@ const Version3 = v.strictObject({
         canvas: v.optional(CanvasRound),
         comparison: v.optional(Comparison),
         strokeOutcomes: v.optional(StrokeOutcomes),
+        rounds: v.optional(v.array(RoundRecord)),
         cellMerge: v.optional(CellMerge),
         challenge: v.nullish(Round),
       }),

@@ -1,3 +1,4 @@
+import type { Fate } from '../../../../shared/analysis/fates/model.ts';
 import type { Harm } from '../../../../shared/canvas/harm.ts';
 import type { Panel, Panels } from '../../../../shared/canvas/panels.ts';
 import { hasError, hasWaited, isDelayed, type Stroke } from '../../../../shared/canvas/strokes.ts';
@@ -80,15 +81,24 @@ function marksWhilePainting(
   });
 }
 
-/** A stroke that waited counts there, and also under its answer. */
 function totalsOf({ strokes }: Panel, twice: ReadonlySet<number>, now: number): Total[] {
   // Every stroke is on its way for an instant, which would make its row flicker.
-  const settled = strokes.filter((stroke) => stroke.answer !== 'waiting' || isDelayed(stroke, now));
+  return countStrokes(
+    strokes.filter((stroke) => stroke.answer !== 'waiting' || isDelayed(stroke, now)),
+    twice,
+  );
+}
+
+/** The figures for one side's strokes. A stroke that waited counts there, and also under its answer. */
+export function countStrokes(
+  strokes: readonly (Pick<Stroke, 'cell' | 'answer' | 'waitedMs'> & { readonly fate?: Fate })[],
+  twice: ReadonlySet<number>,
+): Total[] {
   const ownTwice = new Set(
     strokes.flatMap(({ cell, answer }) => (answer === 'yours' && twice.has(cell) ? cell : [])),
   );
   const totals: Total[] = [
-    ...byStatus(settled.map((stroke) => ({ ...stroke, waitedMs: 0 }))).map(({ status, strokes: alike }) => ({
+    ...byStatus(strokes.map((stroke) => ({ ...stroke, waitedMs: 0 }))).map(({ status, strokes: alike }) => ({
       kind: status,
       count: alike.length,
     })),

@@ -6,7 +6,7 @@
   import { engineOf } from '../../../../shared/engine/engines.ts';
   import { FaultList } from '../../moments/faults.ts';
   import type { Analysis } from './analysis.svelte.ts';
-  import type { Script } from './analysed-run.ts';
+  import type { Script } from '../../../../shared/analysis/analysed-run.ts';
   import { judgeWords as words } from './words.ts';
   import type { KeyMoment } from '../../moments/key-moments.ts';
   import type { Settings } from '../../net/http.ts';

@@ -6,8 +6,8 @@ import type { StableInterval } from '../../../../shared/checker/scorecard.ts';
 import type { Simulation } from '../../../../shared/engine/api.ts';
 import { Analysis, type Bench } from './analysis.svelte.ts';
 import type { LiveUpdate } from './live-run.ts';
-import { groupsIn } from './analysed-run.ts';
-import { targetsOf } from './targets.ts';
+import { groupsIn } from '../../../../shared/analysis/analysed-run.ts';
+import { targetsOf } from '../../../../shared/analysis/targets.ts';
 import { joinIntervals, Backfill } from './backfill.svelte.ts';
 
 /** Finding the damage of decisions by hand runs a copy of the cluster, on the thread that draws. */

@@ -10,7 +10,7 @@ import { CHAIN_START, decodeLine } from '../../../../shared/recording/codec.ts';
 import { readRecording } from '../../../../shared/recording/read.ts';
 import { endOf } from '../../../../shared/recording/recording.ts';
 import type { Change } from '../../../../shared/recording/what-if.ts';
-import { judgeScript, type AnalysisResult, type Script } from './analysed-run.ts';
+import { judgeScript, type AnalysisResult, type Script } from '../../../../shared/analysis/analysed-run.ts';
 import { LiveRun, type LiveUpdate } from './live-run.ts';
 import { compare, playOther, type OtherRun, type SystemRow } from './other-runs.ts';
 

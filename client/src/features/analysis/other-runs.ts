@@ -10,7 +10,12 @@ import type { Skipped } from '../../../../shared/recording/changed-run.ts';
 import type { Difference } from '../../../../shared/recording/first-difference.ts';
 import { NO_CHANGE, whatIf, type Change } from '../../../../shared/recording/what-if.ts';
 import type { OperationRecord } from '../../../../shared/sim/operation.ts';
-import { judgeScript, runOf, type AnalysisResult, type Script } from './analysed-run.ts';
+import {
+  judgeScript,
+  runOf,
+  type AnalysisResult,
+  type Script,
+} from '../../../../shared/analysis/analysed-run.ts';
 import { compareRuns, type Comparison } from './comparison.ts';
 import { verdictReasons } from './verdict-words.ts';
 

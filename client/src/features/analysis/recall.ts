@@ -1,9 +1,9 @@
 import { chaptersOf, type Chapter } from '../../../../shared/analysis/narrative/chapters.ts';
 import { endOf, type Recording } from '../../../../shared/recording/recording.ts';
-import type { AnalysisResult, Script } from './analysed-run.ts';
+import type { AnalysisResult, Script } from '../../../../shared/analysis/analysed-run.ts';
 import { openWorker } from './analysis.svelte.ts';
 import type { Order, Report } from './orders.ts';
-import { promisedIn } from './targets.ts';
+import { promisedIn } from '../../../../shared/analysis/targets.ts';
 
 /** The chapters of a recording, replayed in a worker. None if it cannot be replayed. */
 export async function recallChapters(text: string): Promise<Chapter[]> {

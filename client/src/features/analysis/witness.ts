@@ -1,7 +1,7 @@
 import { cutsOf } from '../../../../shared/analysis/observation.ts';
 import type { Timeline } from '../../../../shared/scene/timeline/model.ts';
 import { timelineOf } from '../../../../shared/scene/timeline/timeline.ts';
-import type { AnalysisResult } from './analysed-run.ts';
+import type { AnalysisResult } from '../../../../shared/analysis/analysed-run.ts';
 
 /** Draws the operations that the judge names as evidence. A single copy only explains a breach of linearizability. */
 export type DrawWitness = (ids: readonly string[], hasSingleCopy: boolean) => Timeline;

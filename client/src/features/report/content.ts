@@ -2,7 +2,7 @@ import type { Chapter } from '../../../../shared/analysis/narrative/chapters.ts'
 import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
 import type { RecordedLesson } from '../../../../shared/wire/recorded-lesson.ts';
 import type { Names } from '../analysis/csv.ts';
-import type { AnalysisResult, Script } from '../analysis/analysed-run.ts';
+import type { AnalysisResult, Script } from '../../../../shared/analysis/analysed-run.ts';
 import type { Packed } from './packed.ts';
 
 /** A picture as a data URL, with its text equivalent. Pixels of the page. */

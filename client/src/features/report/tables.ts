@@ -10,7 +10,7 @@ import { duration } from '../../text/format.ts';
 import { outcomeText } from '../../text/operations.ts';
 import { operationRows, type Names } from '../analysis/csv.ts';
 import { judgeWords as words } from '../analysis/words.ts';
-import type { AnalysisResult } from '../analysis/analysed-run.ts';
+import type { AnalysisResult } from '../../../../shared/analysis/analysed-run.ts';
 import { escape } from './escape.ts';
 import { reportWords } from './words.ts';
 

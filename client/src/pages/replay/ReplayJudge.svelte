@@ -16,7 +16,7 @@
   import type { Move } from '../../../../shared/sim/decision.ts';
   import { revealFor } from '../../features/analysis/reveal.ts';
   import { Analysis } from '../../features/analysis/analysis.svelte.ts';
-  import { promisedIn } from '../../features/analysis/targets.ts';
+  import { promisedIn } from '../../../../shared/analysis/targets.ts';
   import { recordingText } from '../../../../shared/recording/recording-text.ts';
   import { saveText } from '../../ui/download.ts';
   import { judgeWords as words } from '../../features/analysis/words.ts';

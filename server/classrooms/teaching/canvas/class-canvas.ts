@@ -17,6 +17,7 @@ import { Comparisons, type ComparisonDeps } from './comparisons.ts';
 import { DropOut } from './drop-out.ts';
 import { CellMerges } from './merge/cell-merges.ts';
 import { STROKE_REF_PREFIX } from './painters.ts';
+import { RoundRecorder } from './round-recorder.ts';
 import { systemChoiceQuestion } from './system-choice.ts';
 import { CLUSTER_STARTING, NOT_COMPARED, NOT_PAINTING, NO_CANVAS } from './refusals.ts';
 
@@ -39,6 +40,7 @@ export class ClassCanvas {
   readonly merges: CellMerges;
   readonly #deps: ClassCanvasDeps;
   readonly #pictures = new WeakMap<Cluster, ClusterPicture>();
+  readonly #recorder: RoundRecorder;
   readonly #reconciliation: BackgroundCheck;
 
   constructor(deps: ClassCanvasDeps) {
@@ -49,6 +51,10 @@ export class ClassCanvas {
     this.merges = new CellMerges({
       ...deps,
       rounds: this.rounds,
+      resultIn: (cluster, round) => this.pictureIn(cluster, round).result,
+    });
+    this.#recorder = new RoundRecorder({
+      history: deps.history,
       resultIn: (cluster, round) => this.pictureIn(cluster, round).result,
     });
     this.#reconciliation = new BackgroundCheck(deps.clock);
@@ -66,8 +72,10 @@ export class ClassCanvas {
     if (move === 'compare') this.comparisons.allowRetry();
     const result = await this.rounds.move(move, picture);
     await this.#logFailure(this.dropOut.finish());
-    for (const cluster of this.#deps.act.clusters)
+    for (const cluster of this.#deps.act.clusters) {
+      await this.#logFailure(this.#recorder.update(cluster, this.rounds.current ?? round));
       await this.#logFailure(this.merges.prepare(cluster, this.rounds.current ?? round));
+    }
     return result;
   }
 
@@ -111,6 +119,7 @@ export class ClassCanvas {
     if (round === null || cluster.ended) return;
     // Repeats a change of phase that the store refused.
     this.#reconciliation.runIfDue(now, () => this.#logFailure(this.rounds.reconcile()));
+    void this.#logFailure(this.#recorder.update(cluster, round));
     if (round.needsRestart === true) void this.#logFailure(this.dropOut.finish());
     if (round.phase === 'drop-out')
       void this.#logFailure(this.dropOut.keepPainting(round, this.pictureIn(cluster, round).painters));

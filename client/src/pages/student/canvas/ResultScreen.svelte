@@ -3,6 +3,7 @@
   import CanvasGrid from '../../../diagrams/canvas/CanvasGrid.svelte';
   import MarkIcon from '../../../diagrams/canvas/MarkIcon.svelte';
   import { byStatus, coloursOf, statusOf } from '../../../diagrams/canvas/marks.ts';
+  import { statusText, verdictOn } from '../../../features/canvas/own-result/result-text.ts';
   import { announce } from '../../../ui/announce.svelte.ts';
   import Sentence from '../../../ui/Sentence.svelte';
   import FreePlayQuestion from '../question/FreePlayQuestion.svelte';
@@ -10,7 +11,7 @@
   import { t } from './messages.ts';
   import { trackerOf } from './node/tracker-of.ts';
   import PredictionResult from './PredictionResult.svelte';
-  import { statusText, verdictOn, whyText } from './result-text.ts';
+  import { whyText } from './result-text.ts';
   import type { PhaseScreenProps } from './screen.ts';
 
   /** What became of this student's strokes, why, and how their prediction fared. */

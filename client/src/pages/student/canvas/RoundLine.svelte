@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { READY_SETUPS, readySetupOf } from '../../../../../shared/classroom/ready-setups.ts';
+  import { readySetupOf } from '../../../../../shared/classroom/ready-setups.ts';
+  import { roundTitle } from '../../../features/canvas/round-title.ts';
   import { clockTime, paceText, shortTitle } from '../../../text/format.ts';
   import { t } from './messages.ts';
   import type { PhaseScreenProps } from './screen.ts';
@@ -26,7 +27,7 @@
     {#if setup === null}
       <p lang="en">{shortTitle(system.title)}</p>
     {:else}
-      <p>{t('round', { number: READY_SETUPS.indexOf(setup) + 1, title: t(`round.${setup.id}`) })}</p>
+      <p>{roundTitle(setup.id)}</p>
     {/if}
     <p class={['phase', view.phase]}>{t(`phase.${view.phase}`)}</p>
   {/if}

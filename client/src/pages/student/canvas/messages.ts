@@ -2,10 +2,6 @@ import { defineMessages } from '../../../text/define-messages.ts';
 
 /** The canvas on a phone: painting, the prediction and the result. */
 export const t = defineMessages({
-  round: 'Round {number}: {title}',
-  'round.quorum-loss': 'Losing the quorum',
-  'round.split-brain': 'Split brain',
-  'round.merge': 'Merging a conflict',
   'phase.lobby': 'Lobby',
   'phase.warm-up': 'Warm-up',
   'phase.drop-out': 'Switching off',
@@ -68,36 +64,6 @@ export const t = defineMessages({
   'told.waited': 'You waited {seconds, number} s for an answer.',
   'told.taken': 'Taken: somebody else was first.',
   'told.yours': '{count, plural, one {# cell} other {# cells}} confirmed as yours.',
-
-  'verdict.lost':
-    'You were promised {promised, plural, one {# cell} other {# cells}}. You lost {count, number}.',
-  'verdict.conflicting':
-    'You were promised {promised, plural, one {# cell} other {# cells}}. Somebody else owns {count, number} too.',
-  'verdict.error.all': 'The system turned away your {count, plural, one {stroke} other {# strokes}}.',
-  'verdict.error.some': 'The system turned away {count, number} of your {total, number} strokes.',
-  'verdict.waited': 'You waited {seconds, number} s for an answer.',
-  'verdict.late': 'You got an error, but {count, plural, one {the stroke} other {# strokes}} took effect.',
-  'verdict.kept':
-    '{promised, plural, one {You were promised # cell. You kept it.} other {You were promised # cells. You kept them.}}',
-  'verdict.taken': '{total, plural, one {Your cell was} other {Your # cells were}} already taken.',
-  'verdict.none': 'You did not paint this round.',
-  'verdict.other': 'What became of your strokes',
-
-  'result.yours': '<b>{count, number} confirmed as yours.</b>',
-  'result.kept': '<b>{count, number} kept.</b>',
-  'result.kept.rivals': '<b>{count, number} kept.</b> Somebody in {groups} lost {rivals, number} to you.',
-  'result.lost': '<b>{count, number} lost.</b> No copy has {count, plural, one {it} other {them}} any more.',
-  'result.lost.rivals': '<b>{count, number} lost.</b> Somebody in {groups} was told “yours” too, and won.',
-  'result.conflicting': '<b>{count, number} disputed.</b> Several versions are stored.',
-  'result.conflicting.rivals':
-    '<b>{count, number} disputed.</b> Somebody in {groups} was told “yours” too. Both versions are stored.',
-  'result.error': '<b>{count, number} got an error.</b> You were promised nothing.',
-  'result.waited':
-    '<b>{count, number} waited up to {seconds, number} s:</b> {kept, number} kept, {taken, number} already taken.',
-  'result.taken': '<b>{count, number} already taken.</b> Somebody else was first.',
-  'result.late': '<b>{count, number} got an error, but took effect.</b>',
-  'result.unclear': '<b>{count, number} confirmed, but not found.</b>',
-  'result.waiting': '<b>{count, number} still waiting for an answer.</b>',
 
   'prediction.right': '<b>You predicted it:</b> “{answer}”.',
   'prediction.wrong': '<b>Not what you predicted.</b> The answer was “{answer}”.',

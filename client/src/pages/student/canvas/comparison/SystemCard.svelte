@@ -1,25 +1,19 @@
 <script lang="ts">
-  import type { OwnComparison, StrokeOutcome } from '../../../../../../shared/canvas/comparison.ts';
+  import type { OwnComparison } from '../../../../../../shared/canvas/comparison.ts';
   import CanvasGrid from '../../../../diagrams/canvas/CanvasGrid.svelte';
   import MarkIcon from '../../../../diagrams/canvas/MarkIcon.svelte';
   import { policyName } from '../../../../features/canvas/comparison/comparison-text.ts';
   import { t as comparisonText } from '../../../../features/canvas/comparison/messages.ts';
-  import { t } from './messages.ts';
+  import { outcomeLines } from '../../../../features/canvas/own-result/result-text.ts';
 
   /** One system's picture, and what it did with this student's strokes. It fits inside a button. */
   type Props = { readonly run: OwnComparison['runs'][number]; readonly size: number; readonly group: string };
   const { run, size, group }: Props = $props();
 
-  const HARMS: readonly StrokeOutcome[] = ['lost', 'conflicting', 'error', 'late', 'waited', 'unclear'];
   /** A card has room for this many outcomes, and shows the worst. */
   const OUTCOMES_SHOWN = 2;
 
-  const outcomes = $derived(
-    [...HARMS, 'kept' as const, 'taken' as const]
-      .map((outcome) => ({ outcome, count: run.strokes.filter((one) => one.outcome === outcome).length }))
-      .filter(({ count }) => count > 0)
-      .slice(0, OUTCOMES_SHOWN),
-  );
+  const outcomes = $derived(outcomeLines(run.strokes).slice(0, OUTCOMES_SHOWN));
 </script>
 
 <span class="summary">
@@ -35,9 +29,9 @@
   {/if}
   <span class="text">
     <strong>{policyName(run.system) ?? run.system}</strong>
-    {#each outcomes as { outcome, count } (outcome)}
-      <span class={['outcome', { harm: HARMS.includes(outcome), kept: outcome === 'kept' }]}
-        ><MarkIcon kind={outcome} /> {t(`outcome.${outcome}`, { count })}</span
+    {#each outcomes as { outcome, text, isHarm } (outcome)}
+      <span class={['outcome', { harm: isHarm, kept: outcome === 'kept' }]}
+        ><MarkIcon kind={outcome} /> {text}</span
       >
     {/each}
     <span class="sacrifice">{comparisonText(`sacrifice.${run.sacrifice ?? 'none'}`)}</span>

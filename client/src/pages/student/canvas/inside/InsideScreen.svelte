@@ -1,11 +1,12 @@
 <script lang="ts">
   import { authorOf, cellsIn } from '../../../../../../shared/canvas/picture.ts';
+  import { longestWaitInSeconds } from '../../../../../../shared/canvas/strokes.ts';
   import { formatList } from '../../../../text/lists.ts';
   import Button from '../../../../ui/Button.svelte';
   import Sentence from '../../../../ui/Sentence.svelte';
   import type { InsideProps } from '../../modes/mode.ts';
   import LeadershipNotice from '../node/LeadershipNotice.svelte';
-  import { longestWaitInSeconds, ownStrokesOf } from '../node/own-strokes.ts';
+  import { ownStrokesOf } from '../node/own-strokes.ts';
   import { roleOf } from '../node/role.ts';
   import { trackerOf } from '../node/tracker-of.ts';
   import RoundLine from '../RoundLine.svelte';

@@ -1,5 +1,11 @@
 import { authorOf, type Cells, type Picture } from '../../../../../../shared/canvas/picture.ts';
-import { hasError, isDelayed, strokesIn, type Answer } from '../../../../../../shared/canvas/strokes.ts';
+import {
+  hasError,
+  isDelayed,
+  longestWaitInSeconds,
+  strokesIn,
+  type Answer,
+} from '../../../../../../shared/canvas/strokes.ts';
 import type { OwnNodeView } from '../../own-node-view.ts';
 
 /** One of this student's strokes, as far as their node has told them. Times are virtual. */
@@ -52,10 +58,6 @@ export function ownStrokesOf(
       error: null,
     }));
   return [...recorded, ...unrecorded];
-}
-
-export function longestWaitInSeconds(strokes: readonly { readonly waitedMs: number }[]): number {
-  return Math.round(Math.max(0, ...strokes.map(({ waitedMs }) => waitedMs)) / 1000);
 }
 
 /** The cells that were promised to this painter, but in which the node now holds somebody else's stroke. */

@@ -20,6 +20,7 @@ import type { ClassroomDeps } from './classroom-deps.ts';
 import { LegacyLessonAdapter } from './legacy/lesson-adapter.ts';
 import type { StoredClassroom } from './state/stored-classroom.ts';
 import { ClassCanvas } from './teaching/canvas/class-canvas.ts';
+import { STROKE_REF_PREFIX } from './teaching/canvas/painters.ts';
 import { ClassChallenge } from './teaching/class-challenge.ts';
 import { Goals } from './teaching/goals.ts';
 import { Grader } from './teaching/grader.ts';
@@ -201,7 +202,13 @@ export class Classroom {
 
   #onApplied(seated: SeatedCluster, entries: readonly Entry[]): void {
     this.#activities.applied(seated.cluster, entries);
-    if (entries.some(({ command }) => command.kind !== 'horizon')) this.#screens.clusterChanged(seated);
+    // A stroke changes no view: phones, consoles and walls all compute its outcome themselves.
+    if (
+      entries.some(
+        ({ command, ref }) => command.kind !== 'horizon' && ref?.startsWith(STROKE_REF_PREFIX) !== true,
+      )
+    )
+      this.#screens.clusterChanged(seated);
     const urgent = entries.filter(({ command }) => URGENT.has(command.kind));
     if (urgent.some(({ ref }) => !isLessonRef(ref))) this.#screens.publishCluster(seated);
     else if (urgent.length > 0) this.#screens.publishSoon(seated);

@@ -2,6 +2,7 @@ import type { Command, Entry } from '../../shared/engine/command.ts';
 import type { NodeId, OperationRequest } from '../../shared/sim/operation.ts';
 import { kindsByHand } from '../../shared/systems/system.ts';
 import type { ClientPayload } from '../../shared/wire/events.ts';
+import { isCanvas } from '../../shared/workloads/canvas.ts';
 import { newSecret } from '../base/secrets.ts';
 import { readText } from '../stores/read-text.ts';
 import type { ClusterHost, ClusterDeps } from './cluster-deps.ts';
@@ -79,6 +80,7 @@ export class Cluster {
       run: this.run,
       heard: opened.heard,
       clock,
+      classSize: () => host.classSize(),
       summaryOf: (person, node) => host.summaryOf(person, node),
     });
     this.presence = new Presence(this.sequencer, clock, settings, opened.stopped);
@@ -223,8 +225,9 @@ export class Cluster {
     this.decisions?.tick(now, !simulation.class.held && health.kind === 'well');
     this.#pacer.tick();
     this.bots.tick();
-    this.#feeds.flush(this.#host.classSize());
-    if (count % 2 === 0) this.subscribers.tick(now);
+    // Students watch the wall for their strokes, whereas other pictures hide the gaps behind their animation.
+    if (count % 2 === 0 || isCanvas(simulation.header)) this.subscribers.tick(now);
+    this.#feeds.flush();
     this.#host.ticked(now);
   }
 }

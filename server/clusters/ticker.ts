@@ -11,7 +11,7 @@ export interface TickTarget {
 }
 
 /** Each tick advances virtual time and flushes half of the feeds, so each student gets ten frames a second. */
-const TICK_MS = 50;
+export const TICK_MS = 50;
 
 /** Ticks while anyone is connected, and stops `idleAfterMs` after the last one leaves. */
 export class Ticker {

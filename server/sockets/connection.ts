@@ -2,6 +2,7 @@ import type { Socket } from 'socket.io';
 import type { ServerEventName, ServerPayload } from '../../shared/wire/events.ts';
 import type { GoneReason } from '../clusters/seats/connection.ts';
 import type { Clock } from '../base/clock.ts';
+import { FrameCompressor } from './frame-compressor.ts';
 import type { SocketGauge } from './gauge.ts';
 import type { ClientConnection } from './visitor.ts';
 import { isBatching, sendBatch } from './write-batching.ts';
@@ -26,6 +27,8 @@ export class SocketConnection implements ClientConnection {
   readonly #clock: Clock;
   readonly #gauge: SocketGauge;
   readonly #mayShow: () => boolean;
+  /** Null unless the browser has asked for compressed frames. */
+  readonly #frameCompressor: FrameCompressor | null;
   #ended = false;
   #congestedSince: number | null = null;
   #flooded = false;
@@ -36,6 +39,7 @@ export class SocketConnection implements ClientConnection {
     this.#clock = clock;
     this.#gauge = gauge;
     this.#mayShow = mayShow;
+    this.#frameCompressor = socket.handshake.query['frames'] === 'compressed' ? new FrameCompressor() : null;
   }
 
   get open(): boolean {
@@ -63,7 +67,9 @@ export class SocketConnection implements ClientConnection {
   send<E extends ServerEventName>(event: E, payload: ServerPayload<E>): void {
     // `gone` is always sent, because it makes the browser reconnect to the class's owner.
     if (!this.open || (event !== 'gone' && !this.#mayShow())) return;
-    this.#socket.emit<ServerEventName>(event, payload);
+    if (event === 'frame' && this.#frameCompressor !== null)
+      this.#socket.emit('frame', this.#frameCompressor.compress(payload as ServerPayload<'frame'>));
+    else this.#socket.emit<ServerEventName>(event, payload);
     this.#gauge.sent(event);
   }
 

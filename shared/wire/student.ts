@@ -125,7 +125,7 @@ export const STUDENT_EVENTS = {
         /** Asks for a `digest` after these inputs. */
         report: v.boolean(),
       }),
-      text: "The inputs of the student's own node since the last frame, in the flat encoding (see below).",
+      text: "The inputs of the student's own node since the last frame, in the flat encoding (see below). If the connection's query has `frames=compressed`, the payload is a string instead, which `frameDecompressor` in `shared/wire/compressed-frames.ts` turns into this object's JSON.",
     },
     operation: {
       roles: ['student'],

@@ -45,7 +45,7 @@ export function measureClassroom(
     const room = await server.openClass({ system, nodes: students });
     const instructor = await server.openConsole(room);
     const emptyKb = server.memoryKb();
-    const joinMs = await crowd.do('join', server.url, room.code, students);
+    const joinMs = await crowd.do('join', server.url, room.code, students, 'plain');
     await crowd.do('openScreens', server.url, room.code, SCREENS);
     const memoryKb = (server.memoryKb() - emptyKb) / students;
     const pauses: number[] = [];

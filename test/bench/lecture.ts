@@ -2,6 +2,7 @@ import { median, monotonicMs, percentile, row } from './measure.ts';
 import type { Bench, Row } from './report.ts';
 import { measureBare, type Bare } from './support/bare.ts';
 import type { Crowd } from './support/crowd.ts';
+import { markPhase } from './support/profile.ts';
 import { withServer, type Server } from './support/server.ts';
 import { openLesson } from './support/teacher.ts';
 
@@ -9,7 +10,7 @@ const STUDENTS = 1000;
 /** etcd, whose heartbeats make it the busiest system. */
 const LESSON = '01-who-may-write';
 /** Bare Socket.IO alone varies by half between runs, so each run is compared with a baseline taken just before it. */
-const RUNS = 3;
+const RUNS = Number(process.env['RUNS'] ?? 3);
 
 export const lecture: Bench = {
   name: 'lecture',
@@ -37,10 +38,12 @@ async function measure(server: Server, crowd: Crowd, bare: Bare): Promise<Row[]>
   const { code, teacher } = await openLesson(server, crowd, LESSON);
   const emptyKb = server.memoryKb();
   const emptyCpuMs = server.cpuMs;
+  markPhase('join');
   const joinMs = await crowd.do('join', server.url, code, STUDENTS);
   const joinCpuMs = server.cpuMs - emptyCpuMs;
   const joinedKb = server.memoryKb() - emptyKb;
 
+  markPhase('lesson');
   const began = { characters: await server.sentCharacters(), at: monotonicMs(), cpuMs: server.cpuMs };
   const steps: number[] = [];
   const votes: number[] = [];
@@ -54,6 +57,7 @@ async function measure(server: Server, crowd: Crowd, bare: Bare): Promise<Row[]>
   const characters = (await server.sentCharacters()) - began.characters;
   const peakKb = server.memoryKb('VmHWM') - emptyKb;
 
+  markPhase('restart');
   await server.kill();
   const returns = await crowd.delays('seat', STUDENTS, () => server.start());
   const restartCpuMs = server.cpuMs;

@@ -1,7 +1,7 @@
 import { acts } from './acts.ts';
 import { arrivals } from './arrivals.ts';
 import { boxOffice } from './box-office.ts';
-import { canvas } from './canvas.ts';
+import { canvas } from './canvas/bench.ts';
 import { challenges } from './challenges.ts';
 import { checker } from './checker.ts';
 import { checkpoints } from './checkpoints.ts';

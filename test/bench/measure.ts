@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import type { Row } from './report.ts';
 
 /** The value below which a share of the sorted samples lies: 0.99 for the 99th percentile. */
@@ -17,6 +18,13 @@ export function timed(work: () => void): { readonly wall: number; readonly proce
   work();
   const { user, system } = process.cpuUsage(before);
   return { wall: performance.now() - start, processor: (user + system) / 1000 };
+}
+
+/** The CPU time of all of a process's threads so far, in milliseconds. Linux only. */
+export function cpuMsOf(pid: number | undefined): number {
+  const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
+  const [user = NaN, system = NaN] = stat.slice(stat.lastIndexOf(')')).split(' ').slice(12, 14).map(Number);
+  return (user + system) * 10;
 }
 
 /** The machine's monotonic clock, which all its processes share. */

@@ -8,7 +8,14 @@ function open() {
     congested: false,
     send: (event: string, payload: { report: boolean }) => void (event === 'frame' && frames.push(payload)),
   };
-  const source = { run: 'run', now: 0, nodeDigest: () => 'digest', sendSeat: () => undefined };
+  const source = {
+    run: 'run',
+    now: 0,
+    reportEveryMs: 5000,
+    openRequests: 0,
+    nodeDigest: () => 'digest',
+    sendSeat: () => undefined,
+  };
   const feed = new Feed(source, 0, 1000);
   const flush = (at: number): void => {
     source.now = at;

@@ -1,8 +1,14 @@
 import type { Socket } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { expandDeltas } from '../../client/src/net/classroom-deltas.ts';
+import { expandEvents } from '../../client/src/net/expand-events.ts';
 import { openClass, startApp, until } from '../support/app.ts';
-import { connectInstructor, join, newRef, type BrowserLine } from '../support/browser-line.ts';
+import {
+  connectInstructor,
+  connectStudent,
+  join,
+  newRef,
+  type BrowserLine,
+} from '../support/browser-line.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -11,7 +17,7 @@ const FORM = { system: 'etcd', nodes: 3 };
 /** The `classroom` events that a page makes of what a connection has received. */
 function classroomsOf(line: BrowserLine): unknown[] {
   const classrooms: unknown[] = [];
-  const receive = expandDeltas(
+  const receive = expandEvents(
     (event, payload) => event === 'classroom' && classrooms.push(payload),
     () => expect.unreachable('a delta does not fit'),
   );
@@ -43,11 +49,31 @@ test('a console that asks for deltas sees the same classroom as one that does no
   expect(bytesOf(current.all('classroom-delta'))).toBeLessThan(bytesOf(old.all('classroom')) / 2);
 });
 
+test('frames are compressed only for a phone that asks for it', async () => {
+  const { url } = await startApp();
+  const { code } = await openClass(url, FORM);
+  const { line: old, token } = await join(url, code);
+  expect(await old.next('frame')).toMatchObject({ inputs: expect.any(Array) });
+  const current = await connectStudent(url, code, token, null, {
+    query: { room: code, frames: 'compressed' },
+  });
+  await until('two frames', () => current.all('frame').length >= 2);
+  const frames = [];
+  const receive = expandEvents(
+    (_, frame) => frames.push(frame),
+    () => expect.unreachable('a frame does not fit'),
+  );
+  for (const frame of current.all('frame')) receive('frame', frame);
+
+  expect(current.all('frame')[1]).toEqual(expect.any(String));
+  expect(frames[1]).toMatchObject({ run: current.all('seat')[0].run, inputs: expect.any(Array) });
+});
+
 test('a page asks for the full state if a delta does not fit', () => {
   const error = vi.spyOn(console, 'error').mockImplementation(() => undefined);
   onTestFinished(() => error.mockRestore());
   const [onEvent, resync] = [vi.fn(), vi.fn()];
-  expandDeltas(onEvent, resync)('classroom-delta', { delta: { is: 'members', set: { act: 2 } } });
+  expandEvents(onEvent, resync)('classroom-delta', { delta: { is: 'members', set: { act: 2 } } });
   expect(onEvent).not.toHaveBeenCalled();
   expect(resync).toHaveBeenCalledOnce();
 });

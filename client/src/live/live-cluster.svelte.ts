@@ -265,9 +265,11 @@ export class LiveCluster {
     // On a slow machine, a large cluster gives up frames rather than fall ever further behind.
     const deadline = this.#clock() + Math.max(WORK_MS, isLarge(live.simulation.world) ? 0.6 * elapsed : 0);
     const playback = this.#playback(live);
-    const target = this.catchingUp
-      ? live.ceiling
-      : Math.max(nextShownTime(playback, elapsed), live.commandDue(playback));
+    // The canvas animates no messages, so a buffer would only delay its strokes.
+    const target =
+      this.catchingUp || isCanvas(live.simulation.header)
+        ? live.ceiling
+        : Math.max(nextShownTime(playback, elapsed), live.commandDue(playback));
     const isDone = live.advance(Math.floor(target), () => this.#clock() > deadline);
     this.#shown = isDone ? target : live.simulation.now;
   }

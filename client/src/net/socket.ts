@@ -1,7 +1,7 @@
 import { io, type Socket } from 'socket.io-client';
 import { CONNECTION_REFUSALS, type ConnectionRefusal } from '../../../shared/wire/refusals.ts';
 import type { Hello, ServerPayload } from '../../../shared/wire/events.ts';
-import { expandDeltas } from './classroom-deltas.ts';
+import { expandEvents } from './expand-events.ts';
 import type { ConnectionStatus } from './status.ts';
 import { onPageResume } from './page-resume.ts';
 import type { ClassSocket } from './transport.ts';
@@ -36,7 +36,7 @@ export class ReconnectingSocket implements ClassSocket {
       // A socket that is closed and reopened must not reuse a cached manager.
       forceNew: true,
       // Our pages need neither the `lesson` event, since they follow the slides, nor the whole `classroom` each time.
-      query: { room, lessons: 'slides', classroom: 'deltas', refusals: 'reasons' },
+      query: { room, lessons: 'slides', classroom: 'deltas', frames: 'compressed', refusals: 'reasons' },
       auth: (sendAuth) =>
         void Promise.resolve(hello()).then((greeting) =>
           greeting === null
@@ -58,7 +58,7 @@ export class ReconnectingSocket implements ClassSocket {
     this.#socket.on('disconnect', (reason) => this.#onDisconnect(reason));
     this.#socket.on('connect_error', (error) => this.#onConnectError(error));
     this.#socket.io.on('reconnect_attempt', () => setTimeout(() => this.#watchHandshake()));
-    this.#socket.onAny(expandDeltas(onEvent, () => this.reconnect()));
+    this.#socket.onAny(expandEvents(onEvent, () => this.reconnect()));
     this.#stopWatching = onPageResume((absence) => this.#onPageResume(absence));
   }
 

@@ -15,9 +15,6 @@ const RETAINED_INPUTS = 1000;
 const RETENTION_MS = 10_000;
 /** The interval between frames when time passes but the node has no inputs. */
 const IDLE_FRAME_MS = 1000;
-/** For this long after a request, its node's frames are not delayed, so that the outcome arrives promptly. */
-const PROMPT_MS = 1000;
-const REPORT_EVERY_MS = 5000;
 /** A digest report later than this indicates a bad connection or a slow phone. */
 const LATE_MS = 2500;
 
@@ -25,6 +22,10 @@ const LATE_MS = 2500;
 export interface FeedSource {
   readonly run: string;
   readonly now: number;
+  /** Real milliseconds between two digest reports. */
+  readonly reportEveryMs: number;
+  /** How many of the node's requests have no outcome yet. */
+  readonly openRequests: number;
   nodeDigest(): string;
   /** Sends the node's full state. */
   sendSeat(connection: Connection): void;
@@ -46,8 +47,9 @@ export class Feed {
   #expectedDigest: { readonly inputs: number; readonly digest: string; readonly at: number } | null = null;
   /** The browser has missed inputs and needs the full state. */
   #behind = false;
+  /** The requests that were open at the last frame, and those that the node has received since. */
+  #requests = 0;
   #hasNewRequest = false;
-  #promptUntil = -Infinity;
 
   constructor(source: FeedSource, inputs: number, firstReportAt: number) {
     this.#source = source;
@@ -58,7 +60,19 @@ export class Feed {
   take(input: SeatInput): void {
     flatten(input, this.#pending);
     this.#count++;
-    if (input.input.kind === 'operation') this.#hasNewRequest = true;
+    if (input.input.kind !== 'operation') return;
+    this.#hasNewRequest = true;
+    this.#requests++;
+  }
+
+  /** Whether the browser has yet to learn the outcome of a request. */
+  get awaitsOutcome(): boolean {
+    return this.#requests > 0;
+  }
+
+  /** Whether a request has begun or ended since the last frame. Its student should see that without delay. */
+  get hasRequestNews(): boolean {
+    return this.#hasNewRequest || this.#source.openRequests < this.#requests;
   }
 
   /** Attaches a browser and sends it the inputs that it missed or, failing that, the full state. */
@@ -108,26 +122,28 @@ export class Feed {
     this.#lastSentTime = this.#source.now;
   }
 
-  /** Sends the inputs since the last frame, unless that was less than `gapMs` ago. */
-  flush(realNow: number, gapMs = 0): void {
+  /** Sends the inputs since the last frame, unless that was less than `gapMs` ago. Returns whether it sent anything. */
+  flush(realNow: number, gapMs = 0): boolean {
     if (this.#connection === null) {
       if (this.#count > 0) this.#retainPending(realNow);
-      return;
+      return false;
     }
-    if (this.#hasNewRequest) this.#promptUntil = realNow + PROMPT_MS;
-    this.#hasNewRequest = false;
-    if (!this.#behind && realNow - this.#sentAt < gapMs && realNow >= this.#promptUntil) return;
+    if (!this.#behind && realNow - this.#sentAt < gapMs) return false;
+    const timePassed = this.#source.now > this.#lastSentTime && realNow - this.#sentAt >= IDLE_FRAME_MS;
     if (this.#connection.congested) {
       this.#behind = true;
       this.#retainPending(realNow);
-      return;
+      return false;
     }
-    if (this.#behind) return this.sendWhole(realNow);
-    const timePassed = this.#source.now > this.#lastSentTime && realNow - this.#sentAt >= IDLE_FRAME_MS;
-    if (this.#count === 0 && !timePassed) return;
+    if (this.#behind) {
+      this.sendWhole(realNow);
+      return true;
+    }
+    if (this.#count === 0 && !timePassed) return false;
     const [before, flat] = [this.#before, this.#pending];
     this.#retainPending(realNow);
     this.#emit(before, flat, realNow);
+    return true;
   }
 
   /** Whether the browser's digest matches; undefined if this digest was not requested. */
@@ -141,7 +157,7 @@ export class Feed {
   #emit(before: number, inputs: readonly unknown[], realNow: number): void {
     const report = realNow >= this.#reportAt;
     if (report) {
-      this.#reportAt = realNow + REPORT_EVERY_MS;
+      this.#reportAt = realNow + this.#source.reportEveryMs;
       this.#expectedDigest = { inputs: this.#before, digest: this.#source.nodeDigest(), at: realNow };
     }
     const { run, now } = this.#source;
@@ -158,6 +174,8 @@ export class Feed {
       this.#before += this.#count;
       this.#pending = [];
       this.#count = 0;
+      this.#hasNewRequest = false;
+      if (this.#requests > 0) this.#requests = this.#source.openRequests;
     }
     let dropped = 0;
     for (const { at, count } of this.#sent) {

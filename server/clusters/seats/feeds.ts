@@ -1,8 +1,11 @@
+import { streamSeed } from '../../../shared/base/random.ts';
 import type { Simulation, PackedSeat } from '../../../shared/engine/api.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { SeatInput } from '../../../shared/sim/timeline.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { Clock } from '../../base/clock.ts';
+import { TICK_MS } from '../ticker.ts';
+import { cadenceFor, REPORT_EVERY_MIN_MS } from './cadence.ts';
 import type { Connection, PersonId } from './connection.ts';
 import { Feed } from './feed.ts';
 
@@ -24,8 +27,6 @@ export function seatOf({ world }: Simulation, heard: HeardTable, node: NodeId): 
 
 /** Time spent sending per tick, after which incoming messages are handled. */
 const BUDGET_MS = 15;
-/** A frame costs about the same however many inputs it has, so a class of more than 200 gets fewer and larger ones. */
-const CLASS_FRAMES_PER_SECOND = 2000;
 /** Simulating a large cluster leaves less time for frames. */
 const LARGE_CLUSTER = { nodes: 200, gapMs: 250 };
 
@@ -34,6 +35,8 @@ export interface FeedsDeps {
   readonly run: string;
   readonly heard: HeardTable;
   readonly clock: Clock;
+  /** The students in all clusters of the class. */
+  readonly classSize: () => number;
   readonly summaryOf: (person: PersonId, node: NodeId) => ServerPayload<'class'>;
 }
 
@@ -44,13 +47,17 @@ export class Feeds {
   readonly #heard: HeardTable;
   readonly #clock: Clock;
   readonly #summaryOf: FeedsDeps['summaryOf'];
+  readonly #classSize: () => number;
   readonly #feeds = new Map<PersonId, Feed>();
   readonly #byNode = new Map<NodeId, readonly Feed[]>();
+  /** The feeds whose students are waiting for the outcome of a request. */
+  readonly #waiting = new Set<Feed>();
   /** Round-robin position of the next feed to flush. */
   #cursor = this.#feeds.values();
   #count = 0;
 
-  constructor({ simulation, run, heard, clock, summaryOf }: FeedsDeps) {
+  constructor({ simulation, run, heard, clock, classSize, summaryOf }: FeedsDeps) {
+    this.#classSize = classSize;
     this.#simulation = simulation;
     this.#run = run;
     this.#heard = heard;
@@ -59,7 +66,11 @@ export class Feeds {
     simulation.world.onInput = (node, input) => {
       noteHeard(heard, node, input);
       const feeds = this.#byNode.get(node);
-      if (feeds !== undefined) for (const feed of feeds) feed.take(input);
+      if (feeds === undefined) return;
+      for (const feed of feeds) {
+        feed.take(input);
+        if (input.input.kind === 'operation') this.#waiting.add(feed);
+      }
     };
   }
 
@@ -75,20 +86,24 @@ export class Feeds {
   open(person: PersonId, node: NodeId, realNow: number): Feed {
     const existing = this.#feeds.get(person);
     if (existing !== undefined) return existing;
-    // Staggered: computing 300 digests at once would stall the process.
-    const firstReportAt = realNow + 1000 + (this.#count++ % 40) * 100;
-    const simulation = this.#simulation;
+    const [simulation, classSize] = [this.#simulation, this.#classSize];
     const feed = new Feed(
       {
         run: this.#run,
         get now() {
           return simulation.now;
         },
+        get reportEveryMs() {
+          return cadenceFor(classSize()).reportEveryMs;
+        },
+        get openRequests() {
+          return simulation.world.node(node).pending.length;
+        },
         nodeDigest: () => simulation.world.nodeDigest(node),
         sendSeat: (connection) => this.#sendSeat(person, node, connection),
       },
       simulation.world.node(node).inputs,
-      firstReportAt,
+      realNow + this.#firstReportDelay(person),
     );
     this.#feeds.set(person, feed);
     this.#byNode.set(node, [...(this.#byNode.get(node) ?? []), feed]);
@@ -103,27 +118,44 @@ export class Feeds {
   drop(person: PersonId, node: NodeId): void {
     const feed = this.#feeds.get(person);
     this.#feeds.delete(person);
+    if (feed !== undefined) this.#waiting.delete(feed);
     this.#byNode.set(node, this.#byNode.get(node)?.filter((other) => other !== feed) ?? []);
   }
 
   /**
-   * Flushes half of the feeds, or as many as the budget allows; the next call continues with the rest. Under load,
-   * frames become fewer and larger. `classSize`: the students in all clusters of the class.
+   * Call it on each tick. Sends news of students' own requests, and then visits half of the feeds in turn. It stops at
+   * the tick's share of the frames, or when the budget is spent; the next call continues from there.
    */
-  flush(classSize: number): void {
+  flush(): void {
+    this.#flushWaiting();
     const isLarge = this.#simulation.header.nodes.length > LARGE_CLUSTER.nodes;
-    const gapMs = Math.max((1000 * classSize) / CLASS_FRAMES_PER_SECOND, isLarge ? LARGE_CLUSTER.gapMs : 0);
+    const gapMs = Math.max(cadenceFor(this.#classSize()).frameGapMs, isLarge ? LARGE_CLUSTER.gapMs : 0);
+    let frames = Math.ceil((this.#feeds.size * TICK_MS) / Math.max(TICK_MS, gapMs));
     const deadline = this.#clock.now() + BUDGET_MS;
-    for (let left = Math.ceil(this.#feeds.size / 2); left > 0; left--) {
+    for (let left = Math.ceil(this.#feeds.size / 2); left > 0 && frames > 0; left--) {
       const now = this.#clock.now();
       if (now > deadline) return;
-      this.#next()?.flush(now, gapMs);
+      if (this.#next()?.flush(now, gapMs) === true) frames--;
     }
   }
 
   flushAll(): void {
     const now = this.#clock.now();
     for (const feed of this.#feeds.values()) feed.flush(now);
+  }
+
+  #flushWaiting(): void {
+    const now = this.#clock.now();
+    for (const feed of this.#waiting) {
+      if (feed.hasRequestNews) feed.flush(now);
+      if (!feed.awaitsOutcome) this.#waiting.delete(feed);
+    }
+  }
+
+  /** Staggered, within the cluster and across a large class: computing all digests at once would stall the process. */
+  #firstReportDelay(person: PersonId): number {
+    const spreadMs = Math.round(cadenceFor(this.#classSize()).reportEveryMs - REPORT_EVERY_MIN_MS);
+    return 1000 + (this.#count++ % 40) * 100 + (streamSeed(0, person) % (spreadMs + 1));
   }
 
   #next(): Feed | undefined {

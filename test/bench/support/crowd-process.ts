@@ -20,6 +20,7 @@ export type Sighting = 'seat' | 'class' | 'step' | 'grade' | 'cut';
 export type Orders = typeof ORDERS;
 
 type Client = Socket<ServerToClient, ClientToServer>;
+type Frames = 'compressed' | 'plain';
 type Classroom = ServerPayload<'classroom'>;
 type Phone = {
   readonly client: Client;
@@ -27,8 +28,11 @@ type Phone = {
   group: string | null;
   painting: ServerPayload<'painting'>['painting'] | null;
 };
-/** `sentAt`: by the system clock, which a page can read too. */
-type Stroke = {
+/** The group of each student. */
+export type Groups = readonly (string | null)[];
+/** `student`: an index. `sentAt`: by the system clock, which a page can read too. */
+export type Stroke = {
+  readonly student: number;
   readonly group: string | null;
   readonly cell: number;
   readonly sentAt: number;
@@ -36,26 +40,53 @@ type Stroke = {
 };
 
 const phones: Phone[] = [];
+const bareClients: Socket[] = [];
 const screens: { readonly client: Client; classroom: Classroom | null }[] = [];
 /** When each client first saw something since the last `watch`. */
 const sightings = new Map<Sighting, Map<object, number>>();
 let onSighting = (): void => undefined;
 /** How long each decision took to be acknowledged. */
 const decisionRoundTrips: number[] = [];
+let lastTraffic = { at: 0, bytes: [] as number[] };
 const counts = { inputs: 0, frames: 0 };
 
 const ORDERS = {
-  /** Milliseconds until all of them have their node. They connect at the same moment. */
-  async join(url: string, code: string, students: number): Promise<number> {
+  /** Milliseconds until all of them have their node. They connect at the same moment. Only plain frames are read. */
+  async join(url: string, code: string, students: number, frames: Frames = 'compressed'): Promise<number> {
     const begin = monotonicMs();
-    await Promise.all(Array.from({ length: students }, () => joinStudent(url, code)));
+    await Promise.all(Array.from({ length: students }, () => joinStudent(url, code, frames)));
     return monotonicMs() - begin;
   },
 
   async joinBare(url: string, clients: number): Promise<number> {
     const begin = monotonicMs();
-    await Promise.all(Array.from({ length: clients }, () => joinBare(url)));
+    await Promise.all(Array.from({ length: clients }, () => joinBare(url, null)));
     return monotonicMs() - begin;
+  },
+
+  async joinBareRooms(url: string, rooms: Groups): Promise<void> {
+    await Promise.all(rooms.map((room) => joinBare(url, room)));
+  },
+
+  /** The bare server's clients send these strokes with their original timing. */
+  async repeatStrokes(strokes: readonly Stroke[]): Promise<void> {
+    const start = Math.min(...strokes.map(({ sentAt }) => sentAt));
+    await Promise.all(
+      strokes.map(async ({ student, cell, sentAt }) => {
+        await sleep(sentAt - start);
+        await bareClients[student]?.emitWithAck('paint', { picture: 1, cell, student });
+      }),
+    );
+  },
+
+  groups: (): Groups => phones.map(({ group }) => group),
+
+  /** What each student has received since the last call, with WebSocket's framing. */
+  bytesPerSecond(): number[] {
+    const before = lastTraffic;
+    lastTraffic = { at: monotonicMs(), bytes: phones.map(({ client }) => bytesReadBy(client)) };
+    const seconds = (lastTraffic.at - before.at) / 1000;
+    return lastTraffic.bytes.map((bytes, i) => (bytes - (before.bytes[i] ?? 0)) / seconds);
   },
 
   async openScreens(url: string, code: string, count: number): Promise<void> {
@@ -138,7 +169,7 @@ const ORDERS = {
         const sentAt = Date.now();
         const answer = await client.emitWithAck('paint', { picture: picture.number, cell });
         if (!answer.ok) throw new Error(`a stroke was refused: ${answer.message}`);
-        return { group, cell, sentAt, roundTripMs: Date.now() - sentAt };
+        return { student: i, group, cell, sentAt, roundTripMs: Date.now() - sentAt };
       });
     });
     return Promise.all(strokes);
@@ -183,12 +214,17 @@ function see(kind: Sighting, client: object): void {
   onSighting();
 }
 
-async function joinStudent(url: string, code: string): Promise<void> {
+function bytesReadBy(client: Client): number {
+  return (client.io.engine.transport as unknown as { ws: { _socket: { bytesRead: number } } }).ws._socket
+    .bytesRead;
+}
+
+async function joinStudent(url: string, code: string, frames: Frames): Promise<void> {
   let token: string | null = null;
   const client: Client = io(url, {
     transports: ['websocket'],
     forceNew: true,
-    query: { room: code },
+    query: { room: code, frames },
     auth: (give) => give({ wire: WIRE_VERSION, role: 'student', token, resume: null }),
     // The page's settings.
     reconnectionDelay: 400,
@@ -201,6 +237,7 @@ async function joinStudent(url: string, code: string): Promise<void> {
   client.on('seat', (seat) => (phone.group = seat.class.group));
   client.on('painting', ({ painting }) => (phone.painting = painting));
   client.on('frame', (frame) => {
+    if (frames === 'compressed') return;
     counts.frames++;
     counts.inputs += countInputs(frame.inputs);
   });
@@ -269,8 +306,9 @@ async function openScreen(url: string, code: string): Promise<void> {
   });
 }
 
-async function joinBare(url: string): Promise<void> {
-  const client = io(url, { transports: ['websocket'], forceNew: true });
+async function joinBare(url: string, room: string | null): Promise<void> {
+  const client = io(url, { transports: ['websocket'], forceNew: true, query: { room } });
+  bareClients.push(client);
   await new Promise<void>((resolve) => client.once('state', () => resolve()));
   client.on('news', () => see('class', client));
 }

@@ -9,7 +9,9 @@ import type { Cue } from '../../../shared/wire/classroom.ts';
 import { WIRE_VERSION } from '../../../shared/wire/event.ts';
 import type { ClientToServer, ServerToClient } from '../../../shared/wire/events.ts';
 import type { InstructorCommand } from '../../../shared/wire/watch.ts';
+import { cpuMsOf } from '../measure.ts';
 import { Crowd } from './crowd.ts';
+import { PROFILE_FOLDER } from './profile.ts';
 
 export type Instructor = Socket<ServerToClient, ClientToServer>;
 type Settings = Readonly<Record<string, string>>;
@@ -48,9 +50,7 @@ export class Server {
 
   /** CPU time of the process so far. Linux only. */
   get cpuMs(): number {
-    const stat = readFileSync(`/proc/${this.#process?.pid}/stat`, 'utf8');
-    const [user = NaN, system = NaN] = stat.slice(stat.lastIndexOf(')')).split(' ').slice(12, 14).map(Number);
-    return (user + system) * 10;
+    return cpuMsOf(this.#process?.pid);
   }
 
   /** Resident memory now, or at its peak. Linux only. */
@@ -68,7 +68,8 @@ export class Server {
   /** Resolves when it listens; after a `kill`, on the same port. */
   async start(): Promise<void> {
     const own = { PORT: String(this.#port), HOST: '127.0.0.1', DATA_DIR: this.folder, LOG_LEVEL: 'error' };
-    const started = spawn(process.execPath, ['dist/server/main.js'], {
+    const profiling = PROFILE_FOLDER === undefined ? [] : ['--cpu-prof', `--cpu-prof-dir=${PROFILE_FOLDER}`];
+    const started = spawn(process.execPath, [...profiling, 'dist/server/main.js'], {
       env: { ...process.env, ...own, ...this.#settings },
       stdio: ['ignore', 'pipe', 'inherit'],
     });
@@ -85,7 +86,9 @@ export class Server {
   }
 
   async kill(): Promise<void> {
-    if (this.#process?.kill('SIGKILL') === true) await once(this.#process, 'exit');
+    // A profile is written only at an orderly exit.
+    if (this.#process?.kill(PROFILE_FOLDER === undefined ? 'SIGKILL' : 'SIGTERM') === true)
+      await once(this.#process, 'exit');
   }
 
   async remove(): Promise<void> {

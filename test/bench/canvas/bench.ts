@@ -1,0 +1,106 @@
+import { READY_SETUPS } from '../../../shared/classroom/ready-setups.ts';
+import { median, percentile, row } from '../measure.ts';
+import type { Bench, Row } from '../report.ts';
+import { measureBareRelay } from '../support/bare.ts';
+import { withServer } from '../support/server.ts';
+import { LiveClass, type ClassOptions, type RoundFigures } from './live-class.ts';
+import type { PhoneFigures } from './phone.ts';
+
+/** Environment variables that narrow or extend a run. docs/reference/benchmarks.md describes them. */
+const {
+  STUDENTS = '100,300,1000',
+  ROUNDS = '1,2,3',
+  SECONDS = '20',
+  PHONES = '0',
+  SCREEN = 'wall',
+} = process.env;
+
+export const canvas: Bench = {
+  name: 'canvas',
+  text: `A live class from joining to the comparison. In each round it is partitioned and paints all its strokes within ${SECONDS} s`,
+  async run() {
+    const rows: Row[] = [];
+    for (const students of STUDENTS.split(',').map(Number)) {
+      const options = {
+        students,
+        paintMs: 1000 * Number(SECONDS),
+        phones: Number(PHONES),
+        screen: SCREEN === 'console' ? 'console' : 'wall',
+      } as const;
+      rows.push(...(await measureClass(options)));
+    }
+    return rows;
+  },
+};
+
+async function measureClass(options: ClassOptions): Promise<Row[]> {
+  const { students } = options;
+  const setups = READY_SETUPS.filter((_, i) => ROUNDS.split(',').includes(String(i + 1)));
+  const rounds: RoundFigures[] = [];
+  const classRows = await withServer({}, async (server, crowd) => {
+    const live = await LiveClass.open(server, crowd, options);
+    try {
+      for (const setup of setups) rounds.push(await live.playRound(setup));
+      const isWhole = setups.length === READY_SETUPS.length;
+      return [
+        row(`${students} students have joined`, live.joinMs / 1000, 's'),
+        ...(isWhole ? [row('  the comparison is ready', (await live.compare()) / 1000, 's')] : []),
+        row('  server memory per student, peak', live.memoryKb('VmHWM') / students, 'kB', 'with the jobs'),
+      ];
+    } finally {
+      await live.close();
+    }
+  });
+  const bareShare = await measureBareRelay(rounds[0]?.groups ?? [], rounds[0]?.strokes ?? []);
+  return [
+    ...classRows,
+    row('  bare Socket.IO relays the strokes with', 100 * bareShare, '%', 'of a core'),
+    ...rounds.flatMap((round) => roundRows(round, options, bareShare)),
+  ];
+}
+
+function roundRows(round: RoundFigures, { students, screen }: ClassOptions, bareShare: number): Row[] {
+  const { system, nodes, strokes, painting, heal, bytesPerSecond } = round;
+  const roundTrips = strokes.map(({ roundTripMs }) => roundTripMs);
+  const meanBytes = bytesPerSecond.reduce((sum, bytes) => sum + bytes, 0) / bytesPerSecond.length;
+  return [
+    row(`${system}, ${students} students on ${nodes} nodes`, strokes.length, 'strokes'),
+    row('  everybody has a node', round.seatedMs / 1000, 's'),
+    row('  pace while painting', 100 * painting.pace, '%', `target 100; ${stall(painting.longestGapMs)}`),
+    row('  pace during the heal', 100 * heal.pace, '%', `target 100; ${stall(heal.longestGapMs)}`),
+    latency('  acknowledged, p99', roundTrips, 100),
+    latency(`  on the ${screen}, p99`, round.drawingDelays, 300),
+    row('  server CPU', 100 * painting.cpuShare, '%', 'of a core, all threads; target 50'),
+    row('    compared with bare', painting.cpuShare / bareShare, '×'),
+    row('    after the reveal', 100 * round.reveal.cpuShare, '%', stall(round.reveal.longestGapMs)),
+    row(
+      `  ${screen}`,
+      round.framesPerSecond,
+      'frames/s',
+      `target 50; main thread ${Math.round(100 * round.screenShare)}% of a core`,
+    ),
+    row(
+      '  sent to each phone',
+      meanBytes / 1000,
+      'kB/s',
+      `target 3; at most ${(Math.max(...bytesPerSecond) / 1000).toFixed(1)}`,
+    ),
+    row('  server memory per student', round.memoryKb / students, 'kB', 'RSS growth; target 150'),
+    row('  the copies agree after the heal', round.catchUpMs / 1000, 's'),
+    ...round.phones.map(phoneRow),
+  ];
+}
+
+function phoneRow({ answerMs, longestTaskMs, blockedShare }: PhoneFigures, i: number): Row {
+  const note = `longest pause ${Math.round(longestTaskMs)} ms; paused ${Math.round(100 * blockedShare)}% of the time`;
+  return row(`  throttled phone ${i + 1} shows an answer after`, answerMs, 'ms', note);
+}
+
+function latency(figure: string, samples: readonly number[], target: number): Row {
+  const note = `median ${Math.round(median(samples))}; target ${target}`;
+  return row(figure, percentile(samples, 0.99), 'ms', note);
+}
+
+function stall(ms: number): string {
+  return `longest stall ${Math.round(ms)} ms`;
+}

@@ -1,0 +1,258 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Browser } from 'playwright-core';
+import {
+  nodesFor,
+  OPENING_NODES,
+  READY_SETUPS,
+  type ReadySetup,
+} from '../../../shared/classroom/ready-setups.ts';
+import type { CanvasCue, CanvasView } from '../../../shared/wire/canvas.ts';
+import { launchBrowser } from '../../support/chromium.ts';
+import { monotonicMs } from '../measure.ts';
+import type { Groups, Stroke } from '../support/crowd-process.ts';
+import type { Crowd } from '../support/crowd.ts';
+import { markPhase, profilePage } from '../support/profile.ts';
+import { command, cue, type Instructor, type Server } from '../support/server.ts';
+import { Phone, type PhoneFigures } from './phone.ts';
+import { Screen } from './screen.ts';
+
+/** Long enough for an election. */
+const SETTLE_MS = 3000;
+/** The least time over which the heal's pace and the reveal's load are measured. */
+const PHASE_MS = 3000;
+const TIMEOUT_MS = 120_000;
+
+/** `students` includes the `phones`, which are real pages. */
+export type ClassOptions = {
+  readonly students: number;
+  readonly phones: number;
+  readonly paintMs: number;
+  readonly screen: 'wall' | 'console';
+};
+
+/** `pace`: virtual seconds per real second. `longestGapMs`: between two reports of the server's clock. */
+type ServerLoad = { readonly pace: number; readonly cpuShare: number; readonly longestGapMs: number };
+
+export type RoundFigures = {
+  readonly system: string;
+  readonly nodes: number;
+  readonly seatedMs: number;
+  readonly groups: Groups;
+  readonly strokes: readonly Stroke[];
+  readonly drawingDelays: readonly number[];
+  readonly painting: ServerLoad;
+  readonly heal: ServerLoad;
+  readonly reveal: ServerLoad;
+  readonly framesPerSecond: number;
+  readonly screenShare: number;
+  /** For each student. */
+  readonly bytesPerSecond: readonly number[];
+  readonly memoryKb: number;
+  readonly catchUpMs: number;
+  readonly phones: readonly PhoneFigures[];
+};
+
+type Parts = {
+  readonly server: Server;
+  readonly crowd: Crowd;
+  readonly options: ClassOptions;
+  readonly browser: Browser;
+  readonly screen: Screen;
+  readonly phones: readonly Phone[];
+  readonly teacher: Teacher;
+  /** The server's memory before anybody joined. */
+  readonly emptyKb: number;
+  readonly joinMs: number;
+  readonly stopProfiles: readonly (() => Promise<void>)[];
+};
+
+/** Leads a class as its teacher would. Most students are sockets that do not run their nodes. */
+export class LiveClass {
+  readonly #parts: Parts;
+
+  private constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  static async open(server: Server, crowd: Crowd, options: ClassOptions): Promise<LiveClass> {
+    const [{ system, workload }] = READY_SETUPS;
+    const room = await server.openClass({
+      system,
+      workload,
+      nodes: OPENING_NODES,
+      overflow: 'share',
+      seed: 1,
+    });
+    const teacher = new Teacher();
+    await server.openConsole(room, (instructor) => teacher.use(instructor));
+    const browser = await launchBrowser();
+    try {
+      const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
+      page.setDefaultTimeout(TIMEOUT_MS);
+      const path =
+        options.screen === 'wall' ? `/screen/${room.code}` : `/console/${room.code}#${room.secret}`;
+      const screen = await Screen.open(page, server.url + path);
+      const emptyKb = server.memoryKb();
+      const phones: Phone[] = [];
+      while (phones.length < options.phones)
+        phones.push(
+          await Phone.join(browser, `${server.url}/j/${room.code}`, `Student ${phones.length + 1}`),
+        );
+      const stopProfiles = await Promise.all([screen, ...phones].map((one, i) => profilePage(one.page, i)));
+      markPhase('join');
+      const joinMs = await crowd.do('join', server.url, room.code, options.students - options.phones);
+      const parts = { server, crowd, options, browser, screen, phones, teacher, emptyKb, joinMs };
+      return new LiveClass({ ...parts, stopProfiles });
+    } catch (error) {
+      await browser.close();
+      throw error;
+    }
+  }
+
+  get joinMs(): number {
+    return this.#parts.joinMs;
+  }
+
+  /** How much the server's resident memory has grown since the class was empty. */
+  memoryKb(field: 'VmRSS' | 'VmHWM'): number {
+    return this.#parts.server.memoryKb(field) - this.#parts.emptyKb;
+  }
+
+  async playRound(setup: ReadySetup): Promise<RoundFigures> {
+    const { crowd, options, screen, phones, teacher } = this.#parts;
+    const { system } = setup;
+    markPhase(`${system} start`);
+    const { nodes, seatedMs } = await this.#startRound(setup);
+
+    markPhase(`${system} cut`);
+    await command(teacher.socket, { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false });
+    await screen.shows('The network is cut. Paint!');
+    await sleep(SETTLE_MS);
+
+    markPhase(`${system} paint`);
+    const screenLoad = await screen.startMeasuring();
+    await crowd.do('bytesPerSecond');
+    const paintingLoad = this.#startMeasuring();
+    const tapping = Promise.all(phones.map((phone) => phone.paint(options.paintMs)));
+    const strokes = await crowd.do('paint', options.paintMs);
+    const whilePainting = {
+      painting: paintingLoad(),
+      memoryKb: this.memoryKb('VmRSS'),
+      bytesPerSecond: await crowd.do('bytesPerSecond'),
+      ...(await screenLoad()),
+      phones: await tapping,
+      groups: await crowd.do('groups'),
+    };
+
+    markPhase(`${system} heal`);
+    const [healedAt, healLoad] = [monotonicMs(), this.#startMeasuring()];
+    await command(teacher.socket, { kind: 'heal', between: null });
+    await screen.shows('One picture again.');
+    const catchUpMs = monotonicMs() - healedAt;
+    await sleep(Math.max(0, PHASE_MS - catchUpMs));
+    const heal = healLoad();
+    const drawnAt = await screen.drawnAt();
+    // A is etcd's minority, whose strokes fail.
+    const drawingDelays = strokes
+      .filter(({ group }) => system !== 'etcd' || group !== 'A')
+      .map(({ group, cell, sentAt }) => (drawnAt[`${group}${cell}`] ?? Infinity) - sentAt);
+
+    markPhase(`${system} reveal`);
+    const reveal = await this.#reveal(setup);
+    return { system, nodes, seatedMs, strokes, drawingDelays, ...whilePainting, heal, catchUpMs, reveal };
+  }
+
+  /** Milliseconds until the wall and the phones show the comparison. */
+  async compare(): Promise<number> {
+    const { screen, phones, teacher } = this.#parts;
+    markPhase('compare');
+    const began = monotonicMs();
+    await teacher.move('compare');
+    await Promise.all([screen.shows('CAP: '), ...phones.map((phone) => phone.shows('three systems'))]);
+    return monotonicMs() - began;
+  }
+
+  async close(): Promise<void> {
+    markPhase('end');
+    for (const stop of this.#parts.stopProfiles) await stop();
+    await this.#parts.browser.close();
+  }
+
+  /** Gives everybody a node in a new cluster, and lets them predict. */
+  async #startRound({ system, workload }: ReadySetup): Promise<{ nodes: number; seatedMs: number }> {
+    const { crowd, options, teacher } = this.#parts;
+    const form = { system, workload, nodes: nodesFor(options.students), seed: 1 };
+    const seated = await crowd.delays('seat', options.students - options.phones, () =>
+      cue(teacher.socket, { kind: 'act', forms: [form], overflow: 'share' }),
+    );
+    if (teacher.canvas.phase !== 'predict') await teacher.move('predict');
+    await until('the prediction', () => teacher.canvas.isPredictionShown);
+    await sleep(SETTLE_MS);
+    await crowd.do('vote');
+    return { nodes: form.nodes, seatedMs: Math.max(...seated) };
+  }
+
+  /** In the last round, this includes merging by the rule. */
+  async #reveal({ id }: ReadySetup): Promise<ServerLoad> {
+    const { teacher } = this.#parts;
+    const load = this.#startMeasuring();
+    await teacher.move('reveal');
+    await sleep(PHASE_MS);
+    if (id === 'merge') {
+      markPhase('merge');
+      await teacher.move('merge');
+      await sleep(PHASE_MS);
+      await teacher.move('auto-merge');
+      await until('the merge', () => teacher.canvas.cellMerge?.boards[0]?.cellsLeft === 0);
+    }
+    return load();
+  }
+
+  /** Returns a function that gives the server's load since this call. */
+  #startMeasuring(): () => ServerLoad {
+    const { server, teacher } = this.#parts;
+    const began = { at: monotonicMs(), cpuMs: server.cpuMs, tick: teacher.ticks.length - 1 };
+    return () => {
+      const ticks = teacher.ticks.slice(began.tick);
+      const [first = { at: NaN, now: NaN }, last = first] = [ticks[0], ticks.at(-1)];
+      return {
+        pace: (last.now - first.now) / (last.at - first.at),
+        cpuShare: (server.cpuMs - began.cpuMs) / (monotonicMs() - began.at),
+        longestGapMs: Math.max(...ticks.map(({ at }, i) => (ticks[i + 1]?.at ?? monotonicMs()) - at)),
+      };
+    };
+  }
+}
+
+/** The teacher's console, as a socket. */
+class Teacher {
+  /** Each report of the server's virtual time `now`, and the real time `at` which it arrived. */
+  readonly ticks: { readonly at: number; readonly now: number }[] = [];
+  #socket: Instructor | null = null;
+  #canvas: CanvasView | null = null;
+
+  get socket(): Instructor {
+    if (this.#socket === null) throw new Error('the console is not connected');
+    return this.#socket;
+  }
+
+  get canvas(): CanvasView {
+    if (this.#canvas === null) throw new Error('the console shows no canvas');
+    return this.#canvas;
+  }
+
+  use(socket: Instructor): void {
+    this.#socket = socket;
+    socket.on('clock', ({ now }) => this.ticks.push({ at: monotonicMs(), now }));
+    socket.on('canvas', ({ canvas }) => (this.#canvas = canvas));
+  }
+
+  move(move: CanvasCue['move']): Promise<void> {
+    return cue(this.socket, { kind: 'canvas', move, picture: this.canvas.picture.number });
+  }
+}
+
+async function until(what: string, isDone: () => boolean): Promise<void> {
+  for (const deadline = monotonicMs() + TIMEOUT_MS; !isDone(); await sleep(50))
+    if (monotonicMs() > deadline) throw new Error(`timed out waiting for ${what}`);
+}

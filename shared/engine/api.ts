@@ -184,7 +184,8 @@ export interface World {
 
 /** The part of a node's state that is visible outside the engine. */
 export type NodeFacts = Readonly<
-  Pick<NodeState, 'id' | 'up' | 'paused' | 'hasClient' | 'clockOffset' | 'drift' | 'inputs' | 'pending'>
+  Pick<NodeState, 'id' | 'up' | 'paused' | 'hasClient' | 'clockOffset' | 'drift' | 'inputs'> &
+    Partial<Pick<NodeState, 'pending'>>
 >;
 
 /** Totals of events, and of messages sent, delivered and lost (by cause). */

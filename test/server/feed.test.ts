@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { Feed } from '../../server/clusters/seats/feed.ts';
 import type { Connection } from '../../server/clusters/seats/connection.ts';
+import type { NodeInput } from '../../shared/sim/node.ts';
 
 function open() {
   const frames: { report: boolean }[] = [];
@@ -22,7 +23,7 @@ function open() {
     feed.flush(at);
   };
   feed.attach(connection as unknown as Connection, null, 0);
-  return { feed, connection, frames, flush };
+  return { feed, source, connection, frames, flush };
 }
 
 test('a browser lags when its answer is late, and no more when it has come', () => {
@@ -42,4 +43,19 @@ test('a browser lags whose connection takes nothing more; one that has left does
   expect(feed.lags(1000)).toBe(true);
   feed.detach();
   expect(feed.lags(1000)).toBe(false);
+});
+
+test('a request is news when it begins and when it ends, and not in between', () => {
+  const { feed, source, flush } = open();
+  const newsAfter = (input: NodeInput, openRequests: number): boolean => {
+    feed.take({ at: 0, random: 0, input });
+    source.openRequests = openRequests;
+    const { hasRequestNews } = feed;
+    flush(100);
+    return hasRequestNews;
+  };
+  const timer = { kind: 'timer', owner: 'driver', timer: 'retry' } as const;
+  expect(newsAfter({ kind: 'operation', request: { kind: 'read', key: 'colour' } }, 1)).toBe(true);
+  expect([newsAfter(timer, 1), feed.awaitsOutcome]).toEqual([false, true]);
+  expect([newsAfter(timer, 0), feed.awaitsOutcome]).toEqual([true, false]);
 });

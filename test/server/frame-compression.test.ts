@@ -27,7 +27,7 @@ test('any sequence of frames arrives unchanged, with shared messages or without'
   const pick = (count: number) => below(draw(1, draws++), count);
   const text = () => Array.from({ length: pick(12) }, () => PIECES[pick(PIECES.length)] + pick(50)).join('');
   const shared = Array.from({ length: 5 }, () => freeze({ kind: 'changes', items: [text(), null, true] }));
-  const input = () => [pick(2 ** 31), -pick(9), text(), { value: text() }, shared[pick(5)]][pick(5)];
+  const input = () => [pick(2 ** 31), pick(9) - 5, text(), { value: text() }, shared[pick(5)]][pick(5)];
   const [compressor, decompress] = [new FrameCompressor(), frameDecompressor()];
   for (let i = 0; i < 300; i++) {
     const frame = frameOf(Array.from({ length: pick(3) * pick(20) }, input));

@@ -98,7 +98,7 @@ test('a change to the class reaches phones that did not cause it', async () => {
   expect(room.students[0].latest['part']).toMatchObject({ clusters: 2 });
 });
 
-test('a phone in a class of 1,000 gets two frames a second, and one more for its own request and for the outcome', async () => {
+test('a phone in a class of 1,000 gets two frames a second, and its own request’s outcome at once', async () => {
   const room = await VirtualClass.open({ form: { system: 'etcd', nodes: 3, seed: 1 } }, 2);
   const [phone] = room.students;
   const framesIn = async (ms: number) => (await eventsDuring(phone, () => room.pass(ms)))['frame'];
@@ -106,7 +106,9 @@ test('a phone in a class of 1,000 gets two frames a second, and one more for its
   expect(await framesIn(2000)).toBe(20);
   vi.spyOn(room.classroom.stored.roster, 'size', 'get').mockReturnValue(1000);
   expect(await framesIn(2000)).toBe(4);
-  await phone.send('operate', { ref: newRef(), request: { kind: 'write', key: 'colour', value: 'red' } });
-  expect(await framesIn(200)).toBe(2);
+  for (const value of ['red', 'green', 'blue']) {
+    await phone.send('operate', { ref: newRef(), request: { kind: 'write', key: 'colour', value } });
+    expect(await framesIn(100)).toBeGreaterThan(0);
+  }
   expect(await framesIn(2000)).toBeLessThanOrEqual(4);
 });

@@ -97,7 +97,7 @@ export class Feeds {
           return cadenceFor(classSize()).reportEveryMs;
         },
         get openRequests() {
-          return simulation.world.node(node).pending.length;
+          return simulation.world.node(node).pending?.length ?? 0;
         },
         nodeDigest: () => simulation.world.nodeDigest(node),
         sendSeat: (connection) => this.#sendSeat(person, node, connection),

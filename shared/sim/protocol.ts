@@ -127,7 +127,7 @@ export interface StepEnvironment {
 export type ReplicaView = {
   /**
    * `leader`, `follower`, `pre-candidate` or `candidate`; `replica` in a leaderless system; `spare` for a node that has
-   * not joined the cluster or has left it.
+   * not joined the cluster or has left it; `cache` for a node that only watches a member.
    */
   readonly role: string;
   /** The system's own word for the role, where it has one: MongoDB's leader is its `primary`. */
@@ -155,9 +155,17 @@ export type ReplicaView = {
   readonly leases?: Table<LeaseView>;
   /** The highest fencing token that it has seen as a resource. */
   readonly highestToken?: number;
+  /** In a cluster with hubs: the etcd member or relay through which this node reaches the others. */
+  readonly hub?: HubView;
+  /** As a hub: how many nodes it serves. */
+  readonly attached?: number;
+  /** How many of its own writes have not come back from a relay. */
+  readonly unconfirmed?: number;
   /** For a node with several stores: the view of each, by its name. */
   readonly parts?: Table<ReplicaView>;
 };
+
+export type HubView = { readonly node: NodeId; readonly isAnswering: boolean };
 
 /** How many trailing log entries a view scans, and how many writes among them it shows. */
 export const LOG_VIEW = { entries: 40, writes: 4 };

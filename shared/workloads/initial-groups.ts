@@ -1,10 +1,11 @@
 import type { NodeId } from '../sim/operation.ts';
+import { hubGroups, minorityOf } from '../systems/common/hubs/layout.ts';
 import type { Knobs, System } from '../systems/system.ts';
 import { keysOfWorkload, type Workload } from './workload.ts';
 
 /**
  * Groups chosen so that a partition between them shows the system's typical behaviour. A system's own divisions, such
- * as Regions, are used if it has any. Otherwise there are two groups, and B has the most nodes and votes, so that it
+ * as Regions, are used if it has any. Nodes stay with their home hub. Otherwise there are two groups, and B has the most nodes and votes, so that it
  * stays available if any group can. Each group has some copies of a key.
  */
 export function initialGroups(
@@ -15,6 +16,11 @@ export function initialGroups(
 ): readonly (readonly NodeId[])[] {
   const sites = system.sites?.(members, knobs) ?? [];
   if (sites.length > 1) return sites;
+  const byHub = hubGroups(members, knobs);
+  if (byHub.length > 1) {
+    const inA = new Set(byHub.slice(0, minorityOf(byHub.length)).flat());
+    return [members.filter((node) => inA.has(node)), members.filter((node) => !inA.has(node))];
+  }
   const voters = system.voters?.(members, knobs) ?? members;
   const places = keysOfWorkload(workload).flatMap((key) => {
     const found = system.placement?.(key, members, knobs) ?? null;

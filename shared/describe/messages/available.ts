@@ -1,19 +1,30 @@
 import type { LwwRegister } from '../../data/crdt/lww-register.ts';
 import type { MvRegister } from '../../data/crdt/mv-register.ts';
 import type { Stored } from '../../sim/operation.ts';
+import type { HubMessage, Row } from '../../systems/common/hubs/messages.ts';
 import type {
   AvailableMessage,
   AvailableReply,
   AvailableRequest,
 } from '../../systems/textbook/available-replica.ts';
+import type { Upload } from '../../systems/textbook/relays/rows.ts';
+import { hubRules, labelRows } from './hubs.ts';
 import { confirm, data, found, read, write } from './label.ts';
 import { byKind, type Labeller } from './labeller.ts';
 
 type Held = LwwRegister<Stored> | MvRegister<Stored>;
 
+/** A row has a value, a timestamp and a writer, or else a value and a vector clock for each sibling. */
+function valuesInRow([, ...fields]: Row): readonly Stored[] {
+  if (typeof fields[1] === 'number') return [fields[0] as Stored];
+  return fields.map((sibling) => (sibling as readonly [Stored, unknown])[0]);
+}
+
 /** The two textbook AP stores: last write wins, and vector clocks. */
 export const available: Labeller = {
-  message: byKind<AvailableMessage<Held>>({
+  message: byKind<AvailableMessage<Held> | HubMessage | Upload>({
+    ...hubRules(valuesInRow),
+    upload: ({ rows }) => labelRows(rows, valuesInRow),
     replicate: ({ key, held }) => write(key, 'value' in held ? [held.value] : held.map(({ value }) => value)),
     confirm,
   }),

@@ -1,4 +1,8 @@
+import type { HubMessage } from '../../systems/common/hubs/messages.ts';
+import type { ProxyMessage } from '../../systems/etcd/caches/messages.ts';
 import type { Entry, RaftMessage, Reply, Request } from '../../systems/etcd/messages.ts';
+import type { StoreEvent } from '../../systems/etcd/store.ts';
+import { hubRules } from './hubs.ts';
 import {
   background,
   batch,
@@ -42,13 +46,35 @@ const request = byKind<Request>({
   'member-publish': data('join'),
 });
 
+const reply = byKind<Reply>({
+  range: ({ value }) => found([value]),
+  put: OK,
+  delete: OK,
+  'put-if': ({ succeeded }) => (succeeded ? OK : NO),
+  'put-if-value': ({ succeeded }) => (succeeded ? OK : NO),
+  'lease-grant': OK,
+  'lease-revoke': OK,
+  lock: ({ created }) => (created === null ? refusal('expired') : OK),
+  'kept-alive': (reply) => (reply.found ? RENEW : refusal('expired')),
+  watching: OK,
+  watched: ({ events }) => found([events.at(-1)?.value ?? null]),
+  first: data('your turn'),
+  status: STATUS,
+  moved: OK,
+  members: OK,
+  error: ERROR,
+});
+
 /** A new leader announces itself with an entry that has no proposal. */
 function labelEntry({ proposal }: Entry): MessageLabel {
   return proposal === null ? data('leader') : request(proposal.command);
 }
 
 export const etcd: Labeller = {
-  message: byKind<RaftMessage>({
+  message: byKind<RaftMessage | HubMessage | ProxyMessage>({
+    ...hubRules((row) => [(row as StoreEvent)[2] ?? null]),
+    forward: (message) => request(message.request),
+    answer: (message) => reply(message.reply),
     'pre-vote': PRE_VOTE,
     'pre-vote-reply': PRE_VOTE,
     vote: VOTE_REQUEST,
@@ -72,22 +98,5 @@ export const etcd: Labeller = {
     renewed: RENEW,
   }),
   request,
-  reply: byKind<Reply>({
-    range: ({ value }) => found([value]),
-    put: OK,
-    delete: OK,
-    'put-if': ({ succeeded }) => (succeeded ? OK : NO),
-    'put-if-value': ({ succeeded }) => (succeeded ? OK : NO),
-    'lease-grant': OK,
-    'lease-revoke': OK,
-    lock: ({ created }) => (created === null ? refusal('expired') : OK),
-    'kept-alive': (reply) => (reply.found ? RENEW : refusal('expired')),
-    watching: OK,
-    watched: ({ events }) => found([events.at(-1)?.value ?? null]),
-    first: data('your turn'),
-    status: STATUS,
-    moved: OK,
-    members: OK,
-    error: ERROR,
-  }),
+  reply,
 };

@@ -1,6 +1,6 @@
 import { unreachable } from '../../base/assert.ts';
 import { keysOf } from '../../base/table.ts';
-import { LOG_VIEW, type LogView, type ReplicaView } from '../../sim/protocol.ts';
+import { LOG_VIEW, type DataView, type LogView, type ReplicaView } from '../../sim/protocol.ts';
 import { dataViewer } from '../common/data-viewer.ts';
 import type { KeyValue } from './store.ts';
 import type { RaftState } from './types.ts';
@@ -8,12 +8,16 @@ import { isMember, isVoter, votersOf } from './voters.ts';
 import { describeProposal } from './words.ts';
 import type { Entry, RaftMessage } from './messages.ts';
 
-const viewData = dataViewer<KeyValue>(({ value, modified, via }) => ({
-  values: [value],
-  version: `rev ${modified}`,
-  revision: modified,
-  ...(via === undefined ? {} : { via }),
-}));
+export function viewOfKey({ value, modified, via }: Pick<KeyValue, 'value' | 'modified' | 'via'>): DataView {
+  return {
+    values: [value],
+    version: `rev ${modified}`,
+    revision: modified,
+    ...(via === undefined ? {} : { via }),
+  };
+}
+
+const viewData = dataViewer<KeyValue>(viewOfKey);
 
 export function view(state: RaftState): ReplicaView {
   return {

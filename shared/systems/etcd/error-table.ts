@@ -109,6 +109,11 @@ export const ETCD_ERRORS: readonly ErrorEntry[] = [
     class: 'fail',
   },
   {
+    error: 'etcdserver: permission denied',
+    when: 'A client tried to change the members of a cluster with hubs, where they are fixed.',
+    class: 'fail',
+  },
+  {
     error: 'etcdserver: server stopped',
     when: 'The member that received the request has since been removed.',
     class: 'info',
@@ -120,7 +125,7 @@ export const ETCD_ERRORS: readonly ErrorEntry[] = [
   },
   {
     error: etcdDriver.interrupted,
-    when: 'The node or its server crashed before responding.',
+    when: 'The node or its server crashed before responding, or a cache lost the connection to its member.',
     class: 'info',
   },
 ];

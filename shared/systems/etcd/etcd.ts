@@ -1,6 +1,8 @@
 import { etcdDriver } from './driver.ts';
 import { LOCK_TTL_MS } from './locks.ts';
-import { raft } from './replica.ts';
+import { raftWithCaches } from './caches/protocol.ts';
+import { hubKnobs, refuseHubKnobs } from '../common/hubs/knobs.ts';
+import { hubsOf } from '../common/hubs/layout.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { ETCD_ERRORS } from './error-table.ts';
 import {
@@ -20,7 +22,7 @@ export const etcd: RunnableSystem = {
     'A majority must agree on every write. A side without a majority becomes unavailable instead of inconsistent.',
   label: 'CP',
   pacelc: 'PC/EC: consistent with or without a partition; stale reads are opt-in.',
-  protocol: raft,
+  protocol: raftWithCaches,
   driver: etcdDriver,
   hasLeader: true,
   knobs: [
@@ -110,6 +112,10 @@ export const etcd: RunnableSystem = {
       source: 'etcd --strict-reconfig-check',
       default: true,
     },
+    ...hubKnobs(
+      'How many of the first nodes are members. Each other node is a cache that watches one member and forwards requests to it. With 0, every node is a member.',
+      'etcd FAQ: a cluster should have no more than seven members, and five suffice in most cases',
+    ),
   ],
   decisions: [
     { kind: 'vote', text: 'Grant or deny a vote.' },
@@ -167,16 +173,24 @@ export const etcd: RunnableSystem = {
   ],
   claims: { options: { requireLeader: true } },
   errors: ETCD_ERRORS,
-  refuseKnobs({ heartbeatMs, electionMs, learners, readMode, checkQuorum }, nodes) {
+  refuseKnobs(knobs, nodes) {
+    const { heartbeatMs, electionMs, learners, readMode, checkQuorum, hubs } = knobs;
+    if (Number(hubs) > 0 && Number(learners) > 0)
+      return 'learners: cannot be combined with hubs; set one of them to 0';
     if (Number(learners) >= nodes) return `learners: ${String(learners)} of ${nodes} leave no voter`;
     if (readMode === 'lease' && checkQuorum === false)
       return 'readMode: lease needs checkQuorum, without which voters keep no lease; raft refuses it';
     const least = 5 * Number(heartbeatMs);
-    if (Number(electionMs) >= least) return null;
+    if (Number(electionMs) >= least) return refuseHubKnobs(knobs, nodes);
     return `electionMs: ${String(electionMs)} is less than 5 times heartbeatMs, which etcd refuses; use at least ${least}`;
   },
   judge,
+  voters: (nodes, knobs) => (hasCaches(knobs) ? hubsOf(nodes, knobs) : nodes),
 };
+
+function hasCaches(knobs: Knobs): boolean {
+  return Number(knobs['hubs']) > 0;
+}
 
 function judge(running: readonly SideMember[], nodes: readonly NodeId[], knobs: Knobs): SideStatus {
   const voters = latestVoters(running, nodes.slice(0, nodes.length - Number(knobs['learners'] ?? 0)));
@@ -184,7 +198,7 @@ function judge(running: readonly SideMember[], nodes: readonly NodeId[], knobs: 
   const members = running.filter(({ node }) => voting.has(node));
   const majority = Math.floor(voters.length / 2) + 1;
   if (running.length === 0) return { state: 'down', leader: null, text: 'No node is running here.' };
-  const word = voters.length < nodes.length ? 'voter' : 'node';
+  const word = hasCaches(knobs) ? 'member' : voters.length < nodes.length ? 'voter' : 'node';
   const count = `${members.length} of ${voters.length} ${voters.length === 1 ? word : `${word}s`}`;
   if (members.length < majority) {
     const text =

@@ -101,7 +101,7 @@ function init(config: Config<RaftKnobs>, durable: RaftDurable | null): RaftState
     readContext: 0,
     readQueue: [],
     earlyReads: [],
-    store: createStore(),
+    store: createStore((knobs.hubs ?? 0) > 0),
     seenLeader: null,
     electedAt: null,
     proposals: 0,

@@ -25,6 +25,13 @@ import type {
   TimedRequest,
 } from './messages.ts';
 
+/** Unavailable on the wire, but refused before it is proposed (v3rpc/interceptor.go), so it certainly has no effect. */
+export const NO_LEADER: Reply = {
+  kind: 'error',
+  code: 'failed-precondition',
+  error: 'etcdserver: no leader',
+};
+
 /** The work of etcd's server around its Raft node: clients' requests in, applied entries and answers out. */
 export function onRequest(ctx: StepContext, from: NodeId, id: number, timed: TimedRequest): void {
   const { until = Infinity, requireLeader, ...request } = timed;
@@ -42,8 +49,7 @@ export function onRequest(ctx: StepContext, from: NodeId, id: number, timed: Tim
     return;
   }
   if (requireLeader === true && ctx.state.leader === null) {
-    // Unavailable on the wire, but refused before it is proposed (v3rpc/interceptor.go), so it certainly has no effect.
-    reply(ctx, from, id, { kind: 'error', code: 'failed-precondition', error: 'etcdserver: no leader' });
+    reply(ctx, from, id, NO_LEADER);
     return;
   }
   switch (request.kind) {

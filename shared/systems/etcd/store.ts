@@ -17,10 +17,22 @@ export type KeyValue = {
 };
 
 /** etcd's key space. Every change of any key gets the next revision; an empty store is at revision 1. */
-export type Store = { revision: number; readonly keys: Readonly<Table<KeyValue>>; leases?: Table<Lease> };
+export type Store = {
+  revision: number;
+  readonly keys: Readonly<Table<KeyValue>>;
+  leases?: Table<Lease>;
+  /** Every change, oldest first. Kept only by members that serve caches. */
+  readonly history?: StoreEvent[];
+};
 
-export function createStore(): Store {
-  return { revision: 1, keys: {} };
+/** A change as a watch of all keys reports it. Without a value, the key was deleted. */
+export type StoreEvent =
+  readonly [key: string, revision: number] | readonly [key: string, revision: number, value: Stored];
+
+export const FIRST_REVISION = 1;
+
+export function createStore(keepsHistory = false): Store {
+  return { revision: FIRST_REVISION, keys: {}, ...(keepsHistory && { history: [] }) };
 }
 
 /** Applies a committed command. Deterministic, so every member's store goes through the same states. */
@@ -33,7 +45,7 @@ export function applyCommand(store: Store, command: Command, via?: NodeId): Repl
       const deleted = lookUp(store.keys, command.key) === undefined ? 0 : 1;
       if (deleted === 1) {
         store.revision++;
-        setMember(store.keys, command.key, undefined);
+        remove(store, command.key);
       }
       return { kind: 'delete', revision: store.revision, deleted };
     }
@@ -68,7 +80,7 @@ export function applyCommand(store: Store, command: Command, via?: NodeId): Repl
 function applyRevoke(store: Store, lease: string): Reply {
   const keys = revoke(store, lease);
   if (keys !== null && keys.length > 0) store.revision++;
-  for (const key of keys ?? []) setMember(store.keys, key, undefined);
+  for (const key of keys ?? []) remove(store, key);
   return { kind: 'lease-revoke', revision: store.revision, found: keys !== null };
 }
 
@@ -94,7 +106,13 @@ function put(store: Store, key: string, value: Stored, via?: NodeId): number {
     ...(via === undefined ? {} : { via }),
   };
   setMember(store.keys, key, intern(record));
+  store.history?.push(freeze([key, store.revision, value]));
   return store.revision;
+}
+
+function remove(store: Store, key: string): void {
+  setMember(store.keys, key, undefined);
+  store.history?.push(freeze([key, store.revision]));
 }
 
 const INTERNED_MAX = 2048;

@@ -31,6 +31,8 @@ export type RaftKnobs = {
   readonly learners: number;
   /** Refuse changes of members that could cost the quorum. */
   readonly strictReconfigCheck: boolean;
+  /** If above 0, only this many nodes are members, and the others are caches that watch them. */
+  readonly hubs?: number;
 };
 
 export type RaftTimer =

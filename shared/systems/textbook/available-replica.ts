@@ -3,8 +3,9 @@ import { freeze, type Json } from '../../base/json.ts';
 import { below, draw } from '../../base/random.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId, Stored } from '../../sim/operation.ts';
-import type { Config, Protocol, ReplicaView, Shape } from '../../sim/protocol.ts';
+import type { Config, DataView, Protocol, ReplicaView, Shape } from '../../sim/protocol.ts';
 import { dataViewer } from '../common/data-viewer.ts';
+import type { HubKnobs } from '../common/hubs/layout.ts';
 import {
   close,
   mark,
@@ -34,6 +35,9 @@ export type MeetingRules<Held extends Json> = {
   /** The values that a reader gets: one, or siblings. */
   valuesIn(held: Held): readonly Stored[];
   describe(held: Held): string;
+  /** A version as the fields of a row, which is how relays send it. */
+  pack(held: Held): readonly Json[];
+  unpack(fields: readonly Json[]): Held;
   /** Only where timestamps decide. */
   timestampOf?(held: Held): number;
   /** The words for two copies that met and of which neither was the later one; null when that was not so. */
@@ -53,7 +57,7 @@ export interface AvailableShape<Held extends Json> extends Shape {
   readonly reply: AvailableReply;
 }
 
-export type AvailableKnobs = { readonly retryMs: number; readonly clock?: 'wall' | 'hybrid' };
+export type AvailableKnobs = HubKnobs & { readonly retryMs: number; readonly clock?: 'wall' | 'hybrid' };
 
 export type AvailableState<Held extends Json> = {
   readonly self: NodeId;
@@ -106,22 +110,17 @@ export function availableStore<Held extends Json & object>(
     },
     request: (ctx, from, id, request) => onRequest(rules, ctx, from, id, request),
   };
-  const viewData = dataViewer<Held>((held) => {
-    const [values, timestamp] = [rules.valuesIn(held), rules.timestampOf?.(held)];
-    if (values.length === 0) return null;
-    return { values, version: rules.describe(held), ...(timestamp === undefined ? {} : { timestamp }) };
-  });
+  const viewData = dataViewer<Held>((held) => viewOfHeld(rules, held));
   return {
     name: rules.name,
     channel: 'stream',
     connections: false,
     streams: { lanes: 1, lane: () => 0 },
     init: ({ self, nodes, knobs, incarnation }: Config<AvailableKnobs>, durable) => {
-      const writer = incarnation > 1 ? `${self}#${incarnation}` : self;
-      const disk = durable ?? { writer, data: {}, owed: {} };
-      const { clock, ...rest } = knobs;
+      const disk = durable ?? { writer: writerName(self, incarnation), data: {}, owed: {} };
+      const { clock, retryMs } = knobs;
       const hybrid = clock === 'hybrid' ? ({ isHybrid: true } as const) : {};
-      return { self, nodes: freeze(nodes), knobs: rest, ...hybrid, disk, retrying: false };
+      return { self, nodes: freeze(nodes), knobs: { retryMs }, ...hybrid, disk, retrying: false };
     },
     step: (state, input, env) => {
       const ctx: StepContext<Held> = { now: env.now, random: env.random, state, outputs: [], saves: false };
@@ -139,13 +138,49 @@ export function availableStore<Held extends Json & object>(
     describeMessage: (message) =>
       message.kind === 'confirm' ? `has ${message.key}` : describeHeld(rules, message.key, message.held),
     describeState: ({ disk }) =>
-      keysOf(disk.data)
-        .flatMap((key) => {
-          const held = lookUp(disk.data, key);
-          return held === undefined ? [] : [describeHeld(rules, key, held)];
-        })
-        .join('; ') || 'empty',
+      describeEntries(
+        rules,
+        keysOf(disk.data).map((key) => [key, disk.data[key] as Held]),
+      ),
   };
+}
+
+export function writerName(node: NodeId, incarnation: number): string {
+  return incarnation > 1 ? `${node}#${incarnation}` : node;
+}
+
+/** What a node holds under a key after its own client's edit. */
+export function edited<Held extends Json>(
+  rules: MeetingRules<Held>,
+  before: Held | undefined,
+  edit: Edit,
+  writer: string,
+  clock: Clock,
+): Held {
+  const value = applyEdit(before === undefined ? [] : rules.valuesIn(before), edit);
+  return freeze(rules.write(before ?? null, value, writer, clock));
+}
+
+export function answerWith<Held extends Json>(
+  rules: MeetingRules<Held>,
+  held: Held | undefined,
+): AvailableReply {
+  if (held === undefined) return { values: [], version: null };
+  return { values: rules.valuesIn(held), version: rules.describe(held) };
+}
+
+/** Null for a tombstone. */
+export function viewOfHeld<Held extends Json>(rules: MeetingRules<Held>, held: Held): DataView | null {
+  const [values, timestamp] = [rules.valuesIn(held), rules.timestampOf?.(held)];
+  if (values.length === 0) return null;
+  return { values, version: rules.describe(held), ...(timestamp === undefined ? {} : { timestamp }) };
+}
+
+export function describeEntries<Held extends Json>(
+  rules: MeetingRules<Held>,
+  entries: readonly (readonly [key: string, held: Held])[],
+): string {
+  return entries.map(([key, held]) => describeHeld(rules, key, held)).join('; ') || 'empty';
 }
 
 export function describeAvailableRequest(request: AvailableRequest): string {
@@ -167,10 +202,8 @@ function onRequest<Held extends Json>(
   const { self, nodes, disk } = ctx.state;
   const { key } = request;
   if (request.kind === 'edit') {
-    const before = lookUp(disk.data, key) ?? null;
-    const value = applyEdit(before === null ? [] : rules.valuesIn(before), request.edit);
     const clock = { now: ctx.now, isHybrid: ctx.state.isHybrid === true };
-    const held = freeze(rules.write(before, value, disk.writer, clock));
+    const held = edited(rules, lookUp(disk.data, key), request.edit, disk.writer, clock);
     setMember(disk.data, key, held);
     const peers = nodes.filter((peer) => peer !== self);
     if (peers.length > 0) disk.owed[key] = peers;
@@ -179,9 +212,7 @@ function onRequest<Held extends Json>(
     for (const peer of peers) send(ctx, peer, message);
     keepTrying(ctx);
   }
-  const held = lookUp(disk.data, key);
-  const found = held === undefined ? null : { values: rules.valuesIn(held), version: rules.describe(held) };
-  reply(ctx, from, id, found ?? { values: [], version: null });
+  reply(ctx, from, id, answerWith(rules, lookUp(disk.data, key)));
 }
 
 function onReplicate<Held extends Json>(

@@ -1,5 +1,6 @@
 import { availableDriver } from './available-driver.ts';
-import type { RunnableSystem } from '../system.ts';
+import { hubKnobs, refuseHubKnobs } from '../common/hubs/knobs.ts';
+import type { RunnableSystem, SideMember, SideStatus } from '../system.ts';
 
 /** The common part of the stores in which every node says yes by itself. */
 export const availableSystem: Pick<
@@ -31,6 +32,10 @@ export const availableSystem: Pick<
       max: 60_000,
       unit: 'ms',
     },
+    ...hubKnobs(
+      'How many of the first nodes are relays. Each other node still accepts writes on its own, but replicates only with one relay. With 0, every node replicates with every other.',
+      'our choice, after mobile databases that sync through a few servers',
+    ),
   ],
   kinds: ['read', 'write', 'delete', 'add', 'remove', 'increment'],
   options: [],
@@ -42,9 +47,14 @@ export const availableSystem: Pick<
       class: 'info',
     },
   ],
-  refuseKnobs: () => null,
-  judge: (members) =>
-    members.length === 0
-      ? { state: 'down', leader: null, text: 'No node is running here.' }
-      : { state: 'serving', leader: null, text: 'Every node accepts reads and writes on its own.' },
+  refuseKnobs: refuseHubKnobs,
+  judge,
 };
+
+function judge(members: readonly SideMember[]): SideStatus {
+  if (members.length === 0) return { state: 'down', leader: null, text: 'No node is running here.' };
+  const text = members.every(({ view }) => view.hub !== undefined)
+    ? 'Every node accepts reads and writes on its own, but there is no relay here to replicate them.'
+    : 'Every node accepts reads and writes on its own.';
+  return { state: 'serving', leader: null, text };
+}

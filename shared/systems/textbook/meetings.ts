@@ -1,9 +1,10 @@
 import { equal } from '../../base/json.ts';
 import { type LwwRegister, mergeLww } from '../../data/crdt/lww-register.ts';
 import { contextOfMv, mergeMv, type MvRegister, writeMv } from '../../data/crdt/mv-register.ts';
-import { describeClock } from '../../data/vector-clock.ts';
+import { describeClock, type VectorClock } from '../../data/vector-clock.ts';
 import type { Stored } from '../../sim/operation.ts';
-import { availableStore, type MeetingRules } from './available-replica.ts';
+import type { MeetingRules } from './available-replica.ts';
+import { availableStoreWithRelays } from './relays/protocol.ts';
 
 /**
  * Last write wins: the larger `time.time()` stays. The textbook's `max` leaves ties to the order of arrival; here
@@ -20,6 +21,8 @@ const lastWriteWins: MeetingRules<LwwRegister<Stored>> = {
   merge: mergeLww,
   valuesIn: ({ value }) => (value === null ? [] : [value]),
   describe: ({ at, writer }) => `${at} by ${writer}`,
+  pack: ({ value, at, writer }) => [value, at, writer],
+  unpack: ([value, at, writer]) => ({ value, at, writer }) as LwwRegister<Stored>,
   timestampOf: ({ at }) => at,
   conflictIn: (before, arrived, after) => {
     if (equal(before, arrived) || arrived.writer === before.writer) return null;
@@ -38,11 +41,14 @@ const vectorClocks: MeetingRules<MvRegister<Stored>> = {
   merge: mergeMv,
   valuesIn: (versions) => versions.map(({ value }) => value).filter((value) => value !== null),
   describe: (versions) => versions.map(({ clock }) => describeClock(clock)).join(' | '),
+  pack: (versions) => versions.map(({ value, clock }) => [value, clock]),
+  unpack: (fields) =>
+    (fields as readonly [Stored, VectorClock][]).map(([value, clock]) => ({ value, clock })),
   conflictIn: (before, _arrived, after) =>
     after.length > 1 && after.length > before.length
       ? `${after.length} writes have not seen each other (${describeClock(contextOfMv(after))}): all are kept`
       : null,
 };
 
-export const lastWriteWinsStore = availableStore(lastWriteWins);
-export const vectorClockStore = availableStore(vectorClocks);
+export const lastWriteWinsStore = availableStoreWithRelays(lastWriteWins);
+export const vectorClockStore = availableStoreWithRelays(vectorClocks);

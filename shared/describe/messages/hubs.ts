@@ -1,0 +1,23 @@
+import type { Stored } from '../../sim/operation.ts';
+import type { Batch, Row } from '../../systems/common/hubs/messages.ts';
+import { batch, CONNECT, HEARTBEAT, type MessageLabel, RENEW, write } from './label.ts';
+
+type ValuesIn = (row: Row) => readonly Stored[];
+
+export function labelRows(rows: readonly Row[], valuesIn: ValuesIn): MessageLabel {
+  return batch(rows.map((row) => write(row[0], valuesIn(row)))) ?? HEARTBEAT;
+}
+
+/** The rules for the messages between hubs and the nodes that are attached to them. */
+export function hubRules(valuesIn: ValuesIn): {
+  readonly batch: (message: Batch) => MessageLabel;
+} & Readonly<Record<'subscribe' | 'resubscribe' | 'unsubscribe' | 'probe' | 'offer', MessageLabel>> {
+  return {
+    batch: ({ rows = [] }) => labelRows(rows, valuesIn),
+    subscribe: CONNECT,
+    resubscribe: RENEW,
+    unsubscribe: CONNECT,
+    probe: CONNECT,
+    offer: CONNECT,
+  };
+}

@@ -1,0 +1,131 @@
+import { freeze } from '../../../base/json.ts';
+import { below } from '../../../base/random.ts';
+import type { NodeId } from '../../../sim/operation.ts';
+import type { Config, HubView } from '../../../sim/protocol.ts';
+import { mark, send, setTimer } from '../step-context.ts';
+import { homeIndex, hubsOf, type HubKnobs } from './layout.ts';
+import type { HubContext, HubStatus, Offer } from './messages.ts';
+
+/*
+ * An attached node's side of the link to its hub. While the hub is silent or has no leader, the node probes the hubs in
+ * turn and moves to the first that can serve it. It returns to its home hub when that can, which keeps the load even.
+ */
+
+const TICK_MS = 1000;
+/** A hub sends something every second, so this many ticks without a message mean two to three seconds of silence. */
+const SILENT_TICKS = 3;
+const RENEWAL_TICKS = 2;
+/** How long a probed hub has to answer before the next is probed too. A later answer still counts. */
+const PROBE_MS = 100;
+
+export type Attachment = {
+  readonly self: NodeId;
+  readonly hubs: readonly NodeId[];
+  readonly home: NodeId;
+  hub: NodeId;
+  /** As the hub last reported it. */
+  leader?: NodeId | null;
+  ticks: number;
+  /** Ticks since the hub was last heard, up to `SILENT_TICKS`. */
+  quietTicks: number;
+  /** How many hubs the current search has probed, starting at home. */
+  probed: number;
+};
+
+/** The position up to which a node has a hub's changes. */
+export type CursorAt = (hub: NodeId) => number;
+
+export function createAttachment({ self, nodes, knobs }: Config<HubKnobs>): Attachment {
+  const hubs = freeze(hubsOf(nodes, knobs));
+  const home = hubs[homeIndex(nodes.indexOf(self), nodes.length, knobs)] as NodeId;
+  return { self, hubs, home, hub: home, ticks: 0, quietTicks: 0, probed: 0 };
+}
+
+export function isAnswering({ quietTicks }: Attachment): boolean {
+  return quietTicks < SILENT_TICKS;
+}
+
+export function hubView(attachment: Attachment): HubView {
+  return { node: attachment.hub, isAnswering: isAnswering(attachment) };
+}
+
+export function describeAttachment(attachment: Attachment): string {
+  return isAnswering(attachment) ? attachment.hub : `${attachment.hub}, which does not answer`;
+}
+
+export function startAttachment(ctx: HubContext, { hub }: Attachment, cursorAt: CursorAt): void {
+  send(ctx, hub, { kind: 'subscribe', after: cursorAt(hub) });
+  setTimer(ctx, 'tick', 1 + below(ctx.random, TICK_MS));
+}
+
+export function onAttachmentTimer(
+  ctx: HubContext,
+  attachment: Attachment,
+  timer: string,
+  cursorAt: CursorAt,
+): void {
+  if (timer === 'tick') tick(ctx, attachment, cursorAt);
+  else if (timer === 'probe' && !isServed(attachment)) probeNext(ctx, attachment);
+}
+
+/** Records a sign of life from the current hub. */
+export function hearHub(ctx: HubContext, attachment: Attachment, { leader }: HubStatus): void {
+  if (!isAnswering(attachment)) mark(ctx, 'trust', `${attachment.self} is attached to ${attachment.hub}`);
+  attachment.quietTicks = 0;
+  if (leader !== undefined) attachment.leader = leader;
+}
+
+export function onOffer(
+  ctx: HubContext,
+  attachment: Attachment,
+  from: NodeId,
+  offer: Offer,
+  cursorAt: CursorAt,
+): void {
+  const { hub, home } = attachment;
+  const isBetter = from !== hub && offer.leader !== null && (from === home || !isServed(attachment));
+  if (isAnswering(attachment) && !isBetter) return;
+  if (from !== hub) send(ctx, hub, { kind: 'unsubscribe' });
+  attachment.hub = from;
+  hearHub(ctx, attachment, offer);
+  send(ctx, from, { kind: 'subscribe', after: cursorAt(from) });
+}
+
+/** Gives up on the current hub and starts to look for one. */
+export function loseHub(ctx: HubContext, attachment: Attachment): void {
+  if (!isAnswering(attachment)) return;
+  attachment.quietTicks = SILENT_TICKS;
+  mark(ctx, 'suspect', `${attachment.self} gets no answer from ${attachment.hub}`);
+  search(ctx, attachment);
+}
+
+function isServed(attachment: Attachment): boolean {
+  return isAnswering(attachment) && attachment.leader !== null;
+}
+
+function tick(ctx: HubContext, attachment: Attachment, cursorAt: CursorAt): void {
+  setTimer(ctx, 'tick', TICK_MS);
+  if (!isAnswering(attachment)) return search(ctx, attachment);
+  if (attachment.quietTicks + 1 === SILENT_TICKS) return loseHub(ctx, attachment);
+  attachment.quietTicks++;
+  if (++attachment.ticks % RENEWAL_TICKS !== 0) return;
+  const { hub, home } = attachment;
+  send(ctx, hub, { kind: 'resubscribe', after: cursorAt(hub) });
+  if (!isServed(attachment)) search(ctx, attachment);
+  else if (hub !== home) send(ctx, home, { kind: 'probe' });
+}
+
+function search(ctx: HubContext, attachment: Attachment): void {
+  attachment.probed = 0;
+  probeNext(ctx, attachment);
+}
+
+/** All nodes of one home try the hubs in the same order, so they stay together. */
+function probeNext(ctx: HubContext, attachment: Attachment): void {
+  const { hubs, home } = attachment;
+  if (attachment.probed === hubs.length) return;
+  const next = hubs[(hubs.indexOf(home) + attachment.probed++) % hubs.length] as NodeId;
+  if (next === attachment.hub && isAnswering(attachment)) return probeNext(ctx, attachment);
+  send(ctx, next, { kind: 'probe' });
+  if (attachment.probed < hubs.length) setTimer(ctx, 'probe', PROBE_MS);
+}

@@ -1,0 +1,36 @@
+import type { NodeId } from '../../../sim/operation.ts';
+
+/** The settings that decide a cluster's shape. Engines before 10, and other systems, have neither. */
+export type HubKnobs = { readonly hubs?: unknown; readonly minorityNodes?: unknown };
+
+/** The nodes to which all others attach: etcd's members, or a store's relays. None if every node is a full member. */
+export function hubsOf(nodes: readonly NodeId[], { hubs = 0 }: HubKnobs): readonly NodeId[] {
+  return nodes.slice(0, Number(hubs));
+}
+
+/** Each hub, followed by the nodes whose home it is. */
+export function hubGroups(nodes: readonly NodeId[], knobs: HubKnobs): NodeId[][] {
+  const groups = hubsOf(nodes, knobs).map((hub) => [hub]);
+  for (const [index, node] of nodes.entries()) {
+    if (index >= groups.length) groups[homeIndex(index, nodes.length, knobs)]?.push(node);
+  }
+  return groups;
+}
+
+/** The largest number of hubs that are not a majority, but at least one. */
+export function minorityOf(hubs: number): number {
+  return Math.max(1, Math.floor((hubs - 1) / 2));
+}
+
+/**
+ * The home hub of the attached node at `index` among `nodes` nodes. Neighbours share a hub, and so mostly hold equal
+ * copies, which a checkpoint stores once.
+ */
+export function homeIndex(index: number, nodes: number, knobs: HubKnobs): number {
+  const [hubs, inMinority] = [Number(knobs.hubs), Number(knobs.minorityNodes ?? 0)];
+  const [position, attached] = [index - hubs, nodes - hubs];
+  if (inMinority === 0) return Math.floor((position * hubs) / attached);
+  const minority = minorityOf(hubs);
+  if (position < inMinority) return Math.floor((position * minority) / inMinority);
+  return minority + Math.floor(((position - inMinority) * (hubs - minority)) / (attached - inMinority));
+}

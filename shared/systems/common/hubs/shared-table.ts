@@ -1,0 +1,107 @@
+import { digest } from '../../../base/digest.ts';
+import { freeze } from '../../../base/json.ts';
+import { streamSeed } from '../../../base/random.ts';
+import { copyOf, keysOf, lookUp, unorderedKeysOf, type Table } from '../../../base/table.ts';
+import type { DataView } from '../../../sim/protocol.ts';
+
+/**
+ * An immutable table, which a thousand nodes with equal copies can share. It is split into buckets, so that a changed
+ * version shares most of its content and cached digests with the previous one. No bucket is empty, so equal content
+ * gives equal digests.
+ */
+export type SharedTable<T> = Readonly<Table<Readonly<Table<T>>>>;
+
+/** A key's new value; undefined deletes the key. */
+export type TableChange<T> = readonly [key: string, value: T | undefined];
+
+const BUCKETS = 128;
+const RECENT_VIEWS_MAX = 32;
+
+export const EMPTY_TABLE: SharedTable<never> = freeze({});
+
+export function valueAt<T>(table: SharedTable<T>, key: string): T | undefined {
+  const bucket = table[bucketOf(key)];
+  return bucket === undefined ? undefined : lookUp(bucket, key);
+}
+
+/** Sorted by key. */
+export function entriesIn<T>(table: SharedTable<T>): (readonly [key: string, value: T])[] {
+  const keys = keysOf(table).flatMap((name) => unorderedKeysOf(table[name] ?? {}));
+  return keys.sort().map((key) => [key, valueAt(table, key) as T]);
+}
+
+/** The table after these changes, in order. `table` itself if there are none. */
+export function withChanges<T>(table: SharedTable<T>, changes: readonly TableChange<T>[]): SharedTable<T> {
+  if (changes.length === 0) return table;
+  const changed: Table<Table<T>> = { ...table };
+  for (const [key, value] of changes) {
+    const name = bucketOf(key);
+    const shared = table[name];
+    const bucket: Table<T> = changed[name] === shared ? copyOf(shared ?? {}) : (changed[name] ?? {});
+    changed[name] = bucket;
+    if (value !== undefined) bucket[key] = value;
+    else {
+      delete bucket[key];
+      if (unorderedKeysOf(bucket).length === 0) delete changed[name];
+    }
+  }
+  return freeze(changed);
+}
+
+/**
+ * Memoises a pure update, so that a message that reaches many nodes is applied once for each different copy. Nodes with
+ * equal copies get the same result, even if they did not share a table before.
+ */
+export function oncePerCopy<T, Message extends object>(
+  update: (table: SharedTable<T>, message: Message) => SharedTable<T>,
+): (table: SharedTable<T>, message: Message) => SharedTable<T> {
+  type Result = { readonly before: SharedTable<T>; readonly after: SharedTable<T> };
+  const byMessage = new WeakMap<Message, Result[]>();
+  return (table, message) => {
+    let results = byMessage.get(message);
+    if (results === undefined) byMessage.set(message, (results = []));
+    const known =
+      results.find(({ before }) => before === table) ??
+      results.find(({ before }) => digest(before) === digest(table));
+    if (known !== undefined) return known.after;
+    const after = update(table, message);
+    results.push({ before: table, after });
+    return after;
+  };
+}
+
+/** Like `dataViewer`, for shared tables: equal copies get the same `data`. `describe` returns null for a tombstone. */
+export function sharedTableViewer<T extends object>(
+  describe: (stored: T) => DataView | null,
+): (table: SharedTable<T>) => Readonly<Table<DataView>> {
+  const byTable = new WeakMap<object, Table<DataView>>();
+  const byEntry = new WeakMap<T, DataView | null>();
+  let recent: readonly { readonly digest: string; readonly data: Table<DataView> }[] = [];
+
+  function build(table: SharedTable<T>): Table<DataView> {
+    const data: Table<DataView> = {};
+    for (const [key, stored] of entriesIn(table)) {
+      let view = byEntry.get(stored);
+      if (view === undefined) byEntry.set(stored, (view = describe(stored)));
+      if (view !== null) data[key] = view;
+    }
+    return data;
+  }
+
+  return (table) => {
+    const known = byTable.get(table);
+    if (known !== undefined) return known;
+    const content = digest(table);
+    let shared = recent.find((view) => view.digest === content);
+    if (shared === undefined) {
+      shared = { digest: content, data: build(table) };
+      recent = [shared, ...recent.slice(0, RECENT_VIEWS_MAX - 1)];
+    }
+    byTable.set(table, shared.data);
+    return shared.data;
+  };
+}
+
+function bucketOf(key: string): number {
+  return streamSeed(0, key) % BUCKETS;
+}

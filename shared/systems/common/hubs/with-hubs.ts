@@ -1,0 +1,56 @@
+import type { Config, Protocol, Shape } from '../../../sim/protocol.ts';
+import { hubsOf, type HubKnobs } from './layout.ts';
+import { describeHubMessage, isHubMessage } from './messages.ts';
+
+/** The code of one kind of node. */
+export type NodeRole<P extends Shape = Shape> = Pick<
+  Protocol<P>,
+  'init' | 'step' | 'mayDecide' | 'durable' | 'freeze' | 'view' | 'describeState'
+>;
+
+type Message = { readonly kind: string };
+
+/** How a system runs on hubs. A hub's state has a `feed`, and an attached node's an `attachment`. */
+export interface HubDesign {
+  readonly hub: NodeRole;
+  readonly attached: NodeRole;
+  /** The kinds of message that its hubs and attached nodes exchange, besides those of the feed. */
+  readonly messageKinds: readonly string[];
+  describeMessage(message: object): string;
+}
+
+/**
+ * A protocol that runs as `full` unless the setting `hubs` is given. Like clients' requests, the messages between hubs
+ * and attached nodes are lost in a partition: their connections time out long before TCP would deliver them.
+ */
+export function withHubs(full: Protocol, design: HubDesign): Protocol {
+  const { streams } = full;
+  const roleOf = (state: object): NodeRole =>
+    'attachment' in state ? design.attached : 'feed' in state ? design.hub : full;
+  const isOwn = ({ kind }: Message): boolean => design.messageKinds.includes(kind);
+  return {
+    ...full,
+    ...(streams !== undefined && {
+      streams: {
+        ...streams,
+        lane: (message: Message, knobs) =>
+          isHubMessage(message) || isOwn(message) ? null : streams.lane(message, knobs),
+      },
+    }),
+    init: (config: Config<HubKnobs>, durable) => {
+      const hubs = hubsOf(config.nodes, config.knobs);
+      const role = hubs.length === 0 ? full : hubs.includes(config.self) ? design.hub : design.attached;
+      return role.init(config, durable);
+    },
+    step: (state, input, env) => roleOf(state).step(state, input, env),
+    mayDecide: (state, input) => roleOf(state).mayDecide?.(state, input) === true,
+    durable: (state) => roleOf(state).durable(state),
+    freeze: (state) => roleOf(state).freeze?.(state),
+    view: (state) => roleOf(state).view(state),
+    describeState: (state) => roleOf(state).describeState(state),
+    describeMessage: (message: Message) => {
+      if (isHubMessage(message)) return describeHubMessage(message);
+      return isOwn(message) ? design.describeMessage(message) : full.describeMessage(message);
+    },
+  };
+}

@@ -1,0 +1,180 @@
+import { freeze } from '../../../base/json.ts';
+import type { NodeId, Stored } from '../../../sim/operation.ts';
+import type { ReplicaView, Shape } from '../../../sim/protocol.ts';
+import {
+  createAttachment,
+  describeAttachment,
+  hearHub,
+  hubView,
+  isAnswering,
+  loseHub,
+  onAttachmentTimer,
+  onOffer,
+  startAttachment,
+  type Attachment,
+} from '../../common/hubs/attachment.ts';
+import { continuesFrom } from '../../common/hubs/feed.ts';
+import type { HubKnobs } from '../../common/hubs/layout.ts';
+import type { Batch, Offer } from '../../common/hubs/messages.ts';
+import {
+  EMPTY_TABLE,
+  oncePerCopy,
+  sharedTableViewer,
+  valueAt,
+  withChanges,
+  type SharedTable,
+} from '../../common/hubs/shared-table.ts';
+import type { NodeRole } from '../../common/hubs/with-hubs.ts';
+import {
+  dispatchInput,
+  reply,
+  save,
+  send,
+  type Handlers,
+  type StepContextOf,
+} from '../../common/step-context.ts';
+import { viewOfKey } from '../describe.ts';
+import { END_OF_FILE } from '../driver-attempts.ts';
+import { CONNECTION_REFUSED } from '../member-change.ts';
+import type { Reply, TimedRequest } from '../messages.ts';
+import { NO_LEADER } from '../server.ts';
+import { FIRST_REVISION, type StoreEvent } from '../store.ts';
+import type { Answer, Forward } from './messages.ts';
+
+interface CacheShape extends Shape {
+  readonly knobs: HubKnobs;
+  readonly state: CacheState;
+  readonly durable: CacheDisk;
+  readonly message: Batch | Offer | Forward | Answer;
+  readonly request: TimedRequest;
+  readonly reply: Reply;
+}
+
+type CachedKey = { readonly value: Stored; readonly modified: number };
+
+/** The store as it was at `revision`. */
+type CacheDisk = { revision: number; keys: SharedTable<CachedKey> };
+
+/** A request that awaits a member's answer. `until`: its client's deadline. */
+type Forwarded = { readonly id: number; readonly member: NodeId; readonly until: number };
+
+type CacheState = { readonly attachment: Attachment; readonly disk: CacheDisk; forwarded: Forwarded[] };
+
+type Context = StepContextOf<CacheShape>;
+
+const NOT_CONNECTED: Reply = { kind: 'error', code: 'refused', error: CONNECTION_REFUSED };
+
+const handlers: Handlers<CacheShape, Context> = {
+  start: (ctx) => startAttachment(ctx, ctx.state.attachment, () => ctx.state.disk.revision),
+  message: (ctx, from, message) => {
+    const { attachment, disk } = ctx.state;
+    if (message.kind === 'batch') onBatch(ctx, from, message);
+    else if (message.kind === 'offer') onOffer(ctx, attachment, from, message, () => disk.revision);
+    else if (message.kind === 'answer') onAnswer(ctx, message);
+  },
+  timer: (ctx, timer) => {
+    const { state } = ctx;
+    onAttachmentTimer(ctx, state.attachment, timer, () => state.disk.revision);
+    if (state.forwarded.length === 0) return;
+    state.forwarded = state.forwarded.filter(({ until }) => until > ctx.now);
+    if (!isAnswering(state.attachment)) interruptRequests(ctx, state.attachment.hub);
+  },
+  request: (ctx, _, id, request) => onRequest(ctx, id, request),
+  disconnected: (ctx, from) => {
+    if (from === ctx.state.attachment.hub) loseHub(ctx, ctx.state.attachment);
+    interruptRequests(ctx, from);
+  },
+};
+
+/**
+ * A client that keeps a copy of the store by watching all keys at one member, as a Kubernetes API server does. It is no
+ * member: it has no log and no vote. It answers serializable reads itself, and forwards every other request.
+ */
+export const cache: NodeRole<CacheShape> = {
+  init: (config, durable) => ({
+    attachment: createAttachment(config),
+    disk: { revision: durable?.revision ?? FIRST_REVISION, keys: freeze(durable?.keys ?? EMPTY_TABLE) },
+    forwarded: [],
+  }),
+  step: (state, input, { now, random }) => {
+    const ctx: Context = { now, random, state, outputs: [], saves: false };
+    dispatchInput(ctx, input, handlers);
+    return ctx;
+  },
+  durable: ({ disk }) => disk,
+  freeze: ({ disk }) => void freeze(disk.keys),
+  view,
+  describeState: ({ attachment, disk }) =>
+    `cache at revision ${disk.revision}, watching ${describeAttachment(attachment)}`,
+};
+
+const viewData = sharedTableViewer<CachedKey>(viewOfKey);
+
+function view({ attachment, disk }: CacheState): ReplicaView {
+  return {
+    role: 'cache',
+    term: null,
+    leader: isAnswering(attachment) ? (attachment.leader ?? null) : null,
+    data: viewData(disk.keys),
+    facts: [
+      ['revision', `${disk.revision}`],
+      ['member', describeAttachment(attachment)],
+    ],
+    members: { version: 0, voters: attachment.hubs },
+    hub: hubView(attachment),
+  };
+}
+
+/** A batch may overlap the copy. Applying all of its events in order still gives the store at its last revision. */
+const applyEvents = oncePerCopy<CachedKey, Batch>((keys, { rows = [] }) =>
+  withChanges(
+    keys,
+    (rows as readonly StoreEvent[]).map(([key, modified, value]) => [
+      key,
+      value === undefined ? undefined : { value, modified },
+    ]),
+  ),
+);
+
+function onBatch(ctx: Context, from: NodeId, batch: Batch): void {
+  const { attachment, disk } = ctx.state;
+  if (from !== attachment.hub) return;
+  hearHub(ctx, attachment, batch);
+  if (!continuesFrom(ctx, disk.revision, from, batch)) return;
+  disk.keys = applyEvents(disk.keys, batch);
+  disk.revision = batch.through;
+  save(ctx);
+}
+
+function onRequest(ctx: Context, id: number, { until, ...request }: TimedRequest): void {
+  const { attachment, disk, forwarded } = ctx.state;
+  const { self, hub } = attachment;
+  if (request.kind === 'range' && request.serializable) {
+    const { value = null, modified = 0 } = valueAt(disk.keys, request.key) ?? {};
+    reply(ctx, self, id, { kind: 'range', value, modified, revision: disk.revision });
+  } else if (!isAnswering(attachment)) {
+    // Nothing is sent, so a client that is willing to wait can safely try again.
+    reply(ctx, self, id, request.requireLeader === true ? NO_LEADER : NOT_CONNECTED);
+  } else if (until === undefined) send(ctx, hub, { kind: 'forward', id, request });
+  else if (until > ctx.now) {
+    forwarded.push({ id, member: hub, until });
+    send(ctx, hub, { kind: 'forward', id, request, timeoutMs: until - ctx.now });
+  }
+}
+
+function onAnswer(ctx: Context, { id, reply: answer }: Answer): void {
+  const { state } = ctx;
+  // A watch is confirmed first and answered later.
+  if (answer.kind !== 'watching') state.forwarded = state.forwarded.filter((request) => request.id !== id);
+  reply(ctx, state.attachment.self, id, answer);
+}
+
+/** The connection to a member is gone. The client retries reads, and reports the outcome of a change as unknown. */
+function interruptRequests(ctx: Context, member: NodeId): void {
+  const { state } = ctx;
+  for (const request of state.forwarded) {
+    if (request.member !== member) continue;
+    reply(ctx, state.attachment.self, request.id, { kind: 'error', code: 'unavailable', error: END_OF_FILE });
+  }
+  state.forwarded = state.forwarded.filter((request) => request.member !== member);
+}

@@ -1,0 +1,133 @@
+import { lookUp, type Table } from '../../../base/table.ts';
+import type { NodeId } from '../../../sim/operation.ts';
+import type { Input, Output, Shape } from '../../../sim/protocol.ts';
+import {
+  announceStatus,
+  countAttached,
+  createFeed,
+  FEED_TIMER,
+  onFeedMessage,
+  startFeed,
+  tickFeed,
+  unsubscribe,
+  type Feed,
+  type FeedSource,
+} from '../../common/hubs/feed.ts';
+import { hubsOf } from '../../common/hubs/layout.ts';
+import { isHubMessage, type FeedMessage } from '../../common/hubs/messages.ts';
+import type { NodeRole } from '../../common/hubs/with-hubs.ts';
+import { dispatchInput, type Handlers, type StepContextOf } from '../../common/step-context.ts';
+import { isMemberChange } from '../member-change.ts';
+import type { RaftMessage, Reply, Request, TimedRequest } from '../messages.ts';
+import { raft } from '../replica.ts';
+import type { Raft, RaftDurable, RaftKnobs, RaftState, RaftTimer } from '../types.ts';
+import type { Answer, Forward } from './messages.ts';
+
+interface MemberShape extends Shape {
+  readonly knobs: RaftKnobs;
+  readonly state: MemberState;
+  readonly durable: RaftDurable;
+  readonly message: RaftMessage | FeedMessage | Forward | Answer;
+  readonly timer: RaftTimer | typeof FEED_TIMER;
+  readonly request: TimedRequest;
+  readonly reply: Reply;
+}
+
+type MemberState = {
+  readonly raft: RaftState;
+  readonly feed: Feed;
+  /** The ID of each cache's latest request. A link may duplicate a request, which must not be applied twice. */
+  readonly lastRequests: Table<number>;
+};
+
+type Context = StepContextOf<MemberShape>;
+
+/** The members are fixed: as under etcd's access control, clients may not change them. */
+const PERMISSION_DENIED: Reply = {
+  kind: 'error',
+  code: 'failed-precondition',
+  error: 'etcdserver: permission denied',
+};
+
+const handlers: Handlers<MemberShape, Context> = {
+  start: (ctx) => {
+    startFeed(ctx);
+    stepRaft(ctx, { kind: 'start' });
+  },
+  message: (ctx, from, message) => {
+    const { feed, raft: state } = ctx.state;
+    if (message.kind === 'forward') onForward(ctx, from, message);
+    else if (isHubMessage(message)) onFeedMessage(ctx, feed, { leader: state.leader }, from, message);
+    else if (message.kind !== 'answer') stepRaft(ctx, { kind: 'message', from, message });
+  },
+  timer: (ctx, timer) => {
+    if (timer === FEED_TIMER) tickFeed(ctx, ctx.state.feed, eventsOf(ctx.state.raft));
+    else stepRaft(ctx, { kind: 'timer', timer });
+  },
+  request: onRequest,
+  disconnected: (ctx, from) => {
+    unsubscribe(ctx.state.feed, from);
+    stepRaft(ctx, { kind: 'disconnected', from });
+  },
+  closed: (ctx, from, lane) => stepRaft(ctx, { kind: 'closed', from, lane }),
+};
+
+/** An ordinary member, which also serves the watches and requests of caches. */
+export const member: NodeRole<MemberShape> = {
+  init: (config, durable) => {
+    const members = hubsOf(config.nodes, config.knobs);
+    const state = raft.init({ ...config, nodes: members, members }, durable);
+    return { raft: state, feed: createFeed(), lastRequests: {} };
+  },
+  step: (state, input, env) => {
+    const ctx: Context = { ...env, state, outputs: [], saves: false };
+    dispatchInput(ctx, input, handlers);
+    // A process that halts sends nothing first.
+    const halt = ctx.outputs.find(({ kind }) => kind === 'halt');
+    return halt === undefined ? ctx : { saves: ctx.saves, outputs: [halt] };
+  },
+  mayDecide: (state, input) => raft.mayDecide?.(state.raft, input as Input<Raft>) === true,
+  durable: (state) => raft.durable(state.raft),
+  freeze: (state) => raft.freeze?.(state.raft),
+  view: (state) => ({ ...raft.view(state.raft), attached: countAttached(state.feed, []) }),
+  describeState: (state) => raft.describeState(state.raft),
+};
+
+function onForward(ctx: Context, from: NodeId, { id, request, timeoutMs }: Forward): void {
+  const { lastRequests } = ctx.state;
+  if (id <= (lookUp(lastRequests, from) ?? 0)) return;
+  lastRequests[from] = id;
+  onRequest(ctx, from, id, timeoutMs === undefined ? request : { ...request, until: ctx.now + timeoutMs });
+}
+
+function onRequest(ctx: Context, from: NodeId, id: number, request: Request): void {
+  if (isMemberChange(request)) pass(ctx, { kind: 'reply', to: from, id, reply: PERMISSION_DENIED });
+  else stepRaft(ctx, { kind: 'request', from, id, request });
+}
+
+function stepRaft(ctx: Context, input: Input<Raft>): void {
+  const { raft: state, feed } = ctx.state;
+  const { leader } = state;
+  const { saves, outputs } = raft.step(state, input, ctx);
+  ctx.saves ||= saves;
+  for (const output of outputs) pass(ctx, output);
+  if (state.leader !== leader) announceStatus(feed);
+}
+
+/** A reply to a client at a cache goes through that cache, which keeps track of unanswered requests. */
+function pass({ state, outputs }: Context, output: Output<Raft>): void {
+  if (output.kind !== 'reply' || state.raft.nodes.includes(output.to)) outputs.push(output);
+  else {
+    const { to, id, reply } = output;
+    outputs.push({ kind: 'send', to, message: { kind: 'answer', id, reply } });
+  }
+}
+
+/** Positions in the feed are revisions, which all members share. So a cache resumes at any member. */
+function eventsOf({ store: { revision, history = [] }, leader }: RaftState): FeedSource {
+  return {
+    head: revision,
+    status: { leader },
+    rowsAfter: (position) => history.slice(history.findLastIndex(([, changed]) => changed <= position) + 1),
+  };
+}

@@ -1,0 +1,13 @@
+import type { Reply, TimedRequest } from '../messages.ts';
+
+/** A client's request on its way from a cache to a member. Clocks differ, so its deadline travels as a duration. */
+export type Forward = {
+  readonly kind: 'forward';
+  readonly id: number;
+  readonly request: TimedRequest;
+  readonly timeoutMs?: number;
+};
+
+export type Answer = { readonly kind: 'answer'; readonly id: number; readonly reply: Reply };
+
+export type ProxyMessage = Forward | Answer;

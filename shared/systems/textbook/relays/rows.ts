@@ -1,0 +1,28 @@
+import type { Json } from '../../../base/json.ts';
+import type { Row } from '../../common/hubs/messages.ts';
+import { valueAt, withChanges, type SharedTable } from '../../common/hubs/shared-table.ts';
+import type { MeetingRules } from '../available-replica.ts';
+
+/** Versions that a node sends to its relay. */
+export type Upload = { readonly kind: 'upload'; readonly rows: readonly Row[] };
+
+export function rowOf<Held extends Json>(rules: MeetingRules<Held>, key: string, held: Held): Row {
+  return [key, ...rules.pack(held)];
+}
+
+/** Merges rows with distinct keys into a copy. `onMerge` is called for each, with `after === before` if it is no news. */
+export function mergeRows<Held extends Json>(
+  rules: MeetingRules<Held>,
+  copy: SharedTable<Held>,
+  rows: readonly Row[],
+  onMerge?: (key: string, before: Held | undefined, arrived: Held, after: Held) => void,
+): SharedTable<Held> {
+  const changes: [string, Held][] = [];
+  for (const [key, ...fields] of rows) {
+    const [before, arrived] = [valueAt(copy, key), rules.unpack(fields)];
+    const after = before === undefined ? arrived : rules.merge(before, arrived);
+    if (after !== before) changes.push([key, after]);
+    onMerge?.(key, before, arrived, after);
+  }
+  return withChanges(copy, changes);
+}

@@ -14,6 +14,8 @@ import type { HubContext, HubStatus, Offer } from './messages.ts';
 const TICK_MS = 1000;
 /** A hub sends something every second, so this many ticks without a message mean two to three seconds of silence. */
 const SILENT_TICKS = 3;
+/** etcd ends the watches of a member that has had no leader for three election timeouts. An election takes less. */
+const LEADERLESS_TICKS = 3;
 const RENEWAL_TICKS = 2;
 /** How long a probed hub has to answer before the next is probed too. A later answer still counts. */
 const PROBE_MS = 100;
@@ -28,6 +30,8 @@ export type Attachment = {
   ticks: number;
   /** Ticks since the hub was last heard, up to `SILENT_TICKS`. */
   quietTicks: number;
+  /** Ticks since it last reported a leader. */
+  leaderlessTicks: number;
   /** How many hubs the current search has probed, starting at home. */
   probed: number;
 };
@@ -38,7 +42,7 @@ export type CursorAt = (hub: NodeId) => number;
 export function createAttachment({ self, nodes, knobs }: Config<HubKnobs>): Attachment {
   const hubs = freeze(hubsOf(nodes, knobs));
   const home = hubs[homeIndex(nodes.indexOf(self), nodes.length, knobs)] as NodeId;
-  return { self, hubs, home, hub: home, ticks: 0, quietTicks: 0, probed: 0 };
+  return { self, hubs, home, hub: home, ticks: 0, quietTicks: 0, leaderlessTicks: 0, probed: 0 };
 }
 
 export function isAnswering({ quietTicks }: Attachment): boolean {
@@ -73,6 +77,7 @@ export function hearHub(ctx: HubContext, attachment: Attachment, { leader }: Hub
   if (!isAnswering(attachment)) mark(ctx, 'trust', `${attachment.self} is attached to ${attachment.hub}`);
   attachment.quietTicks = 0;
   if (leader !== undefined) attachment.leader = leader;
+  if (leader !== null) attachment.leaderlessTicks = 0;
 }
 
 export function onOffer(
@@ -100,7 +105,7 @@ export function loseHub(ctx: HubContext, attachment: Attachment): void {
 }
 
 function isServed(attachment: Attachment): boolean {
-  return isAnswering(attachment) && attachment.leader !== null;
+  return isAnswering(attachment) && attachment.leaderlessTicks < LEADERLESS_TICKS;
 }
 
 function tick(ctx: HubContext, attachment: Attachment, cursorAt: CursorAt): void {
@@ -108,6 +113,7 @@ function tick(ctx: HubContext, attachment: Attachment, cursorAt: CursorAt): void
   if (!isAnswering(attachment)) return search(ctx, attachment);
   if (attachment.quietTicks + 1 === SILENT_TICKS) return loseHub(ctx, attachment);
   attachment.quietTicks++;
+  if (attachment.leader === null) attachment.leaderlessTicks++;
   if (++attachment.ticks % RENEWAL_TICKS !== 0) return;
   const { hub, home } = attachment;
   send(ctx, hub, { kind: 'resubscribe', after: cursorAt(hub) });

@@ -249,7 +249,8 @@ function sidesAmong(world: World, running: readonly NodeId[]): Sides {
         side.push(other);
       }
     }
-    sides.push(running.filter((node) => side.includes(node)));
+    const members = new Set(side);
+    sides.push(running.filter((node) => members.has(node)));
   }
   return sides.sort((a, b) => b.length - a.length);
 }

@@ -4,6 +4,7 @@ import type { Cluster } from '../../clusters/cluster.ts';
 import type { RequestResult } from '../../clusters/recording/request-result.ts';
 import { describeError, type Log } from '../../monitoring/log.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
+import type { Message } from '../views/publisher.ts';
 import type { ActivityView } from '../views/viewer.ts';
 import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
 import { canvasActivity } from './canvas.ts';
@@ -51,7 +52,8 @@ export class Activities {
 
   view(): ActivityView {
     const views = this.#all.map((activity) => activity.view());
-    return (viewer) => views.flatMap((view) => view(viewer));
+    // Not `flatMap`, which is several times slower: this runs for each student at each cue.
+    return (viewer) => ([] as Message[]).concat(...views.map((view) => view(viewer)));
   }
 
   resume(): void {

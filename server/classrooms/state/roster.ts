@@ -10,8 +10,6 @@ import { eraseStudent, withdrawStudent } from './departures.ts';
 /** How many browsers can be blocked. A class that needs more should be locked. */
 const BLOCKED_MAX = 1000;
 
-const ANYWHERE = '';
-
 /** What a student says about themselves when they join. */
 export type Identity = Pick<Student, 'name' | 'studentId'>;
 
@@ -20,12 +18,18 @@ export type Departure = { readonly keepsMarks: boolean; readonly blocks?: boolea
 
 type Students = ClassroomState['students'];
 
+/** The students who are present: all of them, and by cluster and node. */
+type PlaceIndex = {
+  readonly present: PersonId[];
+  readonly clusters: Map<string, { readonly all: PersonId[]; readonly byNode: Map<NodeId, PersonId[]> }>;
+};
+
 /** The students: who sits where under which name, and the token that proves it. */
 export class Roster {
   readonly #file: ClassroomFile;
   /** The highest person number so far. The number of someone who has left is never reused. */
   #count: number;
-  #index: { readonly of: Students; readonly byPlace: ReadonlyMap<string, readonly PersonId[]> } | null = null;
+  #index: { readonly of: Students; readonly byPlace: PlaceIndex } | null = null;
 
   constructor(file: ClassroomFile) {
     this.#file = file;
@@ -48,7 +52,7 @@ export class Roster {
 
   /** Everyone who is not absent. */
   get present(): readonly PersonId[] {
-    return this.#byPlace.get(ANYWHERE) ?? [];
+    return this.#byPlace.present;
   }
 
   /** How many are present. */
@@ -72,7 +76,8 @@ export class Roster {
 
   /** Everybody who sits in a cluster, or at one of its nodes, in the order in which they joined. */
   at(cluster: string, node?: NodeId): readonly PersonId[] {
-    return this.#byPlace.get(node === undefined ? cluster : `${cluster} ${node}`) ?? [];
+    const seated = this.#byPlace.clusters.get(cluster);
+    return (node === undefined ? seated?.all : seated?.byNode.get(node)) ?? [];
   }
 
   /** Where someone has sat, act by act; empty once they are erased. */
@@ -240,7 +245,7 @@ export class Roster {
     return this.#file.state.students;
   }
 
-  get #byPlace(): ReadonlyMap<string, readonly PersonId[]> {
+  get #byPlace(): PlaceIndex {
     if (this.#index?.of !== this.#students)
       this.#index = { of: this.#students, byPlace: indexOf(this.#students) };
     return this.#index.byPlace;
@@ -292,16 +297,18 @@ function numberOf(person: PersonId): number {
   return Number(person.slice(1));
 }
 
-function indexOf(students: Students): Map<string, PersonId[]> {
-  const index = new Map<string, PersonId[]>();
+function indexOf(students: Students): PlaceIndex {
+  const index: PlaceIndex = { present: [], clusters: new Map() };
   for (const [person, { places, absent }] of students) {
     if (absent === true) continue;
     const { cluster = '', node = '' } = places.at(-1) ?? {};
-    for (const key of [ANYWHERE, cluster, `${cluster} ${node}`]) {
-      const people = index.get(key) ?? [];
-      people.push(person);
-      index.set(key, people);
-    }
+    let seated = index.clusters.get(cluster);
+    if (seated === undefined) index.clusters.set(cluster, (seated = { all: [], byNode: new Map() }));
+    index.present.push(person);
+    seated.all.push(person);
+    const sharers = seated.byNode.get(node);
+    if (sharers === undefined) seated.byNode.set(node, [person]);
+    else sharers.push(person);
   }
   return index;
 }

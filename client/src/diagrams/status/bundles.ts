@@ -66,8 +66,11 @@ export function faultsKey(world: World): string {
 
 /** True for a node of several that can exchange messages with nobody. */
 export function isIsolated(world: World, node: NodeId): boolean {
-  const others = world.nodes.filter((other) => other !== node);
-  return others.length > 0 && others.every((other) => world.isCut(node, other) && world.isCut(other, node));
+  const { nodes } = world;
+  return (
+    nodes.length > 1 &&
+    nodes.every((other) => other === node || (world.isCut(node, other) && world.isCut(other, node)))
+  );
 }
 
 function linksBetween(
@@ -80,23 +83,44 @@ function linksBetween(
   // An isolated node says so itself; the links of the others still tell whether the groups are apart.
   const from = withoutIsolated(first.nodes, isolated);
   const to = withoutIsolated(second.nodes, isolated);
-  let openAb = 0;
-  let openBa = 0;
+  const [openAb, openBa] = [countOpen(world, from, to), countOpen(world, to, from)];
+  const each = from.length * to.length;
+  const state = stateOf(openAb, openBa, each);
+  return {
+    links: 2 * each,
+    open: openAb + openBa,
+    state,
+    waiting: 0,
+    ...worstOf(world, untouched, from, to),
+  };
+}
+
+/** A large class has half a million links, so they are visited only if a fault can have changed them. */
+function countOpen(world: World, from: readonly NodeId[], to: readonly NodeId[]): number {
+  if (world.faults.every(({ kind }) => kind === 'link')) return from.length * to.length;
+  let open = 0;
+  for (const x of from) for (const y of to) if (!world.isCut(x, y)) open++;
+  return open;
+}
+
+function worstOf(
+  world: World,
+  untouched: Header['network'],
+  from: readonly NodeId[],
+  to: readonly NodeId[],
+): Pick<BundleView, 'slowBy' | 'loss'> {
+  if (world.faults.every(({ kind }) => kind !== 'link')) return { slowBy: 0, loss: untouched.loss };
   let slowBy = 0;
   let loss = 0;
   for (const x of from) {
     for (const y of to) {
-      if (!world.isCut(x, y)) openAb++;
-      if (!world.isCut(y, x)) openBa++;
       for (const quality of [world.quality(x, y), world.quality(y, x)]) {
         slowBy = Math.max(slowBy, quality.delay + quality.jitter - untouched.delay - untouched.jitter);
         loss = Math.max(loss, quality.loss);
       }
     }
   }
-  const each = from.length * to.length;
-  const open = openAb + openBa;
-  return { links: 2 * each, open, state: stateOf(openAb, openBa, each), slowBy, waiting: 0, loss };
+  return { slowBy, loss };
 }
 
 function stateOf(openAb: number, openBa: number, each: number): BundleView['state'] {

@@ -1,12 +1,12 @@
 import * as v from 'valibot';
 import { Name } from '../sim/operation.ts';
-import { LEADER } from '../sim/command.ts';
+import { LEADER, NODES_MAX } from '../sim/command.ts';
 import { KnobValues, Stores } from './stores.ts';
 
 const Nodes = v.pipe(
   v.array(Name),
   v.minLength(1),
-  v.maxLength(1000),
+  v.maxLength(NODES_MAX),
   v.check((nodes) => new Set(nodes).size === nodes.length, 'every node must have a unique name'),
   v.check((nodes) => !nodes.includes(LEADER), `no node may be called ${LEADER}`),
 );

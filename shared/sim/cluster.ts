@@ -83,6 +83,9 @@ export class Cluster {
       case 'retry':
         this.transport.retry(item);
         return;
+      case 'idle-retry':
+        this.transport.retryIdle(item.at);
+        return;
       default:
         unreachable(item);
     }
@@ -214,7 +217,8 @@ export class Cluster {
 
   #resetAll({ index, node }: Slot): void {
     if (!this.setup.protocol.connections) return;
-    for (const peer of this.slots) if (peer.index !== index) this.#reset(index, peer.index, drawsOf(node));
+    for (const peer of this.slots)
+      if (this.transport.areInTouch(index, peer.index)) this.#reset(index, peer.index, drawsOf(node));
   }
 
   #createHost(): NodeHost {

@@ -3,10 +3,13 @@ import { DecisionId } from './decision.ts';
 import { Name, Request } from './operation.ts';
 import { ShapeName } from './shapes.ts';
 
+/** The largest cluster. The network keeps a few bytes for every pair of nodes. */
+export const NODES_MAX = 2048;
+
 /** A set of nodes: a group, which follows changes to its membership, or an explicit list. */
 export const Side = v.union([
   v.strictObject({ group: Name }),
-  v.strictObject({ nodes: v.pipe(v.array(Name), v.minLength(1), v.maxLength(1000)) }),
+  v.strictObject({ nodes: v.pipe(v.array(Name), v.minLength(1), v.maxLength(NODES_MAX)) }),
 ]);
 export type Side = v.InferOutput<typeof Side>;
 
@@ -57,7 +60,7 @@ export const ClusterCommand = v.variant('kind', [
     /** The number of sides for the shape `sides`. Default: 3. */
     sides: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(2), v.maxValue(26))),
     /** Order matters: the first nodes are the minority, the bridge or the hub. */
-    nodes: v.optional(v.pipe(v.array(Name), v.minLength(2), v.maxLength(1000))),
+    nodes: v.optional(v.pipe(v.array(Name), v.minLength(2), v.maxLength(NODES_MAX))),
     flap: v.optional(Flap),
   }),
   /** Cuts any set of directed links. */
@@ -109,7 +112,11 @@ export const ClusterCommand = v.variant('kind', [
   /** Fires a node's election timer now instead of at its random deadline. */
   v.strictObject({ kind: v.literal('timeout'), node: Name }),
   /** Creates or replaces a named set of nodes. */
-  v.strictObject({ kind: v.literal('group'), name: Name, nodes: v.pipe(v.array(Name), v.maxLength(1000)) }),
+  v.strictObject({
+    kind: v.literal('group'),
+    name: Name,
+    nodes: v.pipe(v.array(Name), v.maxLength(NODES_MAX)),
+  }),
   /** Moves a node out of all its groups and into this one, which is created if necessary. */
   v.strictObject({ kind: v.literal('move'), node: Name, group: Name }),
 ]);

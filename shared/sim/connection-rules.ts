@@ -1,6 +1,6 @@
 import type { Body } from './node.ts';
 import type { Setup } from './setup.ts';
-import type { Stalled } from './streams.ts';
+import type { Backoff } from './streams.ts';
 
 /** A protocol's rules for the connections between its replicas. Times are in virtual milliseconds. */
 export class ConnectionRules {
@@ -8,11 +8,20 @@ export class ConnectionRules {
   readonly lanes: number;
   readonly #streams: Setup['protocol']['streams'];
   readonly #knobs: object;
+  /** Null where every node talks to every other. */
+  readonly #hubs: ReadonlySet<number> | null;
 
-  constructor({ protocol, knobs }: Setup) {
+  constructor({ protocol, knobs, nodes }: Setup) {
+    const hubs = protocol.hubs?.(nodes, knobs) ?? [];
+    this.#hubs = hubs.length === 0 ? null : new Set(hubs.map((hub) => nodes.indexOf(hub)));
     this.lanes = protocol.streams?.lanes ?? 0;
     this.#streams = protocol.streams;
     this.#knobs = knobs;
+  }
+
+  /** Whether a node talks to all others, and keeps connections to those that do the same. */
+  isHub(node: number): boolean {
+    return this.#hubs?.has(node) ?? true;
   }
 
   /** The connection that carries a message; null for a connectionless message. */
@@ -37,7 +46,7 @@ export class ConnectionRules {
   }
 
   /** When the operating system times out a connection that gets no acknowledgements. */
-  timeoutAt({ lane, since, isNew }: Stalled): number {
+  timeoutAt({ lane, since, isNew }: Backoff & { readonly lane: number }): number {
     const rule = this.#streams?.rule?.(lane);
     return rule === undefined ? Infinity : since + (isNew ? rule.opensWithin : rule.silentFor);
   }

@@ -31,7 +31,10 @@ export type Retry = {
   readonly lane: number;
 };
 
-export type QueuedEvent = Delivery | Alarm | Retry;
+/** The idle streams that are due retransmit their keepalives. */
+type IdleRetry = { readonly kind: 'idle-retry'; readonly at: number };
+
+export type QueuedEvent = Delivery | Alarm | Retry | IdleRetry;
 
 /** The event queue as plain data, in processing order. */
 export type EventQueueState = readonly QueuedEvent[];
@@ -53,7 +56,7 @@ export class EventQueue {
     this.#calendar.put(delivery.at, delivery);
   }
 
-  retry(retry: Retry): void {
+  retry(retry: Retry | IdleRetry): void {
     this.#calendar.put(retry.at, retry);
   }
 
@@ -86,6 +89,7 @@ export class EventQueue {
       switch (item.kind) {
         case 'deliver':
         case 'retry':
+        case 'idle-retry':
           return item;
         case 'timer':
           if (!this.#isRunning(item)) continue;

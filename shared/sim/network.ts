@@ -32,10 +32,11 @@ export class Network {
   /** For each link, the number of cuts that block all of its traffic continuously. */
   readonly #cuts: Uint16Array;
   #partialCuts: PartialCut[] = [];
-  /** True while there are no cuts. */
-  #hasNoCuts = true;
+  #isPartitioned = false;
   #quality: Map<number, Quality> = new Map();
   readonly #busyUntil: Float64Array;
+  /** The latest of each sender's `#busyUntil`, which lets `save` skip most links. */
+  readonly #senderBusyUntil: Float64Array;
 
   constructor(
     nodes: readonly NodeId[],
@@ -51,6 +52,7 @@ export class Network {
     this.#faults = new Faults(nodes, groups);
     this.#cuts = new Uint16Array(nodes.length * nodes.length);
     this.#busyUntil = new Float64Array(nodes.length * nodes.length);
+    this.#senderBusyUntil = new Float64Array(nodes.length);
   }
 
   get groups(): Readonly<Table<NodeId[]>> {
@@ -63,14 +65,12 @@ export class Network {
 
   /** Whether any link is cut, even intermittently. */
   get isPartitioned(): boolean {
-    return this.#faults.active.some(
-      (fault) => fault.kind !== 'link' && this.#faults.linksCutBy(fault).length > 0,
-    );
+    return this.#isPartitioned;
   }
 
   /** Fast path for most messages: true if two nodes can certainly reach each other. False is inconclusive. */
   isOpen(one: number, other: number): boolean {
-    if (this.#hasNoCuts) return true;
+    if (!this.#isPartitioned) return true;
     if (this.#partialCuts.length > 0) return false;
     return this.#cuts[one * this.#size + other] === 0 && this.#cuts[other * this.#size + one] === 0;
   }
@@ -88,9 +88,18 @@ export class Network {
     return !this.isCut(one, other, 'replicas', now) && !this.isCut(other, one, 'replicas', now);
   }
 
-  wholeLinks(among: readonly number[], now: number): (readonly [from: number, to: number])[] {
+  /** A directed link as one number. */
+  link(from: number, to: number): number {
+    return from * this.#size + to;
+  }
+
+  endsOf(link: number): [from: number, to: number] {
+    return [Math.floor(link / this.#size), link % this.#size];
+  }
+
+  wholeLinks(among: readonly number[], now: number): number[] {
     return among.flatMap((from) =>
-      among.filter((to) => from !== to && this.isConnected(from, to, now)).map((to) => [from, to] as const),
+      among.filter((to) => from !== to && this.isConnected(from, to, now)).map((to) => this.link(from, to)),
     );
   }
 
@@ -135,16 +144,20 @@ export class Network {
 
   save(now: number): NetworkState {
     const busy: [number, number][] = [];
-    this.#busyUntil.forEach((until, link) => {
-      if (until > now) busy.push([link, until]);
+    this.#senderBusyUntil.forEach((latest, from) => {
+      if (latest <= now) return;
+      for (let link = this.link(from, 0); link < this.link(from + 1, 0); link++) {
+        const until = this.#busyUntil[link] ?? 0;
+        if (until > now) busy.push([link, until]);
+      }
     });
     return { ...this.#faults.save(), busy };
   }
 
+  /** Only for a network that has sent nothing yet. */
   load(state: NetworkState): void {
     this.#faults.load(state);
-    this.#busyUntil.fill(0);
-    for (const [link, until] of state.busy) this.#busyUntil[link] = until;
+    for (const [link, until] of state.busy) this.#occupy(link, until);
     this.#derive();
   }
 
@@ -157,12 +170,19 @@ export class Network {
     if (!this.#ordered) return at;
     // A stream delivers in order, so a message cannot overtake an earlier one.
     const arrival = Math.max(at, this.#busyUntil[link] ?? 0);
-    this.#busyUntil[link] = arrival;
+    this.#occupy(link, arrival);
     return arrival;
+  }
+
+  #occupy(link: number, until: number): void {
+    const from = Math.floor(link / this.#size);
+    this.#busyUntil[link] = until;
+    this.#senderBusyUntil[from] = Math.max(until, this.#senderBusyUntil[from] ?? 0);
   }
 
   #derive(): void {
     this.#cuts.fill(0);
+    this.#isPartitioned = false;
     this.#partialCuts = [];
     this.#quality = new Map();
     for (const fault of this.#faults.active) {
@@ -173,13 +193,13 @@ export class Network {
         continue;
       }
       const links = this.#faults.linksCutBy(fault);
+      this.#isPartitioned ||= links.length > 0;
       if (fault.flap !== undefined || fault.traffic !== undefined) {
         this.#partialCuts.push({ cut: fault, links: new Set(links) });
       } else {
         for (const link of links) this.#cuts[link] = (this.#cuts[link] ?? 0) + 1;
       }
     }
-    this.#hasNoCuts = this.#faults.active.every(({ kind }) => kind === 'link');
   }
 }
 

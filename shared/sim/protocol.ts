@@ -271,6 +271,11 @@ export interface Protocol<P extends Shape = Shape> {
   readonly connections: boolean;
   /** Absent if all messages are connectionless, so that a partition drops them. */
   readonly streams?: StreamsOf<P>;
+  /**
+   * In a cluster where only a few nodes talk to all others: those nodes. Only they have `streams` to each other, and
+   * only they notice when another node dies. Absent or empty: every node is one.
+   */
+  hubs?(nodes: readonly NodeId[], knobs: P['knobs']): readonly NodeId[];
   /** The timer that the `timeout` command fires, in systems where a user can trigger an election. */
   readonly electionTimer?: P['timer'];
   /**

@@ -2,7 +2,7 @@ import type { EventQueueState } from './event-queue.ts';
 import type { LedgerState } from './ledger.ts';
 import type { NetworkState } from './network.ts';
 import type { NodeInput, NodeState } from './node.ts';
-import type { StreamsState } from './streams.ts';
+import type { TransportState } from './transport.ts';
 
 /** A node, plus kernel state that the node must not see. */
 export type Slot = {
@@ -17,7 +17,7 @@ export type ClusterState = {
   readonly now: number;
   readonly nodes: readonly { readonly node: NodeState; readonly backlog: readonly NodeInput[] }[];
   readonly network: NetworkState;
-  readonly streams: StreamsState;
+  readonly streams: TransportState;
   readonly agenda: EventQueueState;
   readonly ledger: LedgerState;
 };

@@ -9,14 +9,8 @@ const RTO_MAX_MS = 120_000;
 /** The default maximum queue length of a stream. Further messages are lost, as with a full send buffer. */
 const WAITING_MAX = 100;
 
-/**
- * One direction of a TCP connection with unacknowledged messages. `lane` distinguishes the connections between two
- * nodes, which are identified by index.
- */
-export type Stalled = {
-  readonly from: number;
-  readonly to: number;
-  readonly lane: number;
+/** The retransmission schedule of a stream. */
+export type Backoff = {
   /** When the first unacknowledged message was sent. */
   readonly since: number;
   /** The time of the next retransmission. */
@@ -25,11 +19,25 @@ export type Stalled = {
   attempts: number;
   /** True while the connection is being established. */
   readonly isNew: boolean;
+};
+
+/**
+ * One direction of a TCP connection with unacknowledged messages. `lane` distinguishes the connections between two
+ * nodes, which are identified by index.
+ */
+export type Stalled = Backoff & {
+  readonly from: number;
+  readonly to: number;
+  readonly lane: number;
   /** True if the peer has closed the connection. This end finds out when it retransmits. */
   isDead: boolean;
   /** The queued messages, ordered by number. */
   readonly waiting: Delivery[];
 };
+
+export function firstRetryAt(since: number, isNew: boolean, now: number): number {
+  return Math.max(now, since + (isNew ? CONNECT_RTO_MS : FIRST_RTO_MS));
+}
 
 /** All streams as plain data. `closed`: those whose next message opens a new connection. */
 export type StreamsState = {
@@ -68,7 +76,7 @@ export class Streams {
     const key = this.#key(from, to, lane);
     const isNew = this.#closed.delete(key);
     if (!isNew) this.#count(from, to, 1);
-    const retryAt = Math.max(now, since + (isNew ? CONNECT_RTO_MS : FIRST_RTO_MS));
+    const retryAt = firstRetryAt(since, isNew, now);
     const stalled: Stalled = {
       from,
       to,
@@ -95,7 +103,7 @@ export class Streams {
   }
 
   /** Exponential backoff after a failed attempt: waits as long again as it has so far, but not beyond `latest`. */
-  postpone(stalled: Stalled, now: number, latest: number): void {
+  postpone(stalled: Backoff, now: number, latest: number): void {
     stalled.attempts++;
     const waited = now - stalled.since + (stalled.isNew ? CONNECT_RTO_MS : 0);
     stalled.retryAt = Math.min(now + Math.min(this.#rtoMaxMs, waited), latest);

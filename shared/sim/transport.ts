@@ -1,12 +1,15 @@
 import type { EventQueue, Delivery, Retry } from './event-queue.ts';
 import type { Traffic } from './command.ts';
 import { ConnectionRules } from './connection-rules.ts';
+import { IdleStreams, type IdleStreamsState } from './idle-streams.ts';
 import type { Ledger } from './ledger.ts';
 import type { Network } from './network.ts';
 import type { Body } from './node.ts';
 import type { Setup } from './setup.ts';
-import { Streams, type Stalled, type StreamsState } from './streams.ts';
+import { Streams, type Backoff, type Stalled, type StreamsState } from './streams.ts';
 import type { Flight, LossCause, TimelineEvent, Waiting } from './timeline.ts';
+
+export type TransportState = StreamsState & { readonly idle: IdleStreamsState };
 
 /**
  * Carries messages between nodes, which are identified by index. Replicas use TCP connections, so a partition delays
@@ -19,6 +22,7 @@ export class Transport {
   readonly #eventQueue: EventQueue;
   readonly #ledger: Ledger;
   readonly #streams: Streams;
+  readonly #idle = new IdleStreams();
   readonly #rules: ConnectionRules;
 
   observe: ((event: TimelineEvent) => void) | null = null;
@@ -32,8 +36,16 @@ export class Transport {
     this.#rules = new ConnectionRules(setup);
   }
 
+  /** Whether two nodes ever talk to each other. */
+  areInTouch(one: number, other: number): boolean {
+    return one !== other && (this.#rules.isHub(one) || this.#rules.isHub(other));
+  }
+
   send(from: number, to: number, number: number, body: Body, now: number): void {
-    const flows = this.#streams.flow(from, to) && this.#network.isOpen(from, to);
+    const flows =
+      this.#streams.flow(from, to) &&
+      this.#network.isOpen(from, to) &&
+      !this.#idle.has(this.#network.link(from, to));
     if (!flows) {
       const lane = this.#rules.laneOf(body);
       if (lane !== null && !this.#canSendNow(from, to, lane, now)) {
@@ -80,10 +92,7 @@ export class Transport {
     const stalled = this.#streams.find(from, to, lane);
     if (stalled?.retryAt !== at) return;
     const first = stalled.waiting[0]?.number ?? 0;
-    if (
-      !this.#network.isConnected(from, to, at) ||
-      this.#network.loses(from, to, first, stalled.attempts + 1)
-    ) {
+    if (!this.#getsThrough(from, to, first, stalled)) {
       const latest = this.#rules.timeoutAt(stalled);
       if (at >= latest) {
         this.#drop(stalled, at);
@@ -112,19 +121,38 @@ export class Transport {
     }
   }
 
+  /** Retransmits the keepalives of the idle streams that are due. Those that get through have recovered. */
+  retryIdle(now: number): void {
+    for (const stall of this.#idle.dueAt(now)) {
+      const latest = this.#rules.timeoutAt(stall);
+      for (const link of stall.links) {
+        const [from, to] = this.#network.endsOf(link);
+        if (this.#getsThrough(from, to, 0, stall)) this.#idle.remove(stall, link);
+        else if (now >= latest) {
+          this.#idle.remove(stall, link);
+          this.#streams.close(from, to, stall.lane);
+        }
+      }
+      if (stall.links.size === 0) continue;
+      this.#streams.postpone(stall, now, latest);
+      this.#eventQueue.retry({ kind: 'idle-retry', at: stall.retryAt });
+    }
+  }
+
   /**
    * Applies a change to the links. If it cuts a link between two `up` nodes, each connection's next keepalive is lost,
    * so retransmissions start from then at the latest.
    */
   changeLinks(change: () => void, up: readonly number[], now: number): void {
-    const whole = this.#rules.hasBeat ? this.#network.wholeLinks(up, now) : [];
+    const hubs = this.#rules.hasBeat ? up.filter((node) => this.#rules.isHub(node)) : [];
+    const whole = this.#network.wholeLinks(hubs, now);
     change();
-    for (const [from, to] of whole) {
-      if (this.#network.isConnected(from, to, now)) continue;
-      for (let lane = 0; lane < this.#rules.lanes; lane++) {
-        const next = this.#rules.beatAfter(now, lane);
-        if (next !== null && !this.#streams.isClosed(from, to, lane)) this.#stall(from, to, lane, next, now);
-      }
+    const cut = whole.filter((link) => !this.#network.isConnected(...this.#network.endsOf(link), now));
+    for (let lane = 0; lane < this.#rules.lanes; lane++) {
+      const next = this.#rules.beatAfter(now, lane);
+      const links = cut.filter((link) => this.#isHealthy(link, lane));
+      if (next === null || links.length === 0) continue;
+      this.#eventQueue.retry({ kind: 'idle-retry', at: this.#idle.add(links, lane, next, now).retryAt });
     }
   }
 
@@ -132,7 +160,7 @@ export class Transport {
    * A replica closes a connection. Its queued messages are lost, and the peer is notified as soon as it is reachable.
    */
   close(node: number, peer: number, lane: number, now: number): void {
-    const own = this.#streams.find(node, peer, lane);
+    const own = this.#find(node, peer, lane);
     if (own !== undefined) this.#drop(own, now);
     this.#streams.close(node, peer, lane);
     if (!this.#rules.isOneWay(lane)) this.#closeAtPeer(node, peer, lane, now);
@@ -140,11 +168,12 @@ export class Transport {
 
   /** Closes the connections of a process that has died. */
   ended(node: number, now: number): void {
-    if (this.#rules.lanes === 0) return;
+    if (this.#rules.lanes === 0 || !this.#rules.isHub(node)) return;
     for (const stalled of this.#streams.stalled) if (stalled.from === node) this.#drop(stalled, now);
     for (let peer = 0; peer < this.#setup.nodes.length; peer++) {
+      this.#idle.removeLink(this.#network.link(node, peer));
       // Over a healthy link, the operating system resets the connection immediately.
-      if (peer === node || this.#network.isConnected(node, peer, now)) continue;
+      if (peer === node || !this.#rules.isHub(peer) || this.#network.isConnected(node, peer, now)) continue;
       for (let lane = 0; lane < this.#rules.lanes; lane++) this.#closeAtPeer(node, peer, lane, now);
     }
   }
@@ -193,12 +222,39 @@ export class Transport {
       }));
   }
 
-  save(): StreamsState {
-    return this.#streams.save();
+  save(): TransportState {
+    return { ...this.#streams.save(), idle: this.#idle.save() };
   }
 
-  load(state: StreamsState): void {
+  load(state: TransportState): void {
     this.#streams.load(state);
+    this.#idle.load(state.idle);
+  }
+
+  /** A stream's stall. An idle stream gets a record of its own here, because the caller may change it. */
+  #find(from: number, to: number, lane: number): Stalled | undefined {
+    const link = this.#network.link(from, to);
+    const idle = this.#idle.find(link, lane);
+    if (idle === undefined) return this.#streams.find(from, to, lane);
+    this.#idle.remove(idle, link);
+    const stalled = this.#streams.stall(from, to, lane, idle.since, idle.retryAt);
+    stalled.attempts = idle.attempts;
+    this.#schedule(stalled);
+    return stalled;
+  }
+
+  /** Whether a stream is open, and not stalled. */
+  #isHealthy(link: number, lane: number): boolean {
+    const [from, to] = this.#network.endsOf(link);
+    const stall = this.#idle.find(link, lane) ?? this.#streams.find(from, to, lane);
+    return stall === undefined && !this.#streams.isClosed(from, to, lane);
+  }
+
+  /** Whether the retransmission of message `number` that is due now arrives and is acknowledged. */
+  #getsThrough(from: number, to: number, number: number, { retryAt, attempts }: Backoff): boolean {
+    return (
+      this.#network.isConnected(from, to, retryAt) && !this.#network.loses(from, to, number, attempts + 1)
+    );
   }
 
   /** Records that a message was sent. `at`: its arrival time, unless it is lost. */
@@ -214,7 +270,7 @@ export class Transport {
    * until the first retransmission; after that the sender queues them.
    */
   #canSendNow(from: number, to: number, lane: number, now: number): boolean {
-    const stalled = this.#streams.find(from, to, lane);
+    const stalled = this.#find(from, to, lane);
     const isCut = this.#network.isCut(from, to, 'replicas', now);
     if (stalled !== undefined && stalled.since <= now) {
       return (
@@ -228,7 +284,7 @@ export class Transport {
   }
 
   #stall(from: number, to: number, lane: number, since: number, now: number): Stalled {
-    const known = this.#streams.find(from, to, lane);
+    const known = this.#find(from, to, lane);
     if (known !== undefined) {
       if (known.since <= Math.max(since, now)) return known;
       // The stall was due to start at a future keepalive, but this message comes first. Its queue is still empty.
@@ -273,7 +329,7 @@ export class Transport {
 
   /** Notifies the peer that a connection has closed: immediately, or once the link allows. */
   #closeAtPeer(node: number, peer: number, lane: number, now: number): void {
-    const theirs = this.#streams.find(peer, node, lane);
+    const theirs = this.#find(peer, node, lane);
     // Two reconnecting ends would abort each other's attempts forever, and an end that has closed already knows.
     if (theirs?.isNew === true || this.#streams.isClosed(peer, node, lane)) return;
     if (theirs === undefined && this.#network.isConnected(node, peer, now))

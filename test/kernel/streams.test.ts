@@ -73,6 +73,42 @@ describe('a stream between two replicas', () => {
     expect(heard(world)).toEqual(['4470 n1: value 0red']);
   });
 
+  test('costs no record and no event of its own while it carries only keepalives', () => {
+    const setup = toySetup({ nodes: 100, lanes: 1 });
+    const streams = { lanes: 1, lane: () => 0, beat: () => ({ first: 100, every: 1000 }) };
+    const world = new World({ ...setup, protocol: { ...setup.protocol, streams } });
+    world.advance(200);
+    const { events } = world.counts;
+    world.apply(cut(setup.nodes.slice(0, 40), setup.nodes.slice(40)));
+    world.advance(3000);
+    expect(world.counts.events - events).toBe(4);
+    expect(JSON.stringify(world.state.streams).length).toBeLessThan(2000);
+
+    const restored = World.load(world.setup, JSON.parse(JSON.stringify(world.state)));
+    restored.apply({ kind: 'heal', between: null });
+    restored.apply(operate('n1', 'write', 'red'));
+    restored.advance(5000);
+    expect(heard(restored, 'n40')).toEqual(['3010 n1: value 0red']);
+    expect(heard(restored, 'n41')).toEqual(['4470 n1: value 0red']);
+    expect(restored.state.streams).toEqual({ stalled: [], closed: [], idle: [] });
+  });
+
+  test('exists only between hubs, and only they notice that another node has died', () => {
+    const setup = toySetup({ nodes: 6, lanes: 1, connections: true });
+    const streams = { lanes: 1, lane: () => 0, beat: () => ({ first: 100, every: 1000 }) };
+    const world = new World({ ...setup, protocol: { ...setup.protocol, streams, hubs: () => ['n1', 'n2'] } });
+    world.apply({ kind: 'crash', node: 'n6', disk: 'kept' });
+    expect(world.flights().map(({ to }) => to)).toEqual(['n1', 'n2']);
+    world.advance(50);
+    world.apply(cut(['n1', 'n3'], ['n2', 'n4', 'n5']));
+    expect(world.state.streams.idle.flatMap(({ ranges }) => ranges)).toEqual([
+      [1, 1],
+      [6, 1],
+    ]);
+    world.apply({ kind: 'crash', node: 'n1', disk: 'kept' });
+    expect(world.state.streams.stalled.map(({ from, to }) => [from, to])).toEqual([[1, 0]]);
+  });
+
   test('flows at once where a cut ends before anything was written', () => {
     const world = bothWith({ beat: () => ({ first: 1000, every: 1000 }) });
     world.apply(cut(['n1'], ['n2']));

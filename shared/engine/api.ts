@@ -75,7 +75,7 @@ export interface Simulation {
   /** Virtual time, milliseconds. */
   readonly now: number;
   readonly class: ClassState;
-  /** What the cluster held just before its writes, in order. Absent before engine 9. */
+  /** What the cluster held just before the writes that could hide a loss, in order. Absent before engine 9. */
   readonly writeSnapshots?: readonly WriteSnapshot[];
   /** The whole state, not copied: use it before the simulation advances. */
   readonly state: State;
@@ -101,7 +101,7 @@ export type KeySnapshot = {
   readonly copies: readonly DataView[];
   /** Some replica holds nothing under the key, or its replicas are not known. */
   readonly mayBeAbsent: boolean;
-  /** False while a confirmed write could be in a log or a transaction that no copy shows yet. */
+  /** False while a confirmed write could be in a log or a transaction that no copy shows yet, or if no copy was looked at. */
   readonly isComplete: boolean;
   readonly isPartitioned: boolean;
 };

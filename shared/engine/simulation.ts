@@ -122,8 +122,9 @@ export class Simulation {
         this.#class = changeClass(this.#class, command);
         return;
       default:
-        if (command.kind === 'operate' && isWrite(command.operation) && !this.plan.system.isExternal)
-          this.#snapshots.beforeWrite(this, command.node, command.operation.key);
+        if (command.kind !== 'operate') this.#snapshots.forgetSides();
+        else if (isWrite(command.operation) && !this.plan.system.isExternal)
+          this.#snapshots.beforeWrite(this, command.node, command.operation);
         this.world.apply(command);
     }
   }

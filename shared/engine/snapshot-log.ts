@@ -1,10 +1,11 @@
-import { digest } from '../base/digest.ts';
 import { canonical, freeze } from '../base/json.ts';
 import { memoizeLast } from '../base/memoize.ts';
 import { unorderedKeysOf } from '../base/table.ts';
-import type { NodeId } from '../sim/operation.ts';
-import type { Simulation, World, WriteSnapshot } from './api.ts';
-import { keySnapshots, storageViews } from './key-snapshot.ts';
+import type { NodeId, OperationRequest } from '../sim/operation.ts';
+import type { KeySnapshot, Simulation, WriteSnapshot } from './api.ts';
+import { keySnapshots, storageViews, type Views } from './key-snapshot.ts';
+import { PartitionSides } from './partition-sides.ts';
+import { SnapshotNeed } from './snapshot-need.ts';
 
 /** The snapshots are paid for in virtual time, and the cost of this much time can be spent at once. Milliseconds. */
 const BURST_MS = 20_000;
@@ -12,12 +13,15 @@ const BURST_MS = 20_000;
 export type SnapshotLogState = { readonly taken: readonly WriteSnapshot[]; readonly paidUntil: number };
 
 /**
- * Records what the cluster held under a key just before each write, because the write may destroy the evidence that an
- * earlier one was lost. Under heavy load it skips some, which bounds both its size and the work per virtual second.
+ * Records what the cluster held under a key just before a write that may destroy the evidence that an earlier one was
+ * lost, and the side of each write during a partition. Under heavy load it skips some, which bounds both its size and
+ * the work per virtual second.
  */
 export class SnapshotLog {
   readonly #taken: WriteSnapshot[];
   #paidUntil: number;
+  readonly #need = new SnapshotNeed();
+  #sides: PartitionSides | null = null;
 
   constructor({ taken, paidUntil }: SnapshotLogState = { taken: [], paidUntil: -BURST_MS }) {
     this.#taken = taken.map(freeze);
@@ -29,41 +33,32 @@ export class SnapshotLog {
     return { taken: this.#taken, paidUntil: this.#paidUntil };
   }
 
-  beforeWrite(simulation: Simulation, node: NodeId, key: string): void {
+  beforeWrite(simulation: Simulation, node: NodeId, write: OperationRequest): void {
     const { world, now } = simulation;
-    if (world.node(node).paused || (this.#paidUntil > now && !this.#isNewPartition(world))) return;
-    const views = storageViews(simulation);
-    const snapshot = keySnapshots(simulation, views)(key);
+    const sides = world.wholeSince === null ? (this.#sides ??= new PartitionSides(world)) : null;
+    // The first write of a partition is never skipped: the narrator counts each side's writes from it.
+    const isNewPartition = sides !== null && this.#taken.at(-1)?.side?.partition !== sides.id;
+    if (world.node(node).paused || (this.#paidUntil > now && !isNewPartition)) return;
+    const needsCopies = this.#need.needsCopies(world, write);
+    if (!needsCopies && sides === null) return;
+
+    const views: Views = needsCopies ? storageViews(simulation) : new Map();
+    const snapshot = needsCopies ? keySnapshots(simulation, views)(write.key) : withoutCopies(write.key, now);
     const position = world.operations.length;
-    this.#taken.push(freeze({ ...snapshot, position, side: sideOf(world, node) }));
+    this.#taken.push(freeze({ ...snapshot, position, side: sides?.sideOf(node) ?? null }));
     const countKeys = memoizeLast((data: object) => unorderedKeysOf(data).length);
     const inspected = [...views.values()].reduce((sum, { data }) => sum + 1 + countKeys(data), 0);
     const cost = inspected + (canonical(snapshot).length >> 2) + (position >> 4);
     this.#paidUntil = Math.max(this.#paidUntil, now - BURST_MS) + cost;
   }
 
-  /** The first write of a partition is never skipped: the narrator counts each side's writes from it. */
-  #isNewPartition(world: World): boolean {
-    return world.wholeSince === null && this.#taken.at(-1)?.side?.partition !== partitionId(world);
+  /** Must be called whenever the faults or groups may have changed. */
+  forgetSides(): void {
+    this.#sides = null;
   }
 }
 
-/** Changes whenever the sides may have: a cut between groups follows their members. */
-export function partitionId({ faults, groups }: World): string {
-  return digest([faults.flatMap(({ id, kind }) => (kind === 'link' ? [] : [id])), groups]);
-}
-
-function sideOf(world: World, node: NodeId): WriteSnapshot['side'] {
-  if (world.wholeSince !== null) return null;
-  const side = [node];
-  const others = new Set(world.nodes.filter((other) => other !== node));
-  for (const member of side) {
-    for (const other of others) {
-      if (world.isCut(member, other, 'clients') && world.isCut(member, other)) continue;
-      others.delete(other);
-      side.push(other);
-    }
-  }
-  const first = world.nodes.find((one) => !others.has(one)) ?? node;
-  return { partition: partitionId(world), first };
+/** For a write during a partition of which only the side matters. It is incomplete, so it is evidence of nothing. */
+function withoutCopies(key: string, at: number): KeySnapshot {
+  return { key, at, copies: [], mayBeAbsent: true, isComplete: false, isPartitioned: true };
 }

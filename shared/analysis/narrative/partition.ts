@@ -2,7 +2,7 @@ import { groupBy } from '../../checker/history.ts';
 import { outcomeOf } from '../../describe/outcome.ts';
 import type { FailureCause } from '../../describe/failure.ts';
 import type { Simulation } from '../../engine/api.ts';
-import { partitionId } from '../../engine/snapshot-log.ts';
+import { partitionId } from '../../engine/partition-sides.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import { isCanvas } from '../../workloads/canvas.ts';
 import { abilityOf, disjointGroups, inOrder, sideName, type SituationView } from '../sides.ts';

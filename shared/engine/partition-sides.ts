@@ -1,0 +1,55 @@
+import { digest } from '../base/digest.ts';
+import type { NodeId } from '../sim/operation.ts';
+import type { World, WriteSnapshot } from './api.ts';
+
+/** Changes whenever the sides may have: a cut between groups follows their members. */
+export function partitionId({ faults, groups }: World): string {
+  return digest([faults.flatMap(({ id, kind }) => (kind === 'link' ? [] : [id])), groups]);
+}
+
+/** The nodes that `origin` can reach, and the first of them in the cluster's order. */
+type Reach = { readonly origin: NodeId; readonly nodes: ReadonlySet<NodeId>; readonly first: NodeId };
+
+/** The sides of a partition, each searched once. Valid until the faults or groups change. */
+export class PartitionSides {
+  readonly id: string;
+  readonly #world: World;
+  readonly #isFlapping: boolean;
+  readonly #known: Reach[] = [];
+
+  constructor(world: World) {
+    this.id = partitionId(world);
+    this.#world = world;
+    this.#isFlapping = world.faults.some((fault) => fault.kind !== 'link' && fault.flap !== undefined);
+  }
+
+  sideOf(node: NodeId): WriteSnapshot['side'] {
+    // Two nodes that reach each other reach the same nodes.
+    let reach = this.#known.find(
+      ({ origin, nodes }) => origin === node || (nodes.has(node) && this.#isOpen(node, origin)),
+    );
+    if (reach === undefined) {
+      reach = this.#search(node);
+      if (!this.#isFlapping) this.#known.push(reach);
+    }
+    return { partition: this.id, first: reach.first };
+  }
+
+  #search(origin: NodeId): Reach {
+    const all = this.#world.nodes;
+    const nodes = new Set([origin]);
+    const others = new Set(all.filter((node) => node !== origin));
+    for (const member of nodes) {
+      for (const other of others) {
+        if (!this.#isOpen(member, other)) continue;
+        others.delete(other);
+        nodes.add(other);
+      }
+    }
+    return { origin, nodes, first: all.find((node) => nodes.has(node)) ?? origin };
+  }
+
+  #isOpen(from: NodeId, to: NodeId): boolean {
+    return !this.#world.isCut(from, to, 'clients') || !this.#world.isCut(from, to);
+  }
+}

@@ -51,12 +51,13 @@ test.each([
 
     give(HEAL, 6000);
     expect(assess(simulation).diverged).toBe(0);
-    expect(simulation.writeSnapshots.length).toBeLessThan(45);
+    expect(simulation.writeSnapshots.flatMap(({ copies }) => copies)).toEqual([]);
     expect(fates()).toEqual([...Array(36).fill(ofA), ...Array(36).fill(ofB), ...Array(18).fill('kept')]);
 
     // Although the snapshots' budget is used up.
     give(CUT);
-    for (const cell of [100, 101, 102, 103, 104]) paint('n1', cell);
+    for (let i = 0; i < 20; i++) give(request('n1', 'write', 'c100', `v${i}`));
+    expect(simulation.writeSnapshots.filter(({ key }) => key === 'c100').length).toBeLessThan(10);
     give({ kind: 'isolate', node: 'n2' });
     paint('n1', 105);
     expect(simulation.writeSnapshots.at(-1).key).toBe('c105');

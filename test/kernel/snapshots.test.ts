@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest';
+import { fatesOf } from '../../shared/analysis/fates/fates.ts';
+import { createSimulation } from '../../shared/engine/engines.ts';
+import { compileScript } from '../../shared/simulate/compile.ts';
+import { request } from '../support/guided-run.ts';
+
+function start(system: string, workload = 'key-value') {
+  const simulation = createSimulation(
+    compileScript({ system, workload, seed: 1, nodes: 5, until: 1, steps: [] }).header,
+  );
+  const give = (command) => {
+    simulation.apply({ seq: simulation.seq + 1, at: simulation.now, command, ref: null });
+    simulation.advance(simulation.now + 1000);
+  };
+  simulation.advance(12_000);
+  return {
+    simulation,
+    give,
+    write: (node: string, value: string) => give(request(node, 'write', 'x', value)),
+    fates: () => [...fatesOf(simulation).values()].map(({ fate }) => fate),
+  };
+}
+
+test.each(['etcd', 'dynamo', 'single-copy', 'last-write-wins'])(
+  'on %s, writes that replace each other in turn need no snapshot',
+  (system) => {
+    const { simulation, write, fates } = start(system);
+    for (const [i, value] of ['red', 'green', 'blue', 'red'].entries()) write(`n${i + 1}`, value);
+    expect(simulation.writeSnapshots).toEqual([]);
+    expect(fates()).toEqual(['replaced', 'replaced', 'replaced', 'kept']);
+  },
+);
+
+test('a write that was lost without a partition stays lost after the next one', () => {
+  const { give, write, fates } = start('single-copy');
+  write('n2', 'red');
+  give({ kind: 'crash', node: 'n1', disk: 'lost' });
+  give({ kind: 'restart', node: 'n1' });
+  write('n2', 'green');
+  expect(fates()).toEqual(['lost', 'kept']);
+});
+
+test('the side of a write follows the faults, also through a one-way cut', () => {
+  const { simulation, give } = start('last-write-wins', 'canvas');
+  const sidesOf = (...nodes: string[]) =>
+    nodes.map((node) => {
+      give(request(node, 'reserve', `c${simulation.seq}`, node));
+      return simulation.writeSnapshots.at(-1).side.first;
+    });
+  give({ kind: 'cut', from: { nodes: ['n3', 'n4', 'n5'] }, to: { nodes: ['n1', 'n2'] }, oneWay: true });
+  expect(sidesOf('n2', 'n4', 'n5', 'n1')).toEqual(['n1', 'n3', 'n3', 'n1']);
+  give({ kind: 'isolate', node: 'n3' });
+  expect(sidesOf('n5', 'n3')).toEqual(['n4', 'n3']);
+});

@@ -1,3 +1,4 @@
+import type { NodeLimits } from '../../shared/classroom/ready-setups.ts';
 import type { ClusterDeps, ClusterSettings } from '../clusters/cluster-deps.ts';
 import type { JobPool } from '../jobs/pool.ts';
 import type { LessonLibrary } from './teaching/lesson-library.ts';
@@ -12,7 +13,7 @@ export interface ClassroomDeps extends ClusterDeps {
   /** Ends this server as a crash would; null where instructors may not. */
   readonly killServer: (() => void) | null;
   /** Nodes that one cluster may have, and all clusters of an act together. */
-  readonly nodesMax: { readonly cluster: number; readonly classroom: number };
+  readonly nodesMax: NodeLimits;
   readonly library: LessonLibrary;
   readonly pool: JobPool;
 }

@@ -164,7 +164,7 @@ export class Classroom {
       canvas,
       roster: stored.roster,
     });
-    this.cues = new Cues({ stored, act, acts, activities, screenSessions, screens });
+    this.cues = new Cues({ stored, act, acts, joinService, nodesMax, activities, screenSessions, screens });
     this.instructorActions = new InstructorActions({
       ...{ stored, act, lessons, polls, screenSessions, screens, killServer },
       joinUrls: () => this.#joinUrls(),

@@ -1,3 +1,4 @@
+import { studentNodesOf } from '../../shared/classroom/class-size.ts';
 import type { Command, Entry } from '../../shared/engine/command.ts';
 import type { NodeId, OperationRequest } from '../../shared/sim/operation.ts';
 import { kindsByHand } from '../../shared/systems/system.ts';
@@ -114,10 +115,10 @@ export class Cluster {
     return this.sequencer.simulation.header.nodes.length;
   }
 
-  /** Whether every node has a student. */
+  /** Whether no node is left for another student. */
   get full(): boolean {
     const { seats } = this.sequencer.simulation.class;
-    return this.sequencer.simulation.header.nodes.every((node) => seats[node]?.by === 'student');
+    return studentNodesOf(this.sequencer.simulation.header).every((node) => seats[node]?.by === 'student');
   }
 
   get connected(): number {

@@ -55,13 +55,18 @@ export type ReplayedStroke = {
   readonly outcome: StrokeOutcome;
 };
 
-/** Plays the steps on the same nodes with another system in its default settings, until the copies agree. */
+/** Plays the steps on the same nodes and hubs with another system in its default settings, until the copies agree. */
 export function replayStrokes({ header, system, picture, steps }: StrokeReplay): {
   run: SystemRun;
   strokes: ReplayedStroke[];
 } {
   const { stores: _stores, spares: _spares, ...cluster } = header;
-  const simulation = createSimulation({ ...cluster, system, knobs: {} });
+  const { hubs = 0, minorityNodes = 0 } = header.knobs;
+  const simulation = createSimulation({
+    ...cluster,
+    system,
+    knobs: hubs === 0 ? {} : { hubs, minorityNodes },
+  });
   for (const { at, command } of steps) {
     simulation.advance(at);
     applyIfValid(simulation, command);

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { Question } from '../teaching/question.ts';
 import type { Headline } from '../analysis/situation.ts';
 import type { Delta } from '../base/delta.ts';
+import { READY_SETUPS } from '../classroom/ready-setups.ts';
 import { RequestId } from '../engine/request-id.ts';
 import { ClusterSetup } from '../recording/cluster-setup.ts';
 import { Name } from '../sim/operation.ts';
@@ -37,6 +38,8 @@ export const Cue = v.variant('kind', [
     forms: v.pipe(v.array(ClusterSetup), v.minLength(1), v.maxLength(FORMS_MAX)),
     overflow: Overflow,
   }),
+  /** Like `act`, with one of the live class's rounds in a cluster of the class's size. */
+  v.strictObject({ kind: v.literal('ready-setup'), setup: v.picklist(READY_SETUPS.map(({ id }) => id)) }),
   v.strictObject({ kind: v.literal('overflow'), overflow: Overflow }),
   /** Asks everyone what will happen. Dismisses any earlier question. */
   v.strictObject({ kind: v.literal('ask'), question: Question }),

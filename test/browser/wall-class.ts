@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core';
 import { expect, onTestFinished } from 'vitest';
 import { below, draw } from '../../shared/base/random.ts';
 import { stencilCells, stencilOf } from '../../shared/canvas/stencils.ts';
-import { nodesFor } from '../../shared/classroom/ready-setups.ts';
+import { readyForm } from '../../shared/classroom/ready-setups.ts';
 import type { BrowserClass } from '../support/browser.ts';
 import { connectInstructor, join, newRef, type BrowserLine, type Seated } from '../support/browser-line.ts';
 import type { SteppedStage } from '../support/browser-stepped.ts';
@@ -22,9 +22,7 @@ export class WallClass {
 
   static async open(stage: SteppedStage, system: string, names: readonly string[]): Promise<WallClass> {
     const opened = await stage.open({
-      system,
-      workload: 'canvas',
-      nodes: nodesFor(names.length),
+      ...readyForm({ system, workload: 'canvas' }, names.length),
       overflow: 'share',
     });
     onTestFinished(() => opened.close());

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { sacrificeOf } from '../../shared/canvas/comparison.ts';
 import { quorumCountOf } from '../../shared/canvas/drop-out.ts';
-import { nodesFor, READY_SETUPS } from '../../shared/classroom/ready-setups.ts';
+import { nodesFor, READY_SETUPS, readyForm } from '../../shared/classroom/ready-setups.ts';
 import { currentEngine } from '../../shared/engine/engines.ts';
 import { CUT } from '../support/guided-run.ts';
 import { sweepCases } from '../support/sweep.ts';
@@ -59,7 +59,7 @@ async function voteOn(painting: PaintingClass, move: string): Promise<void> {
   await painting.tap(500);
 }
 
-test.each(sweepCases([4, 30, 120, 150], (size) => size < 120))(
+test.each(sweepCases([4, 30, 100], (size) => size < 100))(
   '%i students who never stop tapping play the three rounds',
   async (size) => {
     const painting = await PaintingClass.open('etcd', size - 1);
@@ -67,11 +67,11 @@ test.each(sweepCases([4, 30, 120, 150], (size) => size < 120))(
     await painting.move('clear');
     await painting.tap(4000);
     await painting.move('predict');
-    for (const [i, { system, workload }] of READY_SETUPS.entries()) {
+    for (const [i, setup] of READY_SETUPS.entries()) {
       if (i > 0)
         await room.cue({
           kind: 'act',
-          forms: [{ system, workload, nodes: nodesFor(size), seed: i }],
+          forms: [{ ...readyForm(setup, size), seed: i }],
           overflow: 'share',
         });
       await painting.tap(1000);

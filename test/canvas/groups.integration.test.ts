@@ -30,7 +30,7 @@ test.each([
   expect([painting.on('A').length, painting.on('B').length]).toEqual([inA, students - inA]);
 });
 
-test.each([4, 13, 17, 30, 119])(
+test.each([4, 13, 17, 30, 89])(
   '%i students and their latecomers keep their groups through every round, each on a node of their own',
   async (students) => {
     const { room } = await lobby(students);

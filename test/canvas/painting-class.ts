@@ -5,7 +5,7 @@ import { below, draw } from '../../shared/base/random.ts';
 import { canvasHeadline } from '../../shared/canvas/headline.ts';
 import { catchUpOf } from '../../shared/canvas/results.ts';
 import { stencilCells, stencilOf } from '../../shared/canvas/stencils.ts';
-import { nodesFor } from '../../shared/classroom/ready-setups.ts';
+import { readyForm } from '../../shared/classroom/ready-setups.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { newRef, VirtualClass, type Screen } from '../teaching/virtual-class.ts';
 
@@ -20,13 +20,11 @@ export class PaintingClass {
 
   private constructor(readonly room: VirtualClass) {}
 
-  static async open(
-    system: string,
-    students: number,
-    nodes = nodesFor(students),
-    knobs = {},
-  ): Promise<PaintingClass> {
-    const form = { system, knobs, workload: 'canvas', nodes, seed: 5, overflow: 'share' };
+  /** Without `nodes`, the cluster is that of a ready set-up for the class. */
+  static async open(system: string, students: number, nodes?: number, knobs = {}): Promise<PaintingClass> {
+    const cluster = { system, workload: 'canvas' };
+    const sized = nodes === undefined ? readyForm(cluster, students) : { ...cluster, nodes, knobs };
+    const form = { ...sized, seed: 5, overflow: 'share' };
     return new PaintingClass(await VirtualClass.open({ form }, students));
   }
 

@@ -9,7 +9,9 @@ const CUT = { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: fal
 const HEAL = { kind: 'heal', between: null } as const;
 
 function cluster(system: string, workload = 'key-value'): Simulation {
-  const simulation = currentEngine.fold(setupFrom({ system, workload, nodes: 5, seed: 7 }, 5, 0).header);
+  const simulation = currentEngine.fold(
+    setupFrom({ system, workload, nodes: 5, seed: 7 }, { cluster: 5, classroom: 5 }, 0).header,
+  );
   simulation.advance(5000);
   return simulation;
 }

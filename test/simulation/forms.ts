@@ -35,5 +35,9 @@ export function drawSetup(chance: Chance, date: number): ClassSetup {
   const system = chance(4) === 0 ? pick(SYSTEMS, chance).id : pick(QUIET, chance);
   const workload = pick(WORKLOADS, chance).id;
   const form = { system, workload, nodes: 3 + chance(4), seed: chance(1000) };
-  return setupFrom(form.seed % 20 === 0 ? { ...form, ...BY_HAND } : form, 300, date);
+  return setupFrom(
+    form.seed % 20 === 0 ? { ...form, ...BY_HAND } : form,
+    { cluster: 300, classroom: 1200 },
+    date,
+  );
 }

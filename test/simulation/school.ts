@@ -66,7 +66,9 @@ export class School {
   /** Somebody opens a class to see what it is like, shows it to others, and forgets it. */
   async tryOut(): Promise<void> {
     const { machine } = this.#world;
-    const made = await this.#create(setupFrom({ system: 'lease', nodes: 3 }, 300, machine.date));
+    const made = await this.#create(
+      setupFrom({ system: 'lease', nodes: 3 }, { cluster: 300, classroom: 1200 }, machine.date),
+    );
     if (made === null) return;
     const code = formatRoomCode(made.code);
     for (let i = 0; i < 3; i++)

@@ -34,6 +34,7 @@ const VIEWS = [
   'ending',
   'class',
 ];
+const LIMITS = { cluster: 300, classroom: 1200 };
 const nothing = () => undefined;
 /** Shared, so that each built-in lesson is rehearsed once for all tests. */
 const library = new LessonLibrary(300);
@@ -160,7 +161,7 @@ export class VirtualClass {
     const room = new VirtualClass();
     room.#start();
     const { header, classOptions } = given.form
-      ? setupFrom(given.form, 300, room.clock.wall())
+      ? setupFrom(given.form, LIMITS, room.clock.wall())
       : setupWithLesson(await room.#load(given), 300, room.clock.wall());
     const { code, secret } = await room.#registry.create(header, classOptions);
     [room.#code, room.#secret] = [code, secret];
@@ -286,7 +287,7 @@ export class VirtualClass {
         store: this.#store,
         library,
         pool: this.#pool,
-        nodesMax: { cluster: 300, classroom: 1200 },
+        nodesMax: LIMITS,
         killServer: null,
       },
       gauge: { appended: nothing, synced: nothing, recorded: nothing, disagreed: nothing, resumed: nothing },

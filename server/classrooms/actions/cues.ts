@@ -1,9 +1,16 @@
+import {
+  READY_SETUPS,
+  readyForm,
+  type NodeLimits,
+  type ReadySetup,
+} from '../../../shared/classroom/ready-setups.ts';
 import type { Cue } from '../../../shared/wire/classroom.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import { Cancelled, QueueFull } from '../../jobs/errors.ts';
 import type { Activities } from '../activities/activities.ts';
 import type { Acts } from '../acts/acts.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
+import type { JoinService } from '../acts/join-service.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import type { Screens } from '../views/screens.ts';
 import type { ScreenSessions } from './screen-sessions.ts';
@@ -14,6 +21,8 @@ export interface CuesDeps {
   readonly stored: Pick<StoredClassroom, 'history' | 'roster' | 'decisionLimit'>;
   readonly act: CurrentAct;
   readonly acts: Acts;
+  readonly joinService: Pick<JoinService, 'waiting'>;
+  readonly nodesMax: NodeLimits;
   readonly activities: Activities;
   readonly screenSessions: ScreenSessions;
   readonly screens: Screens;
@@ -48,6 +57,8 @@ export class Cues {
     switch (cue.kind) {
       case 'act':
         return acts.start(cue, ref);
+      case 'ready-setup':
+        return this.#startReadySetup(cue.setup, ref);
       case 'overflow':
         await stored.history.changeCurrent(() => ({ overflow: cue.overflow }));
         return { ok: true };
@@ -71,5 +82,14 @@ export class Cues {
       default:
         return activities.run(cue, ref);
     }
+  }
+
+  #startReadySetup(id: ReadySetup['id'], ref: string): Promise<RequestResult<object>> {
+    const { stored, acts, joinService, nodesMax } = this.#deps;
+    const students = stored.roster.size + joinService.waiting;
+    const forms = READY_SETUPS.filter((setup) => setup.id === id).map((setup) =>
+      readyForm(setup, students, nodesMax),
+    );
+    return acts.start({ forms, overflow: 'share' }, ref);
   }
 }

@@ -1,3 +1,5 @@
+import { studentNodesOf } from '../../../shared/classroom/class-size.ts';
+import type { NodeLimits } from '../../../shared/classroom/ready-setups.ts';
 import { locationOf, laterRecording } from '../../../shared/classroom/recording-id.ts';
 import type { Command } from '../../../shared/engine/command.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
@@ -18,7 +20,7 @@ import type { ClassOptions } from '../setup/start-class.ts';
 import { deal, dealInGroups, dealRoles, type Dealt, type Guest, type Table } from '../seating/dealing.ts';
 import type { GroupSizes } from '../setup/canvas-groups.ts';
 import { SetupError } from '../setup/setup-error.ts';
-import { drawSeed, headerOf } from '../setup/class-setup.ts';
+import { drawSeed, headerOf, nodesMaxFor } from '../setup/class-setup.ts';
 import { clusterOfLesson } from '../setup/setup-lesson.ts';
 import type { SeatedCluster } from './seated-cluster.ts';
 import type { ActHistory } from '../state/act-history.ts';
@@ -36,8 +38,7 @@ export interface ActsDeps {
   readonly lesson: LessonProgress;
   readonly store: Store;
   readonly clock: Clock;
-  /** Nodes that one cluster may have, and all clusters of an act together. */
-  readonly nodesMax: { readonly cluster: number; readonly classroom: number };
+  readonly nodesMax: NodeLimits;
   /** The clusters that are played now. */
   readonly seated: () => readonly SeatedCluster[];
   /** The pace that the instructor has set, where a lesson may be running faster; otherwise null. */
@@ -141,13 +142,13 @@ export class Acts {
     const guests = this.#guests();
     const painters: GroupSizes =
       this.#isPainting && forms.length === 1 && overflow !== 'grow' ? groupSizesOf(guests) : [0, 0];
-    const enough = () => headers.reduce((sum, { nodes }) => sum + nodes.length, 0) >= students;
+    const enough = () => headers.reduce((sum, header) => sum + studentNodesOf(header).length, 0) >= students;
     try {
       for (let i = 0; i < forms.length || (overflow === 'grow' && !enough()); i++) {
         const form = forms[i % forms.length];
         if (form === undefined) break;
         const id = laterRecording({ classroom: this.#deps.id, act, cluster: i + 1 });
-        const header = headerOf(form, nodesMax.cluster, clock.wall(), { id, seed }, painters);
+        const header = headerOf(form, nodesMaxFor(form, nodesMax), clock.wall(), { id, seed }, painters);
         const refused = this.#refuse([...headers, header]);
         // Whoever finds no node in as many clusters as may be shares one.
         if (refused !== null && i >= forms.length) break;
@@ -211,7 +212,7 @@ export class Acts {
       const header = { ...kind, id, opened };
       if (this.#refuse([...headers, header]) !== null) break;
       headers.push(header);
-      nodes += header.nodes.length;
+      nodes += studentNodesOf(header).length;
     }
     return headers.slice(existing.length);
   }
@@ -266,8 +267,9 @@ export class Acts {
     { forms, lesson, keepsSeats }: NextAct,
   ): ReadonlyMap<PersonId, Place> {
     const before = this.#deps.seated().map(({ cluster }) => cluster.sequencer.simulation.header);
-    const tables = headers.map(({ nodes, groups }): Table => {
-      const groupOf = groupsBy(nodes, groups);
+    const tables = headers.map((header): Table => {
+      const groupOf = groupsBy(header.nodes, header.groups);
+      const nodes = lesson === undefined ? studentNodesOf(header) : header.nodes;
       return { nodes, groupOf: (node) => groupOf.get(node) ?? null };
     });
     let dealt: Dealt[];

@@ -1,3 +1,4 @@
+import { studentNodesOf } from '../../../shared/classroom/class-size.ts';
 import { isReserved } from '../../../shared/classroom/lookalikes.ts';
 import { cleanName, cleanStudentId } from '../state/names.ts';
 import { offerName } from '../../../shared/classroom/names-offered.ts';
@@ -224,9 +225,10 @@ function identityOf({ name, studentId = '' }: Applicant): Identity {
 function shareableNodes(simulation: Simulation, crowdAt: (node: NodeId) => number): readonly NodeId[] {
   const { header } = simulation;
   if (!isCanvas(header)) return header.nodes;
+  const nodes = studentNodesOf(header);
   const groupOf = groupsOf(simulation);
-  const loads = [...new Set(groupOf.values())].map((group) => {
-    const members = header.nodes.filter((node) => groupOf.get(node) === group);
+  const loads = [...new Set(nodes.map((node) => groupOf.get(node)))].map((group) => {
+    const members = nodes.filter((node) => groupOf.get(node) === group);
     return {
       members,
       nodes: members.length,

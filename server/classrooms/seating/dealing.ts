@@ -1,7 +1,8 @@
+import { impossible } from '../../../shared/base/assert.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 
-/** A cluster of the act that begins: its nodes in their order, and the group of each. */
+/** A cluster of the act that begins: the nodes at which students can sit, in their order, and the group of each. */
 export type Table = { readonly nodes: readonly NodeId[]; readonly groupOf: (node: NodeId) => string | null };
 
 /** Somebody to be seated, and where they sit now: the number of their cluster in the act, from 0; null for nowhere. */
@@ -118,48 +119,63 @@ export function dealRoles(
     });
 }
 
-/** How many sit at each node. */
+/** The nodes of one group in one cluster. None has fewer people than `level`, and those before `cursor` have more. */
+type Block = { readonly nodes: NodeId[]; people: number; level: number; cursor: number };
+
+/** One cluster's seats: by node, its place in the cluster's order and how many sit there. */
+type Occupancy = {
+  readonly nodes: ReadonlyMap<NodeId, { readonly index: number; readonly block: Block; people: number }>;
+  readonly blocks: ReadonlyMap<string | null, Block>;
+  people: number;
+};
+
+/** How many sit at each node. Finding a seat looks at one node of each group, so that 1,000 are dealt at once. */
 class Seats {
-  readonly #tables: readonly Table[];
-  readonly #counts: readonly Map<NodeId, number>[];
+  readonly #clusters: readonly Occupancy[];
 
   constructor(tables: readonly Table[]) {
-    this.#tables = tables;
-    this.#counts = tables.map(({ nodes }) => new Map(nodes.map((node) => [node, 0])));
+    this.#clusters = tables.map(({ nodes, groupOf }) => {
+      const blocks = new Map<string | null, Block>();
+      const seats = nodes.map((node, index) => {
+        const block = blocks.get(groupOf(node)) ?? { nodes: [], people: 0, level: 0, cursor: 0 };
+        blocks.set(groupOf(node), block);
+        block.nodes.push(node);
+        return [node, { index, block, people: 0 }] as const;
+      });
+      return { nodes: new Map(seats), blocks, people: 0 };
+    });
   }
 
   isFree(cluster: number, node: NodeId): boolean {
-    return this.#counts[cluster]?.get(node) === 0;
+    return this.#clusters[cluster]?.nodes.get(node)?.people === 0;
   }
 
   take(cluster: number, node: NodeId): { cluster: number; node: NodeId } {
-    const counts = this.#counts[cluster];
-    counts?.set(node, (counts.get(node) ?? 0) + 1);
+    const occupancy = this.#clusters[cluster] ?? impossible('a seat is in a cluster');
+    const seat = occupancy.nodes.get(node) ?? impossible('a seat is at a node');
+    const { block } = seat;
+    for (const counted of [occupancy, block, seat]) counted.people++;
+    while ((occupancy.nodes.get(block.nodes[block.cursor] ?? '')?.people ?? 0) > block.level) {
+      block.cursor = (block.cursor + 1) % block.nodes.length;
+      if (block.cursor === 0) block.level++;
+    }
     return { cluster, node };
   }
 
   /** The node with the fewest people in the emptiest cluster, in its smallest group or in `group`. */
   next(group?: string | null): [cluster: number, node: NodeId] {
     let best: { rank: readonly number[]; seat: [number, NodeId] } | null = null;
-    this.#tables.forEach(({ nodes, groupOf }, cluster) => {
-      const counts = this.#counts[cluster] ?? new Map<NodeId, number>();
-      const people = [...counts.values()].reduce((sum, count) => sum + count, 0);
-      const groups = new Map<string | null, number>();
-      for (const node of nodes)
-        groups.set(groupOf(node), (groups.get(groupOf(node)) ?? 0) + (counts.get(node) ?? 0));
-      for (const node of nodes) {
-        const isElsewhere = group !== undefined && groupOf(node) !== group;
-        const rank = [
-          Number(isElsewhere),
-          counts.get(node) ?? 0,
-          people / nodes.length,
-          groups.get(groupOf(node)) ?? 0,
-        ];
+    for (const [cluster, { nodes, blocks, people }] of this.#clusters.entries()) {
+      for (const [name, block] of blocks) {
+        const node = block.nodes[block.cursor] ?? '';
+        const isElsewhere = group !== undefined && name !== group;
+        const order = [cluster, nodes.get(node)?.index ?? 0];
+        const rank = [Number(isElsewhere), block.level, people / nodes.size, block.people, ...order];
         if (best === null || isLess(rank, best.rank)) best = { rank, seat: [cluster, node] };
       }
-    });
+    }
     if (best === null) throw new RangeError('an act without a node');
-    return (best as { seat: [number, NodeId] }).seat;
+    return best.seat;
   }
 }
 

@@ -1,9 +1,10 @@
 import type { PaintingGroup } from '../../../shared/canvas/sizing.ts';
+import { studentNodesOf } from '../../../shared/classroom/class-size.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { groupsOf } from '../../clusters/seats/seating.ts';
 import type { Roster } from '../state/roster.ts';
 
-/** Counts each group's painters: its students, and a bot at every node that has none. */
+/** Counts each group's painters: its students, and a bot at every empty seat. */
 export function paintingGroups(cluster: Cluster, roster: Roster, hasBots: boolean): PaintingGroup[] {
   const students = new Map<string | undefined, number>();
   for (const person of roster.at(cluster.id)) {
@@ -11,7 +12,10 @@ export function paintingGroups(cluster: Cluster, roster: Roster, hasBots: boolea
     students.set(node, (students.get(node) ?? 0) + 1);
   }
   const painters = new Map<string | null, number>();
-  for (const [node, group] of groupsOf(cluster.sequencer.simulation))
+  const { simulation } = cluster.sequencer;
+  for (const node of studentNodesOf(simulation.header)) {
+    const group = groupsOf(simulation).get(node) ?? null;
     painters.set(group, (painters.get(group) ?? 0) + (students.get(node) ?? (hasBots ? 1 : 0)));
+  }
   return [...painters].map(([group, count]) => ({ group, painters: count }));
 }

@@ -23,7 +23,8 @@ export function canvasGroups(
   return [members.filter((node) => inA.has(node)), members.filter((node) => !inA.has(node))];
 }
 
-function minoritySize(nodes: number, [inA, inB]: GroupSizes): number {
+/** How many of the students' nodes are in A. */
+export function minoritySize(nodes: number, [inA, inB]: GroupSizes): number {
   const usual = Math.round(nodes * MINORITY_SHARE);
   if (inA + inB > nodes) return usual;
   return Math.max(Math.ceil(nodes * MINORITY_SHARE_MIN), inA, Math.min(usual, nodes - inB));

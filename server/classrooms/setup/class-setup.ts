@@ -1,17 +1,19 @@
 import * as v from 'valibot';
 import { formatIssues } from '../../../shared/base/format-issues.ts';
+import type { NodeLimits } from '../../../shared/classroom/ready-setups.ts';
 import { currentEngine } from '../../../shared/engine/engines.ts';
 import { DEFAULT_NETWORK, Header, HeaderError } from '../../../shared/engine/header.ts';
 import { FORMAT_VERSION } from '../../../shared/recording/codec.ts';
 import { ClusterSetup } from '../../../shared/recording/cluster-setup.ts';
 import { membersOf } from '../../../shared/sim/members.ts';
+import { hubGroups, hubsOf } from '../../../shared/systems/common/hubs/layout.ts';
 import { KnobError, resolveKnobs, type Knobs } from '../../../shared/systems/system.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import { isCanvas } from '../../../shared/workloads/canvas.ts';
 import { initialGroups } from '../../../shared/workloads/initial-groups.ts';
 import { Overflow } from '../../../shared/wire/classroom.ts';
 import { isoTime } from '../../base/clock.ts';
-import { canvasGroups, type GroupSizes } from './canvas-groups.ts';
+import { canvasGroups, minoritySize, type GroupSizes } from './canvas-groups.ts';
 import type { ClassOptions } from './start-class.ts';
 import { clusterOfLesson } from './setup-lesson.ts';
 import { SetupError } from './setup-error.ts';
@@ -26,17 +28,22 @@ const ClassroomForm = v.strictObject({ ...ClusterSetup.entries, overflow: v.opti
 export type ClassSetup = { readonly header: Header; readonly classOptions: ClassOptions };
 
 /** `body`: the posted form. Throws SetupError. */
-export function setupFrom(body: unknown, nodesMax: number, wall: number): ClassSetup {
+export function setupFrom(body: unknown, limits: NodeLimits, wall: number): ClassSetup {
   const parsed = v.safeParse(ClassroomForm, body ?? {});
   if (!parsed.success) throw new SetupError(formatIssues(parsed.issues));
   const { overflow, ...form } = parsed.output;
-  return { header: firstHeader(form, nodesMax, wall), classOptions: { overflow } };
+  return { header: firstHeader(form, nodesMaxFor(form, limits), wall), classOptions: { overflow } };
 }
 
 /** Throws SetupError. */
 export function setupWithLesson(lesson: Lesson, nodesMax: number, wall: number): ClassSetup {
   const { form, commands } = clusterOfLesson(lesson);
   return { header: firstHeader(form, nodesMax, wall), classOptions: { overflow: 'grow', lesson, commands } };
+}
+
+/** With hubs, the cost of a cluster grows only in step with its size, so it may fill the whole class. */
+export function nodesMaxFor({ knobs: { hubs } }: ClusterSetup, { cluster, classroom }: NodeLimits): number {
+  return typeof hubs === 'number' && hubs > 0 ? classroom : cluster;
 }
 
 function firstHeader(form: ClusterSetup, nodesMax: number, wall: number): Header {
@@ -78,7 +85,7 @@ export function headerOf(
       id: drawn.id,
       opened: isoTime(wall),
       system,
-      knobs: settingsOf('', system, knobs, count),
+      knobs: withMinoritySize(form, settingsOf('', system, knobs, count), students),
       ...(stores === undefined ? {} : { stores: storesFrom(stores, count) }),
       workload,
       seed,
@@ -95,6 +102,13 @@ export function headerOf(
     if (error instanceof v.ValiError) throw new SetupError(formatIssues(error.issues));
     throw error;
   }
+}
+
+/** Groups follow the hubs, so on the canvas A's hubs get as many nodes as its students need. */
+function withMinoritySize(form: ClusterSetup, knobs: Knobs, students: GroupSizes): Knobs {
+  const { hubs = 0, minorityNodes } = knobs;
+  if (!isCanvas(form) || hubs === 0 || minorityNodes !== 0 || form.groups !== undefined) return knobs;
+  return { ...knobs, minorityNodes: minoritySize(form.nodes - Number(hubs), students) };
 }
 
 function storesFrom(
@@ -122,6 +136,8 @@ function settingsOf(place: string, id: string, knobs: unknown, nodes: number): K
 
 function groupsFrom(given: ClusterSetup['groups'], header: Header, students: GroupSizes): Header['groups'] {
   if (given !== undefined && typeof given !== 'number') return given;
+  const hubs = hubsOf(header.nodes, header.knobs).length;
+  if (hubs >= (given ?? 2)) return named(groupsAroundHubs(header, given ?? 2));
   if (given !== undefined) return named(split(header.nodes, given));
   const { system, workload, knobs } = currentEngine.plan(header);
   const members = membersOf(header);
@@ -135,8 +151,16 @@ function groupsFrom(given: ClusterSetup['groups'], header: Header, students: Gro
   return named(groups.map((nodes, i) => [...nodes, ...(spares[i] ?? [])]));
 }
 
+/** Every node is in the group of its hub, so a cut between groups leaves it connected. Of two groups, A has fewer hubs. */
+function groupsAroundHubs({ nodes, knobs }: Header, count: number): string[][] {
+  return split(hubGroups(nodes, knobs), count).map((part) => {
+    const members = new Set(part.flat());
+    return nodes.filter((node) => members.has(node));
+  });
+}
+
 /** As many parts, of as equal size as can be, each of neighbours. */
-function split(nodes: readonly string[], count: number): string[][] {
+function split<T>(nodes: readonly T[], count: number): T[][] {
   return Array.from({ length: count }, (_, i) => {
     const [from, to] = [i, i + 1].map((n) => Math.floor((n * nodes.length) / count));
     return nodes.slice(from, to);

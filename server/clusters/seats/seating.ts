@@ -1,4 +1,5 @@
 import { keysOf, lookUp } from '../../../shared/base/table.ts';
+import { studentNodesOf } from '../../../shared/classroom/class-size.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 
@@ -59,7 +60,9 @@ export class Seating {
   #computeOrder(): void {
     this.#groups = this.#simulation.world.groups;
     const occupancyByGroup = new Map<string | null, { free: NodeId[]; students: number }>();
-    for (const [node, group] of groupsOf(this.#simulation)) {
+    const groups = groupsOf(this.#simulation);
+    for (const node of studentNodesOf(this.#simulation.header)) {
+      const group = groups.get(node) ?? null;
       const occupancy = occupancyByGroup.get(group) ?? { free: [], students: 0 };
       occupancyByGroup.set(group, occupancy);
       if (this.#isTaken(node)) occupancy.students++;

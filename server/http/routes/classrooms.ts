@@ -26,7 +26,7 @@ export const CLASSROOM_ROUTES: readonly ApiRoute[] = [
         '|---|---|---|',
         "| `system` | required | A system's `id`. |",
         "| `workload` | `key-value` | A workload's `id`. |",
-        '| `nodes` | 12 | The number of nodes. Together with `spares`, at most `MAX_NODES`. |',
+        '| `nodes` | 12 | The number of nodes. Together with `spares`, at most `MAX_NODES`, or `MAX_CLASS_NODES` with the setting `hubs`. |',
         '| `spares` | 0 | Extra nodes that are not members at first. |',
         '| `groups` | to suit the system | A number from 1 to 26, or the nodes of each group: `{"A": ["n1"], "B": ["n2", "n3"]}`. |',
         '| `overflow` | `refuse` | What happens when every node is taken: `refuse` new students, `share` nodes, or `grow` by another cluster. |',
@@ -89,7 +89,7 @@ async function openClassroom(context: ApiContext, request: RouteRequest): Promis
     const lesson = given.success ? await loadLesson(context, request, given.output.lesson) : null;
     const { header, classOptions } =
       lesson === null
-        ? setupFrom(body, config.MAX_NODES, clock.wall())
+        ? setupFrom(body, { cluster: config.MAX_NODES, classroom: config.MAX_CLASS_NODES }, clock.wall())
         : setupWithLesson(lesson, config.MAX_NODES, clock.wall());
     if (!creations.take(request.address, clock.now())) throw tooManyCreations();
     const { code, secret } = await registry.create(header, classOptions);

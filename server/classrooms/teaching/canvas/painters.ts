@@ -3,6 +3,7 @@ import { below, draw, streamSeed } from '../../../../shared/base/random.ts';
 import { cellKey, cellsIn, strokeValue, type Picture } from '../../../../shared/canvas/picture.ts';
 import { targetCells } from '../../../../shared/canvas/stencils.ts';
 import { strokesIn } from '../../../../shared/canvas/strokes.ts';
+import { studentNodesOf } from '../../../../shared/classroom/class-size.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import type { Refusal } from '../../../../shared/wire/refusals.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';
@@ -53,7 +54,7 @@ export class Painters {
     this.#startedAt ??= now;
     if (now < Math.max(this.#nextBotAt, this.#startedAt + BOTS.delayMs)) return;
     const allowance = now < this.#startedAt + BOTS.patienceMs ? this.#studentsPace() : this.#budget;
-    const bots = world.nodes.filter(
+    const bots = studentNodesOf(simulation.header).filter(
       (node) => simulation.class.seats[node]?.by === 'bot' && isRunning(world, node),
     );
     this.#nextBotAt = now + BOTS.durationMs / Math.max(1, bots.length * this.#budget);

@@ -1,7 +1,8 @@
 import { allowsDropOut, quorumCountOf } from '../../../../../shared/canvas/drop-out.ts';
 import { catchUpOf, hasCut, resultOf } from '../../../../../shared/canvas/results.ts';
 import { closingVotesOf, USES } from '../../../../../shared/canvas/votes.ts';
-import { nextSetupAfter, nodesFor, readySetupOf } from '../../../../../shared/classroom/ready-setups.ts';
+import { STUDENT_NODES_MAX, studentNodesOf } from '../../../../../shared/classroom/class-size.ts';
+import { nextSetupAfter, readySetupOf } from '../../../../../shared/classroom/ready-setups.ts';
 import type { Simulation } from '../../../../../shared/engine/api.ts';
 import type { CanvasCue, CanvasView } from '../../../../../shared/wire/canvas.ts';
 import { t as setupText } from '../../../features/cluster-setup/messages.ts';
@@ -79,7 +80,9 @@ function openingStep({
   const setup = readySetupOf(header);
   // A new act gives everybody a node, and opens with the same next phase.
   const needsNodes =
-    setup !== null && !classroom.isMany && Math.min(students, nodesFor(students)) > header.nodes.length;
+    setup !== null &&
+    !classroom.isMany &&
+    Math.min(students, STUDENT_NODES_MAX) > studentNodesOf(header).length;
   const grow = needsNodes ? () => classroom.startSetup(setup) : null;
   if (canvas.phase === 'warm-up') return step('predict', grow ?? cue('predict'));
   return step(students === 0 && canvas.hasBots ? 'startAlone' : 'start', grow ?? cue('clear'));

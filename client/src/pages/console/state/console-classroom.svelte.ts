@@ -1,4 +1,4 @@
-import { nodesFor, type ReadySetup } from '../../../../../shared/classroom/ready-setups.ts';
+import type { ReadySetup } from '../../../../../shared/classroom/ready-setups.ts';
 import { foregroundOf, type Foreground } from '../../../../../shared/teaching/foreground.ts';
 import { ClassroomState } from '../../../live/classroom.svelte.ts';
 import { ConnectionState } from '../../../live/connection.svelte.ts';
@@ -80,9 +80,8 @@ export class ConsoleClassroom extends ClassroomState {
   }
 
   /** Starts the next act with a ready set-up, in one cluster of the class's size. */
-  startSetup({ system, workload }: ReadySetup): Promise<boolean> {
-    const nodes = nodesFor((this.summary?.students ?? 0) + (this.summary?.waiting ?? 0));
-    return this.cues.act([{ system, workload, nodes, spares: 0, knobs: {} }], 'share');
+  startSetup({ id }: ReadySetup): Promise<boolean> {
+    return this.cues.readySetup(id);
   }
 
   /** Whether commands go to every cluster of the act. */

@@ -1,3 +1,4 @@
+import type { ReadySetup } from '../../../../../shared/classroom/ready-setups.ts';
 import type { CanvasCue } from '../../../../../shared/wire/canvas.ts';
 import type { ChallengeCue } from '../../../../../shared/wire/challenge.ts';
 import type { Cue, Overflow } from '../../../../../shared/wire/classroom.ts';
@@ -29,6 +30,11 @@ export class Cues extends ControlStatuses {
   /** Starts the next act with the same students and one cluster per form. */
   act(forms: ActCue['forms'], overflow: Overflow): Promise<boolean> {
     return this.#send('act', { kind: 'act', forms, overflow });
+  }
+
+  /** Starts the next act with a ready set-up. The server sizes its cluster. */
+  readySetup(setup: ReadySetup['id']): Promise<boolean> {
+    return this.#send('act', { kind: 'ready-setup', setup });
   }
 
   /** Sets how to handle students when no node is free. */
@@ -107,8 +113,8 @@ export class Cues extends ControlStatuses {
       const isResend = before?.text === text;
       const ref = isResend ? before.ref : newRequestId();
       const act = this.#currentAct;
-      // These two may have started the new act themselves, and only the reply says so.
-      const mayStartAct = cue.kind === 'act' || cue.kind === 'slide';
+      // These may have started the new act themselves, and only the reply says so.
+      const mayStartAct = cue.kind === 'act' || cue.kind === 'ready-setup' || cue.kind === 'slide';
       const reply = await sendInstructorRequest(() => this.#connection.request('cue', { ref, cue }), {
         sync: this.#sync,
         isResend,

@@ -1,0 +1,18 @@
+import type { Header } from '../engine/header.ts';
+import type { NodeId } from '../sim/operation.ts';
+import { hubsOf } from '../systems/common/hubs/layout.ts';
+import { isCanvas } from '../workloads/canvas.ts';
+
+/** Up to this many students, each is a full member. In a larger class, their nodes talk only to a few hubs. */
+export const FULL_MEMBERS_MAX = 100;
+/** The number of etcd members, or of relays, in a large class. */
+export const HUBS = 5;
+/** Further students share nodes. */
+export const STUDENT_NODES_MAX = 1000;
+
+/** The nodes at which students can sit. On the canvas, bots run the hubs: their traffic would swamp a phone. */
+export function studentNodesOf(header: Pick<Header, 'workload' | 'nodes' | 'knobs'>): readonly NodeId[] {
+  const { nodes, knobs } = header;
+  const hubs = new Set(isCanvas(header) ? hubsOf(nodes, knobs) : []);
+  return hubs.size === 0 || hubs.size === nodes.length ? nodes : nodes.filter((node) => !hubs.has(node));
+}

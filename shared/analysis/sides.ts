@@ -1,6 +1,7 @@
 import { keysOf, lookUp } from '../base/table.ts';
 import type { Simulation, World } from '../engine/api.ts';
 import type { NodeId } from '../sim/operation.ts';
+import { hubsIn } from './hubs.ts';
 import { partName } from './part-name.ts';
 import type { SideReport, Situation } from './situation.ts';
 
@@ -31,9 +32,7 @@ export function withStranded(
   const sides = situation.sides.flatMap((side): SideView[] => {
     const { leader, nodes } = side;
     if (leader === null) return [side];
-    const far = nodes.filter(
-      (node) => node !== leader && (world.isCut(node, leader) || world.isCut(leader, node)),
-    );
+    const far = nodesCutOffFrom(leader, nodes, { world, plan });
     if (far.length === 0) return [side];
     const groupsOf = (some: readonly string[]): readonly string[] =>
       side.groups.filter((group) => world.groups[group]?.some((node) => some.includes(node)));
@@ -45,6 +44,23 @@ export function withStranded(
     ];
   });
   return { ...situation, sides };
+}
+
+/** A cache needs no link to the leader, only one to a member that has it. */
+function nodesCutOffFrom(
+  leader: NodeId,
+  nodes: readonly NodeId[],
+  run: Pick<Simulation, 'world' | 'plan'>,
+): NodeId[] {
+  const areLinked = (one: NodeId, other: NodeId): boolean =>
+    one === other || !(run.world.isCut(one, other) || run.world.isCut(other, one));
+  const members = hubsIn(run)?.nodes ?? [];
+  const following = members.filter((member) => nodes.includes(member) && areLinked(member, leader));
+  return nodes.filter(
+    (node) =>
+      !areLinked(node, leader) &&
+      (members.includes(node) || !following.some((member) => areLinked(node, member))),
+  );
 }
 
 export function abilityOf({

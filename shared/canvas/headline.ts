@@ -1,7 +1,9 @@
+import { hubsIn, type Hubs } from '../analysis/hubs.ts';
 import { namedSides } from '../analysis/narrative/partition.ts';
 import { withStranded } from '../analysis/sides.ts';
-import type { Situation } from '../analysis/situation.ts';
+import { isRunning, type Situation } from '../analysis/situation.ts';
 import type { Simulation, World } from '../engine/api.ts';
+import type { NodeId } from '../sim/operation.ts';
 import { canHear } from './panels.ts';
 import { catchUpOf, hasCut, resultOf, type CatchUp } from './results.ts';
 import { isMerging, isRevealed, type CanvasRound } from './round.ts';
@@ -13,11 +15,15 @@ type Side = ReturnType<typeof namedSides>[number];
 /** A cut that stops only the speaker's messages to the listener. */
 export type OneWayCut = { readonly listener: string; readonly speaker: string };
 
+/** A large class's quorum is counted in members, however many phones there are. */
+type MemberCount = { readonly here: number; readonly of: number };
+
 /** The most important fact about a round. */
 export type CanvasHeadline =
   | { readonly kind: 'lobby' | 'blank' }
-  | { readonly kind: 'warm-up'; readonly promisedTwice: number }
-  | { readonly kind: 'stopped'; readonly isAnyNodeRunning: boolean }
+  | { readonly kind: 'warm-up'; readonly promisedTwice: number; readonly hubs: Hubs | null }
+  | { readonly kind: 'stopped'; readonly isAnyNodeRunning: boolean; readonly members: MemberCount | null }
+  | { readonly kind: 'no-relay' }
   | { readonly kind: 'partitioned'; readonly sides: number; readonly oneWay: OneWayCut | null }
   | ({ readonly kind: 'promised-twice'; readonly sides: number; readonly oneWay: OneWayCut | null } & Rivalry)
   | {
@@ -27,6 +33,8 @@ export type CanvasHeadline =
       readonly able: readonly string[];
       readonly sides: number;
       readonly lacksQuorum: boolean;
+      /** Those on the first blocked side, if it lacks a majority of them. */
+      readonly members: MemberCount | null;
       readonly oneWay: OneWayCut | null;
     }
   | ({ readonly kind: 'failing' } & Unanswered)
@@ -51,9 +59,22 @@ export function canvasHeadline(
     return { kind: 'healed', ...catchUpOf(simulation, situation, picture) };
   if (phase === 'lobby') return { kind: 'lobby' };
   if (phase === 'predict' || phase === 'paint') return { kind: 'blank' };
-  return situation.headline === 'no-quorum' || situation.headline === 'down'
-    ? { kind: 'stopped', isAnyNodeRunning: situation.sides.length > 0 }
-    : { kind: 'warm-up', promisedTwice: promisedTwice(strokes).size };
+  const hubs = hubsIn(simulation);
+  if (hubs?.kind === 'relay' && !hubs.nodes.some((node) => isRunning(simulation.world, node)))
+    return { kind: 'no-relay' };
+  if (situation.headline !== 'no-quorum' && situation.headline !== 'down')
+    return { kind: 'warm-up', promisedTwice: promisedTwice(strokes).size, hubs };
+  const [side] = situation.sides;
+  const members = side === undefined ? null : membersAmong(side.nodes, simulation);
+  return { kind: 'stopped', isAnyNodeRunning: side !== undefined, members };
+}
+
+/** Null unless the cluster has members and caches, and these running nodes include no majority of the members. */
+function membersAmong(nodes: readonly NodeId[], simulation: Simulation): MemberCount | null {
+  const hubs = hubsIn(simulation);
+  if (hubs?.kind !== 'member') return null;
+  const here = hubs.nodes.filter((node) => nodes.includes(node)).length;
+  return 2 * here > hubs.nodes.length ? null : { here, of: hubs.nodes.length };
 }
 
 function duringPartition(
@@ -95,6 +116,7 @@ function duringPartition(
       able: able.map(({ name }) => name),
       sides: sides.length,
       lacksQuorum: blocked.every(({ lacksQuorum }) => lacksQuorum),
+      members: membersAmong(blocked[0]?.nodes ?? [], simulation),
       oneWay,
     };
   }

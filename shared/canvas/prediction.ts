@@ -23,8 +23,8 @@ export const StrokeRule = v.strictObject({
         'impossible',
       ]),
     }),
-    /** Any `count` nodes, or the primary and `count` of its replicas. */
-    v.strictObject({ kind: v.picklist(['any-nodes', 'primary']), count: Whole }),
+    /** Any `count` nodes; the primary and `count` of its replicas; a majority of `count` members, with caches beside. */
+    v.strictObject({ kind: v.picklist(['any-nodes', 'primary', 'members']), count: Whole }),
     v.strictObject({ kind: v.literal('copies'), count: Whole, of: Whole }),
   ]),
   /** What becomes of two strokes in one cell. With `one-history`, there never are two. */
@@ -49,7 +49,7 @@ export type Premise = v.InferOutput<typeof Premise>;
 export const Reason = v.variant('kind', [
   /** The cut left `side` with `voters` of `of`, and `count` of its strokes waited or got an error. */
   v.strictObject({
-    kind: v.picklist(['no-majority', 'no-voting-majority']),
+    kind: v.picklist(['no-majority', 'no-voting-majority', 'no-member-majority']),
     side: v.string(),
     voters: Whole,
     of: Whole,

@@ -8,7 +8,7 @@ export type Statement = {
     | `needs.${StrokeRule['needs']['kind']}`
     | `heal.${StrokeRule['heal']}`
     | `exception.${NonNullable<StrokeRule['exception']>}`
-    | `sides.${'nodes' | 'voters'}`
+    | `sides.${'nodes' | 'voters' | 'members'}`
     | 'unmarked';
   readonly values: Readonly<Record<string, string | number>>;
 };
@@ -47,8 +47,8 @@ export function shortRule(rule: StrokeRule): Statement[] {
 /** What a student needs for the prediction, and no more. */
 export function premiseStatements(premise: Premise): Statement[] {
   const { rule } = premise;
-  // These two say how a stroke is checked in words that the class knows by then.
-  const isSelfExplanatory = rule.needs.kind === 'majority' || rule.needs.kind === 'own-node';
+  // These say how a stroke is checked in words that the class knows by then.
+  const isSelfExplanatory = ['majority', 'members', 'own-node'].includes(rule.needs.kind);
   return [
     ...(isSelfExplanatory ? [] : [writeOf(rule)]),
     ...shortRule(rule),
@@ -74,8 +74,9 @@ function exceptionOf({ exception }: StrokeRule): Statement[] {
 }
 
 function sidesOf({ rule: { needs }, sides }: Premise): Statement[] {
-  if (sides === null || !['majority', 'voters', 'any-nodes'].includes(needs.kind)) return [];
+  if (sides === null || !['majority', 'voters', 'members', 'any-nodes'].includes(needs.kind)) return [];
   const [a, b] = sides;
   const values = { a: a.name, inA: a.voters, b: b.name, inB: b.voters };
-  return [{ key: needs.kind === 'voters' ? 'sides.voters' : 'sides.nodes', values }];
+  const counted = needs.kind === 'voters' || needs.kind === 'members' ? needs.kind : 'nodes';
+  return [{ key: `sides.${counted}`, values }];
 }

@@ -24,6 +24,11 @@ const local = (heal: StrokeRule['heal']): StrokeRule => ({
   heal,
 });
 
+function etcd({ learners, hubs = 0 }: Knobs): StrokeRule {
+  if (learners !== 0) return conditional({ kind: 'voters' });
+  return conditional(hubs === 0 ? { kind: 'majority' } : { kind: 'members', count: Number(hubs) });
+}
+
 function cassandra(
   { replicationFactor, consistency }: Knobs,
   { claims }: ConfiguredSystem['system'],
@@ -70,7 +75,7 @@ function primaryReplica({ mode, acks, failover }: Knobs): StrokeRule {
 }
 
 const RULES: Readonly<Table<(knobs: Knobs, system: ConfiguredSystem['system']) => StrokeRule>> = {
-  etcd: ({ learners }) => conditional({ kind: learners === 0 ? 'majority' : 'voters' }),
+  etcd,
   zookeeper: () => conditional({ kind: 'majority' }),
   mongodb: () => conditional({ kind: 'voters' }),
   quorum: () => ({ write: 'none', needs: { kind: 'voters' }, heal: 'unsettled' }),

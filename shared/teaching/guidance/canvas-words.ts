@@ -59,14 +59,18 @@ const STATEMENTS: Readonly<Record<Statement['key'], string | ((values: Values) =
     `Any ${count === 1 ? 'one node is' : `${count} nodes are`} enough to say “yours”.`,
   'needs.primary': ({ count }) =>
     `One node is the primary. It must agree${count === 0 ? '' : `, and so must ${counted(count, 'other node', 'other nodes')}`}.`,
+  'needs.members': ({ count }) =>
+    `A node says “yours” only if a majority of the ${count} members agree. Phones have no vote.`,
   'needs.copies': ({ count, of }) => `Each cell has ${of} copies, and ${count} of them must agree.`,
   'sides.nodes': sides('node'),
+  'sides.members': sides('member'),
   'sides.voters': sides('voting node'),
 };
 
 const REASONS: Readonly<Record<Reason['kind'], (values: Values) => string>> = {
   'no-majority': noMajority('nodes'),
   'no-voting-majority': noMajority('voting nodes'),
+  'no-member-majority': noMajority('members'),
   unreachable: (values) =>
     `${strokes(values)} waited or got an error, because the nodes that must agree did not answer in time.`,
   refused: (values) => `${strokes(values)} got an error, because these settings reject every stroke.`,

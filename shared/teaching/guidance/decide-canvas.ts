@@ -17,6 +17,10 @@ type Strokes = readonly JudgedStroke[];
 /** What a round showed. `outcome` is null if none of the choices describes it. */
 type Observation = { readonly outcome: Outcome | null; readonly reason: Reason };
 
+const MINORITY_REASONS: Partial<
+  Record<Premise['rule']['needs']['kind'], Extract<Reason, { side: string }>['kind']>
+> = { majority: 'no-majority', voters: 'no-voting-majority', members: 'no-member-majority' };
+
 /**
  * Grades a prediction by the first round since it was asked; null until one has played out. An answer is marked only if
  * the run gave it and the stated rule implied it, so that nobody loses a mark for reasoning correctly.
@@ -85,8 +89,8 @@ function minorityReason(
   heldUp: Strokes,
   { rule }: Premise,
 ): Reason | null {
-  if (rule.needs.kind !== 'majority' && rule.needs.kind !== 'voters') return null;
-  if (!wasCutBetweenGroups(simulation, strokes)) return null;
+  const kind = MINORITY_REASONS[rule.needs.kind];
+  if (kind === undefined || !wasCutBetweenGroups(simulation, strokes)) return null;
   const allVoters = votersOf(simulation);
   const votersIn = (group: string): number =>
     (simulation.world.groups[group] ?? []).filter((node) => allVoters.includes(node)).length;
@@ -96,7 +100,6 @@ function minorityReason(
   const others = strokes.filter(({ group }) => group !== side);
   // An election holds up a few strokes on the other side too. If it held up all, the minority is not the whole story.
   if (others.length > 0 && others.length === heldUp.length - count) return null;
-  const kind = rule.needs.kind === 'majority' ? 'no-majority' : 'no-voting-majority';
   return { kind, side, voters: votersIn(side), of: allVoters.length, count };
 }
 

@@ -19,15 +19,20 @@ export function headlineText(fact: CanvasHeadline): HeadlineText {
       return { text: t(fact.kind), tone: 'info', detail: t('rule') };
     case 'warm-up': {
       const cells = fact.promisedTwice;
-      const detail = cells === 0 ? t('warmUp.copies') : t('warmUp.crossed', { cells });
+      const detail = cells === 0 ? copiesText(fact) : t('warmUp.crossed', { cells });
       return { text: t('rule'), tone: cells === 0 ? 'ok' : 'info', term: t('term.warmUp'), detail };
     }
     case 'stopped':
       return {
         text: t('nobodyCanPaint'),
         tone: 'fail',
-        detail: t(fact.isAnyNodeRunning ? 'stopped.tooFew' : 'stopped.none'),
+        detail:
+          fact.members === null
+            ? t(fact.isAnyNodeRunning ? 'stopped.tooFew' : 'stopped.none')
+            : t('stopped.members', fact.members),
       };
+    case 'no-relay':
+      return { text: t('noRelay'), tone: 'fail', detail: t('noRelay.why') };
     case 'partitioned':
       return partitionedText(fact);
     case 'promised-twice':
@@ -95,6 +100,10 @@ export function headlineText(fact: CanvasHeadline): HeadlineText {
   }
 }
 
+function copiesText({ hubs }: Fact<'warm-up'>): string {
+  return hubs === null ? t('warmUp.copies') : t(`warmUp.copies.${hubs.kind}`, { count: hubs.nodes.length });
+}
+
 function partitionedText({ sides, oneWay }: Fact<'partitioned'>): HeadlineText {
   const common = { text: t('partitioned'), tone: 'info' } as const;
   if (oneWay !== null) return { ...common, term: t('term.oneWay'), detail: t('oneWay', oneWay) };
@@ -106,14 +115,16 @@ function partitionedText({ sides, oneWay }: Fact<'partitioned'>): HeadlineText {
 }
 
 /** Several sides are counted, because a side's name may itself be a list. */
-function blockedText({ blocked: names, able, sides, lacksQuorum, oneWay }: Fact<'blocked'>): HeadlineText {
+function blockedText(fact: Fact<'blocked'>): HeadlineText {
+  const { blocked: names, able, sides, lacksQuorum, members, oneWay } = fact;
   const [blocked = '', count] = [names[0], names.length];
   const common = { tone: 'fail', term: t(lacksQuorum ? 'term.noQuorum' : 'term.unavailable') } as const;
   if (count === sides) return { ...common, text: t('nobodyCanPaint'), detail: t('blocked.all') };
-  const detail =
-    oneWay === null
-      ? t(lacksQuorum ? 'blocked.quorum' : 'blocked.owners', { count, blocked })
-      : t('oneWay', oneWay);
+  const reason =
+    members !== null && count === 1
+      ? t('blocked.members', { blocked, ...members })
+      : t(lacksQuorum ? 'blocked.quorum' : 'blocked.owners', { count, blocked });
+  const detail = oneWay === null ? reason : t('oneWay', oneWay);
   if (count > 1) return { ...common, text: t('blocked.several', { count, sides }), detail };
   const text =
     sides === 2 && able[0] !== undefined

@@ -20,11 +20,17 @@ export const t = defineMessages({
   lobby: 'The class will paint one picture.',
   blank: 'A blank picture. Next, the network is cut.',
   'warmUp.copies': 'Every phone is a node with a copy of this picture.',
+  'warmUp.copies.member': '{count} members decide. Each phone keeps a copy by watching one of them.',
+  'warmUp.copies.relay': 'Each phone paints its own copy. {count} relays pass the strokes on.',
   'warmUp.crossed':
     'Strokes crossed, so {cells, plural, one {# cell was} other {# cells were}} promised twice without a partition.',
   nobodyCanPaint: 'Nobody can paint.',
   'stopped.tooFew': 'Too few nodes are running to decide who gets a cell.',
   'stopped.none': 'No node is running.',
+  'stopped.members':
+    '{here, plural, =0 {None of the {of} members is running.} one {Only # of the {of} members is running: no majority.} other {Only # of the {of} members are running: no majority.}}',
+  noRelay: 'Everybody paints alone.',
+  'noRelay.why': 'No relay is running, so strokes stay on the phones.',
 
   partitioned: 'The network is cut. Paint!',
   'partitioned.apart': 'Messages stop at the cut.',
@@ -40,6 +46,8 @@ export const t = defineMessages({
   'blocked.several': '{count} of {sides} sides cannot paint.',
   'blocked.quorum':
     '{count, plural, one {{blocked} cannot} other {They cannot}} reach enough nodes to be sure that a cell is free.',
+  'blocked.members':
+    '{here, plural, =0 {{blocked} reaches none of the {of} members.} other {{blocked} reaches only # of the {of} members, which is not a majority.}}',
   'blocked.owners':
     '{count, plural, one {{blocked} cannot} other {They cannot}} reach the nodes that decide who gets a cell.',
   'blocked.all': 'No side can reach the nodes that it needs to give away a cell.',

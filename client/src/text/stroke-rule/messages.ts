@@ -17,6 +17,8 @@ export const t = defineMessages({
   'needs.any-nodes': '{count, plural, one {Any one node is} other {Any # nodes are}} enough to say “yours”.',
   'needs.primary':
     'One node is the primary. It must agree{count, plural, =0 {} one {, and so must # other node} other {, and so must # other nodes}}.',
+  'needs.members':
+    'A node says “yours” only if a majority of the {count, number} members agree. Phones have no vote.',
   'needs.copies': 'Each cell has {of, number} copies, and {count, number} of them must agree.',
   'exception.stand-ins': 'After about a minute, other nodes stand in for missing copies.',
   'exception.failover': 'After a while, a node on the other side can take over.',
@@ -28,6 +30,7 @@ export const t = defineMessages({
   'heal.keeps-one': 'When copies meet, each cell keeps one stroke.',
   'heal.unsettled': 'The heal may leave the copies different.',
   'sides.nodes': '{a} has {inA, plural, one {# node} other {# nodes}} and {b} has {inB, number}.',
+  'sides.members': '{a} has {inA, plural, one {# member} other {# members}} and {b} has {inB, number}.',
   'sides.voters':
     '{a} has {inA, plural, one {# voting node} other {# voting nodes}} and {b} has {inB, number}.',
   unmarked: 'The rule cannot predict this, so there are no marks.',

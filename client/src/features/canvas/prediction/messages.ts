@@ -10,6 +10,8 @@ export const t = defineMessages({
     '{side} had only {voters, number} of the {of, number} nodes, which is not a majority. So {count, number} of its strokes waited or got an error.',
   'reason.no-voting-majority':
     '{side} had only {voters, number} of the {of, number} voting nodes, which is not a majority. So {count, number} of its strokes waited or got an error.',
+  'reason.no-member-majority':
+    '{side} had only {voters, number} of the {of, number} members, which is not a majority. So {count, number} of its strokes waited or got an error.',
   'reason.unreachable':
     '{count, plural, one {# stroke} other {# strokes}} waited or got an error, because the nodes that must agree did not answer in time.',
   'reason.refused':

@@ -26,6 +26,8 @@ export const t = defineMessages({
   'standing.rollsBack': 'You are rolling back writes that the other nodes don’t have.',
   'standing.startsUp': 'You are copying data from the other nodes before you take part.',
   'standing.isSpare': 'Your node has not joined the cluster. The cluster decides without you until you join.',
+  'standing.watches': 'Your node has no vote. It keeps a copy by watching member {member}.',
+  'standing.watchesSilent': 'Member {member} is silent, so your node’s copy may be stale.',
   'standing.asksOthers': 'You hold no data. You send requests to the nodes that do.',
   'standing.keepsShard': 'You store some of the keys. A transfer commits only if both nodes vote yes.',
   'standing.coordinates': 'You ask the participants to vote, then decide to commit or abort.',

@@ -2,6 +2,7 @@ import { lookUp } from '../../../../shared/base/table.ts';
 import type { Mirror } from '../../../../shared/engine/api.ts';
 import type { NodeId, OperationRecord } from '../../../../shared/sim/operation.ts';
 import type { ReplicaView } from '../../../../shared/sim/protocol.ts';
+import { hubsOf } from '../../../../shared/systems/common/hubs/layout.ts';
 import type { System } from '../../../../shared/systems/system.ts';
 import type { Workload } from '../../../../shared/workloads/workload.ts';
 import type { Contacts, Peer } from './contacts.ts';
@@ -19,7 +20,9 @@ export type OwnNodeView = {
   readonly up: boolean;
   readonly paused: boolean;
   readonly view: ReplicaView;
-  /** Every other node, and when it was last heard. A node does not know which ones it cannot reach. */
+  /** All nodes of the cluster, including this one. */
+  readonly nodes: readonly NodeId[];
+  /** Every node that it may talk to, and when that was last heard. A node does not know which ones it cannot reach. */
   readonly peers: readonly Peer[];
   /** The latest operations, newest first. */
   readonly operations: readonly SeenOperation[];
@@ -47,7 +50,7 @@ export function ownNodeViewOf(
   watched: Watched | null,
 ): OwnNodeView {
   const { id, up, paused } = mirror.node;
-  const { system, workload } = mirror.plan;
+  const { system, workload, knobs } = mirror.plan;
   const { view } = mirror;
   const peerAs = (node: NodeId): Peer => {
     const heardAt = lookUp(mirror.heard, node) ?? null;
@@ -59,13 +62,15 @@ export function ownNodeViewOf(
       silent: isAsked === true && watched !== null && watched.contacts.isSilent(node, mirror.now),
     };
   };
-  const peers = nodes.filter((node) => node !== id).map(peerAs);
+  const contacts = view.hub === undefined ? nodes : hubsOf(nodes, knobs);
+  const peers = contacts.filter((node) => node !== id).map(peerAs);
   const node = { id, system, workload, up, paused, view, peers, messages: watched?.messages.rows ?? [] };
   const operations = mirror.operations.slice(-OPERATIONS_SHOWN).reverse();
   const reasons = watched?.reasons ?? new Reasons(mirror.now);
   const exchange = watched?.exchange.messages ?? [];
   return {
     ...node,
+    nodes,
     exchange,
     now: mirror.now,
     history: mirror.operations,

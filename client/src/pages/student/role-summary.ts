@@ -47,6 +47,10 @@ export function roleSummary(nodeView: OwnNodeView, now: number): string {
       return t('standing.startsUp');
     case 'spare':
       return t('standing.isSpare');
+    case 'cache':
+      return t(view.hub?.isAnswering === true ? 'standing.watches' : 'standing.watchesSilent', {
+        member: view.hub?.node ?? '',
+      });
     case 'client':
       return t('standing.asksOthers');
     case 'shard':

@@ -28,6 +28,7 @@ export const t = defineMessages({
   'heading.leader': 'Every stroke goes through you',
   'heading.follower': 'Your node follows the leader',
   'heading.leaderless': 'Your node looks for a leader',
+  'heading.cache': 'Your node watches a member',
   'heading.alone': 'Your node keeps its own copy',
   'heading.peer': 'Your node is still at work',
   'heading.spare': 'Your node is a spare',
@@ -86,6 +87,14 @@ export const t = defineMessages({
   'why.leaderless.deposed':
     'You led until the cut left you with {answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}}. Without a majority of {needed, number}, nobody there could confirm strokes.',
   'why.leaderless.electing': 'For most of the cut your node had no leader to confirm strokes.',
+  'why.member.served':
+    'During the cut your node watched <name>{node}</name>. That member still had a leader, which decided who was first.',
+  'why.member.troubled':
+    'For most of the cut your node’s member had a leader. A stroke waits or fails while the members elect one, or while your node looks for another member.',
+  'why.member.leaderless':
+    'During the cut your node’s member had no leader to confirm strokes. A leader needs a majority of the members, and phones have no vote.',
+  'why.member.silent':
+    'For most of the cut your node heard from no member, and only members can confirm strokes.',
   'why.unseen': 'In this system, only a node that can reach a leader gets a stroke confirmed.',
   'why.alone': 'Your node answered without asking anybody, so the cut did not hold it up.',
   'why.alone.overwrites':

@@ -16,13 +16,16 @@ export type NodeStory = {
 /** Explains what became of some strokes by what their node did. */
 export function whyText({ work, hasLed, canMerge }: NodeStory, strokes: readonly OwnStroke[]): MessagePart[] {
   if (work === null) return t.parts('why.unseen');
-  const { role, leader, quorum } = work;
+  const { role, leader, hub, quorum } = work;
+  const service = verdictOn(strokes).tone === 'fail' ? 'troubled' : 'served';
+  if (hub?.kind === 'member')
+    return t.parts(`why.member.${hub.state === 'answering' ? service : hub.state}`, { node: hub.id });
   switch (role) {
     case 'leader':
       if (quorum === null) return t.parts('why.leader.unchecked');
       return t.parts(`why.leader.${isReached(quorum) ? 'reached' : 'missed'}`, quorum);
     case 'follower':
-      return t.parts(`why.follower.${verdictOn(strokes).tone === 'fail' ? 'troubled' : 'served'}`, {
+      return t.parts(`why.follower.${service}`, {
         node: leader?.id ?? '',
       });
     case 'leaderless':

@@ -21,7 +21,7 @@
 
   const { view } = $derived(student.painting);
   const tracker = $derived(trackerOf(student, nodeView));
-  const { role, quorum } = $derived(tracker.workOf(nodeView));
+  const { role, hub, quorum } = $derived(tracker.workOf(nodeView));
   const painterText = $derived(painterTextFor(nodeView, view?.painter ?? ''));
   const messages = $derived(
     trackerOf(student, nodeView)
@@ -56,6 +56,11 @@
       <section class="card">
         <h2 class="eyebrow">{t('job')}</h2>
         <p><Sentence parts={t.parts(`job.${role}`)} /></p>
+        {#if hub !== null}
+          <p>
+            <Sentence parts={t.parts(`hub.${hub.kind}`, { count: nodeView.peers.length, node: hub.id })} />
+          </p>
+        {/if}
         {#if quorum !== null}<p><Sentence parts={t.parts('quorum', quorum)} /></p>{/if}
       </section>
       <section class="card">

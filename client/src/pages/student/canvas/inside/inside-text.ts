@@ -15,11 +15,10 @@ export function placeText(cell: number, size: number): string {
 }
 
 /** A stroke carries no name: only its group and an ID, which for a bot is its node. */
-export function painterTextFor({ id, peers }: OwnNodeView, ownId: string): PainterText {
+export function painterTextFor({ nodes }: OwnNodeView, ownId: string): PainterText {
   return ({ group, painter }) => {
     if (painter === ownId) return t('painter.you');
-    if (painter === id || peers.some((peer) => peer.id === painter))
-      return t('painter.bot', { node: painter });
+    if (nodes.includes(painter)) return t('painter.bot', { node: painter });
     return group === '' ? t('painter.ungrouped') : t('painter.student', { group });
   };
 }

@@ -9,6 +9,8 @@ export const t = defineMessages({
     'Your node is a <b>follower</b>. It passes your strokes to the leader, and stores the strokes that the leader has accepted.',
   'job.leaderless':
     'Your node has <b>no leader</b>, so nobody can confirm your strokes. They wait until there is one, or time out.',
+  'job.cache':
+    'Your node is a <b>watch cache</b>. It has no vote. It sends your strokes to one member, and gets all confirmed strokes from that member in batches.',
   'job.alone':
     'Your node <b>answers alone</b>. If a cell is blank in its own copy, it says “yours”, and tells the other nodes afterwards.',
   'job.peer':
@@ -18,6 +20,10 @@ export const t = defineMessages({
   'job.down': 'Your node is <b>down</b>. What it has stored is still on its disk.',
   quorum:
     'It hears {answering, number} of {voters, number} voting nodes, itself included. A majority, or <b>quorum</b>, is {needed, number}.',
+  'hub.member':
+    'The cluster has {count, number} <b>members</b>, which bots run. A majority of them, or <b>quorum</b>, must agree on each stroke. Your node watches <name>{node}</name>.',
+  'hub.relay':
+    'The cluster has {count, number} <b>relays</b>, which bots run. They pass strokes on in batches, and decide nothing. Your node talks to <name>{node}</name>.',
 
   place: 'Row {row, number}, column {column, number}',
 

@@ -13,7 +13,7 @@
   type Props = { readonly nodeView: OwnNodeView; readonly work: NodeWork; readonly traffic: Traffic };
   const { nodeView, work, traffic }: Props = $props();
 
-  const { role, leader, quorum, heard } = $derived(work);
+  const { role, leader, hub, quorum, heard } = $derived(work);
   const isStopped = $derived(role === 'down' || role === 'paused');
   /** Each stroke that a leader sends out collects its own acknowledgements. */
   const refill = $derived(
@@ -42,6 +42,9 @@
   </div>
   {#if leader !== null}
     {@render node(leader.id, t('caption.leader'), leader.isSilent ? 'silent' : 'leader')}
+  {:else if hub !== null}
+    {@const caption = t(`caption.${hub.state === 'leaderless' ? hub.state : hub.kind}`)}
+    {@render node(hub.id, caption, hub.id === nodeView.view.leader ? 'leader' : hub.state)}
   {:else}
     <div class="others">
       <PeerDots peers={nodeView.peers} {heard} />
@@ -103,6 +106,14 @@
   .leader b {
     background: var(--leader);
     color: var(--on-leader);
+  }
+  .answering b {
+    border-color: var(--ink);
+  }
+  .leaderless b {
+    border-color: var(--fail);
+    background: var(--fail-tint);
+    color: var(--fail);
   }
   .stopped b,
   .silent b {

@@ -5,6 +5,7 @@ export const t = defineMessages({
   'role.leader': 'Leader',
   'role.follower': 'Follower',
   'role.leaderless': 'No leader',
+  'role.cache': 'Watch cache',
   'role.alone': 'Answers alone',
   'role.peer': 'Peer',
   'role.spare': 'Spare',
@@ -14,6 +15,9 @@ export const t = defineMessages({
   'leadership.lost': 'You are no longer the leader.',
   'caption.you': 'you',
   'caption.leader': 'leader',
+  'caption.member': 'member',
+  'caption.relay': 'relay',
+  'caption.leaderless': 'no leader',
   'caption.others': '{heard, plural, =0 {other nodes} other {heard from #}}',
   'transfer.own-stroke': 'your stroke',
   'transfer.own-copy': 'copy of your stroke',
@@ -44,10 +48,19 @@ export const t = defineMessages({
   'work.leaderless.missed':
     'Only {answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}} {answering, plural, one {answers} other {answer}}. Electing a leader takes a quorum of {needed, number}.',
   'work.leaderless.unchecked': 'Your node knows of no leader, so strokes must wait.',
+  'work.member.answering':
+    '{stored, plural, =0 {Your node has no vote. It sends your strokes to member {node}, and watches it for new ones.} one {Your node sends your strokes to member {node}. It has stored # stroke by another painter.} other {Your node sends your strokes to member {node}. It has stored # strokes by others.}}',
+  'work.member.leaderless':
+    'Member {node} has no leader, so it cannot confirm strokes. Your copy may be stale.',
+  'work.member.silent': 'Member {node} is silent. Your node cannot tell why, and tries the other members.',
+  'work.relay.answering':
+    '{stored, plural, =0 {Your node answers you without asking anybody. Relay {node} then tells the others.} one {Your node answers you without asking anybody. Its relay has brought # stroke by another painter.} other {Your node answers you without asking anybody. Its relay has brought # strokes by others.}}',
+  'work.relay.silent': 'Relay {node} is silent. Your node still answers you, and looks for another relay.',
   'work.alone':
     '{stored, plural, =0 {Your node answers you without asking anybody, and tells the others afterwards.} one {Your node answers you without asking anybody. It has stored # stroke by another painter.} other {Your node answers you without asking anybody. It has stored # strokes by others.}}',
   'work.peer':
     '{stored, plural, =0 {Your node sends each of your strokes to the nodes that store that cell.} one {Your strokes go to the nodes that store the cell. Yours stores # stroke by another painter.} other {Your strokes go to the nodes that store the cell. Yours stores # strokes by others.}}',
+  'work.cache': 'Your node has no vote, and is looking for a member to watch.',
   'work.spare': 'Your node has not joined the cluster, which decides without it.',
   'work.paused': 'Your node is frozen. Messages from the others wait until it resumes.',
   'work.down': 'It sends and hears nothing. The others cannot tell whether it is down or cut off.',

@@ -19,7 +19,7 @@ export class NodeTracker {
   #picture: number | null = null;
   #now: number;
   #leaderHeardAt = 0;
-  /** How long each kind of work lasted during this picture's partition. One entry per role and quorum size or leader. */
+  /** How long each kind of work lasted during this picture's partition. One entry per role and quorum size, leader or hub state. */
   readonly #durations = new Map<string, { readonly work: NodeWork; readonly ms: number }>();
 
   constructor(nodeView: OwnNodeView) {
@@ -73,7 +73,7 @@ export class NodeTracker {
   }
 
   #addDuration(work: NodeWork, ms: number): void {
-    const key = `${work.role} ${work.leader?.id} ${work.quorum?.answering}`;
+    const key = `${work.role} ${work.leader?.id} ${work.quorum?.answering} ${work.hub?.state}`;
     this.#durations.set(key, { work, ms: ms + (this.#durations.get(key)?.ms ?? 0) });
   }
 }

@@ -2,9 +2,11 @@ import type { OwnNodeView } from '../../own-node-view.ts';
 
 /**
  * A node's part in painting, in terms that fit every system. `alone`: it answers a stroke from its own copy. `peer`: it
- * asks whichever nodes store the cell. `spare`: it has not joined the cluster.
+ * asks whichever nodes store the cell. `cache`: it watches a member, and has no vote.
+ * `spare`: it has not joined the cluster.
  */
-export type Role = 'leader' | 'follower' | 'leaderless' | 'alone' | 'peer' | 'spare' | 'paused' | 'down';
+export type Role =
+  'leader' | 'follower' | 'leaderless' | 'cache' | 'alone' | 'peer' | 'spare' | 'paused' | 'down';
 
 /** In these, every node stores every cell and answers before it tells the others. */
 const ANSWERING_ALONE: ReadonlySet<string> = new Set(['last-write-wins', 'vector-clock']);
@@ -12,7 +14,7 @@ const ANSWERING_ALONE: ReadonlySet<string> = new Set(['last-write-wins', 'vector
 export function roleOf({ id, up, paused, system, view }: OwnNodeView): Role {
   if (!up) return 'down';
   if (paused) return 'paused';
-  if (view.role === 'spare') return 'spare';
+  if (view.role === 'spare' || view.role === 'cache') return view.role;
   if (ANSWERING_ALONE.has(system.id)) return 'alone';
   // Where cells have owners, a leader only assigns them, and no stroke goes through it.
   if (!system.hasLeader || system.judgeKey !== undefined) return 'peer';

@@ -108,6 +108,10 @@ function upkeepTraffic({ work, log, now }: TrafficSource): Traffic {
     );
     return entry === undefined ? null : { id: `${kind} ${beatOf(entry.lastAt)}`, kind };
   };
+  if (work.hub !== null) {
+    const isSilent = work.hub.state === 'silent';
+    return { outgoing: null, incoming: isSilent ? null : pulse('received', ['heartbeat'], 'heartbeat') };
+  }
   const election = ['pre-vote', 'vote-request', 'vote'];
   switch (work.role) {
     case 'follower':

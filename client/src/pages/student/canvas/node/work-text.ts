@@ -1,16 +1,17 @@
 import { authorOf, type Cells } from '../../../../../../shared/canvas/picture.ts';
 import { t } from './messages.ts';
-import type { NodeWork } from './node-work.ts';
+import type { Hub, NodeWork } from './node-work.ts';
 import { isReached } from './quorum.ts';
 
 /** The node's job and how it is going, in a sentence or two. */
 export function workText(
-  { role, leader, quorum }: NodeWork,
+  { role, leader, hub, quorum }: NodeWork,
   cells: Cells,
   painter: string,
   hasVoted: boolean,
 ): string {
   const stored = cells.flat().filter((value) => authorOf(value).painter !== painter).length;
+  if (hub !== null) return hubText(hub, stored);
   switch (role) {
     case 'follower': {
       const node = leader?.id ?? '';
@@ -31,4 +32,10 @@ export function workText(
     default:
       return t(`work.${role}`);
   }
+}
+
+function hubText({ kind, id: node, state }: Hub, stored: number): string {
+  if (state === 'leaderless') return t('work.member.leaderless', { node });
+  if (state === 'silent') return t(`work.${kind}.silent`, { node });
+  return t(`work.${kind}.answering`, { node, stored });
 }

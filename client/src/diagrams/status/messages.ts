@@ -8,6 +8,7 @@ export const t = defineMessages({
   'role.follower': 'follower',
   'role.candidate': 'candidate',
   'role.pre-candidate': 'candidate',
+  'role.cache': 'watch cache',
   'role.replica': 'replica',
   'role.primary': 'primary',
   'role.secondary': 'secondary',

@@ -27,9 +27,8 @@
   let roving = $state<NodeId | null>(null);
   /** True when the click that comes now only ends a drag. */
   let wasDragged = false;
-  const tabStop = $derived(
-    roving !== null && layout.nodes.has(roving) ? roving : [...layout.nodes.keys()][0],
-  );
+  const controlled = $derived(new Map([...layout.nodes].filter(([node]) => layout.boxes.has(node))));
+  const tabStop = $derived(roving !== null && controlled.has(roving) ? roving : [...controlled.keys()][0]);
   const drag = new Drag({
     spotOf({ clientX, clientY }) {
       const { left = 0, top = 0, width = 0 } = frame?.getBoundingClientRect() ?? {};
@@ -61,7 +60,7 @@
     } else if (direction !== null && event.shiftKey)
       moveTo(node, nextGroup(layout.tiles.length, layout.nodes.get(node)?.region ?? 0, direction));
     else if (direction !== null) {
-      roving = neighbour(layout.nodes, node, direction) ?? node;
+      roving = neighbour(controlled, node, direction) ?? node;
       frame?.querySelector<HTMLElement>(`[data-control="${CSS.escape(roving)}"]`)?.focus();
     } else return;
     // The page has shortcuts on some of these keys.

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Hubs } from '../../../../../shared/analysis/hubs.ts';
   import type { Answer } from '../../../../../shared/canvas/strokes.ts';
   import type { NodeId } from '../../../../../shared/sim/operation.ts';
   import { formatList } from '../../../text/lists.ts';
@@ -7,21 +8,33 @@
   import type { NodeView } from '../../status/network-view.ts';
   import { t } from './messages.ts';
   import { numberOf, TITLE_HEIGHT, type NodeColumns, type NodeSection } from './node-columns.ts';
+  import NodeCrowd from './NodeCrowd.svelte';
   import NodeTile from './NodeTile.svelte';
 
   /** The class's nodes by group, so that each student can find their own. */
   type Props = {
     readonly columns: NodeColumns;
     readonly nodes: readonly NodeView[];
+    /** With hubs, only they get a tile, and the other nodes are a crowd. */
+    readonly hubs: Hubs | null;
     readonly names: Readonly<Record<NodeId, string>>;
     readonly flashes: ReadonlyMap<NodeId, Answer>;
   };
-  const { columns, nodes, names, flashes }: Props = $props();
+  const { columns, nodes, hubs, names, flashes }: Props = $props();
 
   const byId = $derived(new Map(nodes.map((node) => [node.id, node])));
 
   function styleWithin(outer: Area, inner: Area): string {
     return areaStyle({ ...inner, left: inner.left - outer.left, top: inner.top - outer.top });
+  }
+
+  function hasTile(id: NodeId): boolean {
+    return hubs?.nodes.includes(id) ?? true;
+  }
+
+  function countTiles(ids: readonly NodeId[]): string {
+    const count = ids.filter(hasTile).length;
+    return hubs === null ? t('nodes', { count }) : t(`hubs.${hubs.kind}`, { count });
   }
 
   function describe({ title, nodes: ids }: NodeSection): string {
@@ -35,6 +48,7 @@
     return formatList(
       [
         title === '' ? t('nodes', { count: ids.length }) : t('section', { title, count: ids.length }),
+        ...(hubs === null ? [] : [countTiles(ids)]),
         ...(counts.bots > 0 ? [t('bots', { count: counts.bots })] : []),
         ...(counts.stopped > 0 ? [t('stopped', { count: counts.stopped })] : []),
         ...(counts.away > 0 ? [t('away', { count: counts.away })] : []),
@@ -56,9 +70,9 @@
   >
     <p style:height="{TITLE_HEIGHT}em">
       <b class:long={section.title.length > 2}><bdi translate="no">{section.title}</bdi></b>
-      {#if section.title.length <= 2}<span>{t('nodes', { count: section.nodes.length })}</span>{/if}
+      {#if section.title.length <= 2}<span>{countTiles(section.nodes)}</span>{/if}
     </p>
-    {#each section.nodes as id (id)}
+    {#each section.nodes.filter(hasTile) as id (id)}
       {@const node = byId.get(id)}
       {@const tile = columns.tiles.get(id)}
       {@const label = columns.rowLabels.get(id)}
@@ -70,11 +84,21 @@
       {#if node !== undefined && tile !== undefined}
         <div style={styleWithin(area, tile)}>
           <span style:font-size="{columns.fontSize}em">
-            <NodeTile {node} name={names[id]} style={columns.style} flash={flashes.get(id)} />
+            <NodeTile
+              {node}
+              name={names[id]}
+              hub={hubs?.kind}
+              style={columns.style}
+              flash={flashes.get(id)}
+            />
           </span>
         </div>
       {/if}
     {/each}
+    {#if hubs !== null}
+      {@const crowd = section.nodes.flatMap((id) => (hasTile(id) ? [] : (byId.get(id) ?? [])))}
+      <NodeCrowd {area} nodes={crowd} tiles={columns.tiles} {flashes} />
+    {/if}
   </div>
 {/each}
 

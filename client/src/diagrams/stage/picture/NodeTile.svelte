@@ -4,23 +4,27 @@
   import Pause from '@lucide/svelte/icons/pause';
   import Power from '@lucide/svelte/icons/power';
   import WifiOff from '@lucide/svelte/icons/wifi-off';
+  import type { Hubs } from '../../../../../shared/analysis/hubs.ts';
   import type { Answer } from '../../../../../shared/canvas/strokes.ts';
   import type { NodeView } from '../../status/network-view.ts';
+  import { t } from './messages.ts';
   import { numberOf, type NodeColumns } from './node-columns.ts';
 
   /** One node beside the picture. It fills its box. */
   type Props = {
     readonly node: NodeView;
     readonly name: string | undefined;
+    /** What it is, if other nodes are attached to it. */
+    readonly hub: Hubs['kind'] | undefined;
     readonly style: NodeColumns['style'];
     /** The answer to its stroke, for a moment after it has come. */
     readonly flash: Answer | undefined;
   };
-  const { node, name, style, flash }: Props = $props();
+  const { node, name, hub, style, flash }: Props = $props();
 
   const isWide = $derived(style === 'list');
   const isLeader = $derived(node.role === 'leader' && node.state === 'up');
-  const isBot = $derived(node.seat === 'bot');
+  const isBot = $derived(node.seat === 'bot' && hub === undefined);
   const Icon = $derived.by(() => {
     if (style === 'ruled') return null;
     if (isWide && node.state !== 'up') return node.state === 'crashed' ? Power : Pause;
@@ -30,7 +34,7 @@
 </script>
 
 <div
-  class={[style, node.seat, { leader: isLeader, stopped: node.state !== 'up' }]}
+  class={[style, hub === undefined ? node.seat : 'hub', { leader: isLeader, stopped: node.state !== 'up' }]}
   data-node={node.id}
   data-flash={flash}
 >
@@ -38,6 +42,7 @@
   {#if Icon !== null}<Icon size="1.1em" />{/if}
   {#if isWide}
     <bdi translate="no">{name ?? node.id}</bdi>
+    {#if hub !== undefined}<small>{t(`hub.${isLeader ? 'leader' : hub}`)}</small>{/if}
   {:else if style === 'grid' && !isBot}
     {numberOf(node.id)}
   {/if}
@@ -74,6 +79,19 @@
     background: none;
     color: var(--ink-faint);
     font-weight: 500;
+  }
+  .hub {
+    inset: 0.12em 0.08em;
+    box-shadow: 0 0 0 0.06em var(--group-line);
+  }
+  .hub bdi {
+    flex: none;
+  }
+  small {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    font-size: 0.85em;
+    font-weight: 600;
   }
   .ruled {
     inset: 0.25em 0.05em;

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { hubsIn } from '../../../../../shared/analysis/hubs.ts';
   import { panelsOf } from '../../../../../shared/canvas/panels.ts';
   import type { Picture } from '../../../../../shared/canvas/picture.ts';
   import type { Simulation } from '../../../../../shared/engine/api.ts';
@@ -11,6 +12,7 @@
   import { networkViewOf, type NetworkView } from '../../status/network-view.ts';
   import type { Layout } from '../layout/arrange.ts';
   import { Measurements } from '../layout/measurements.svelte.ts';
+  import { arrangeCrowds } from './crowd-columns.ts';
   import { gestureLayoutOf } from './gesture-layout.ts';
   import { arrangeNodes, sectionsOf, type NodeSection } from './node-columns.ts';
   import { NodeFlashes } from './node-flashes.ts';
@@ -71,7 +73,13 @@
   // Equal text costs no new layout, which equal arrays would.
   const sections = $derived(JSON.stringify(beside === 'totals' ? [] : sectionsOf(network.groups, pictures)));
   const hasNames = $derived(Object.keys(names).length > 0);
-  const columns = $derived(arrangeNodes(JSON.parse(sections) as NodeSection[], measured.box, hasNames));
+  const hubs = $derived(hubsIn(simulation));
+  const columns = $derived.by(() => {
+    const parsed = JSON.parse(sections) as NodeSection[];
+    return hubs === null
+      ? arrangeNodes(parsed, measured.box, hasNames)
+      : arrangeCrowds(parsed, measured.box, hubs.nodes);
+  });
   const inset = $derived(beside === 'totals' ? 0 : columns.width + COLUMN_GAP);
   const layout = $derived(
     arrangePictures({
@@ -114,7 +122,7 @@
         areTotalsNamed={!isOneGroupPerSide}
       />
     </div>
-    <NodeBoard {columns} nodes={network.nodes} {names} flashes={flashes.answers} />
+    <NodeBoard {columns} nodes={network.nodes} {hubs} {names} flashes={flashes.answers} />
     {@render children?.(gestureLayoutOf(measured.box, columns, pictures, layout, inset))}
   </div>
 </div>

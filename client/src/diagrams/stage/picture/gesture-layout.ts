@@ -5,6 +5,9 @@ import type { Border } from '../layout/borders.ts';
 import type { Box, Size } from '../layout/geometry.ts';
 import type { NodeColumns } from './node-columns.ts';
 
+/** A smaller dot cannot be hit, so it gets no button. A swipe still cuts it off. In em. */
+const CONTROL_SIZE_MIN = 0.55;
+
 /** The picture's stage as controls see any stage. `inset`: where the pictures' own coordinates begin. */
 export function gestureLayoutOf(
   stage: Size,
@@ -48,7 +51,7 @@ export function gestureLayoutOf(
     floor: stage.height,
     regionNames: sections.map(({ group }) => (group === '' ? null : group)),
     grounds: sections.map(({ area }) => boxOf(area)),
-    boxes,
+    boxes: new Map([...boxes].filter(([, { width, height }]) => Math.max(width, height) >= CONTROL_SIZE_MIN)),
     borders: [borders],
     routes: new Map(),
   };

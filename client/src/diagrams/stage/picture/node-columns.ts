@@ -24,8 +24,8 @@ export type NodeColumns = {
 };
 
 export const TITLE_HEIGHT = 1.7;
-const PADDING = 0.22;
-const SECTION_GAP = 0.4;
+export const PADDING = 0.22;
+export const SECTION_GAP = 0.4;
 const COLUMN = { width: 6.2, crowdedWidth: 7.4, crowdedFrom: 160, shareMax: 0.17, listWidthMin: 4.5 };
 const TILE = { heightMax: 2.1, listHeightMin: 0.95, fontMax: 1.1, nameFontMax: 0.9, perRowMax: 16 };
 /** Where a number for each node would be too small to read, there is a larger one for each ten. */
@@ -50,11 +50,22 @@ export function sectionsOf(groups: readonly NamedGroup[], { panels, state }: Pan
   });
 }
 
-/** The first half of the groups goes on the left. Numbers are as large as the fuller column allows. */
-export function arrangeNodes(sections: readonly NodeSection[], stage: Size, hasNames: boolean): NodeColumns {
+/** The first half of the groups goes on the left. */
+export function columnsOf(sections: readonly NodeSection[]): {
+  readonly columns: readonly (readonly NodeSection[])[];
+  readonly columnOf: (section: NodeSection) => 0 | 1;
+} {
   const groups = [...new Set(sections.map(({ group }) => group))];
   const columnOf = ({ group }: NodeSection): 0 | 1 => (groups.indexOf(group) < groups.length / 2 ? 0 : 1);
-  const columns = [0, 1].map((column) => sections.filter((section) => columnOf(section) === column));
+  return {
+    columns: [0, 1].map((column) => sections.filter((section) => columnOf(section) === column)),
+    columnOf,
+  };
+}
+
+/** Numbers are as large as the fuller column allows. */
+export function arrangeNodes(sections: readonly NodeSection[], stage: Size, hasNames: boolean): NodeColumns {
+  const { columns, columnOf } = columnsOf(sections);
   const count = sections.reduce((sum, { nodes }) => sum + nodes.length, 0);
   const width = Math.min(
     COLUMN.shareMax * stage.width,

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { FULL_MEMBERS_MAX } from '../../../../shared/classroom/class-size.ts';
   import { isCanvas } from '../../../../shared/workloads/canvas.ts';
   import ByHandChoice from './ByHandChoice.svelte';
   import { onCanvas, strokeRuleSentences } from './canvas-systems.ts';
@@ -26,8 +27,12 @@
       ? offer.systems.map(onCanvas)
       : offer.systems.map((one) => ({ ...one, summary: firstSentence(one.summary) })),
   );
+  const hubs = $derived(Number(draft.forms[0]?.knobs['hubs'] ?? 0));
+  const isCrowded = $derived(isCanvas(draft) && (draft.forms[0]?.nodes ?? 0) > FULL_MEMBERS_MAX);
   const strokeRule = $derived(
-    isCanvas(draft) && system !== null ? strokeRuleSentences(system, first.knobs) : [],
+    isCanvas(draft) && system !== null
+      ? strokeRuleSentences(system, { ...first.knobs, ...(hubs > 0 && { hubs }) })
+      : [],
   );
   /** All systems that are chosen, each with its place in the form. */
   const settings = $derived([
@@ -73,9 +78,23 @@
   />
 {/each}
 <div class="numbers">
-  <NumberField label={t('nodes')} hint={t('nodesHint')} min={1} max={300} bind:value={draft.nodes} />
+  <NumberField
+    label={t('nodes')}
+    hint={t('nodesHint')}
+    min={1}
+    max={draft.nodesMax}
+    bind:value={
+      () => (draft.nodes > draft.nodesMax ? draft.nodesMax : draft.nodes),
+      (nodes: number) => (draft.nodes = nodes)
+    }
+  />
   <NumberField label={t('groups')} hint={t('groupsHint')} min={1} max={26} bind:value={draft.groups} />
 </div>
+{#if isCrowded}
+  <p class="rule">
+    {hubs > 0 ? t('withHubs', { hubs }) : t('withoutHubs', { max: draft.nodesMax })}
+  </p>
+{/if}
 <OverflowChoice bind:value={draft.overflow} />
 <div>
   {#if system?.membersChange === true}

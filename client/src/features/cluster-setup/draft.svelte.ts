@@ -1,5 +1,8 @@
+import { FULL_MEMBERS_MAX, HUBS, STUDENT_NODES_MAX } from '../../../../shared/classroom/class-size.ts';
 import type { ClusterSetup } from '../../../../shared/recording/cluster-setup.ts';
+import { DEFAULT_MAX_NODES } from '../../../../shared/teaching/limits.ts';
 import type { Overflow } from '../../../../shared/wire/classroom.ts';
+import { isCanvas } from '../../../../shared/workloads/canvas.ts';
 import type { Offer, Settings } from '../../net/http.ts';
 import { partsOf } from './parts.ts';
 
@@ -33,6 +36,7 @@ export class SetupDraft {
   first: Chosen = $state.raw({ system: '', knobs: {} });
   #second: Chosen | null = $state.raw(null);
   workload = $state('');
+  /** For students and bots. Hubs come on top. */
   nodes = $state(12);
   spares = $state(0);
   groups = $state(2);
@@ -115,11 +119,18 @@ export class SetupDraft {
     this.#stores = store === null ? rest : { ...rest, [part]: store };
   }
 
+  /** The most nodes that the chosen systems can have. */
+  get nodesMax(): number {
+    const played = this.second === null ? [this.first] : [this.first, this.second];
+    return played.every((one) => this.#allowsHubs(one)) ? STUDENT_NODES_MAX : DEFAULT_MAX_NODES;
+  }
+
   /** One form for each system that is played. */
   get forms(): ClusterSetup[] {
-    if (this.second === null) return [this.#form(this.first, this.nodes)];
-    const half = Math.floor(this.nodes / 2);
-    return [this.#form(this.first, this.nodes - half), this.#form(this.second, half)];
+    const nodes = Math.min(this.nodes, this.nodesMax);
+    if (this.second === null) return [this.#form(this.first, nodes)];
+    const half = Math.floor(nodes / 2);
+    return [this.#form(this.first, nodes - half), this.#form(this.second, half)];
   }
 
   #form(played: Chosen, nodes: number): ClusterSetup {
@@ -127,15 +138,27 @@ export class SetupDraft {
       const store = this.storeOf(part);
       return store === null || store.system === played.system ? [] : [[part, store]];
     });
+    const hasHubs = nodes > FULL_MEMBERS_MAX && this.#allowsHubs(played);
     return {
       ...played,
       workload: this.workload,
-      nodes,
+      ...(hasHubs ? { nodes: nodes + HUBS, knobs: { ...played.knobs, hubs: HUBS } } : { nodes }),
       spares: this.find(played)?.membersChange === true ? this.spares : 0,
       // Two groups are laid out by the server, so that a cut between them shows something.
       ...(this.groups === 2 ? {} : { groups: this.groups }),
       ...(stores.length === 0 ? {} : { stores: Object.fromEntries(stores) }),
     };
+  }
+
+  /** Whether the system has a shape for a large class, and nothing is chosen that needs full members. */
+  #allowsHubs(played: Chosen): boolean {
+    const { byHand, learners = 0 } = played.knobs;
+    const isOffered = this.find(played)?.knobs.some(({ name }) => name === 'hubs') === true;
+    const needsMembers =
+      byHand !== undefined ||
+      learners !== 0 ||
+      (this.spares > 0 && this.find(played)?.membersChange === true);
+    return isOffered && isCanvas(this) && !needsMembers;
   }
 
   /** Only settings that differ from their defaults: the defaults need not be sent. */

@@ -1,13 +1,14 @@
 import { keysOf, lookUp } from '../../../../../shared/base/table.ts';
+import { STUDENT_NODES_MAX } from '../../../../../shared/classroom/class-size.ts';
 import type { Simulation } from '../../../../../shared/engine/api.ts';
 import { currentEngine } from '../../../../../shared/engine/engines.ts';
+import type { ClusterSetup } from '../../../../../shared/recording/cluster-setup.ts';
 import { hasMembership } from '../../../../../shared/systems/system.ts';
 import { CLUSTERS_MAX, type ActClusterSummary, type Overflow } from '../../../../../shared/wire/classroom.ts';
 import type { ServerPayload } from '../../../../../shared/wire/events.ts';
 import type { Chosen, Start } from '../../../features/cluster-setup/draft.svelte.ts';
 
-/** The server's default limits, per cluster and per class. */
-const NODES_MAX = 300;
+/** The server's default limit. */
 const CLASS_NODES_MAX = 1200;
 const GROUPS_MAX = 26;
 
@@ -22,19 +23,21 @@ export function startOf(summary: ClassroomSummary, { header, world }: Simulation
     const system = currentEngine.systems.find(({ id }) => id === cluster.system);
     return cluster.nodes - (system !== undefined && hasMembership(system) ? spares : 0);
   };
-  const nodes = membersOf(first) + membersOf(second);
+  // The form adds hubs where they are needed.
+  const { hubs = 0, minorityNodes: _, ...knobs } = header.knobs;
+  const nodes = membersOf(first) + membersOf(second) - Number(hubs) * (second === null ? 1 : 2);
   // With `grow`, additional clusters take the overflow, so each keeps its size.
   const needed = summary.overflow === 'grow' ? 0 : summary.students + summary.waiting;
   const choose = (system: string): Chosen => ({
     system,
-    knobs: system === header.system ? header.knobs : {},
+    knobs: system === header.system ? knobs : {},
   });
   const groups = keysOf(world.groups).filter((name) => (lookUp(world.groups, name)?.length ?? 0) > 0);
   return {
     first: choose(first?.system ?? header.system),
     second: second === null ? null : choose(second.system),
     workload: first?.workload ?? header.workload,
-    nodes: Math.min(NODES_MAX, Math.max(nodes, needed)),
+    nodes: Math.min(STUDENT_NODES_MAX, Math.max(nodes, needed)),
     spares,
     groups: Math.min(GROUPS_MAX, Math.max(1, groups.length)),
     stores: header.stores ?? {},
@@ -60,12 +63,12 @@ export type SeatingPreview = {
 
 /** Predicts how the server will seat students in an act with these forms. */
 export function seatingPreviewOf(
-  forms: readonly { readonly nodes: number }[],
+  forms: readonly (Pick<ClusterSetup, 'nodes'> & Partial<ClusterSetup>)[],
   overflow: Overflow,
   summary: Pick<ClassroomSummary, 'students' | 'waiting' | 'sharing' | 'clusters'>,
 ): SeatingPreview {
   const { students: people, waiting } = summary;
-  const sizes = forms.map(({ nodes }) => nodes);
+  const sizes = forms.map(({ nodes, knobs }) => nodes - Number(knobs?.['hubs'] ?? 0));
   let nodes = sizes.reduce((sum, size) => sum + size, 0);
   while (overflow === 'grow' && nodes < people && sizes.length < CLUSTERS_MAX) {
     const next = sizes[sizes.length % Math.max(1, forms.length)] ?? 0;

@@ -12,6 +12,7 @@
   import PictureControls from './PictureControls.svelte';
   import PredictionGuide from './PredictionGuide.svelte';
   import { roundStepOf } from './round-step.ts';
+  import { shapeNoteOf } from './shape-note.ts';
 
   /** Beside the canvas: what to say before the next press, the prediction, and control over the picture. */
   const { clusterConsole, joinUrl }: GuideProps = $props();
@@ -29,6 +30,7 @@
     return new Set(strokes.flatMap(({ painter, operation }) => (painter === operation.node ? [] : painter)))
       .size;
   });
+  const shapeNote = $derived(shapeNoteOf(clusterConsole));
   const vote = $derived(canvas?.votes.find(({ number }) => number === poll?.number));
 
   let lastOption = '';
@@ -54,6 +56,7 @@
     <p class={{ steady: phase === 'drop-out' }}>
       {clusterConsole.class?.held === true ? guideText('paused') : step.hint}
     </p>
+    {#if shapeNote !== null}<p class="note">{shapeNote}</p>{/if}
     {#if phase === 'lobby'}
       <Button wide onclick={controls.names}>{live.namesShown ? t('hideNames') : t('showNames')}</Button>
     {/if}
@@ -72,6 +75,10 @@
 {/if}
 
 <style>
+  .note {
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+  }
   /* The buttons below are pressed repeatedly while the hint changes. */
   .steady {
     min-height: 6.5em;

@@ -45,6 +45,14 @@ export const t = defineMessages({
     'Ask: why did it stop just here? Then let one node come back. Going on switches all of them on.',
   botOff: 'Switch a bot off',
   botOn: 'Switch a bot on',
+  'shape.member':
+    'As in a real large cluster, only {count} members vote, and each phone watches one. Click a member to crash it.',
+  'shape.relay':
+    'As in a real large system, phones exchange strokes through {count} relays. Click a relay to crash it.',
+  'shape.shared':
+    '{students, number} students share {nodes, number} nodes. Each still has their own strokes.',
+  'shape.tooMany':
+    'A class has nodes for {max, number} students. The others will share a node, and painting may be slow.',
   painted: '{painters} of {students} have painted.',
   answered: '{count} of {of} answered',
   predicted: '{right} of {voters} predicted it.',

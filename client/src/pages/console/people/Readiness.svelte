@@ -6,17 +6,23 @@
   /** An overview of every student's connection, for checking before the class starts. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
+  /** A larger class gets tiles only for the students who are not ready. */
+  const TILES_MAX = 150;
+
   const words = rosterWords.readiness;
   const tiles = $derived(clusterConsole.roster.map((row) => ({ ...row, is: readinessOf(row) })));
   const seated = $derived(tiles.filter(({ is }) => is !== 'free'));
   const ready = $derived(seated.filter(({ is }) => isReady(is)).length);
+  const shown = $derived(
+    tiles.length <= TILES_MAX ? tiles : seated.filter(({ is }) => !isReady(is)).slice(0, TILES_MAX),
+  );
 </script>
 
 {#if seated.length > 0}
   <section aria-label={words.title}>
     <p>{words.count(ready, seated.length)}</p>
     <ul>
-      {#each tiles as { node, name, is } (node)}
+      {#each shown as { node, name, is } (node)}
         <li>
           <button
             type="button"

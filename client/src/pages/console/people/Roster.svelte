@@ -13,6 +13,7 @@
 
   /** With more seats than this, the roster has a search field. */
   const MANY = 14;
+  const ROWS_MAX = 150;
 
   const mode = $derived(modeOf(clusterConsole));
   let sought = $state('');
@@ -46,7 +47,7 @@
     />
   {/if}
   <ul>
-    {#each rows as row (row.node)}
+    {#each rows.slice(0, ROWS_MAX) as row (row.node)}
       <RosterRow
         {clusterConsole}
         {row}
@@ -58,6 +59,7 @@
       <li class="none">{rosterWords.noMatch}</li>
     {/each}
   </ul>
+  {#if rows.length > ROWS_MAX}<p class="none">{rosterWords.more(rows.length - ROWS_MAX)}</p>{/if}
   {#if clusterConsole.class?.locked}<p class="locked">
       {lockWords.locked}
       {lockWords.text}

@@ -28,6 +28,7 @@
   const presence = $derived.by(() => {
     if (row.presence === 'away')
       return rosterWords.away(absence(Math.max(0, clock - (row.awaySince ?? clock))));
+    if (row.presence === 'bot' && row.hub !== null) return rosterWords.hubs[row.hub];
     return row.slow ? rosterWords.slow : rosterWords[row.presence];
   });
   const presenceText = $derived(
@@ -79,7 +80,7 @@
 </li>
 
 <style>
-  /* Skip rendering off-screen rows: a lecture often has 300 seats. */
+  /* Skip rendering off-screen rows: a lecture has many seats. */
   li {
     content-visibility: auto;
     contain-intrinsic-size: auto 2.5rem;

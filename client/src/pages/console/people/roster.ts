@@ -1,3 +1,4 @@
+import { hubsIn, type Hubs } from '../../../../../shared/analysis/hubs.ts';
 import { outcomeOf, type OutcomeKind } from '../../../../../shared/describe/outcome.ts';
 import type { Simulation } from '../../../../../shared/engine/api.ts';
 import type { NodeId, OperationRecord } from '../../../../../shared/sim/operation.ts';
@@ -23,6 +24,8 @@ export type RosterRow = {
   readonly group: string | null;
   readonly machine: 'up' | 'down' | 'paused';
   readonly leads: boolean;
+  /** What it is, if other nodes are attached to it. */
+  readonly hub: Hubs['kind'] | null;
   /** The node's latest operation and its outcome. */
   readonly lastKind: OperationRecord['kind'] | null;
   readonly lastKey: string;
@@ -47,6 +50,7 @@ export class Roster {
       for (const node of members) groups.set(node, name);
     }
     const leader = simulation.world.leader;
+    const hubs = hubsIn(simulation);
     const rows = simulation.header.nodes.map((node, index): RosterRow => {
       const person = people.get(node);
       const { up, paused } = simulation.world.node(node);
@@ -63,6 +67,7 @@ export class Roster {
         group: groups.get(node) ?? null,
         machine: !up ? 'down' : paused ? 'paused' : 'up',
         leads: node === leader,
+        hub: hubs?.nodes.includes(node) === true ? hubs.kind : null,
         lastKind: last?.kind ?? null,
         lastKey: last?.key ?? '',
         lastOutcome: last === undefined ? null : outcomeOf(last).kind,
@@ -84,5 +89,7 @@ function isSame(a: RosterRow, b: RosterRow): boolean {
 export function countHere(rows: readonly RosterRow[]): { here: number; away: number; seats: number } {
   const here = rows.filter((row) => row.presence === 'here').length;
   const away = rows.filter((row) => row.presence === 'away').length;
-  return { here, away, seats: rows.length };
+  // With hubs, the empty nodes are a reserve for latecomers, and nobody is missing from them.
+  const hasHubs = rows.some(({ hub }) => hub !== null);
+  return { here, away, seats: hasHubs ? here + away : rows.length };
 }

@@ -10,6 +10,7 @@ export const rosterWords = {
   slow: 'slow',
   slowText: 'Their browser is connected but falling behind, so its display may lag.',
   bot: 'bot',
+  hubs: { member: 'member (bot)', relay: 'relay (bot)' },
   disagrees: 'out of sync',
   disagreesText: 'The node in this student’s browser is out of sync with the server and is being resynced.',
   down: 'crashed',
@@ -51,6 +52,7 @@ export const rosterWords = {
   renameBack: 'Undo',
   renamed: (name: string): string => `Renamed to ${name}.`,
   filter: 'Find a person or node',
+  more: (count: number): string => `${count} more. Search to find them.`,
   noMatch: 'No person or node matches.',
   cancel: 'Cancel',
 } as const;

@@ -92,7 +92,7 @@ const Environment = v.object({
   ),
   /** How many proxies append to X-Forwarded-For. With 0, the header is ignored. */
   TRUSTED_PROXIES: Whole(0, 0, 10),
-  /** A laptop cannot simulate larger clusters in real time. */
+  /** A laptop cannot simulate larger clusters in real time, unless they have hubs. */
   MAX_NODES: Whole(DEFAULT_MAX_NODES, 1, 1000),
   /** The total over all clusters of a class. Small clusters cost far less per node than one large one. */
   MAX_CLASS_NODES: Whole(1200, 1, 2000),

@@ -29,7 +29,8 @@ export function strokeRuleSentences(system: OfferedSystem, settings: Settings): 
 
 function ruleOf({ id, knobs }: OfferedSystem, settings: Settings): StrokeRule | null {
   const defaults = Object.fromEntries(knobs.map((knob) => [knob.name, knob.default]));
-  return strokeRuleOf({ system: { id }, knobs: { ...defaults, ...settings } });
+  // A new cluster runs on the current engine, where a stroke claims its cell without reading it first.
+  return strokeRuleOf({ system: { id, claims: {} }, knobs: { ...defaults, ...settings } });
 }
 
 function familyOf({ needs }: StrokeRule): Family {

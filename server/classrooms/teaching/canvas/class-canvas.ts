@@ -95,9 +95,11 @@ export class ClassCanvas {
     const round = this.rounds.current;
     if (round?.picture.number !== picture) return NOT_PAINTING;
     const { now, plan, world } = cluster.sequencer.simulation;
-    // Before a new cluster's first election, a stroke would time out on a healthy network. Phones retry this refusal.
-    if (round.phase === 'warm-up' && now < STARTUP_MS && plan.system.hasLeader && world.leader === null)
-      return CLUSTER_STARTING;
+    // Before a new cluster's first election, a stroke would fail on a healthy network. Phones retry this refusal.
+    if (round.phase === 'warm-up' && now < STARTUP_MS && plan.system.hasLeader) {
+      const { hub, leader } = world.view(node);
+      if ((hub === undefined ? world.leader : leader) === null) return CLUSTER_STARTING;
+    }
     const { painters } = this.pictureIn(cluster, round);
     // A retry gets its acknowledgement even after the round.
     return takesStrokes(round.phase) || painters.hasPainted(person, cell)

@@ -8,7 +8,7 @@ export const t = defineMessages({
   'job.follower':
     'Your node is a <b>follower</b>. It passes your strokes to the leader, and stores the strokes that the leader has accepted.',
   'job.leaderless':
-    'Your node has <b>no leader</b>, so nobody can confirm your strokes. They wait until there is one, or time out.',
+    'Your node has <b>no leader</b>, so nobody can confirm your strokes. They get an error, or wait until there is one.',
   'job.cache':
     'Your node is a <b>watch cache</b>. It has no vote. It sends your strokes to one member, and gets all confirmed strokes from that member in batches.',
   'job.alone':

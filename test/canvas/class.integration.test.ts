@@ -5,31 +5,9 @@ import { nodesFor, READY_SETUPS, readyForm } from '../../shared/classroom/ready-
 import { currentEngine } from '../../shared/engine/engines.ts';
 import { CUT } from '../support/guided-run.ts';
 import { sweepCases } from '../support/sweep.ts';
+import { expectedCosts, expectTruePhones, voteOn } from './class-checks.ts';
 import { boardOf } from './merge/merging-class.ts';
-import { PaintingClass, viewOf } from './painting-class.ts';
-
-/** What a picture must have cost, from the answers that its clients got and nothing else. */
-function expectedCosts({ strokes }: PaintingClass) {
-  const confirmed = strokes.filter((stroke) => stroke.class === 'ok').map(({ key }) => key);
-  const repeated = confirmed.filter((key, i) => confirmed.indexOf(key) < i);
-  const errors = strokes.filter((stroke) => stroke.class !== 'ok' && !stroke.error.startsWith('taken by'));
-  return { errors: errors.length, brokenPromises: repeated.length, disputedCells: new Set(repeated).size };
-}
-
-/** Each phone has exactly its own strokes, and calls one lost if it was confirmed and no node holds it. */
-function expectTruePhones({ room, strokes, simulation: { world } }: PaintingClass): void {
-  const { data } = world.view('n1');
-  const fateOf = ({ key, value }) =>
-    !data[key].values.includes(value) ? 'lost' : data[key].values.length > 1 ? 'conflicting' : 'kept';
-  for (const student of room.students) {
-    const own = strokes.filter(({ value }) => value.endsWith(` ${student.person}`));
-    const { results, budget } = viewOf(student);
-    expect(own.length).toBeLessThanOrEqual(budget);
-    expect(results.map(({ answer, fate }) => answer === 'yours' && fate)).toEqual(
-      own.map((stroke) => stroke.class === 'ok' && fateOf(stroke)),
-    );
-  }
-}
+import { PaintingClass } from './painting-class.ts';
 
 /** Everybody hammers their switch, and the teacher adds bots until the painting stops. Then all come back. */
 async function dropOut(painting: PaintingClass): Promise<void> {
@@ -50,13 +28,6 @@ async function dropOut(painting: PaintingClass): Promise<void> {
   expect(confirmed()).toBe(before);
   await hammer(true);
   await room.until(() => confirmed() > before, 20_000);
-}
-
-async function voteOn(painting: PaintingClass, move: string): Promise<void> {
-  await painting.move(move);
-  await painting.room.pass(300);
-  await Promise.all([painting.vote(3), painting.vote(3)]);
-  await painting.tap(500);
 }
 
 test.each(sweepCases([4, 30, 100], (size) => size < 100))(

@@ -70,8 +70,18 @@ export class CanvasCluster {
   readonly simulation: Simulation;
   readonly #phones: CanvasPhone[] = [];
 
-  constructor(system: string) {
-    const script = { system, workload: 'canvas', groups: GROUPS, seed: 1, nodes: 7, until: 1, steps: [] };
+  /** `shape`: other nodes, groups and settings. */
+  constructor(system: string, shape = {}) {
+    const script = {
+      system,
+      workload: 'canvas',
+      groups: GROUPS,
+      seed: 1,
+      nodes: 7,
+      until: 1,
+      steps: [],
+      ...shape,
+    };
     this.simulation = createSimulation(compileScript(script).header);
     this.simulation.advance(3000);
     this.simulation.world.onInput = (node, input) => {

@@ -1,0 +1,136 @@
+import { expect, test } from 'vitest';
+import { sacrificeOf } from '../../shared/canvas/comparison.ts';
+import { cellsIn } from '../../shared/canvas/picture.ts';
+import { OPENING_NODES } from '../../shared/classroom/ready-setups.ts';
+import { CUT } from '../support/guided-run.ts';
+import { sweepCases } from '../support/sweep.ts';
+import { expectedCosts, expectTruePhones, voteOn } from './class-checks.ts';
+import { boardOf } from './merge/merging-class.ts';
+import { PaintingClass, refusal } from './painting-class.ts';
+
+const crash = (node: string) => ({ kind: 'crash', node, disk: 'kept' });
+const restart = (node: string) => ({ kind: 'restart', node });
+
+async function startRound(painting: PaintingClass, setup: string): Promise<void> {
+  const { room } = painting;
+  expect(await room.cue({ kind: 'ready-setup', setup })).toEqual({ ok: true });
+  await room.pass(300);
+  const nodes = room.students.map(({ person }) => room.classroom.stored.roster.placeOf(person).node);
+  expect(new Set(nodes).size).toBe(room.students.length);
+}
+
+/** Returns what the round cost. Every node must hold the same picture, and every phone must tell the truth about it. */
+async function reveal(painting: PaintingClass) {
+  await painting.healAndReveal();
+  await painting.tap(500);
+  const { world } = painting.simulation;
+  const copies = world.nodes.map((node) => cellsIn([world.view(node)], painting.round.picture).join('|'));
+  expect(new Set(copies).size).toBe(1);
+  expectTruePhones(painting);
+  return expectedCosts(painting);
+}
+
+async function warmUpWhileMembersCrash(painting: PaintingClass): Promise<void> {
+  await painting.tap(750);
+  await painting.room.pass(3000);
+  await painting.command(crash('n1'));
+  await painting.command(crash('n3'));
+  await painting.room.pass(7000);
+  await painting.move('clear');
+  await painting.tap(2000);
+  await painting.room.pass(500);
+  expect(painting.strokes.length).toBeGreaterThan(20);
+  expect(expectedCosts(painting).errors).toBe(0);
+  await painting.command(crash('n4'));
+  expect(painting.headline.detail).toBe('Only 2 of the 5 members are running: no majority.');
+  for (const node of ['n1', 'n3', 'n4']) await painting.command(restart(node));
+  await painting.room.pass(6000);
+  expect(painting.headline.detail).toMatch('5 members decide.');
+}
+
+async function loseTheQuorum(painting: PaintingClass): Promise<void> {
+  const { room } = painting;
+  await painting.move('predict');
+  expect(room.wall.question.text).toMatch(/majority of the 5 members.*A has 2 members and B has 3\./);
+  await painting.vote();
+  await painting.command(CUT);
+  await painting.tap(2000);
+  await room.join();
+  await room.pass(300);
+  await painting.tap(8000);
+  expect(painting.headline).toMatchObject({
+    text: 'B can paint. A cannot.',
+    detail: 'A reaches only 2 of the 5 members, which is not a majority.',
+  });
+  const { errors, brokenPromises } = await reveal(painting);
+  expect(brokenPromises).toBe(0);
+  expect(painting.headline.text).toMatch(new RegExp(`^${errors} strokes (were turned away|got an error)`));
+  expect(room.wall.question.right.indexOf(1)).toBe(1);
+  expect(room.wall.question.why).toMatch('A had only 2 of the 5 members');
+  expect(await painting.tryMove('drop-out')).toEqual(refusal('a vote for every node'));
+}
+
+async function splitOneWay(painting: PaintingClass): Promise<void> {
+  await painting.vote();
+  await painting.command({ ...CUT, oneWay: true });
+  await painting.tap(3000);
+  await painting.room.restart('kill');
+  await painting.room.pass(300);
+  await painting.tap(5000);
+  expect(painting.headline.detail).toBe('B cannot hear A, so it promises A’s cells again.');
+  const { errors, brokenPromises } = await reveal(painting);
+  expect([errors, painting.headline.text]).toEqual([
+    0,
+    `${brokenPromises} strokes were confirmed, then lost.`,
+  ]);
+  expect(painting.room.wall.question.right.indexOf(1)).toBe(2);
+}
+
+async function conflictWhileRelayCrashes(painting: PaintingClass): Promise<number> {
+  const { room } = painting;
+  await painting.vote();
+  await painting.command(CUT);
+  await painting.tap(2000);
+  await painting.command(crash('n1'));
+  await painting.tap(7000);
+  await painting.command(restart('n1'));
+  const { errors, brokenPromises, disputedCells } = await reveal(painting);
+  expect([errors, painting.headline.text.replace(' or more', '')]).toEqual([
+    0,
+    `${disputedCells} cells have two owners.`,
+  ]);
+  expect(room.wall.question.right.indexOf(1)).toBe(3);
+
+  await painting.move('merge');
+  await painting.tap(4000);
+  expect(boardOf(painting).pairs.settled).toBeGreaterThan(0);
+  await voteOn(painting, 'vote-rule');
+  await painting.move('auto-merge');
+  await room.until(() => boardOf(painting).cellsLeft === 0);
+  await room.pass(1000);
+  expect(boardOf(painting).brokenPromises).toBe(brokenPromises);
+  expectTruePhones(painting);
+  return brokenPromises;
+}
+
+test.each(sweepCases([120, 999], (size) => size === 120))(
+  '%i students who never stop tapping play the live class on five hubs, through crashes, cuts and a restart',
+  async (size) => {
+    const painting = await PaintingClass.open('etcd', size, OPENING_NODES);
+    await startRound(painting, 'quorum-loss');
+    await warmUpWhileMembersCrash(painting);
+    await loseTheQuorum(painting);
+    await startRound(painting, 'split-brain');
+    await splitOneWay(painting);
+    await startRound(painting, 'merge');
+    const brokenPromises = await conflictWhileRelayCrashes(painting);
+
+    const { runs, strokes } = await painting.compare();
+    expect(strokes).toBe(painting.strokes.length);
+    expect(runs.map(sacrificeOf)).toEqual(['availability', 'consistency', 'consistency']);
+    expect(runs[0].costs.promisedTwice).toBe(0);
+    expect(runs[2].costs.conflicts).toBe(expectedCosts(painting).disputedCells);
+    expect(runs[1].costs.lost).toBe(brokenPromises);
+    expect(painting.room.errors).toEqual([]);
+  },
+);

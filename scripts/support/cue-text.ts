@@ -4,6 +4,8 @@ import type { SlideCue } from '../../shared/wire/slides.ts';
 /** A record, so that a new kind of cue does not compile until it is described. */
 const CUE_KINDS: Readonly<Record<Cue['kind'], string>> = {
   act: 'Ends the current clusters and starts the next act with the same students, with a cluster for each of `forms`. With `grow`, the forms are repeated until every student has a node.',
+  'ready-setup':
+    'Like `act`, with one round of the live class in a cluster that the server sizes for the class. Above 100 students, it has five hubs.',
   overflow:
     'Sets what happens to a student who finds no free node: they are refused (`refuse`), share a node (`share`) or get a new cluster (`grow`).',
   ask: 'Puts a poll or a goal on every screen. It replaces an earlier poll, but only covers a lesson’s question.',

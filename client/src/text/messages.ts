@@ -28,6 +28,7 @@ export const t = defineMessages({
   'role.looking': 'Looking for a leader',
   'role.primary': 'Primary',
   'role.secondary': 'Secondary',
+  'role.cache': 'Watch cache',
   'role.replica': 'Replica',
   'role.client': 'No local copy',
   'role.rollback': 'Rolling back',

@@ -107,7 +107,7 @@ export function headerOf(
 /** Groups follow the hubs, so on the canvas A's hubs get as many nodes as its students need. */
 function withMinoritySize(form: ClusterSetup, knobs: Knobs, students: GroupSizes): Knobs {
   const { hubs = 0, minorityNodes } = knobs;
-  if (!isCanvas(form) || hubs === 0 || minorityNodes !== 0 || form.groups !== undefined) return knobs;
+  if (!isCanvas(form) || Number(hubs) < 2 || minorityNodes !== 0 || form.groups !== undefined) return knobs;
   return { ...knobs, minorityNodes: minoritySize(form.nodes - Number(hubs), students) };
 }
 
@@ -137,22 +137,22 @@ function settingsOf(place: string, id: string, knobs: unknown, nodes: number): K
 function groupsFrom(given: ClusterSetup['groups'], header: Header, students: GroupSizes): Header['groups'] {
   if (given !== undefined && typeof given !== 'number') return given;
   const hubs = hubsOf(header.nodes, header.knobs).length;
-  if (hubs >= (given ?? 2)) return named(groupsAroundHubs(header, given ?? 2));
-  if (given !== undefined) return named(split(header.nodes, given));
+  if (given !== undefined)
+    return named(hubs >= given ? splitByHub(header, given) : split(header.nodes, given));
   const { system, workload, knobs } = currentEngine.plan(header);
   const members = membersOf(header);
   const defaults = initialGroups(system, workload, members, knobs);
   const hasSites = (system.sites?.(members, knobs).length ?? 0) > 1;
   const groups =
-    isCanvas(header) && !hasSites && defaults.length === 2
+    isCanvas(header) && !hasSites && hubs === 0 && defaults.length === 2
       ? canvasGroups(members, defaults[0] ?? [], system.voters?.(members, knobs) ?? members, students)
       : defaults;
   const spares = split(header.spares ?? [], groups.length);
   return named(groups.map((nodes, i) => [...nodes, ...(spares[i] ?? [])]));
 }
 
-/** Every node is in the group of its hub, so a cut between groups leaves it connected. Of two groups, A has fewer hubs. */
-function groupsAroundHubs({ nodes, knobs }: Header, count: number): string[][] {
+/** Every node is in the group of its hub, so a cut between groups leaves it connected. */
+function splitByHub({ nodes, knobs }: Header, count: number): string[][] {
   return split(hubGroups(nodes, knobs), count).map((part) => {
     const members = new Set(part.flat());
     return nodes.filter((node) => members.has(node));

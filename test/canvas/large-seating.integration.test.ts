@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { dealInGroups } from '../../server/classrooms/seating/dealing.ts';
 import { headerOf, setupFrom } from '../../server/classrooms/setup/class-setup.ts';
+import { groupBy } from '../../shared/checker/history.ts';
 import { studentNodesOf } from '../../shared/classroom/class-size.ts';
 import { OPENING_NODES, READY_SETUPS, readyForm } from '../../shared/classroom/ready-setups.ts';
 import { hubGroups } from '../../shared/systems/common/hubs/layout.ts';
@@ -54,7 +55,7 @@ test.each([
     return { person: `p${i}`, cluster: 0, node, group: i < inA ? 'A' : 'B', isAway: false };
   });
   const nodeOf = new Map(dealInGroups(guests, [table], 1, false).map(({ person, node }) => [person, node]));
-  const crowds = Map.groupBy(nodeOf.values(), (node) => node);
+  const crowds = groupBy([...nodeOf.values()], (node) => node);
   expect([nodeOf.size, crowds.size]).toEqual([students, 1000]);
   expect(Math.max(...[...crowds.values()].map(({ length }) => length))).toBe(crowd);
   expect(guests.filter(({ person, group }) => table.groupOf(nodeOf.get(person)) !== group)).toEqual([]);

@@ -34,16 +34,35 @@ const DITTO: Delta = { is: 'ditto' };
 export function difference(before: unknown, after: unknown): Delta {
   if (before === after) return KEEP;
   if (Array.isArray(before) && Array.isArray(after)) return differenceOfArrays(before, after);
-  if (isRecord(before) && isRecord(after)) return differenceOfRecords(before, after);
-  return equal(before, after) ? KEEP : { is: 'value', value: clone(after as Json) };
+  if (!isRecord(before) || !isRecord(after)) {
+    return equal(before, after) ? KEEP : { is: 'value', value: clone(after as Json) };
+  }
+  if (!Object.isFrozen(after) || !Object.isFrozen(before)) return differenceOfRecords(before, after);
+  let deltas = frozenDeltas.get(before);
+  if (deltas === undefined) frozenDeltas.set(before, (deltas = new WeakMap()));
+  let delta = deltas.get(after);
+  if (delta === undefined) deltas.set(after, (delta = differenceOfRecords(before, after)));
+  return delta;
 }
+
+/** Many replicas share one frozen table, which is compared only once. */
+const frozenDeltas = new WeakMap<object, WeakMap<object, Delta>>();
+
+/** A patch that has been applied. */
+type Patched = { readonly before: unknown; readonly delta: Delta; readonly after: unknown };
 
 /**
  * Applies a delta without modifying either argument; unchanged parts are shared with `before`. Throws RangeError if the
  * delta is malformed or does not fit, as can happen with a damaged or hostile file.
  */
 export function patch(before: unknown, delta: Delta): unknown {
+  return patchBeside(before, delta, undefined);
+}
+
+/** `neighbour`: the patch at this path in the previous array item. What the two shared and change alike stays shared. */
+function patchBeside(before: unknown, delta: Delta, neighbour: Patched | undefined): unknown {
   if (!isRecord(delta)) throw new RangeError('invalid delta: expected an object');
+  if (neighbour?.delta === delta && neighbour.before === before) return neighbour.after;
   switch (delta.is) {
     case 'keep':
       return before;
@@ -51,7 +70,7 @@ export function patch(before: unknown, delta: Delta): unknown {
       if (delta.value === undefined) throw new RangeError('invalid delta: the value is missing');
       return delta.value;
     case 'members':
-      return changeMembers(before, delta);
+      return changeMembers(before, delta, neighbour);
     case 'items':
       return changeItems(before, delta);
     case 'ditto':
@@ -61,7 +80,11 @@ export function patch(before: unknown, delta: Delta): unknown {
   }
 }
 
-function changeMembers(before: unknown, delta: Delta & { is: 'members' }): unknown {
+function changeMembers(
+  before: unknown,
+  delta: Delta & { is: 'members' },
+  neighbour: Patched | undefined,
+): unknown {
   const { set = {}, change: changes = {}, drop = [] } = delta;
   if (!isRecord(before)) throw new RangeError('invalid delta: the target is not an object');
   if (!isRecord(set) || !isRecord(changes) || !Array.isArray(drop)) {
@@ -79,13 +102,21 @@ function changeMembers(before: unknown, delta: Delta & { is: 'members' }): unkno
     const oldValue = lookUp(before, key);
     const delta = changes[key] as Delta;
     if (last.before !== oldValue || last.delta !== delta || !Object.isFrozen(oldValue)) {
-      last.after = patch(oldValue, delta);
+      last.after = patchBeside(oldValue, delta, memberOf(neighbour, key));
       last.before = oldValue;
       last.delta = delta;
     }
     after[checkKey(key)] = last.after;
   }
   return after;
+}
+
+function memberOf(patched: Patched | undefined, key: string): Patched | undefined {
+  if (patched?.delta.is !== 'members') return undefined;
+  const delta = lookUp(patched.delta.change ?? {}, key);
+  if (delta === undefined) return undefined;
+  const { before, after } = patched as Patched & Record<'before' | 'after', Record<string, unknown>>;
+  return { before: lookUp(before, key), delta, after: after[key] };
 }
 
 function changeItems(before: unknown, delta: Delta & { is: 'items' }): unknown {
@@ -99,14 +130,15 @@ function changeItems(before: unknown, delta: Delta & { is: 'items' }): unknown {
     throw new RangeError('invalid delta: wrong array length');
   }
   const after: unknown[] = before.slice(0, retained);
-  let previous: Delta | undefined;
+  let previous: Patched | undefined;
   for (const pair of changes as readonly unknown[]) {
     const [index, item] = Array.isArray(pair) ? (pair as [unknown, Delta]) : [];
     if (typeof index !== 'number' || item === undefined || !Object.hasOwn(after, index)) {
       throw new RangeError('invalid delta: array index out of range');
     }
-    previous = expandDitto(item, previous);
-    after[index] = patch(after[index], previous);
+    const [old, expanded] = [after[index], expandDitto(item, previous?.delta)];
+    after[index] = patchBeside(old, expanded, previous);
+    previous = { before: old, delta: expanded, after: after[index] };
   }
   for (const item of tail) after.push(item);
   return after;

@@ -33,9 +33,27 @@ export function* provenDifference(before: unknown, after: unknown, depth = DEPTH
 
 function verifiedDelta(before: unknown, after: unknown): Delta {
   const delta = difference(before, after);
-  const isChange = delta.is === 'members' || delta.is === 'items';
-  if (isChange && difference(patch(before, delta), after).is !== 'keep') fail();
+  verify(before, delta, after);
   return delta;
+}
+
+/** Deltas between frozen values. `difference` returns the same one for every replica that shares those values. */
+const verified = new WeakSet<Delta>();
+
+/** Verifies a record's changed properties one by one, so that those that replicas share are verified only once. */
+function verify(before: unknown, delta: Delta, after: unknown): void {
+  if ((delta.is !== 'members' && delta.is !== 'items') || verified.has(delta)) return;
+  let rest = delta;
+  if (delta.is === 'members' && delta.change !== undefined && isRecord(before) && isRecord(after)) {
+    const change: Record<string, Delta> = {};
+    for (const key of unorderedKeysOf(delta.change)) {
+      verify(before[key], delta.change[key] as Delta, after[key]);
+      change[key] = { is: 'value', value: after[key] as Json };
+    }
+    rest = { ...delta, change };
+  }
+  if (difference(patch(before, rest), after).is !== 'keep') fail();
+  if (Object.isFrozen(after)) verified.add(delta);
 }
 
 function* arrayDelta(before: readonly unknown[], after: readonly unknown[]): Generator<void, Delta> {

@@ -6,8 +6,8 @@ import type { DataView } from '../../../sim/protocol.ts';
 
 /**
  * An immutable table, which a thousand nodes with equal copies can share. It is split into buckets, so that a changed
- * version shares most of its content and cached digests with the previous one. No bucket is empty, so equal content
- * gives equal digests.
+ * version shares most of its content and cached digests with the previous one. Every bucket exists from the start, so that a
+ * checkpoint repeats only the buckets in which neighbouring nodes differ.
  */
 export type SharedTable<T> = Readonly<Table<Readonly<Table<T>>>>;
 
@@ -17,11 +17,12 @@ export type TableChange<T> = readonly [key: string, value: T | undefined];
 const BUCKETS = 128;
 const RECENT_VIEWS_MAX = 32;
 
-export const EMPTY_TABLE: SharedTable<never> = freeze({});
+export const EMPTY_TABLE: SharedTable<never> = freeze(
+  Object.fromEntries(Array.from({ length: BUCKETS }, (_, name) => [name, {}])),
+);
 
 export function valueAt<T>(table: SharedTable<T>, key: string): T | undefined {
-  const bucket = table[bucketOf(key)];
-  return bucket === undefined ? undefined : lookUp(bucket, key);
+  return lookUp(table[bucketOf(key)] ?? {}, key);
 }
 
 /** Sorted by key. */
@@ -36,14 +37,10 @@ export function withChanges<T>(table: SharedTable<T>, changes: readonly TableCha
   const changed: Table<Table<T>> = { ...table };
   for (const [key, value] of changes) {
     const name = bucketOf(key);
-    const shared = table[name];
-    const bucket: Table<T> = changed[name] === shared ? copyOf(shared ?? {}) : (changed[name] ?? {});
-    changed[name] = bucket;
-    if (value !== undefined) bucket[key] = value;
-    else {
-      delete bucket[key];
-      if (unorderedKeysOf(bucket).length === 0) delete changed[name];
-    }
+    if (changed[name] === table[name]) changed[name] = copyOf(table[name] ?? {});
+    const bucket = changed[name] as Table<T>;
+    if (value === undefined) delete bucket[key];
+    else bucket[key] = value;
   }
   return freeze(changed);
 }

@@ -37,6 +37,7 @@ export function withHubs(full: Protocol, design: HubDesign): Protocol {
           isHubMessage(message) || isOwn(message) ? null : streams.lane(message, knobs),
       },
     }),
+    hubs: hubsOf,
     init: (config: Config<HubKnobs>, durable) => {
       const hubs = hubsOf(config.nodes, config.knobs);
       const role = hubs.length === 0 ? full : hubs.includes(config.self) ? design.hub : design.attached;

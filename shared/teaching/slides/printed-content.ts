@@ -7,7 +7,7 @@ import type { ExerciseView, SlideContent, Term } from '../slide.ts';
 
 type ContentOf<Kind extends SlideContent['kind']> = Extract<SlideContent, { kind: Kind }>;
 
-/** An answer or a term, with the picture that shows it or else its explanation. */
+/** An answer or a term, with its explanation and the picture that shows it. */
 export type AnswerContent = {
   readonly kind: 'answer';
   readonly headline: string;

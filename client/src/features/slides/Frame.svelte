@@ -14,9 +14,11 @@
     readonly run?: string | null;
     readonly progress: { readonly step: number; readonly steps: number } | null;
     readonly join: JoinDetails | null;
+    /** On paper: the page number, which takes the place of the room code. */
+    readonly page?: string | null;
     readonly children: Snippet;
   };
-  const { section, title, run = null, progress, join, children }: Props = $props();
+  const { section, title, run = null, progress, join, page = null, children }: Props = $props();
 </script>
 
 <Canvas>
@@ -40,6 +42,7 @@
             <b translate="no">{join.code}</b>
           </p>
         </Fitted>{/if}
+      {#if page !== null}<p class="tabular" data-page-number>{page}</p>{/if}
     </div>
     {@render children()}
   </div>

@@ -8,6 +8,9 @@
   import { t } from '../../../features/slides/messages.ts';
 
   const { content }: { readonly content: AnswerContent } = $props();
+
+  /** Without a picture, the explanation takes the picture's place. */
+  const hasReason = $derived(content.scene !== null && content.explanation !== '');
 </script>
 
 <div>
@@ -17,7 +20,14 @@
   {:else}
     <Picture scene={content.scene} />
   {/if}
-  {#if content.answer !== null}<p class="answer">{t('rightAnswer')}: <bdi>{content.answer}</bdi></p>{/if}
+  {#if content.answer !== null || hasReason}
+    <Fitted maxHeight="calc(5 * var(--unit))">
+      <p class="answer">
+        {#if content.answer !== null}<b>{t('rightAnswer')}: <bdi>{content.answer}</bdi></b>{/if}
+        {#if hasReason}<span class="reason" dir="auto">{content.explanation}</span>{/if}
+      </p>
+    </Fitted>
+  {/if}
   {#if content.term !== null}<TermCard term={content.term} />{/if}
 </div>
 
@@ -34,7 +44,10 @@
     padding: 0.3em 0.9em;
     border-radius: 0.6em;
     background: var(--ok-tint);
-    font-size: 1.1em;
-    font-weight: 700;
+  }
+  .reason {
+    display: block;
+    font-size: 0.8em;
+    line-height: 1.25;
   }
 </style>

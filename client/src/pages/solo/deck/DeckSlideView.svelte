@@ -11,7 +11,8 @@
   import AnswerSlide from './AnswerSlide.svelte';
 
   /** A slide as on the wall, but without votes or a room code. It fills its box. */
-  const { slide, title }: { readonly slide: DeckSlide; readonly title: string } = $props();
+  type Props = { readonly slide: DeckSlide; readonly title: string; readonly page?: string | null };
+  const { slide, title, page = null }: Props = $props();
 
   const { content } = $derived(slide);
   const isExercise = $derived('exercise' in content && content.exercise !== undefined);
@@ -23,6 +24,7 @@
   run={slide.run}
   progress={null}
   join={null}
+  {page}
 >
   {#if content.kind === 'scene'}
     <SceneSlide {content} showing={slide.id} />

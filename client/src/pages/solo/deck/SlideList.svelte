@@ -40,7 +40,9 @@
         <Button size="s" href={link} target="_blank">{t.play}</Button>
         <Button size="s" aria-haspopup="dialog" onclick={() => share(link)}>{t.share}</Button>
       </div>
-      <div class="sheet"><DeckSlideView {slide} title={deck.title} /></div>
+      <div class="sheet">
+        <DeckSlideView {slide} title={deck.title} page={t.page(i + 1, slides.length)} />
+      </div>
     </section>
   {/each}
 </Page>

@@ -21,6 +21,7 @@ export const deckWords = {
   omitted: (count: number): string =>
     `Left out: ${counted(count, { one: 'slide that depends', other: 'slides that depend' })} on your class’s decisions.`,
   slide: (number: number): string => `Slide ${number}`,
+  page: (number: number, count: number): string => `${number} / ${count}`,
   play: 'Play',
   playAgain: 'Play again',
   share: 'Link or embed',

@@ -15,7 +15,7 @@ const STUDENTS_MAX = 120;
 const USAGE = `Usage: npm run storyboard -- [LESSON…] [OPTION…]
 
 Gives lessons to simulated students, and reports each slide's words, its smallest text,
-and anything that is clipped or overlaps.
+anything that is clipped or overlaps, and any client that is not on its node's side of a partition.
 A LESSON is the number in a built-in lesson's ID, or a lesson file. Default: all built-in lessons.
 
   --out DIR         save DIR/NAME/NN-KIND.png, and sheets of six: DIR/NAME.png, DIR/NAME.2.png …

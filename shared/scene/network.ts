@@ -90,7 +90,7 @@ export class SceneNetwork {
     });
     const all = first.flatMap((_, from) => first.slice(from + 1).map((__, i) => between(from, from + 1 + i)));
     return all
-      .map((link) => this.#markHealed(link, blocks))
+      .map((link) => this.#markHealed(this.#markSingle(link, blocks), blocks))
       .filter(({ from, to, label }) => to === from + 1 || label !== null);
   }
 
@@ -189,6 +189,20 @@ export class SceneNetwork {
       ...(loss > 0 ? [words.loss(loss / 1_000_000)] : []),
     ];
     return parts.length === 0 ? null : parts.join(', ');
+  }
+
+  /** One broken link divides nothing, so it must not look like a partition. */
+  #markSingle(link: SceneLink, blocks: readonly Block[]): SceneLink {
+    const ends = [link.from, link.to].flatMap((block) => blocks[block]?.nodes ?? []);
+    if (ends.length !== 2 || (link.label !== words.cut && link.label !== words.plannedCut)) return link;
+    const isBypassed = blocks.some(
+      ({ nodes: [third = ''] }) =>
+        !ends.includes(third) &&
+        ends.every((end) => !this.#isCut(end, third, 'replicas') && !this.#isCut(third, end, 'replicas')),
+    );
+    return isBypassed
+      ? { ...link, isSingle: true, label: link.isPlanned ? words.plannedSingle : words.single }
+      : link;
   }
 
   /** Names the heal where there was a partition. Between two groups it can have been nowhere else. */

@@ -37,6 +37,7 @@ export function sceneNode(
     ...detail,
     notes: [
       ...deposedNotes(subject, node),
+      ...restartNotes(subject, node),
       ...notes,
       ...subject.options.planned.flatMap((command) => plannedNote(subject, command, node)),
     ],
@@ -69,7 +70,8 @@ function roleOf(subject: Subject, node: NodeId, view: ReplicaView): string | nul
   if (LEADING_ROLES.includes(role) && view.isRefusing === true) return words.stopped(roleName);
   // A story's name for a node can say its role already.
   const name = subject.storyName(node);
-  if (name !== undefined && (role === 'client' || name.toLowerCase() === role)) return null;
+  const isOnlyCopy = subject.simulation.plan.system.id === 'single-copy';
+  if (name !== undefined && (role === 'client' || isOnlyCopy || name.toLowerCase() === role)) return null;
   // Where each key has its own master, a replica matters only for the keys that it copies.
   if (role === 'replica' && leader !== null && subject.simulation.plan.system.family === 'owner')
     return subject.keys.some((key) => subject.copies(key).has(node))
@@ -87,6 +89,20 @@ function loggedOnly(subject: Subject, node: NodeId): LogEntry[] {
     subject,
     last.filter(({ state, value, index }) => state === 'committed' && value !== null && index === undefined),
   );
+}
+
+/** A restart leaves no other trace in a still picture. */
+function restartNotes(subject: Subject, node: NodeId): Note[] {
+  const { steps = [], offset = 0, since, view } = subject.options;
+  const from = Math.max(since, view?.messages?.from ?? 0);
+  const hasRestarted = steps.some(
+    ({ at, command }) =>
+      command.kind === 'restart' &&
+      command.node === node &&
+      from <= at + offset &&
+      at + offset < subject.simulation.now,
+  );
+  return hasRestarted && subject.isRunning(node) ? [{ text: words.restarted, tone: 'warning' }] : [];
 }
 
 function plannedNote({ simulation }: Subject, command: Command, node: NodeId): Note[] {

@@ -41,6 +41,8 @@ export type SceneLink = {
   readonly to: number;
   /** `forward`: only messages from `from` to `to` are lost. */
   readonly cut: 'none' | 'both' | 'forward' | 'backward';
+  /** The cut is between just two nodes, and a third still reaches both. */
+  readonly isSingle?: boolean;
   readonly isSlow: boolean;
   readonly isPlanned: boolean;
   readonly label: string | null;

@@ -5,6 +5,7 @@ import {
   contains,
   crossing,
   distance,
+  meets,
   overlap,
   pointAt,
 } from '../../client/src/diagrams/stage/layout/geometry.ts';
@@ -130,6 +131,66 @@ describe.each([
       ),
     ).toEqual([]);
   });
+});
+
+describe.each([
+  ['wall', WALL],
+  ['phone', PHONE],
+])('a client on a %s', (_, box) => {
+  test.each([[['n1']], [['n1', 'n2']], [['n4', 'n5']], [['n1', 'n3']]])(
+    'stays on its node’s side when %j are cut off',
+    (minority) => {
+      const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
+      const scene = run({
+        ...{ system: 'last-write-wins', groups: {} },
+        steps: [
+          { at: 1000, do: 'cut', between: [minority, nodes.filter((node) => !minority.includes(node))] },
+          ...nodes.map((node) => ({ at: 2000, do: 'read', node, key: 'colour' })),
+        ],
+      }).at(2500, { since: 2000 });
+      const { elements, sizes, layout: plain } = layOut(scene, box);
+      expect(elements.clients).toHaveLength(5);
+      for (const { boxes, borders } of [plain, arrangeEnlarged(elements, sizes, box)]) {
+        const cuts = borders.at(-1)!.flatMap(({ segments }) => segments);
+        const misplaced = elements.clients.filter(
+          ({ key, node }) =>
+            cuts.some((cut) => meets(boxes.get(key)!, cut)) ||
+            crossing([boxes.get(key)!, boxes.get(node)!], cuts) !== null,
+        );
+        expect(misplaced.map(({ node }) => node)).toEqual([]);
+      }
+    },
+  );
+});
+
+test.each([
+  ['redis-cluster', 6, ['#client n1>n2', 'n2>#client n1']],
+  ['last-write-wins', 3, ['#client n1>n1', 'n1>#client n1']],
+])('the arrows of a read in %s join the client and the node that it really asks', (system, nodes, arrows) => {
+  const scene = run({
+    ...{ system, nodes, groups: {} },
+    steps: [
+      { at: 5000, do: 'write', node: 'n2', key: 'colour', value: 'grey' },
+      { at: 7000, do: 'read', node: 'n1', key: 'colour' },
+    ],
+  }).at(8000, { since: 7000 });
+  expect(layOut(scene).elements.trails.map(({ from, to }) => `${from}>${to}`)).toEqual(arrows);
+});
+
+test('one broken link is drawn between its two nodes, and not as a partition', () => {
+  const cut = (between) =>
+    layOut(
+      run({ system: 'last-write-wins', nodes: 3, groups: {}, steps: [{ at: 1000, do: 'cut', between }] }).at(
+        2000,
+      ),
+    ).layout;
+  const { borders, nodes } = cut(['n1', 'n3']);
+  expect(borders.at(-1)).toMatchObject([
+    { link: { label: 'link down' }, bridge: [nodes.get('n1'), nodes.get('n3')] },
+  ]);
+  expect(cut([['n1'], ['n2', 'n3']]).borders.at(-1)).toMatchObject([
+    { link: { label: 'partition' }, bridge: null },
+  ]);
 });
 
 test('cards that do not fit shrink the text instead of overlapping', () => {

@@ -200,7 +200,7 @@ describe('views', () => {
         write(12_000, 'n2', 'blue'),
       ],
     }).at(15_000, { view: { kind: 'clocks' } });
-    expect(texts(nodeIn(scene, 'n1').notes)).toEqual(['12:01:15', '60 s fast']);
+    expect(texts(nodeIn(scene, 'n1').notes)).toEqual(['clock 12:01:15', '60 s fast']);
     expect(nodeIn(scene, 'n2').requests).toMatchObject([{ fate: 'ok', anomaly: 'write lost' }]);
     expect(scene.summary[0]?.text).toContain('red (12:01:05) beats blue (12:00:12)');
   });

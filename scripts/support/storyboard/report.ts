@@ -16,6 +16,8 @@ export type Inspection = {
   readonly stage: {
     readonly arrows: number;
     readonly sharedLabels: number;
+    /** Those that cover a partition, or are not on their node's side of it. */
+    readonly misplacedClients: readonly string[];
     readonly usedShare: number;
   } | null;
   readonly clipped: readonly string[];
@@ -41,6 +43,7 @@ export function rowOf(
       ? [`small: "${smallest.text.slice(0, 24)}"`]
       : []),
     ...((stage?.arrows ?? 0) > STRONG_ARROWS_MAX ? [`over ${STRONG_ARROWS_MAX} arrows`] : []),
+    ...listed('client across the partition', stage?.misplacedClients ?? []),
     ...listed('clipped', clipped),
     ...listed('overlap', overlapping),
   ];

@@ -47,6 +47,8 @@ export type StoryMessage = {
   readonly fate: MessageFate;
   /** The ID of the client request that led to it. */
   readonly cause?: string | null;
+  /** The end at which the node's client takes part, for a client that talks to another node directly. */
+  readonly clientEnd?: 'from' | 'to';
   /** It was queued, and continues from where it stopped. */
   readonly isResumed: boolean;
 };

@@ -1,5 +1,6 @@
 import { canonical, equal } from '../../base/json.ts';
 import { lookUp } from '../../base/table.ts';
+import { VOTE } from '../../describe/messages/label.ts';
 import { isAdministration } from '../../sim/operation.ts';
 import type { Subject } from '../subject.ts';
 import type { MessageFate } from './model.ts';
@@ -49,7 +50,9 @@ export function selectMessages(
     const { id, from, to, label, request, answers } = message;
     const question = drawnAs.get(answers ?? '');
     const isAnswer = label.role === 'ack' || label.role === 'refusal' || label.word === 'value';
-    const isOrphan = answers !== null && question === undefined && !isEarlier(message);
+    // A vote makes sense without its request, and an election needs all of them.
+    const isOrphan =
+      answers !== null && question === undefined && !isEarlier(message) && label.word !== VOTE.word;
     // Nobody in the picture waits for this confirmation.
     const isRoutine =
       label.word === 'ok' && !requests.has(request ?? '') && (question?.label.values.length ?? 0) === 0;

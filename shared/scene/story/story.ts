@@ -89,13 +89,14 @@ function beginningOf({ simulation, options }: Subject, trace: Trace): number {
 
 /** A message that was queued and then retransmitted has two legs. */
 function legsOf(traced: TracedMessage, content: MessageContent, since: number): Leg[] {
-  const { id, from, to, sent, stopped, resumed, delivered } = traced;
+  const { id, from, to, clientEnd, sent, stopped, resumed, delivered } = traced;
   const message: StoryMessage = {
     id,
     from,
     to,
     ...content,
     cause: traced.request,
+    ...(clientEnd === null ? {} : { clientEnd }),
     fate: fateOf(traced),
     isResumed: false,
   };

@@ -35,6 +35,8 @@ export type TracedMessage = {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly label: MessageLabel;
+  /** The end at which the node's client takes part, and not its server. Null between two servers. */
+  readonly clientEnd: 'from' | 'to' | null;
   readonly sent: Moment;
   /** The ID of the message that it answers. */
   readonly answers: string | null;
@@ -220,6 +222,7 @@ export class Trace {
     const retried = isRetry ? open?.id : undefined;
     const message: TracedMessage = {
       ...{ id, from, to, label, sent },
+      clientEnd: body.kind === 'request' ? 'from' : body.kind === 'reply' ? 'to' : null,
       answers: question?.id ?? null,
       request: label.role === 'background' ? null : (input.request ?? retried ?? null),
       ...{ stopped: null, metPartition: false, resumed: null, delivered: null, effect: null },

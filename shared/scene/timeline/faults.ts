@@ -124,13 +124,15 @@ class FaultReplay {
     const cuts = this.#network.active.filter((fault) => fault.kind !== 'link');
     const links = cuts.flatMap((cut) => this.#network.linksCutBy(cut));
     if (links.length === 0) return [];
-    const { sides, isOneWay } = sidesOf(links, this.#subject.simulation.world.nodes);
+    const { nodes } = this.#subject.simulation.world;
+    const { sides, isOneWay } = sidesOf(links, nodes);
     const [from = '', to = ''] = sides.map((side) => this.#nameOf(side));
     let label = words.partition;
     if (sides.length === 1) label = words.partial;
     else if (isOneWay) label = words.blocked(from, to);
     else if (cuts.every(({ traffic }) => traffic === 'clients')) label = words.clientsOnly;
     else if (cuts.every(({ traffic }) => traffic === 'replicas')) label = words.replicasOnly;
+    else if (sides.flat().length === 2 && nodes.length > 2) label = words.single;
     if (cuts.every(({ flap }) => flap !== undefined)) label = words.flapping(label);
     return [{ kind: 'partition', label, sides }];
   }

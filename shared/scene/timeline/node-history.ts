@@ -2,7 +2,7 @@ import { equal } from '../../base/json.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { reportOf } from '../holdings.ts';
 import { sceneNode } from '../nodes.ts';
-import type { Note } from '../parts.ts';
+import type { Note, SceneNode } from '../parts.ts';
 import { rewind } from '../story/rewind.ts';
 import type { NodeSample, Trace } from '../story/trace.ts';
 import { Subject } from '../subject.ts';
@@ -91,13 +91,13 @@ function lookOf(subject: Subject, node: NodeId, hasRestarted: boolean): Look {
     holdings,
     isLocked: hasLock,
     notes: transactionNotes(subject, node, hasRestarted && holdings.length === 0),
-    role:
-      card.isLeader && card.role !== null && hasPeers(subject) ? { text: card.role, tone: 'plain' } : null,
+    role: card.role !== null && showsRole(subject, card) ? { text: card.role, tone: 'plain' } : null,
   };
 }
 
-function hasPeers({ simulation }: Subject): boolean {
-  return simulation.plan.system.id !== 'single-copy';
+/** Where each key has an owner, the other roles say who will take over. */
+function showsRole({ simulation: { plan } }: Subject, { isLeader }: SceneNode): boolean {
+  return plan.system.family === 'owner' || (isLeader && plan.system.id !== 'single-copy');
 }
 
 /** In two-phase commit: a participant's guess, or what a recovering coordinator finds in its log. */

@@ -2,6 +2,7 @@ import { duration } from '../words.ts';
 
 export const timelineWords = {
   partition: 'partition',
+  single: 'link down',
   partial: 'partial partition',
   flapping: (label: string): string => `flapping ${label}`,
   clientsOnly: 'clients blocked',

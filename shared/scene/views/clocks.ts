@@ -45,7 +45,7 @@ export function clocks(subject: Subject): Overlay {
 function clockNotes(subject: Subject, node: NodeId): Note[] {
   const { now } = subject.simulation;
   const offset = subject.clock(node) - now;
-  const text = timeOfDay(now + offset);
+  const text = words.reading(timeOfDay(now + offset));
   if (Math.abs(offset) < SKEW_MIN) return [{ text, tone: 'plain', icon: 'clock', skew: 0 }];
   return [
     { text, tone: 'warning', icon: 'clock', skew: offset },

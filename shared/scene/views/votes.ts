@@ -16,9 +16,10 @@ export function votes(subject: Subject): Overlay {
   const ballots = ballotsOf(subject);
   const moves = (subject.simulation.world.moves ?? []).map(known);
   const need = Math.floor(nodes.length / 2) + 1;
-  const hasData = subject.keys.some((key) =>
-    [...subject.copies(key).values()].some(({ values }) => values.length > 0),
-  );
+  // Unless its view names keys, the picture is about the election alone.
+  const hasData =
+    subject.options.view?.keys !== undefined &&
+    subject.keys.some((key) => [...subject.copies(key).values()].some(({ values }) => values.length > 0));
 
   const detailOf = (node: NodeId): NodeDetail => {
     const { role, term, leader } = subject.view(node);
@@ -31,7 +32,9 @@ export function votes(subject: Subject): Overlay {
     const own = moves.filter(
       (move) => move.node === node && 'term' in move.facts && move.facts.term === term,
     );
-    const denied = own.flatMap((move) => (move.kind === 'vote' ? [subject.label(move.facts.candidate)] : []));
+    const denied = own.flatMap((move) =>
+      move.kind === 'vote' && move.option !== 'grant' ? [subject.label(move.facts.candidate)] : [],
+    );
     const notes = chosen.map((candidate) => {
       const name = candidate === node ? words.itself : subject.label(candidate);
       return slip(
@@ -41,7 +44,8 @@ export function votes(subject: Subject): Overlay {
         words.ballot(subject.label(candidate)),
       );
     });
-    if (chosen.length === 0)
+    // It goes without saying that a candidate denies its rivals.
+    if (!chosen.includes(node))
       notes.push(...[...new Set(denied)].map((name) => slip(words.denied(name), 'refused', 'plain')));
     if (role !== 'leader' && have >= need) {
       if (own.some(({ option }) => option === 'decline'))
@@ -51,8 +55,7 @@ export function votes(subject: Subject): Overlay {
     return {
       ...(role === 'candidate' ? { role: words.candidate } : {}),
       ...(term === null ? {} : { term }),
-      ...(hasData ? {} : { holdings: [] }),
-      ...logOf(subject, node),
+      ...(hasData ? logOf(subject, node) : { holdings: [] }),
       notes,
       meter: have === 0 ? null : meter,
     };

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { nodesOf } from '../../../../shared/scene/contents.ts';
-  import type { Scene } from '../../../../shared/scene/model.ts';
+  import type { Scene, VersionTable } from '../../../../shared/scene/model.ts';
   import { groupStyle } from '../../ui/groups.ts';
   import { describeScene } from './describe.ts';
   import { elementsOf, looksOf } from './elements.ts';
@@ -43,6 +43,8 @@
   const { scene, isLive = false, isSlide = false, onmotion, overlay }: Props = $props();
 
   let field = $state<HTMLElement>();
+  let width = $state(0);
+  let height = $state(0);
   const playhead = new Playhead(
     () => scene.story,
     () => isLive,
@@ -55,6 +57,10 @@
 
   /** A card has no room for more keys. */
   const CARD_KEYS_MAX = 3;
+  /** A slide that is this much wider than high has a narrow table of versions beside the nodes, and this much larger. */
+  const WIDE_RATIO = 2;
+  const TABLE_SCALE = 1.15;
+  const TABLE_WRITERS_MAX = 3;
   /** Live play continues from what is on screen, so that nothing jumps. */
   let shownLayout: CrowdLayout | null = null;
   let shownSwatches: Swatches = new Map();
@@ -74,11 +80,14 @@
   );
   const ownerColours = $derived(ownerColoursOf(scene));
   provideOwnerColours(() => ownerColours);
+  const isTableBeside = $derived(
+    isSlide && width > WIDE_RATIO * height && scene.versions !== null && isNarrow(scene.versions),
+  );
   const layout = $derived.by(() => {
     const { sizes, box, isReady } = measured;
     const previous = isLive && isReady ? shownLayout : null;
     if (!hasCards) return (shownLayout = arrangeCrowd(elements, sizes, box, previous));
-    if (isSlide && scene.versions === null) return arrangeEnlarged(elements, sizes, box);
+    if (isSlide && (scene.versions === null || isTableBeside)) return arrangeEnlarged(elements, sizes, box);
     return (shownLayout = arrangeSteadily(elements, sizes, box, previous));
   });
   const beat = $derived.by(() => {
@@ -94,11 +103,18 @@
   const showsVerdicts = $derived(isLive || !playhead.isMoving);
 
   $effect(() => onmotion?.(playhead.isMoving));
+
+  function isNarrow({ writers, rows }: VersionTable): boolean {
+    return writers.length <= TABLE_WRITERS_MAX && rows.every(({ value }) => value.items === null);
+  }
 </script>
 
 <div
   class="stage"
   class:ready={measured.isReady}
+  class:beside={isTableBeside}
+  bind:clientWidth={width}
+  bind:clientHeight={height}
   data-stage
   data-moving={playhead.isMoving}
   data-motion-ms={Math.round(Math.max(0, playhead.schedule.end - playhead.startedAt))}
@@ -183,7 +199,13 @@
     {@render overlay?.(layout)}
   </div>
   {#if scene.versions !== null}
-    <div lang="en" aria-hidden="true" style:visibility={showsVerdicts ? null : 'hidden'}>
+    <div
+      class="versions"
+      lang="en"
+      aria-hidden="true"
+      style:font-size={isTableBeside ? `${TABLE_SCALE / layout.scale}em` : null}
+      style:visibility={showsVerdicts ? null : 'hidden'}
+    >
       <VersionTableView table={scene.versions} />
     </div>
   {/if}
@@ -201,6 +223,13 @@
     line-height: 1.15;
     text-align: center;
     contain: strict;
+  }
+  .beside {
+    grid-template-columns: minmax(0, 1fr) min-content;
+  }
+  .versions {
+    align-self: center;
+    padding-inline: 0.2em;
   }
   .ready {
     --glide: var(--gentle);

@@ -92,13 +92,13 @@ export function elementsOf(scene: Scene, hasCards: boolean): Elements {
       hasPerson: !(isClient && hasCards),
     }))
     .sort((a, b) => (a.requests[0]?.order ?? 0) - (b.requests[0]?.order ?? 0));
-  const trails = [
-    ...messageTrails(
-      steps.filter((step) => step.kind === 'message'),
-      hasCards,
-    ),
-    ...clients.filter(({ hasPerson }) => hasPerson).flatMap((client) => clientTrails(client, steps)),
-  ];
+  const people = clients.filter(({ hasPerson }) => hasPerson);
+  const messages = messageTrails(
+    steps.filter((step) => step.kind === 'message'),
+    hasCards ? people : [],
+    hasCards,
+  );
+  const trails = [...messages, ...people.flatMap((client) => clientTrails(client, steps, messages))];
   return {
     regions,
     nodes,
@@ -175,10 +175,30 @@ export function textOf({ word, values }: StoryMessage): string {
   return canonical([word, values.map(({ text }) => text)]);
 }
 
-function messageTrails(messages: readonly MessageStep[], hasCards: boolean): Trail[] {
+/** The key of the box at one end of a message: a node's client if that sends or receives it, or else the node. */
+function boxAt(end: 'from' | 'to', message: MessageStep, clients: Elements['clients']): string {
+  const client = clients.find(
+    ({ node, requests }) =>
+      message.clientEnd === end && node === message[end] && requests.some(({ id }) => id === message.cause),
+  );
+  return client?.key ?? message[end];
+}
+
+function messageTrails(
+  messages: readonly MessageStep[],
+  clients: Elements['clients'],
+  hasCards: boolean,
+): Trail[] {
+  const endsOf = (message: MessageStep): Pick<Trail, 'from' | 'to'> => ({
+    from: boxAt('from', message, clients),
+    to: boxAt('to', message, clients),
+  });
   const isStopped = ({ id, fate }: MessageStep): boolean =>
     ['queued', 'blocked', 'lost'].includes(fate) && !messages.some((other) => other.id === `${id} resumed`);
-  const keyOf = (message: MessageStep): string => `${message.from}>${message.to} ${isStopped(message)}`;
+  const keyOf = (message: MessageStep): string => {
+    const { from, to } = endsOf(message);
+    return `${from}>${to} ${isStopped(message)}`;
+  };
   const familyOf = (message: MessageStep): string =>
     `${textOf(message)} ${message.role === 'ack' || message.role === 'refusal' ? message.to : message.from} ${message.start}`;
   const trails = [...new Set(messages.map(keyOf))].map((key) => {
@@ -199,7 +219,7 @@ function messageTrails(messages: readonly MessageStep[], hasCards: boolean): Tra
   );
   return trails.flatMap(({ key, steps, labelled }) =>
     steps.slice(0, 1).map((first) => ({
-      ...{ key, from: first.from, to: first.to, lane: 0, isStopped: isStopped(first), steps, request: null },
+      ...{ key, ...endsOf(first), lane: 0, isStopped: isStopped(first), steps, request: null },
       labels: labelled.map((message) => ({
         key: `#label ${message.id}`,
         message,
@@ -210,14 +230,23 @@ function messageTrails(messages: readonly MessageStep[], hasCards: boolean): Tra
   );
 }
 
-/** A reply has an arrow only if one really came. */
+/** The arrows between a client and its own node. A reply has one only if it really came. */
 function clientTrails(
   { key, node, requests }: Elements['clients'][number],
   steps: readonly StoryStep[],
+  messages: readonly Trail[],
 ): Trail[] {
-  const answered = requests.filter(({ fate }) => fate === 'ok' || fate === 'refused');
+  const direct = messages
+    .flatMap((trail) => (trail.from === key ? trail.steps : []))
+    .filter((step) => step.kind === 'message');
+  const local = requests.filter(({ id }) => {
+    const sent = direct.filter(({ cause }) => cause === id);
+    // A client that addresses several replicas at once includes its own node.
+    return sent.length === 0 || sent.some(({ to, start }) => to !== sent[0]?.to && start === sent[0]?.start);
+  });
+  const answered = local.filter(({ fate }) => fate === 'ok' || fate === 'refused');
   const ways = [
-    { from: key, to: node, kind: 'request', requests },
+    { from: key, to: node, kind: 'request', requests: local },
     { from: node, to: key, kind: 'outcome', requests: answered },
   ];
   return ways.flatMap(({ from, to, kind, requests: own }) =>

@@ -60,17 +60,27 @@ export function currentFans(trails: readonly Trail[], { spans }: Schedule, time:
 function decisiveRays({ trails, nodes }: Elements, hasMeter: boolean): Ray[] {
   const focused = new Set<NodeId>(nodes.flatMap(({ ids, isFocused }) => (isFocused ? ids : [])));
   const rankOf = (fan: Fan): number =>
-    2 * weightOf(fan) + Number(fan.some(({ trail }) => focused.has(trail.from) || focused.has(trail.to)));
+    2 * weightOf(fan) +
+    Number(fan.some(({ message }) => focused.has(message.from) || focused.has(message.to)));
   const sideRequests = nodes.flatMap(({ isFocused, requests }) =>
     isFocused || focused.size === 0 ? [] : requests,
   );
   const isAside = (ray: Ray): boolean =>
     !hasValue(ray) &&
-    !focused.has(ray.trail.from) &&
-    (ray.trail.isStopped || !focused.has(ray.trail.to)) &&
+    ray.message.clientEnd !== 'from' &&
+    !focused.has(ray.message.from) &&
+    (ray.trail.isStopped || !focused.has(ray.message.to)) &&
     sideRequests.some(({ id }) => id === ray.message.cause);
+  const senders = nodes.flatMap(({ ids, requests }) => (requests.length > 0 ? ids : []));
+  // A timer has sent an earlier slide's value into the partition again.
+  const isOldNews = (ray: Ray): boolean =>
+    isCutOff(ray) &&
+    hasValue(ray) &&
+    ray.message.cause === null &&
+    senders.length > 0 &&
+    !senders.includes(ray.message.from);
   const fans = fansOf(raysOf(trails))
-    .filter((fan) => !fan.every(isAside))
+    .filter((fan) => !fan.every(isAside) && !fan.every(isOldNews))
     .filter((fan) => !hasMeter || weightOf(fan) > 0)
     .sort((a, b) => rankOf(b) - rankOf(a) || b[0].message.start - a[0].message.start);
   return withinBudget(fans);
@@ -117,10 +127,10 @@ function fanKeyOf(message: MessageStep): string {
   return `${textOf(message)} ${isAnswer ? `to ${message.to}` : message.from}`;
 }
 
-/** Values and refusals explain most, and plain acknowledgements that arrived explain least. */
+/** Values, refusals and a client's own requests explain most, and plain acknowledgements that arrived explain least. */
 function weightOf(fan: Fan): number {
   const [{ message }] = fan;
-  if (hasValue(fan[0]) || message.role === 'refusal') return 3;
+  if (hasValue(fan[0]) || message.role === 'refusal' || fan[0].trail.from !== message.from) return 3;
   if (message.role === 'background') return 1;
   return message.word === 'ok' && fan.every(({ trail }) => !trail.isStopped) ? 0 : 2;
 }

@@ -1,5 +1,5 @@
 import type { Arrow, Band, Bar, NodeState, Timeline } from '../../../../shared/scene/timeline/model.ts';
-import { timeOfDay } from '../../../../shared/scene/words.ts';
+import { duration, timeOfDay } from '../../../../shared/scene/words.ts';
 
 export const timelineWords = {
   time: 'time →',
@@ -8,7 +8,8 @@ export const timelineWords = {
   locked: 'locked',
   now: 'now',
   copy: 'One copy',
-  next: (band: Band): string => (band.isPlanned ? `next: ${band.label}` : band.label),
+  next: ({ isPlanned, label, from, until }: Band): string =>
+    isPlanned ? `next: ${label}${until === null ? '' : ` for ${duration(until - from)}`}` : label,
   ends: {
     partition: 'healed',
     slow: 'link restored',
@@ -18,7 +19,9 @@ export const timelineWords = {
   } satisfies Record<Band['kind'], string>,
 };
 
-export function timeLabel({ hasTimestamps }: Timeline, at: number): string {
+/** What is still to come is counted from now. */
+export function timeLabel({ hasTimestamps, now }: Timeline, at: number): string {
+  if (at > now) return `+${duration(at - now)}`;
   return hasTimestamps ? timeOfDay(at) : `${Math.floor(at / 100) / 10} s`;
 }
 

@@ -69,7 +69,7 @@ export const t = defineMessages({
   after: 'after {seconds} s',
   moreRequests: 'and {count, plural, one {# earlier request} other {# earlier requests}}',
   why: 'Why',
-  given: 'Remember:',
+  given: 'Given:',
   noGrade: 'The run did not decide this question.',
   clustersDiffer: 'The outcome differed between clusters.',
   goalReachedIn: 'Reached in {count, plural, one {# cluster} other {# clusters}}.',

@@ -1,7 +1,8 @@
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import type { Elements, Trail } from '../elements.ts';
 import { lengthOf } from '../motion/frame.ts';
-import { bordersOf, type Border } from './borders.ts';
+import { bordersOf, coversCut, cutsOf, isOnSideOf, type Border } from './borders.ts';
+import { anchorOf, arrowCost, gapCost, placesAround } from './clients.ts';
 import {
   between,
   centreOf,
@@ -19,6 +20,7 @@ import {
   type Box,
   type Path,
   type Point,
+  type Segment,
   type Size,
 } from './geometry.ts';
 import { positionsOf, REGION_GAP, scaledPositions, type Positions } from './positions.ts';
@@ -34,6 +36,8 @@ const ARROW_MIN = { request: 0.9, message: 1.6 };
 const OVERLAP_MIN = 0.25;
 /** The diameter of the mark where a message has stopped. */
 const STOP_MARK = 1.3;
+/** More than covering a card costs: a client beyond a partition would make the picture false. */
+const WRONG_SIDE_COST = 1000;
 const NO_SIZE: Size = { width: 0, height: 0 };
 
 /** Where everything on the stage is, in em of its text, which is `scale` times the size of the surrounding text. */
@@ -81,6 +85,8 @@ class Arrangement {
   readonly #positions: Positions;
   /** The stage without the summary below it. */
   readonly #bounds: Box;
+  /** The partitions of the whole story. */
+  readonly #cuts: readonly Segment[];
   readonly #boxes = new Map<string, Box>();
   readonly #routes = new Map<string, { path: Path; stop: number }>();
   /** Boxes that nothing may cover. */
@@ -102,6 +108,7 @@ class Arrangement {
     const footer = (sizes.get('#summary')?.height ?? 0) / growth;
     this.#bounds = { ...positions.bounds, y: (size.height - footer) / 2, height: size.height - footer };
     const borders = elements.networks.map((network) => bordersOf(network, positions));
+    this.#cuts = cutsOf(borders.flat());
     const grounds = positions.tiles.map((tile) => this.#groundOf(tile, REGION_GAP / growth));
     this.layout = {
       ...positions,
@@ -149,6 +156,7 @@ class Arrangement {
     const boxes = [...this.#boxes.values()];
     return (
       !this.isCrowded &&
+      cards.every(({ key }) => !this.#coversCut(key)) &&
       labels.every((key) => this.#boxes.has(key) || !this.#sizes.has(key)) &&
       cards.every(({ key, node }) => fits(this.#sizes.get(key) ?? NO_SIZE, this.#groundAt(node))) &&
       boxes.every(
@@ -165,6 +173,12 @@ class Arrangement {
           ),
       )
     );
+  }
+
+  #coversCut(key: string): boolean {
+    const box = this.#boxes.get(key);
+    const lines = (this.layout.borders.at(-1) ?? []).filter(({ bridge }) => bridge === null);
+    return box !== undefined && coversCut(grown(box, -0.3), cutsOf(lines));
   }
 
   #isLegible(trail: Trail, cards: readonly string[]): boolean {
@@ -205,7 +219,7 @@ class Arrangement {
 
   #fixedLines(borders: readonly Border[]): (Point & { cost: number })[] {
     const onBorders = borders
-      .flatMap(({ segments }) => segments)
+      .flatMap(({ segments, bridge }) => (bridge === null ? segments : [...segments, bridge]))
       .flatMap(([from, to]) => {
         const count = Math.ceil(distance(from, to));
         return Array.from({ length: count }, (_, i) => ({ ...between(from, to, i / count), cost: 1.5 }));
@@ -230,33 +244,25 @@ class Arrangement {
   }
 
   #placeClient(key: string, node: NodeId): void {
-    const [card, size = NO_SIZE] = [this.#boxes.get(node), this.#sizes.get(key)];
+    const sent = this.#elements.trails.filter(({ from }) => from === key);
+    const { anchor, gap } = anchorOf(node, sent, this.#elements.networks.at(-1)?.sides ?? []);
+    const [card, size = NO_SIZE] = [this.#boxes.get(anchor), this.#sizes.get(key)];
     if (card === undefined) return;
-    const ground = grown(this.#groundAt(node), -0.2);
+    const targets = sent.flatMap(({ to }) => this.#boxes.get(to) ?? []);
     const outward = heading(this.#bounds, card).ahead;
-    const isLinked = this.#elements.trails.some(({ from }) => from === key);
-    const wanted = isLinked ? 2 : 0.3;
-    const gapOf = (box: Box): number => {
-      const { ahead } = heading(card, box);
-      return distance(card, box) - reach(card, card, ahead) - reach(box, box, ahead);
-    };
-    const options = [wanted, wanted * 0.72, wanted + 2].flatMap((gap) =>
-      Array.from({ length: 24 }, (_, i) => {
-        const ahead = { x: Math.cos((i * Math.PI) / 12), y: Math.sin((i * Math.PI) / 12) };
-        const away = reach(card, card, ahead) + gap + reach({ ...card, ...size }, card, ahead);
-        return fitInto(ground, moved(card, ahead, away), size);
-      }),
+    const box = this.#choose(
+      key,
+      placesAround(card, size, gap, grown(this.#groundAt(anchor), -0.2)),
+      (option) =>
+        (isOnSideOf(card, option, this.#cuts) ? 0 : WRONG_SIDE_COST) +
+        gapCost(card, option, gap) +
+        [card, ...targets.filter((target) => target !== card)].reduce(
+          (sum, target) => sum + arrowCost(target, option, this.#solids),
+          0,
+        ) -
+        heading(card, option).ahead.x * outward.x,
     );
-    const box = this.#choose(key, options, (option) => {
-      const gap = gapOf(option);
-      const { ahead } = heading(card, option);
-      const isBehind = this.#solids.some(
-        (other) => other !== card && contains(other, moved(card, ahead, reach(card, card, ahead) + gap / 2)),
-      );
-      const tooNear = Math.max(0, wanted * 0.7 - gap);
-      const slant = Math.abs(ahead.x * ahead.y);
-      return 25 * tooNear + 0.7 * Math.abs(gap - wanted) + slant + 8 * Number(isBehind) - ahead.x * outward.x;
-    });
+    if (!isOnSideOf(card, box, this.#cuts)) this.isCrowded = true;
     // The arrows to its node are no less important than a message's.
     for (const share of [0.4, 0.5, 0.6]) this.#lines.push({ ...between(card, box, share), cost: 3 });
   }
@@ -264,8 +270,7 @@ class Arrangement {
   #route(trail: Trail): void {
     const [from, to] = [this.#boxes.get(trail.from), this.#boxes.get(trail.to)];
     if (from === undefined || to === undefined) return;
-    const { nodes } = this.#positions;
-    const isClient = !nodes.has(trail.from) || !nodes.has(trail.to);
+    const isClient = trail.request !== null;
     const obstacles = isClient ? [] : this.#solids;
     const path = routeBetween(
       from,
@@ -297,9 +302,18 @@ class Arrangement {
     if (border === undefined) return;
     const size = this.#sizes.get(key) ?? NO_SIZE;
     const longest = [...border.segments].sort((a, b) => distance(...b) - distance(...a)).slice(0, 3);
-    const options = longest.flatMap(([from, to]) =>
-      Array.from({ length: 11 }, (_, i) => fitInto(this.#bounds, between(from, to, i / 10), size)),
-    );
+    const options = longest.flatMap(([from, to]) => {
+      // The mark on a bridge is so short that a label would hide it.
+      const beyond = (end: Point, other: Point): Point => {
+        const { ahead } = heading(other, end);
+        return moved(end, ahead, reach({ ...end, ...size }, end, ahead));
+      };
+      const places =
+        border.bridge === null
+          ? Array.from({ length: 11 }, (_, i) => between(from, to, i / 10))
+          : [beyond(from, to), beyond(to, from), between(from, to, 0.5)];
+      return places.map((place) => fitInto(this.#bounds, place, size));
+    });
     this.#choose(key, options, (_, i) => 0.05 * (border.link.isSlow ? 4 * Math.abs(i - 5) : i), false);
   }
 
@@ -355,7 +369,7 @@ class Arrangement {
         if (isRepeat && (!isLastChance || this.#elements.focus !== undefined)) continue;
         const size = this.#sizes.get(label.key) ?? NO_SIZE;
         const { right } = heading(pointAt(route.path, 0), pointAt(route.path, 1));
-        const aside = reach({ x: 0, y: 0, ...size }, { x: 0, y: 0 }, right) - 0.15;
+        const aside = reach({ x: 0, y: 0, ...size }, { x: 0, y: 0 }, right) + 0.1;
         const wanted = (trail.labels.indexOf(label) + 1) / (trail.labels.length + 1);
         const spots = [0, 1, -1].flatMap((side) =>
           [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].map((share) => ({ side, share })),
@@ -370,7 +384,7 @@ class Arrangement {
         const box = cheapest(options, (option, i) => {
           const { side = 0, share = 0 } = spots[i] ?? {};
           return (
-            12 * this.#covered(option) +
+            12 * this.#covered(grown(option, 0.1)) +
             this.#hidden(option) +
             (side === 0 ? 0 : 1.2 - 0.3 * side) +
             2 * Math.abs(share - wanted)

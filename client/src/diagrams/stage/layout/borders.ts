@@ -6,7 +6,9 @@ import {
   cheapest,
   crossing,
   distance,
+  grown,
   heading,
+  meets,
   moved,
   type Box,
   type Point,
@@ -15,6 +17,8 @@ import {
 import type { Positions } from './positions.ts';
 
 const EPSILON = 0.01;
+/** How far a partition's zigzag swings out, with its stroke. */
+const ZIGZAG_REACH = 0.45;
 
 /** Where a link between two sides is drawn: the line that every straight way from one to the other crosses. */
 export type Border = {
@@ -22,7 +26,7 @@ export type Border = {
   /** The nodes of the link's two sides. */
   readonly sides: readonly [from: readonly NodeId[], to: readonly NodeId[]];
   readonly segments: readonly Segment[];
-  /** For sides that do not touch: a line between them, which the segment crosses. */
+  /** For a single link, or sides that do not touch: a line between them, which the segment crosses. */
   readonly bridge: Segment | null;
 };
 
@@ -56,7 +60,10 @@ export function bordersOf({ sides, links }: Network, positions: Positions): Bord
   const borders = labelled.map((link) => ({
     link,
     sides: [sides[link.from] ?? [], sides[link.to] ?? []] as const,
-    segments: joined(edges.get(`${link.from} ${link.to}`) ?? []),
+    segments:
+      link.isSingle === true && positions.detail === 'card'
+        ? []
+        : joined(edges.get(`${link.from} ${link.to}`) ?? []),
     bridge: null,
   }));
   return borders.flatMap((border): Border[] => {
@@ -77,6 +84,20 @@ export function bordersOf({ sides, links }: Network, positions: Positions): Bord
     const [middle, { right }] = [between(...bridge, 0.5), heading(...bridge)];
     return [{ ...border, segments: [[moved(middle, right, -1.2), moved(middle, right, 1.2)]], bridge }];
   });
+}
+
+/** The lines of the partitions among some borders. */
+export function cutsOf(borders: readonly Border[]): Segment[] {
+  return borders.filter(({ link }) => link.cut !== 'none').flatMap(({ segments }) => segments);
+}
+
+export function coversCut(box: Box, cuts: readonly Segment[]): boolean {
+  return cuts.some((cut) => meets(grown(box, ZIGZAG_REACH), cut));
+}
+
+/** Neither a client's box nor its arrow to a node's card touches a partition. */
+export function isOnSideOf(card: Box, client: Box, cuts: readonly Segment[]): boolean {
+  return !coversCut(client, cuts) && crossing([card, client], cuts) === null;
 }
 
 /** The part of a node's region that is nearer to it than to any other node. */

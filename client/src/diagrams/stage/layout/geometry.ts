@@ -40,6 +40,21 @@ export function contains(box: Box, { x, y }: Point): boolean {
   return Math.abs(x - box.x) <= box.width / 2 && Math.abs(y - box.y) <= box.height / 2;
 }
 
+/** Some part of the segment lies in the box. */
+export function meets(box: Box, [from, to]: Segment): boolean {
+  const middle = between(from, to, 0.5);
+  const [offset, half] = [
+    { x: middle.x - box.x, y: middle.y - box.y },
+    { x: Math.abs(to.x - middle.x), y: Math.abs(to.y - middle.y) },
+  ];
+  const across = Math.abs(offset.x * (to.y - middle.y) - offset.y * (to.x - middle.x));
+  return (
+    Math.abs(offset.x) <= box.width / 2 + half.x &&
+    Math.abs(offset.y) <= box.height / 2 + half.y &&
+    across <= (box.width * half.y + box.height * half.x) / 2
+  );
+}
+
 /** The area that two boxes share. */
 export function overlap(a: Box, b: Box): number {
   const width = Math.min(a.width, b.width, (a.width + b.width) / 2 - Math.abs(a.x - b.x));

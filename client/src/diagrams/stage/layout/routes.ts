@@ -1,4 +1,4 @@
-import type { Border } from './borders.ts';
+import { cutsOf, type Border } from './borders.ts';
 import {
   between,
   cheapest,
@@ -62,9 +62,6 @@ export function routeBetween(from: Box, to: Box, lane: number, obstacles: readon
 
 /** The share of a path at which a stopped message ends: on the latest of the story's partitions that it meets. */
 export function stopOn(path: Path, bordersOverTime: readonly (readonly Border[])[]): number {
-  const stops = bordersOverTime.map((borders) => {
-    const cuts = borders.filter(({ link }) => link.cut !== 'none').flatMap(({ segments }) => segments);
-    return crossing(path, cuts);
-  });
+  const stops = bordersOverTime.map((borders) => crossing(path, cutsOf(borders)));
   return stops.findLast((stop) => stop !== null) ?? 0.5;
 }

@@ -1,9 +1,10 @@
 import { equal } from '../../../../../shared/base/json.ts';
 import type { Elements } from '../elements.ts';
 import { arrange, type Layout } from './arrange.ts';
+import { cutsOf, isOnSideOf } from './borders.ts';
 import { linkLabelSpots } from './crowd.ts';
 import { fitInto, grown, overlap, type Box, type Size } from './geometry.ts';
-import { routeBetween } from './routes.ts';
+import { routeBetween, stopOn } from './routes.ts';
 
 /** In square em. */
 const OVERLAP_MAX = 0.25;
@@ -35,13 +36,15 @@ export function arrangeSteadily(
   const area = { ...best.bounds, y: best.floor / 2, height: best.floor };
   const labels = new Set(elements.trails.flatMap((trail) => trail.labels.map(({ key }) => key)));
   const essential = new Set([...elements.clients, ...elements.sides].map(({ key }) => key));
+  const cuts = cutsOf(best.borders.flat());
   const place = (keys: readonly string[]): string[] => {
     for (const key of keys) {
       const [before, needed] = [previous.boxes.get(key), sizes.get(key)];
       if (before === undefined || needed === undefined) continue;
       const box = fitInto(area, before, needed);
       const card = boxes.get(elements.clients.find((client) => client.key === key)?.node ?? '');
-      if (card === undefined || overlap(grown(box, ARROW_MIN), card) === 0) putIfClear(key, box);
+      if (card === undefined || (overlap(grown(box, ARROW_MIN), card) === 0 && isOnSideOf(card, box, cuts)))
+        putIfClear(key, box);
     }
     return keys.filter((key) => {
       const box = best.boxes.get(key);
@@ -62,8 +65,12 @@ export function arrangeSteadily(
   const routes = new Map(best.routes);
   for (const { key, from, to, lane, request } of elements.trails) {
     const [start, end] = [boxes.get(from), boxes.get(to)];
-    if (request === null || start === undefined || end === undefined) continue;
-    routes.set(key, { path: routeBetween(start, end, lane * 0.4, [], grown(area, 1)), stop: 0.5 });
+    if ((best.nodes.has(from) && best.nodes.has(to)) || start === undefined || end === undefined) continue;
+    const path =
+      request === null
+        ? routeBetween(start, end, lane, [...boxes.values()], area)
+        : routeBetween(start, end, lane * 0.4, [], grown(area, 1));
+    routes.set(key, { path, stop: stopOn(path, best.borders) });
   }
   return { ...layout, boxes, routes };
 }

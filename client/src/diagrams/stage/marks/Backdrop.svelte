@@ -3,7 +3,18 @@
   import type { Elements } from '../elements.ts';
   import type { Layout } from '../layout/arrange.ts';
   import { zigzag, type Border } from '../layout/borders.ts';
-  import { grown, outlineOf, svgPoints } from '../layout/geometry.ts';
+  import {
+    contains,
+    grown,
+    heading,
+    meets,
+    moved,
+    outlineOf,
+    reach,
+    svgPoints,
+    type Point,
+    type Segment,
+  } from '../layout/geometry.ts';
 
   /** What lies under the nodes: regions, read and write sets, and partitions. `network` is an index into the elements'. */
   type Props = {
@@ -24,6 +35,19 @@
     const last = layout.borders.findLastIndex((_, index) => index < network && cutsIn(index).length > 0);
     return cutsIn(last).flatMap(({ segments }) => segments);
   });
+
+  /** The part of a bridge between its two cards. Nothing if it passes under a third, whose link it would seem to be. */
+  function betweenCards([from, to]: Segment): Point[] {
+    if (layout.detail !== 'card') return [from, to];
+    const cards = [...layout.nodes.keys()]
+      .flatMap((node) => layout.boxes.get(node) ?? [])
+      .filter((card) => meets(card, [from, to]));
+    const edge = (end: Point, other: Point): Point => {
+      const [card, { ahead }] = [cards.find((box) => contains(box, end)), heading(end, other)];
+      return card === undefined ? end : moved(end, ahead, reach(card, end, ahead));
+    };
+    return cards.length > 2 ? [] : [edge(from, to), edge(to, from)];
+  }
 </script>
 
 <svg
@@ -47,7 +71,10 @@
     <polygon class={kind} points={svgPoints(outlineOf(boxes.map((box) => grown(box, SET_MARGINS[kind]))))} />
   {/each}
   {#each layout.borders[network] ?? [] as { link, segments, bridge }, i (i)}
-    {#if bridge !== null}<polyline class="bridge" points={svgPoints(bridge)} />{/if}
+    {#if bridge !== null}<polyline
+        class={['bridge', { broken: link.cut !== 'none' }]}
+        points={svgPoints(betweenCards(bridge))}
+      />{/if}
     {#each segments as segment, j (j)}
       {#if link.cut !== 'none'}
         <polyline
@@ -108,5 +135,10 @@
   .bridge {
     stroke: var(--line-strong);
     stroke-width: 0.06;
+  }
+  .broken {
+    stroke: var(--fail);
+    stroke-dasharray: 0.1 0.3;
+    stroke-width: 0.1;
   }
 </style>

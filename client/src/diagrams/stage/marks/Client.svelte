@@ -90,7 +90,7 @@
   }
   .client {
     gap: 0.25em;
-    max-width: 10.2em;
+    max-width: 11em;
     padding: 0.15em 0.35em 0.2em;
     border-radius: 0.55em;
     background: var(--ground);

@@ -3,6 +3,7 @@
   import { isAcknowledgement, textOf, type Elements, type Trail } from '../elements.ts';
   import { currentFans } from '../focus.ts';
   import type { Layout } from '../layout/arrange.ts';
+  import { cutsOf } from '../layout/borders.ts';
   import {
     between,
     clamp,
@@ -84,9 +85,7 @@
     return kept;
   });
   const sparks = $derived.by(() => {
-    const cuts = (layout.borders.at(-1) ?? [])
-      .filter(({ link }) => link.cut !== 'none')
-      .flatMap(({ segments }) => segments);
+    const cuts = cutsOf(layout.borders.at(-1) ?? []);
     return playhead.schedule.activity.flatMap(({ id, from, to, fate, start: sentAt }) => {
       const [sender, receiver] = [layout.boxes.get(from), layout.boxes.get(to)];
       if (sender === undefined || receiver === undefined) return [];

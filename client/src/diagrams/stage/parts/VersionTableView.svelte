@@ -48,6 +48,9 @@
   thead th {
     padding-inline: 0.15em;
   }
+  thead .title {
+    white-space: normal;
+  }
   .title {
     padding-right: 0.4em;
     text-align: right;

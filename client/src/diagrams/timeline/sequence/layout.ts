@@ -32,7 +32,7 @@ export type ChartLayout = {
 };
 
 const PAD = 0.3;
-const LEVEL = { gap: 1.9, gapMax: 10, hop: 2, pause: 1.2, axis: 1.9 };
+const LEVEL = { gap: 1.9, gapMax: 14, hop: 2, pause: 1.2, axis: 1.9 };
 const UPRIGHT = { gap: 0, gapMax: Infinity, hop: 2, pause: 0.6, axis: 1 };
 const THIN = 0.45;
 /** The width of a pause's duration on the axis. */

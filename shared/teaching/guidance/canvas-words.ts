@@ -60,7 +60,7 @@ const STATEMENTS: Readonly<Record<Statement['key'], string | ((values: Values) =
   'needs.primary': ({ count }) =>
     `One node is the primary. It must agree${count === 0 ? '' : `, and so must ${counted(count, 'other node', 'other nodes')}`}.`,
   'needs.members': ({ count }) =>
-    `A node says “yours” only if a majority of the ${count} members agree. Phones have no vote.`,
+    `A node says “yours” only if a majority of the ${count} members agree. Phones are not members.`,
   'needs.copies': ({ count, of }) => `Each cell has ${of} copies, and ${count} of them must agree.`,
   'sides.nodes': sides('node'),
   'sides.members': sides('member'),

@@ -18,7 +18,7 @@ export const t = defineMessages({
   'needs.primary':
     'One node is the primary. It must agree{count, plural, =0 {} one {, and so must # other node} other {, and so must # other nodes}}.',
   'needs.members':
-    'A node says “yours” only if a majority of the {count, number} members agree. Phones have no vote.',
+    'A node says “yours” only if a majority of the {count, number} members agree. Phones are not members.',
   'needs.copies': 'Each cell has {of, number} copies, and {count, number} of them must agree.',
   'exception.stand-ins': 'After about a minute, other nodes stand in for missing copies.',
   'exception.failover': 'After a while, a node on the other side can take over.',

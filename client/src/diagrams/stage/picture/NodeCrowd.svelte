@@ -89,7 +89,7 @@
   }
   .flashes {
     stroke: var(--group);
-    stroke-width: calc(1px * var(--dot));
+    stroke-width: calc(0.9px * var(--dot));
     will-change: transform;
   }
   [data-flash='taken'] {

@@ -5,7 +5,8 @@ import type { ReplicaView } from '../sim/protocol.ts';
 import { systemFor } from '../systems/system.ts';
 import { OPENING_BALANCE, OPENING_STOCK } from '../workloads/programs.ts';
 import type { Workload } from '../workloads/workload.ts';
-import { upgradeView, type Run } from './legacy-views.ts';
+import type { Run } from './legacy-versions.ts';
+import { upgradeView } from './legacy-views.ts';
 
 /** One node's copy of a key. No values: nobody has written it there yet. */
 export type Copy = {

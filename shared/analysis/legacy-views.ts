@@ -1,9 +1,7 @@
 import { keysOf, lookUp, type Table } from '../base/table.ts';
-import type { Simulation } from '../engine/api.ts';
 import type { NodeId, Stored } from '../sim/operation.ts';
 import type { DataView, HintView, LeaseView, ReplicaView } from '../sim/protocol.ts';
-
-export type Run = Pick<Simulation, 'header' | 'world' | 'plan'>;
+import { timestampIn, type Run } from './legacy-versions.ts';
 
 /** Engines before this one report hints, locks, leases and timestamps only as text. */
 const FIRST_STRUCTURED = 8;
@@ -66,17 +64,6 @@ export function upgradeView(view: ReplicaView, node: NodeId, run: Run): ReplicaV
       isCommitting: fact(/ is committed, /) !== undefined,
     },
   };
-}
-
-/**
- * The time in a version label, in milliseconds; null for counters and vectors. The results of operations are part of
- * recordings, so they carry only this label in every engine.
- */
-export function timestampIn(version: string, { plan }: Run): number | null {
-  const seconds = /^@(-?[\d.]+) s$/.exec(version)?.[1];
-  if (seconds !== undefined) return Math.round(Number(seconds) * 1000);
-  const milliseconds = (plan.knobs['clock'] === undefined ? /^@(-?\d+)$/ : /^(-?\d+) by /).exec(version)?.[1];
-  return milliseconds === undefined ? null : Number(milliseconds);
 }
 
 function upgradeData(held: DataView, run: Run): DataView {

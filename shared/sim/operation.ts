@@ -161,6 +161,8 @@ export type Result = {
   /** CouchDB's losing leaf revisions. */
   readonly conflicts?: readonly string[];
   readonly version?: string;
+  /** The version's time in milliseconds, where the later timestamp wins. Absent before engine 10. */
+  readonly timestamp?: number;
   readonly revision?: number;
   /** For a conditional write: whether it was applied. If not, `value` is the value that was found. */
   readonly applied?: boolean;

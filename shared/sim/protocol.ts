@@ -204,16 +204,26 @@ export type MembersView = {
   readonly voters: readonly NodeId[];
 };
 
+/** One stored version of a key. */
+export type VersionView = {
+  /** As a client is told it in `Result.version`. It stays the same while the version is replicated and committed. */
+  readonly id: string;
+  /** The node that took the write, if the store keeps that. */
+  readonly author?: NodeId;
+};
+
 /** The data under one key at one replica. More than one value: concurrent siblings. */
 export type DataView = {
   readonly values: readonly (Value | readonly Value[])[];
   /** A short label, such as `rev 5` or `n1:2 n3:1`. */
   readonly version: string;
+  /** One for each of `values`. Absent before engine 10, and where `version` is the ID and no author is known. */
+  readonly versions?: readonly VersionView[];
   /** The writer's clock in milliseconds, where the later timestamp wins. */
   readonly timestamp?: number;
   /** The store's revision at the key's last change, where revisions order the keys. */
   readonly revision?: number;
-  /** The node that took the request, where `version` does not name it. */
+  /** The author, as engines before 10 report it where `version` does not name it. */
   readonly via?: NodeId;
   /** Readers can see it, but it may still be rolled back. */
   readonly isUncommitted?: boolean;

@@ -4,6 +4,7 @@ import type { KeySnapshot, Simulation } from '../../engine/api.ts';
 import { keySnapshots, storageViews } from '../../engine/key-snapshot.ts';
 import { wordFor } from '../../histories/roles.ts';
 import { isWrite, type OperationRecord } from '../../sim/operation.ts';
+import { upgradeSnapshot } from '../legacy-versions.ts';
 import { upgradeView } from '../legacy-views.ts';
 import { isRunning } from '../situation.ts';
 import type { Entry, Write } from './account.ts';
@@ -73,10 +74,11 @@ function computeFates(simulation: Simulation, keys: Cache['keys'], snapshotOf: S
 }
 
 function judgeKeys(simulation: Simulation, keys: Cache['keys'], snapshotOf: SnapshotOf): Fates {
+  const upgrade = (snapshot: KeySnapshot): KeySnapshot => upgradeSnapshot(snapshot, simulation);
   const past = groupBy(simulation.writeSnapshots ?? [], ({ key }) => key);
   const fates = new Map<string, WriteFate>();
   for (const [key, writes] of writesByKey(simulation)) {
-    const cache = keys.get(key) ?? { history: new KeyHistory(), basis: null, entries: [] };
+    const cache = keys.get(key) ?? { history: new KeyHistory(upgrade), basis: null, entries: [] };
     keys.set(key, cache);
     const [earlier, present] = [past.get(key) ?? [], snapshotOf(key)];
     const { copies, mayBeAbsent, isComplete, isPartitioned } = present;

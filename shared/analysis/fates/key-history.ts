@@ -21,6 +21,12 @@ export class KeyHistory {
   #rule: Rule = noRule;
   #account: Account = emptyAccount();
   #applied = 0;
+  readonly #upgrade: (snapshot: KeySnapshot) => KeySnapshot;
+
+  /** `upgrade` adds what an older engine's snapshot lacks. */
+  constructor(upgrade: (snapshot: KeySnapshot) => KeySnapshot) {
+    this.#upgrade = upgrade;
+  }
 
   judge(writes: readonly Write[], past: readonly WriteSnapshot[], present: KeySnapshot): readonly Entry[] {
     const rule = ruleFor(writes);
@@ -34,7 +40,7 @@ export class KeyHistory {
       if ((writes[account.all.length + needed - 1]?.position ?? Infinity) >= snapshot.position && needed > 0)
         return;
       addWrites(account, writes, snapshot.position);
-      applySnapshot(account, snapshot, rule);
+      applySnapshot(account, this.#upgrade(snapshot), rule);
     };
     const firstPending = writes.find(({ operation }) => operation.returned === null)?.position ?? Infinity;
     for (let next = past[this.#applied]; next && next.position <= firstPending; next = past[++this.#applied])
@@ -42,7 +48,7 @@ export class KeyHistory {
     const draft = copyOf(this.#account);
     for (const snapshot of past.slice(this.#applied)) applyPast(draft, snapshot);
     addWrites(draft, writes, Infinity);
-    applySnapshot(draft, present, rule);
+    applySnapshot(draft, this.#upgrade(present), rule);
     return draft.all;
   }
 }

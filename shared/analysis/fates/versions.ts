@@ -1,8 +1,7 @@
 import { equal } from '../../base/json.ts';
 import type { KeySnapshot } from '../../engine/api.ts';
 import type { Stored } from '../../sim/operation.ts';
-import type { DataView } from '../../sim/protocol.ts';
-import { versionFacts, type VersionFacts } from '../legacy-version-labels.ts';
+import type { DataView, VersionView } from '../../sim/protocol.ts';
 import { isSameSide, precedes, setFate, type Account, type Entry } from './account.ts';
 
 /** A stored version, traced to the request that wrote it. */
@@ -16,7 +15,7 @@ export type Version = {
 };
 
 /**
- * Traces each version in a snapshot. Many requests write the same value, so the store's own version labels decide:
+ * Traces each version in a snapshot. Many requests write the same value, so the store's own versions decide:
  * the one that it gave the client, the node that it names, and when it first appeared.
  */
 export function versionsIn(account: Account, { copies }: KeySnapshot): Version[] {
@@ -26,7 +25,7 @@ export function versionsIn(account: Account, { copies }: KeySnapshot): Version[]
       const writers = account.entries.filter(
         (entry) => equal(valueWritten(entry), value) && !siblingAuthors.includes(entry),
       );
-      const candidates = narrowDown(account, writers, copy, versionFacts(copy, i));
+      const candidates = narrowDown(account, writers, copy, copy.versions?.[i] ?? { id: copy.version });
       const author = likeliest(account, candidates);
       if (author !== undefined) siblingAuthors.push(author);
       return { copy, value, author, candidates };
@@ -67,26 +66,26 @@ function narrowDown(
   account: Account,
   writers: readonly Entry[],
   copy: DataView,
-  facts: VersionFacts,
+  { id, author }: VersionView,
 ): readonly Entry[] {
-  const issued = writers.filter((entry) => wasIssued(entry, copy, facts) === true);
+  const issued = writers.filter((entry) => wasIssued(entry, copy, id) === true);
   // A write that loses to a later timestamp is told the winner's label. Counters can start again after a delete.
   if (issued.length > 0) return copy.timestamp === undefined ? issued.slice(-1) : issued.slice(0, 1);
-  const sentBefore = firstSeen(account, copy, facts.stamp);
+  const sentBefore = firstSeen(account, copy, id);
   const clues: readonly ((entry: Entry) => boolean)[] = [
     (entry) =>
       entry.index < sentBefore || (copy.isUncommitted !== undefined && isRepeat(account, entry, sentBefore)),
-    (entry) => wasIssued(entry, copy, facts) === null,
-    ({ operation }) => operation.node === facts.writer,
+    (entry) => wasIssued(entry, copy, id) === null,
+    ({ operation }) => operation.node === author,
     ({ fate }) => fate !== 'lost',
   ];
   return clues.reduce((left, fits) => (left.some(fits) ? left.filter(fits) : left), writers);
 }
 
 /** Whether the reply to a write named this version; null if it named none. */
-function wasIssued({ operation: { result } }: Entry, copy: DataView, facts: VersionFacts): boolean | null {
+function wasIssued({ operation: { result } }: Entry, copy: DataView, id: string): boolean | null {
   if (copy.revision !== undefined && result?.revision !== undefined) return copy.revision === result.revision;
-  return result?.version === undefined ? null : facts.matchesReply(result.version);
+  return result?.version === undefined || id === '' ? null : result.version === id;
 }
 
 /** Whether its side has written no other value since an index. MongoDB gives such a write no new version. */
@@ -99,11 +98,11 @@ function isRepeat({ all }: Account, entry: Entry, since: number): boolean {
   return !all.slice(since, entry.index).some(isChange);
 }
 
-/** Infinite in stores whose labels do not change with every write. */
-function firstSeen(account: Account, copy: DataView, stamp: string): number {
+/** Infinite in stores whose versions do not change with every write. */
+function firstSeen(account: Account, copy: DataView, id: string): number {
   if ((copy.revision ?? copy.timestamp ?? copy.isUncommitted) === undefined) return Infinity;
-  const sent = account.firstSeen.get(stamp) ?? account.all.length;
-  account.firstSeen.set(stamp, sent);
+  const sent = account.firstSeen.get(id) ?? account.all.length;
+  account.firstSeen.set(id, sent);
   return sent;
 }
 

@@ -1,4 +1,4 @@
-import { timestampIn } from '../../analysis/legacy-views.ts';
+import { timestampOf } from '../../analysis/legacy-versions.ts';
 import { lookUp } from '../../base/table.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import { isOverwritten, tookPlace, valuesHeld } from '../anomalies.ts';
@@ -60,7 +60,7 @@ function timestampAt(subject: Subject, node: NodeId, key: string): number | null
 function stampOf(subject: Subject, operation: OperationRecord): number | null {
   const { key, node, invoked, result } = operation;
   if (!tookPlace(operation)) return null;
-  if (result?.version !== undefined) return timestampIn(result.version, subject.simulation);
+  if (result?.version !== undefined) return timestampOf(result, subject.simulation);
   // Some systems stamp values without telling the client.
   const isStamped = [...subject.views.keys()].some((holder) => timestampAt(subject, holder, key) !== null);
   return isStamped ? subject.clock(node, invoked) : null;

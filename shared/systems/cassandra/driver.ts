@@ -204,11 +204,11 @@ function conditionOf(operation: Operation): Condition | null {
 function outcomeOf(operation: Operation, reply: Reply): Outcome {
   switch (reply.kind) {
     case 'row': {
-      const version = reply.timestamp === 0 ? {} : { version: describeTime(reply.timestamp) };
+      const version = reply.timestamp === 0 ? {} : versionAt(reply.timestamp);
       return ok({ value: reply.value, ...version });
     }
     case 'written':
-      return ok({ version: describeTime(reply.timestamp) });
+      return ok(versionAt(reply.timestamp));
     case 'conditional':
       return ok(reply.applied ? { applied: true } : { applied: false, value: reply.value });
     case 'repaired':
@@ -219,6 +219,10 @@ function outcomeOf(operation: Operation, reply: Reply): Outcome {
     default:
       return { class: classOf(reply), error: errorOf(reply) };
   }
+}
+
+function versionAt(micros: number): Result {
+  return { version: describeTime(micros), timestamp: Math.round(micros / 1000) };
 }
 
 function ok(result: Result): Outcome {

@@ -18,7 +18,11 @@ export function view(state: CouchState): ReplicaView {
     else {
       const live = [winner, ...conflictsOf(revisions)];
       const version = live.map((leaf) => shorten(revisionOf(leaf))).join(' | ');
-      data[key] = { values: live.map(({ value }) => value), version };
+      data[key] = {
+        values: live.map(({ value }) => value),
+        version,
+        versions: live.map((leaf) => ({ id: revisionOf(leaf) })),
+      };
     }
   }
   const facts: [string, string][] = [['update sequence', String(state.durable.sequence)]];

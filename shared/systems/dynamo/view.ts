@@ -12,7 +12,8 @@ export function view(state: QuorumState): ReplicaView {
   for (const key of keysOf(data)) {
     const versions = resolve(state.knobs, lookUp(data, key) ?? []);
     const values = liveValues(versions);
-    if (values.length > 0) shown[key] = { values, version: describeVersions(versions) };
+    if (values.length > 0)
+      shown[key] = { values, version: describeVersions(versions), ...siblingsIn(versions) };
   }
   const facts: [string, string][] = [];
   const kept: HintView[] = [];
@@ -31,6 +32,13 @@ export function view(state: QuorumState): ReplicaView {
   const version = Math.max(0, ...times);
   const role = isMember(state) ? 'replica' : 'spare';
   return { role, ...plain, members: { version, voters: ringOf(state) } };
+}
+
+function siblingsIn(versions: Copies): Pick<DataView, 'versions'> {
+  if (versions.length === 1) return {};
+  return {
+    versions: versions.filter(({ deleted }) => !deleted).map((one) => ({ id: describeVersions([one]) })),
+  };
 }
 
 function liveValues(versions: Copies): DataView['values'] {

@@ -9,11 +9,12 @@ import { describeProposal } from './words.ts';
 import type { Entry, RaftMessage } from './messages.ts';
 
 export function viewOfKey({ value, modified, via }: Pick<KeyValue, 'value' | 'modified' | 'via'>): DataView {
+  const version = `rev ${modified}`;
   return {
     values: [value],
-    version: `rev ${modified}`,
+    version,
     revision: modified,
-    ...(via === undefined ? {} : { via }),
+    ...(via === undefined ? {} : { versions: [{ id: version, author: via }] }),
   };
 }
 

@@ -15,7 +15,8 @@ export function view(ensemble: Ensemble, state: HBaseState): ReplicaView {
     for (const key of keysOf(region.visible)) {
       const cell = region.visible[key];
       if (cell === undefined || cell.value === null) continue;
-      data[key] = { values: [cell.value], version: `region ${name}, change ${cell.sequence}` };
+      const id = `change ${cell.sequence}`;
+      data[key] = { values: [cell.value], version: `region ${name}, ${id}`, versions: [{ id }] };
     }
   }
   const member = state.ensemble === null ? null : ensemble.view(state.ensemble);

@@ -19,7 +19,8 @@ export function view(state: MemberState): ReplicaView {
     if (found === undefined) continue;
     const isUncommitted = found.at.index > state.commit;
     const majority = isUncommitted ? ', on no majority yet' : '';
-    data[key] = { values: [found.value], version: `${describePlace(found.at)}${majority}`, isUncommitted };
+    const id = describePlace(found.at);
+    data[key] = { values: [found.value], version: `${id}${majority}`, versions: [{ id }], isUncommitted };
   }
   const { version, term } = placeOf(state);
   return {

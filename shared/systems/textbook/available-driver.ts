@@ -70,8 +70,8 @@ function step(state: AvailableDriverState, input: DriverInput<AvailableDriverSha
 }
 
 /** A reader gets all siblings, and the single one as `value`, too; a writer the version, and what a change made. */
-function resultOf(operation: Operation, { values, version }: AvailableReply): Result {
-  const text = version === null ? {} : { version };
+function resultOf(operation: Operation, { values, version, ...timestamp }: AvailableReply): Result {
+  const text = version === null ? {} : { version, ...timestamp };
   const edit = editOf(operation);
   if (edit === null) {
     return values.length > 1 ? { values, ...text } : { values, value: values[0] ?? null, ...text };

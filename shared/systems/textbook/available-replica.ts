@@ -3,7 +3,7 @@ import { freeze, type Json } from '../../base/json.ts';
 import { below, draw } from '../../base/random.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId, Stored } from '../../sim/operation.ts';
-import type { Config, DataView, Protocol, ReplicaView, Shape } from '../../sim/protocol.ts';
+import type { Config, DataView, VersionView, Protocol, ReplicaView, Shape } from '../../sim/protocol.ts';
 import { dataViewer } from '../common/data-viewer.ts';
 import type { HubKnobs } from '../common/hubs/layout.ts';
 import {
@@ -34,6 +34,8 @@ export type MeetingRules<Held extends Json> = {
   merge(held: Held, arrived: Held): Held;
   /** The values that a reader gets: one, or siblings. */
   valuesIn(held: Held): readonly Stored[];
+  /** The version of each of those values. */
+  versionsIn(held: Held): readonly VersionView[];
   describe(held: Held): string;
   /** A version as the fields of a row, which is how relays send it. */
   pack(held: Held): readonly Json[];
@@ -88,7 +90,11 @@ export type AvailableRequest =
   | { readonly kind: 'read'; readonly key: string }
   | { readonly kind: 'edit'; readonly key: string; readonly edit: Edit };
 
-export type AvailableReply = { readonly values: readonly Stored[]; readonly version: string | null };
+export type AvailableReply = {
+  readonly values: readonly Stored[];
+  readonly version: string | null;
+  readonly timestamp?: number;
+};
 
 type StepContext<Held extends Json> = StepContextOf<AvailableShape<Held>>;
 
@@ -149,6 +155,10 @@ export function writerName(node: NodeId, incarnation: number): string {
   return incarnation > 1 ? `${node}#${incarnation}` : node;
 }
 
+export function nodeOfWriter(writer: string): NodeId {
+  return writer.split('#')[0] ?? writer;
+}
+
 /** What a node holds under a key after its own client's edit. */
 export function edited<Held extends Json>(
   rules: MeetingRules<Held>,
@@ -166,14 +176,23 @@ export function answerWith<Held extends Json>(
   held: Held | undefined,
 ): AvailableReply {
   if (held === undefined) return { values: [], version: null };
-  return { values: rules.valuesIn(held), version: rules.describe(held) };
+  return { values: rules.valuesIn(held), version: rules.describe(held), ...timestampIn(rules, held) };
 }
 
 /** Null for a tombstone. */
 export function viewOfHeld<Held extends Json>(rules: MeetingRules<Held>, held: Held): DataView | null {
-  const [values, timestamp] = [rules.valuesIn(held), rules.timestampOf?.(held)];
+  const values = rules.valuesIn(held);
   if (values.length === 0) return null;
-  return { values, version: rules.describe(held), ...(timestamp === undefined ? {} : { timestamp }) };
+  return {
+    values,
+    version: rules.describe(held),
+    versions: rules.versionsIn(held),
+    ...timestampIn(rules, held),
+  };
+}
+
+function timestampIn<Held extends Json>(rules: MeetingRules<Held>, held: Held): Pick<DataView, 'timestamp'> {
+  return rules.timestampOf === undefined ? {} : { timestamp: rules.timestampOf(held) };
 }
 
 export function describeEntries<Held extends Json>(

@@ -3,8 +3,10 @@ import { type LwwRegister, mergeLww } from '../../data/crdt/lww-register.ts';
 import { contextOfMv, mergeMv, type MvRegister, writeMv } from '../../data/crdt/mv-register.ts';
 import { describeClock, type VectorClock } from '../../data/vector-clock.ts';
 import type { Stored } from '../../sim/operation.ts';
-import type { MeetingRules } from './available-replica.ts';
+import { nodeOfWriter, type MeetingRules } from './available-replica.ts';
 import { availableStoreWithRelays } from './relays/protocol.ts';
+
+const describeStamp = ({ at, writer }: LwwRegister<Stored>): string => `${at} by ${writer}`;
 
 /**
  * Last write wins: the larger `time.time()` stays. The textbook's `max` leaves ties to the order of arrival; here
@@ -20,7 +22,8 @@ const lastWriteWins: MeetingRules<LwwRegister<Stored>> = {
   },
   merge: mergeLww,
   valuesIn: ({ value }) => (value === null ? [] : [value]),
-  describe: ({ at, writer }) => `${at} by ${writer}`,
+  versionsIn: (held) => [{ id: describeStamp(held), author: nodeOfWriter(held.writer) }],
+  describe: describeStamp,
   pack: ({ value, at, writer }) => [value, at, writer],
   unpack: ([value, at, writer]) => ({ value, at, writer }) as LwwRegister<Stored>,
   timestampOf: ({ at }) => at,
@@ -40,6 +43,8 @@ const vectorClocks: MeetingRules<MvRegister<Stored>> = {
   write: (held, value, writer) => writeMv(held ?? [], value, writer),
   merge: mergeMv,
   valuesIn: (versions) => versions.map(({ value }) => value).filter((value) => value !== null),
+  versionsIn: (versions) =>
+    versions.filter(({ value }) => value !== null).map(({ clock }) => ({ id: describeClock(clock) })),
   describe: (versions) => versions.map(({ clock }) => describeClock(clock)).join(' | '),
   pack: (versions) => versions.map(({ value, clock }) => [value, clock]),
   unpack: (fields) =>

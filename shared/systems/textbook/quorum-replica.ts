@@ -73,7 +73,12 @@ export const quorumStore: Protocol<QuorumStoreShape> = {
     for (const key of keysOf(data)) {
       const held = lookUp(data, key);
       if (held === undefined || held.value === null) continue;
-      shown[key] = { values: [held.value], version: describeVersion(held.version) };
+      const [id, author] = [describeVersion(held.version), held.version.writer];
+      shown[key] = {
+        values: [held.value],
+        version: id,
+        ...(author === '' ? {} : { versions: [{ id, author }] }),
+      };
     }
     return { role: 'replica', term: null, leader: null, data: shown, facts: [] };
   },

@@ -14,9 +14,11 @@ export function view(state: VoldemortState): ReplicaView {
   const data: Table<DataView> = {};
   for (const key of keysOf(durable.data)) {
     const versions = lookUp(durable.data, key) ?? [];
+    const ids = versions.map(({ clock }) => describeClock(clock));
     data[key] = {
       values: versions.map(({ value }) => value),
-      version: versions.map(({ clock }) => describeClock(clock)).join(' | '),
+      version: ids.join(' | '),
+      versions: ids.map((id) => ({ id })),
     };
   }
   const facts = keysOf(durable.slops).map((owner): [string, string] => [

@@ -15,7 +15,8 @@ export function view(state: ZabState): ReplicaView {
     const znode = tree.znodes[path];
     if (znode === undefined) continue;
     const owner = znode.owner === null ? '' : `, ephemeral of ${znode.owner}`;
-    data[path] = { values: [znode.value], version: `version ${znode.version}${owner}` };
+    const id = `version ${znode.version}`;
+    data[path] = { values: [znode.value], version: `${id}${owner}`, versions: [{ id }] };
   }
   return {
     role: roleOf(state),

@@ -88,10 +88,12 @@ function afterwards(record: OperationRecord, node: Node): string {
 /** Who has a lock for which people stand in line, each with an entry below it: the one with the lowest number. */
 function firstInLine(lock: string, { view: { data } }: Node): string | undefined {
   const line = keysOf(data).flatMap((name) => {
-    const place = /-lock-(\d+)$/.exec(name)?.[1] ?? /\d+/.exec(data[name]?.version ?? '')?.[0];
+    // ZooKeeper numbers the entries in their names, and etcd by revision.
+    const place = /-lock-(\d+)$/.exec(name)?.[1] ?? data[name]?.revision;
     // The value is a client's name, and begins with that of its node.
     const node = String(data[name]?.values[0]).split('-')[0];
-    return name.startsWith(`${lock}/`) && node !== undefined ? [{ place: Number(place), node }] : [];
+    const isInLine = name.startsWith(`${lock}/`) && node !== undefined && place !== undefined;
+    return isInLine ? [{ place: Number(place), node }] : [];
   });
   return line.sort((a, b) => a.place - b.place)[0]?.node;
 }

@@ -111,7 +111,8 @@ function view({ disk }: BoxOfficeState): ReplicaView {
     const version = lookUp(disk.data, key);
     if (version === undefined || version.entry === null) continue;
     const how = version.order === null ? 'written' : 'sold';
-    data[key] = { values: [ownerOf(version)], version: `${how} by ${version.by}` };
+    const id = `${how} by ${version.by}`;
+    data[key] = { values: [ownerOf(version)], version: id, versions: [{ id, author: version.by }] };
   }
   const held = keysOf(disk.holds);
   const facts = held.length === 0 ? [] : [['seats on hold', held.join(', ')] as const];

@@ -36,6 +36,7 @@ try {
 
 async function filmRound(): Promise<Frame[]> {
   const teacher = await session.open('/', LAPTOP);
+  await session.press(teacher, 'Other rounds and systems');
   await session.press(teacher, 'Split brain');
   await clock.during('the console', teacher.waitForURL(/console/));
   const code = new URL(teacher.url()).pathname.split('/').at(-1) ?? '';

@@ -1,4 +1,6 @@
 import { test } from 'vitest';
+import { UNITS } from '../../shared/lessons/courses.ts';
+import { english } from '../../shared/lessons/english/index.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectTranslatable } from '../support/pseudo-language.ts';
@@ -6,8 +8,14 @@ import { LiveClass } from './live-class.ts';
 import { playThreeRounds } from './three-rounds.ts';
 
 const stage = new SteppedStage();
-/** What students typed, and the engine's titles of the three systems. */
-const NAMES = ['Student', 'etcd (Raft)', 'Textbook: last write wins', 'Textbook: vector clocks'];
+/** What students typed, and the titles of the next lesson and the three systems. */
+const NAMES = [
+  'Student',
+  english[UNITS.core[0]].title,
+  'etcd (Raft)',
+  'Textbook: last write wins',
+  'Textbook: vector clocks',
+];
 
 test('a new teacher leads a class from the start page to the theorem, and a student learns the fate of each stroke', async () => {
   const live = await LiveClass.open(stage, {

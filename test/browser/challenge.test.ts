@@ -234,7 +234,7 @@ throw [plain, mapped, spread, () => new Tree(), () => [...walk()], () => chain.n
     const page = await stage.browser.newPage(LAPTOP);
     onTestFinished(() => page.close());
     await page.goto(host.url);
-    await page.getByRole('link', { name: 'Write the node' }).first().click();
+    await page.getByRole('link', { name: 'Coding challenges' }).first().click();
     await page.getByRole('link', { name: 'Consistent and available' }).click();
     await page.getByRole('heading', { name: 'Consistent and available' }).waitFor();
     expect(

@@ -115,7 +115,10 @@ export class LiveClass {
       opened.page(isPseudoLanguage ? inPseudoLanguage(address) : address, context);
     this.console = await open('/', LAPTOP);
     this.teacher = await Teacher.at(this.console);
-    await this.press('Losing the quorum');
+    // The start page is in English only.
+    const start = this.console.getByRole('button', { name: 'Start the live class' });
+    await start.waitFor();
+    await this.teacher.press(start);
     await this.shows(this.console, 'Students join at');
     const code = /console\/([^#/?]+)/.exec(this.console.url())[1];
     // The first to join is in A, the minority.

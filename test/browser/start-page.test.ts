@@ -1,11 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { bothSaidYes as words } from '../../shared/lessons/english/05-both-said-yes.ts';
-import { t } from '../../client/src/features/cluster-setup/messages.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { hostExportedSite } from '../support/static-host.ts';
-import { READY_SETUPS } from '../../shared/classroom/ready-setups.ts';
 
 const stage = new SteppedStage();
 
@@ -40,14 +38,21 @@ test('a visitor on a small phone sees a split brain, finds a lesson and previews
   expect(opened.errors).toEqual([]);
 });
 
-test('a laptop’s first screen has every way in, and explains each live set-up', async () => {
+test('a laptop’s first screen has one main action, the course and every other way in', async () => {
   const page = await stage.browser.newPage({ viewport: { width: 1366, height: 768 } });
   onTestFinished(() => page.close());
   await page.goto(`http://127.0.0.1:${stage.server.port}/`);
   await page.getByRole('button', { name: 'Heal the partition' }).waitFor();
-  for (const { id } of READY_SETUPS) await page.getByText(t(`ready.${id}.text`)).waitFor();
-  const box = page.locator('.ways').boundingBox();
-  await expectNow(box.then(({ y, height }) => y + height)).toBeLessThanOrEqual(768);
+  await page.getByRole('button', { name: 'The live class: Teach' }).waitFor();
+  await expect.poll(() => page.locator('.button.primary').allInnerTexts()).toEqual(['Start the live class']);
+  for (const name of ['Recordings', 'Room code', 'Revision page', 'Choosing CP or AP', 'Set homework']) {
+    const box = page.getByText(name).first().boundingBox();
+    await expectNow(box.then(({ y, height }) => y + height)).toBeLessThanOrEqual(768);
+  }
+  await page.getByRole('button', { name: 'Set homework' }).click();
+  await expect
+    .poll(() => page.getByRole('textbox', { name: 'Homework link for this course' }).inputValue())
+    .toMatch(/#course=core$/);
 });
 
 test('an exported site says why nobody can join, and its editor shares a draft as homework', async () => {

@@ -67,7 +67,7 @@ let console: ConnectedConsole;
 
 beforeEach(() => {
   line = new Line();
-  console = new ConnectedConsole('K7M2QD', line);
+  console = new ConnectedConsole('K7M2QD', line, () => 'secret');
 });
 afterEach(() => console.close());
 

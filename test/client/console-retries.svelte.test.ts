@@ -29,7 +29,7 @@ async function loseConnectionFor(ms: number): Promise<void> {
 beforeEach(async () => {
   vi.useFakeTimers();
   connection = new FakeConnection();
-  instructor = new ConnectedConsole('K7M2QD', connection);
+  instructor = new ConnectedConsole('K7M2QD', connection, () => 'secret');
   await showAct(1);
 });
 afterEach(() => {

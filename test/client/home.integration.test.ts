@@ -26,11 +26,18 @@ afterEach(() => {
 
 function openForm(): Promise<boolean> {
   render(LiveClass);
-  return fireEvent.click(screen.getByRole('button', { name: 'Any system and workload' }));
+  return fireEvent.click(screen.getByRole('button', { name: 'Other rounds and systems' }));
 }
 
-test('a ready set-up opens with one press, and says so if the server refuses', async () => {
+test('the live class opens at its first round with one press, and says so if the server refuses', async () => {
   render(LiveClass);
+  await fireEvent.click(screen.getByRole('button', { name: 'Start the live class' }));
+  expect((await screen.findByRole('alert')).textContent).toContain('knobs.w: 9 is more');
+  expect(asked).toMatchObject({ system: 'etcd', workload: 'canvas', overflow: 'share' });
+});
+
+test('a later round can be opened instead', async () => {
+  await openForm();
   await fireEvent.click(screen.getByRole('button', { name: 'Merging a conflict' }));
   expect((await screen.findByRole('alert')).textContent).toContain('knobs.w: 9 is more');
   expect(asked).toMatchObject({ system: 'vector-clock', workload: 'canvas', overflow: 'share' });

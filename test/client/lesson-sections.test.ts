@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
+import { nextCoreLesson } from '../../client/src/features/lesson-picker/next-lesson.ts';
 import { sectionsOf } from '../../client/src/features/lesson-picker/sections.ts';
-import { COURSES, UNITS } from '../../shared/lessons/courses.ts';
+import { CORE_CLASSES, COURSES, UNITS } from '../../shared/lessons/courses.ts';
 import { LESSONS } from '../../shared/lessons/index.ts';
 
 const all = LESSONS.map(({ id }) => id).toSorted();
@@ -13,7 +14,21 @@ test.each(['topic', 'time', 'semester'] as const)('the list by %s offers each le
 
 test('the semester follows the order of the units, which begins with the core course', () => {
   expect(COURSES.semester).toEqual(Object.values(UNITS).flat());
-  expect(sectionsOf(CATALOGUE, 'topic')[0]?.lessons.map(({ id }) => id)).toEqual(UNITS.core);
+});
+
+test.each(['topic', 'semester'] as const)('the list by %s begins with the three classes', (order) => {
+  const classes = sectionsOf(CATALOGUE, order).slice(0, 3);
+  expect(classes.map(({ lessons }) => lessons.map(({ id }) => id))).toEqual(CORE_CLASSES);
+  expect(classes.map(({ coreClass }) => coreClass)).toEqual([0, 1, 2]);
+});
+
+test('a class continues after the last core lesson that it had, and repeats none', () => {
+  const [first, second, third, fourth] = UNITS.core;
+  expect(nextCoreLesson([])).toBe(first);
+  expect(nextCoreLesson([first, first, '16-redis-neither'])).toBe(second);
+  expect(nextCoreLesson([third])).toBe(fourth);
+  expect(nextCoreLesson([second, first])).toBe(third);
+  expect(nextCoreLesson(UNITS.core)).toBeNull();
 });
 
 test('no lesson comes before one that it builds on', () => {

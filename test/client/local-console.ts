@@ -24,7 +24,11 @@ export class LocalConsole {
       reconnect: () => undefined,
       close: () => undefined,
     };
-    this.state = new ClusterConsole(new ConsoleClassroom('K7M2QD', connection), connection, HEADER.id);
+    this.state = new ClusterConsole(
+      new ConsoleClassroom('K7M2QD', connection, () => 'secret'),
+      connection,
+      HEADER.id,
+    );
     this.state.live.simulation = this.run.simulation;
     this.show();
   }

@@ -46,7 +46,7 @@ let clusterConsole: ClusterConsole;
 
 function open(): void {
   connection = new FakeConnection();
-  const classroom = new ConsoleClassroom(CODE, connection);
+  const classroom = new ConsoleClassroom(CODE, connection, () => SECRET);
   classroom.listen(connection);
   clusterConsole = new ClusterConsole(classroom, connection, HEADER.id);
   clusterConsole.live.simulation = new Run().simulation;

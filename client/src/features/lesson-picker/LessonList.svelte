@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { CORE_CLASSES, positionOf } from '../../../../shared/lessons/courses.ts';
+  import { classMinutes, CORE_CLASSES, positionOf, SEMESTER } from '../../../../shared/lessons/courses.ts';
   import { t as common } from '../../text/messages.ts';
   import Button from '../../ui/Button.svelte';
   import Segmented from '../../ui/Segmented.svelte';
@@ -9,6 +9,8 @@
   import HomeworkLink from './HomeworkLink.svelte';
   import LessonCard from './LessonCard.svelte';
   import { courseHomeworkLink } from './links.ts';
+  import LiveClassCard from './LiveClassCard.svelte';
+  import RevisionCard from './RevisionCard.svelte';
   import { searchLessons } from './search.ts';
   import { sectionsOf, type Order } from './sections.ts';
   import { lessonsWords as t } from './words.ts';
@@ -17,16 +19,21 @@
   type Props = {
     /** IDs of the lessons that the class has had. */
     readonly given: readonly string[];
+    /** The ID of its next lesson, or null. */
+    readonly next: string | null;
     /** Whether to offer links that leave the page. */
     readonly hasLinks: boolean;
     /** Null where no class can be opened. */
     readonly onchoose: ((lesson: CatalogueEntry) => void) | null;
+    readonly onchooseLiveClass: (() => void) | null;
     /** Shown beside the choice of order. */
     readonly toolbar: Snippet;
     /** Shown below the lesson with this ID. */
     readonly status: Snippet<[string]>;
+    readonly liveClassStatus: Snippet;
   };
-  let { given, hasLinks, onchoose, toolbar, status }: Props = $props();
+  let { given, next, hasLinks, onchoose, onchooseLiveClass, toolbar, status, liveClassStatus }: Props =
+    $props();
 
   const STORAGE_KEY = 'lessons-order';
   const orders = Object.entries(t.orders).map(([value, label]) => ({ value: value as Order, label }));
@@ -37,8 +44,8 @@
   const isSearching = $derived(query.trim() !== '');
   const shownOrder = $derived(isSearching ? 'topic' : order);
 
-  function minutesOf(ids: readonly string[], lessons: readonly CatalogueEntry[]): number {
-    return lessons.reduce((sum, { id, minutes }) => sum + (ids.includes(id) ? minutes : 0), 0);
+  function minutesOf(lessons: readonly CatalogueEntry[]): number {
+    return lessons.reduce((sum, { minutes }) => sum + minutes, 0);
   }
 </script>
 
@@ -59,36 +66,39 @@
   {@render toolbar()}
 </div>
 {#if shownOrder === 'semester'}
-  <p class="soft">{t.aboutSemester}</p>
+  <p class="soft">{t.aboutSemester(SEMESTER.length)}</p>
   <HomeworkLink label={t.share.course} link={courseHomeworkLink(shownOrder)} />
+{:else if shownOrder === 'topic' && !isSearching}
+  <p class="soft">{t.aboutCore}</p>
 {/if}
 {#await catalogue then { CATALOGUE }}
   {@const found = searchLessons(CATALOGUE, query)}
   <p class={isSearching ? 'soft' : 'unseen'} aria-live="polite">{isSearching ? t.found(found.length) : ''}</p>
   {#each sectionsOf(found, shownOrder) as section (section.title)}
-    <h3>{section.title}</h3>
-    {#if section.isCore && !isSearching}
-      {@const [first, second] = CORE_CLASSES}
-      <p class="soft">
-        {t.aboutCore(first.length, minutesOf(first, CATALOGUE), minutesOf(second, CATALOGUE))}
-      </p>
-      <details>
-        <summary>{t.share.core}</summary>
-        <HomeworkLink label={t.share.course} link={courseHomeworkLink('core')} />
-      </details>
-    {/if}
+    {@const coreClass = isSearching ? undefined : section.coreClass}
+    <header>
+      <h3>{section.title}</h3>
+      {#if coreClass !== undefined}
+        <p class="soft">{t.classMinutes(classMinutes(coreClass, minutesOf(section.lessons)))}</p>
+      {/if}
+    </header>
     <ul>
+      {#if coreClass === 0}
+        <LiveClassCard {hasLinks} onteach={onchooseLiveClass}>{@render liveClassStatus()}</LiveClassCard>
+      {/if}
       {#each section.lessons as lesson (lesson.id)}
         <LessonCard
           {lesson}
           position={shownOrder === 'topic' ? (positionOf(lesson.id)?.position ?? null) : null}
           {hasLinks}
           isGiven={given.includes(lesson.id)}
+          isNext={lesson.id === next}
           onteach={onchoose === null ? null : () => onchoose(lesson)}
         >
           {@render status(lesson.id)}
         </LessonCard>
       {/each}
+      {#if coreClass === CORE_CLASSES.length - 1}<RevisionCard {hasLinks} />{/if}
     </ul>
     {#if section.homework !== undefined}<p class="soft"><b>{t.homework}:</b> {section.homework}</p>{/if}
   {/each}
@@ -115,20 +125,20 @@
     color: var(--ink-faint);
     opacity: 1;
   }
-  h3 {
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 var(--space-3);
     margin-top: var(--space-3);
+  }
+  h3 {
     font-size: var(--text-l);
   }
   ul {
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(min(100%, 18.5rem), 1fr));
     gap: var(--space-4);
-  }
-  summary {
-    padding-block: var(--space-1);
-    font-size: var(--text-s);
-    font-weight: 600;
-    cursor: pointer;
   }
   .soft {
     color: var(--ink-soft);

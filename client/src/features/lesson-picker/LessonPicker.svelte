@@ -9,6 +9,8 @@
   type Props = {
     /** IDs of the lessons that the class has had. */
     readonly given?: readonly string[];
+    /** The ID of its next lesson, which is highlighted. */
+    readonly next?: string | null;
     /** On the start page, where following a link leaves no class behind. */
     readonly hasLinks?: boolean;
     /** False without a server: only a lesson file can then be chosen. */
@@ -17,11 +19,22 @@
     readonly confirm?: () => Promise<boolean>;
     /** Takes a lesson's ID or the contents of a file. Throws HttpError. */
     readonly start: (lesson: string | object, title: string) => Promise<void>;
+    /** Resolves to why it could not be started; null when it was. Without it, the live class has no button. */
+    readonly startLiveClass?: (() => Promise<string | null>) | undefined;
   };
-  let { given = [], hasLinks = false, canTeach = true, confirm, start }: Props = $props();
+  let {
+    given = [],
+    next = null,
+    hasLinks = false,
+    canTeach = true,
+    confirm,
+    start,
+    startLiveClass,
+  }: Props = $props();
 
   /** `id`: of the built-in lesson; null for a file. */
   let pick = $state.raw<{ id: string | null; kind: 'busy' | 'refused'; text: string } | null>(null);
+  let liveClassRefusal = $state<string | null>(null);
   let isBusy = $state(false);
   let isDraggedOver = $state(false);
 
@@ -40,6 +53,14 @@
     } finally {
       isBusy = false;
     }
+  }
+
+  async function chooseLiveClass(): Promise<void> {
+    if (isBusy || startLiveClass === undefined) return;
+    isBusy = true;
+    liveClassRefusal = null;
+    if (confirm === undefined || (await confirm())) liveClassRefusal = await startLiveClass();
+    isBusy = false;
   }
 
   function describe(error: unknown, fileName: string | null): string {
@@ -78,10 +99,12 @@
 >
   <LessonList
     {given}
+    {next}
     {hasLinks}
     onchoose={canTeach
       ? ({ id, file }) => void choose(id, file.words.title, () => Promise.resolve(id))
       : null}
+    onchooseLiveClass={startLiveClass === undefined ? null : () => void chooseLiveClass()}
   >
     {#snippet toolbar()}
       <label class="file">
@@ -92,6 +115,9 @@
     {/snippet}
     {#snippet status(id)}
       {#if pick?.id === id}<PickStatus {pick} />{/if}
+    {/snippet}
+    {#snippet liveClassStatus()}
+      {#if liveClassRefusal !== null}<PickStatus pick={{ kind: 'refused', text: liveClassRefusal }} />{/if}
     {/snippet}
   </LessonList>
 </div>

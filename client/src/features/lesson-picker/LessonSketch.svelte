@@ -85,7 +85,10 @@
   }
   .group {
     display: flex;
+    justify-content: center;
     gap: 4px;
+    /* Leaves room for the requests of two lone nodes. */
+    min-width: 72px;
     padding: 6px;
     border: 1px solid color-mix(in srgb, var(--group) 45%, transparent);
     border-radius: 12px;

@@ -1,5 +1,5 @@
-import { SEMESTER, UNIT_IDS, UNITS } from '../../../../shared/lessons/courses.ts';
-import { UNIT_TITLES } from '../../../../shared/lessons/english/courses.ts';
+import { CORE_CLASSES, SEMESTER, UNIT_IDS, UNITS } from '../../../../shared/lessons/courses.ts';
+import { CORE_CLASS_TITLES, UNIT_TITLES } from '../../../../shared/lessons/english/courses.ts';
 import { homework } from '../../../../shared/lessons/english/homework.ts';
 import { lessonsWords as t } from './words.ts';
 
@@ -11,7 +11,8 @@ type Listed = { readonly id: string; readonly minutes: number };
 export type Section<Lesson> = {
   readonly title: string;
   readonly lessons: readonly Lesson[];
-  readonly isCore?: boolean;
+  /** Its index in `CORE_CLASSES`, if it is a class of the core course. */
+  readonly coreClass?: number;
   /** What students do at home afterwards. */
   readonly homework?: string | undefined;
 };
@@ -31,12 +32,17 @@ export function sectionsOf<Lesson extends Listed>(
 ): Section<Lesson>[] {
   const among = (ids: readonly string[]): Lesson[] => lessons.filter(({ id }) => ids.includes(id));
   const sections: Record<Order, () => Section<Lesson>[]> = {
-    topic: () =>
-      UNIT_IDS.map((unit) => ({
+    topic: () => [
+      ...CORE_CLASSES.map((ids, index) => ({
+        title: t.coreClass(index + 1, CORE_CLASS_TITLES[index]),
+        lessons: among(ids),
+        coreClass: index,
+      })),
+      ...UNIT_IDS.filter((unit) => unit !== 'core').map((unit) => ({
         title: UNIT_TITLES[unit],
         lessons: among(UNITS[unit]),
-        isCore: unit === 'core',
       })),
+    ],
     time: () =>
       TIMES.map(([least, most]) => ({
         title: t.minutes(least, most),
@@ -47,6 +53,7 @@ export function sectionsOf<Lesson extends Listed>(
         title: t.week(week + 1),
         lessons: among(ids),
         homework: homework[week],
+        ...(week < CORE_CLASSES.length && { coreClass: week }),
       })),
   };
   return sections[order]().filter((section) => section.lessons.length > 0);

@@ -26,9 +26,24 @@ export const lessonsWords = {
     time: 'By time',
     semester: COURSE_TITLES.semester,
   },
-  aboutCore: (breakAfter: number, first: number, second: number): string =>
-    `Start here. These lessons teach the CAP theorem in two classes: lessons 1 to ${breakAfter} take about ${first} minutes, and the rest about ${second}.`,
-  aboutSemester: 'Thirteen weeks, beginning with the core course, with something to do at home after each.',
+  aboutCore: 'The core course takes three classes. Give its parts in this order.',
+  coreClass: (number: number, title: string): string => `Class ${number}: ${title}`,
+  classMinutes: (minutes: number): string => `${counted(minutes, MINUTES)}, including time to join`,
+  liveClass: {
+    title: 'The live class',
+    details: (minutes: number, hasServer: boolean): string =>
+      `${counted(minutes, MINUTES)} · ${hasServer ? 'three rounds on one picture' : 'needs a server'}`,
+    concepts: ['Network partition', 'Quorum', 'Split brain'],
+    guide: 'Teaching plan',
+  },
+  revision: {
+    title: 'Revision page',
+    details: 'At home · prints on two sides',
+    concepts: ['Definitions', 'Real systems', 'Self-test'],
+    open: 'Open',
+  },
+  aboutSemester: (weeks: number): string =>
+    `${weeks} weeks, beginning with the core course, with something to do at home after each.`,
   minutes: (least: number, most: number): string =>
     least === most ? counted(least, MINUTES) : `${least} to ${most} minutes`,
   week: (number: number): string => `Week ${number}`,
@@ -50,7 +65,6 @@ export const lessonsWords = {
   share: {
     lesson: 'Homework link',
     course: 'Homework link for this course',
-    core: 'Set the core course as homework',
     text: 'Students play at their own pace, without your notes, and can save a result file to hand in.',
     results: 'Read handed-in files',
     long: (length: number): string =>
@@ -71,6 +85,7 @@ export const lessonsWords = {
       'This link works only on this computer. Open this page at an address that students can reach, and copy it there.',
   },
   given: 'given',
+  next: 'next for this class',
   failed: 'Couldn’t load the lessons. Check your connection.',
   botsFailed: 'Couldn’t start the bots. Check your connection, then reload the page.',
   picker: 'Choose a lesson',

@@ -33,6 +33,6 @@
     maxlength={200}
     placeholder="K7M-2QD"
   >
-    {#snippet aside()}<Button type="submit" tone="primary">{t('join')}</Button>{/snippet}
+    {#snippet aside()}<Button type="submit">{t('join')}</Button>{/snippet}
   </Field>
 </form>

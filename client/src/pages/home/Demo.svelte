@@ -70,7 +70,7 @@
   <div class="pictures" bind:clientWidth style:font-size="{FONT_PX}px" style:height="{height}em">
     {#if width > 0}<SidePictures {pictures} picture={PICTURE} {layout} />{/if}
   </div>
-  <Button tone="primary" size="l" onclick={press}>
+  <Button onclick={press}>
     {#snippet icon()}{#if view.isHealed}<Scissors size={22} />{:else}<Cable size={22} />{/if}{/snippet}
     {view.isHealed ? t.cut : t.heal}
   </Button>

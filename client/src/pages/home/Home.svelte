@@ -1,26 +1,33 @@
 <script lang="ts">
+  import { LIVE_CLASS_MINUTES } from '../../../../shared/lessons/courses.ts';
+  import { soloLink } from '../../features/lesson-picker/links.ts';
   import { lessonsWords } from '../../features/lesson-picker/words.ts';
   import { t as common } from '../../text/messages.ts';
   import { PRODUCT_NAME } from '../../text/product.ts';
   import { isStaticSite } from '../../ui/site.ts';
+  import Button from '../../ui/Button.svelte';
   import Page from '../../ui/Page.svelte';
   import { pathOf } from '../../ui/router.ts';
   import { serverPath } from '../../ui/server-path.ts';
   import ThemeSwitch from '../../ui/ThemeSwitch.svelte';
+  import CoursePath from './CoursePath.svelte';
+  import ForStudents from './ForStudents.svelte';
   import Lessons from './Lessons.svelte';
+  import LiveClass from './LiveClass.svelte';
   import Recent from './Recent.svelte';
-  import Ways from './Ways.svelte';
   import { demoWords, home as t } from './words.ts';
 
   /** The start page. The simulator loads after the rest, so that a student can type a code at once. */
   const demo = import('./Demo.svelte');
+  /** What takes the place of the live class for somebody who is alone. */
+  const soloLesson = soloLink('31-box-office');
 </script>
 
 <Page title={PRODUCT_NAME} wide>
   {#snippet links()}
     <nav aria-label={t.pages}>
-      {#if !isStaticSite}<a class="join" href={pathOf({ name: 'join', code: null })}>{t.joinLink}</a>{/if}
       <a href={serverPath('/manual/teaching/first-class.html')}>{t.guide}</a>
+      {#if !isStaticSite}<a href={pathOf({ name: 'recordings' })}>{t.recordings}</a>{/if}
       <a class="editor" href={pathOf({ name: 'editor', id: null })}>{t.editor}</a>
       <a class="editor" href={pathOf({ name: 'challenge', id: null })}>{t.challenges}</a>
     </nav>
@@ -30,8 +37,14 @@
       <div class="lead">
         <h1>{t.lead}</h1>
         <p>{t.text}</p>
-        <p class="facts">{t.facts}</p>
+        {#if isStaticSite}
+          <Button tone="primary" size="l" href={soloLesson}>{t.aloneLesson}</Button>
+        {:else}
+          <LiveClass />
+          <p class="facts">{t.startText(LIVE_CLASS_MINUTES)}</p>
+        {/if}
       </div>
+      <ForStudents {soloLesson} />
       <section class="card demo" aria-label={demoWords.title}>
         {#await demo}
           <p>{common('loading')}</p>
@@ -41,7 +54,7 @@
           <p>{demoWords.failed}</p>
         {/await}
       </section>
-      <Ways />
+      <CoursePath />
     </div>
     {#if !isStaticSite}<Recent />{/if}
     <Lessons />
@@ -50,7 +63,6 @@
         <a href={pathOf({ name: 'editor', id: null })}>{t.write}</a>
         <a href={pathOf({ name: 'challenge', id: null })}>{t.challenges}</a>
         <a href={pathOf({ name: 'interview', code: null })}>{lessonsWords.interview}</a>
-        {#if !isStaticSite}<a href={pathOf({ name: 'recordings' })}>{t.recordings}</a>{/if}
         <a href={pathOf({ name: 'replay', id: null })}>{t.replay}</a>
         {#if !isStaticSite}<a href={pathOf({ name: 'check' })}>{t.check}</a>{/if}
       </nav>
@@ -68,6 +80,8 @@
   }
   .lead {
     display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
     gap: var(--space-3);
   }
   h1 {
@@ -76,15 +90,14 @@
     line-height: 1.05;
     letter-spacing: -0.035em;
   }
-  .lead p {
+  .lead > p {
     color: var(--ink-soft);
   }
   .facts {
-    display: none;
+    font-size: var(--text-s);
   }
   .demo {
-    min-height: 23.5rem;
-    box-shadow: var(--shadow);
+    min-height: 23rem;
   }
   nav,
   footer {
@@ -105,39 +118,28 @@
     padding-top: var(--space-4);
     border-top: 1px solid var(--line);
   }
-  @media (max-width: 24rem) {
-    nav .editor {
+  /* Keeps the room code on a phone's first screen. The footer has these links too. */
+  @media (max-width: 40rem) {
+    nav .editor,
+    .facts {
       display: none;
     }
-    /* Keeps the demonstration on the first screen. */
-    .hero {
-      gap: var(--space-3);
+    .hero,
+    .lead {
+      gap: var(--space-2);
     }
-    .lead p {
+    .lead > p {
       font-size: var(--text-s);
     }
   }
   /* Every way in is on a laptop's first screen. */
   @media (min-width: 62rem) {
     .hero {
-      grid-template: auto 1fr / minmax(0, 1fr) 38rem;
-      grid-auto-flow: column;
-      align-items: start;
+      grid-template-columns: repeat(2, minmax(0, 1fr));
       gap: var(--space-3) var(--space-5);
     }
-    .hero > :global(.ways) {
-      grid-row: span 2;
-    }
     h1 {
-      font-size: 2rem;
-    }
-    .lead .facts {
-      display: block;
-      font-size: var(--text-s);
-    }
-    /* The code field is in view. */
-    nav .join {
-      display: none;
+      font-size: 2.25rem;
     }
   }
 </style>

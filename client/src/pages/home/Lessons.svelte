@@ -3,6 +3,7 @@
   import { soloLink, type LessonSource } from '../../features/lesson-picker/links.ts';
   import { openClass } from '../../features/lesson-picker/open-class.ts';
   import { isStaticSite } from '../../ui/site.ts';
+  import { openLiveClass } from './open-free-play.ts';
   import { home as t } from './words.ts';
 
   function playAlone(lesson: LessonSource): Promise<void> {
@@ -16,7 +17,12 @@
     <h2 id="lessons" tabindex="-1">{isStaticSite ? t.lessonsAlone : t.lessons}</h2>
     <p>{t.lessonsText}</p>
   </header>
-  <LessonPicker hasLinks canTeach={!isStaticSite} start={isStaticSite ? playAlone : openClass} />
+  <LessonPicker
+    hasLinks
+    canTeach={!isStaticSite}
+    start={isStaticSite ? playAlone : openClass}
+    startLiveClass={isStaticSite ? undefined : openLiveClass}
+  />
 </section>
 
 <style>

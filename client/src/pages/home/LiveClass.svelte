@@ -1,43 +1,68 @@
 <script lang="ts">
-  import { OPENING_NODES, type ReadySetup } from '../../../../shared/classroom/ready-setups.ts';
+  import ArrowRight from '@lucide/svelte/icons/arrow-right';
   import ClusterForm from '../../features/cluster-setup/ClusterForm.svelte';
   import type { SetupDraft } from '../../features/cluster-setup/draft.svelte.ts';
   import ReadySetups from '../../features/cluster-setup/ReadySetups.svelte';
   import { t as setupText } from '../../features/cluster-setup/messages.ts';
-  import { goToConsole } from '../../features/lesson-picker/go-to-console.ts';
-  import { saveRecentClassroom } from '../../features/lesson-picker/recent.ts';
-  import { HttpError, openClassroom } from '../../net/http.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
+  import { openFreePlay, openLiveClass, openRound } from './open-free-play.ts';
   import { home as t } from './words.ts';
 
-  /** Opens a class for free play: with a ready set-up, or with any system and workload. */
+  /** The start page's main action, with a way to open a later round or any other system instead. */
   let isChoosing = $state(false);
+  let isOpening = $state(false);
+  let failure = $state<string | null>(null);
 
-  async function open(form: Parameters<typeof openClassroom>[0], title: string): Promise<string | null> {
-    try {
-      const opened = await openClassroom(form);
-      saveRecentClassroom({ code: opened.code, title, openedAt: Date.now() });
-      goToConsole(opened);
-      return null;
-    } catch (error) {
-      return `${setupText('failed')} ${error instanceof HttpError ? error.message : ''}`;
-    }
-  }
-
-  function openReady({ id, system, workload }: ReadySetup): Promise<string | null> {
-    const form = { system, workload, nodes: OPENING_NODES, spares: 0, knobs: {} };
-    return open({ ...form, overflow: 'share' }, setupText(`ready.${id}.title`));
+  async function start(): Promise<void> {
+    if (isOpening) return;
+    isOpening = true;
+    failure = null;
+    failure = await openLiveClass();
+    isOpening = false;
   }
 
   async function openDraft({ forms: [form], overflow, system }: SetupDraft): Promise<string | null> {
-    return form === undefined ? null : open({ ...form, overflow }, system?.title ?? '');
+    return form === undefined ? null : openFreePlay({ ...form, overflow }, system?.title ?? '');
   }
 </script>
 
-<ReadySetups onstart={openReady} />
-<Button size="s" tone="quiet" aria-haspopup="dialog" onclick={() => (isChoosing = true)}>{t.free}</Button>
+<div class="buttons">
+  <Button tone="primary" size="l" aria-disabled={isOpening} onclick={() => void start()}>
+    {#snippet icon()}<ArrowRight size={22} aria-hidden="true" />{/snippet}
+    {t.start}
+  </Button>
+  <Button tone="quiet" aria-haspopup="dialog" onclick={() => (isChoosing = true)}>{t.free}</Button>
+</div>
+{#if failure !== null}<p role="alert">{failure}</p>{/if}
 
 <Dialog wide title={t.open} bind:open={isChoosing}>
+  <h3>{t.rounds}</h3>
+  <ReadySetups onstart={openRound} />
+  <h3>{t.custom}</h3>
   <ClusterForm submit={[setupText('submit'), setupText('opening')]} onsubmit={openDraft} />
 </Dialog>
+
+<style>
+  .buttons {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 var(--space-2);
+  }
+  .buttons > :global(.button) {
+    flex-grow: 1;
+  }
+  .buttons > :global(.button.quiet.quiet) {
+    padding: 0 var(--space-2);
+    color: var(--accent);
+    font-size: var(--text-s);
+    text-decoration: underline;
+    text-underline-offset: 0.18em;
+  }
+  p {
+    color: var(--fail);
+    font-weight: 600;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -4,7 +4,7 @@
   import Button from '../../ui/Button.svelte';
   import Page from '../../ui/Page.svelte';
   import { pathOf } from '../../ui/router.ts';
-  import { CHECKLIST } from './content.ts';
+  import { CHECKLIST, STATEMENTS, TERMS } from './content.ts';
   import Definitions from './Definitions.svelte';
   import RunLink from './RunLink.svelte';
   import SelfTest from './SelfTest.svelte';
@@ -42,11 +42,28 @@
       </ul>
     </section>
     <SelfTest />
+    <section>
+      <h2>{t.terms}</h2>
+      <dl>
+        {#each TERMS as [term, meaning] (term)}
+          <dt>{term}</dt>
+          <dd>{meaning}</dd>
+        {/each}
+      </dl>
+    </section>
+    <section class="paper">
+      <h2>{t.answers}</h2>
+      <ol>
+        {#each STATEMENTS as { claim, isTrue, reason } (claim)}
+          <li><strong>{isTrue ? t.true : t.false}.</strong> {reason}</li>
+        {/each}
+      </ol>
+    </section>
     <nav aria-label={t.practise}>
       <Button href={courseHomeworkLink('core')}>{t.course}</Button>
       <Button href={pathOf({ name: 'interview', code: null })}>{t.interview}</Button>
     </nav>
-    <p class="address">{t.online} <b>{address}</b></p>
+    <p class="paper">{t.online} <b>{address}</b></p>
   </div>
 </Page>
 
@@ -91,8 +108,28 @@
     flex-wrap: wrap;
     gap: var(--space-2);
   }
-  .address {
-    display: none;
+  ol {
+    padding-left: 1.9em;
+    font-size: var(--text-s);
+    list-style: decimal;
+  }
+  dt {
+    font-weight: 650;
+  }
+  dd {
+    margin-bottom: var(--space-2);
+  }
+  @media print, (min-width: 44rem) {
+    dl {
+      display: grid;
+      grid-template-columns: auto minmax(0, 1fr);
+      column-gap: var(--space-4);
+    }
+  }
+  @media screen {
+    .paper {
+      display: none;
+    }
   }
   @page {
     margin: 12mm;
@@ -100,7 +137,7 @@
   @media print {
     :global(html):has(.revision) {
       background: none;
-      font-size: 9pt;
+      font-size: 9.3pt;
       line-height: 1.32;
       print-color-adjust: exact;
     }
@@ -125,9 +162,8 @@
     .back {
       break-before: page;
     }
-    .address {
-      display: block;
-      color: var(--ink-soft);
+    dd {
+      margin: 0;
     }
   }
 </style>

@@ -4,7 +4,7 @@
   import RunLink from './RunLink.svelte';
   import { revisionWords as t } from './words.ts';
 
-  /** On screen, an answer reveals its reason. On paper, the reasons follow as a key. */
+  /** An answer reveals its reason. On paper, it has boxes to tick instead. */
   const id = $props.id();
   /** By statement. The first answer counts. */
   let answers = $state<Record<number, boolean | undefined>>({});
@@ -52,14 +52,6 @@
     {/if}
   </div>
 </section>
-<section class="paper key">
-  <h2>{t.answers}</h2>
-  <ol>
-    {#each STATEMENTS as { claim, isTrue, reason } (claim)}
-      <li><b>{isTrue ? t.true : t.false}.</b> {reason}</li>
-    {/each}
-  </ol>
-</section>
 
 <style>
   ol {
@@ -96,7 +88,6 @@
     background: var(--ok-tint);
   }
   @media screen {
-    section.key,
     .paper {
       display: none;
     }
@@ -106,7 +97,7 @@
       display: none;
     }
     .statements li {
-      padding: 0.3rem 0;
+      padding: 0.2rem 0;
     }
     .boxes i {
       display: inline-block;
@@ -114,9 +105,6 @@
       height: 0.8em;
       margin: 0 0.3em 0 0.5em;
       border: 1px solid var(--line-strong);
-    }
-    .key ol {
-      font-size: var(--text-s);
     }
   }
 </style>

@@ -172,7 +172,7 @@ export const CHECKLIST: readonly Check[] = [
   {
     question: 'If AP: how will conflicting writes merge?',
     advice:
-      'Last write wins drops one. Keeping both leaves the choice to the application. A CRDT is a data type with a merge rule built in.',
+      'Last write wins drops one. Keeping both leaves the choice to the application. A CRDT merges them by itself.',
     evidence: { lesson: '07-apples-are-back', slide: 'merges' },
   },
   {
@@ -182,7 +182,7 @@ export const CHECKLIST: readonly Check[] = [
   },
   {
     question: 'How long may a request take when nothing is broken?',
-    advice: 'Consistency waits for distant copies even then. This wider trade-off is called PACELC.',
+    advice: 'Consistency means waiting for distant copies even then. If that is too slow, consider AP.',
     evidence: { lesson: '27-across-the-world', slide: 'compare' },
   },
 ];
@@ -226,7 +226,8 @@ export const STATEMENTS: readonly Statement[] = [
     evidence: { lesson: '02-fourth-server', slide: 'unknown' },
   },
   {
-    claim: 'With N copies, writing to W and reading from R guarantees consistency if W + R > N.',
+    claim:
+      'With N copies, writing to W and reading from R guarantees consistency if W\u00a0+\u00a0R\u00a0>\u00a0N.',
     isTrue: false,
     reason:
       'It only makes reads and writes overlap. Wrong clocks, stand-in nodes and unfinished writes can still give stale reads.',
@@ -250,4 +251,16 @@ export const STATEMENTS: readonly Statement[] = [
     reason: 'The theorem rules out having both. It does not promise that you get either.',
     evidence: { lesson: '16-redis-neither', slide: 'compare' },
   },
+];
+
+export const TERMS: readonly (readonly [term: string, meaning: string])[] = [
+  ['Node', 'One server, usually with its own copy (replica) of the data.'],
+  ['Quorum', 'The nodes that must answer a request. Any two majorities share a node.'],
+  ['Stand-in', 'A node that stores a write for one that is out of reach (a sloppy quorum).'],
+  ['Split brain', 'Both sides of a partition accept writes, and disagree.'],
+  ['Eventual consistency', 'Copies agree once writes stop and messages get through. There is no deadline.'],
+  ['Last write wins', 'Of two conflicting writes, the one with the later timestamp is kept.'],
+  ['Vector clock', 'A counter for each node, which records the writes that a value has seen.'],
+  ['CRDT', 'A conflict-free replicated data type: a counter or set whose copies always merge alike.'],
+  ['PACELC', 'In a Partition, choose Availability or Consistency; Else, low Latency or Consistency.'],
 ];

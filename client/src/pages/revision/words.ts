@@ -1,14 +1,14 @@
 /** The revision page's headings and controls. What it teaches is in `content.ts`. */
 export const revisionWords = {
-  title: 'The CAP theorem: revision',
+  title: 'Revise the CAP theorem',
   print: 'Print',
   theorem:
-    'While a network partition separates its nodes, a database cannot be both consistent and available.',
+    'While a network partition separates its nodes, a database cannot guarantee both consistency and availability.',
   why: 'A node that is cut off cannot know what the other side has written. It can answer and risk being wrong, or it can refuse.',
   properties: 'The three letters',
   choices: 'CP or AP',
   pickTwo:
-    '“Pick two of three” misleads, because you do not get to choose whether partitions happen. You choose what to give up while one lasts.',
+    '“Pick two of three” misleads, because you do not get to choose whether partitions happen. P is a given. You choose which to keep while a partition lasts: C (called CP) or A (called AP).',
   systems: 'Ten real systems',
   system: 'System',
   usualLabel: 'Often called',
@@ -24,7 +24,8 @@ export const revisionWords = {
   verdictOn: (isTrue: boolean): string => (isTrue ? 'It is true.' : 'It is false.'),
   score: (right: number, count: number): string => `You got ${right} of ${count} right.`,
   again: 'Try again',
-  answers: 'Answers',
+  answers: 'Answers to the test',
+  terms: 'Terms',
   watch: 'Watch the run',
   results: 'See the results',
   linkTo: (action: string, subject: string): string => `${action}: ${subject}`,

@@ -22,7 +22,7 @@ export function connectPresenter({ code, secret }: ClassKeys): {
       handler(event === 'slide' ? forOnePerson(payload as SlideEvent) : payload);
     });
   const connection = Object.create(plain, { on: { value: on } }) as Connection;
-  const classroom = new ConsoleClassroom(code, connection);
+  const classroom = new ConsoleClassroom(code, connection, () => secret);
   classroom.listen(connection);
   return {
     classroom,

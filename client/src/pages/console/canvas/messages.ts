@@ -35,8 +35,11 @@ export const t = defineMessages({
   'step.drawing.hint': 'Ask somebody why. What does a seat that is sold twice cost?',
   'step.showChoice.label': 'Show the votes',
   'step.showChoice.hint': 'There is no wrong answer, and the vote earns no marks.',
-  'step.end.label': 'End class',
-  'step.end.hint': 'Ask: why is no system best for both concert seats and a shared drawing?',
+  'lesson.next': 'Next lesson: {title}',
+  'lesson.choose': 'Choose a lesson',
+  'lesson.hint':
+    'Ask: why is no system best for both concert seats and a shared drawing? For a lesson, nobody has to join again.',
+  end: 'End class',
   discuss: 'Ask for a show of hands: whose phone is red? What did the system give up?',
   dropOut: 'Let students switch nodes off',
   'dropOut.painting': 'Ask students to switch their nodes off, a few at a time, until the painting stops.',

@@ -129,12 +129,23 @@ function comparisonStep(context: Context): RoundStep {
     return step('showChoice', () => classroom.cues.question('reveal'));
   const unasked = USES.filter((use) => !canvas.votes.some(({ about }) => about === use));
   const [use] = classroom.summary?.students === 0 ? [] : unasked;
-  const closing =
-    use === undefined ? step('end', () => (classroom.overlay = 'end')) : step(use, cue(`vote-${use}`));
+  const closing = use === undefined ? lessonStep(context) : step(use, cue(`vote-${use}`));
+  const end = use === undefined ? [{ label: t('end'), press: () => (classroom.overlay = 'end') }] : [];
   const next = nextRound(context);
-  if (next === null) return closing;
+  if (next === null) return { ...closing, options: end };
   // After an early comparison, the class may go on or finish.
-  return unasked.length === USES.length ? { ...next, options: [closing] } : { ...closing, options: [next] };
+  return unasked.length === USES.length
+    ? { ...next, options: [closing, ...end] }
+    : { ...closing, options: [next, ...end] };
+}
+
+/** The core course continues with a lesson. If the console does not know which, the teacher chooses. */
+function lessonStep({ clusterConsole: { classroom } }: Context): RoundStep {
+  const { next } = classroom.course;
+  const hint = t('lesson.hint');
+  return next === null
+    ? { label: t('lesson.choose'), hint, press: () => (classroom.overlay = 'lessons') }
+    : { label: t('lesson.next', { title: next.title }), hint, press: () => classroom.startNextLesson() };
 }
 
 /** Null after the last round, and outside the ready set-ups. */

@@ -24,6 +24,7 @@
   import { prepareForMirror } from '../shell/mirrored-screen.ts';
   import Refused from '../shell/Refused.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+  import { NEXT_LESSON } from '../state/course-progress.svelte.ts';
   import { t as consoleText } from '../messages.ts';
   import { factsOf, setupNamesOf } from './facts.ts';
   import Picture from './Picture.svelte';
@@ -92,6 +93,7 @@
     <Refused {commands} control={CONTROL} />
     <Refused commands={cues} control="merge" />
     <Refused commands={cues} control="canvas" />
+    <Refused commands={classroom.course} control={NEXT_LESSON} />
     {#if classroom.overlay !== 'act'}<Refused commands={cues} control="act" />{/if}
   {/snippet}
   <!-- A gesture or a form belongs to one cluster. -->

@@ -1,30 +1,31 @@
 <script lang="ts">
+  import { READY_SETUPS } from '../../../../../shared/classroom/ready-setups.ts';
   import LessonPicker from '../../../features/lesson-picker/LessonPicker.svelte';
-  import { giveLesson } from '../../../net/lessons.ts';
-  import { fetchQuestions } from '../../../net/questions.ts';
   import Dialog from '../../../ui/Dialog.svelte';
   import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
   import { t } from './messages.ts';
 
   /** Starts a lesson, whatever state the class is in. */
-  type Props = { readonly classroom: ConsoleClassroom; readonly secret: string };
-  let { classroom, secret }: Props = $props();
+  let { classroom }: { readonly classroom: ConsoleClassroom } = $props();
 
+  const { course } = $derived(classroom);
   const isOpen = $derived(classroom.overlay === 'lessons');
-  let given = $state.raw<readonly string[]>([]);
+  /** The live class offers the next lesson after its comparison. */
+  const offersLesson = $derived(isOpen || classroom.canvas?.phase === 'compare');
 
   $effect(() => {
-    if (!isOpen) return;
-    // The marks are a convenience: the list works without them.
-    void fetchQuestions(classroom.code)
-      .catch(() => [])
-      .then((questions) => (given = questions.flatMap(({ lesson }) => lesson ?? [])));
+    if (offersLesson) void course.refresh();
   });
 
   async function start(lesson: string | object): Promise<void> {
-    await giveLesson(classroom.code, secret, lesson);
+    await course.give(lesson);
+    classroom.showLesson();
+  }
+
+  async function startLiveClass(): Promise<string | null> {
+    if (!(await classroom.startSetup(READY_SETUPS[0]))) return classroom.cues.refusal('act');
     classroom.setOverlay('lessons', false);
-    if (classroom.view === 'controls') classroom.view = 'presenter';
+    return null;
   }
 </script>
 
@@ -34,5 +35,11 @@
   bind:open={() => isOpen, (open: boolean) => classroom.setOverlay('lessons', open)}
 >
   <p>{t('anotherText')}</p>
-  <LessonPicker {given} confirm={() => classroom.lessonControls.confirmDiscard('another')} {start} />
+  <LessonPicker
+    given={course.given}
+    next={course.next?.id ?? null}
+    {startLiveClass}
+    confirm={() => classroom.lessonControls.confirmDiscard('another')}
+    {start}
+  />
 </Dialog>

@@ -82,7 +82,7 @@
 
 <!-- The menu comes first, so that it closes before the dialog that it opens takes the focus. -->
 <ClassMenu {clusterConsole} {isLinkSaved} />
-<LessonDialog {classroom} {secret} />
+<LessonDialog {classroom} />
 <DiscardDialog {classroom} />
 <AskDialog {classroom} />
 <ExtraTimeDialog {classroom} />

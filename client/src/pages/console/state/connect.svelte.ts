@@ -18,7 +18,7 @@ export function connectConsole(code: string, secret: () => string): ConnectedCon
       ...(cluster === undefined ? {} : { cluster }),
     };
   });
-  connected = new ConnectedConsole(code, connection);
+  connected = new ConnectedConsole(code, connection, secret);
   return connected;
 }
 
@@ -29,9 +29,9 @@ export class ConnectedConsole {
   readonly #connection: Connection;
   readonly #stops: readonly (() => void)[];
 
-  constructor(code: string, connection: Connection) {
+  constructor(code: string, connection: Connection, secret: () => string) {
     this.#connection = connection;
-    this.classroom = new ConsoleClassroom(code, connection);
+    this.classroom = new ConsoleClassroom(code, connection, secret);
     this.#stops = [
       this.classroom.listen(connection),
       connection.on('recording', (payload) => this.#onRecording(payload)),

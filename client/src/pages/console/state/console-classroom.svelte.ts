@@ -5,6 +5,7 @@ import { ConnectionState } from '../../../live/connection.svelte.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { readStorage, writeStorage } from '../../../ui/storage.ts';
 import { isSolo } from '../../../ui/site.ts';
+import { CourseProgress } from './course-progress.svelte.ts';
 import { Cues } from './cues.svelte.ts';
 import { Drawer } from './drawer.svelte.ts';
 import { LessonControls } from '../presenter/lesson-controls.svelte.ts';
@@ -34,6 +35,7 @@ export class ConsoleClassroom extends ClassroomState {
   readonly code: string;
   readonly connection: ConnectionState;
   readonly cues: Cues;
+  readonly course: CourseProgress;
   readonly lessonControls: LessonControls;
   readonly drawer = new Drawer();
   overlay: Overlay | null = $state(null);
@@ -48,11 +50,12 @@ export class ConsoleClassroom extends ClassroomState {
   readonly foreground: Foreground = $derived(foregroundOf(this.activities, { role: 'instructor' }));
   #view: View = $state('presenter');
 
-  constructor(code: string, connection: Connection) {
+  constructor(code: string, connection: Connection, secret: () => string) {
     super();
     this.code = code;
     this.connection = new ConnectionState(connection);
     this.cues = new Cues(connection);
+    this.course = new CourseProgress(code, connection, secret);
     this.lessonControls = new LessonControls(this, this.cues, connection);
     this.#view =
       VIEWS.find((view) => view === readStorage(`view:${code}`, 'tab')) ??
@@ -82,6 +85,18 @@ export class ConsoleClassroom extends ClassroomState {
   /** Starts the next act with a ready set-up, in one cluster of the class's size. */
   startSetup({ id }: ReadySetup): Promise<boolean> {
     return this.cues.readySetup(id);
+  }
+
+  /** Starts the next lesson of the core course with the same students. */
+  async startNextLesson(): Promise<void> {
+    if (!(await this.lessonControls.confirmDiscard('another'))) return;
+    if (await this.course.giveNext()) this.showLesson();
+  }
+
+  /** Leaves the dashboard for a lesson that has just started. A mirrored screen stays mirrored. */
+  showLesson(): void {
+    this.setOverlay('lessons', false);
+    if (this.view === 'controls') this.view = 'presenter';
   }
 
   /** Whether commands go to every cluster of the act. */

@@ -1,0 +1,94 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { lessonsWords as t } from './words.ts';
+
+  /** One part of a course: a lesson, the live class or the revision page. */
+  type Props = {
+    readonly title: string;
+    /** Its place under the heading above it, or null where that has no order. */
+    readonly position?: number | null;
+    readonly details: string;
+    readonly concepts: readonly string[];
+    readonly picture: Snippet;
+    /** Its buttons and links. */
+    readonly children: Snippet;
+  };
+  let { title, position = null, details, concepts, picture, children }: Props = $props();
+</script>
+
+<li>
+  {@render picture()}
+  <div class="text">
+    <p class="title">
+      {#if position !== null}<span>{position}</span>{/if}
+      {title}
+    </p>
+    <p class="soft">{details}</p>
+    {#if concepts.length > 0}
+      <p class="concepts">
+        <span class="unseen">{t.concepts}:</span>
+        {#each concepts as concept (concept)}<span class="concept">{concept}</span>{/each}
+      </p>
+    {/if}
+  </div>
+  <div class="actions">{@render children()}</div>
+</li>
+
+<style>
+  li {
+    display: grid;
+    grid-template: auto 1fr auto / minmax(0, 1fr);
+    overflow: hidden;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+  }
+  .text {
+    display: grid;
+    align-content: start;
+    gap: var(--space-1);
+    padding: var(--space-3) var(--space-3) 0;
+  }
+  .title {
+    font-size: var(--text-m);
+    font-weight: 700;
+    line-height: 1.25;
+  }
+  .title span {
+    color: var(--ink-faint);
+  }
+  .soft {
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+  }
+  .concepts,
+  .actions {
+    position: relative;
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-1);
+  }
+  .concept {
+    padding: 1px var(--space-2);
+    border-radius: var(--radius-pill);
+    background: var(--accent-tint);
+    font-size: var(--text-xs);
+  }
+  .actions {
+    align-items: center;
+    gap: var(--space-2);
+    padding: var(--space-3);
+  }
+  .actions :global(a:not(.button)) {
+    display: inline-flex;
+    align-items: center;
+    min-height: 2.25rem;
+    font-size: var(--text-s);
+    font-weight: 600;
+  }
+  @media (pointer: coarse) {
+    .actions :global(:is(a, .button.s)) {
+      min-height: var(--target);
+    }
+  }
+</style>

@@ -1,0 +1,31 @@
+<script lang="ts">
+  import ListChecks from '@lucide/svelte/icons/list-checks';
+  import Button from '../../ui/Button.svelte';
+  import { pathOf } from '../../ui/router.ts';
+  import CourseCard from './CourseCard.svelte';
+  import { lessonsWords as t } from './words.ts';
+
+  let { hasLinks }: { readonly hasLinks: boolean } = $props();
+
+  const { title, details, concepts, open } = t.revision;
+</script>
+
+<CourseCard {title} {details} {concepts}>
+  {#snippet picture()}<div aria-hidden="true"><ListChecks size={48} /></div>{/snippet}
+  <Button
+    size="s"
+    href={pathOf({ name: 'revision' })}
+    target={hasLinks ? undefined : '_blank'}
+    aria-label={t.action(title, open)}>{open}</Button
+  >
+</CourseCard>
+
+<style>
+  div {
+    display: grid;
+    place-items: center;
+    height: 7rem;
+    background: var(--sunken);
+    color: var(--accent);
+  }
+</style>

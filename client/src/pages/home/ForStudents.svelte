@@ -1,0 +1,61 @@
+<script lang="ts">
+  import Smartphone from '@lucide/svelte/icons/smartphone';
+  import { freePlayLink } from '../../features/lesson-picker/links.ts';
+  import { pathOf } from '../../ui/router.ts';
+  import { isStaticSite } from '../../ui/site.ts';
+  import CodeForm from './CodeForm.svelte';
+  import { home as t } from './words.ts';
+
+  /** What a student comes for: joining a class, and what to do after it. */
+  let { soloLesson }: { readonly soloLesson: string } = $props();
+</script>
+
+<section class="card">
+  <h2><Smartphone aria-hidden="true" /> {isStaticSite ? t.noServer : t.joinLink}</h2>
+  {#if isStaticSite}<p>{t.noServerText}</p>{:else}<CodeForm />{/if}
+  <nav aria-label={t.alone}>
+    <span>{t.alone}:</span>
+    <a href={pathOf({ name: 'revision' })}>{t.revision}</a>
+    {#if !isStaticSite}<a href={soloLesson}>{t.aloneLesson}</a>{/if}
+    <a href={freePlayLink()}>{t.aloneFree}</a>
+  </nav>
+</section>
+
+<style>
+  section {
+    display: flex;
+    flex-direction: column;
+    gap: var(--space-2);
+    padding-bottom: var(--space-2);
+  }
+  h2 {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    font-size: var(--text-l);
+  }
+  h2 :global(svg) {
+    flex: none;
+    color: var(--accent);
+  }
+  p,
+  nav {
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+  }
+  nav {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 var(--space-3);
+    margin-top: auto;
+    padding-top: var(--space-1);
+    border-top: 1px solid var(--line);
+  }
+  a {
+    display: inline-flex;
+    align-items: center;
+    min-height: var(--target);
+    font-weight: 600;
+  }
+</style>

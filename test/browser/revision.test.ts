@@ -1,0 +1,54 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { STATEMENTS } from '../../client/src/pages/revision/content.ts';
+import { expectAccessible } from '../support/axe.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
+import { hostExportedSite } from '../support/static-host.ts';
+
+const stage = new SteppedStage();
+
+test('a student tests themselves on a small phone, and the page then prints on two sides', async () => {
+  const page = await stage.browser.newPage({ viewport: { width: 320, height: 568 }, colorScheme: 'dark' });
+  onTestFinished(() => page.close());
+  await page.goto(`http://127.0.0.1:${stage.server.port}/revision`);
+  const first = page.getByRole('group', { name: STATEMENTS[0].claim });
+  const reason = page.getByText(STATEMENTS[0].reason).filter({ visible: true });
+  await first.waitFor();
+  await expect.poll(() => reason.count()).toBe(0);
+  for (const { claim } of STATEMENTS)
+    await page.getByRole('group', { name: claim }).getByRole('button', { name: 'False' }).click();
+  await reason.waitFor();
+  // The first answer counts.
+  await first.getByRole('button', { name: 'True' }).click({ force: true });
+  const right = STATEMENTS.filter(({ isTrue }) => !isTrue).length;
+  await page.getByText(`You got ${right} of ${STATEMENTS.length} right.`).waitFor();
+  await expectAccessible(page);
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+
+  for (const format of ['A4', 'Letter']) {
+    const pdf = await page.pdf({ format });
+    expect(pdf.toString('latin1').match(/\/Type \/Page\b/g), format).toHaveLength(2);
+  }
+});
+
+test('an exported site has the page, and its links open a run and the manual', async () => {
+  const host = await hostExportedSite();
+  const context = await stage.browser.newContext({ reducedMotion: 'reduce' });
+  onTestFinished(async () => {
+    await context.close();
+    host.close();
+  });
+  const page = await context.newPage();
+  await page.goto(host.url);
+  await page.getByRole('link', { name: 'Revision page', exact: true }).click();
+  for (const [link, text] of [
+    ['Watch the run: Redis Cluster', /neither/i],
+    ['See the results: Voldemort', 'Behaviour under faults'],
+  ] as const) {
+    const [tab] = await Promise.all([
+      context.waitForEvent('page'),
+      page.getByRole('link', { name: link }).click(),
+    ]);
+    await tab.getByText(text).first().waitFor();
+  }
+  expect(host.missing).toEqual([]);
+});

@@ -1,0 +1,75 @@
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
+import { dryRun } from '../../client/src/features/lesson-picker/dry-run.ts';
+import {
+  CHECKLIST,
+  CHOICES,
+  PROPERTIES,
+  STATEMENTS,
+  SYSTEMS,
+} from '../../client/src/pages/revision/content.ts';
+import { evidenceLink } from '../../client/src/pages/revision/evidence-link.ts';
+import { parseAddress } from '../../client/src/pages/solo/address.ts';
+import { manualFiles } from '../../scripts/support/manual/pages.ts';
+
+/** By the start of each point: what its slide must say. The lessons' tests check that their runs agree with their words. */
+const SHOWS = {
+  Consistency: /stale read/i,
+  Availability: /every running node/i,
+  'Partition tolerance': /two worlds/i,
+  CP: /without a majority/i,
+  AP: /stale/i,
+  etcd: /without a majority/i,
+  HBase: /wait/i,
+  ZooKeeper: /still|stale/i,
+  MongoDB: /rolled back/i,
+  'Redis Cluster': /neither/i,
+  CouchDB: /CouchDB.*both/i,
+  Riak: /Riak/,
+  Cassandra: /lost/i,
+  DynamoDB: /timestamp/i,
+  Voldemort: /minority<\/td>\s*<td>fail/,
+  'Could two confirmed writes': /both sides sell|twice/i,
+  'Will somebody act': /still|stale/i,
+  'If AP': /CRDT/,
+  'If CP': /same ID/i,
+  'How long may': /latency/i,
+  'A system can be': /without a partition/i,
+  'You can pick': /out of reach|time out/i,
+  'A CP system stops': /succeeds|confirm/i,
+  'If every node is up': /refuse/i,
+  'In a consistent system': /old value|stale/i,
+  'A write that timed out': /unknown/i,
+  'With N copies': /quorum/i,
+  'Two shoppers': /gone|lost/i,
+  'Vector clocks': /choose/i,
+  'Every database': /neither/i,
+};
+
+const points = [
+  ...[...PROPERTIES, ...CHOICES, ...SYSTEMS].map(({ name, evidence }) => [name, evidence] as const),
+  ...CHECKLIST.map(({ question, evidence }) => [question, evidence] as const),
+  ...STATEMENTS.map(({ claim, evidence }) => [claim, evidence] as const),
+];
+const decks = new Map();
+
+/** The words at the other end of a link. */
+function textAt(link: string): string | undefined {
+  const url = new URL(link, 'http://classroom.test');
+  const address = parseAddress(url);
+  if (url.pathname.startsWith('/manual/')) {
+    const page = manualFiles(path.resolve('docs')).get(url.pathname.slice('/manual/'.length));
+    return String(page).split(` id="${url.hash.slice(1)}"`)[1];
+  }
+  if (address.kind !== 'deck') return undefined;
+  const { file } = CATALOGUE.find(({ id }) => id === address.lesson);
+  if (!decks.has(file)) decks.set(file, dryRun(JSON.stringify(file)).played.deck);
+  const slide = decks.get(file).slides.find(({ id }) => id === address.slide);
+  return JSON.stringify(slide?.content, (key, value) => (key === 'scene' ? undefined : value));
+}
+
+test.each(points)('the link for “%s” opens a run that shows it', (point, evidence) => {
+  const [, pattern] = Object.entries(SHOWS).find(([start]) => point.startsWith(start));
+  expect(textAt(evidenceLink(evidence))).toMatch(pattern);
+});

@@ -6,9 +6,9 @@ import { parseArguments, ProgramError, runProgram, usageOf, type Manual } from '
 const MANUAL: Manual = {
   name: 'export-site',
   usage: ['FOLDER', '--scorm LESSON [PACKAGE.zip]'],
-  text: `Writes a static site to FOLDER: the start page, lesson previews, the lesson editor, Try it alone, homework
-and the replay of recording files. It works on any web host, under any path, over HTTP or HTTPS, but not
-from file://. Live classes need the server. Prints a summary as JSON.
+  text: `Writes a static site to FOLDER: the start page, lesson previews, the lesson editor, Try it alone, homework,
+the revision page and the replay of recording files. It works on any web host, under any path, over HTTP
+or HTTPS, but not from file://. Live classes need the server. Prints a summary as JSON.
 
 FOLDER must be new, empty, or an earlier export, which is updated in place.
 

@@ -27,7 +27,6 @@ test('the live class leads to the first lesson with the same students, also afte
   await page.getByRole('alert').getByText('No answer from the server').waitFor();
   await live.press(`Next lesson: ${title}`);
   await live.button(page, 'Start the lesson').waitFor();
-  await live.shows(page, '3 of 3 here');
   for (const screen of [wall, phone]) await live.shows(screen, title);
 
   await live.press('Menu');

@@ -1,8 +1,16 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { COURSES, SEMESTER, UNIT_IDS, UNITS } from '../../shared/lessons/courses.ts';
-import { UNIT_TITLES } from '../../shared/lessons/english/courses.ts';
+import {
+  classMinutes,
+  CORE_CLASSES,
+  COURSES,
+  LIVE_CLASS_MINUTES,
+  SEMESTER,
+  UNIT_IDS,
+  UNITS,
+} from '../../shared/lessons/courses.ts';
+import { CORE_CLASS_TITLES, UNIT_TITLES } from '../../shared/lessons/english/courses.ts';
 import { homework } from '../../shared/lessons/english/homework.ts';
 import { english } from '../../shared/lessons/english/index.ts';
 import { LESSONS } from '../../shared/lessons/index.ts';
@@ -27,17 +35,31 @@ describe('docs/teaching/lessons.md', () => {
       .map(cellsOf)
       .filter(([first = '']) => /^\d+$/.test(first));
 
-  test.each(UNIT_IDS)('lists the lessons of %s with their positions, titles and minutes', (unit) => {
-    expect(rowsUnder(UNIT_TITLES[unit]).map((cells) => cells.slice(0, 3))).toEqual(
-      UNITS[unit].map((id, index) => [`${index + 1}`, titleOf(id), `${lessonOf(id)?.minutes}`]),
-    );
+  test('has the three classes with their parts and minutes', () => {
+    for (const [index, ids] of CORE_CLASSES.entries()) {
+      const parts = ids.map((id) => `${titleOf(id)} (${lessonOf(id)?.minutes})`);
+      if (index === 0) parts.unshift(`[The live class](live-class.md) (${LIVE_CLASS_MINUTES})`);
+      const minutes = ids.reduce((sum, id) => sum + lessonOf(id).minutes, 0);
+      expect(lessonsPage).toContain(
+        `| ${index + 1}. ${CORE_CLASS_TITLES[index]} | ${parts.join(' · ')} | ${classMinutes(index, minutes)} |`,
+      );
+    }
   });
 
-  test('has the semester that the start page has', () => {
-    const weeks = rowsUnder('A semester');
-    expect(weeks.map(([, lessons]) => lessons)).toEqual(SEMESTER.map(titlesOf));
+  test.each(UNIT_IDS.filter((unit) => unit !== 'core'))(
+    'lists the lessons of %s with their weeks, titles and minutes',
+    (unit) => {
+      const weekOf = (id: string) => SEMESTER.findIndex((ids) => ids.includes(id)) + 1;
+      expect(rowsUnder(UNIT_TITLES[unit]).map((cells) => cells.slice(0, 3))).toEqual(
+        UNITS[unit].map((id) => [`${weekOf(id)}`, titleOf(id), `${lessonOf(id)?.minutes}`]),
+      );
+    },
+  );
+
+  test('has the homework that the start page has for each week', () => {
+    const tasks = [...lessonsPage.matchAll(/^\d+\. (.*)$/gm)];
     // The page links to what the sentence names.
-    expect(weeks.map(([, , text = '']) => text.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1'))).toEqual(homework);
+    expect(tasks.map(([, text]) => text.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1'))).toEqual(homework);
   });
 
   test('shows a lesson of one’s own that comes out as it promises', () => {

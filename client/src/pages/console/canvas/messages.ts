@@ -38,7 +38,7 @@ export const t = defineMessages({
   'lesson.next': 'Next lesson: {title}',
   'lesson.choose': 'Choose a lesson',
   'lesson.hint':
-    'Ask: why is no system best for both concert seats and a shared drawing? For a lesson, nobody has to join again.',
+    'Ask: why is no system best for both concert seats and a shared drawing? Then go on to the lesson: nobody has to join again.',
   end: 'End class',
   discuss: 'Ask for a show of hands: whose phone is red? What did the system give up?',
   dropOut: 'Let students switch nodes off',

@@ -31,6 +31,7 @@ test('the live class leads to the first lesson with the same students, also afte
 
   await live.press('Menu');
   await live.press('Another lesson');
+  await live.button(page, `Next lesson: ${english[UNITS.core[1]].title}`).waitFor();
   await live.press('The live class: Teach');
   await live.button(page, 'Change system').waitFor();
   await live.shows(phone, 'Losing the quorum');

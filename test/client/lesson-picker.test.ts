@@ -57,14 +57,11 @@ test('a built-in lesson is opened once, its failure is shown at it, and the list
 
 test('the path begins with the live class, which is opened once and says why it failed', async () => {
   const startLiveClass = vi.fn(() => Promise.resolve('The server is full.'));
-  render(LessonPicker, { start: vi.fn(), startLiveClass, next: '05-both-said-yes' });
+  render(LessonPicker, { start: vi.fn(), startLiveClass });
   const [first] = await screen.findAllByRole('button', { name: /: Teach$/ });
   expect(first.getAttribute('aria-label')).toBe('The live class: Teach');
   first.click();
   first.click();
   expect((await screen.findByRole('alert')).closest('li')).toBe(first.closest('li'));
   expect(startLiveClass).toHaveBeenCalledOnce();
-  expect(screen.getByText(/next for this class/).closest('li').textContent).toContain(
-    'Writing on both sides',
-  );
 });

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Play from '@lucide/svelte/icons/play';
   import { READY_SETUPS, type ReadySetup } from '../../../../shared/classroom/ready-setups.ts';
   import { t } from './messages.ts';
 
@@ -32,7 +33,7 @@
         aria-disabled={isStarting}
         onclick={() => void start(setup)}
       >
-        <b>{t(`ready.${setup.id}.title`)}</b>
+        <b><Play size={16} aria-hidden="true" />{t(`ready.${setup.id}.title`)}</b>
         <span id="{id}-{setup.id}">{t(`ready.${setup.id}.text`)}</span>
       </button>
     </li>
@@ -60,7 +61,15 @@
     cursor: pointer;
   }
   b {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    color: var(--accent);
     font-weight: 650;
+  }
+  b :global(svg) {
+    flex: none;
+    fill: currentColor;
   }
   button:hover {
     border-color: var(--accent);

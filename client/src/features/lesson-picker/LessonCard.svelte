@@ -13,18 +13,16 @@
     /** Its place under the heading above it, or null where that has no order. */
     readonly position: number | null;
     readonly isGiven: boolean;
-    /** The class's next lesson in the core course. */
-    readonly isNext: boolean;
     readonly hasLinks: boolean;
     readonly onteach: (() => void) | null;
     /** Progress or a refusal. */
     readonly children: Snippet;
   };
-  let { lesson, position, isGiven, isNext, hasLinks, onteach, children }: Props = $props();
+  let { lesson, position, isGiven, hasLinks, onteach, children }: Props = $props();
 
   const { id, minutes, file, systemTitle, guide } = $derived(lesson);
   const name = $derived(file.words.title);
-  const progress = $derived(isNext ? ` · ${t.next}` : isGiven ? ` · ${t.given}` : '');
+  const progress = $derived(isGiven ? ` · ${t.given}` : '');
 </script>
 
 <CourseCard
@@ -35,12 +33,7 @@
 >
   {#snippet picture()}<LessonSketch lesson={file} />{/snippet}
   {#if onteach !== null}
-    <Button
-      size="s"
-      tone={isNext ? 'primary' : 'plain'}
-      aria-label={t.action(name, t.teach)}
-      onclick={onteach}>{t.teach}</Button
-    >
+    <Button size="s" aria-label={t.action(name, t.teach)} onclick={onteach}>{t.teach}</Button>
   {/if}
   {#if hasLinks}
     <Button size="s" href={soloLink(id)} aria-label={t.action(name, t.tryAlone)}>{t.tryAlone}</Button>

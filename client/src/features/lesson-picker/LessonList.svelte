@@ -19,8 +19,6 @@
   type Props = {
     /** IDs of the lessons that the class has had. */
     readonly given: readonly string[];
-    /** The ID of its next lesson, or null. */
-    readonly next: string | null;
     /** Whether to offer links that leave the page. */
     readonly hasLinks: boolean;
     /** Null where no class can be opened. */
@@ -32,8 +30,7 @@
     readonly status: Snippet<[string]>;
     readonly liveClassStatus: Snippet;
   };
-  let { given, next, hasLinks, onchoose, onchooseLiveClass, toolbar, status, liveClassStatus }: Props =
-    $props();
+  let { given, hasLinks, onchoose, onchooseLiveClass, toolbar, status, liveClassStatus }: Props = $props();
 
   const STORAGE_KEY = 'lessons-order';
   const orders = Object.entries(t.orders).map(([value, label]) => ({ value: value as Order, label }));
@@ -92,7 +89,6 @@
           position={shownOrder === 'topic' ? (positionOf(lesson.id)?.position ?? null) : null}
           {hasLinks}
           isGiven={given.includes(lesson.id)}
-          isNext={lesson.id === next}
           onteach={onchoose === null ? null : () => onchoose(lesson)}
         >
           {@render status(lesson.id)}

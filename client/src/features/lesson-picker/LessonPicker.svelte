@@ -9,8 +9,6 @@
   type Props = {
     /** IDs of the lessons that the class has had. */
     readonly given?: readonly string[];
-    /** The ID of its next lesson, which is highlighted. */
-    readonly next?: string | null;
     /** On the start page, where following a link leaves no class behind. */
     readonly hasLinks?: boolean;
     /** False without a server: only a lesson file can then be chosen. */
@@ -22,15 +20,7 @@
     /** Resolves to why it could not be started; null when it was. Without it, the live class has no button. */
     readonly startLiveClass?: (() => Promise<string | null>) | undefined;
   };
-  let {
-    given = [],
-    next = null,
-    hasLinks = false,
-    canTeach = true,
-    confirm,
-    start,
-    startLiveClass,
-  }: Props = $props();
+  let { given = [], hasLinks = false, canTeach = true, confirm, start, startLiveClass }: Props = $props();
 
   /** `id`: of the built-in lesson; null for a file. */
   let pick = $state.raw<{ id: string | null; kind: 'busy' | 'refused'; text: string } | null>(null);
@@ -99,7 +89,6 @@
 >
   <LessonList
     {given}
-    {next}
     {hasLinks}
     onchoose={canTeach
       ? ({ id, file }) => void choose(id, file.words.title, () => Promise.resolve(id))

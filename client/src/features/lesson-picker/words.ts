@@ -85,7 +85,6 @@ export const lessonsWords = {
       'This link works only on this computer. Open this page at an address that students can reach, and copy it there.',
   },
   given: 'given',
-  next: 'next for this class',
   failed: 'Couldn’t load the lessons. Check your connection.',
   botsFailed: 'Couldn’t start the bots. Check your connection, then reload the page.',
   picker: 'Choose a lesson',

@@ -35,7 +35,6 @@ export const t = defineMessages({
   'step.drawing.hint': 'Ask somebody why. What does a seat that is sold twice cost?',
   'step.showChoice.label': 'Show the votes',
   'step.showChoice.hint': 'There is no wrong answer, and the vote earns no marks.',
-  'lesson.next': 'Next lesson: {title}',
   'lesson.choose': 'Choose a lesson',
   'lesson.hint':
     'Ask: why is no system best for both concert seats and a shared drawing? Then go on to the lesson: nobody has to join again.',

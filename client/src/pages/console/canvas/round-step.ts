@@ -9,6 +9,7 @@ import { t as setupText } from '../../../features/cluster-setup/messages.ts';
 import { controlsOf } from '../controls/controls.ts';
 import { t as guideText } from '../guidance/messages.ts';
 import type { Move } from '../modes/mode.ts';
+import { t as presenterText } from '../presenter/messages.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { mergeStepOf } from './merge/merge-step.ts';
 import { t } from './messages.ts';
@@ -145,7 +146,11 @@ function lessonStep({ clusterConsole: { classroom } }: Context): RoundStep {
   const hint = t('lesson.hint');
   return next === null
     ? { label: t('lesson.choose'), hint, press: () => (classroom.overlay = 'lessons') }
-    : { label: t('lesson.next', { title: next.title }), hint, press: () => classroom.startNextLesson() };
+    : {
+        label: presenterText('nextLesson', { title: next.title }),
+        hint,
+        press: () => classroom.startNextLesson(),
+      };
 }
 
 /** Null after the last round, and outside the ready set-ups. */

@@ -1,8 +1,11 @@
 <script lang="ts">
   import { READY_SETUPS } from '../../../../../shared/classroom/ready-setups.ts';
   import LessonPicker from '../../../features/lesson-picker/LessonPicker.svelte';
+  import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
+  import Refused from '../shell/Refused.svelte';
   import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
+  import { NEXT_LESSON } from '../state/course-progress.svelte.ts';
   import { t } from './messages.ts';
 
   /** Starts a lesson, whatever state the class is in. */
@@ -10,11 +13,12 @@
 
   const { course } = $derived(classroom);
   const isOpen = $derived(classroom.overlay === 'lessons');
+  const currentLesson = $derived(classroom.slide?.lesson.id ?? null);
   /** The live class offers the next lesson after its comparison. */
   const offersLesson = $derived(isOpen || classroom.canvas?.phase === 'compare');
 
   $effect(() => {
-    if (offersLesson) void course.refresh();
+    if (offersLesson) void course.refresh(currentLesson);
   });
 
   async function start(lesson: string | object): Promise<void> {
@@ -35,9 +39,14 @@
   bind:open={() => isOpen, (open: boolean) => classroom.setOverlay('lessons', open)}
 >
   <p>{t('anotherText')}</p>
+  {#if course.next !== null}
+    <Button tone="primary" onclick={() => void classroom.startNextLesson()}>
+      {t('nextLesson', { title: course.next.title })}
+    </Button>
+    <Refused commands={course} control={NEXT_LESSON} />
+  {/if}
   <LessonPicker
     given={course.given}
-    next={course.next?.id ?? null}
     {startLiveClass}
     confirm={() => classroom.lessonControls.confirmDiscard('another')}
     {start}

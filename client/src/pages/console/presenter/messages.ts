@@ -132,6 +132,7 @@ export const t = defineMessages({
   'menu.guide': 'Teacher’s guide',
   'menu.end': 'End class',
 
+  nextLesson: 'Next lesson: {title}',
   anotherText: 'Students stay in the class; nobody has to join again.',
 
   'discard.title.restart': 'Restart this lesson?',

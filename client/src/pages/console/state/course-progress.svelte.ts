@@ -23,15 +23,15 @@ export class CourseProgress extends ControlStatuses {
     this.#secret = secret;
   }
 
-  /** If it fails, no lesson is suggested, and the teacher chooses one from the list. */
-  async refresh(): Promise<void> {
+  /** `current`: the lesson on the wall, if any. After a failure nothing is suggested, and the teacher chooses. */
+  async refresh(current: string | null): Promise<void> {
     try {
       const [questions, { english }] = await Promise.all([
         fetchQuestions(this.#code, this.#secret()),
         import('../../../../../shared/lessons/english/index.ts'),
       ]);
       this.given = questions.flatMap(({ lesson }) => lesson ?? []);
-      const id = nextCoreLesson(this.given);
+      const id = nextCoreLesson(current === null ? this.given : [...this.given, current]);
       this.next = id === null ? null : { id, title: english[id]?.title ?? id };
     } catch {
       this.next = null;
@@ -39,8 +39,9 @@ export class CourseProgress extends ControlStatuses {
   }
 
   /** Takes a lesson's ID or the contents of a lesson file. Throws HttpError. */
-  give(lesson: string | object): Promise<void> {
-    return giveLesson(this.#code, this.#secret(), lesson);
+  async give(lesson: string | object): Promise<void> {
+    await giveLesson(this.#code, this.#secret(), lesson);
+    this.next = null;
   }
 
   /** Resolves to whether it started. */

@@ -3,12 +3,16 @@ import path from 'node:path';
 import { chromium, type Browser, type Page, type ViewportSize } from 'playwright-core';
 import { BROWSER, find } from '../test-tools.mjs';
 import { startServer, type Server } from './storyboard/server.ts';
+import { SteppedClock } from './storyboard/stepped-clock.ts';
 
 export const WALL = { width: 1280, height: 720 };
 export const LAPTOP = { width: 1366, height: 768 };
 const PHONE = { width: 360, height: 720 };
 /** Long enough for the server to publish its views and for text to be fitted. */
 export const SETTLE_MS = 1000;
+
+/** The address that the pictures show. The browser itself uses the loopback address. */
+const JOIN_ORIGIN = 'http://class.example';
 
 const root = path.join(import.meta.dirname, '../..');
 
@@ -21,7 +25,7 @@ export class PhotoSession {
     const executablePath = process.env[BROWSER.variable] ?? find(BROWSER, process);
     if (executablePath === undefined)
       throw new Error(`Install ${BROWSER.title}, or set ${BROWSER.variable}.`);
-    const server = await startServer(root);
+    const server = await startServer(root, new SteppedClock(), { PUBLIC_URL: JOIN_ORIGIN });
     return new PhotoSession(
       server,
       await chromium.launch({ executablePath, args: ['--disable-background-networking'] }),

@@ -1,9 +1,10 @@
 <script lang="ts">
   import { isTunnelUrl } from '../../../../shared/wire/tunnel.ts';
+  import { hasLocalAddress } from './own-address.ts';
   import { lessonsWords } from './words.ts';
 
   /** Warns if links to this site work only on this computer, or only for now. */
-  const isLocal = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
+  const isLocal = hasLocalAddress();
 </script>
 
 {#if isLocal}<p>{lessonsWords.share.local}</p>{/if}

@@ -5,6 +5,7 @@ import { english } from '../../../../shared/lessons/english/index.ts';
 import { LESSONS } from '../../../../shared/lessons/index.ts';
 import { Lesson } from '../../../../shared/teaching/lesson.ts';
 import { GUIDES, type Guide } from './guides.ts';
+import { lessonsWords } from './words.ts';
 
 /** A built-in lesson, as the start page and the console offer it. */
 export type CatalogueEntry = {
@@ -18,6 +19,9 @@ export type CatalogueEntry = {
   readonly keywords: string;
 };
 
+/** Students choose among systems in these, so the system of the main run would mislead. */
+const COMPARING_LESSONS = ['35-merging-by-hand', '23-one-shop-two-stores', '38-design-problems'];
+
 const inTeachingOrder = COURSES.semester.flatMap((id) => LESSONS.find((lesson) => lesson.id === id) ?? []);
 
 /** Read from the sources, so that no server is needed. This module is large: import it lazily. */
@@ -30,7 +34,8 @@ export const CATALOGUE: readonly CatalogueEntry[] = inTeachingOrder.map((facts) 
   );
   const texts = [id, words.title, words.question, words.interview, words.term?.name ?? ''];
   const keywords = [...texts, ...(guide?.concepts ?? []), ...systems].join(' ');
-  return { id, minutes, file, systemTitle: titleOf(script.system), guide, keywords };
+  const systemTitle = COMPARING_LESSONS.includes(id) ? lessonsWords.severalSystems : titleOf(script.system);
+  return { id, minutes, file, systemTitle, guide, keywords };
 });
 
 function titleOf(system: string): string {

@@ -49,6 +49,7 @@ export const lessonsWords = {
   week: (number: number): string => `Week ${number}`,
   homework: 'At home',
   needs: (minutes: number, system: string): string => `${counted(minutes, MINUTES)} · ${system}`,
+  severalSystems: 'several systems',
   search: 'Search lessons',
   searchHint: 'Search by concept or system',
   found: (count: number): string =>

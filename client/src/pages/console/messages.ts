@@ -84,7 +84,8 @@ export const t = defineMessages({
   'kill.cancel': 'Cancel',
 
   'end.title': 'End this class?',
-  'end.text': 'This ends the class permanently for every student. The recordings are kept.',
+  'end.text':
+    'This ends the class permanently for every student. The recordings are kept. To continue another day, just close the console instead.',
   'end.confirm': 'End the class',
   'end.cancel': 'Cancel',
 

@@ -14,7 +14,7 @@ export const home = {
   joinLink: 'Join a class',
   course: 'The course: three classes of 50 minutes',
   classes: [
-    'Begins with the live class. Two short lessons then explain what happened.',
+    'The live class, and then two short lessons that explain what happened.',
     'Students judge whether a database’s answers are consistent, and build quorums of their own.',
     'Students merge conflicting writes. Then they design a shop, and see what each choice costs.',
   ],

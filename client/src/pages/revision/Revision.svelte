@@ -1,5 +1,6 @@
 <script lang="ts">
   import Printer from '@lucide/svelte/icons/printer';
+  import { hasLastingAddress } from '../../features/lesson-picker/own-address.ts';
   import { absoluteLink, courseHomeworkLink } from '../../features/lesson-picker/links.ts';
   import Button from '../../ui/Button.svelte';
   import Page from '../../ui/Page.svelte';
@@ -12,7 +13,7 @@
   import { revisionWords as t } from './words.ts';
 
   /** What a student needs for an exam. Printed, the facts are on the front, and the questions on the back. */
-  const address = absoluteLink(pathOf({ name: 'revision' }));
+  const address = hasLastingAddress() ? absoluteLink(pathOf({ name: 'revision' })) : null;
 </script>
 
 <Page title={t.title} wide>
@@ -63,7 +64,7 @@
       <Button href={courseHomeworkLink('core')}>{t.course}</Button>
       <Button href={pathOf({ name: 'interview', code: null })}>{t.interview}</Button>
     </nav>
-    <p class="paper">{t.online} <b>{address}</b></p>
+    <p class="paper">{t.online(address)}</p>
   </div>
 </Page>
 

@@ -39,22 +39,22 @@ export const PROPERTIES: readonly Property[] = [
   {
     letter: 'C',
     name: 'Consistency',
-    definition: 'The system answers as if it had a single copy of the data.',
-    note: 'Once a write is confirmed, no later read returns an older value (a stale read). The exact term is linearizability.',
+    definition: 'The system answers as if it had a single copy of the data (linearizability).',
+    note: 'Once a write is confirmed, no later read returns an older value. That would be a stale read.',
     evidence: { lesson: '36-could-one-copy', slide: 'stale-answer' },
   },
   {
     letter: 'A',
     name: 'Availability',
     definition: 'Every running node eventually carries out every request that it gets.',
-    note: 'An error or a timeout does not count. “That seat is taken” does: it is an answer.',
+    note: 'Replying with an error, or waiting for the partition to end, is not available.',
     evidence: { lesson: '03-everything-is-up', slide: 'services' },
   },
   {
     letter: 'P',
     name: 'Partition tolerance',
-    definition: 'The system’s guarantees hold even if the network loses messages between nodes.',
-    note: 'In a partition, nodes keep running but cannot reach each other.',
+    definition: 'The system keeps its guarantee, C or A, even if the network loses messages.',
+    note: 'A cut cable or a wrong firewall rule is enough. No node has to crash.',
     evidence: { lesson: '37-nobody-has-both', slide: 'two-worlds' },
   },
 ];
@@ -64,9 +64,9 @@ export const CHOICES: readonly Choice[] = [
     name: 'CP',
     meaning: 'Stay consistent, and turn some requests away',
     facts: [
-      ['How', 'Wait for a quorum, usually a majority of the nodes. A side without one stops.'],
-      ['Cost', 'Errors and timeouts on that side, and slower requests at all times.'],
-      ['Suits', 'Payments, stock, seats, locks.'],
+      ['How', 'Wait for a quorum, usually a majority of the nodes. A side without one refuses.'],
+      ['Cost', 'Errors and timeouts on that side. Even without a partition, requests wait for other nodes.'],
+      ['Suits', 'Payments, stock, seat bookings.'],
     ],
     evidence: { lesson: '01-who-may-write', slide: 'reads' },
   },
@@ -87,21 +87,21 @@ export const SYSTEMS: readonly SystemRow[] = [
     name: 'etcd',
     usualLabel: 'CP',
     verdict: 'CP',
-    behaviour: 'A side without a majority can neither write nor, by default, read.',
+    behaviour: 'A side without a majority refuses writes. By default it refuses reads too.',
     evidence: { lesson: '01-who-may-write', slide: 'reads' },
   },
   {
     name: 'HBase',
     usualLabel: 'CP',
     verdict: 'CP',
-    behaviour: 'One server owns each row. If it is lost, the row waits for a new owner.',
+    behaviour: 'One node serves each row. While it is out of reach, that row is unavailable.',
     evidence: { lesson: '18-one-server-dies', slide: 'juice' },
   },
   {
     name: 'ZooKeeper',
     usualLabel: 'CP',
     verdict: 'CP for writes',
-    behaviour: 'Writes need a majority, but reads are local and can be stale.',
+    behaviour: 'Writes need a majority. Reads use one node’s copy, and can be stale.',
     evidence: { lesson: '14-old-flag', slide: 'stale' },
   },
   {
@@ -109,28 +109,29 @@ export const SYSTEMS: readonly SystemRow[] = [
     usualLabel: 'CP',
     verdict: 'Depends on settings',
     behaviour:
-      'CP with majority writes and linearizable reads. A write that waits for only one copy can be confirmed, then lost.',
+      'CP if writes wait for a majority and reads are set to “linearizable”. A write that only one node has confirmed can be lost.',
     evidence: { lesson: '15-mongo-said-ok', slide: 'heal' },
   },
   {
     name: 'Redis Cluster',
     usualLabel: 'CP',
     verdict: 'Neither',
-    behaviour: 'A cut-off master confirms writes that are later lost, and then refuses requests.',
+    behaviour:
+      'A cut-off node first confirms writes that will be lost (not C), and then refuses requests (not A).',
     evidence: { lesson: '16-redis-neither', slide: 'compare' },
   },
   {
     name: 'CouchDB',
     usualLabel: 'AP',
     verdict: 'AP',
-    behaviour: 'Both sides write. It keeps both versions, but a plain read shows only one.',
+    behaviour: 'Both sides write. Both versions are kept, but one is hidden unless you ask.',
     evidence: { lesson: '17-six-ap-databases', slide: 'resolution' },
   },
   {
     name: 'Riak',
     usualLabel: 'AP',
-    verdict: 'AP',
-    behaviour: 'Both sides write, using stand-in nodes. By default, only the later value is kept.',
+    verdict: 'AP by default',
+    behaviour: 'Both sides write. A setting decides whether both values are kept.',
     evidence: { lesson: '17-six-ap-databases', slide: 'compare' },
   },
   {
@@ -138,7 +139,7 @@ export const SYSTEMS: readonly SystemRow[] = [
     usualLabel: 'AP',
     verdict: 'Depends on settings',
     behaviour:
-      'At level ONE, any reachable copy answers. At QUORUM it is neither: the minority fails, and a wrong clock can still lose a write.',
+      'AP if a request needs just one copy. Neither if it needs a quorum: the smaller side refuses, yet wrong timestamps can still lose a write.',
     evidence: { lesson: '10-saved-by-a-quorum', slide: 'reads' },
   },
   {
@@ -146,43 +147,43 @@ export const SYSTEMS: readonly SystemRow[] = [
     usualLabel: 'AP',
     verdict: 'Depends on settings',
     behaviour:
-      'CP within a region, if you ask for consistent reads. Between regions it is AP by default, and the last write wins.',
+      'CP within one region of the world, if you ask for consistent reads. Between regions it is AP by default, and the later write wins.',
     evidence: { lesson: '17-six-ap-databases', slide: 'heal' },
   },
   {
     name: 'Voldemort',
     usualLabel: 'AP',
     verdict: 'Depends on settings',
-    behaviour: 'With the usual quorum, two of three copies, a side that has only one copy fails.',
+    behaviour:
+      'AP if a request needs just one copy. With the usual two of three, a side that has only one copy refuses.',
     evidence: { system: 'voldemort' },
   },
 ];
 
 export const CHECKLIST: readonly Check[] = [
   {
-    question: 'Could two confirmed writes break a promise that no merge can repair?',
-    advice: 'The last seat sold twice, or money spent twice: choose CP.',
+    question: 'Could both sides promise the same thing to different people?',
+    advice: 'No merge repairs a seat that was sold twice, or money that was spent twice. Choose CP.',
     evidence: { lesson: '23-one-shop-two-stores', slide: 'sold-twice' },
   },
   {
-    question: 'Will somebody act on what they read?',
-    advice: 'If a stale read costs more than “try again later”, choose CP. If it costs less, consider AP.',
+    question: 'Which is worse: a stale answer, or “try again later”?',
+    advice: 'If a stale answer does real harm, choose CP. If a refusal does more, consider AP.',
     evidence: { lesson: '14-old-flag', slide: 'stale' },
   },
   {
     question: 'If AP: how will conflicting writes merge?',
-    advice:
-      'Last write wins drops one. Keeping both leaves the choice to the application. A CRDT merges them by itself.',
+    advice: 'Keep the later one and lose the other, keep both and let the application choose, or use a CRDT.',
     evidence: { lesson: '07-apples-are-back', slide: 'merges' },
   },
   {
-    question: 'If CP: what does a client do after a timeout?',
-    advice: 'Retry with the same request ID, so that the write takes effect only once.',
+    question: 'If CP: what does the application do after a timeout?',
+    advice: 'Give each request an ID and retry with it, so that the server can recognise a duplicate.',
     evidence: { lesson: '13-press-pay-again', slide: 'ids' },
   },
   {
     question: 'How long may a request take when nothing is broken?',
-    advice: 'Consistency means waiting for distant copies even then. If that is too slow, consider AP.',
+    advice: 'Consistency requires waiting for other nodes, perhaps on another continent (see PACELC).',
     evidence: { lesson: '27-across-the-world', slide: 'compare' },
   },
 ];
@@ -198,19 +199,19 @@ export const STATEMENTS: readonly Statement[] = [
     claim: 'You can pick C and A, and do without P.',
     isTrue: false,
     reason:
-      'You cannot choose a network that never fails. Even a single database is unavailable to whoever is cut off from it.',
+      'No network is free of faults. Keeping just one copy does not help the nodes that are cut off from it.',
     evidence: { lesson: '04-one-copy', slide: 'far' },
   },
   {
-    claim: 'A CP system stops completely during a partition.',
+    claim: 'A CP system always stops completely during a partition.',
     isTrue: false,
-    reason: 'A side that has a majority keeps working.',
+    reason: 'If one side has a majority, it keeps working.',
     evidence: { lesson: '01-who-may-write', slide: 'orange' },
   },
   {
     claim: 'If every node is up and replies, even with an error, the system is available.',
     isTrue: false,
-    reason: 'Availability is not uptime. Nodes must carry requests out, or refusing them all would count.',
+    reason: 'Running is not enough. An available node must carry out the request.',
     evidence: { lesson: '03-everything-is-up', slide: 'none' },
   },
   {
@@ -227,10 +228,10 @@ export const STATEMENTS: readonly Statement[] = [
   },
   {
     claim:
-      'With N copies, writing to W and reading from R guarantees consistency if W\u00a0+\u00a0R\u00a0>\u00a0N.',
+      'Writing to W of N copies and reading R of them guarantees consistency if W\u00a0+\u00a0R\u00a0>\u00a0N.',
     isTrue: false,
     reason:
-      'It only makes reads and writes overlap. Wrong clocks, stand-in nodes and unfinished writes can still give stale reads.',
+      'A read then meets a copy of every confirmed write, but wrong timestamps can make it choose an older value. Stand-ins even break the overlap.',
     evidence: { lesson: '10-saved-by-a-quorum', slide: 'reads' },
   },
   {
@@ -242,25 +243,24 @@ export const STATEMENTS: readonly Statement[] = [
   {
     claim: 'Vector clocks detect conflicts, but do not resolve them.',
     isTrue: true,
-    reason: 'They show that neither write had seen the other. The application still has to choose.',
+    reason: 'They show that neither writer knew of the other’s write. The application still has to choose.',
     evidence: { lesson: '08-who-decides', slide: 'read' },
   },
   {
     claim: 'Every database is either CP or AP.',
     isTrue: false,
-    reason: 'The theorem rules out having both. It does not promise that you get either.',
+    reason: 'The theorem rules out C together with A. It does not promise that you get either.',
     evidence: { lesson: '16-redis-neither', slide: 'compare' },
   },
 ];
 
 export const TERMS: readonly (readonly [term: string, meaning: string])[] = [
-  ['Node', 'One server, usually with its own copy (replica) of the data.'],
-  ['Quorum', 'The nodes that must answer a request. Any two majorities share a node.'],
-  ['Stand-in', 'A node that stores a write for one that is out of reach (a sloppy quorum).'],
+  ['Quorum', 'How many nodes must answer. A majority works because only one side can have it.'],
+  ['Stand-in', 'A node that stores a write in place of an unreachable node, in a “sloppy” quorum.'],
   ['Split brain', 'Both sides of a partition accept writes, and disagree.'],
-  ['Eventual consistency', 'Copies agree once writes stop and messages get through. There is no deadline.'],
+  ['Eventual consistency', 'Weaker than C: copies agree some time after writes stop and the network heals.'],
   ['Last write wins', 'Of two conflicting writes, the one with the later timestamp is kept.'],
-  ['Vector clock', 'A counter for each node, which records the writes that a value has seen.'],
-  ['CRDT', 'A conflict-free replicated data type: a counter or set whose copies always merge alike.'],
-  ['PACELC', 'In a Partition, choose Availability or Consistency; Else, low Latency or Consistency.'],
+  ['Vector clock', 'Counters stored with a value, which say what earlier writes its writer knew of.'],
+  ['CRDT', 'A conflict-free replicated data type: a counter or set with a built-in merge rule.'],
+  ['PACELC', 'In a Partition, choose A or C. Else, choose low Latency (fast answers) or C.'],
 ];

@@ -2,13 +2,12 @@
 export const revisionWords = {
   title: 'Revise the CAP theorem',
   print: 'Print',
-  theorem:
-    'While a network partition separates its nodes, a database cannot guarantee both consistency and availability.',
-  why: 'A node that is cut off cannot know what the other side has written. It can answer and risk being wrong, or it can refuse.',
+  theorem: 'During a network partition, a database cannot guarantee both consistency and availability.',
+  why: 'A database keeps copies of its data on several servers, called nodes. A partition splits them into sides that cannot reach each other, so a node cannot know what the other side has written. It can answer and risk being wrong, or it can refuse.',
   properties: 'The three letters',
   choices: 'CP or AP',
   pickTwo:
-    '“Pick two of three” misleads, because you do not get to choose whether partitions happen. P is a given. You choose which to keep while a partition lasts: C (called CP) or A (called AP).',
+    '“Pick two of three” misleads, because you do not get to choose whether partitions happen. You choose only which guarantee to keep while one lasts: C (called CP) or A (called AP).',
   systems: 'Ten real systems',
   system: 'System',
   usualLabel: 'Often called',
@@ -32,5 +31,6 @@ export const revisionWords = {
   practise: 'Practise',
   course: 'Play the core course',
   interview: 'Interview questions',
-  online: 'Each point has a simulated run that you can watch at',
+  online: (address: string | null): string =>
+    `To watch the runs behind this sheet, open ${address ?? '“Revision page” on Quorum Call’s start page'}`,
 } as const;

@@ -1,7 +1,6 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
-import { dryRun } from '../../client/src/features/lesson-picker/dry-run.ts';
 import {
   CHECKLIST,
   CHOICES,
@@ -12,6 +11,8 @@ import {
 import { evidenceLink } from '../../client/src/pages/revision/evidence-link.ts';
 import { parseAddress } from '../../client/src/pages/solo/address.ts';
 import { manualFiles } from '../../scripts/support/manual/pages.ts';
+import { planOf } from '../../shared/teaching/plan.ts';
+import { slideId } from '../../shared/teaching/slide-spec.ts';
 
 /** By the start of each point: what its slide must say. The lessons' tests check that their runs agree with their words. */
 const SHOWS = {
@@ -30,18 +31,18 @@ const SHOWS = {
   Cassandra: /lost/i,
   DynamoDB: /timestamp/i,
   Voldemort: /minority<\/td>\s*<td>fail/,
-  'Could two confirmed writes': /both sides sell|twice/i,
-  'Will somebody act': /still|stale/i,
+  'Could both sides': /both sides sell|twice/i,
+  'Which is worse': /still|stale/i,
   'If AP': /CRDT/,
   'If CP': /same ID/i,
   'How long may': /latency/i,
   'A system can be': /without a partition/i,
   'You can pick': /out of reach|time out/i,
-  'A CP system stops': /succeeds|confirm/i,
+  'A CP system always': /succeeds|confirm/i,
   'If every node is up': /refuse/i,
   'In a consistent system': /old value|stale/i,
   'A write that timed out': /unknown/i,
-  'With N copies': /quorum/i,
+  'Writing to W': /quorum/i,
   'Two shoppers': /gone|lost/i,
   'Vector clocks': /choose/i,
   'Every database': /neither/i,
@@ -52,7 +53,6 @@ const points = [
   ...CHECKLIST.map(({ question, evidence }) => [question, evidence] as const),
   ...STATEMENTS.map(({ claim, evidence }) => [claim, evidence] as const),
 ];
-const decks = new Map();
 
 /** The words at the other end of a link. */
 function textAt(link: string): string | undefined {
@@ -64,9 +64,10 @@ function textAt(link: string): string | undefined {
   }
   if (address.kind !== 'deck') return undefined;
   const { file } = CATALOGUE.find(({ id }) => id === address.lesson);
-  if (!decks.has(file)) decks.set(file, dryRun(JSON.stringify(file)).played.deck);
-  const slide = decks.get(file).slides.find(({ id }) => id === address.slide);
-  return JSON.stringify(slide?.content, (key, value) => (key === 'scene' ? undefined : value));
+  const { spec } = planOf(file).slides.find((slide) => slideId(slide.spec) === address.slide);
+  const { caption, outcome } = file.words.slides[address.slide];
+  const runs = spec.kind === 'compare' ? spec.runs.map((run) => file.words.runs[run]) : [];
+  return [caption, outcome, ...runs].join(' ');
 }
 
 test.each(points)('the link for “%s” opens a run that shows it', (point, evidence) => {

@@ -13,7 +13,7 @@ import type { OperationRecord } from '../sim/operation.ts';
 export type Change = {
   /** When the runs diverge, in virtual milliseconds. */
   readonly from: number;
-  /** A different system, and its settings (`knobs`). Without settings it uses its defaults. */
+  /** A different system, and its settings (`knobs`). Without settings it uses its defaults, but keeps any hubs. */
   readonly system?: string;
   readonly knobs?: Header['knobs'];
   /** Entries to omit. A fault that started before `from` ends at `from` instead. */
@@ -160,8 +160,12 @@ function endOfFault({ seq, command }: Entry, { simulation, made }: Run): Command
 
 function changedHeader(header: Header, { system = header.system, knobs }: Change): Header {
   const inheritedKnobs = system === header.system ? header.knobs : {};
-  const changed = { ...header, system, knobs: knobs ?? inheritedKnobs };
   const chosen = engineOf(header).systems.find(({ id }) => id === system);
+  // A cluster with hubs may be far too large to run without them.
+  const { hubs = 0, minorityNodes = 0 } = header.knobs;
+  const keepsHubs = hubs !== 0 && chosen?.knobs.some(({ name }) => name === 'hubs') === true;
+  const shape = keepsHubs ? { hubs, minorityNodes } : {};
+  const changed = { ...header, system, knobs: { ...shape, ...(knobs ?? inheritedKnobs) } };
   // With several stores, a node's name does not say which store it would join.
   const hasMembers = header.stores === undefined && chosen !== undefined && hasMembership(chosen);
   if (header.spares === undefined || hasMembers) return changed;

@@ -8,7 +8,7 @@ import { sceneWords as words } from './words.ts';
 /* What the picture of free play chooses for itself, where no lesson says what matters. */
 
 const REQUESTS_MAX = 3;
-const NOT_VOTING = ['client', 'spare', 'learner', 'observer'];
+const NOT_VOTING = ['client', 'spare', 'learner', 'observer', 'cache'];
 /** With more recent requests than `calmMax`, only the first of each time slot is followed. */
 const BUSY = { calmMax: 8, slotMs: 2000 };
 

@@ -168,3 +168,17 @@ describe('a delta from a damaged or hostile file', () => {
     expect(({} as { x?: unknown }).x).toBeUndefined();
   });
 });
+
+test('replicas that share a table before and after a change share it after patching', () => {
+  const replicas = (table: Json) => [1, 2, 3].map((id) => ({ id, table }));
+  const [first, second, third] = [{ a: { x: 1 } }, { a: { x: 2 } }, { a: { x: 3 } }].map(freeze) as [
+    Json,
+    Json,
+    Json,
+  ];
+  const stored = (before: Json, after: Json) =>
+    JSON.parse(JSON.stringify(difference(replicas(before), replicas(after)))) as Delta;
+  const patched = patch(patch(replicas(first), stored(first, second)), stored(second, third));
+  expect(patched).toEqual(replicas(third));
+  expect(new Set((patched as { table: Json }[]).map(({ table }) => table)).size).toBe(1);
+});

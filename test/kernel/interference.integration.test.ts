@@ -4,10 +4,12 @@ import type { NodeId } from '../../shared/sim/operation.ts';
 import type { Setup } from '../../shared/sim/setup.ts';
 import { World } from '../../shared/sim/world.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';
+import { resolveKnobs } from '../../shared/systems/system.ts';
 import { flatten } from '../../shared/wire/frame.ts';
 import { commandsAmong, createChance, lifetimeOf, liveThrough, setupOfSystem } from '../support/runs.ts';
 import { sweepSeeds } from '../support/sweep.ts';
 import { toySetup } from '../support/toy.ts';
+import { WITH_HUBS } from '../systems/hubs/hub-cluster.ts';
 
 /**
  * The local knowledge rule: what a seat is sent depends on nothing outside its node's causal past. Two runs
@@ -67,6 +69,13 @@ const partitions: readonly Partition[] = [
 const setups: readonly (readonly [string, Setup])[] = [
   ['the toy', toySetup({ nodes: 6, beatMs: 90, idleMs: 150, jitter: 9, connections: true })],
   ...SYSTEMS.map((system) => [system.id, setupOfSystem(system, 6, 1)] as const),
+  ...WITH_HUBS.map(
+    ([id, system]) =>
+      [
+        `${id} on hubs`,
+        { ...setupOfSystem(system, 6, 1), knobs: resolveKnobs(system, { hubs: 4 }, 6) },
+      ] as const,
+  ),
 ];
 
 describe.each(setups)(

@@ -15,6 +15,14 @@ type Case = {
   readonly expected: readonly [number, number] | 'more messages' | 'fewer messages';
 };
 
+/** Two nodes instead of one keep probing their home hub. */
+const bothAtLostHub: Case = {
+  value: 2,
+  knobs: { hubs: 3 },
+  steps: [alone, write],
+  expected: 'more messages',
+};
+
 /** Settings that no form shows, each played where it makes a difference. */
 const CASES: Readonly<Record<string, Case>> = {
   'cassandra writeTimeout': { value: 500, steps: [alone, { ...write, ...quorum }], expected: [2000, 500] },
@@ -57,6 +65,12 @@ const CASES: Readonly<Record<string, Case>> = {
   'voldemort routingTimeout': { value: 500, steps: [alone, write], expected: [10_000, 1000] },
   'last-write-wins retryMs': { value: 100, steps: [alone, write], expected: 'more messages' },
   'vector-clock retryMs': { value: 100, steps: [alone, write], expected: 'more messages' },
+  'etcd hubs': { value: 3, steps: [write], expected: 'fewer messages' },
+  'last-write-wins hubs': { value: 2, steps: [write], expected: 'more messages' },
+  'vector-clock hubs': { value: 2, steps: [write], expected: 'more messages' },
+  'etcd minorityNodes': bothAtLostHub,
+  'last-write-wins minorityNodes': bothAtLostHub,
+  'vector-clock minorityNodes': bothAtLostHub,
   'outbox retryMs': { value: 100, steps: [alone, write], expected: 'more messages' },
 };
 

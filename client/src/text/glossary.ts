@@ -33,6 +33,8 @@ const WORDS: Readonly<Record<string, string>> = {
   candidate: 'The node is standing for election as leader. It needs votes from a majority of the nodes.',
   looking: 'The node is looking for a leader. It can’t accept writes until one is elected.',
   learner: 'A learner replicates all data but doesn’t vote, so it can’t slow down commits.',
+  cache:
+    'A cache watches one member to keep its copy up to date, and forwards writes to it. It doesn’t vote.',
   observer: 'An observer replicates all data but doesn’t vote.',
   arbiter: 'An arbiter votes in elections but holds no data.',
   rollback: 'The node is undoing writes that never reached a majority.',

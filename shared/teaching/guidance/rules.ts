@@ -42,7 +42,13 @@ function primaryRule({ mode, acks, failover }: Knobs): string {
 }
 
 const RULES: Readonly<Table<(knobs: Knobs) => Rules>> = {
-  etcd: () => ({ ...MAJORITY, heal: LEADER_LOG }),
+  etcd: ({ hubs = 0 }) => ({
+    ...MAJORITY,
+    ...(hubs !== 0 && {
+      write: 'A write needs a majority of the members. The other nodes only cache their data.',
+    }),
+    heal: LEADER_LOG,
+  }),
   zookeeper: () => ({ ...MAJORITY, heal: LEADER_LOG }),
   mongodb: () => ({
     write: 'By default, a write needs a majority of the voting nodes.',

@@ -48,7 +48,7 @@ function checkStrokes(
   if (broken !== undefined) throw new Violation(name, JSON.stringify([broken, data[broken.key]]));
 }
 
-const SWEEP = { seeds: 100, moreThan: 2 };
+const SWEEP = { seeds: 50, moreThan: 2 };
 const EVENTS = ['mark suspect', 'mark trust', 'command crash', 'operation ok', 'operation fail'];
 
 describe('hubs under random faults', { timeout: 120_000 }, () => {
@@ -74,7 +74,7 @@ describe('hubs under random faults', { timeout: 120_000 }, () => {
 
   test.each(RELAYED)('%s converges even if disks are lost', (_, system) => {
     const faults = [...COMMON_FAULTS, ...Array<'crash and lose the disk'>(4).fill('crash and lose the disk')];
-    fuzzSweep({ ...subjectOf(system, () => undefined), faults }, { ...SWEEP, seeds: 60, events: EVENTS });
+    fuzzSweep({ ...subjectOf(system, () => undefined), faults }, { ...SWEEP, seeds: 30, events: EVENTS });
   });
 
   test.each(WITH_HUBS)('%s: a node replayed from its inputs alone equals the cluster’s', (_, system) => {

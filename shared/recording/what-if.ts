@@ -164,7 +164,7 @@ function changedHeader(header: Header, { system = header.system, knobs }: Change
   // A cluster with hubs may be far too large to run without them.
   const { hubs = 0, minorityNodes = 0 } = header.knobs;
   const keepsHubs = hubs !== 0 && chosen?.knobs.some(({ name }) => name === 'hubs') === true;
-  const shape = keepsHubs ? { hubs, minorityNodes } : {};
+  const shape: Header['knobs'] = keepsHubs ? { hubs, minorityNodes } : {};
   const changed = { ...header, system, knobs: { ...shape, ...(knobs ?? inheritedKnobs) } };
   // With several stores, a node's name does not say which store it would join.
   const hasMembers = header.stores === undefined && chosen !== undefined && hasMembership(chosen);

@@ -79,8 +79,8 @@ export const member: NodeRole<MemberShape> = {
     const state = raft.init({ ...config, nodes: members, members }, durable);
     return { raft: state, feed: createFeed(), lastRequests: {} };
   },
-  step: (state, input, env) => {
-    const ctx: Context = { ...env, state, outputs: [], saves: false };
+  step: (state, input, { now, random, choose }) => {
+    const ctx: Context = { now, random, choose, state, outputs: [], saves: false };
     dispatchInput(ctx, input, handlers);
     // A process that halts sends nothing first.
     const halt = ctx.outputs.find(({ kind }) => kind === 'halt');

@@ -17,10 +17,10 @@ export default mergeConfig(
             groups: [
               // What the page shares with its lazy parts would otherwise be split into many small files.
               { name: 'common', tags: ['$initial'] },
-              // Most systems use these few lines.
+              // Most systems use these few lines, and those of the live class use hubs.
               {
                 name: 'replica-support',
-                test: /shared.(systems.common.(step-context|data-viewer)|base.memoize|sim.protocol)\.ts$/,
+                test: /shared.(systems.common.(step-context|data-viewer|hubs.[\w-]+)|base.memoize|sim.protocol)\.ts$/,
               },
               // What the phone's modes share: all of them, the canvas with later screens, and lessons with free play.
               { name: 'questions', test: /pages.student.(Notices|question.FreePlayQuestion)\.svelte$/ },

@@ -202,7 +202,11 @@ function verdictOf(
   consistency: Consistency,
 ): Verdict {
   const operations = dataOperations(run.operations);
-  const options = { cuts: cutsOf(run.intervals), ...(window === null ? {} : { bound: window }) };
+  const options = {
+    cuts: cutsOf(run.intervals),
+    findsEarliest: true,
+    ...(window === null ? {} : { bound: window }),
+  };
   const judgement = checkParts(parts, consistency, options);
   const { verdict, reason, story = null, witness = [] } = judgement;
   const at = verdict === 'violated' ? timeOf(judgement) : null;

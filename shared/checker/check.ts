@@ -9,7 +9,7 @@ import { describeWitness } from './describe-witness.ts';
 import type { Weaker } from './weak/contradiction.ts';
 import { judgeWeaker, leftOpen } from './weak/judge.ts';
 import { GUARANTEES } from './weak/sessions.ts';
-import { explain } from './witness.ts';
+import { explain, upTo } from './witness.ts';
 
 /** The models that a history can be checked against, the strictest first. */
 export const CONSISTENCIES = [
@@ -88,7 +88,7 @@ function openBetween(
 
 /** Only models that demand one order of everything, seen by all, are broken by several values side by side. */
 function checkPart({ history, plural }: Part, consistency: Consistency, options: Options): Judgement {
-  const judgement = check(history, consistency, options);
+  const judgement = (options.findsEarliest === true ? checkEarliest : check)(history, consistency, options);
   const [read] = plural;
   if (read === undefined || !(consistency === 'linearizable' || consistency === 'sequential'))
     return judgement;
@@ -101,6 +101,28 @@ function checkPart({ history, plural }: Part, consistency: Consistency, options:
     brokenAt: read.ret,
     story: `${pastTense(read)}: several values were returned, but a single copy can hold only one.`,
   };
+}
+
+/** Each round finds an earlier violation among the keys that are left, so a thousand keys need about ten. */
+const EARLIER_ROUNDS_MAX = 40;
+
+/** A check stops at the first violation that it meets, so this checks again what was known before that one. */
+function checkEarliest(history: History, consistency: Consistency, options: Options): Judgement {
+  const whole = check(history, consistency, options);
+  // Eventual consistency is about the end alone.
+  if (whole.verdict !== 'violated' || consistency === 'eventual') return whole;
+  let earliest = whole;
+  for (let round = 0; round < EARLIER_ROUNDS_MAX; round++) {
+    const brokenAt = timeOf(earliest);
+    const before = history.operations.reduce(
+      (time, { ret }) => (ret < brokenAt ? Math.max(time, ret) : time),
+      -Infinity,
+    );
+    const earlier = check({ ...history, operations: upTo(history.operations, before) }, consistency, options);
+    if (earlier.verdict !== 'violated' || timeOf(earlier) >= brokenAt) break;
+    earliest = earlier;
+  }
+  return { ...earliest, operations: whole.operations, keys: whole.keys };
 }
 
 /** That replicas agree in the end is asked from some time after the last cut on. */

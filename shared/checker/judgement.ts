@@ -17,6 +17,8 @@ export type Judgement = {
 };
 
 export type Options = {
+  /** Report the violation that came first in time, at the price of further checks. */
+  readonly findsEarliest?: boolean;
   /** How many steps a search may take. */
   readonly steps?: number;
   /** Milliseconds: how stale a read may be, and how long after the last write replicas have to agree. */

@@ -12,6 +12,7 @@ import type { Registry } from '../registry/registry.ts';
 import { HeaderCache } from './header-cache.ts';
 import { LessonTitles } from './lesson-titles.ts';
 import type { Route } from './route.ts';
+import { Stories } from './stories/stories.ts';
 
 /** What the monitoring routes report. */
 export interface Monitor {
@@ -44,6 +45,7 @@ export interface ApiContext extends ApiDeps {
   readonly creations: KeyedBuckets;
   readonly headers: HeaderCache;
   readonly titles: LessonTitles;
+  readonly stories: Stories;
 }
 
 export type ApiRoute = Route<ApiContext>;
@@ -55,5 +57,6 @@ export function createContext(deps: ApiDeps): ApiContext {
     creations: new KeyedBuckets(config.CREATE_PER_HOUR / 3600, config.CREATE_PER_HOUR),
     headers: new HeaderCache(registry),
     titles: new LessonTitles(registry),
+    stories: new Stories(deps),
   };
 }

@@ -51,7 +51,9 @@ async function send(response: Response, answer: ApiResponse): Promise<void> {
   if (answer.stream !== undefined) {
     // If the file vanishes midway, a connection that closes early tells the client.
     await pipeline(Readable.from(answer.stream), response).catch(() => response.destroy());
-  } else if (answer.json !== undefined) response.json(answer.json);
+  } else if (answer.gzip !== undefined && response.req.acceptsEncodings('gzip') === 'gzip')
+    response.set('Content-Encoding', 'gzip').end(answer.gzip);
+  else if (answer.json !== undefined) response.json(answer.json);
   else response.send(answer.text);
 }
 

@@ -23,6 +23,8 @@ export interface ApiResponse {
   readonly json?: unknown;
   readonly text?: string;
   readonly stream?: AsyncIterable<Uint8Array>;
+  /** `text` compressed, for a client that accepts that. */
+  readonly gzip?: Uint8Array;
 }
 
 /** A request that matched a route. */

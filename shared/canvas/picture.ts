@@ -14,6 +14,8 @@ export const SIZE_MAX = 48;
 /** A key names its picture and size, so that a recording can be drawn without the classroom file. */
 const KEY = /^pic(\d{1,6})-(\d\d?)x\2-r(\d\d?)c(\d\d?)$/;
 
+export const KEY_IN_TEXT = /pic\d{1,6}-\d\d?x\d\d?-r\d\d?c\d\d?/g;
+
 export function cellNumbers(size: number): number[] {
   return Array.from({ length: size * size }, (_, cell) => cell);
 }

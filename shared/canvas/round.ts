@@ -82,10 +82,11 @@ export function isMerging(phase: Phase): boolean {
   return phase === 'merge' || phase === 'auto-merge';
 }
 
-/** A picture that was hidden when the class moved on stays hidden. */
-export function isPictureHidden(
-  { picture, isHidden, hiddenPictures = [] }: Pick<CanvasRound, 'picture' | 'isHidden' | 'hiddenPictures'>,
-  number: number,
-): boolean {
-  return number === picture.number ? isHidden : hiddenPictures.includes(number);
+/** The numbers of an act's hidden pictures. One that was hidden when the class moved on stays hidden. */
+export function hiddenPicturesOf({ picture, isHidden, hiddenPictures = [] }: CanvasRound): number[] {
+  return isHidden ? [...hiddenPictures, picture.number] : hiddenPictures;
+}
+
+export function isPictureHidden(round: CanvasRound, number: number): boolean {
+  return hiddenPicturesOf(round).includes(number);
 }

@@ -178,6 +178,7 @@ export class VirtualClass {
       student.send('join', { ref: newRef(), name: `Student ${this.students.length + 1}` }),
     );
     if (!answer.ok) throw new Error(answer.message);
+    student.token = answer.token;
     await student.send('confirm', {});
     this.students.push(student);
     return student;

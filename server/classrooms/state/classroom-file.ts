@@ -1,3 +1,4 @@
+import { RecentMap } from '../../base/recent-map.ts';
 import { StoreError, type Store } from '../../stores/store.ts';
 import type { ClassroomState } from './classroom-state.ts';
 import {
@@ -13,6 +14,9 @@ const WAITING_MAX = 4000;
 
 /** Appended lines may grow to the size of the state before them, and at least to this many bytes. */
 const APPENDED_MIN = 64 * 1024;
+
+/** After a class, each of its students' requests loads its file. Reading it is cheap, and parsing it is not. */
+const parsed = new RecentMap<{ readonly text: string; readonly state: ClassroomState | null }>(4);
 
 export type Change = (state: ClassroomState) => ClassroomState;
 type Waiting = {
@@ -44,7 +48,13 @@ export class ClassroomFile {
   /** Null when there is no such file, or when it is not one of ours. */
   static async load(store: Store, id: string): Promise<ClassroomFile | null> {
     const text = await store.readSide(id);
-    const state = text === undefined ? null : parseClassroomFile(text, id);
+    if (text === undefined) {
+      parsed.delete(id);
+      return null;
+    }
+    const known = parsed.get(id);
+    const state = known?.text === text ? known.state : parseClassroomFile(text, id);
+    parsed.set(id, { text, state });
     return state === null ? null : new ClassroomFile(store, id, state);
   }
 

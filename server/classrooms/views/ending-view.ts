@@ -1,43 +1,42 @@
-import { closingVotesOf } from '../../../shared/canvas/votes.ts';
-import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
-import { voteResults } from '../../../shared/teaching/question-results.ts';
-import { headlineOf } from '../../../shared/teaching/slide-text.ts';
+import type { RunSource } from '../../../shared/story/run-chapters.ts';
 import type { Ending, LearnedLesson, PodiumPlace } from '../../../shared/wire/ending.ts';
-import type { Roster } from '../state/roster.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
-import { canvasVotes } from './canvas-votes.ts';
-import { finishedLessons, type FinishedLesson } from './finished-lessons.ts';
-import { attemptsByQuestion, countedAttempt } from './marks.ts';
+import { attemptsByQuestion, countedAttempt, lessonKey } from './marks.ts';
+import { chaptersOf } from './story/class-story.ts';
 
 const PODIUM_PLACES = 3;
 
 type Sections = Pick<StoredClassroom, 'roster' | 'history' | 'questions'>;
 
-/** What a class learned. It names nobody unless `withPodium`. */
+/** The part of a class's story that needs no recording. It names nobody unless `withPodium`. */
 export function endingView(stored: Sections, withPodium: boolean): Ending {
-  const finished = finishedLessons(stored);
-  const { comparison, canvas } = stored.history.current;
-  const isShown = comparison?.picture.number === canvas?.picture.number && canvas?.isHidden === false;
-  const { choices } = closingVotesOf(
-    isShown ? canvasVotes(stored, canvas.picture.number)({ role: 'screen' }) : [],
-  );
+  const runOf = (recording: string): RunSource => ({
+    recording,
+    system: '',
+    workload: '',
+    state: 'preparing',
+    review: null,
+  });
+  const chapters = chaptersOf({ stored, isOver: true, runOf });
+  // A lesson that reached its result twice counts with its last attempt.
+  const lessons = new Map<string, LearnedLesson>();
+  for (const chapter of chapters) {
+    if (chapter.kind !== 'lesson' || chapter.learned === null) continue;
+    const { definition: _definition, takeaway: _takeaway, ...learned } = chapter.learned;
+    lessons.set(lessonKey({ id: chapter.lesson, title: chapter.title }), learned);
+  }
+  const last = chapters.at(-1);
+  const { number, current } = stored.history;
+  const isShown =
+    last?.kind === 'comparison' &&
+    last.act === number &&
+    !last.isHidden &&
+    last.comparison.picture.number === current.canvas?.picture.number;
   return {
-    lessons: finished.map((one) => learnedFrom(one, stored.roster)),
+    lessons: [...lessons.values()],
     podium: withPodium ? podiumOf(stored) : null,
-    ...(isShown && { comparison }),
-    ...(choices.length > 0 && { choices }),
-  };
-}
-
-function learnedFrom({ lesson, prediction, apply }: FinishedLesson, roster: Roster): LearnedLesson {
-  const scoresOf = (asked: AskedQuestion): LearnedLesson['prediction'] =>
-    voteResults(asked, (person) => roster.clustersOf(person)).map(({ right, voters }) => ({ right, voters }));
-  return {
-    title: lesson.title,
-    answer: headlineOf({ words: lesson }, prediction),
-    term: lesson.term ?? null,
-    prediction: scoresOf(prediction),
-    apply: apply === undefined ? null : (scoresOf(apply).at(-1) ?? null),
+    ...(isShown && { comparison: last.comparison }),
+    ...(isShown && last.choices.length > 0 && { choices: [...last.choices] }),
   };
 }
 

@@ -8,12 +8,17 @@ import {
 } from '../../../shared/teaching/question-results.ts';
 import type { Mark } from '../../../shared/wire/gradebook.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
+import type { ActLesson } from '../state/classroom-state.ts';
 import type { Roster } from '../state/roster.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
-import { lessonKey } from './finished-lessons.ts';
 
 /** One time that a question was asked. `number`: among all of the class's questions, from 1. */
 export type Attempt = { readonly number: number; readonly asked: AskedQuestion };
+
+/** A teacher's own file often keeps the ID of the lesson that it was copied from. */
+export function lessonKey({ id, title }: Pick<ActLesson, 'id' | 'title'>): string {
+  return `${id} ${title}`;
+}
 
 /** For each distinct question, its attempts in order. There are several if its lesson was repeated. */
 export function attemptsByQuestion({

@@ -1,4 +1,4 @@
-import { locationOf } from '../../../shared/classroom/recording-id.ts';
+import { classroomOf, locationOf } from '../../../shared/classroom/recording-id.ts';
 import type { RecordedLesson } from '../../../shared/wire/recorded-lesson.ts';
 import type { ApiContext, ApiRoute } from '../context.ts';
 import { classById } from '../find-class.ts';
@@ -99,10 +99,11 @@ async function describeLesson({ registry }: ApiContext, { param: id }: RouteRequ
 }
 
 async function deleteRecording(
-  { registry, headers }: ApiContext,
+  { registry, headers, stories }: ApiContext,
   { param: id }: RouteRequest,
 ): Promise<ApiResponse> {
   await registry.remove(id);
   headers.forget(id);
+  stories.forget(classroomOf(id));
   return { status: 204 };
 }

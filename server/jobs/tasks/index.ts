@@ -1,4 +1,5 @@
 import { replayStrokes } from '../../../shared/canvas/replay-strokes.ts';
+import { reviewRun } from '../../../shared/story/review-run.ts';
 import { countLostAt, summarizeRecording } from './act-summary.ts';
 import { castSinglePlayer } from './cast.ts';
 import { debrief, picture } from './debrief.ts';
@@ -20,6 +21,7 @@ export const TASKS = {
   countLostAt,
   scoreTranscript,
   replayStrokes,
+  reviewRun,
 };
 
 export type Tasks = typeof TASKS;

@@ -1,0 +1,149 @@
+import { closingVotesOf } from '../../../../shared/canvas/votes.ts';
+import { isPictureHidden, LOBBY } from '../../../../shared/canvas/round.ts';
+import type { Chapter, ComparisonChapter, LessonChapter } from '../../../../shared/story/model.ts';
+import {
+  chapterBase,
+  freePlayChapter,
+  roundChapters,
+  unplayedRound,
+  type RunSource,
+} from '../../../../shared/story/run-chapters.ts';
+import { voteResults } from '../../../../shared/teaching/question-results.ts';
+import type { AskedQuestion } from '../../../../shared/teaching/asked-question.ts';
+import { headlineOf } from '../../../../shared/teaching/slide-text.ts';
+import type { LearnedLesson } from '../../../../shared/wire/ending.ts';
+import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
+import type { ActLesson } from '../../state/classroom-state.ts';
+import { canvasVotes } from '../canvas-votes.ts';
+import { pastQuestions } from '../past-questions.ts';
+import { roundsIn, shownRecordings, type StorySources } from './sources.ts';
+
+/** A class's chapters, from its file and from what is known of its recordings. */
+export function chaptersOf(sources: StorySources): Chapter[] {
+  const { history, questions } = sources.stored;
+  const closed = pastQuestions(sources.stored, { is: 'instructor', names: false });
+  const areVotesShown = ({ number, about }: PastQuestion): boolean =>
+    about !== undefined || ['revealed', 'graded'].includes(questions.current.asked[number - 1]?.is ?? '');
+  return history.all.flatMap((_, index) => {
+    const asked = closed.filter(({ act }) => act === index + 1);
+    return withQuestions(
+      actChapters(sources, index + 1, asked.length > 0),
+      asked.filter(areVotesShown),
+      sources,
+    );
+  });
+}
+
+function actChapters(sources: StorySources, number: number, hasQuestions: boolean): Chapter[] {
+  const act = sources.stored.history.all[number - 1];
+  if (act === undefined) return [];
+  const runs = shownRecordings(act).map(sources.runOf);
+  const [first] = runs;
+  if (first === undefined) return [];
+  if (act.lesson !== null) {
+    const isUntouched =
+      !hasQuestions && (first.review?.isIdle ?? act.results?.every(({ isIdle }) => isIdle === true));
+    return isUntouched === true ? [] : [lessonChapter(sources, number, act.lesson, first)];
+  }
+  if (act.canvas !== undefined) {
+    const rounds = runs.flatMap((run) => roundChapters(run, roundsIn(sources, act, run), runs.length > 1));
+    const chapters = [...rounds, ...comparisonChapter(sources, number, first)];
+    // A prediction or a poll may be all that has happened.
+    return chapters.length === 0 && hasQuestions ? [unplayedRound(first, false)] : chapters;
+  }
+  return runs.flatMap((run) => {
+    const result = act.results?.find(({ recording }) => recording === run.recording);
+    if ((result?.isIdle ?? run.review?.isIdle) === true && !hasQuestions) return [];
+    const totals = result && {
+      clusters: result.clusters,
+      writes: result.writes,
+      conflicts: result.conflicts,
+    };
+    return freePlayChapter(run, totals ?? null);
+  });
+}
+
+function lessonChapter(
+  { stored }: StorySources,
+  act: number,
+  lesson: ActLesson,
+  run: RunSource,
+): LessonChapter {
+  const { asked } = stored.questions.current;
+  const graded = (kind: 'prediction' | 'apply'): AskedQuestion | undefined =>
+    asked.find(({ role, is }) => role?.act === act && role.kind === kind && is === 'graded');
+  const scoresOf = (question: AskedQuestion): LearnedLesson['prediction'] =>
+    voteResults(question, (person) => stored.roster.clustersOf(person)).map(({ right, voters }) => ({
+      right,
+      voters,
+    }));
+  const [prediction, apply] = [graded('prediction'), graded('apply')];
+  const { id, title, term = null, definition = null, takeaway = null } = lesson;
+  return {
+    ...chapterBase(run),
+    kind: 'lesson',
+    lesson: id,
+    title,
+    moments: run.review?.moments ?? [],
+    prediction: prediction === undefined ? null : asked.indexOf(prediction) + 1,
+    learned:
+      prediction === undefined
+        ? null
+        : {
+            title,
+            answer: headlineOf({ words: lesson }, prediction),
+            term,
+            definition,
+            takeaway,
+            prediction: scoresOf(prediction),
+            apply: apply === undefined ? null : (scoresOf(apply).at(-1) ?? null),
+          },
+  };
+}
+
+function comparisonChapter(
+  { stored, isOver }: StorySources,
+  number: number,
+  run: RunSource,
+): ComparisonChapter[] {
+  const { comparison, canvas = LOBBY } = stored.history.all[number - 1] ?? {};
+  if (comparison === undefined) return [];
+  const { picture } = comparison;
+  // After the last round it is computed ahead of its moment.
+  const isAhead = canvas.picture.number === picture.number && canvas.phase !== 'compare';
+  if (isAhead && !isOver && number === stored.history.number) return [];
+  const isHidden = isPictureHidden(canvas, picture.number) || run.state === 'gone';
+  const runs = comparison.runs.map((one) =>
+    isHidden ? { ...one, colours: [], lostCells: [], errorCells: [] } : one,
+  );
+  return [
+    {
+      ...chapterBase(run),
+      id: `${number}-comparison`,
+      state: 'ready',
+      kind: 'comparison',
+      comparison: { ...comparison, runs },
+      isHidden,
+      choices: closingVotesOf(canvasVotes(stored, picture.number)({ role: 'screen' })).choices,
+    },
+  ];
+}
+
+/** A question about a picture goes to that picture's chapters, and any other to the act's first. */
+function withQuestions(
+  chapters: readonly Chapter[],
+  questions: readonly PastQuestion[],
+  { stored }: StorySources,
+): Chapter[] {
+  const belongsTo = (chapter: Chapter, { number, about }: PastQuestion): boolean => {
+    const { topic } = stored.questions.current.asked[number - 1]?.question ?? {};
+    if (topic === undefined || !('picture' in topic)) return chapter === chapters[0];
+    if (about === 'seats' || about === 'drawing')
+      return chapter.kind === 'comparison' && chapter.comparison.picture.number === topic.picture;
+    return chapter.kind === 'round' && (chapter.round?.picture.number ?? topic.picture) === topic.picture;
+  };
+  return chapters.map((chapter) => ({
+    ...chapter,
+    questions: questions.filter((one) => belongsTo(chapter, one)),
+  }));
+}

@@ -1,0 +1,83 @@
+import { classroomOf } from '../../../shared/classroom/recording-id.ts';
+import { UNREADABLE_RUN, type RunReview } from '../../../shared/story/review-run.ts';
+import type { Captions } from '../../../shared/teaching/captions.ts';
+import type { Clock } from '../../base/clock.ts';
+import { RecentMap } from '../../base/recent-map.ts';
+import { Cancelled, QueueFull } from '../../jobs/errors.ts';
+import type { JobPool } from '../../jobs/pool.ts';
+import { describeError, type Log } from '../../monitoring/log.ts';
+import { readText } from '../../stores/read-text.ts';
+import type { Store } from '../../stores/store.ts';
+
+export interface RunReviewDeps {
+  readonly store: Store;
+  readonly pool: JobPool;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+/** `version` changes with everything that makes an earlier review wrong, such as the end of its act. */
+export type ReviewRequest = {
+  readonly recording: string;
+  readonly engine: number;
+  readonly captions: Captions | null;
+  readonly version: string;
+  /** The recording may still grow. */
+  readonly isRunning: boolean;
+};
+
+type Done = { readonly review: RunReview; readonly version: string; readonly staleAt: number };
+
+const REVIEWS_MAX = 200;
+/** Further recordings are asked for again by the next request. */
+const PENDING_MAX = 100;
+/** How long a review of a running act, or a failure, is served. Real milliseconds. */
+const FRESH_MS = 10_000;
+
+/** Replays recordings for stories, each once however many students ask, and one at a time for each class. */
+export class RunReviews {
+  readonly #deps: RunReviewDeps;
+  readonly #done = new RecentMap<Done>(REVIEWS_MAX);
+  readonly #pending = new Map<string, Promise<void>>();
+
+  constructor(deps: RunReviewDeps) {
+    this.#deps = deps;
+  }
+
+  /** The latest review; null until there is one. */
+  get({ recording, version }: ReviewRequest): RunReview | null {
+    const done = this.#done.get(recording);
+    return done?.version === version ? done.review : null;
+  }
+
+  /** Starts a replay if one is due. The promise never rejects. */
+  refresh(request: ReviewRequest): Promise<void> {
+    const { recording, version } = request;
+    const done = this.#done.get(recording);
+    const isFresh = done?.version === version && this.#deps.clock.now() < done.staleAt;
+    if (isFresh || this.#pending.has(recording) || this.#pending.size >= PENDING_MAX)
+      return this.#pending.get(recording) ?? Promise.resolve();
+    const [, before] =
+      [...this.#pending].findLast(([id]) => classroomOf(id) === classroomOf(recording)) ?? [];
+    const work = Promise.resolve(before)
+      .then(() => this.#review(request))
+      .finally(() => this.#pending.delete(recording));
+    this.#pending.set(recording, work);
+    return work;
+  }
+
+  async #review({ recording, engine, captions, version, isRunning }: ReviewRequest): Promise<void> {
+    const { store, pool, clock, log } = this.#deps;
+    // Its own owner, so that a class's grading never waits for a story.
+    const jobs = pool.jobsFor({ kind: 'class', id: `story ${classroomOf(recording)}` });
+    try {
+      const text = (await readText(store, recording)) ?? '';
+      const review = await jobs.run('reviewRun', { text, captions }, [engine]);
+      this.#done.set(recording, { review, version, staleAt: isRunning ? clock.now() + FRESH_MS : Infinity });
+    } catch (error) {
+      if (error instanceof Cancelled || error instanceof QueueFull) return;
+      log.warn(describeError(error), 'failed to replay a recording for its story');
+      this.#done.set(recording, { review: UNREADABLE_RUN, version, staleAt: clock.now() + FRESH_MS });
+    }
+  }
+}

@@ -1,0 +1,166 @@
+import type { Fact } from '../analysis/narrative/facts.ts';
+import type { Phase } from '../analysis/narrative/model.ts';
+import type { TradeOff } from '../analysis/trade-off.ts';
+import type { Fate } from '../analysis/fates/model.ts';
+import type { Comparison, StrokeOutcome } from '../canvas/comparison.ts';
+import type { Ruling } from '../canvas/merge/model.ts';
+import type { RuleCost } from '../canvas/merge/rules.ts';
+import type { Picture } from '../canvas/picture.ts';
+import type { RoundCut, RoundResult } from '../canvas/round-record.ts';
+import type { Answer } from '../canvas/strokes.ts';
+import type { SystemChoice } from '../canvas/votes.ts';
+import type { ReadySetup } from '../classroom/ready-setups.ts';
+import type { Scene } from '../scene/scene.ts';
+import type { NodeId, OperationRecord } from '../sim/operation.ts';
+import type { ActResult } from '../wire/act-result.ts';
+import type { LearnedLesson } from '../wire/ending.ts';
+import type { OwnStroke } from '../wire/painting.ts';
+import type { PastQuestion } from '../wire/past-question.ts';
+
+/* Times are virtual milliseconds of a chapter's recording. */
+
+/** What a class did, chapter by chapter. It is the same for every reader, and has nobody's name or answers. */
+export type Story = {
+  /** The class's ID. */
+  readonly id: string;
+  /** When the class was opened, in ISO 8601. */
+  readonly opened: string | null;
+  readonly isOver: boolean;
+  readonly chapters: readonly Chapter[];
+  /** The numbers of the pictures that the teacher has hidden, warm-ups included. */
+  readonly hiddenPictures: readonly number[];
+};
+
+export type Chapter = RoundChapter | LessonChapter | FreePlayChapter | ComparisonChapter;
+
+/** `preparing`: it is still being replayed. `gone`: it has expired or was deleted. `damaged`: some or all is lost. */
+export type RecordingState = 'ready' | 'preparing' | 'damaged' | 'gone';
+
+export type ChapterBase = {
+  /** Unique in its story. It starts with the act's number. */
+  readonly id: string;
+  readonly act: number;
+  readonly recording: string;
+  readonly state: RecordingState;
+  /** The system's title; empty if it is unknown. */
+  readonly system: string;
+  /** With the class's votes, in the order in which they were asked. */
+  readonly questions: readonly PastQuestion[];
+};
+
+/** Cell, group, answer, fate and wait. */
+export type PublicStroke = readonly [number, string, Answer, Fate, number];
+
+export type RoundChapter = ChapterBase & {
+  readonly kind: 'round';
+  /** Null for a system that none of the three rounds uses. */
+  readonly setup: ReadySetup['id'] | null;
+  /** How often its cluster has played a round, this one included. */
+  readonly attempt: number;
+  /** Null unless its act had several clusters. */
+  readonly cluster: number | null;
+  /** Null if it has no result, or no recording. */
+  readonly round: Round | null;
+};
+
+/** A hidden round has no colours, and all its strokes are in cell 0. */
+export type Round = Omit<RoundResult, 'strokes'> & {
+  readonly picture: Picture;
+  readonly isHidden: boolean;
+  readonly cut: RoundCut;
+  readonly strokes: readonly PublicStroke[];
+  /** For each group, how many of its cells were promised to somebody else too. */
+  readonly promisedTwice: readonly number[];
+  readonly merge: Merge | null;
+};
+
+export type Merge = {
+  readonly at: number;
+  /** Each merged cell with the group that kept it. None in a hidden round. */
+  readonly winners: readonly (readonly [number, string])[];
+  readonly cellsLeft: number;
+  readonly brokenPromises: number;
+  /** How the pairs of rivals did, and the class's rule. Null where the class did not merge in pairs, or vote. */
+  readonly pairs: { readonly settled: number; readonly conflicting: number } | null;
+  readonly ruling: Ruling | null;
+};
+
+/** A lesson's scene with its caption, or a turn of free play with the narrator's fact. */
+export type Moment = { readonly at: number; readonly scene: Scene } & (
+  | { readonly kind: 'scene'; readonly caption: string; readonly outcome: string | null }
+  | { readonly kind: 'fact'; readonly phase: Phase; readonly fact: Fact }
+);
+
+export type LessonChapter = ChapterBase & {
+  readonly kind: 'lesson';
+  /** The lesson's ID. */
+  readonly lesson: string;
+  readonly title: string;
+  readonly moments: readonly Moment[];
+  /** The number of the question that the lesson began with. */
+  readonly prediction: number | null;
+  /** Null unless the class reached the lesson's result. */
+  readonly learned:
+    (LearnedLesson & { readonly definition: string | null; readonly takeaway: string | null }) | null;
+};
+
+export type FreePlayChapter = ChapterBase & {
+  readonly kind: 'free-play';
+  /** The workload's title. */
+  readonly workload: string;
+  readonly moments: readonly Moment[];
+  /** Of the first cluster. Null if it met no partition, or tested nothing. */
+  readonly tradeOff: TradeOff | null;
+  /** Of all clusters that played this system. Null until the act is over. */
+  readonly totals: Pick<ActResult, 'clusters' | 'writes' | 'conflicts'> | null;
+};
+
+export type ComparisonChapter = ChapterBase & {
+  readonly kind: 'comparison';
+  /** A hidden one has only its costs. */
+  readonly comparison: Comparison;
+  readonly isHidden: boolean;
+  readonly choices: readonly SystemChoice[];
+};
+
+/** One student's part in a story. Only their seat token gets it. */
+export type OwnStory = {
+  /** The class's ID. */
+  readonly id: string;
+  readonly name: string;
+  /** The end of the value of each of their strokes. */
+  readonly painter: string;
+  /** With their answers and marks. */
+  readonly questions: readonly PastQuestion[];
+  /** One for each chapter in which they had a seat. */
+  readonly parts: readonly OwnPart[];
+  /** Some parts wait for a replay. */
+  readonly isPreparing: boolean;
+};
+
+export type OwnPart = {
+  readonly chapter: string;
+  /** Of their own cluster, which need not be the one that the chapter shows. */
+  readonly recording: string;
+  readonly node: NodeId;
+  /** In a round. `index`: among the round's strokes. */
+  readonly strokes?: readonly (OwnStroke & { readonly index: number })[];
+  readonly merge?: OwnMerge;
+  /** In a comparison: each stroke's outcome on each system. */
+  readonly outcomes?: readonly {
+    readonly cell: number;
+    readonly group: string;
+    readonly outcomes: readonly StrokeOutcome[];
+  }[];
+  /** In free play: their node's latest requests. */
+  readonly requests?: readonly NodeRequest[];
+};
+
+/** `pair`: how their own pair ended; null if they had none, or it was left to the rule. */
+export type OwnMerge = RuleCost & {
+  readonly keptCells: readonly number[];
+  readonly pair: 'kept' | 'gave' | 'conflict' | null;
+};
+
+/** `fate` is null for a read. */
+export type NodeRequest = { readonly operation: OperationRecord; readonly fate: Fate | null };

@@ -1,0 +1,58 @@
+import { parseKey, type Picture } from '../canvas/picture.ts';
+import { hasCut, resultOf } from '../canvas/results.ts';
+import { roundCutOf, roundMergeOf, roundResultOf, type RoundRecord } from '../canvas/round-record.ts';
+import type { Entry } from '../engine/command.ts';
+import type { Replay } from '../recording/replay.ts';
+import { isFault } from '../teaching/grading.ts';
+
+type Painting = {
+  readonly picture: Picture;
+  readonly firstStroke: number;
+  lastStroke: number;
+  firstMerge: number | null;
+};
+
+/** Of the faults that follow a picture, this many can end the time in which it was revealed. */
+const FAULTS_TRIED = 8;
+
+/** Finds a recording's rounds by replaying it, where no classroom file has them. Throws ReplayError. */
+export function* recordedRounds(replay: Replay): Generator<RoundRecord> {
+  const { header, entries } = replay.recording;
+  const paintings = paintingsIn(entries);
+  for (const [i, { picture, firstStroke, lastStroke, firstMerge }] of paintings.entries()) {
+    if (!hasCut(replay.seek(firstStroke, Infinity).world)) continue;
+    const cut = roundCutOf(replay.simulation, picture);
+    const end = (paintings[i + 1]?.firstStroke ?? replay.end + 1) - 1;
+    const until = firstMerge === null ? end : firstMerge - 1;
+    // The reveal is not recorded. It came after the heal, and before a merge or the next round's cut.
+    const faults = entries.filter(({ at, command }) => at > lastStroke && at <= until && isFault(command));
+    let result: RoundRecord['result'];
+    for (const at of [...faults.slice(-FAULTS_TRIED).map((fault) => fault.at - 1), until]) {
+      const simulation = replay.seek(at, Infinity);
+      if (!hasCut(simulation.world) || (at === until && result === undefined))
+        result = roundResultOf(resultOf(simulation, picture), simulation);
+    }
+    if (result === undefined) continue;
+    const merge =
+      firstMerge === null
+        ? null
+        : roundMergeOf(result, resultOf(replay.seek(end, Infinity), picture).cells, end);
+    yield { cluster: header.id, picture, cut, result, ...(merge !== null && { merge }) };
+  }
+}
+
+function paintingsIn(entries: readonly Entry[]): Painting[] {
+  const paintings = new Map<number, Painting>();
+  for (const { at, command } of entries) {
+    const key = command.kind === 'operate' ? parseKey(command.operation.key) : null;
+    if (key === null || command.kind !== 'operate') continue;
+    const known = paintings.get(key.number);
+    if (command.operation.kind === 'merge' && known !== undefined) known.firstMerge ??= at;
+    if (command.operation.kind !== 'reserve') continue;
+    const picture = { number: key.number, size: key.size };
+    if (known === undefined)
+      paintings.set(key.number, { picture, firstStroke: at, lastStroke: at, firstMerge: null });
+    else known.lastStroke = at;
+  }
+  return [...paintings.values()];
+}

@@ -1,0 +1,114 @@
+import { runOf } from '../analysis/analysed-run.ts';
+import { judge } from '../analysis/judge.ts';
+import { chaptersOf, mainChapters } from '../analysis/narrative/chapters.ts';
+import { NO_NARRATIVE } from '../analysis/narrative/model.ts';
+import { narrate } from '../analysis/narrative/narrate.ts';
+import { observe } from '../analysis/observation.ts';
+import { promisedIn } from '../analysis/targets.ts';
+import { tradeOffOf, type TradeOff } from '../analysis/trade-off.ts';
+import type { RoundRecord } from '../canvas/round-record.ts';
+import { createSimulation } from '../engine/engines.ts';
+import { readRecording } from '../recording/read.ts';
+import { endOf, type Recording } from '../recording/recording.ts';
+import { Replay, ReplayError } from '../recording/replay.ts';
+import { sceneOf } from '../scene/scene.ts';
+import { Trace } from '../scene/story/trace.ts';
+import { dataOperations } from '../sim/operation.ts';
+import { scenesFor, type Captions } from '../teaching/captions.ts';
+import { isIdleRun } from '../teaching/grading.ts';
+import { isCanvas } from '../workloads/canvas.ts';
+import type { Moment, NodeRequest } from './model.ts';
+import { recordedRounds } from './recorded-rounds.ts';
+
+/** What a story takes from replaying one recording. */
+export type RunReview = {
+  readonly isDamaged: boolean;
+  /** Nobody sent a request or broke anything. */
+  readonly isIdle: boolean;
+  readonly rounds: readonly RoundRecord[];
+  readonly moments: readonly Moment[];
+  readonly tradeOff: TradeOff | null;
+  readonly requests: readonly NodeRequest[];
+};
+
+export const UNREADABLE_RUN: RunReview = {
+  isDamaged: true,
+  isIdle: false,
+  rounds: [],
+  moments: [],
+  tradeOff: null,
+  requests: [],
+};
+
+/** Of longer free play, only the main partition is told. */
+const MOMENTS_MAX = 8;
+const REQUESTS_PER_NODE = 12;
+/** How long a request stays in a picture of free play. Virtual milliseconds. */
+const RECENT_MS = 15_000;
+
+/** `captions`: null outside a lesson. A damaged recording is reviewed as far as it can be read. */
+export function reviewRun({ text, captions }: { text: string; captions: Captions | null }): RunReview {
+  const { recording, damage } = readRecording(text);
+  if (recording === null) return UNREADABLE_RUN;
+  const review = { ...UNREADABLE_RUN, isDamaged: damage !== null && !damage.torn };
+  const rounds: RoundRecord[] = [];
+  try {
+    if (captions === null && isCanvas(recording.header)) {
+      for (const round of recordedRounds(new Replay(recording))) rounds.push(round);
+      return { ...review, rounds };
+    }
+    const moments = captions === null ? [] : lessonMoments(recording, captions);
+    return { ...review, ...(moments.length > 0 ? { moments } : reviewFreePlay(recording)) };
+  } catch (error) {
+    if (error instanceof ReplayError) return { ...UNREADABLE_RUN, rounds };
+    throw error;
+  }
+}
+
+function lessonMoments(recording: Recording, captions: Captions): Moment[] {
+  const { header, entries } = recording;
+  const { labels, requests } = captions;
+  const simulation = createSimulation(header);
+  const trace = Trace.attach(simulation);
+  const played = scenesFor(captions, entries).filter(({ until }) => until <= endOf(recording));
+  return played.map(({ until, caption, outcome, view, focus, since }): Moment => {
+    // Commands at `until` belong to the next scene.
+    for (const entry of entries.slice(simulation.seq)) if (entry.at < until) simulation.apply(entry);
+    simulation.advance(Math.max(until, simulation.now));
+    const scene = sceneOf(simulation, { view, focus, since, labels, requests, planned: [] }, trace);
+    return { kind: 'scene', at: Math.max(0, until - 1), scene, caption, outcome };
+  });
+}
+
+function reviewFreePlay(recording: Recording): Omit<RunReview, 'isDamaged' | 'rounds'> {
+  let narrative = NO_NARRATIVE;
+  const { simulation, observation } = observe(recording, endOf(recording), undefined, (now, situation) => {
+    narrative = narrate(narrative, now, situation);
+  });
+  const run = runOf(simulation, observation.intervals);
+  const judgement = judge(run, promisedIn(recording.entries));
+
+  const turns = chaptersOf(narrative.lines);
+  const told = turns.length <= MOMENTS_MAX ? turns : mainChapters(turns);
+  const replay = new Replay(recording);
+  const moments = told.map(({ at, phase, fact }): Moment => {
+    const since = Math.max(0, at - RECENT_MS);
+    const options = { view: null, focus: [], since, labels: {}, requests: [], planned: [], isLive: true };
+    return { kind: 'fact', at, scene: sceneOf(replay.seek(at, Infinity), options), phase, fact };
+  });
+
+  const counts = new Map<string, number>();
+  const requests: NodeRequest[] = [];
+  for (const operation of dataOperations(run.operations).toReversed()) {
+    const count = counts.get(operation.node) ?? 0;
+    counts.set(operation.node, count + 1);
+    if (count < REQUESTS_PER_NODE)
+      requests.push({ operation, fate: run.fates.get(operation.id)?.fate ?? null });
+  }
+  return {
+    isIdle: isIdleRun(simulation.world),
+    moments,
+    tradeOff: tradeOffOf({ ...run, judgement }),
+    requests: requests.reverse(),
+  };
+}

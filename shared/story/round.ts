@@ -1,0 +1,114 @@
+import { pairOf } from '../canvas/merge/choices.ts';
+import type { CellMerge, Dispute } from '../canvas/merge/model.ts';
+import { authorOf } from '../canvas/picture.ts';
+import type { RecordedStroke, RoundRecord, RoundResult } from '../canvas/round-record.ts';
+import { groupBy } from '../checker/history.ts';
+import { lookUp } from '../base/table.ts';
+import type { Merge, OwnPart, PublicStroke, Round } from './model.ts';
+
+/** A round that has a result, and what else its class stored about the picture. */
+export type RoundSource = {
+  readonly record: RoundRecord & { readonly result: RoundResult };
+  readonly isHidden: boolean;
+  readonly cellMerge: CellMerge | null;
+};
+
+type Stroke = ReturnType<typeof strokeOf>;
+
+/** A round without its painters. */
+export function publicRound(source: RoundSource): Round {
+  const { record, isHidden } = source;
+  const { picture, cut, result } = record;
+  const rivals = [...promisesIn(result).values()].filter(({ length }) => length > 1);
+  return {
+    ...result,
+    picture,
+    cut,
+    isHidden,
+    colours: isHidden ? [] : result.colours,
+    strokes: result.strokes.map(([cell, group, answer, fate, waitedMs]): PublicStroke => {
+      return [isHidden ? 0 : cell, group, answer, fate, waitedMs];
+    }),
+    promisedTwice: result.groups.map(
+      (group) => rivals.filter((strokes) => strokes.some((stroke) => stroke.group === group)).length,
+    ),
+    merge: publicMerge(source),
+  };
+}
+
+/** What became of one painter's strokes, at the reveal and in the merge. */
+export function ownRound(source: RoundSource, painter: string): Pick<OwnPart, 'strokes' | 'merge'> {
+  const { result, merge } = source.record;
+  const strokes = result.strokes.flatMap((recorded, index) => {
+    if (recorded[5] !== painter) return [];
+    const { cell, answer, fate, waitedMs } = strokeOf(recorded);
+    const rivals = (promisesIn(result).get(cell) ?? []).filter((other) => other.painter !== painter);
+    const rival = (rivals.find((other) => other.fate === 'kept') ?? rivals[0])?.group ?? null;
+    return { index, cell, answer, fate, waitedMs, rival, versions: [] };
+  });
+  if (merge === undefined) return { strokes };
+  const winners = new Map(merge.winners);
+  const cost = { kept: 0, lost: 0, open: 0 };
+  for (const { cell } of strokes.filter(({ fate }) => fate === 'conflicting')) {
+    const winner = winners.get(cell);
+    cost[winner === undefined ? 'open' : authorOf(winner).painter === painter ? 'kept' : 'lost']++;
+  }
+  const keptCells = merge.winners.flatMap(([cell, value]) =>
+    authorOf(value).painter === painter ? cell : [],
+  );
+  const pair = pairOf(disputesOf(source), painter);
+  const settled = authorOf(pair?.kept ?? '').painter === painter ? 'kept' : 'gave';
+  const ending = pair?.stage === 'settled' ? settled : pair?.stage === 'conflict' ? 'conflict' : null;
+  return { strokes, merge: { ...cost, keptCells, pair: ending } };
+}
+
+function publicMerge(source: RoundSource): Merge | null {
+  const { record, isHidden, cellMerge } = source;
+  const { result, merge } = record;
+  if (merge === undefined) return null;
+  const winners = new Map(merge.winners);
+  const countAt = (stage: Dispute['stage']): number =>
+    disputesOf(source).filter((one) => one.stage === stage).length;
+  const pairs = { settled: countAt('settled'), conflicting: countAt('conflict') };
+  return {
+    at: merge.at,
+    winners: isHidden ? [] : merge.winners.map(([cell, value]) => [cell, authorOf(value).group]),
+    cellsLeft: result.colours.filter(({ length }) => length > 1).length - winners.size,
+    brokenPromises: result.strokes.map(strokeOf).filter(({ cell, fate, painter }) => {
+      const winner = winners.get(cell);
+      return fate === 'conflicting' && winner !== undefined && authorOf(winner).painter !== painter;
+    }).length,
+    pairs: pairs.settled + pairs.conflicting > 0 ? pairs : null,
+    ruling: cellMerge?.ruling ?? null,
+  };
+}
+
+function disputesOf({ record, cellMerge }: RoundSource): readonly Dispute[] {
+  return lookUp(cellMerge?.disputes ?? {}, record.cluster) ?? [];
+}
+
+function strokeOf([cell, group, answer, fate, waitedMs, painter]: RecordedStroke): {
+  readonly cell: number;
+  readonly group: string;
+  readonly answer: RecordedStroke[2];
+  readonly fate: RecordedStroke[3];
+  readonly waitedMs: number;
+  readonly painter: string;
+} {
+  return { cell, group, answer, fate, waitedMs, painter };
+}
+
+/** Every student of a class asks for these. */
+const promises = new WeakMap<RoundResult, ReadonlyMap<number, readonly Stroke[]>>();
+
+/** By cell, the strokes that were told “yours”. */
+function promisesIn(result: RoundResult): ReadonlyMap<number, readonly Stroke[]> {
+  const byCell =
+    promises.get(result) ??
+    groupBy(
+      result.strokes.map(strokeOf).filter(({ answer }) => answer === 'yours'),
+      ({ cell }) => cell,
+    );
+  promises.set(result, byCell);
+  return byCell;
+}

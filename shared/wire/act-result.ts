@@ -22,9 +22,3 @@ export type ActResult = v.InferOutput<typeof ActResult>;
 export function isIdleAct(results: readonly ActResult[]): boolean {
   return results.every(({ writes: { ok, fail, info } }) => ok + fail + info === 0);
 }
-
-/** The acts in which somebody wrote. If there is none, the last one stands for the class. */
-export function playedActs(acts: readonly (readonly ActResult[])[]): (readonly ActResult[])[] {
-  const played = acts.filter((results) => !isIdleAct(results));
-  return played.length > 0 ? played : acts.slice(-1);
-}

@@ -51,8 +51,8 @@ test('Change system leads the same people to another system, and nobody scans ag
   await endClass(consolePage);
   await consolePage.getByRole('heading', { name: 'The class has ended' }).waitFor();
   await expectNow(consolePage.locator('button:disabled').count()).toBe(0);
-  const results = consolePage.getByRole('region', { name: 'What happened to the writes' });
-  await results.getByRole('link', { name: 'Replay of act 1: etcd (Raft)' }).waitFor();
-  await results.getByRole('link', { name: 'Replay of act 2: Dynamo (2007)' }).waitFor();
+  const results = consolePage.getByRole('list', { name: 'Chapters' });
+  await results.getByRole('link', { name: 'Key–value on etcd' }).waitFor();
+  await results.getByRole('link', { name: 'Shopping cart on Dynamo' }).waitFor();
   expect(room.errors).toEqual([]);
 });

@@ -7,9 +7,11 @@ import { SteppedStage } from '../support/browser-stepped.ts';
 import { CUT, HEAL, request } from '../support/guided-run.ts';
 
 const stage = new SteppedStage();
-const TITLES = [/^Act 2: etcd/, /^Act 3: .*last write wins/, /^Act 4: .*vector clock/].map((title) =>
-  expect.stringMatching(title),
-);
+const TITLES = [
+  'Key–value on etcd',
+  'Key–value on Textbook: last write wins',
+  'Shopping cart on Textbook: vector clocks',
+];
 
 test('after a lobby, two systems and a merge, the wall, phone, replay and report go act by act', async () => {
   const opened = await stage.open({ system: 'etcd', workload: 'key-value', nodes: 5 });
@@ -73,15 +75,17 @@ test('after a lobby, two systems and a merge, the wall, phone, replay and report
   ]);
   await expectAccessible(wall);
   await expect
-    .poll(() => phone.getByRole('region', { name: 'What happened to the writes' }).innerText())
-    .toMatch(/^Act 2.*Trust etcd.*Act 3.*Trust last-write-wins.*Act 4/s);
+    .poll(() => phone.getByRole('list', { name: 'Chapters' }).innerText())
+    .toMatch(/^Key–value on etcd.*Trust etcd.*last write wins.*Trust last-write-wins.*vector clocks/s);
 
   const teacher = await opened.page(opened.room.consoleUrl, { viewport: { width: 1366, height: 768 } });
-  await teacher.getByRole('link', { name: /^Replay of act 4/ }).click();
-  const acts = teacher.getByRole('navigation', { name: 'Acts of this class' }).getByRole('link');
-  await expect.poll(() => acts.allInnerTexts()).toEqual(TITLES);
-  await acts.nth(1).click();
-  await teacher.getByRole('heading', { name: /last write wins/ }).waitFor();
+  const links = teacher.getByRole('list', { name: 'Chapters' }).getByRole('link');
+  await expect.poll(() => links.allInnerTexts()).toEqual(TITLES);
+  await teacher.goto(opened.origin + (await links.last().getAttribute('href')));
+  await teacher.getByRole('heading', { level: 1, name: /^Shopping cart/ }).waitFor();
+  await teacher.getByRole('combobox', { name: 'Chapters' }).selectOption({ label: TITLES[1] });
+  await teacher.getByRole('link', { name: 'Analyse' }).click();
+  await teacher.getByRole('heading', { name: TITLES[1], exact: true }).waitFor();
   await teacher.getByRole('radio', { name: 'Report' }).check();
   const save = teacher.getByRole('button', { name: 'Report (HTML)' });
   const [download] = await Promise.all([teacher.waitForEvent('download'), save.click()]);
@@ -90,7 +94,7 @@ test('after a lobby, two systems and a merge, the wall, phone, replay and report
   expect(opened.errors).toEqual([]);
 
   await teacher.goto(pathToFileURL(file).href);
-  await expect.poll(() => teacher.getByRole('heading', { level: 2 }).allInnerTexts()).toEqual(TITLES);
+  await expect.poll(() => teacher.locator('[data-chapter] > h2').allInnerTexts()).toEqual(TITLES);
   const splitBrain = teacher.locator('.act').nth(1);
   await expectNow(splitBrain.getByRole('heading', { name: /Trust/ }).allInnerTexts()).toEqual([
     '2. Trust last-write-wins?',

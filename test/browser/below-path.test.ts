@@ -38,6 +38,7 @@ describe('below a path of another server', () => {
     const home = await opened.page('/recordings', { viewport: { width: 1280, height: 800 } });
     await home.locator(`a[href="/quorum/replay/${room.id}"]`).click();
     await home.waitForURL(`${url}/replay/${room.id}`);
+    await home.getByRole('link', { name: 'Analyse' }).click();
     await home.getByText('As seen by').waitFor();
     expect(opened.errors).toEqual([]);
     await opened.close();

@@ -5,6 +5,7 @@ import { expectAccessible } from '../support/axe.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectTranslatable } from '../support/pseudo-language.ts';
 import { LiveClass } from './live-class.ts';
+import { readStory, replayAfterClass, saveBeforeTheEnd } from './my-class.ts';
 import { playThreeRounds } from './three-rounds.ts';
 
 const stage = new SteppedStage();
@@ -31,7 +32,9 @@ test('a new teacher leads a class from the start page to the theorem, and a stud
   };
   await playThreeRounds(live, async (screen) => {
     for (const page of audited[screen] ?? []) await expectAccessible(page);
+    if (screen === 'choices') await saveBeforeTheEnd(live);
   });
+  await replayAfterClass(live);
 });
 
 test('the whole class can be played in a longer language, on a small phone, with no text outside the catalogues', async () => {
@@ -41,4 +44,6 @@ test('the whole class can be played in a longer language, on a small phone, with
     for (const page of ['phone', 'wall', 'console'])
       await expectTranslatable(live[page], `${screen}: ${page}`, NAMES);
   });
+  await live.phone.getByRole('link', { name: live.text('Watch my class') }).click();
+  await readStory(live.phone, (step) => expectTranslatable(live.phone, `story: ${step}`, NAMES));
 });

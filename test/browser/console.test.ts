@@ -30,7 +30,9 @@ test('on plain http the private link is copied, and Cut, Heal and Undo do what t
   await page.getByText(/No faults/).waitFor();
   await page.getByRole('button', { name: 'Undo', exact: true }).click();
   await page.getByText('Cut A ↔ B', { exact: true }).waitFor();
-  const replay = await lesson.page(`/replay/${lesson.room.id}`, { viewport: { width: 1440, height: 900 } });
+  const replay = await lesson.page(`/replay/${lesson.room.id}?tools`, {
+    viewport: { width: 1440, height: 900 },
+  });
   for (const part of ['What if', 'Compare systems', 'Report']) {
     await replay.getByRole('radio', { name: part }).check();
     await expectAccessible(replay);

@@ -94,7 +94,9 @@ describe('Dynamo: both sides fill the cart', () => {
   });
 
   test('the recording knows what each node knew', async () => {
-    const replay = await lesson.page(`/replay/${lesson.room.id}`, { viewport: { width: 1440, height: 900 } });
+    const replay = await lesson.page(`/replay/${lesson.room.id}?tools`, {
+      viewport: { width: 1440, height: 900 },
+    });
     await replay.getByRole('slider').first().waitFor();
     await replay.keyboard.press('End');
     await replay.getByRole('radio', { name: 'Operations' }).check();

@@ -135,7 +135,9 @@ describe('etcd: two of five are cut off', () => {
   });
 
   test('the recording replays the whole story', async () => {
-    const replay = await lesson.page(`/replay/${lesson.room.id}`, { viewport: { width: 1440, height: 900 } });
+    const replay = await lesson.page(`/replay/${lesson.room.id}?tools`, {
+      viewport: { width: 1440, height: 900 },
+    });
     await replay.getByRole('slider').first().waitFor();
     await expectAccessible(replay);
     await replay.keyboard.press('End');

@@ -82,19 +82,17 @@ describe('a lecture in several clusters', () => {
     await (await teacher()).request('everywhere', { ref: newRef(), command: { kind: 'end' } });
     await wall.getByRole('heading', { name: 'This class is over' }).waitFor();
     for (const page of [wall, phone]) {
-      const results = page.getByRole('region', { name: 'What happened to the writes' });
-      // The systems' titles arrive after their ids.
-      await results.getByText('etcd (Raft)').waitFor();
+      const results = page.getByRole('list', { name: 'Chapters' });
       await expect
         .poll(() => results.innerText())
-        .toMatch(/Act 1\s+etcd \(Raft\)[^]*1\s+OK[^]*Act 2\s+Cassandra[^]*4 clusters/);
+        .toMatch(/on etcd[^]*1 confirmed[^]*on Cassandra[^]*4 clusters/);
       await expectAccessible(page);
     }
     await expect
       .poll(() => wall.getByRole('img', { name: /QR code/ }).getAttribute('aria-label'))
-      .toContain(`/recordings?class=${lesson.room.id}`);
-    await phone.getByRole('link', { name: /^Replay of act 1/ }).click();
-    await phone.waitForURL(`**/replay/${lesson.room.id}`);
+      .toContain(`/replay/${lesson.room.id}`);
+    await phone.getByRole('link', { name: /on etcd$/ }).click();
+    await phone.waitForURL(`**/replay/${lesson.room.id}?step=1-1`);
     const list = await lesson.page(`/recordings?class=${lesson.room.id}`);
     await list.getByText('Act 2: 4 clusters').waitFor();
     await expectAccessible(list);

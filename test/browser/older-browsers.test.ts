@@ -74,7 +74,7 @@ describe('the oldest browsers that the build is for', () => {
     const home = await lesson.page('/', PHONE, age);
     await home.getByRole('heading', { name: 'Give a lesson' }).waitFor();
     const replay = await lesson.page(
-      `/replay/${lesson.room.id}`,
+      `/replay/${lesson.room.id}?tools`,
       { viewport: { width: 1440, height: 900 } },
       age,
     );

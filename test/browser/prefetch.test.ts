@@ -17,7 +17,7 @@ async function joinEarly(form: object) {
     const { random } = Math;
     Math.random = () => random() / 100;
   });
-  const lastPart = phone.waitForRequest(/later-cards.*\.js/);
+  const lastPart = phone.waitForRequest(/MyClass.*\.js/);
   await join(phone, 'Ada');
   // Resolves once the files that it imports have arrived too.
   await phone.evaluate(`import(${JSON.stringify((await lastPart).url())}).then(() => true)`);

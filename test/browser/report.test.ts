@@ -38,13 +38,7 @@ describe('a saved report', () => {
     await report.goto(pathToFileURL(file).href);
     await report.getByRole('heading', { name: 'Scorecard' }).waitFor();
     await expect.poll(() => report.getByRole('row', { name: /^Everybody/ }).count()).toBeGreaterThan(0);
-    const pictures = report.locator('figure img');
-    await expect.poll(() => pictures.count()).toBeGreaterThan(0);
-    const areDrawn = () =>
-      pictures.evaluateAll((images) =>
-        images.every((image) => image instanceof HTMLImageElement && image.naturalWidth > 1000),
-      );
-    await expect.poll(areDrawn).toBe(true);
+    await report.locator('[data-chapter] [data-stage]').getByText('n1').first().waitFor();
     await expectAccessible(report);
 
     await report.getByRole('link', { name: 'Open the replay' }).click();

@@ -61,11 +61,11 @@ test("a teacher shares from a lesson's empty lobby, a student joins there, and t
   const remote = new BrowserClass(browser, await startEdge(run.target), room);
   onTestFinished(() => remote.close());
   const phone = await remote.page(`/replay/${room.id}`);
-  await phone.getByText(/only for the class.s own students/).waitFor();
+  await phone.getByText(/only for its own students/).waitFor();
   await phone.goto(remote.origin + room.joinUrl);
   await server.wait(join(phone, 'Ana'));
   const download = phone.waitForResponse((response) => response.url().endsWith('?whole') && response.ok());
-  await phone.goto(`${remote.origin}/replay/${room.id}`);
+  await phone.goto(`${remote.origin}/replay/${room.id}?tools`);
   await server.wait(download);
   await remote.close();
 

@@ -71,7 +71,7 @@ describe('a server with an instructor password', () => {
     await student.getByText('As seen by').waitFor();
     const stranger = await opened.page(`/replay/${id}`, DESKTOP);
     await stranger.getByLabel('Instructor password').press('Escape');
-    await stranger.getByText('only for the students of its class').waitFor();
+    await stranger.getByText('only for its own students').waitFor();
     await opened.close();
   });
 

@@ -266,7 +266,7 @@ afterAll(async () => {
 
 async function show(shown: Shown): Promise<void> {
   await page.evaluate(
-    `show(${JSON.stringify({ ...JOIN, acts: [], origin: 'http://class.test', ...shown })})`,
+    `show(${JSON.stringify({ ...JOIN, id: 'class', origin: 'http://class.test', ...shown })})`,
   );
 }
 

@@ -36,7 +36,9 @@ test('the closing wall, the replay and the report tell the same story', async ()
   for (const sentence of STORY) await wall.getByText(sentence).waitFor();
   await expectAccessible(wall);
 
-  const replay = await lesson.page(`/replay/${lesson.room.id}`, { viewport: { width: 1366, height: 768 } });
+  const replay = await lesson.page(`/replay/${lesson.room.id}?tools`, {
+    viewport: { width: 1366, height: 768 },
+  });
   const chapters = replay.getByRole('region', { name: 'Story' }).getByRole('button');
   await chapters.filter({ hasText: 'Merged' }).waitFor();
   await expect.poll(() => chapters.locator('span').allInnerTexts()).toEqual(STORY);
@@ -56,7 +58,10 @@ test('the closing wall, the replay and the report tell the same story', async ()
   await download.saveAs(file);
   expect(lesson.errors).toEqual([]);
   await replay.goto(pathToFileURL(file).href);
-  const captions = await replay.locator('figcaption').allInnerTexts();
-  expect(captions.map((caption) => caption.replace(/^\S+ \w+\. /, ''))).toEqual(STORY);
-  await expect.poll(() => replay.locator('figure img').nth(1).getAttribute('alt')).toMatch(/bread.*cheese/s);
+  const moments = replay.locator('[data-chapter] .moment');
+  await expect.poll(() => moments.locator('.notes').allInnerTexts()).toEqual(STORY);
+  await moments
+    .nth(1)
+    .getByRole('img', { name: /bread.*cheese/s })
+    .waitFor();
 });

@@ -31,7 +31,9 @@ describe('a class that cannot go on', () => {
       await expect.poll(() => page.getByText('This class can’t be resumed').count()).toBe(1);
     }
     await expectNow(newcomer.getByRole('button', { name: 'Join', exact: true }).count()).toBe(0);
-    await newcomer.getByRole('link', { name: 'Watch the replay' }).click();
+    await newcomer.getByRole('link', { name: 'Watch the class' }).click();
+    await newcomer.getByText('The recording of this part is damaged').waitFor();
+    await newcomer.getByRole('link', { name: 'Analyse' }).click();
     await newcomer.getByRole('alert').filter({ hasText: 'This recording is damaged.' }).waitFor();
     await newcomer.getByRole('slider').first().waitFor();
 

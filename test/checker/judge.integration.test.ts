@@ -207,11 +207,10 @@ describe('what is taken along', () => {
       script,
       analysed: analysed(script),
       names: null,
-      figures: [],
       lesson: null,
       recording: null,
     };
-    const html = reportHtml({ runs: [run], isPartial: false, questions: [], player: null });
+    const html = reportHtml({ story: null, runs: [run], isPartial: false, questions: [], player: null });
     expect(html).toContain('write x = &lt;img src=x&gt;');
     expect(html).not.toContain('<img');
     expect(html).not.toMatch(/<script|https?:|src=(?!x)|<link/);
@@ -228,8 +227,8 @@ describe('what is taken along', () => {
       style: 'a::before { content: "</style>" }',
       engines: ['const b = "</script>";'],
     };
-    const run = { script, analysed: analysed(script), names: null, figures: [], lesson: null, recording };
-    const html = reportHtml({ runs: [run], isPartial: false, questions: [], player });
+    const run = { script, analysed: analysed(script), names: null, lesson: null, recording };
+    const html = reportHtml({ story: null, runs: [run], isPartial: false, questions: [], player });
     expect(html.match(/<\/script>/g)).toHaveLength(3);
     expect(html.match(/<\/style>/g)).toHaveLength(3);
     expect(html).not.toContain('<!--');

@@ -2,6 +2,7 @@ import { fireEvent, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { parseWholeNumber } from '../../client/src/pages/student/question/parse-number.ts';
 import { openPhone } from './phone-support.ts';
+import { freePlay, ownStoryOf, serveStory, storyOf } from './story-fixture.ts';
 
 afterEach(() => {
   vi.useRealTimers();
@@ -178,18 +179,18 @@ test('a goal in free play stands above the request form until it is reached', as
 });
 
 test('predictions can be seen in mid-lesson, and loaded again after a failure', async () => {
-  const past = { lesson: null, kind: 'choice', choices: ['Red', 'Blue'], unit: '', gradable: true };
+  const past = { act: 1, lesson: null, kind: 'choice', choices: ['Red', 'Blue'], unit: '', gradable: true };
   const rest = { found: null, by: null, why: null, votes: null };
   const questions = [
     { ...past, ...rest, number: 1, text: 'First?', right: [0, 1], mine: [0, 1], isRight: true },
     { ...past, ...rest, number: 2, text: 'Second?', right: [], mine: [0], isRight: null },
   ];
-  const fetch = vi.fn().mockRejectedValueOnce(new TypeError('offline'));
-  vi.stubGlobal('fetch', fetch.mockResolvedValue(Response.json({ questions })));
+  const story = { ...storyOf([freePlay(1)]), isOver: false };
+  serveStory(() => story, ownStoryOf(questions)).mockRejectedValueOnce(new TypeError('offline'));
   const phone = await openPhone();
   await phone.activity({ score: { right: 1, of: 1 } });
   await tap('Predictions: 1/1');
   await fireEvent.click(await screen.findByRole('button', { name: 'Try again' }));
-  await screen.findByText('1 of 1 right');
+  await screen.findByText('Your answers: 1 of 1 right');
   expect(text()).toMatch(/Right.*First\?.*Red → Blue.*Answer: Blue.*Second\?.*Red.*No result yet/s);
 });

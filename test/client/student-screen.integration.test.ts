@@ -9,6 +9,7 @@ import { StudentState } from '../../client/src/pages/student/student-state.svelt
 import { SeatToken } from '../../client/src/pages/student/token.ts';
 import { choice, Cluster, FakeConnection, summary } from './student-support.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
+import { CLASS_ID, freePlay, serveStory, storyOf } from './story-fixture.ts';
 
 let connection: FakeConnection;
 let student: StudentState;
@@ -148,26 +149,14 @@ test('a crashed node is part of the exercise; a lost connection is not', async (
 });
 
 test('the end of the class leaves the screen readable, with the way to the replay and how it went', async () => {
-  const recording = '2026-01-01-abcdefgh';
-  const writes = { ok: 3, fail: 0, info: 2, lost: 0 };
-  const result = { system: 'etcd', workload: 'key-value', clusters: 1, recording, writes, conflicts: 0 };
-  const ended = { ended: true, recording, acts: [[result]] };
-  let answer;
-  const answered = new Promise((resolve) => (answer = resolve));
-  vi.stubGlobal('fetch', () => answered.then(() => Response.json(ended)));
+  serveStory(() => storyOf([freePlay(1)]));
   await show('etcd', 'n2');
   connection.become({ kind: 'gone', reason: 'ended' });
   await tick();
   expect(student.phase).toBe('seated');
-  // On slow Wi-Fi, a quick tap must not lead to the list of all recordings.
-  expect((await screen.findByText('Watch the replay')).closest('a')).toBeNull();
-  answer();
-  await vi.waitFor(() => {
-    const link = screen.getByRole('link', { name: 'Watch the replay' });
-    expect(link.getAttribute('href')).toBe('/replay/2026-01-01-abcdefgh?node=n2');
-  });
-  const summary = await screen.findByRole('region', { name: 'What happened to the writes' });
-  expect(within(summary).getByText('2').parentElement?.textContent).toMatch(/2\s*unknown/);
+  const link = await screen.findByRole('link', { name: /^Watch (my|the) class$/ });
+  expect(link.getAttribute('href')).toBe(`/replay/${CLASS_ID}`);
+  expect(screen.getByRole('list', { name: 'Chapters' }).textContent).toContain('2 with an unknown outcome');
   vi.unstubAllGlobals();
   expect(screen.queryByRole('button', { name: 'Write' })).toBeNull();
 });

@@ -20,7 +20,8 @@ test('all models that are not decided share one line, which says why', () => {
   ];
   render(VerdictList, {
     verdicts,
-    drawWitness: witnessesOf({ operations: [], intervals: [] }),
+    name: String,
+    drawWitness: witnessesOf({ operations: [], intervals: [] }, String),
     at: 1000,
     onseek: null,
   });
@@ -35,7 +36,8 @@ test('all models that are not decided share one line, which says why', () => {
 test('where everything is decided there is no such line', () => {
   render(VerdictList, {
     verdicts: [verdict('causal', 'ok')],
-    drawWitness: witnessesOf({ operations: [], intervals: [] }),
+    name: String,
+    drawWitness: witnessesOf({ operations: [], intervals: [] }, String),
     at: 0,
     onseek: null,
   });

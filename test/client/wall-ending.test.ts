@@ -1,9 +1,13 @@
 import { cleanup, render, screen, within } from '@testing-library/svelte';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import Ending from '../../client/src/pages/wall/Ending.svelte';
 import type { LearnedLesson, PodiumPlace } from '../../shared/wire/ending.ts';
+import { CLASS_ID, freePlay, serveStory, storyOf } from './story-fixture.ts';
 
-afterEach(cleanup);
+afterEach(() => {
+  cleanup();
+  vi.unstubAllGlobals();
+});
 
 const score = (right: number) => ({ right, voters: 10 });
 const LESSONS: LearnedLesson[] = [
@@ -20,7 +24,7 @@ const textOf = (element: Element) => element.textContent.replace(/\s+/g, ' ').tr
 
 function show(lessons: LearnedLesson[], podium: PodiumPlace[] | null): string {
   return textOf(
-    render(Ending, { acts: [], ending: { lessons, podium }, origin: 'http://class.test' }).container,
+    render(Ending, { id: CLASS_ID, ending: { lessons, podium }, origin: 'http://class.test' }).container,
   );
 }
 
@@ -41,14 +45,18 @@ test('a place that many share names a few and counts the rest', () => {
   );
 });
 
-test('a class without lessons ends with its acts', () => {
+test('a class without lessons ends with the last chapters of its story', async () => {
+  serveStory(() => storyOf([1, 2, 3, 4, 5].map((act) => freePlay(act, { system: `System ${act}` }))));
   expect(show([], null)).toContain('This class is over');
+  const titles = await screen.findAllByRole('heading', { level: 3 });
+  expect(titles.map(textOf)).toEqual([2, 3, 4, 5].map((act) => `Key–value on System ${act}`));
+  expect(screen.getByText('with 1 more run')).not.toBeNull();
 });
 
 test('a class that compared its canvas ends with that comparison and the way to the replay', () => {
   const comparison = { picture: { number: 1, size: 4 }, strokes: 68, runs: [] };
   render(Ending, {
-    acts: [],
+    id: CLASS_ID,
     ending: { lessons: [], podium: null, comparison },
     origin: 'http://class.test',
   });

@@ -96,7 +96,7 @@ export class Lesson {
   /** The judge's list for the ended class, in a browser of its own that has replayed it as the server did. */
   async judged(): Promise<Locator> {
     await endClass(this.consolePage);
-    const page = await this.room.page(`/replay/${this.room.room.id}`, {
+    const page = await this.room.page(`/replay/${this.room.room.id}?tools`, {
       viewport: { width: 1440, height: 900 },
     });
     await page.getByText('All recorded digests match.').waitFor();

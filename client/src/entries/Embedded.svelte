@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { RecordedLesson } from '../../../shared/wire/recorded-lesson.ts';
+  import { provideReader } from '../features/analysis/reader.ts';
   import { judgeWords as words } from '../features/analysis/words.ts';
   import Player from '../pages/replay/Player.svelte';
   import type { ReplayRun } from '../pages/replay/replay-run.svelte.ts';
@@ -9,8 +10,11 @@
     readonly run: ReplayRun | null;
     readonly errorMessage: string | null;
     readonly lesson: RecordedLesson | null;
+    readonly hiddenPictures: readonly number[];
   };
-  let { run, errorMessage, lesson }: Props = $props();
+  let { run, errorMessage, lesson, hiddenPictures }: Props = $props();
+
+  provideReader(() => ({ painter: null, node: null, hiddenPictures }));
 </script>
 
 <div class="page">

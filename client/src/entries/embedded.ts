@@ -44,7 +44,8 @@ async function open(recording: HTMLElement): Promise<void> {
   const target = document.createElement('div');
   replay.replaceChildren(target);
   supportTranslation(target);
-  player = mount(Embedded, { target, props: { run, errorMessage, lesson } });
+  const hiddenPictures = replay.dataset['hiddenPictures']?.match(/\d+/g)?.map(Number) ?? [];
+  player = mount(Embedded, { target, props: { run, errorMessage, lesson, hiddenPictures } });
 }
 
 addEventListener('hashchange', show);

@@ -2,10 +2,10 @@ import * as v from 'valibot';
 import { classroomOf } from '../../../shared/classroom/recording-id.ts';
 import { Membership, PROOFS_MAX } from '../../../shared/wire/class-list.ts';
 import { Token } from '../../../shared/wire/event.ts';
-import { listStorage } from '../ui/storage.ts';
 import { fetchJson } from './http.ts';
 import { knownSecrets } from './instructor-key.ts';
 import { withJson } from './reply.ts';
+import { storedSeats } from './seat-tokens.ts';
 import { askToSignIn, fetchWith, needsSignIn, signInToken } from './sign-in.ts';
 
 const Reply = v.object({ membership: v.nullable(Membership) });
@@ -16,8 +16,8 @@ const Reply = v.object({ membership: v.nullable(Membership) });
  */
 export async function findMembership(id: string): Promise<Membership | null> {
   const path = `/api/classes/${encodeURIComponent(classroomOf(id))}/membership`;
-  const credentials = [...knownSecrets(), ...listStorage('seat:').map(({ text }) => text)].filter(
-    (credential) => v.is(Token, credential),
+  const credentials = [...knownSecrets(), ...storedSeats().map(({ token }) => token)].filter((credential) =>
+    v.is(Token, credential),
   );
   for (let offset = 0; offset < credentials.length; offset += PROOFS_MAX) {
     const { membership } = await fetchJson(

@@ -1,3 +1,5 @@
+import { authorOf, parseKey } from '../../../shared/canvas/picture.ts';
+import { answerTo } from '../../../shared/canvas/strokes.ts';
 import { outcomeOf } from '../../../shared/describe/outcome.ts';
 import { outcomeWords } from '../../../shared/describe/outcome-words.ts';
 import { valueText, valuesOf, valuesText } from '../../../shared/describe/values.ts';
@@ -8,6 +10,7 @@ import type {
   OptionValue,
   Result,
 } from '../../../shared/sim/operation.ts';
+import { keyName } from './canvas-names.ts';
 import { formatList } from './lists.ts';
 import { t } from './operations/messages.ts';
 
@@ -29,7 +32,13 @@ export function optionsText(options: Options | null): string {
 
 /** An operation as people read it: `write colour = red`. */
 export function operationText(operation: OperationRequest | OperationRecord): string {
-  const { kind, key, to } = operation;
+  const { kind, to } = operation;
+  const key = keyName(operation.key);
+  if (key !== operation.key && (kind === 'reserve' || kind === 'merge'))
+    return t(`stroke.${kind === 'reserve' ? 'paint' : kind}`, {
+      key,
+      group: authorOf(operation.value ?? '').group,
+    });
   const hasValue = operation.value !== undefined && operation.value !== null;
   const value = hasValue ? valueText(operation.value) : '';
   switch (kind) {
@@ -99,13 +108,21 @@ export function resultNotes({ applied, status, token, replicas, conflicts }: Res
 /** The answer to an operation: its result, or the literal error of the real client. */
 export function answerText(operation: OperationRecord): string {
   if (operation.returned === null) return outcomeWords.pending.short;
-  return operation.error ?? resultText(operation.result);
+  return detailOf(operation);
 }
 
 /** The outcome of an operation with its result or literal error: `failed, context deadline exceeded`. */
 export function outcomeText(operation: OperationRecord): string {
   const { kind } = outcomeOf(operation);
   const { short } = outcomeWords[kind];
-  const detail = kind === 'not-applied' ? '' : (operation.error ?? resultText(operation.result));
+  const detail = kind === 'not-applied' ? '' : detailOf(operation);
   return detail === '' ? short : `${short}, ${detail}`;
+}
+
+function detailOf(operation: OperationRecord): string {
+  const answer =
+    operation.kind === 'reserve' && parseKey(operation.key) !== null ? answerTo(operation) : null;
+  return answer === 'yours' || answer === 'taken'
+    ? t(`stroke.${answer}`)
+    : (operation.error ?? resultText(operation.result));
 }

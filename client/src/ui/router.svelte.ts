@@ -4,12 +4,14 @@ import { parseRoute, routePathIn, type Route } from './router.ts';
 class Router {
   #path = $state(routePathIn(location));
   readonly route: Route = $derived(parseRoute(this.#path));
+  /** The address's query, as it was when the page went there. */
+  query = $state.raw(new URLSearchParams(location.search));
   #onLeave: ((address: string) => void) | null = null;
 
   /** Listens until the page goes away. */
   start(): void {
     addEventListener('popstate', () => {
-      if (this.#onLeave === null) this.#path = routePathIn(location);
+      if (this.#onLeave === null) this.#follow();
     });
     document.addEventListener('click', (event) => this.#onClick(event));
   }
@@ -17,6 +19,7 @@ class Router {
   /** Keeps the page at one path, as in a frame. `onLeave` gets every address of the product that it would go to. */
   confine(path: string, onLeave: (address: string) => void): void {
     this.#path = path;
+    this.query = new URLSearchParams(location.search);
     this.#onLeave = onLeave;
   }
 
@@ -25,8 +28,18 @@ class Router {
     if (this.#onLeave !== null) return this.#onLeave(address);
     if (how === 'push') history.pushState(null, '', address);
     else history.replaceState(null, '', address);
-    this.#path = routePathIn(location);
+    this.#follow();
     scrollTo(0, 0);
+  }
+
+  /** Records a place within the current screen in the address bar, so that a reload returns there. */
+  remember(address: string): void {
+    if (this.#onLeave === null) history.replaceState(null, '', address);
+  }
+
+  #follow(): void {
+    this.#path = routePathIn(location);
+    this.query = new URLSearchParams(location.search);
   }
 
   #onClick(event: MouseEvent): void {

@@ -82,21 +82,21 @@ function marksWhilePainting(
 }
 
 function totalsOf({ strokes }: Panel, twice: ReadonlySet<number>, now: number): Total[] {
+  const ownTwice = new Set(
+    strokes.flatMap(({ cell, answer }) => (answer === 'yours' && twice.has(cell) ? cell : [])),
+  );
   // Every stroke is on its way for an instant, which would make its row flicker.
   return countStrokes(
     strokes.filter((stroke) => stroke.answer !== 'waiting' || isDelayed(stroke, now)),
-    twice,
+    ownTwice.size,
   );
 }
 
 /** The figures for one side's strokes. A stroke that waited counts there, and also under its answer. */
 export function countStrokes(
-  strokes: readonly (Pick<Stroke, 'cell' | 'answer' | 'waitedMs'> & { readonly fate?: Fate })[],
-  twice: ReadonlySet<number>,
+  strokes: readonly (Pick<Stroke, 'answer' | 'waitedMs'> & { readonly fate?: Fate })[],
+  promisedTwice: number,
 ): Total[] {
-  const ownTwice = new Set(
-    strokes.flatMap(({ cell, answer }) => (answer === 'yours' && twice.has(cell) ? cell : [])),
-  );
   const totals: Total[] = [
     ...byStatus(strokes.map((stroke) => ({ ...stroke, waitedMs: 0 }))).map(({ status, strokes: alike }) => ({
       kind: status,
@@ -104,6 +104,6 @@ export function countStrokes(
     })),
     { kind: 'waited', count: strokes.filter(hasWaited).length },
   ];
-  totals.splice(1, 0, { kind: 'twice', count: ownTwice.size });
+  totals.splice(1, 0, { kind: 'twice', count: promisedTwice });
   return totals.filter(({ count }) => count > 0);
 }

@@ -2,6 +2,7 @@ import type { Simulation } from '../../../../shared/engine/api.ts';
 import type { Body } from '../../../../shared/sim/node.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import { describeCommand } from '../../text/commands.ts';
+import { nameCells } from '../../text/canvas-names.ts';
 import { operationText, outcomeText } from '../../text/operations.ts';
 import { exactTime } from '../../text/format.ts';
 import { spacetimeWords as words } from './words.ts';
@@ -28,7 +29,7 @@ export class Teller {
   body(body: Body): string {
     const known = this.#texts.get(body);
     if (known !== undefined) return known;
-    const text = this.#plan.describe(body);
+    const text = nameCells(this.#plan.describe(body));
     this.#texts.set(body, text);
     return text;
   }

@@ -2,6 +2,7 @@
   import type { CoverageGap } from '../../../../shared/analysis/coverage.ts';
   import type { RunAnomaly } from '../../../../shared/analysis/judge.ts';
   import Timeline from '../../diagrams/timeline/Timeline.svelte';
+  import type { CanvasNamer } from '../../text/canvas-names.ts';
   import { clockTime } from '../../text/format.ts';
   import { judgeWords as words } from './words.ts';
   import type { DrawWitness } from './witness.ts';
@@ -10,10 +11,11 @@
   type Props = {
     readonly anomalies: readonly RunAnomaly[];
     readonly gap: CoverageGap | null;
+    readonly name: CanvasNamer;
     readonly drawWitness: DrawWitness;
     readonly onseek: ((at: number) => void) | null;
   };
-  let { anomalies, gap, drawWitness, onseek }: Props = $props();
+  let { anomalies, gap, name, drawWitness, onseek }: Props = $props();
 </script>
 
 {#if anomalies.length === 0}
@@ -26,7 +28,7 @@
           <summary>
             <span class="tabular">{clockTime(anomaly.at)}</span>
             <strong>{words.anomaly[anomaly.kind]}</strong>
-            <span>{anomaly.story}</span>
+            <span>{name(anomaly.story)}</span>
           </summary>
           {#if anomaly.operations.length > 0}<Timeline
               timeline={drawWitness(anomaly.operations, false)}

@@ -1,12 +1,14 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { countOf, type ServiceTargets } from '../../../../shared/checker/scorecard.ts';
+  import { canvasNamer } from '../../text/canvas-names.ts';
   import type { Analysis } from './analysis.svelte.ts';
   import { judgeWords as words } from './words.ts';
   import DivergenceChart from './DivergenceChart.svelte';
   import AnomalyList from './AnomalyList.svelte';
   import TargetsForm from './TargetsForm.svelte';
   import OutcomeBars from './OutcomeBars.svelte';
+  import { useReader } from './reader.ts';
   import ScoreTable from './ScoreTable.svelte';
   import VerdictList from './VerdictList.svelte';
   import { witnessesOf } from './witness.ts';
@@ -28,7 +30,10 @@
   let { analysis, at, end, onseek, ontargets, first, children }: Props = $props();
 
   const judgement = $derived(analysis.analysed?.judgement ?? null);
-  const drawWitness = $derived(witnessesOf(analysis.analysed ?? { operations: [], intervals: [] }));
+  const reader = useReader();
+  const { operations, intervals } = $derived(analysis.analysed ?? { operations: [], intervals: [] });
+  const name = $derived(canvasNamer(operations, reader().painter));
+  const drawWitness = $derived(witnessesOf({ operations, intervals }, name));
   const card = $derived(judgement?.scorecard ?? null);
   const sides = $derived(
     // Sides that lasted a moment, and that nobody asked anything of, say nothing.
@@ -56,10 +61,10 @@
     {@render first?.()}
     {#if judgement !== null && card !== null}
       <h3>{words.verdicts}</h3>
-      <VerdictList verdicts={judgement.verdicts} {drawWitness} {at} {onseek} />
+      <VerdictList verdicts={judgement.verdicts} {name} {drawWitness} {at} {onseek} />
       {#if judgement.untested.length > 0}<p class="note">{words.untested(judgement.untested)}</p>{/if}
       <h3>{words.anomaliesTitle}</h3>
-      <AnomalyList anomalies={judgement.anomalies} {drawWitness} {onseek} gap={judgement.gap} />
+      <AnomalyList anomalies={judgement.anomalies} {name} {drawWitness} {onseek} gap={judgement.gap} />
       <h3>{words.scorecard}</h3>
       <OutcomeBars rows={sides} />
       <ScoreTable caption={words.bySide} parts={sides} gap={judgement.gap} />

@@ -2,6 +2,7 @@
   import { OUTCOME_MARKS } from '../../../../shared/describe/outcome.ts';
   import { outcomeWords } from '../../../../shared/describe/outcome-words.ts';
   import type { Revealed } from './reveal.ts';
+  import type { CanvasNamer } from '../../text/canvas-names.ts';
   import { clockTime } from '../../text/format.ts';
   import { judgeWords as words } from './words.ts';
   import { answerText, operationText } from '../../text/operations.ts';
@@ -10,9 +11,10 @@
   type Props = {
     readonly node: string;
     readonly revealed: readonly Revealed[];
+    readonly name: CanvasNamer;
     readonly onseek: (at: number) => void;
   };
-  let { node, revealed, onseek }: Props = $props();
+  let { node, revealed, name, onseek }: Props = $props();
 
   function styleOf(truth: Revealed['truth']): { mark: string; word: string } {
     if (truth === 'lost' || truth === 'stale') return { mark: truth, word: words.anomalies[truth] };
@@ -40,7 +42,7 @@
         </p>
         <p>
           <span class="label">{words.truth}</span>
-          <span><strong class="verdict">{word}</strong> {why ?? ''}</span>
+          <span><strong class="verdict">{word}</strong> {name(why ?? '')}</span>
         </p>
       </li>
     {/each}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Verdict } from '../../../../shared/analysis/judge.ts';
   import Timeline from '../../diagrams/timeline/Timeline.svelte';
+  import type { CanvasNamer } from '../../text/canvas-names.ts';
   import { clockTime } from '../../text/format.ts';
   import { judgeWords as words } from './words.ts';
   import VerdictMark from './VerdictMark.svelte';
@@ -9,12 +10,13 @@
   /** The verdict of each model on the run, the strictest first, with the operations that broke it, and when. */
   type Props = {
     readonly verdicts: readonly Verdict[];
+    readonly name: CanvasNamer;
     readonly drawWitness: DrawWitness;
     /** The moment looked at: a model that breaks later holds so far. */
     readonly at: number;
     readonly onseek: ((at: number) => void) | null;
   };
-  let { verdicts, drawWitness, at, onseek }: Props = $props();
+  let { verdicts, name, drawWitness, at, onseek }: Props = $props();
 
   const decided = $derived(verdicts.filter(({ verdict }) => verdict === 'ok' || verdict === 'violated'));
   const untested = $derived(verdicts.filter(({ verdict }) => verdict === 'vacuous'));
@@ -44,7 +46,7 @@
         </summary>
         <div class="body">
           <p class="meaning">{words.meanings[verdict.consistency]}</p>
-          {#if verdict.story !== null}<p class="story">{verdict.story}</p>{/if}
+          {#if verdict.story !== null}<p class="story">{name(verdict.story)}</p>{/if}
           {#if verdict.witness.length > 0}
             <h4>{words.witness}</h4>
             <Timeline

@@ -10,6 +10,7 @@ import { CHAIN_START, decodeLine } from '../../../../shared/recording/codec.ts';
 import { readRecording } from '../../../../shared/recording/read.ts';
 import { endOf } from '../../../../shared/recording/recording.ts';
 import type { Change } from '../../../../shared/recording/what-if.ts';
+import { reviewRun, type RunReview } from '../../../../shared/story/review-run.ts';
 import { judgeScript, type AnalysisResult, type Script } from '../../../../shared/analysis/analysed-run.ts';
 import { LiveRun, type LiveUpdate } from './live-run.ts';
 import { compare, playOther, type OtherRun, type SystemRow } from './other-runs.ts';
@@ -30,7 +31,7 @@ export type Order =
       readonly targets: ServiceTargets;
     }
   | { readonly kind: 'compare'; readonly script: Script; readonly targets: ServiceTargets }
-  | { readonly kind: 'recollect'; readonly text: string };
+  | { readonly kind: 'recollect' | 'review'; readonly text: string };
 
 export type Recalled = {
   /** Virtual milliseconds. */
@@ -40,7 +41,7 @@ export type Recalled = {
   readonly narrative: Narrative;
 };
 
-/** Reports of the worker. Every order ends with `judged`, `other`, `compared`, `recollected` or `failed`. */
+/** Reports of the worker. Every order ends with `judged`, `other`, `compared`, `recollected`, `reviewed` or `failed`. */
 export type Report =
   | { readonly kind: 'progress'; readonly share: number }
   | { readonly kind: 'judged'; readonly analysed: AnalysisResult }
@@ -48,12 +49,13 @@ export type Report =
   | { readonly kind: 'row'; readonly row: SystemRow }
   | { readonly kind: 'compared' }
   | { readonly kind: 'recollected'; readonly recalled: Recalled }
+  | { readonly kind: 'reviewed'; readonly review: RunReview }
   | { readonly kind: 'failed'; readonly message: string };
 
 /** The header of the run that an order is about. Throws LineError for a text that is no recording. */
 export function headerIn(order: Order): Pick<Header, 'engine'> {
   if (order.kind === 'live') return order.update.header;
-  if (order.kind !== 'recollect') return order.script.header;
+  if ('script' in order) return order.script.header;
   const { line } = decodeLine(order.text.slice(0, order.text.indexOf('\n')), CHAIN_START);
   assert(line.line === 'header', 'a recording begins with its header');
   return line;
@@ -91,6 +93,8 @@ function work(order: Order, report: (report: Report) => void, live: LiveRun): vo
       });
       return report({ kind: 'compared' });
     }
+    case 'review':
+      return report({ kind: 'reviewed', review: reviewRun({ text: order.text, captions: null }) });
     case 'recollect':
       return report({ kind: 'recollected', recalled: backfill(order.text, steps(progress)) });
   }

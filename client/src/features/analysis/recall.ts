@@ -1,14 +1,14 @@
-import { chaptersOf, type Chapter } from '../../../../shared/analysis/narrative/chapters.ts';
 import { endOf, type Recording } from '../../../../shared/recording/recording.ts';
 import type { AnalysisResult, Script } from '../../../../shared/analysis/analysed-run.ts';
+import type { RunReview } from '../../../../shared/story/review-run.ts';
 import { openWorker } from './analysis.svelte.ts';
 import type { Order, Report } from './orders.ts';
 import { promisedIn } from '../../../../shared/analysis/targets.ts';
 
-/** The chapters of a recording, replayed in a worker. None if it cannot be replayed. */
-export async function recallChapters(text: string): Promise<Chapter[]> {
-  const report = await runInWorker({ kind: 'recollect', text });
-  return report.kind === 'recollected' ? chaptersOf(report.recalled.narrative.lines) : [];
+/** Replays a recording for its story, in a worker. Null if that fails. */
+export async function reviewRecording(text: string): Promise<RunReview | null> {
+  const report = await runInWorker({ kind: 'review', text });
+  return report.kind === 'reviewed' ? report.review : null;
 }
 
 /** Judges a whole recording in a worker. Null if it cannot be replayed. */

@@ -1,23 +1,30 @@
 import { cutsOf } from '../../../../shared/analysis/observation.ts';
 import type { Timeline } from '../../../../shared/scene/timeline/model.ts';
+import type { OperationRecord } from '../../../../shared/sim/operation.ts';
 import { timelineOf } from '../../../../shared/scene/timeline/timeline.ts';
 import type { AnalysisResult } from '../../../../shared/analysis/analysed-run.ts';
+import { withNames, type CanvasNamer } from '../../text/canvas-names.ts';
 
 /** Draws the operations that the judge names as evidence. A single copy only explains a breach of linearizability. */
 export type DrawWitness = (ids: readonly string[], hasSingleCopy: boolean) => Timeline;
 
-export function witnessesOf({
-  operations,
-  intervals,
-}: Pick<AnalysisResult, 'operations' | 'intervals'>): DrawWitness {
+export function witnessesOf(
+  { operations, intervals }: Pick<AnalysisResult, 'operations' | 'intervals'>,
+  name: CanvasNamer,
+): DrawWitness {
   const byId = new Map(operations.map((operation) => [operation.id, operation]));
   const faults = cutsOf(intervals).map((cut) => ({
     ...cut,
     sides: cut.sides.map((side) => side.map(String)),
   }));
-  return (ids, hasSingleCopy) =>
-    timelineOf(
-      ids.flatMap((id) => byId.get(id) ?? []),
-      { faults, ...(hasSingleCopy ? { history: operations } : {}) },
-    );
+  return (ids, hasSingleCopy) => {
+    const shown = ids.flatMap((id) => byId.get(id) ?? []);
+    const keys = new Set(shown.map(({ key }) => key));
+    const named = (operation: OperationRecord): OperationRecord =>
+      keys.has(operation.key) ? withNames(operation, name) : operation;
+    return timelineOf(shown.map(named), {
+      faults,
+      ...(hasSingleCopy ? { history: operations.map(named) } : {}),
+    });
+  };
 }

@@ -16,7 +16,7 @@
   const simulation = $derived(pastView?.simulation ?? live.simulation);
   const shown = $derived.by(() => {
     if (pastView === null) return { picture: round.picture, isRevealed: isRevealed(round.phase) };
-    const past = recordedPicture(pastView.simulation);
+    const past = recordedPicture(pastView.simulation, live.entries);
     // Looking back must not give away a result that the class is still waiting for.
     const isPending = past.picture.number === round.picture.number && !isRevealed(round.phase);
     return { ...past, isRevealed: past.isRevealed && !isPending };

@@ -8,7 +8,7 @@
   import type { QuestionView } from '../../text/questions.ts';
   import { fetchQuestions } from '../../net/questions.ts';
   import { ownRoomOf } from '../../net/recordings.ts';
-  import { composeClass, composeRun, fetchPlayer } from './compose.ts';
+  import { composeClass, composeRun, composeStory, fetchPlayer } from './compose.ts';
   import GradebookButton from './GradebookButton.svelte';
   import { questionsCsv } from './questions.ts';
   import { reportHtml } from './report.ts';
@@ -76,7 +76,9 @@
     const recording = await record();
     const requesters = areNodesNamed && withNames ? requestersIn(recording) : null;
     const own = await composeRun({ script, analysed, names: requesters }, recording);
-    const { runs, isPartial } = isStored ? await composeClass(own) : { runs: [own], isPartial: false };
+    const composed = isStored ? await composeClass(own) : { runs: [own], isPartial: false };
+    const story = await composeStory(isStored ? name : null, recording);
+    const [runs, isPartial] = [composed.runs, composed.isPartial || story === null];
     if (isPartial) toasts.show(reportWords.partial, 'fail');
     const player = await fetchPlayer(runs).catch(() => null);
     if (player === null || recording === null) toasts.show(words.withoutReplay, 'fail');
@@ -85,7 +87,7 @@
     saveText(
       `${name}.html`,
       'text/html',
-      reportHtml({ runs, isPartial, questions: questions ?? [], player }),
+      reportHtml({ story, runs, isPartial, questions: questions ?? [], player }),
     );
     preparing = false;
   }

@@ -1,30 +1,46 @@
-import { mainChapters } from '../../../../shared/analysis/narrative/chapters.ts';
 import { ENGINE_NUMBER } from '../../../../shared/engine/number.ts';
 import { playedBy } from '../../../../shared/engine/released.ts';
 import type { Recording } from '../../../../shared/recording/recording.ts';
-import { Replay } from '../../../../shared/recording/replay.ts';
+import { classroomOf } from '../../../../shared/classroom/recording-id.ts';
+import type { Story } from '../../../../shared/story/model.ts';
+import { storyOfRun } from '../../../../shared/story/run-chapters.ts';
 import { recordingText } from '../../../../shared/recording/recording-text.ts';
 import { listActsAround } from '../../net/classes.ts';
 import { loadEngine } from '../../net/load-engine.ts';
 import { fetchRecordedLesson, fetchRecording } from '../../net/recordings.ts';
-import { judgeRecording, recallChapters } from '../analysis/recall.ts';
-import { drawStill } from './still.ts';
-import type { EnclosedPlayer, Figure, ReportContent, ReportedRun } from './content.ts';
+import { judgeRecording, reviewRecording } from '../analysis/recall.ts';
+import { sectionsOf } from '../story/sections.ts';
+import { renderStatic } from '../story/static-html.ts';
+import { loadComplete, loadPublic } from '../story/story-loader.svelte.ts';
+import type { EnclosedPlayer, ReportContent, ReportedRun, ReportedStory } from './content.ts';
 import { pack } from './packed.ts';
 import { serverPath } from '../../ui/server-path.ts';
 
-/** In a longer story, only the main partition has pictures. */
-const PICTURES_MAX = 8;
-
-/** Adds a run's lesson, pictures and recording to its analysis. */
+/** Adds a run's lesson and recording to its analysis. */
 export async function composeRun(
   judged: Pick<ReportedRun, 'script' | 'analysed' | 'names'>,
   recording: Recording | null,
 ): Promise<ReportedRun> {
   const lesson = await fetchRecordedLesson(judged.script.header.id);
-  if (recording === null) return { ...judged, lesson, figures: [], recording };
-  const text = recordingText(recording);
-  return { ...judged, lesson, figures: await drawFigures(recording, text), recording: await pack(text) };
+  return { ...judged, lesson, recording: recording && (await pack(recordingText(recording))) };
+}
+
+/** The story of a run's class or, if it has none, of the run alone. `id`: null for a file. */
+export async function composeStory(
+  id: string | null,
+  recording: Recording | null,
+): Promise<ReportedStory | null> {
+  const loaded = id === null ? 'none' : await loadComplete(() => loadPublic(classroomOf(id)));
+  const story =
+    typeof loaded !== 'string' ? loaded.story : loaded === 'none' ? await storyAlone(recording) : null;
+  if (story === null) return null;
+  const sections = sectionsOf({ story, own: null }).filter(({ chapter }) => chapter !== null);
+  return { story, sections, ...(await renderStatic(sections)) };
+}
+
+async function storyAlone(recording: Recording | null): Promise<Story | null> {
+  const review = recording && (await reviewRecording(recordingText(recording)));
+  return recording && review && storyOfRun(recording.header, review);
 }
 
 /** Loads and judges the other acts of a run's class. */
@@ -46,19 +62,6 @@ async function loadRun(id: string): Promise<ReportedRun | null> {
   if (recording === null) return null;
   const [judged] = await Promise.all([judgeRecording(recording), loadEngine(recording.header)]);
   return judged && composeRun({ ...judged, names: null }, recording);
-}
-
-/** The chapters of a run, with the stage at the moment that each describes. */
-async function drawFigures(recording: Recording, text: string): Promise<Figure[]> {
-  const chapters = await recallChapters(text);
-  const pictured = chapters.length <= PICTURES_MAX ? chapters : mainChapters(chapters);
-  const replay = new Replay(recording);
-  const figures: Figure[] = [];
-  for (const chapter of chapters) {
-    const still = pictured.includes(chapter) ? await drawStill(replay.seek(chapter.at, Infinity)) : null;
-    figures.push({ ...chapter, still });
-  }
-  return figures;
 }
 
 /** Fetches the replay player, and any older engines that the runs need. Throws if the server lacks them. */

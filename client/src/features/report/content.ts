@@ -1,20 +1,11 @@
-import type { Chapter } from '../../../../shared/analysis/narrative/chapters.ts';
 import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
 import type { RecordedLesson } from '../../../../shared/wire/recorded-lesson.ts';
 import type { Names } from '../analysis/csv.ts';
 import type { AnalysisResult, Script } from '../../../../shared/analysis/analysed-run.ts';
+import type { Story } from '../../../../shared/story/model.ts';
+import type { StaticStory } from '../story/static-html.ts';
+import type { Section } from '../story/step.ts';
 import type { Packed } from './packed.ts';
-
-/** A picture as a data URL, with its text equivalent. Pixels of the page. */
-export type Still = {
-  readonly url: string;
-  readonly width: number;
-  readonly height: number;
-  readonly description: string;
-};
-
-/** A chapter of the run. In a long story only some have a picture. */
-export type Figure = Chapter & { readonly still: Still | null };
 
 /** The replay player inside a report. `engines`: the files of the older engines that its recordings need. */
 export type EnclosedPlayer = {
@@ -29,12 +20,16 @@ export type ReportedRun = {
   readonly lesson: RecordedLesson | null;
   readonly analysed: AnalysisResult;
   readonly names: Names | null;
-  readonly figures: readonly Figure[];
   /** Null if it could not be loaded. */
   readonly recording: Packed | null;
 };
 
+/** A story, its chapters in words, and those drawn. */
+export type ReportedStory = StaticStory & { readonly story: Story; readonly sections: readonly Section[] };
+
 export type ReportContent = {
+  /** Null if it could not be loaded. */
+  readonly story: ReportedStory | null;
   /** In the order in which they were played. */
   readonly runs: readonly ReportedRun[];
   /** Some of the class's recordings could not be loaded. */

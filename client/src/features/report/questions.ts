@@ -2,7 +2,7 @@ import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
 import { t as questionText } from '../../text/questions/messages.ts';
 import { toCsv } from '../analysis/csv.ts';
 import { answerText, happenedIn, decidingRequestText } from '../../text/questions.ts';
-import { escape } from './escape.ts';
+import { escape } from '../../text/escape.ts';
 import { heading, table } from './tables.ts';
 import { reportWords as words } from './words.ts';
 

@@ -1,37 +1,37 @@
 import { describeDamage } from '../../../../shared/analysis/damage.ts';
-import { scenesFor } from '../../../../shared/teaching/captions.ts';
+import { isCanvas } from '../../../../shared/workloads/canvas.ts';
 import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
 import { momentsOf } from '../../moments/key-moments.ts';
+import { canvasNamer, type CanvasNamer } from '../../text/canvas-names.ts';
 import { clockTime } from '../../text/format.ts';
 import { judgeWords as words } from '../analysis/words.ts';
-import type { Figure, ReportedRun } from './content.ts';
-import { escape } from './escape.ts';
+import type { ReportedRun } from './content.ts';
+import { escape } from '../../text/escape.ts';
 import { questionSection } from './questions.ts';
 import { heading, list, operationTable, scoreTables, verdictTable } from './tables.ts';
 import { reportWords } from './words.ts';
-import { factText, phaseTitle } from '../../text/narrative/fact-text.ts';
 
-/** Everything that a report says about one run. `level`: that of its headings. */
+/** What a report adds to the story about one run. `level`: that of its headings. */
 export function runSection(run: ReportedRun, questions: readonly PastQuestion[], level: number): string {
   const { judgement } = run.analysed;
+  const name = canvasNamer(run.analysed.operations, null);
+  const scope = isCanvas(run.script.header) ? `<p>${reportWords.wholeRecording}</p>` : '';
   const part = (title: string, body: string): string =>
     body === '' ? '' : `${heading(level, title)}\n${body}`;
   return [
-    part(reportWords.steps, lessonSteps(run)),
-    part(words.story, run.figures.map(figure).join('\n')),
     questionSection(questions, level),
-    part(words.scorecard, scoreTables(judgement.scorecard, judgement.gap)),
-    part(words.verdicts, verdictTable(run.analysed)),
-    part(words.anomaliesTitle, anomalyList(run)),
+    part(words.scorecard, scope + scoreTables(judgement.scorecard, judgement.gap)),
+    part(words.verdicts, verdictTable(run.analysed, name)),
+    part(words.anomaliesTitle, anomalyList(run, name)),
     part(words.damage, damageList(run)),
     part(words.moments, momentList(run)),
     part(words.operations, foldedOperations(run)),
   ].join('\n');
 }
 
-function anomalyList({ analysed: { judgement } }: ReportedRun): string {
+function anomalyList({ analysed: { judgement } }: ReportedRun, name: CanvasNamer): string {
   const lines = judgement.anomalies.map(
-    ({ kind, at, story }) => `<b>${clockTime(at)} ${escape(words.anomaly[kind])}</b> ${escape(story)}`,
+    ({ kind, at, story }) => `<b>${clockTime(at)} ${escape(words.anomaly[kind])}</b> ${escape(name(story))}`,
   );
   return list(lines, words.noAnomalies(judgement.gap));
 }
@@ -42,25 +42,6 @@ function damageList({ analysed: { findings } }: ReportedRun): string {
     (finding) => `<b>${escape(describeDamage(finding))}</b> ${escape(words.cause(finding))}`,
   );
   return list(lines, words.noDamage);
-}
-
-function lessonSteps({ lesson, script: { entries, until } }: ReportedRun): string {
-  const scenes = lesson?.captions ? scenesFor(lesson.captions, entries) : [];
-  const steps = scenes
-    .filter((scene) => scene.until <= until)
-    .map(
-      ({ caption, outcome }) => `${escape(caption)}${outcome === null ? '' : ` <b>${escape(outcome)}</b>`}`,
-    );
-  return steps.length === 0 ? '' : list(steps, '');
-}
-
-function figure({ phase, at, fact, still }: Figure): string {
-  const caption = `<b>${clockTime(at)} ${phaseTitle(phase)}.</b> ${escape(factText(fact))}`;
-  if (still === null) return `<p>${caption}</p>`;
-  return `<figure>
-<figcaption>${caption}</figcaption>
-<img src="${escape(still.url)}" width="${still.width}" height="${still.height}" alt="${escape(still.description)}">
-</figure>`;
 }
 
 /** What was done to the cluster. What each node noticed is left to the replay. */

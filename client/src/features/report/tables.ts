@@ -6,22 +6,23 @@ import {
   type Scorecard,
   type Tally,
 } from '../../../../shared/checker/scorecard.ts';
+import type { CanvasNamer } from '../../text/canvas-names.ts';
 import { duration } from '../../text/format.ts';
 import { outcomeText } from '../../text/operations.ts';
 import { operationRows, type Names } from '../analysis/csv.ts';
 import { judgeWords as words } from '../analysis/words.ts';
 import type { AnalysisResult } from '../../../../shared/analysis/analysed-run.ts';
-import { escape } from './escape.ts';
+import { escape } from '../../text/escape.ts';
 import { reportWords } from './words.ts';
 
 /** The verdict of each model that the run has tested. */
-export function verdictTable({ judgement }: AnalysisResult): string {
+export function verdictTable({ judgement }: AnalysisResult, name: CanvasNamer): string {
   const tested = judgement.verdicts.filter(({ verdict }) => verdict !== 'vacuous');
   const untested = judgement.verdicts.length - tested.length;
   const rows = tested.map(({ consistency, verdict, at, story, reason }) => [
     words.consistencies[consistency],
     `${SIGNS[verdict]} ${words.verdict[verdict]}${at === null ? '' : ` ${words.brokenAt(at)}`}`,
-    story ?? (verdict === 'ok' ? '' : reason),
+    name(story ?? (verdict === 'ok' ? '' : reason)),
   ]);
   const rest = untested === 0 ? '' : `<p>${escape(reportWords.leftOut(words.notTestedModels(untested)))}</p>`;
   return (

@@ -2,13 +2,14 @@
   import { keysOf } from '../../../../shared/base/table.ts';
   import { valueText } from '../../../../shared/describe/values.ts';
   import type { Knowledge } from './knowledge.ts';
+  import type { CanvasNamer } from '../../text/canvas-names.ts';
   import { wordDecision } from '../../text/decisions.ts';
   import DecisionFacts from '../../features/decisions/DecisionFacts.svelte';
   import { replayWords as words } from './words.ts';
   import { roleLabel } from '../../diagrams/status/labels.ts';
 
   /** The knowledge of one node at this moment: its replica, and when it heard from whom. */
-  let { knowledge }: { readonly knowledge: Knowledge } = $props();
+  let { knowledge, name }: { readonly knowledge: Knowledge; readonly name: CanvasNamer } = $props();
 
   const view = $derived(knowledge.view);
   const keys = $derived(keysOf(view.data));
@@ -55,8 +56,8 @@
         {@const held = view.data[key]}
         {#if held}
           <li class={{ conflict: held.values.length > 1 }}>
-            <strong>{key}</strong>
-            <span>{held.values.map(valueText).join(' | ')}</span>
+            <strong>{name(key)}</strong>
+            <span>{name(held.values.map(valueText).join(' | '))}</span>
             <small class="mono">{held.version}</small>
           </li>
         {/if}

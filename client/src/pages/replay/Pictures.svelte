@@ -1,4 +1,10 @@
 <script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
+  import { isCanvas } from '../../../../shared/workloads/canvas.ts';
+  import type { Layout } from '../../diagrams/stage/layout/arrange.ts';
+  import PictureStage from '../../diagrams/stage/picture/PictureStage.svelte';
+  import { recordedPicture } from '../../diagrams/stage/picture/recorded-picture.ts';
+  import { useReader } from '../../features/analysis/reader.ts';
   import type { SceneOptions } from '../../../../shared/scene/scene.ts';
   import LiveStage from '../../diagrams/stage/live/LiveStage.svelte';
   import NodeControls from '../../diagrams/stage/live/NodeControls.svelte';
@@ -25,6 +31,14 @@
     void run.trace;
     return run.simulation;
   });
+  const reader = useReader();
+  /** Beside the nodes, a phone has no room for the picture. */
+  const narrow = new MediaQuery('(max-width: 40rem)');
+  const painting = $derived.by(() => {
+    void run.situation;
+    const isPicture = isCanvas(simulation.header) && view === null && staging === null;
+    return isPicture ? recordedPicture(simulation, run.recording.entries) : null;
+  });
 </script>
 
 <div class={['pictures', { two: stage === 'cluster' && run.knowledge !== null && beside }]}>
@@ -34,17 +48,30 @@
     <Diagram {run} history={run.history} />
   {:else if run.networkView !== null && (run.knowledge === null || beside)}
     {@const networkView = run.networkView}
+    {#snippet controls(layout: Layout)}
+      <NodeControls {layout} {networkView} selected={run.seenBy} onselect={(node) => (run.seenBy = node)} />
+    {/snippet}
     <div class="picture">
-      <LiveStage {simulation} trace={run.trace} revision={run.situation} {view} {staging}>
-        {#snippet children(layout)}
-          <NodeControls
-            {layout}
-            {networkView}
-            selected={run.seenBy}
-            onselect={(node) => (run.seenBy = node)}
-          />
-        {/snippet}
-      </LiveStage>
+      {#if painting === null}
+        <LiveStage
+          {simulation}
+          trace={run.trace}
+          revision={run.situation}
+          {view}
+          {staging}
+          children={controls}
+        />
+      {:else}
+        <PictureStage
+          {simulation}
+          {networkView}
+          revision={run.situation}
+          {...painting}
+          isHidden={reader().hiddenPictures.includes(painting.picture.number)}
+          beside={narrow.current ? 'totals' : 'both'}
+          children={narrow.current ? undefined : controls}
+        />
+      {/if}
     </div>
   {/if}
   {#if stage === 'cluster' && run.knowledge !== null}

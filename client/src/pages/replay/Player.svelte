@@ -26,9 +26,13 @@
   type Props = {
     readonly run: ReplayRun;
     readonly lesson: RecordedLesson | null;
+    /** What the class called this part. */
+    readonly title?: string | null;
+    /** `at`: the moment at which to open. `node`: opens at the end, as that node knew it. */
+    readonly query?: URLSearchParams;
     readonly judge?: Snippet<[AnalysisTab]>;
   };
-  let { run, lesson, judge }: Props = $props();
+  let { run, lesson, title = null, query, judge }: Props = $props();
 
   let tab: Tab = $state('story');
   let beside = $state(true);
@@ -43,13 +47,15 @@
   });
   onMount(() => {
     const [first] = scenes;
-    run.seek(first === undefined ? startTimeOf(run.recording) : lastMomentOf(first, run.end));
-    reveal(new URLSearchParams(location.search).get('node'));
+    const asked = parseInt(query?.get('at') ?? '');
+    const opening = first === undefined ? startTimeOf(run.recording) : lastMomentOf(first, run.end);
+    run.seek(Number.isNaN(asked) ? opening : asked);
+    reveal(query?.get('node') ?? null);
     return run.start();
   });
 
   const isNarrated = $derived(run.at <= run.surveyed * run.end);
-  const title = $derived(lesson?.title ?? planOf(run.recording.header).system.title);
+  const heading = $derived(title ?? lesson?.title ?? planOf(run.recording.header).system.title);
 
   /** A student comes to see what became of it all: the end, as their own node knew it, and the judge. */
   function reveal(node: string | null): void {
@@ -75,7 +81,7 @@
 <div class={['player', { judged: isAnalysisTab(tab) && tab !== 'what-if' }]}>
   <div class={['stage', { drawn: stage === 'diagram' || run.comparison !== null }]}>
     <div class="bar">
-      <h1>{title}</h1>
+      <h1>{heading}</h1>
       {#if run.comparison === null}
         <Segmented
           label={spacetimeWords.views}
@@ -113,7 +119,7 @@
       />
       <Transport {run} />
       <p class="hint">
-        {words.keys}
+        <span class="keys">{words.keys}</span>
         {#if run.disagreement === null && run.surveyed < 1}
           {words.checking(Math.floor(run.surveyed * 100))}
         {:else if run.disagreement === null && run.recording.checkpoints.length > 0}
@@ -176,11 +182,19 @@
       height: auto;
     }
     .stage {
-      grid-template-rows: auto 24rem auto;
+      grid-template-rows: auto auto 24rem;
+    }
+    /* Play stays on the first screen. */
+    .bar,
+    .below {
+      order: -1;
+    }
+    .keys {
+      display: none;
     }
     /* Its tools and its legend take half of that. */
     .drawn {
-      grid-template-rows: auto 38rem auto;
+      grid-template-rows: auto auto 38rem;
     }
   }
 </style>

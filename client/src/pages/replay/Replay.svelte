@@ -1,139 +1,33 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
-  import { PRODUCT_NAME } from '../../text/product.ts';
-  import { isSolo, isStaticSite } from '../../ui/site.ts';
-  import { replayWords as words } from './words.ts';
-  import { pathOf } from '../../ui/router.ts';
-  import ReplayJudge from './ReplayJudge.svelte';
-  import type { AnalysisTab } from './tab.ts';
-  import Logo from '../../ui/Logo.svelte';
-  import ActList from './ActList.svelte';
-  import DropFile from './DropFile.svelte';
-  import { takeHandedOver } from './handed.ts';
-  import { openFile, openStored, type Opened } from './open.ts';
-  import Player from './Player.svelte';
+  import { t as common } from '../../text/messages.ts';
+  import LoadFailed from '../../ui/LoadFailed.svelte';
+  import { router } from '../../ui/router.svelte.ts';
+  import StoryPage from './story/StoryPage.svelte';
 
-  /** `/replay/ID` for a recording of this server, `/replay` for a file. */
-  let { id }: { readonly id: string | null } = $props();
+  /** `/replay/ID` tells a class's story, and with `?tools` analyses one of its recordings. `/replay` opens a file. */
+  const { id }: { readonly id: string | null } = $props();
 
-  let opened = $state.raw<Opened | null>(null);
-  let loading = $state(false);
-
-  $effect(() => {
-    const wanted = id;
-    const file = takeHandedOver();
-    if (wanted !== null) untrack(() => void load(openStored(wanted)));
-    else if (file !== null) untrack(() => onfile(file));
-  });
-
-  async function load(opening: Promise<Opened>): Promise<void> {
-    loading = true;
-    opened = await opening;
-    loading = false;
-  }
-
-  function onfile(file: File): void {
-    void load(openFile(file));
-  }
-
-  const run = $derived(opened?.run ?? null);
-  const isStored = $derived(run?.recording.header.id === id);
+  const loadTools = () => import('./Tools.svelte');
+  /** Phones up to release 0.5.0 linked to their node's view. */
+  const wantsTools = $derived(router.query.has('tools') || router.query.has('node'));
 </script>
 
-<svelte:head><title>{words.pageTitle}</title></svelte:head>
+{#snippet tools()}
+  {#await loadTools()}
+    <p>{common('loading')}</p>
+  {:then { default: Tools }}
+    <Tools {id} />
+  {:catch}
+    <LoadFailed />
+  {/await}
+{/snippet}
 
-<div class={['page', { full: run !== null }]}>
-  <header>
-    <a href={pathOf({ name: 'home' })} aria-label={PRODUCT_NAME}><Logo /></a>
-    {#if isStored && id !== null}<ActList recording={id} />{/if}
-    {#if isSolo || !isStaticSite}<a class="list" href={pathOf({ name: 'recordings' })}>{words.recordings}</a
-      >{/if}
-  </header>
-  <main>
-    {#if opened?.errorMessage}
-      <div class="notice" role="alert">
-        <strong>{run === null ? '' : words.damageTitle}</strong>
-        {opened.errorMessage}
-      </div>
-    {/if}
-    {#if opened?.note}<p class="note">{opened.note}</p>{/if}
-    {#if run !== null && run.disagreement !== null}
-      <div class="notice" role="alert">{words.disagrees(run.disagreement.at)}</div>
-    {/if}
-    {#if loading}
-      <p class="wait">{words.loading}</p>
-    {:else if run !== null}
-      {#key run}<div class="desk">
-          <Player {run} lesson={opened?.lesson ?? null}>
-            {#snippet judge(tab: AnalysisTab)}<ReplayJudge {run} {tab} {isStored} />{/snippet}
-          </Player>
-        </div>{/key}
-    {:else}
-      <h1>{words.dropTitle}</h1>
-      <DropFile {onfile} />
-    {/if}
-  </main>
-</div>
+{#if id === null || wantsTools}{@render tools()}{:else}<StoryPage recording={id} fallback={tools} />{/if}
 
 <style>
-  .page {
-    display: grid;
-    grid-template-rows: auto minmax(0, 1fr);
-    min-height: 100vh;
-    padding: var(--space-2) var(--space-4) var(--space-3);
-  }
-  header {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2) var(--space-4);
-  }
-  header a {
-    display: inline-flex;
-    align-items: center;
-    min-height: var(--target);
-    text-decoration: none;
-  }
-  .list {
-    margin-left: auto;
-    font-weight: 600;
-  }
-  main {
-    display: flex;
-    flex-direction: column;
-    gap: var(--space-3);
-    width: 100%;
-    max-width: 46rem;
-    margin: 0 auto;
-    min-height: 0;
-  }
-  .full main {
-    max-width: none;
-  }
-  .desk {
-    flex: 1;
-    min-height: 0;
-  }
-  .notice {
-    padding: var(--space-2) var(--space-4);
-    border-left: 6px solid var(--fail);
-    border-radius: var(--radius-s);
-    background: var(--fail-tint);
-    color: var(--fail);
-  }
-  .note {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
-  }
-  .wait {
+  p {
     padding: var(--space-6);
+    color: var(--ink-faint);
     text-align: center;
-    color: var(--ink-soft);
-  }
-  @media (min-width: 901px) {
-    .full {
-      height: 100vh;
-      overflow: hidden;
-    }
   }
 </style>

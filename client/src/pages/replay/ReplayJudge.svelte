@@ -18,6 +18,8 @@
   import { Analysis } from '../../features/analysis/analysis.svelte.ts';
   import { promisedIn } from '../../../../shared/analysis/targets.ts';
   import { recordingText } from '../../../../shared/recording/recording-text.ts';
+  import { useReader } from '../../features/analysis/reader.ts';
+  import { canvasNamer } from '../../text/canvas-names.ts';
   import { saveText } from '../../ui/download.ts';
   import { judgeWords as words } from '../../features/analysis/words.ts';
   import type { ReplayRun } from './replay-run.svelte.ts';
@@ -38,6 +40,7 @@
   }: { readonly run: ReplayRun; readonly tab: AnalysisTab; readonly isStored: boolean } = $props();
 
   const { header, entries } = $derived(run.recording);
+  const reader = useReader();
   const script = $derived({ header, entries, until: run.end });
   const analysis = $derived(analysisOf(run));
   const judge = (): void => analysis.judge(script);
@@ -77,7 +80,12 @@
       {/if}
       {#if revealed !== null && run.seenBy !== null}
         <h3>{words.reveal(run.seenBy)}</h3>
-        <Reveal node={run.seenBy} {revealed} onseek={(at) => run.seek(at)} />
+        <Reveal
+          node={run.seenBy}
+          {revealed}
+          name={canvasNamer(analysis.analysed?.operations ?? [], reader().painter)}
+          onseek={(at) => run.seek(at)}
+        />
       {/if}
     {/snippet}
   </JudgePanel>

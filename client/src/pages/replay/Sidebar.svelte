@@ -1,6 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { planOf } from '../../../../shared/engine/engines.ts';
+  import { useReader } from '../../features/analysis/reader.ts';
+  import { canvasNamer } from '../../text/canvas-names.ts';
   import { judgeWords } from '../../features/analysis/words.ts';
   import { replayWords as words } from './words.ts';
   import type { ReplayRun } from './replay-run.svelte.ts';
@@ -21,6 +23,7 @@
   };
   let { run, tab = $bindable(), beside = $bindable(), judge }: Props = $props();
 
+  const reader = useReader();
   const nodes = $derived(run.recording.header.nodes);
   const changedRunTabs = [
     { value: 'what-if' as const, label: judgeWords.whatIf },
@@ -46,14 +49,19 @@
       <span>{words.seenBy}</span>
       <select bind:value={run.seenBy}>
         <option value={null}>{words.truth}</option>
-        {#each nodes as node (node)}<option value={node}>{node}</option>{/each}
+        {#each nodes as node (node)}<option value={node}
+            >{node === reader().node ? words.ownNode(node) : node}</option
+          >{/each}
       </select>
     </label>
     {#if run.seenBy !== null}
       <label class="beside"><input type="checkbox" bind:checked={beside} /> {words.beside}</label>
     {/if}
   </div>
-  {#if run.knowledge !== null}<KnowledgePanel knowledge={run.knowledge} />{/if}
+  {#if run.knowledge !== null}<KnowledgePanel
+      knowledge={run.knowledge}
+      name={canvasNamer(run.operations, reader().painter)}
+    />{/if}
   <Segmented label={words.panels} hideLabel compact options={tabs} bind:value={tab} />
   {#if tab === 'story'}
     <ChapterList {run} />

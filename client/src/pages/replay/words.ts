@@ -58,6 +58,7 @@ export const replayWords = {
   },
 
   seenBy: 'As seen by',
+  ownNode: (node: string): string => `${node} (you)`,
   truth: 'the whole cluster',
   leader: 'leader',
   heardLately: 'heard from',
@@ -85,7 +86,6 @@ export const replayWords = {
   ofNode: (node: string): string => `Operations of ${node}`,
   columns: { at: 'At', node: 'Node', what: 'Operation', outcome: 'Outcome', took: 'Latency' },
 
-  acts: 'Acts of this class',
-  actsFailed: 'Couldn’t load the other acts. Try again',
+  backToStory: '← Back to the class',
   recordings: 'Recordings',
 } as const;

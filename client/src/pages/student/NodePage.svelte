@@ -8,13 +8,13 @@
   import TopBar from './TopBar.svelte';
   import { announceNode } from './announce-node.svelte.ts';
   import { showTopOfPage, vibrate } from './attention.ts';
-  import { decisionScreen, laterCards } from './cards.ts';
+  import { t as common } from '../../text/messages.ts';
+  import { decisionScreen, myClass } from './cards.ts';
   import { t as playText } from './free-play/messages.ts';
   import { glossary } from './glossary.svelte.ts';
   import { focusOf, headlineOf } from './lesson/focus.ts';
   import { t } from './messages.ts';
   import type { NodeMode } from './modes/mode.ts';
-  import { t as voteText } from './question/messages.ts';
   import type { StudentState } from './student-state.svelte.ts';
 
   /** The top bar and the activity's screen, with the node's internals one tap away. `mode` is null while it loads. */
@@ -35,7 +35,7 @@
   /** A decision, or the list of one's moves, takes the page's place. */
   let isCovered = $state(false);
   let isNodeOpen = $state(false);
-  let arePredictionsOpen = $state(false);
+  let isClassOpen = $state(false);
 
   function showNode(isOpen: boolean): void {
     isNodeOpen = isOpen;
@@ -85,14 +85,14 @@
   />
 {/if}
 
-{#if arePredictionsOpen}
-  <Dialog bind:open={arePredictionsOpen} title={voteText('predictions')}>
-    {#await laterCards()}
-      <p>{voteText('loading')}</p>
-    {:then { Predictions }}
-      <Predictions code={student.code} />
+{#if isClassOpen}
+  <Dialog bind:open={isClassOpen} title={t('myClass')}>
+    {#await myClass()}
+      <p>{common('loading')}</p>
+    {:then { default: MyClass }}
+      <MyClass code={student.code} isOver={student.ended} />
     {:catch}
-      <p role="alert">{voteText('loadFailed')}</p>
+      <p role="alert">{common('loadFailed')}</p>
     {/await}
   </Dialog>
 {/if}
@@ -103,7 +103,7 @@
     awake={wakeLock.isHeld}
     badge={(nodeView && mode?.badgeOf?.(nodeView)) ?? null}
     onback={hasScreen && isNodeOpen ? () => showNode(false) : null}
-    onpredictions={() => (arePredictionsOpen = true)}
+    onclass={() => (isClassOpen = true)}
   />
   {#if isByHand && nodeView !== null}
     {#await decisionScreen() then { default: DecisionScreen }}
@@ -119,7 +119,7 @@
           {student}
           {nodeView}
           onnode={() => showNode(true)}
-          onpredictions={() => (arePredictionsOpen = true)}
+          onclass={() => (isClassOpen = true)}
         />
       {:else}
         <mode.Inside {student} {nodeView} onback={() => showNode(false)} />

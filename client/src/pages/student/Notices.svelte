@@ -1,11 +1,11 @@
 <script lang="ts">
   import { clockTime } from '../../text/format.ts';
-  import { laterCards } from './cards.ts';
+  import { myClass } from './cards.ts';
   import { t } from './messages.ts';
   import type { OwnNodeView } from './own-node-view.ts';
   import type { Seat } from './seat.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
-  import { eye, flag, pause, powerOff } from '../../ui/icons.ts';
+  import { eye, pause, powerOff } from '../../ui/icons.ts';
 
   /** Events of the exercise that concern the class or this node: cards in the page, never a banner. */
   type Props = {
@@ -30,12 +30,11 @@
 
 {#if ended}
   <section class="notice end">
-    <Icon path={flag} size={26} />
     <div>
       <h2>{t('ended')}</h2>
       <p>{t('endedText')}</p>
-      {#await laterCards() then { AfterClass }}
-        <AfterClass {code} node={nodeView.id} cluster={seat.part?.cluster ?? 1} />
+      {#await myClass() then { default: MyClass }}
+        <MyClass {code} isOver />
       {/await}
     </div>
   </section>
@@ -99,6 +98,7 @@
     color: var(--ink-soft);
   }
   .end {
+    grid-template-columns: minmax(0, 1fr);
     border-color: var(--ink);
   }
   .held {

@@ -2,7 +2,6 @@
   import { failureText } from '../../text/refusals/refusal-text.ts';
   import StudentIdForm from './join/StudentIdForm.svelte';
   import { t } from './messages.ts';
-  import { t as voteText } from './question/messages.ts';
   import type { StudentState } from './student-state.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import ConfirmButton from '../../ui/ConfirmButton.svelte';
@@ -19,9 +18,9 @@
     open: boolean;
     readonly student: StudentState;
     readonly awake: boolean;
-    readonly onpredictions: () => void;
+    readonly onclass: () => void;
   };
-  let { open = $bindable(), student, awake, onpredictions }: Props = $props();
+  let { open = $bindable(), student, awake, onclass }: Props = $props();
 
   const eraseWords = {
     open: t('erase.open'),
@@ -53,9 +52,9 @@
     announce(t('renamed', { name: answer.name }));
   }
 
-  function showPredictions(): void {
+  function showClass(): void {
     open = false;
-    onpredictions();
+    onclass();
   }
 
   async function leave(exit: 'leave' | 'switch' | 'erase'): Promise<void> {
@@ -67,7 +66,7 @@
 </script>
 
 <Dialog bind:open title={t('menuTitle')}>
-  <Button onclick={showPredictions}>{voteText('predictions')}</Button>
+  <Button onclick={showClass}>{t('myClass')}</Button>
   <form onsubmit={rename}>
     <Field label={t('rename')} bind:value={name} {error} autocomplete="nickname" maxlength={100}>
       {#snippet aside()}<Button type="submit">{t('renameDo')}</Button>{/snippet}

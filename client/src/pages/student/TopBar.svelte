@@ -21,9 +21,9 @@
     readonly badge: RoleBadge | null;
     /** Leads from the node's internals back to the lesson or the copy; null where there is no such way. */
     readonly onback: (() => void) | null;
-    readonly onpredictions: () => void;
+    readonly onclass: () => void;
   };
-  let { student, awake, badge, onback, onpredictions }: Props = $props();
+  let { student, awake, badge, onback, onclass }: Props = $props();
 
   let menuOpen = $state(false);
   let hasFailed = $state(false);
@@ -91,7 +91,7 @@
   </div>
 </header>
 
-{#if Menu !== null}<Menu bind:open={menuOpen} {student} {awake} {onpredictions} />{/if}
+{#if Menu !== null}<Menu bind:open={menuOpen} {student} {awake} {onclass} />{/if}
 
 <style>
   header {

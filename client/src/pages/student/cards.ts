@@ -4,7 +4,7 @@ export const decisionScreen = () => retryLoad(() => import('./decision/DecisionS
 
 export const exerciseCard = () => retryLoad(() => import('./exercise/ExerciseCard.svelte'));
 
-export const laterCards = () => retryLoad(() => import('./later-cards.ts'));
+export const myClass = () => retryLoad(() => import('./MyClass.svelte'));
 
 export const ownStage = () => retryLoad(() => import('./picture/OwnStage.svelte'));
 

@@ -95,7 +95,7 @@ export const t = defineMessages({
   nodeAtText:
     'This is what your node knew at that time. Your instructor is showing this moment to everybody.',
   ended: 'This classroom has ended',
-  endedText: 'Thanks for taking part. You can replay the whole class.',
+  endedText: 'Save your class now. It opens at home without the teacher’s computer.',
   crashed: 'Your node has crashed',
   crashedText: 'This is part of the exercise. Until your node is restarted, its operations fail or wait.',
   frozen: 'Your node is paused',
@@ -151,7 +151,7 @@ export const t = defineMessages({
   'erase.cancel': 'Keep my marks',
   'erase.confirm': 'Erase and leave',
   keepAwake: 'This browser can’t keep the screen on. Set it to stay on, or touch it now and then.',
-  watchReplay: 'Watch the replay',
+  myClass: 'My class',
 
   'studentId.deleted': 'Your ID was deleted.',
 

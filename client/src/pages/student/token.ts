@@ -1,3 +1,4 @@
+import { rememberLatestSeat } from '../../net/seat-tokens.ts';
 import { readStorage, writeStorage } from '../../ui/storage.ts';
 
 /** Tokens that the browser refused to store. They still let this page reconnect. */
@@ -5,11 +6,13 @@ const unstored = new Map<string, string>();
 
 /** Where the token that keeps a seat is remembered: for each classroom, in the browser or in this tab alone. */
 export class SeatToken {
+  readonly #code: string;
   readonly #name: string;
   readonly #scope: 'browser' | 'tab';
 
   /** `?seat=new` in the address opens one more seat in this tab: for rehearsals with many tabs. */
   constructor(code: string, search: string) {
+    this.#code = code;
     this.#name = `seat:${code}`;
     this.#scope = new URLSearchParams(search).get('seat') === 'new' ? 'tab' : 'browser';
   }
@@ -30,6 +33,7 @@ export class SeatToken {
 
   set value(token: string | null) {
     writeStorage(this.#name, token, this.#scope);
+    if (token !== null && this.isShared) rememberLatestSeat(this.#code);
     unstored.delete(this.#name);
     if (token !== null && this.value !== token) unstored.set(this.#name, token);
   }

@@ -1,10 +1,8 @@
 <script lang="ts">
-  import { classroomOf } from '../../../../shared/classroom/recording-id.ts';
-  import { playedActs, type ActResult } from '../../../../shared/wire/act-result.ts';
   import type { Ending } from '../../../../shared/wire/ending.ts';
   import ComparisonBoard from '../../features/canvas/comparison/ComparisonBoard.svelte';
+  import { storyPath } from '../../features/story/story-path.ts';
   import QrCode from '../../ui/QrCode.svelte';
-  import { pathOf } from '../../ui/router.ts';
   import { isSolo } from '../../ui/site.ts';
   import FreePlayEnding from './FreePlayEnding.svelte';
   import Learned from './Learned.svelte';
@@ -12,22 +10,15 @@
 
   /** The end of the class: what it learned or, without lessons, what each system kept and paid; and the way to the replays. Nobody can join any more. */
   type Props = {
-    readonly acts: readonly (readonly ActResult[])[];
+    /** The class's ID. */
+    readonly id: string;
     readonly ending: Ending | null;
     /** Where phones reach the server: `http://192.168.1.5:3000`. */
     readonly origin: string;
   };
-  let { acts, ending, origin }: Props = $props();
+  let { id, ending, origin }: Props = $props();
 
-  const results = $derived(playedActs(acts).flat());
-  const url = $derived.by(() => {
-    const [first] = results;
-    if (first === undefined) return origin + pathOf({ name: 'recordings' });
-    // Only the class's page lists every cluster.
-    if (results.every(({ clusters }) => clusters === 1))
-      return origin + pathOf({ name: 'replay', id: first.recording });
-    return `${origin}${pathOf({ name: 'recordings' })}?class=${classroomOf(first.recording)}`;
-  });
+  const url = $derived(origin + storyPath(id));
 </script>
 
 {#snippet replays()}
@@ -45,7 +36,7 @@
       {#snippet corner()}<div class="corner">{@render replays()}</div>{/snippet}
     </ComparisonBoard>
   {:else}
-    <FreePlayEnding {results} {replays} />
+    <FreePlayEnding {id} {replays} />
   {/if}
 </main>
 

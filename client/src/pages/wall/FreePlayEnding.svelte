@@ -1,58 +1,59 @@
 <script lang="ts">
-  import { untrack, type Snippet } from 'svelte';
+  import type { Snippet } from 'svelte';
   import { capEvidenceOf } from '../../../../shared/analysis/trade-off.ts';
-  import type { ActResult } from '../../../../shared/wire/act-result.ts';
-  import Results from '../../features/results/Results.svelte';
-  import { capConclusion } from '../../features/results/trade-off-text.ts';
   import Canvas from '../../features/slides/Canvas.svelte';
   import Fitted from '../../features/slides/Fitted.svelte';
-  import { reviewClass, SHOWN_RUNS_MAX, type ClassReview } from './class-review.ts';
-  import TradeOffColumn from './TradeOffColumn.svelte';
-  import { t } from './messages.ts';
+  import { isComplete, loadPublic, StoryLoader } from '../../features/story/story-loader.svelte.ts';
+  import StorySummary from '../../features/story/StorySummary.svelte';
+  import { capConclusion } from '../../features/story/trade-off-text.ts';
   import { factText, phaseTitle } from '../../text/narrative/fact-text.ts';
+  import { closingRuns, onlyRunsTurns, SHOWN_RUNS_MAX } from './closing-runs.ts';
+  import { t } from './messages.ts';
+  import TradeOffColumn from './TradeOffColumn.svelte';
 
-  /** The end of a class without lessons: what each system kept and paid or, failing that, the counts of its writes. */
-  type Props = { readonly results: readonly ActResult[]; readonly replays: Snippet };
-  const { results, replays }: Props = $props();
+  /** The end of a class without lessons: what each system kept and paid or, failing that, its last chapters. */
+  const { id, replays }: { readonly id: string; readonly replays: Snippet } = $props();
 
-  let review = $state.raw<ClassReview | null>(null);
-  /** The same results arrive again with every change to the classroom. */
-  const resultCount = $derived(results.length);
-  $effect(() => {
-    const count = resultCount;
-    void untrack(() => reviewClass(results)).then((found) => {
-      if (count === resultCount) review = found;
-    });
-  });
-
-  const { runs, story } = $derived(review ?? { runs: [], story: [] });
+  const loader = new StoryLoader(
+    () => id,
+    loadPublic,
+    () => true,
+  );
+  const story = $derived(loader.loaded?.story ?? null);
+  const chapters = $derived(story?.chapters ?? []);
+  const runs = $derived(closingRuns(chapters));
+  const turns = $derived(onlyRunsTurns(chapters));
   const evidence = $derived(capEvidenceOf(runs.map(({ tradeOff }) => tradeOff)));
-  const omitted = $derived(results.length - (runs.length > 0 ? runs.length : SHOWN_RUNS_MAX));
+  const omitted = $derived(chapters.length - (runs.length > 0 ? runs.length : SHOWN_RUNS_MAX));
+  const isReviewing = $derived(loader.loaded === null ? loader.failure === null : !isComplete(loader.loaded));
 </script>
 
 <Canvas>
   <div class="ending">
     <h1>{t('over')}</h1>
     <Fitted>
-      {#if runs.length === 0 && story.length === 0}
-        <Results acts={results.slice(-SHOWN_RUNS_MAX).map((result) => [result])} links={false} />
-      {:else}
+      {#if runs.length > 0 || turns.length > 0}
         <div class="columns">
-          {#each runs as run (run.result.recording)}<TradeOffColumn {run} />{/each}
-          {#if story.length > 0}
+          {#each runs as run (run.id)}<TradeOffColumn {run} />{/each}
+          {#if turns.length > 0}
             <dl>
-              {#each story as { from, phase, fact } (from)}
+              {#each turns as { at, phase, fact } (at)}
                 <dt>{phaseTitle(phase)}</dt>
                 <dd>{factText(fact)}</dd>
               {/each}
             </dl>
           {/if}
         </div>
+      {:else if story !== null && chapters.length > 0}
+        <StorySummary
+          loaded={{ story: { ...story, chapters: chapters.slice(-SHOWN_RUNS_MAX) }, own: null }}
+          target={null}
+        />
       {/if}
     </Fitted>
     <footer>
       <p class="conclusion" role="status">
-        {#if review === null}{t('reviewing')}{:else if evidence !== null}{capConclusion(evidence)}{/if}
+        {#if isReviewing}{t('reviewing')}{:else if evidence !== null}{capConclusion(evidence)}{/if}
       </p>
       <div class="replays">
         <h2>{t('replays')}</h2>

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { guaranteeLines } from '../../features/results/trade-off-text.ts';
-  import type { ReviewedRun } from './class-review.ts';
+  import { guaranteeLines } from '../../features/story/trade-off-text.ts';
+  import type { ClosingRun } from './closing-runs.ts';
   import { t } from './messages.ts';
 
   /** What one system kept and paid. It takes three rows of its parent's grid. */
-  const { run }: { readonly run: ReviewedRun } = $props();
+  const { run }: { readonly run: ClosingRun } = $props();
 
-  const { clusters } = $derived(run.result);
+  const clusters = $derived(run.totals?.clusters ?? 1);
 </script>
 
 <section aria-label="{run.system}, {run.workload}">

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
+  import { classroomOf } from '../../../../shared/classroom/recording-id.ts';
   import { formatRoomCode, parseRoomCode } from '../../../../shared/classroom/room-code.ts';
   import { t } from './messages.ts';
   import { t as questionText } from '../../text/questions/messages.ts';
@@ -10,7 +11,7 @@
   import { isSolo } from '../../ui/site.ts';
   import { theme } from '../../ui/theme.svelte.ts';
   import { ScreenWakeLock } from '../../ui/wake-lock.svelte.ts';
-  import { fetchActs } from '../../net/acts.ts';
+  import { storyPath } from '../../features/story/story-path.ts';
   import { fetchEnding } from '../../net/ending.ts';
   import Ending from './Ending.svelte';
   import JoinCard from './JoinCard.svelte';
@@ -78,6 +79,8 @@
   });
   const origin = $derived(url === '' ? location.origin : new URL(url).origin);
   const replay = $derived(status?.kind === 'refused' ? (status.closed?.recording ?? null) : null);
+  /** A class that cannot be resumed is refused too, with an obstacle. */
+  const hasEnded = $derived(status?.kind === 'refused' && status.closed?.obstacle === null);
 </script>
 
 <svelte:head><title>{t('title', { code: shown })}</title></svelte:head>
@@ -86,22 +89,21 @@
 
 <div class={['screen', { still: wall?.cursorHidden, one: wall?.view === 'one' }]}>
   {#if stopped !== null}
-    {#await replay === null || room === null ? null : Promise.all([fetchActs(room), fetchEnding(room)])}
+    {#await replay === null || room === null || !hasEnded ? null : fetchEnding(room)}
       <Notice><p>{stopped}</p></Notice>
-    {:then closed}
-      {#if closed !== null && closed[0].length > 0}
-        <Ending acts={closed[0]} ending={closed[1]} {origin} />
+    {:then ending}
+      {#if replay !== null && ending !== null}
+        <Ending id={classroomOf(replay)} {ending} {origin} />
       {:else}
         <Notice>
           <p>{stopped}</p>
-          {#if replay !== null}
-            <Button size="l" href={pathOf({ name: 'replay', id: replay })}>{t('replay')}</Button>
-          {/if}
+          {#if replay !== null}<Button size="l" href={storyPath(classroomOf(replay))}>{t('replay')}</Button
+            >{/if}
         </Notice>
       {/if}
     {/await}
-  {:else if wall?.view === 'results' && wall.results !== null}
-    <Ending acts={wall.results} ending={wall.classroom.ending} {origin} />
+  {:else if wall?.view === 'results' && wall.endedClass !== null}
+    <Ending id={wall.endedClass} ending={wall.classroom.ending} {origin} />
   {:else if wall?.view === 'act' && summary !== null}
     <NextAct clusters={summary.clusters} />
   {:else if wall?.view === 'join' && live?.simulation}

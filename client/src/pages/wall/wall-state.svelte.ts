@@ -1,7 +1,7 @@
 import { untrack } from 'svelte';
 import { locationOf } from '../../../../shared/classroom/recording-id.ts';
 import type { Foreground } from '../../../../shared/teaching/foreground.ts';
-import type { ActResult } from '../../../../shared/wire/act-result.ts';
+import { classroomOf } from '../../../../shared/classroom/recording-id.ts';
 import type { ServerPayload } from '../../../../shared/wire/events.ts';
 import { ClassroomState } from '../../live/classroom.svelte.ts';
 import type { ConnectionState } from '../../live/connection.svelte.ts';
@@ -44,16 +44,16 @@ export class Wall {
   #cursorTimer: ReturnType<typeof setTimeout> | undefined;
   #actTimer: ReturnType<typeof setTimeout> | undefined;
 
-  /** How the acts went, once all are over and counted; null before. */
-  readonly results: readonly (readonly ActResult[])[] | null = $derived.by(() => {
+  /** The class's ID, once all its acts are over and counted; null before. */
+  readonly endedClass: string | null = $derived.by(() => {
     const { ended = false, past = [], clusters = [] } = this.classroom.summary ?? {};
     const hasLast = past.at(-1)?.some(({ recording }) => clusters.some(({ id }) => id === recording));
-    return ended && hasLast === true ? past : null;
+    return ended && hasLast === true ? classroomOf(clusters[0]?.id ?? '') : null;
   });
 
   readonly view: View = $derived.by(() => {
     const { summary, onWall, slide } = this.classroom;
-    if (this.results !== null && !this.#turned && this.live.pastView === null) return 'results';
+    if (this.endedClass !== null && !this.#turned && this.live.pastView === null) return 'results';
     const foreground = this.classroom.wallForeground(this.live);
     if (foreground === 'challenge') return this.#turned ? 'join' : 'challenge';
     if (slide !== null && summary?.ended !== true) {

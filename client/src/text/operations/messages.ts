@@ -29,6 +29,15 @@ export const t = defineMessages({
   'key.lock': 'lock {key}',
   'key.unlock': 'unlock {key}',
 
+  cell: 'row {row, number} column {column, number}',
+  'stroke.paint': 'paint {key} for {group}',
+  'stroke.merge': 'merge {key}, keeping {group}’s stroke',
+  'stroke.yours': '“yours”',
+  'stroke.taken': '“taken”',
+  'painter.you': 'you',
+  'painter.bot': 'Bot {node}',
+  'painter.student': '{node}’s painter',
+
   siblings: '{count, plural, one {# sibling} other {# siblings}}: {values}',
   notApplied: 'not applied: nothing was changed',
   token: 'token {token}',

@@ -41,7 +41,7 @@
   /** A cluster that paints is drawn as its picture, unless somebody has asked for another view. */
   const painting = $derived.by(() => {
     void moment;
-    return isCanvas(simulation.header) && view === null && isLive ? recordedPicture(simulation) : null;
+    return isCanvas(simulation.header) && view === null && isLive ? recordedPicture(simulation, []) : null;
   });
   const { scene, away } = $derived.by(() => {
     void moment;

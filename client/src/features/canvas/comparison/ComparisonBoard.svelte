@@ -1,14 +1,14 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { sacrificeOf, type SystemRun } from '../../../../../shared/canvas/comparison.ts';
+  import { sacrificeOf } from '../../../../../shared/canvas/comparison.ts';
   import type { SystemChoice, UseVote } from '../../../../../shared/canvas/votes.ts';
   import type { CanvasView } from '../../../../../shared/wire/canvas.ts';
   import CanvasGrid from '../../../diagrams/canvas/CanvasGrid.svelte';
   import MarkIcon from '../../../diagrams/canvas/MarkIcon.svelte';
-  import type { Mark } from '../../../diagrams/canvas/marks.ts';
   import Canvas from '../../slides/Canvas.svelte';
   import { controlText, largestCost, policyName } from './comparison-text.ts';
   import { t } from './messages.ts';
+  import { runMarks } from './run-marks.ts';
   import UseVotes from './UseVotes.svelte';
 
   /** The class's own strokes and faults on three systems, side by side, and which of them it would use. */
@@ -22,16 +22,6 @@
   const { comparison, isHidden = false, choices = [], openVote = null, corner }: Props = $props();
 
   const latestChoice = $derived(choices.at(-1));
-
-  function marksOf({ colours, lostCells, errorCells }: SystemRun): Mark[] {
-    return [
-      ...errorCells.flatMap(({ cell, group }): Mark[] =>
-        colours[cell]?.length === 0 ? [{ cell, group, kind: 'error' }] : [],
-      ),
-      ...lostCells.map((stroke): Mark => ({ ...stroke, kind: 'lost' })),
-      ...colours.flatMap(({ length }, cell): Mark[] => (length > 1 ? [{ cell, kind: 'conflicting' }] : [])),
-    ];
-  }
 </script>
 
 <Canvas>
@@ -63,7 +53,7 @@
             <div class="room">
               {#if !isHidden}
                 <div class="picture">
-                  <CanvasGrid size={comparison.picture.size} colours={run.colours} marks={marksOf(run)} />
+                  <CanvasGrid size={comparison.picture.size} colours={run.colours} marks={runMarks(run)} />
                 </div>
               {/if}
             </div>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { classroomOf } from '../../../../../shared/classroom/recording-id.ts';
-  import { playedActs } from '../../../../../shared/wire/act-result.ts';
-  import Results from '../../../features/results/Results.svelte';
+  import ClassSummary from '../../../features/story/ClassSummary.svelte';
+  import { storyPath } from '../../../features/story/story-path.ts';
   import Button from '../../../ui/Button.svelte';
   import { classPath, pathOf } from '../../../ui/router.ts';
   import { isSolo } from '../../../ui/site.ts';
@@ -21,7 +21,7 @@
   const { classroom, recording } = $derived(clusterConsole);
   const { drawer } = $derived(classroom);
   const isOpen = $derived(drawer.name === 'check');
-  const acts = $derived(playedActs(classroom.summary?.past ?? []));
+  const id = $derived(classroomOf(recording));
   const controls = controlsOf(() => clusterConsole);
 </script>
 
@@ -37,23 +37,18 @@
     {/if}
   {/snippet}
   {#snippet alerts()}<MomentBanner {clusterConsole} />{/snippet}
-  <div class="results"><Results {acts} /></div>
+  <div class="results"><ClassSummary {id} isOver /></div>
   {#snippet side()}
     {#if isOpen}<Drawer {clusterConsole} {controls} />{:else}<p>{t('ended.text')}</p>{/if}
   {/snippet}
   {#snippet buttons()}
     <DrawerButton {drawer} name="check" />
     {#if !isSolo}
-      <Button href={classPath(classroomOf(recording))}>{consoleText('accessError.manage')}</Button>
+      <Button href={classPath(id)}>{consoleText('accessError.manage')}</Button>
     {/if}
   {/snippet}
   {#snippet mainButton()}
-    <Button
-      size="l"
-      tone="primary"
-      href={pathOf({ name: 'replay', id: acts[0]?.[0]?.recording ?? recording })}
-      target="_blank"
-    >
+    <Button size="l" tone="primary" href={storyPath(id)} target="_blank">
       {consoleText('accessError.replay')}
     </Button>
   {/snippet}

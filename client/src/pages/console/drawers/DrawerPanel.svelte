@@ -1,5 +1,6 @@
 <script lang="ts">
-  import Results from '../../../features/results/Results.svelte';
+  import { classroomOf } from '../../../../../shared/classroom/recording-id.ts';
+  import ClassSummary from '../../../features/story/ClassSummary.svelte';
   import Button from '../../../ui/Button.svelte';
   import ClusterStrip from '../acts/ClusterStrip.svelte';
   import Crowd from '../acts/Crowd.svelte';
@@ -68,7 +69,7 @@
     <OperationList operations={clusterConsole.operations} onselect={(node) => clusterConsole.select(node)} />
   </div>
 {:else if panel === 'results'}
-  <Results acts={classroom.summary?.past ?? []} />
+  <ClassSummary id={classroomOf(clusterConsole.recording)} isOver={false} />
 {:else if live.simulation === null || networkView === null}
   <p>{t('notReady')}</p>
 {:else}

@@ -6,7 +6,8 @@
   import { t as refusalText } from '../../../text/refusals/messages.ts';
   import { resumeErrorText } from '../../../text/refusals/refusal-text.ts';
   import { t } from '../messages.ts';
-  import ClassSummary from '../../../features/results/ClassSummary.svelte';
+  import ClassSummary from '../../../features/story/ClassSummary.svelte';
+  import { storyPath } from '../../../features/story/story-path.ts';
   import type { ClosedClass } from '../../../net/status.ts';
   import { classPath, pathOf } from '../../../ui/router.ts';
   import { isSolo } from '../../../ui/site.ts';
@@ -68,9 +69,9 @@
   <div class="access-error card">
     <h1><Sentence text={title} /></h1>
     <p>{text}</p>
-    {#if resumeError !== null}<p>{t('accessError.comesBack')}</p>{:else if why === 'ended'}<ClassSummary
-        {code}
-      />{/if}
+    {#if resumeError !== null}<p>
+        {t('accessError.comesBack')}
+      </p>{:else if why === 'ended' && replay !== null}<ClassSummary id={classroomOf(replay)} isOver />{/if}
     {#if asksKey && onkey !== undefined}
       <form onsubmit={enter}>
         <Field
@@ -89,9 +90,7 @@
         >{t('accessError.reloadButton')}</Button
       >{/if}
     {#if replay !== null}
-      <Button href={pathOf({ name: 'replay', id: replay })} tone="primary" wide
-        >{t('accessError.replay')}</Button
-      >
+      <Button href={storyPath(classroomOf(replay))} tone="primary" wide>{t('accessError.replay')}</Button>
       {#if !isSolo}<Button href={classPath(classroomOf(replay))} wide>{t('accessError.manage')}</Button>{/if}
     {:else if why === 'ended' || why === 'no-room'}
       <Button href={pathOf({ name: 'recordings' })} wide>{t('accessError.recordings')}</Button>

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { classroomOf } from '../../../../../shared/classroom/recording-id.ts';
+  import { storyPath } from '../../../features/story/story-path.ts';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import { pathOf } from '../../../ui/router.ts';
@@ -55,9 +57,7 @@
       {#if !isSolo && classroom.challengePlot === null}<Button onclick={startChallenge}
           >{presenterText('menu.challenge')}</Button
         >{/if}
-      <Button href={pathOf({ name: 'replay', id: recording })} target="_blank"
-        >{presenterText('menu.replay')}</Button
-      >
+      <Button href={storyPath(classroomOf(recording))} target="_blank">{presenterText('menu.replay')}</Button>
       <MakeLesson load={() => fetchRecording(recording)} />
     {:else}
       <Button onclick={() => leave('restart')}>{presenterText('menu.restart')}</Button>
@@ -80,7 +80,7 @@
         <Button href={pathOf({ name: 'interview', code })} target="_blank"
           >{presenterText('menu.interview')}</Button
         >
-        <Button href={pathOf({ name: 'replay', id: recording })} target="_blank"
+        <Button href={storyPath(classroomOf(recording))} target="_blank"
           >{presenterText('menu.replay')}</Button
         >
       {/if}

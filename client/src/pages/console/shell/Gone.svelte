@@ -1,8 +1,9 @@
 <script lang="ts">
+  import { classroomOf } from '../../../../../shared/classroom/recording-id.ts';
   import Plug from '@lucide/svelte/icons/plug';
   import { t } from '../messages.ts';
   import type { GoneReason } from '../../../net/status.ts';
-  import { pathOf } from '../../../ui/router.ts';
+  import { storyPath } from '../../../features/story/story-path.ts';
   import Button from '../../../ui/Button.svelte';
 
   /** Shown when the server has ended this console's session. The view below no longer updates. */
@@ -20,7 +21,7 @@
   <Plug size={22} aria-hidden="true" />
   <p>{text}</p>
   {#if reason === 'ended' && recording !== null}
-    <Button size="s" href={pathOf({ name: 'replay', id: recording })}>{t('accessError.replay')}</Button>
+    <Button size="s" href={storyPath(classroomOf(recording))}>{t('accessError.replay')}</Button>
   {:else if reason === 'superseded' || reason === 'flooding'}
     <Button size="s" onclick={reconnect}>{t('gone.reopen')}</Button>
   {/if}

@@ -4,6 +4,7 @@
   import type { ClassSummary } from '../../../../../shared/wire/class-list.ts';
   import { listClasses } from '../../../net/classes.ts';
   import { signInToken } from '../../../net/sign-in.ts';
+  import { storyPath } from '../../../features/story/story-path.ts';
   import Button from '../../../ui/Button.svelte';
   import { router } from '../../../ui/router.svelte.ts';
   import { classPath, pathOf } from '../../../ui/router.ts';
@@ -49,7 +50,7 @@
         </div>
         <div class="row">
           {#if summary.recordings === 1}
-            <Button href={pathOf({ name: 'replay', id: summary.latest })}>{words.replay}</Button>
+            <Button href={storyPath(summary.id)}>{words.replay}</Button>
           {/if}
           <Button tone="primary" href={classPath(summary.id)} aria-label={words.detailsOf(name)}>
             {words.details}

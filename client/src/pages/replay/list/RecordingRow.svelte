@@ -5,8 +5,8 @@
   import { t as refusalText } from '../../../text/refusals/messages.ts';
   import { saveBlob } from '../../../ui/download.ts';
   import { downloadRecording } from '../../../net/recordings.ts';
+  import { toolsPath } from '../../../features/story/story-path.ts';
   import Button from '../../../ui/Button.svelte';
-  import { pathOf } from '../../../ui/router.ts';
   import { toasts } from '../../../ui/toast-list.svelte.ts';
   import { listWords as words } from './words.ts';
 
@@ -50,7 +50,7 @@
       </p>{/if}
   </div>
   <div class="do">
-    <Button tone="primary" href={pathOf({ name: 'replay', id: recording.id })}>{words.replay}</Button>
+    <Button tone="primary" href={toolsPath(recording.id)}>{words.replay}</Button>
     <Button tone="quiet" onclick={download}>{words.download}</Button>
     {#if ondelete !== null}
       <Button tone="quiet" aria-label={words.removeNamed(recording.id)} onclick={ondelete}>

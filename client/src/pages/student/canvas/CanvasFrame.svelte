@@ -15,7 +15,7 @@
     readonly picture?: Snippet;
     /** The status. Keep its height fixed while the picture can be tapped. */
     readonly children?: Snippet;
-    readonly buttons?: Snippet;
+    readonly buttons?: Snippet | undefined;
   };
   const { heading, tone = 'plain', tapKey = '', picture, children, buttons }: Props = $props();
 </script>

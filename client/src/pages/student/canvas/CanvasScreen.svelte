@@ -15,7 +15,7 @@
   import VoteScreen from './VoteScreen.svelte';
 
   /** The shared canvas on a phone. It draws its own node's copy, and learns the rest only at the reveal. */
-  const { student, nodeView, onnode }: ScreenProps = $props();
+  const { student, nodeView, onnode, onclass }: ScreenProps = $props();
 
   const { view } = $derived(student.painting);
   const phase = $derived(view?.phase ?? 'lobby');
@@ -43,7 +43,14 @@
         <VoteScreen question={student.voting.question} voting={student.voting} />
       {:else}
         {#key view.picture.number}
-          <Screen {student} {nodeView} {view} cells={cellsIn([nodeView.view], view.picture)} {inside} />
+          <Screen
+            {student}
+            {nodeView}
+            {view}
+            cells={cellsIn([nodeView.view], view.picture)}
+            {inside}
+            {onclass}
+          />
         {/key}
       {/if}
     {/if}

@@ -6,7 +6,7 @@
   import type { StudentState } from '../student-state.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import Page from '../../../ui/Page.svelte';
-  import { laterCards } from '../cards.ts';
+  import { myClass } from '../cards.ts';
   import { pathOf } from '../../../ui/router.ts';
 
   /** Why this page no longer is a node, and the one thing to do about it. */
@@ -35,8 +35,8 @@
     {:else if reason === 'reload'}
       <Button tone="primary" size="l" wide onclick={() => location.reload()}>{common('reload')}</Button>
     {:else if reason === 'ended'}
-      {#await laterCards() then { AfterClass }}
-        <AfterClass code={student.code} />
+      {#await myClass() then { default: MyClass }}
+        <MyClass code={student.code} isOver />
       {/await}
     {:else}
       <Button tone="primary" size="l" wide href={pathOf({ name: 'home' })}>{t('gone.toStart')}</Button>

@@ -3,7 +3,7 @@
   import { STUDENT_ID_MAX } from '../../../../../shared/wire/event.ts';
   import { t } from '../../../text/join/messages.ts';
   import { t as common } from '../../../text/messages.ts';
-  import { laterCards } from '../cards.ts';
+  import { myClass } from '../cards.ts';
   import { readStorage, writeStorage } from '../../../ui/storage.ts';
   import Button from '../../../ui/Button.svelte';
   import Field from '../../../ui/Field.svelte';
@@ -126,8 +126,8 @@
     <p class="error" role="alert"><Sentence text={refused ?? codeError ?? ''} /></p>
   {/if}
   {#if closed && code !== null}
-    {#await laterCards() then { AfterClass }}
-      <AfterClass {code} />
+    {#await myClass() then { default: MyClass }}
+      <MyClass {code} isOver />
     {/await}
   {:else}
     <Button type="submit" tone="primary" size="l" wide disabled={joining}>

@@ -26,9 +26,9 @@
     readonly activity: Activity;
     readonly focus: Focus;
     readonly onnode: () => void;
-    readonly onpredictions: () => void;
+    readonly onclass: () => void;
   };
-  let { student, nodeView, activity, focus, onnode, onpredictions }: Props = $props();
+  let { student, nodeView, activity, focus, onnode, onclass }: Props = $props();
 
   const { seat, lesson, voting } = $derived(student);
   const tone = $derived(focus.kind === 'result' ? verdictOf(focus.result) : focus.kind);
@@ -107,7 +107,7 @@
     {/if}
     <div class="links">
       <button type="button" onclick={onnode}>{t.inside}</button>
-      <button type="button" onclick={onpredictions}>
+      <button type="button" onclick={onclass}>
         {t.predictions}{#if activity.score.of > 0}: {t.score(activity.score.right, activity.score.of)}{/if}
       </button>
     </div>

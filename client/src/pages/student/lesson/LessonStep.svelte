@@ -4,12 +4,12 @@
   import LessonScreen from './LessonScreen.svelte';
 
   /** The lesson's current step. */
-  const { student, nodeView, onnode, onpredictions }: ScreenProps = $props();
+  const { student, nodeView, onnode, onclass }: ScreenProps = $props();
 
   const { activity } = $derived(student.lesson);
   const focus = $derived(focusOf(activity, student.voting.question, student.foreground));
 </script>
 
 {#if activity !== null && focus !== null}
-  <LessonScreen {student} {nodeView} {activity} {focus} {onnode} {onpredictions} />
+  <LessonScreen {student} {nodeView} {activity} {focus} {onnode} {onclass} />
 {/if}

@@ -8,7 +8,7 @@ export type ScreenProps = {
   readonly nodeView: OwnNodeView;
   /** Opens "Inside your node". */
   readonly onnode: () => void;
-  readonly onpredictions: () => void;
+  readonly onclass: () => void;
 };
 
 export type InsideProps = Pick<ScreenProps, 'student' | 'nodeView'> & { readonly onback: () => void };

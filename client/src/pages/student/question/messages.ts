@@ -36,15 +36,7 @@ export const t = defineMessages({
   changed:
     'Extra requests or faults changed the outcome in your cluster. Answers are graded on the question as it was asked.',
 
-  predictions: 'Your predictions',
-  score: '{right} of {total} right',
-  'mark.right': 'Right',
-  'mark.wrong': 'Wrong',
-  pending: 'No result yet.',
   loading: 'Loading…',
-  none: 'Your answers will appear here after the first vote.',
-  loadFailed: 'Couldn’t load your predictions. Check your connection.',
-  retry: 'Try again',
 
   'label.yourAnswer': 'Your answer:',
   'label.answer': 'Answer:',

@@ -4,6 +4,7 @@
   import { policyName } from '../../../../features/canvas/comparison/comparison-text.ts';
   import { t as comparisonText } from '../../../../features/canvas/comparison/messages.ts';
   import UseVotes from '../../../../features/canvas/comparison/UseVotes.svelte';
+  import Button from '../../../../ui/Button.svelte';
   import { vibrate } from '../../attention.ts';
   import CanvasFrame from '../CanvasFrame.svelte';
   import type { PhaseScreenProps } from '../screen.ts';
@@ -11,7 +12,7 @@
   import SystemCard from './SystemCard.svelte';
 
   /** This student's strokes on the three systems. During a closing vote, each system is a button. */
-  const { student, view }: PhaseScreenProps = $props();
+  const { student, view, onclass }: PhaseScreenProps = $props();
 
   const { voting, painting } = $derived(student);
   const { comparison } = $derived(painting);
@@ -44,7 +45,13 @@
   });
 </script>
 
-<CanvasFrame {heading} tapKey={voteNumber}>
+{#snippet keep()}<Button tone="primary" wide onclick={onclass}>{t('keep')}</Button>{/snippet}
+
+<CanvasFrame
+  {heading}
+  tapKey={voteNumber}
+  buttons={comparison === null || vote !== null || student.ended ? undefined : keep}
+>
   {#if comparison !== null}
     {@const { size } = comparison.picture}
     <ul>

@@ -4,6 +4,7 @@ export const t = defineMessages({
   heading: 'Your last round, replayed on three systems',
   headingWithoutStrokes: 'The last round, replayed on three systems',
   noStrokes: 'You did not paint in this picture.',
+  keep: 'Take my class home',
   choose: 'Tap a system. There is no wrong answer.',
   chosen: 'You chose “{system}”. You can still change it.',
   sending: 'Sending your vote…',

@@ -1,0 +1,96 @@
+<script lang="ts">
+  import { decidingRequestText, happenedIn } from '../../text/questions.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { check, x } from '../../ui/icons.ts';
+  import Sentence from '../../ui/Sentence.svelte';
+  import { t } from './messages.ts';
+  import { ownAnswers } from './questions.ts';
+  import type { Question } from './step.ts';
+
+  /** Questions with their answers, the reader's marks and the reasons. `isBrief` folds the reasons away. */
+  const {
+    questions,
+    isBrief = false,
+  }: { readonly questions: readonly Question[]; readonly isBrief?: boolean } = $props();
+</script>
+
+{#snippet reasons({ by, why }: Question)}
+  {#if by !== null}<p>{decidingRequestText(by)}</p>{/if}
+  {#if why !== null}<p dir="auto">{why}</p>{/if}
+{/snippet}
+
+{#if questions.length > 0}
+  <ol>
+    {#each questions as question (question.number)}
+      {@const { isRight, choices, votes } = question}
+      {@const mark = isRight === null ? null : isRight ? 'right' : 'wrong'}
+      {@const answers = ownAnswers(question)}
+      {@const happened = happenedIn(question)}
+      {@const counts = isBrief ? [] : (votes?.at(-1)?.counts ?? [])}
+      <li class={mark}>
+        {#if mark !== null}
+          <p class="mark"><Icon path={isRight ? check : x} size={18} />{t(`mark.${mark}`)}</p>
+        {/if}
+        <p class="text" dir="auto">{question.text}</p>
+        {#if answers.length > 0}
+          <p><Sentence parts={t.parts('question.yours', { answer: answers.join(' → ') })} /></p>
+        {:else if question.isOwn && question.kind !== 'goal'}
+          <p>{t('question.missed')}</p>
+        {/if}
+        {#if happened !== null}
+          <p><Sentence parts={t.parts('question.answer', { answer: happened })} /></p>
+        {:else if question.gradable}
+          <p>{t('question.pending')}</p>
+        {/if}
+        {#if question.isSuperseded}<p>{t('question.superseded')}</p>{/if}
+        {#each counts as count, i (i)}
+          {#if count > 0}<p class="votes"><bdi>{choices[i]}</bdi>: {t('question.votes', { count })}</p>{/if}
+        {/each}
+        {#if !isBrief}
+          {@render reasons(question)}
+        {:else if question.by !== null || question.why !== null}
+          <details><summary>{t('why')}</summary>{@render reasons(question)}</details>
+        {/if}
+      </li>
+    {/each}
+  </ol>
+{/if}
+
+<style>
+  ol {
+    display: grid;
+    gap: 0.7em;
+  }
+  li {
+    --verdict: var(--line-strong);
+    display: grid;
+    gap: 0.2em;
+    padding-left: 0.7em;
+    border-left: 4px solid var(--verdict);
+    font-size: 0.9em;
+    line-height: 1.3;
+    overflow-wrap: anywhere;
+  }
+  .right {
+    --verdict: var(--ok);
+  }
+  .wrong {
+    --verdict: var(--fail);
+  }
+  .mark {
+    display: flex;
+    gap: 0.25em;
+    align-items: center;
+    color: var(--verdict);
+    font-weight: 700;
+  }
+  .text {
+    font-weight: 700;
+  }
+  .votes {
+    color: var(--ink-soft);
+  }
+  summary {
+    line-height: 2.75rem;
+  }
+</style>

@@ -1,0 +1,53 @@
+<script lang="ts">
+  import MarkIcon from '../../diagrams/canvas/MarkIcon.svelte';
+  import Sentence from '../../ui/Sentence.svelte';
+  import type { Note } from './step.ts';
+
+  /** Sentences about a step. Neighbours of one kind share a box. */
+  const { notes }: { readonly notes: readonly Note[] } = $props();
+
+  const groups = $derived(
+    notes.flatMap(({ kind }, i) => {
+      if (notes[i - 1]?.kind === kind) return [];
+      const length = notes.slice(i).findIndex((note) => note.kind !== kind);
+      return { kind, members: notes.slice(i, length === -1 ? undefined : i + length) };
+    }),
+  );
+</script>
+
+{#each groups as { kind, members }, i (i)}
+  <div class={['notes', kind]}>
+    {#each members as { text, mark }, j (j)}
+      <p dir="auto">
+        {#if mark !== undefined}<MarkIcon kind={mark} />{/if}
+        {#if typeof text === 'string'}{text}{:else}<Sentence parts={text} />{/if}
+      </p>
+    {/each}
+  </div>
+{/each}
+
+<style>
+  .notes {
+    display: grid;
+    gap: 0.3em;
+    font-size: 0.92em;
+    line-height: 1.3;
+    overflow-wrap: anywhere;
+  }
+  .notes:not(.plain) {
+    padding: 0.5em 0.7em;
+    border-radius: var(--radius-m);
+  }
+  .own {
+    background: var(--accent-tint);
+  }
+  .takeaway {
+    border: 2px solid var(--ink);
+    background: var(--surface);
+  }
+  .problem {
+    background: var(--info-tint);
+    color: var(--info);
+    font-weight: 650;
+  }
+</style>

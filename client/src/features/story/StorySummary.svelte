@@ -1,0 +1,61 @@
+<script lang="ts">
+  import AnswerList from './AnswerList.svelte';
+  import { t } from './messages.ts';
+  import Notes from './Notes.svelte';
+  import { sectionsOf } from './sections.ts';
+  import type { LoadedStory } from './story-loader.svelte.ts';
+  import { storyPath } from './story-path.ts';
+
+  /** Each chapter in a line or two, and a student's answers. It is as large as the text around it. */
+  type Props = {
+    readonly loaded: LoadedStory;
+    /** Where each chapter's link opens. Null on a wall, where nobody can press. */
+    readonly target?: '_self' | '_blank' | null;
+  };
+  const { loaded, target = '_self' }: Props = $props();
+
+  const sections = $derived(sectionsOf(loaded).filter(({ chapter }) => chapter !== null));
+</script>
+
+{#if sections.length === 0}
+  <p>{t('empty')}</p>
+{:else}
+  <ol aria-label={t('chapters')}>
+    {#each sections as { id, title, outcome, questions } (id)}
+      <li>
+        <h3 dir="auto">
+          {#if target === null}{title}{:else}<a
+              href={storyPath(loaded.story.id, id)}
+              target={target === '_blank' ? target : undefined}>{title}</a
+            >{/if}
+        </h3>
+        <Notes notes={outcome} />
+        {#if loaded.own !== null}<AnswerList {questions} isBrief />{/if}
+      </li>
+    {/each}
+  </ol>
+{/if}
+
+<style>
+  ol {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 16em), 1fr));
+    gap: 1em;
+    text-align: start;
+  }
+  li {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.4em;
+    align-content: start;
+  }
+  h3 {
+    font-size: 1.05em;
+    overflow-wrap: anywhere;
+  }
+  a {
+    display: flex;
+    align-items: center;
+    min-height: 2.75rem;
+  }
+</style>

@@ -1,0 +1,99 @@
+<script lang="ts">
+  import { sacrificeOf } from '../../../../../shared/canvas/comparison.ts';
+  import type { ComparisonChapter, OwnPart } from '../../../../../shared/story/model.ts';
+  import MarkIcon from '../../../diagrams/canvas/MarkIcon.svelte';
+  import StampGrid from '../../../diagrams/canvas/StampGrid.svelte';
+  import { largestCost, policyName } from '../../canvas/comparison/comparison-text.ts';
+  import { t as comparisonText } from '../../canvas/comparison/messages.ts';
+  import { runMarks } from '../../canvas/comparison/run-marks.ts';
+  import { outcomeLines } from '../../canvas/own-result/result-text.ts';
+  import { t } from '../messages.ts';
+
+  /** One round's strokes on each system: the class's cost, and what became of the reader's own. */
+  type Props = {
+    readonly chapter: ComparisonChapter;
+    readonly own: OwnPart | null;
+    readonly isWide: boolean;
+  };
+  const { chapter, own, isWide }: Props = $props();
+
+  const { picture, runs } = $derived(chapter.comparison);
+</script>
+
+<ul class={{ isWide }}>
+  {#each runs as run, place (run.system)}
+    {@const name = policyName(run.system) ?? run.system}
+    {@const cost = largestCost(run.costs).text}
+    {@const strokes = (own?.outcomes ?? []).map(({ cell, group, outcomes }) => ({
+      cell,
+      group,
+      outcome: outcomes[place] ?? 'unclear',
+    }))}
+    <li>
+      {#if !chapter.isHidden}
+        <div class="picture">
+          <StampGrid
+            size={picture.size}
+            label={name}
+            colours={run.colours}
+            marks={runMarks(run)}
+            isFaded={strokes.length > 0}
+            own={strokes.map(({ cell, group, outcome }) => ({ cell, group, kind: outcome }))}
+          />
+        </div>
+      {/if}
+      <div class="text">
+        <p class="name">{name}</p>
+        {#each outcomeLines(strokes) as { outcome, text, isHarm } (outcome)}
+          <p class={{ harm: isHarm }}><MarkIcon kind={outcome} /> {text}</p>
+        {/each}
+        <p class={{ harm: strokes.length === 0 && sacrificeOf(run) !== null }}>
+          {strokes.length === 0 ? cost : t('comparison.class', { cost })}
+        </p>
+        <p><b>{comparisonText(`sacrifice.${sacrificeOf(run) ?? 'none'}`)}</b></p>
+      </div>
+    </li>
+  {/each}
+</ul>
+
+<style>
+  ul {
+    display: grid;
+    gap: 0.5em;
+  }
+  li {
+    display: flex;
+    gap: 0.7em;
+    align-items: center;
+  }
+  .picture {
+    flex: 0 0 min(34%, calc(var(--picture-size) / 3));
+    min-width: 5.5em;
+    margin: 2px;
+  }
+  .isWide {
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+    text-align: center;
+  }
+  .isWide li {
+    flex-direction: column;
+    gap: 0.3em;
+  }
+  .isWide .picture {
+    flex: none;
+    width: calc(0.55 * var(--picture-size));
+  }
+  .text {
+    font-size: 0.85em;
+    line-height: 1.25;
+  }
+  .name {
+    font-size: 1.15em;
+    font-weight: 750;
+  }
+  .harm {
+    color: var(--fail);
+    font-weight: 650;
+  }
+</style>

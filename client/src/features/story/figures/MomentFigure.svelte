@@ -1,0 +1,27 @@
+<script lang="ts">
+  import type { Moment } from '../../../../../shared/story/model.ts';
+  import { LAST_FRAME, provideMotionStep } from '../../../diagrams/stage/motion/stepper.svelte.ts';
+  import Stage from '../../../diagrams/stage/Stage.svelte';
+  import Picture from '../../slides/Picture.svelte';
+
+  /** A cluster at one moment, as the wall drew it. Its text scales with its box, so a saved copy fits any screen. */
+  const { moment, isStill }: { readonly moment: Moment; readonly isStill: boolean } = $props();
+
+  provideMotionStep(() => (isStill ? LAST_FRAME : undefined));
+</script>
+
+<div class="frame">
+  <div class="box">
+    {#if moment.kind === 'scene'}<Picture scene={moment.scene} />{:else}<Stage scene={moment.scene} />{/if}
+  </div>
+</div>
+
+<style>
+  .frame {
+    container-type: inline-size;
+  }
+  .box {
+    height: var(--scene-height);
+    font-size: var(--scene-text);
+  }
+</style>

@@ -1,0 +1,102 @@
+<script lang="ts">
+  import type { OwnPart, Round } from '../../../../../shared/story/model.ts';
+  import { t as canvasText } from '../../../diagrams/canvas/messages.ts';
+  import { HARMFUL } from '../../../diagrams/canvas/side-marks.ts';
+  import StampGrid from '../../../diagrams/canvas/StampGrid.svelte';
+  import { groupStyle } from '../../../ui/groups.ts';
+  import { t } from '../messages.ts';
+  import { afterHeal, afterMerge, totalsOf } from '../round-pictures.ts';
+
+  /** A round's picture after the heal, with each side's figures, or after the merge. */
+  type Props = {
+    readonly kind: 'result' | 'merge';
+    readonly round: Round;
+    readonly own: OwnPart | null;
+    readonly isWide: boolean;
+  };
+  const { kind, round, own, isWide }: Props = $props();
+
+  const harm = $derived(round.verdict.kind);
+</script>
+
+<div class={['figure', { isWide }]}>
+  {#if round.isHidden}
+    <p class="hidden">{canvasText('hidden')}</p>
+  {:else}
+    <div class="picture">
+      <StampGrid
+        size={round.picture.size}
+        isFaded={(own?.strokes?.length ?? 0) > 0}
+        label={t(`${kind}.picture`)}
+        {...(kind === 'result' ? afterHeal : afterMerge)(round, own)}
+      />
+      {#if kind === 'result' && (harm === 'lost' || harm === 'disputed' || harm === 'errors')}
+        <p class="legend">{t(`result.legend.${harm}`)}</p>
+      {/if}
+    </div>
+  {/if}
+  {#if kind === 'result'}
+    <div class="totals">
+      {#each totalsOf(round) as { group, totals } (group)}
+        <div data-totals={group}>
+          <p class="side" data-group={groupStyle(group).hue}>{t('result.side', { side: group })}</p>
+          {#each totals as { kind: total, count } (total)}
+            <p class={{ harmful: HARMFUL.includes(total) }} data-total={total}>
+              <b class="tabular">{count}</b>
+              {canvasText(`total.${total}`)}
+            </p>
+          {/each}
+        </div>
+      {/each}
+    </div>
+  {/if}
+</div>
+
+<style>
+  .figure {
+    display: flex;
+    flex-direction: column;
+    gap: 0.5em 1em;
+    align-items: center;
+    justify-content: center;
+  }
+  .picture {
+    width: min(100% - 4px, var(--picture-size));
+    margin: 2px;
+  }
+  .totals {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.6em 1em;
+    justify-content: space-evenly;
+    width: 100%;
+    font-size: 0.8em;
+    line-height: 1.25;
+  }
+  .isWide {
+    flex-direction: row;
+  }
+  .isWide .totals {
+    flex: 1 0 8em;
+    flex-direction: column;
+    width: auto;
+    font-size: 0.85em;
+  }
+  .legend {
+    margin-top: 0.35em;
+    color: var(--ink-soft);
+    font-size: 0.75em;
+    line-height: 1.2;
+    text-align: center;
+  }
+  .side {
+    color: var(--group-line);
+    font-weight: 750;
+  }
+  .harmful {
+    color: var(--fail);
+  }
+  .hidden {
+    color: var(--ink-soft);
+  }
+</style>

@@ -1,0 +1,170 @@
+import { defineMessages } from '../../text/define-messages.ts';
+
+/** A class’s story: in the replay, the saved file, the report and the summaries after class. */
+export const t = defineMessages({
+  myClass: 'My class',
+  theClass: 'The class',
+  'intro.canvas':
+    'The class painted one picture together. Every phone was a node: one computer of a database, with its own copy. The rule: the first to paint a cell keeps it. In each round, the teacher cut the network between the nodes, and then healed it.',
+  footer: 'Saved from Quorum Call. This file needs no network.',
+
+  'title.attempt': '{title}, try {attempt}',
+  'title.cluster': '{title}, cluster {cluster}',
+  'title.picture': 'Painting on {system}',
+  'title.freePlay': '{workload} on {system}',
+  'title.unknown': 'Part {number} of the class',
+  'title.comparison': 'Three systems compared',
+  'title.ending': 'What to remember',
+
+  'next.question': 'Next: the question',
+  'next.cut': 'Next: the cut',
+  'next.heal': 'Next: the heal',
+  'next.answer': 'Next: why?',
+  'next.merge': 'Next: the merge',
+  'next.result': 'Next: the result',
+  'next.round': 'Next round',
+  'next.lesson': 'Next: a lesson',
+  'next.comparison': 'Next: compare',
+  'next.step': 'Next',
+  back: 'Back',
+  again: 'Play again',
+  restart: 'Start again',
+  chapters: 'Chapters',
+  progress: 'Step {number} of {count}',
+  analyse: 'Analyse',
+
+  'state.preparing': 'This part is being replayed. It will appear in a moment.',
+  'state.damaged': 'The recording of this part is damaged, so some or all of it is missing.',
+  'state.gone': 'The recording of this part has expired or was deleted.',
+
+  'cut.heading': 'The network is cut, and the class paints.',
+  'cut.confirmed': 'The network is cut. Every side still says “yours”.',
+  'cut.blocked': 'The network is cut. In {blocked}, no stroke is confirmed.',
+  'cut.sides': 'The cut left these sides: {sides}.',
+  'cut.side': 'Strokes sent in {side}',
+  'cut.all': 'All strokes',
+  'cut.you':
+    '<b>You were in {group}, at node <name>{node}</name>.</b> {count, plural, one {Your stroke is} other {Your # strokes are}} ringed.',
+  'cut.youHidden': '<b>You were in {group}, at node <name>{node}</name>.</b>',
+  'cut.told.yours': '{count, number} confirmed as “yours”.',
+  'cut.told.taken': '{count, number} answered “taken”: somebody else was first.',
+  'cut.told.error': '{count, number} turned away with an error.',
+  'cut.told.waiting': '{count, number} left waiting for an answer.',
+  idle: 'Your node was <name>{node}</name>. You did not paint in this round.',
+  absent: 'You were not in this part of the class.',
+  seat: 'You played node <name>{node}</name>.',
+
+  'result.label': 'After the heal',
+  'result.picture': 'The picture after the heal',
+  'result.legend.lost': 'A cross marks a lost stroke, in the colour of its side.',
+  'result.legend.disputed': 'A split square has two owners.',
+  'result.legend.errors': 'A slash marks a stroke that got an error.',
+  'result.class': '<b>The class:</b> {text}',
+  'result.side': 'Strokes in {side}',
+  'takeaway.availability':
+    '<b>This system gave up availability.</b> Rather than risk a wrong answer, it left requests unserved while the network was cut.',
+  'takeaway.consistency':
+    '<b>This system gave up consistency.</b> It answered on each side of the cut, so its copies made promises that contradict each other.',
+
+  'merge.picture': 'The picture after the merge',
+  'merge.pairs':
+    'Painters who owned the same cell first chose in pairs who keeps it: {settled, plural, one {# cell was} other {# cells were}} settled, and {conflicting, number} conflicted again.',
+  'merge.rule': 'One rule decided the rest. {rule} {basis}',
+  'merge.own':
+    'In the merge you kept {kept, number} of your disputed cells, and lost {lost, number}.{open, plural, =0 {} one { # is still disputed.} other { # are still disputed.}}',
+  'merge.pair.kept': 'You and another painter settled a cell that you both owned, and you kept it.',
+  'merge.pair.gave': 'You and another painter settled a cell that you both owned, and they kept it.',
+  'merge.pair.conflict': 'You and another painter disagreed about who keeps a cell, so it conflicted again.',
+
+  'comparison.heading': 'Your last round, replayed on three systems',
+  'comparison.classHeading': 'The last round, replayed on three systems',
+  'comparison.class': 'Class: {cost}',
+
+  'question.mine': 'Your answer',
+  'question.happened': 'This happened',
+  'question.votes': '{count, plural, one {# vote} other {# votes}}',
+  'question.changed': 'Before the discussion, you chose “{answer}”.',
+  'question.yours': '<b>Your answer:</b> {answer}',
+  'question.answer': '<b>Answer:</b> {answer}',
+  'question.missed': 'You did not vote.',
+  'question.pending': 'No result yet.',
+  'question.superseded': 'A later attempt counts instead.',
+  'mark.right': 'Right',
+  'mark.wrong': 'Wrong',
+  why: 'Why',
+  'prediction.right': 'Your prediction was right.',
+  'prediction.wrong': 'Not what you predicted.',
+  'prediction.class': '{right, number} of {voters, number} predicted it.',
+  'prediction.unmarked': 'The prediction',
+
+  'lesson.questions': 'More questions',
+  'lesson.unfinished': 'The class did not reach this lesson’s result.',
+  'lesson.term': '<b>{term}:</b> {definition}',
+  'freePlay.result': 'What became of the requests',
+  'freePlay.requests': 'Latest requests at your node, <name>{node}</name>',
+  'freePlay.writes':
+    'Writes: {ok, number} confirmed, {fail, number} failed, {info, number} with an unknown outcome, {lost, number} confirmed but lost.',
+  'freePlay.noWrites': 'Nobody wrote anything.',
+  'freePlay.conflicts': '{count, plural, one {# conflict} other {# conflicts}}.',
+  'freePlay.clusters': 'The counts cover {count, number} clusters.',
+  'fate.kept': 'kept',
+  'fate.replaced': 'replaced later',
+  'fate.conflicting': 'in conflict',
+  'fate.lost': 'confirmed, then lost',
+  'fate.not-applied': 'not applied',
+  'fate.unknown': 'fate unknown',
+
+  soFar: 'That is the class so far.',
+  'consistency.kept': 'Kept consistency',
+  'consistency.given-up': 'Gave up consistency',
+  'consistency.untested': 'Not tested: consistency',
+
+  'availability.kept': 'Kept availability',
+  'availability.given-up': 'Gave up availability',
+  'availability.untested': 'Not tested: availability',
+
+  'evidence.oneCopy': 'It answered like a single copy.',
+  'evidence.unsettled': 'The requests of this run do not settle it.',
+  'evidence.lost': '{lost, plural, one {# confirmed write} other {# confirmed writes}} lost.',
+  'evidence.stale': '{stale, plural, one {# stale read} other {# stale reads}}.',
+  'evidence.conflicts': '{conflicts, plural, one {# conflict} other {# conflicts}}.',
+  'evidence.noSingleCopy': 'No single copy could have given these answers.',
+  'evidence.untried': 'Not every side tried to write.',
+  'evidence.served':
+    'It served {served} of {requests, plural, one {# request} other {# requests}} during the partition.',
+
+  'seen.either': 'You saw consistency without availability, and the reverse.',
+  'seen.consistency': 'You saw consistency without availability.',
+  'seen.availability': 'You saw availability without consistency.',
+
+  theorem: 'The CAP theorem: during a network partition, no system can guarantee both.',
+
+  'cap.heading': 'The CAP theorem',
+  'cap.theorem':
+    'While the network is partitioned, a system cannot be both consistent and available. It has to give up one.',
+  'cap.c':
+    '<b>Consistency:</b> the system behaves like a single copy, so no two answers contradict each other.',
+  'cap.a':
+    '<b>Availability:</b> every request to a running node is served, without an error or a wait for the heal.',
+  'cap.p':
+    '<b>Partition tolerance:</b> the system has to cope when the network is cut. Cuts happen, so you cannot opt out.',
+  score: 'Your answers: {right, number} of {total, number} right',
+  revision: 'Revision page',
+
+  save: 'Save my class',
+  saveClass: 'Save the class',
+  saving: 'Preparing the file…',
+  saved: 'Your class is in your downloads. It opens without a network.',
+  saveFailed: 'Couldn’t prepare the file. Check your connection, then try again.',
+  watch: 'Watch my class',
+  watchClass: 'Watch the class',
+  loading: 'Loading the class…',
+  empty: 'Nothing to tell yet. Each round and lesson appears here after its result.',
+  'failure.none': 'This class has expired or was deleted.',
+  'failure.private':
+    'This class is only for its own students and its teacher. Open it in the browser that you joined with.',
+  'failure.unreachable': 'Couldn’t load the class. Check your connection, then try again.',
+  retry: 'Try again',
+  'returning.title': 'Welcome back, <name>{name}</name>',
+  'returning.text': 'Your class has your strokes, answers and marks.',
+});

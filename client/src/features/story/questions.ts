@@ -1,0 +1,46 @@
+import type { Chapter, OwnStory } from '../../../../shared/story/model.ts';
+import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
+import { answerText } from '../../text/questions.ts';
+import { predictionTexts } from '../canvas/prediction/texts.ts';
+import { voteTexts } from '../canvas/vote-texts.ts';
+import type { Question } from './step.ts';
+
+/**
+ * A chapter's questions, with the reader's own answers and marks. Those whose votes the class never saw go to the
+ * first chapter of their act.
+ */
+export function questionsOf(
+  chapter: Chapter,
+  chapters: readonly Chapter[],
+  own: OwnStory | null,
+): Question[] {
+  const isFirst = chapters.find(({ act }) => act === chapter.act) === chapter;
+  const isShown = (number: number): boolean =>
+    chapters.some(({ questions }) => questions.some((one) => one.number === number));
+  const unshown = isFirst
+    ? (own?.questions ?? []).filter(({ act, number }) => act === chapter.act && !isShown(number))
+    : [];
+  const shown = chapter.questions.map((question) => ({
+    ...(own?.questions.find(({ number }) => number === question.number) ?? question),
+    votes: question.votes,
+  }));
+  return [...shown, ...unshown].sort((a, b) => a.number - b.number).map((one) => worded(one, own !== null));
+}
+
+export function worded(question: PastQuestion, isOwn: boolean): Question {
+  if (question.about !== undefined) return { ...question, ...voteTexts(question.about), rule: [], isOwn };
+  const { rule, question: text, choices, reason } = predictionTexts(question);
+  return { ...question, text, choices: [...choices], why: reason, rule, isOwn };
+}
+
+/** A student's answers as text: one, or two if the discussion changed their mind. */
+export function ownAnswers(question: Question): string[] {
+  const votes = (question.mine ?? []).filter((answer) => answer !== null);
+  return [...new Set(votes)].map((answer) => answerText(question, answer));
+}
+
+/** Of a repeated lesson, only the attempt that counts. */
+export function scoreOf({ questions }: OwnStory): { readonly right: number; readonly total: number } {
+  const marked = questions.filter(({ isRight, isSuperseded }) => isRight !== null && isSuperseded !== true);
+  return { right: marked.filter(({ isRight }) => isRight).length, total: marked.length };
+}

@@ -1,0 +1,108 @@
+import type { Fate } from '../../../../shared/analysis/fates/model.ts';
+import type { Cells } from '../../../../shared/canvas/picture.ts';
+import { hasError, hasWaited, type Answer } from '../../../../shared/canvas/strokes.ts';
+import type { OwnPart, Round } from '../../../../shared/story/model.ts';
+import { statusOf, type Mark, type Status } from '../../diagrams/canvas/marks.ts';
+import { countStrokes, HARM_MARKS, type Total } from '../../diagrams/canvas/side-marks.ts';
+
+type Stroke = {
+  readonly cell: number;
+  readonly group: string;
+  readonly answer: Answer;
+  readonly fate: Fate;
+  readonly waitedMs: number;
+};
+
+/** What a `StampGrid` draws. */
+export type GridContent = {
+  readonly colours: Cells;
+  readonly marks: readonly Mark[];
+  readonly own: readonly Mark[];
+};
+
+export const ANSWERS_DURING_CUT = ['yours', 'taken', 'error', 'waiting'] as const;
+
+export function strokesOf({ strokes }: Round): Stroke[] {
+  return strokes.map(([cell, group, answer, fate, waitedMs]) => ({ cell, group, answer, fate, waitedMs }));
+}
+
+/** The groups from left to right if the cut ran between them, and otherwise none. */
+export function sidesOf({ cut: { sides }, groups }: Round): readonly string[] {
+  return sides.length === groups.length && sides.every((side) => groups.includes(side)) ? sides : [];
+}
+
+/** What a painter knew before the heal. */
+export function answerDuringCut(
+  stroke: Pick<Stroke, 'answer' | 'waitedMs'>,
+): (typeof ANSWERS_DURING_CUT)[number] {
+  if (hasError(stroke)) return 'error';
+  if (stroke.answer === 'waiting' || hasWaited(stroke)) return 'waiting';
+  return stroke.answer === 'yours' ? 'yours' : 'taken';
+}
+
+/** The first `count` strokes as their painters were answered. `side`: null for all groups. */
+export function duringCut(
+  round: Round,
+  own: OwnPart | null,
+  side: string | null,
+  count: number,
+): GridContent {
+  const ownIndexes = new Set(own?.strokes?.map(({ index }) => index));
+  const colours: string[][] = Array.from({ length: round.picture.size ** 2 }, () => []);
+  const [marks, mine]: [Mark[], Mark[]] = [[], []];
+  for (const [index, stroke] of strokesOf(round).slice(0, count).entries()) {
+    const { cell, group } = stroke;
+    if (side !== null && group !== side) continue;
+    const answer = answerDuringCut(stroke);
+    if (answer === 'yours') colours[cell] = [...new Set([...(colours[cell] ?? []), group])].sort();
+    if (ownIndexes.has(index)) mine.push({ cell, group, kind: answer });
+    else if (answer === 'error' || answer === 'waiting') marks.push({ cell, group, kind: answer });
+  }
+  return { colours, marks: marks.filter(({ cell }) => colours[cell]?.length === 0), own: mine };
+}
+
+/** The picture at the reveal, with the harm that the wall counted. */
+export function afterHeal(round: Round, own: OwnPart | null): GridContent {
+  const { verdict, colours } = round;
+  const strokes = strokesOf(round);
+  const harm: Status | undefined = (HARM_MARKS as Partial<Record<string, Status>>)[verdict.kind];
+  const toMark = (stroke: Stroke): Mark => ({
+    cell: stroke.cell,
+    group: stroke.group,
+    kind: statusOf(stroke),
+  });
+  const isHarmed = ({ kind }: Mark): boolean => kind === harm || (kind === 'late' && harm === 'error');
+  return {
+    colours,
+    marks: strokes.map(toMark).filter(isHarmed),
+    own: ownStrokes(strokes, own).map(toMark),
+  };
+}
+
+export function afterMerge(round: Round, own: OwnPart | null): GridContent {
+  const winners = new Map(round.merge?.winners);
+  const colours = round.colours.map((groups, cell) => {
+    const winner = winners.get(cell);
+    return winner === undefined ? groups : [winner];
+  });
+  const mine = ownStrokes(strokesOf(round), own).map((stroke): Mark => {
+    const { cell, group, fate } = stroke;
+    const winner = winners.get(cell);
+    if (fate !== 'conflicting' || winner === undefined) return { cell, group, kind: statusOf(stroke) };
+    return { cell, group, kind: own?.merge?.keptCells.includes(cell) === true ? 'kept' : 'lost' };
+  });
+  return { colours, marks: [], own: mine };
+}
+
+/** Each group's figures, as they stood beside the picture on the wall. */
+export function totalsOf(round: Round): { readonly group: string; readonly totals: readonly Total[] }[] {
+  const strokes = strokesOf(round);
+  return round.groups.flatMap((group, i) => {
+    const own = strokes.filter((stroke) => stroke.group === group);
+    return own.length === 0 ? [] : { group, totals: countStrokes(own, round.promisedTwice[i] ?? 0) };
+  });
+}
+
+function ownStrokes(strokes: readonly Stroke[], own: OwnPart | null): Stroke[] {
+  return (own?.strokes ?? []).flatMap(({ index }) => strokes[index] ?? []);
+}

@@ -1,0 +1,108 @@
+import type { FreePlayChapter, LessonChapter, Moment, OwnPart } from '../../../../shared/story/model.ts';
+import { factText, phaseTitle } from '../../text/narrative/fact-text.ts';
+import { operationText, outcomeText } from '../../text/operations.ts';
+import { t } from './messages.ts';
+import { predictionStep } from './round-steps.ts';
+import { plain, type Note, type Question, type Section, type Step } from './step.ts';
+import { guaranteeLines } from './trade-off-text.ts';
+
+type Steps = Pick<Section, 'steps' | 'outcome'>;
+
+/** A lesson: the prediction, each scene with its outcome, and the result. */
+export function lessonSteps(
+  chapter: LessonChapter,
+  own: OwnPart | null,
+  questions: readonly Question[],
+): Steps {
+  const { learned, moments } = chapter;
+  const prediction = questions.find(({ number }) => number === chapter.prediction);
+  const { term = null, definition = null, takeaway = null } = learned ?? {};
+  const takeaways = [
+    takeaway,
+    term === null || definition === null ? term : t.parts('lesson.term', { term, definition }),
+  ];
+  const result: Step = {
+    key: 'result',
+    entrance: 'result',
+    heading: learned?.answer ?? t('lesson.unfinished'),
+    isQuoted: learned !== null,
+    notes: takeaways.flatMap((text): Note[] => (text === null ? [] : [{ kind: 'takeaway', text }])),
+    questions: prediction === undefined ? questions : [prediction],
+    at: moments.at(-1)?.at,
+  };
+  const others = prediction === undefined ? [] : questions.filter((question) => question !== prediction);
+  const more: Step = {
+    key: 'questions',
+    entrance: 'step',
+    heading: t('lesson.questions'),
+    notes: [],
+    questions: others,
+  };
+  return {
+    steps: [
+      ...(prediction === undefined || prediction.kind === 'goal' ? [] : [predictionStep(prediction)]),
+      ...momentSteps(moments, own),
+      result,
+      ...(others.length === 0 ? [] : [more]),
+    ],
+    outcome: learned === null ? [] : [plain(learned.answer)],
+  };
+}
+
+/** Free play: the narrator's turns, and what the system kept and paid. */
+export function freePlaySteps(
+  chapter: FreePlayChapter,
+  own: OwnPart | null,
+  questions: readonly Question[],
+): Steps {
+  const { moments, tradeOff, totals } = chapter;
+  const guarantees = (tradeOff === null ? [] : guaranteeLines(tradeOff)).map(({ title, evidence }): Note => {
+    const parts = [`${title}. `, evidence].map((text, i) => ({ text, isBold: i === 0, isName: false }));
+    return { kind: 'takeaway', text: parts };
+  });
+  const outcome = [...guarantees, ...(totals === null ? [] : [plain(totalsText(totals))])];
+  const result: Step = {
+    key: 'result',
+    entrance: 'result',
+    heading: t('freePlay.result'),
+    notes: [...outcome, ...requestNotes(own)],
+    questions,
+    at: moments.at(-1)?.at,
+  };
+  const isEmpty = result.notes.length + questions.length === 0;
+  return { steps: [...momentSteps(moments, own), ...(isEmpty ? [] : [result])], outcome };
+}
+
+function momentSteps(moments: readonly Moment[], own: OwnPart | null): Step[] {
+  return moments.map((moment, i): Step => {
+    const seat: Note[] =
+      i === 0 && own !== null ? [{ kind: 'own', text: t.parts('seat', { node: own.node }) }] : [];
+    const common = {
+      key: `moment-${i + 1}`,
+      entrance: 'step',
+      figure: { kind: 'moment', moment },
+      at: moment.at,
+    } as const;
+    if (moment.kind === 'fact')
+      return { ...common, heading: phaseTitle(moment.phase), notes: [plain(factText(moment.fact)), ...seat] };
+    const outcome: Note[] = moment.outcome === null ? [] : [{ kind: 'takeaway', text: moment.outcome }];
+    return { ...common, heading: moment.caption, isQuoted: true, notes: [...outcome, ...seat] };
+  });
+}
+
+function totalsText({ writes, conflicts, clusters }: NonNullable<FreePlayChapter['totals']>): string {
+  return [
+    writes.ok + writes.fail + writes.info === 0 ? t('freePlay.noWrites') : t('freePlay.writes', writes),
+    ...(conflicts > 0 ? [t('freePlay.conflicts', { count: conflicts })] : []),
+    ...(clusters > 1 ? [t('freePlay.clusters', { count: clusters })] : []),
+  ].join(' ');
+}
+
+function requestNotes(own: OwnPart | null): Note[] {
+  if (own?.requests === undefined || own.requests.length === 0) return [];
+  const lines = own.requests.map(({ operation, fate }) => {
+    const answer = `${operationText(operation)}: ${outcomeText(operation)}`;
+    return fate === null ? answer : `${answer} (${t(`fate.${fate}`)})`;
+  });
+  return [t.parts('freePlay.requests', { node: own.node }), ...lines].map((text) => ({ kind: 'own', text }));
+}

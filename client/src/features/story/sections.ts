@@ -1,0 +1,134 @@
+import { sacrificeOf } from '../../../../shared/canvas/comparison.ts';
+import type { Chapter, ComparisonChapter, OwnPart } from '../../../../shared/story/model.ts';
+import { shortTitle } from '../../text/format.ts';
+import { controlText } from '../canvas/comparison/comparison-text.ts';
+import { t as comparisonText } from '../canvas/comparison/messages.ts';
+import { roundTitle } from '../canvas/round-title.ts';
+import { t } from './messages.ts';
+import { questionsOf, scoreOf } from './questions.ts';
+import { roundSteps } from './round-steps.ts';
+import { freePlaySteps, lessonSteps } from './run-steps.ts';
+import { plain, type Note, type Question, type Section, type Step } from './step.ts';
+import type { LoadedStory } from './story-loader.svelte.ts';
+
+/** A story as one reader sees it. Of several clusters' rounds, a student gets their own. */
+export function sectionsOf(loaded: LoadedStory): Section[] {
+  const { story, own } = loaded;
+  const partIn = ({ id }: Chapter): OwnPart | null =>
+    own?.parts.find(({ chapter }) => chapter === id) ?? null;
+  const isElsewhere = (chapter: Chapter): boolean =>
+    chapter.kind === 'round' &&
+    partIn(chapter) === null &&
+    story.chapters.some(
+      (other) => other.act === chapter.act && other.kind === 'round' && partIn(other) !== null,
+    );
+  const chapters = story.chapters.filter((chapter) => !isElsewhere(chapter));
+  const sections = chapters.map((chapter): Section => {
+    const [part, questions] = [partIn(chapter), questionsOf(chapter, chapters, own)];
+    const { steps, outcome } = stepsOf(chapter, part, questions);
+    const notices: Note[] = [
+      ...(chapter.state === 'ready' ? [] : [{ kind: 'problem', text: t(`state.${chapter.state}`) } as const]),
+      ...(own !== null && !own.isPreparing && part === null
+        ? [{ kind: 'own', text: t('absent') } as const]
+        : []),
+    ];
+    const title = chapterTitle(chapter);
+    const [first = { key: 'notice', entrance: 'step', heading: title, notes: [], questions }, ...rest] =
+      steps;
+    return {
+      ...{ id: chapter.id, chapter, title, own: part, questions },
+      outcome: [...notices, ...outcome],
+      steps: [{ ...first, notes: [...notices, ...first.notes] }, ...rest],
+    };
+  });
+  return sections.length === 0 ? [] : [...sections, endingOf(loaded)];
+}
+
+/** A chapter's name, as the class knew it. */
+export function chapterTitle(chapter: Chapter): string {
+  const system = shortTitle(chapter.system);
+  if (chapter.kind === 'lesson') return chapter.title;
+  if (chapter.kind === 'comparison') return t('title.comparison');
+  if (system === '') return t('title.unknown', { number: chapter.act });
+  if (chapter.kind === 'free-play') return t('title.freePlay', { system, workload: chapter.workload });
+  const { setup, attempt, cluster } = chapter;
+  const round = setup === null ? t('title.picture', { system }) : roundTitle(setup);
+  const title = attempt === 1 ? round : t('title.attempt', { title: round, attempt });
+  return cluster === null ? title : t('title.cluster', { title, cluster });
+}
+
+function stepsOf(
+  chapter: Chapter,
+  own: OwnPart | null,
+  questions: readonly Question[],
+): Pick<Section, 'steps' | 'outcome'> {
+  switch (chapter.kind) {
+    case 'round':
+      return roundSteps(chapter, own, questions);
+    case 'lesson':
+      return lessonSteps(chapter, own, questions);
+    case 'free-play':
+      return freePlaySteps(chapter, own, questions);
+    case 'comparison':
+      return comparisonSteps(chapter, own, questions);
+  }
+}
+
+function comparisonSteps(
+  chapter: ComparisonChapter,
+  own: OwnPart | null,
+  questions: readonly Question[],
+): Pick<Section, 'steps' | 'outcome'> {
+  const { comparison, choices } = chapter;
+  const conclusion = comparisonText(
+    comparison.runs.every((run) => sacrificeOf(run) !== null) ? 'theorem' : 'inconclusive',
+  );
+  const step: Step = {
+    key: 'comparison',
+    entrance: 'step',
+    heading: t((own?.outcomes?.length ?? 0) > 0 ? 'comparison.heading' : 'comparison.classHeading'),
+    figure: { kind: 'comparison', chapter, own },
+    notes: [{ kind: 'takeaway', text: conclusion }, plain(controlText(comparison))],
+  };
+  const votes = questions.flatMap((question): Step[] => {
+    const use = choices.find((choice) => choice.use === question.about)?.use;
+    if (use === undefined) return [];
+    const notes: Note[] = [{ kind: 'takeaway', text: comparisonText(`takeaway.${use}`) }];
+    return [
+      {
+        key: use,
+        entrance: 'step',
+        heading: question.text,
+        figure: { kind: 'votes', question, showsAnswer: false },
+        notes,
+      },
+    ];
+  });
+  return { steps: [step, ...votes], outcome: [plain(conclusion)] };
+}
+
+function endingOf({ story, own }: LoadedStory): Section {
+  const score = own && scoreOf(own);
+  const marks: Note[] = score === null || score.total === 0 ? [] : [{ kind: 'own', text: t('score', score) }];
+  // In a class that goes on, the theorem would give a prediction away.
+  const isKnown = story.isOver || story.chapters.some(({ kind }) => kind === 'comparison');
+  const theorem: Note[] = [
+    { kind: 'takeaway', text: t('cap.theorem') },
+    ...(['c', 'a', 'p'] as const).map((letter) => plain(t.parts(`cap.${letter}`))),
+  ];
+  const step: Step = {
+    key: 'ending',
+    entrance: 'step',
+    heading: t(isKnown ? 'cap.heading' : 'soFar'),
+    notes: [...(isKnown ? theorem : []), ...marks],
+  };
+  return {
+    id: 'end',
+    chapter: null,
+    title: t('title.ending'),
+    own: null,
+    questions: [],
+    outcome: [],
+    steps: [step],
+  };
+}

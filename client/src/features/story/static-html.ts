@@ -1,0 +1,51 @@
+import { flushSync, mount, unmount } from 'svelte';
+import type { Section } from './step.ts';
+import StoryDocument from './StoryDocument.svelte';
+
+/** `chapters`: the markup of each section, by its ID. */
+export type StaticStory = { readonly chapters: ReadonlyMap<string, string>; readonly style: string };
+
+/** A file cannot load the page's font, so pictures are measured in one that every reader has. */
+const FONT = 'Arial, Helvetica, sans-serif';
+const AT_REST = '*, ::before, ::after { animation: none !important; transition: none !important; }';
+/** A picture measures its text and then lays itself out again, which can take several rounds. */
+const LAYOUT_ROUNDS = 3;
+const SCOPE = /svelte-[a-z0-9]+/g;
+
+/** Draws a story off the screen with the player's own components, and copies the result. The DOM escapes all text. */
+export async function renderStatic(sections: readonly Section[]): Promise<StaticStory> {
+  const host = document.createElement('div');
+  host.style.cssText = `position: fixed; left: -200vw; top: 0; width: 400px; font: 16px ${FONT}; --font: ${FONT}; --gentle: 0s`;
+  host.inert = true;
+  document.body.append(host);
+  const story = mount(StoryDocument, { target: host, props: { sections } });
+  try {
+    for (let round = 0; round < LAYOUT_ROUNDS; round++) {
+      flushSync();
+      await new Promise((resolve) => setTimeout(resolve));
+    }
+    const chapters = [...host.querySelectorAll<HTMLElement>('[data-chapter]')].map(
+      (section) => [section.dataset['chapter'] ?? '', section.outerHTML.replaceAll('<!---->', '')] as const,
+    );
+    const scopes = new Set(
+      [...host.querySelectorAll('[class]')].flatMap((one) => one.getAttribute('class')?.match(SCOPE) ?? []),
+    );
+    return {
+      chapters: new Map(chapters),
+      style: `${styleFor(scopes)}\n:root { --font: ${FONT}; }\n${AT_REST}`,
+    };
+  } finally {
+    await unmount(story);
+    host.remove();
+  }
+}
+
+/** The page's global rules, and those of the components that were used. */
+function styleFor(scopes: ReadonlySet<string>): string {
+  return [...document.styleSheets]
+    .flatMap((sheet) => [...sheet.cssRules])
+    .filter((rule) => rule instanceof CSSStyleRule || rule instanceof CSSGroupingRule)
+    .map(({ cssText }) => cssText)
+    .filter((text) => (text.match(SCOPE) ?? []).every((scope) => scopes.has(scope)))
+    .join('\n');
+}

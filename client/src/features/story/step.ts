@@ -1,0 +1,56 @@
+import type { Chapter, ComparisonChapter, Moment, OwnPart, Round } from '../../../../shared/story/model.ts';
+import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
+import type { MarkKind } from '../../diagrams/canvas/marks.ts';
+import type { MessagePart } from '../../text/message-types.ts';
+
+/** One screen of a story, in words and pictures. The player shows one at a time, and a saved file all of them. */
+export type Step = {
+  /** Unique in its chapter. */
+  readonly key: string;
+  /** What the button that leads here says. */
+  readonly entrance: 'question' | 'cut' | 'heal' | 'answer' | 'merge' | 'result' | 'step';
+  /** Stands above the heading. */
+  readonly label?: string;
+  readonly heading: string;
+  readonly tone?: 'ok' | 'fail' | 'info' | 'plain';
+  /** The heading is a lesson's or a teacher's text, which is not translated. */
+  readonly isQuoted?: boolean;
+  readonly figure?: Figure;
+  readonly notes: readonly Note[];
+  /** Shown below the notes, with their answers. */
+  readonly questions?: readonly Question[];
+  /** Where the tools open, in virtual milliseconds. */
+  readonly at?: number;
+};
+
+export type Figure =
+  | { readonly kind: 'votes'; readonly question: Question; readonly showsAnswer: boolean }
+  | { readonly kind: 'cut' | 'result' | 'merge'; readonly round: Round; readonly own: OwnPart | null }
+  | { readonly kind: 'moment'; readonly moment: Moment }
+  | { readonly kind: 'comparison'; readonly chapter: ComparisonChapter; readonly own: OwnPart | null };
+
+/** `own`: about the reader. `takeaway`: what to remember. */
+export type Note = {
+  readonly kind: 'plain' | 'own' | 'takeaway' | 'problem';
+  readonly text: string | readonly MessagePart[];
+  readonly mark?: MarkKind;
+};
+
+/** A worded question, with the class's votes if it has seen them. `isOwn`: the reader is a student. */
+export type Question = PastQuestion & { readonly rule: readonly string[]; readonly isOwn: boolean };
+
+/** A chapter as one reader sees it. `chapter` is null for the ending. */
+export type Section = {
+  readonly id: string;
+  readonly chapter: Chapter | null;
+  readonly title: string;
+  readonly own: OwnPart | null;
+  readonly questions: readonly Question[];
+  /** The chapter in a line or two, for summaries. */
+  readonly outcome: readonly Note[];
+  readonly steps: readonly Step[];
+};
+
+export function plain(text: Note['text']): Note {
+  return { kind: 'plain', text };
+}

@@ -1,0 +1,50 @@
+import { currentLanguage } from '../../text/catalogue.ts';
+import { escape } from '../../text/escape.ts';
+import { t } from './messages.ts';
+import { sectionsOf } from './sections.ts';
+import { renderStatic } from './static-html.ts';
+import type { LoadedStory } from './story-loader.svelte.ts';
+
+const PAGE_STYLE = `
+main { max-width: 34rem; margin: 0 auto; padding: 1rem 0.75rem 3rem; }
+main > p, footer { margin-top: 0.6rem; overflow-wrap: anywhere; }
+main > section { margin-top: 2.4rem !important; }
+footer { margin-top: 2rem; color: var(--ink-soft); font-size: 0.85rem; }
+`;
+
+/** One HTML file with a reader's whole story. It has no script, token or link, and needs no network. */
+export async function storyFile(
+  loaded: LoadedStory,
+): Promise<{ readonly name: string; readonly html: string }> {
+  const { story, own } = loaded;
+  const { chapters, style } = await renderStatic(sectionsOf(loaded));
+  const title = t(own === null ? 'theClass' : 'myClass');
+  const opened = new Date(story.opened ?? NaN);
+  const date = Number.isNaN(opened.getTime())
+    ? ''
+    : opened.toLocaleDateString(currentLanguage(), { dateStyle: 'long' });
+  const byline = [own?.name ?? '', date]
+    .filter((text) => text !== '')
+    .map((text) => `<bdi>${escape(text)}</bdi>`);
+  const html = `<!doctype html>
+<html lang="${currentLanguage()}" data-theme="light">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+<title>${escape(title)}</title>
+<style>${style}${PAGE_STYLE}</style>
+</head>
+<body>
+<main>
+<h1>${escape(title)}</h1>
+<p><b>${byline.join(' · ')}</b></p>
+${story.chapters.some(({ kind }) => kind === 'round') ? `<p>${escape(t('intro.canvas'))}</p>` : ''}
+${[...chapters.values()].join('\n')}
+<footer>${escape(t('footer'))}</footer>
+</main>
+</body>
+</html>
+`;
+  return { name: `${own === null ? 'class' : 'my-class'}-${story.id}.html`, html };
+}

@@ -1,0 +1,20 @@
+import { listStorage, readStorage, writeStorage } from '../ui/storage.ts';
+
+export type StoredSeat = { readonly code: string; readonly token: string };
+
+const LATEST = 'latest-seat';
+
+export function rememberLatestSeat(code: string): void {
+  writeStorage(LATEST, code);
+}
+
+/** The seats that this browser has had: this tab's own first, and then the one that it took last. */
+export function storedSeats(): StoredSeat[] {
+  const seatsIn = (scope: 'browser' | 'tab'): StoredSeat[] =>
+    listStorage('seat:', scope).map(({ name, text }) => ({ code: name.slice('seat:'.length), token: text }));
+  const latest = readStorage(LATEST);
+  return [
+    ...seatsIn('tab'),
+    ...seatsIn('browser').sort((a, b) => Number(b.code === latest) - Number(a.code === latest)),
+  ];
+}

@@ -1,0 +1,43 @@
+import { authorOf, KEY_IN_TEXT, parseKey, positionOf } from '../../../shared/canvas/picture.ts';
+import type { OperationRecord } from '../../../shared/sim/operation.ts';
+import { t } from './operations/messages.ts';
+
+/** Replaces the canvas's keys and values in a sentence by what the class called them. */
+export type CanvasNamer = (text: string) => string;
+
+/** A cell by its row and column; any other key as it is. */
+export function keyName(key: string): string {
+  const parsed = parseKey(key);
+  if (parsed === null) return key;
+  const { row, column } = positionOf(parsed.cell, parsed.size);
+  return t('cell', { row: row + 1, column: column + 1 });
+}
+
+export function nameCells(text: string): string {
+  return text.replace(KEY_IN_TEXT, keyName);
+}
+
+/**
+ * For sentences that the checker and the engine write, which know only keys and values. A painter is called by their
+ * node, because recordings have no names. `reader`: the painter who is called “you”.
+ */
+export function canvasNamer(operations: readonly OperationRecord[], reader: string | null): CanvasNamer {
+  const names = new Map<string, string>();
+  for (const { kind, key, value, node } of operations) {
+    if (kind !== 'reserve' || names.has(String(value)) || parseKey(key) === null) continue;
+    const { painter } = authorOf(value);
+    const who = painter === reader ? 'you' : painter === node ? 'bot' : 'student';
+    names.set(String(value), t(`painter.${who}`, { node }));
+  }
+  if (names.size === 0) return (text) => text;
+  const groups = new Set([...names.keys()].map((value) => authorOf(value).group.replace(/\W/g, '\\$&')));
+  const values = new RegExp(`(?:${[...groups].join('|')}) [\\w-]+`, 'g');
+  return (text) => nameCells(text.replace(values, (value) => names.get(value) ?? value));
+}
+
+/** An operation with its cell and painters named, for a picture that labels it. */
+export function withNames(operation: OperationRecord, name: CanvasNamer): OperationRecord {
+  if (parseKey(operation.key) === null) return operation;
+  const named = (_key: string, value: unknown): unknown => (typeof value === 'string' ? name(value) : value);
+  return JSON.parse(JSON.stringify(operation), named) as OperationRecord;
+}

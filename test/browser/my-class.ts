@@ -1,0 +1,117 @@
+import { readFile } from 'node:fs/promises';
+import { pathToFileURL } from 'node:url';
+import type { Page } from 'playwright-core';
+import { expect, onTestFinished } from 'vitest';
+import { expectAccessible } from '../support/axe.ts';
+import { expectNow } from '../support/browser-now.ts';
+import type { LiveClass } from './live-class.ts';
+
+const ROUNDS = ['Round 1: Losing the quorum', 'Round 2: Split brain', 'Round 3: Merging a conflict'];
+const OWN_RESULTS = [
+  'The system turned away your 2 strokes.',
+  'You were promised 2 cells. You lost 2.',
+  'You were promised 2 cells. Somebody else owns 2 too.',
+];
+const MARKUP_NAME = '<img src=x onerror=f()>';
+
+/** While the class compares the systems, the phone's student saves their file and reads it offline, without scripts. */
+export async function saveBeforeTheEnd({ phone, stage }: LiveClass): Promise<void> {
+  await phone.getByRole('button', { name: 'Menu' }).click();
+  await phone.getByLabel('Your name').fill(MARKUP_NAME);
+  await phone.getByRole('button', { name: 'Rename' }).click();
+  await phone.getByRole('banner').getByText(MARKUP_NAME).first().waitFor();
+  await phone.keyboard.press('Escape');
+  await phone.getByRole('button', { name: 'Take my class home' }).click();
+  const downloads = [];
+  phone.on('download', (download) => downloads.push(download));
+  await phone.getByRole('button', { name: 'Save my class' }).waitFor();
+  await phone.getByRole('button', { name: 'Save my class' }).dblclick();
+  await phone.getByText('Your class is in your downloads.').waitFor();
+  await expect.poll(() => downloads.length).toBe(1);
+  await phone.keyboard.press('Escape');
+
+  const file = `${await downloads[0].path()}.html`;
+  await downloads[0].saveAs(file);
+  const html = await readFile(file, 'utf8');
+  const tokens = await phone.evaluate(() =>
+    Object.entries(localStorage).filter(([key]) => key.includes(':seat:')),
+  );
+  expect(Buffer.byteLength(html)).toBeLessThan(1_000_000);
+  expect(html).not.toMatch(/<script|<img|Student \d|https?:/);
+  expect(html).not.toContain(tokens[0][1]);
+
+  const context = await stage.browser.newContext({
+    offline: true,
+    javaScriptEnabled: false,
+    viewport: { width: 320, height: 568 },
+  });
+  onTestFinished(() => context.close());
+  const page = await context.newPage();
+  await page.goto(pathToFileURL(file).href);
+  await page.getByText(MARKUP_NAME).waitFor();
+  await expectNow(page.getByRole('heading', { level: 2 }).allInnerTexts()).toEqual([
+    ...ROUNDS,
+    'Three systems compared',
+    'What to remember',
+  ]);
+  await expectNow(page.locator('.result > h3').allInnerTexts()).toEqual(OWN_RESULTS);
+  await page.getByText('cannot be both consistent and available').waitFor();
+  await expectNow(page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+}
+
+/** Presses the large button to the end of a story, and returns each step's heading. */
+export async function readStory(page: Page, atStep: (step: string) => Promise<void>): Promise<string[]> {
+  const headings: string[] = [];
+  for (;;) {
+    const step = await page.locator('main[data-step]').getAttribute('data-step');
+    headings.push(await page.getByRole('heading', { level: 2 }).innerText());
+    const next = page.getByRole('contentinfo').getByRole('button').last();
+    const box = await next.boundingBox();
+    expect(box.y + box.height).toBeLessThanOrEqual(page.viewportSize().height);
+    await atStep(step);
+    if (step === 'ending') return headings;
+    await next.click();
+    await page.locator(`main[data-step=${step}]`).waitFor({ state: 'detached' });
+  }
+}
+
+/** The phone's student comes back through the start page. The wall follows the public link. */
+export async function replayAfterClass({ phone, wall, opened }: LiveClass): Promise<void> {
+  await phone.goto(opened.origin);
+  await phone.getByRole('link', { name: 'Watch my class' }).click();
+  const audited = new Set<string>();
+  const own = await readStory(phone, async (step) => {
+    if (step === 'cut' || step === 'result')
+      await expect.poll(() => phone.locator('[data-own]').count()).toBe(2);
+    if (['result', 'answer', 'comparison'].includes(step) && !audited.has(step))
+      await expectAccessible(phone);
+    audited.add(step);
+  });
+  expect(own).toEqual(
+    expect.arrayContaining([...OWN_RESULTS, 'Your prediction was right.', 'The CAP theorem']),
+  );
+
+  await wall.getByRole('link', { name: 'Watch it again' }).click();
+  const everybody = await readStory(wall, () => expectNow(wall.locator('[data-own], .mine').count()).toBe(0));
+  expect(everybody).toHaveLength(own.length);
+  expect(everybody.join()).toMatch(/turned away.*confirmed, then lost.*owners/);
+
+  // The tools open at the step's moment, on the picture that the class was painting then.
+  await phone.getByRole('combobox', { name: 'Chapters' }).selectOption({ label: ROUNDS[1] });
+  await phone.getByRole('button', { name: 'Next: the cut' }).click();
+  await phone.getByRole('link', { name: 'Analyse' }).click();
+  await phone.getByRole('heading', { name: ROUNDS[1] }).waitFor();
+  await phone.getByRole('img', { name: /^A’s copy of the picture: [1-9]/ }).waitFor();
+  const play = await phone.getByRole('button', { name: 'Play', exact: true }).boundingBox();
+  expect(play.y + play.height).toBeLessThan(phone.viewportSize().height);
+  const seenBy = phone.getByRole('combobox', { name: 'As seen by' });
+  await seenBy.selectOption({ label: await seenBy.getByRole('option', { name: '(you)' }).textContent() });
+  await phone.getByRole('radio', { name: 'Judge' }).check();
+  const judge = phone.getByRole('region', { name: 'Judge' });
+  await judge.getByText('Double booking').first().waitFor();
+  await expectNow(judge.textContent()).toMatch(/row \d+ column \d+/);
+  await expectNow(phone.getByRole('complementary').textContent()).not.toMatch(/pic\d|\b[AB] p\d/);
+  await phone.getByRole('link', { name: /Back to the class/ }).click();
+  await phone.locator('main[data-step=cut]').waitFor();
+  expect(opened.errors).toEqual([]);
+}

@@ -4,6 +4,10 @@ import type { LessonFacts } from '../teaching/lesson.ts';
 
 const succeeds = (value: string): Fact => ({ ops: { kind: 'write', value }, are: { class: 'ok' } });
 const [blue, orange] = [succeeds('blue'), succeeds('orange')];
+const readInA = (became: { got: string } | { class: 'fail' }): Fact => ({
+  ops: { phase: 'during', kind: 'read', at: 'A' },
+  are: became,
+});
 const copies: View = { kind: 'copies', keys: ['colour'] };
 const quorum: View = { kind: 'quorum', keys: ['colour'] };
 const without = (view: View, ...hide: string[]): View => ({ ...view, messages: { hide } });
@@ -25,7 +29,7 @@ export const whoMayWrite: LessonFacts = {
       { at: 8200, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
       { at: 20000, do: 'write', node: 'n4', key: 'colour', value: 'orange' },
       { at: 22000, do: 'read', node: 'n2', key: 'colour' },
-      { at: 22000, do: 'read', node: 'n5', key: 'colour' },
+      { at: 22100, do: 'read', node: 'n5', key: 'colour' },
       { at: 33000, do: 'heal' },
       { at: 42000, do: 'read', node: 'n2', key: 'colour' },
     ],
@@ -56,14 +60,14 @@ export const whoMayWrite: LessonFacts = {
       view: { ...copies, messages: { show: ['heartbeat'] } },
     },
     { kind: 'scene', id: 'grey', until: 8000, view: without(quorum, 'ok'), when: succeeds('grey') },
-    { kind: 'question', preview: [8000, 8200, 20000], view: copies },
+    { kind: 'question', preview: [8000, 8200, 20000, 22000], view: copies },
     { kind: 'scene', id: 'blue', until: 8700, when: { not: blue } },
     {
       kind: 'scene',
       id: 'election',
       until: 20000,
       focus: [],
-      view: without(copies, 'leader', 'heartbeat'),
+      view: { ...without(copies, 'leader', 'heartbeat'), requests: 0 },
       when: { ops: { value: 'blue' }, are: { class: 'info', took: { max: 11000 } } },
     },
     { kind: 'scene', id: 'orange', until: 22000, when: orange },
@@ -74,10 +78,7 @@ export const whoMayWrite: LessonFacts = {
       focus: ['n2'],
       view: without(quorum, 'all'),
       when: {
-        all: [
-          { ops: { kind: 'read', at: 'B' }, are: { got: 'orange' } },
-          { ops: { kind: 'read', at: 'A' }, are: { class: 'fail' } },
-        ],
+        all: [{ ops: { kind: 'read', at: 'B' }, are: { got: 'orange' } }, readInA({ class: 'fail' })],
       },
     },
     {
@@ -92,13 +93,16 @@ export const whoMayWrite: LessonFacts = {
         ],
       },
     },
-    { kind: 'result', picture: { from: 8200, until: 22000, view: without(quorum, 'all') } },
+    {
+      kind: 'result',
+      picture: { from: 20000, until: 33000, view: { ...without(quorum, 'all'), requests: 1 } },
+    },
   ],
   choices: [
-    { all: [{ not: blue }, { not: orange }] },
-    { all: [{ not: blue }, orange] },
-    { all: [blue, { not: orange }] },
-    { all: [blue, orange] },
+    readInA({ got: 'grey' }),
+    readInA({ class: 'fail' }),
+    readInA({ got: 'blue' }),
+    readInA({ got: 'orange' }),
   ],
   expected: 1,
   also: { all: [{ verdict: 'linearizable' }, { divergence: { min: 5000 } }] },

@@ -24,16 +24,30 @@ export const bothSaidYes: LessonFacts = {
       { at: 10000, do: 'write', node: 'n4', key: 'colour', value: 'orange' },
       { at: 14000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
       { at: 16000, do: 'read', node: 'n2', key: 'colour' },
-      { at: 16000, do: 'read', node: 'n5', key: 'colour' },
+      { at: 16100, do: 'read', node: 'n5', key: 'colour' },
       // Just before the nodes retry, so that each value crosses once.
       { at: 26990, do: 'heal' },
       { at: 27300, do: 'read', node: 'n4', key: 'colour' },
     ],
   },
+  runs: {
+    claims: {
+      workload: 'seats',
+      // Retries would only crowd the picture.
+      knobs: { retryMs: 60000 },
+      until: 12000,
+      steps: [
+        { at: 6000, do: 'cut', between: ['A', 'B'] },
+        { at: 7000, do: 'reserve', node: 'n4', key: 'cell', value: 'orange' },
+        { at: 8000, do: 'reserve', node: 'n1', key: 'cell', value: 'blue' },
+        { at: 8990, do: 'heal' },
+      ],
+    },
+  },
   view: clocks,
   slides: [
     { kind: 'scene', id: 'cluster', until: 6000, when: { held: 'colour', is: 'grey' } },
-    { kind: 'question', preview: [6000, 10000, 14000] },
+    { kind: 'question', preview: [6000, 10000, 14000, 16100], view: { ...clocks, kind: 'copies' } },
     { kind: 'scene', id: 'writes', until: 16000, when: { all: [succeeds('orange'), succeeds('blue')] } },
     {
       kind: 'scene',
@@ -52,6 +66,14 @@ export const bothSaidYes: LessonFacts = {
     {
       kind: 'result',
       picture: { view: { kind: 'timeline', from: 6000, nodes: ['n1', 'n4', 'n5'], singleCopy: true } },
+    },
+    {
+      kind: 'recap',
+      id: 'claim',
+      run: 'claims',
+      from: 7000,
+      view: { kind: 'sequence', keys: ['cell'], nodes: ['n1', 'n4'], messages: { hide: ['ok'], from: 8990 } },
+      when: { all: [{ mishap: 'double booking' }, { held: 'cell', is: 'blue' }] },
     },
   ],
   choices: [

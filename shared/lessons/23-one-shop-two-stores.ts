@@ -1,34 +1,174 @@
 import type { View } from '../scene/view.ts';
+import type { Script, Step } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import type { SlideSpec } from '../teaching/slide-spec.ts';
+import { sequence } from './views.ts';
 
-const [CART, LAMPS] = ['cart/basket', 'stock/lamp'];
+const [CART, LAMPS, REVIEWS] = ['cart/basket', 'stock/lamp', 'cart/reviews'];
 /** The shop workload knows the opening stock of its own keys only, so its chairs stand for tickets. */
 const TICKETS = 'stock/chair';
 
-// Earlier lessons have shown how these stores talk. This one is about who is served.
-const messages = { hide: ['all'] };
-const copies = (...keys: string[]): View => ({ kind: 'copies', keys, messages });
-const stock: View = { ...copies(LAMPS), kind: 'quorum' };
-const requests: View = { kind: 'timeline', from: 8000, nodes: ['n1', 'n3'] };
+/** Every feature meets the same partition, and has two requests during it, once B has a leader. */
+const [SET_UP, CUT, FIRST, SECOND, HEAL, END] = [4000, 6000, 12000, 12500, 24000, 34000];
 
-const cartsWork: Fact = { ops: { phase: 'during', kind: 'add' }, are: { class: 'ok' } };
-const sales = (count: number, at: string[] = ['A', 'B']): Fact => ({
-  ops: { phase: 'during', kind: 'checkout', at, class: 'ok' },
-  count,
-});
-const onlyBSells: Fact = { all: [sales(0, ['A']), sales(1, ['B'])] };
-const nothingInA: Fact = { ops: { phase: 'during', at: 'A', class: 'ok' }, count: 0 };
+const copies = (...keys: string[]): View => ({ kind: 'copies', keys, messages: { hide: ['all'] } });
+const quorum = (key: string): View => ({ ...copies(key), kind: 'quorum' });
+
+const servesA: Fact = { ops: { phase: 'during', at: 'A' }, are: { class: 'ok' } };
+const noStaleRead: Fact = { not: { mishap: 'stale read' } };
 const oversold: Fact = { mishap: 'oversold stock' };
 
-const steps: LessonFacts['script']['steps'] = [
+type Choice = 'cp' | 'ap';
+
+type Feature = {
+  readonly id: string;
+  readonly key: string;
+  /** Default: the shop's. */
+  readonly workload?: string;
+  /** The system that plays the AP choice. The CP choice is always etcd. */
+  readonly apSystem: string;
+  readonly steps: readonly Step[];
+  /** What the AP choice puts at risk. */
+  readonly isCorrect: Fact;
+  /** The choice whose cost the wall shows. Each phone shows that of its team's choice. */
+  readonly shown: Choice;
+};
+
+const staleInA = (key: string, old: string, latest: string): Step[] => [
+  { at: SET_UP, do: 'write', node: 'n2', key, value: old },
+  { at: FIRST, do: 'write', node: 'n2', key, value: latest },
+  { at: SECOND, do: 'read', node: 'n1', key },
+];
+
+const FEATURES: readonly Feature[] = [
+  {
+    id: 'catalogue',
+    key: 'price',
+    workload: 'key-value',
+    apSystem: 'last-write-wins',
+    steps: staleInA('price', '€20', '€25'),
+    isCorrect: noStaleRead,
+    shown: 'ap',
+  },
+  {
+    id: 'stock',
+    key: LAMPS,
+    apSystem: 'outbox',
+    steps: [
+      { at: SET_UP, do: 'checkout', node: 'n2', key: LAMPS, value: 9 },
+      { at: FIRST, do: 'checkout', node: 'n1', key: LAMPS, value: 1 },
+      { at: SECOND, do: 'checkout', node: 'n2', key: LAMPS, value: 1 },
+    ],
+    isCorrect: { not: oversold },
+    shown: 'cp',
+  },
+  {
+    id: 'cart',
+    key: CART,
+    apSystem: 'outbox',
+    steps: [
+      { at: SET_UP, do: 'add', node: 'n2', key: CART, value: 'mug' },
+      { at: FIRST, do: 'add', node: 'n1', key: CART, value: 'rug' },
+      { at: SECOND, do: 'add', node: 'n2', key: CART, value: 'chair' },
+    ],
+    isCorrect: { not: { split: true } },
+    shown: 'cp',
+  },
+  {
+    id: 'payment',
+    key: 'card',
+    apSystem: 'outbox',
+    steps: [
+      { at: SET_UP, do: 'write', node: 'n2', key: 'card', value: 100 },
+      { at: FIRST, do: 'transfer', node: 'n1', key: 'card', to: 'shop', value: 100 },
+      { at: SECOND, do: 'transfer', node: 'n2', key: 'card', to: 'shop', value: 100 },
+    ],
+    workload: 'bank',
+    isCorrect: { ops: { kind: 'transfer', class: 'ok' }, count: 1 },
+    shown: 'ap',
+  },
+  {
+    id: 'reviews',
+    key: REVIEWS,
+    apSystem: 'outbox',
+    steps: [
+      { at: SET_UP, do: 'post', node: 'n2', key: REVIEWS, value: 'Great!' },
+      { at: FIRST, do: 'post', node: 'n2', key: REVIEWS, value: 'Too dim' },
+      { at: SECOND, do: 'read', node: 'n1', key: REVIEWS },
+    ],
+    isCorrect: { ops: { kind: 'read', class: 'ok', lacks: ['Too dim'] }, count: 0 },
+    shown: 'ap',
+  },
+  {
+    id: 'recommendations',
+    key: 'suggestion',
+    workload: 'key-value',
+    apSystem: 'last-write-wins',
+    steps: staleInA('suggestion', 'rug', 'desk'),
+    isCorrect: noStaleRead,
+    shown: 'cp',
+  },
+];
+
+const CHOICES: readonly Choice[] = ['cp', 'ap'];
+const oneStore = (system: string): Partial<Script> => ({ system, knobs: {}, stores: {} });
+
+function runOf({ workload = 'shop', apSystem, steps }: Feature, choice: Choice): Partial<Script> {
+  const faults: Step[] = [
+    { at: CUT, do: 'cut', between: ['A', 'B'] },
+    { at: HEAL, do: 'heal' },
+  ];
+  return {
+    ...oneStore(choice === 'cp' ? 'etcd' : apSystem),
+    workload,
+    until: END,
+    steps: [...steps, ...faults].sort((a, b) => a.at - b.at),
+  };
+}
+
+/** The teams' choice, both choices' results, and the cost of one in its run. */
+function slidesOf({ id, key, isCorrect, shown }: Feature): SlideSpec[] {
+  const refusal = { from: FIRST, until: HEAL, view: quorum(key) };
+  const anomaly = { from: FIRST, until: HEAL, view: copies(key) };
+  return [
+    {
+      kind: 'exercise',
+      id,
+      about: { run: `${id}-ap`, at: CUT },
+      preview: [CUT, FIRST, SECOND],
+      view: copies(key),
+      task: {
+        kind: 'team-trial',
+        options: CHOICES.map((choice) => ({ id: choice, runs: [`${id}-${choice}`, `${id}-${choice}`] })),
+        cases: [
+          { id: 'served', when: servesA, ...refusal },
+          { id: 'correct', when: isCorrect, ...anomaly },
+        ],
+      },
+    },
+    { kind: 'reveal', id: `${id}-results`, show: 'all' },
+    {
+      kind: 'recap',
+      id: `${id}-cost`,
+      run: `${id}-${shown}`,
+      ...(shown === 'cp' ? refusal : anomaly),
+      when: { not: shown === 'cp' ? servesA : isCorrect },
+    },
+  ];
+}
+
+const rugIsAdded: Fact = { ops: { kind: 'add', value: 'rug' }, are: { class: 'ok' } };
+const seesRug: Fact = { ops: { kind: 'read' }, are: { has: ['rug'] } };
+const orderSucceeds: Fact = { ops: { phase: 'during', kind: 'checkout' }, are: { class: 'ok' } };
+
+const steps: Step[] = [
   { at: 4000, do: 'checkout', node: 'n2', key: LAMPS, value: 9 },
-  { at: 7000, do: 'add', node: 'n1', key: CART, value: 'mug' },
+  { at: 7000, do: 'add', node: 'n1', key: CART, value: 'lamp' },
   { at: 8000, do: 'cut', between: ['A', 'B'] },
   { at: 15000, do: 'add', node: 'n1', key: CART, value: 'rug' },
-  { at: 17000, do: 'add', node: 'n3', key: CART, value: 'chair' },
-  { at: 20000, do: 'checkout', node: 'n1', key: LAMPS, value: 1 },
-  { at: 32000, do: 'checkout', node: 'n3', key: LAMPS, value: 1 },
+  { at: 24000, do: 'read', node: 'n3', key: CART },
+  { at: 26000, do: 'checkout', node: 'n3', key: LAMPS, value: 1 },
   { at: 35000, do: 'heal' },
 ];
 
@@ -48,18 +188,21 @@ export const oneShopTwoStores: LessonFacts = {
     steps: steps.map((step) => (step.do === 'add' ? { ...step, options: { dw: 'one', w: 'one' } } : step)),
   },
   runs: {
-    strict: { system: 'etcd', knobs: {}, stores: {}, steps },
-    loose: { system: 'outbox', knobs: {}, stores: {}, steps },
+    ...Object.fromEntries(
+      FEATURES.flatMap((feature) =>
+        CHOICES.map((choice) => [`${feature.id}-${choice}`, runOf(feature, choice)]),
+      ),
+    ),
+    strict: { ...oneStore('etcd'), steps },
+    loose: { ...oneStore('outbox'), steps },
     tickets: {
-      system: 'outbox',
-      knobs: {},
-      stores: {},
+      ...oneStore('outbox'),
       nodes: 2,
       groups: { A: ['n1'], B: ['n2'] },
       until: 12000,
       steps: [
         { at: 1000, do: 'checkout', node: 'n1', key: TICKETS, value: 9 },
-        { at: 1500, do: 'post', node: 'n1', key: 'cart/reviews', value: 'Great!' },
+        { at: 1500, do: 'post', node: 'n1', key: REVIEWS, value: 'Great!' },
         { at: 2000, do: 'add', node: 'n2', key: 'cart/wishes', value: 'opera' },
         { at: 3000, do: 'cut', between: ['A', 'B'] },
         { at: 4000, do: 'checkout', node: 'n1', key: TICKETS, value: 1 },
@@ -67,57 +210,57 @@ export const oneShopTwoStores: LessonFacts = {
       ],
     },
   },
-  view: { ...copies(CART, LAMPS), places: { n1: [50, 30], n2: [28, 30], n3: [76, 30] } },
+  view: { ...copies(CART), places: { n1: [50, 30], n2: [28, 30], n3: [76, 30] } },
   slides: [
-    {
-      kind: 'scene',
-      id: 'stores',
-      until: 8000,
-      view: { ...stock, keys: [CART, LAMPS] },
-      when: { held: LAMPS, is: 1 },
-    },
-    { kind: 'question', preview: [8000] },
-    { kind: 'scene', id: 'carts', until: 20000, view: copies(CART), when: cartsWork },
-    { kind: 'scene', id: 'orders', until: 35000, view: stock, when: onlyBSells },
+    ...FEATURES.flatMap(slidesOf),
+    { kind: 'scene', id: 'stores', until: 7000, view: quorum(LAMPS), when: { held: LAMPS, is: 1 } },
+    { kind: 'scene', id: 'basket', until: 8000, view: quorum(CART), when: { held: CART, is: ['lamp'] } },
+    { kind: 'question', preview: [8000, 15000, 24000] },
+    { kind: 'scene', id: 'carts', until: 24000, view: quorum(CART), when: rugIsAdded },
+    { kind: 'scene', id: 'checkout', until: 26000, when: { not: seesRug } },
+    { kind: 'scene', id: 'orders', until: 35000, view: quorum(LAMPS), when: orderSucceeds },
     {
       kind: 'scene',
       id: 'heal',
-      from: 15000,
       until: 70000,
-      view: { ...copies(CART), kind: 'sequence', nodes: ['n1', 'n3'] },
-      when: { held: CART, is: ['chair', 'mug', 'rug'] },
+      from: 15000,
+      view: sequence(['n1', 'n3'], ['ok', 'repair', 'read', 'value'], { keys: [CART] }),
+      when: { held: CART, is: ['lamp', 'rug'] },
     },
-    { kind: 'result', picture: { from: 15000, until: 35000, view: requests } },
+    {
+      kind: 'result',
+      picture: { from: 15000, until: 35000, view: { kind: 'timeline', from: 8000, nodes: ['n1', 'n3'] } },
+    },
     {
       kind: 'compare',
       id: 'compare',
       runs: ['strict', 'loose', 'main'],
+      scenarios: { strict: ['stock-cp'], loose: ['stock-ap'], main: ['stock-cp'] },
       tableOnly: true,
       checks: [
-        { id: 'carts', when: cartsWork },
-        { id: 'sale', when: sales(1, ['A']) },
+        { id: 'carts', when: rugIsAdded },
+        { id: 'complete', when: { not: { all: [rugIsAdded, { not: seesRug }] } } },
         { id: 'stock', when: { not: oversold } },
       ],
-      when: { all: [cartsWork, onlyBSells, { not: oversold }, { mishap: 'oversold stock', run: 'loose' }] },
+      when: { all: [rugIsAdded, { not: oversold }, { mishap: 'oversold stock', run: 'stock-ap' }] },
     },
   ],
   choices: [
-    { all: [cartsWork, sales(2)] },
-    nothingInA,
-    { all: [cartsWork, sales(0)] },
-    { all: [cartsWork, onlyBSells] },
+    { not: orderSucceeds },
+    { all: [orderSucceeds, seesRug] },
+    { all: [orderSucceeds, { not: seesRug }] },
   ],
-  expected: 3,
+  expected: 2,
   apply: {
     expected: 1,
     about: { run: 'tickets', at: 3000 },
     preview: [3000],
-    view: copies('cart/reviews', TICKETS, 'cart/wishes'),
+    view: copies(REVIEWS, TICKETS, 'cart/wishes'),
     answer: {
       id: 'sold-twice',
       run: 'tickets',
       from: 3000,
-      view: { kind: 'copies', keys: [TICKETS] },
+      view: copies(TICKETS),
       when: oversold,
     },
   },

@@ -2,14 +2,16 @@ import type { View } from '../scene/view.ts';
 import { attackScript, READ_AT } from '../teaching/exercises/quorum-script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
+import { couldOneCopy } from './36-could-one-copy.ts';
 
 const key = 'colour';
 const values: [string, string] = ['orange', 'blue'];
 const copies: View = { kind: 'copies', keys: [key] };
 const quorum: View = { kind: 'quorum', keys: [key] };
 const sets: View = { ...copies, sets: true };
-const readInB = (got: string): Fact => ({ ops: { at: 'n5', kind: 'read' }, are: { got } });
-const readFails: Fact = { ops: { at: 'n5', kind: 'read' }, are: { class: 'fail' } };
+const writeWorks: Fact = { ops: { value: 'blue' }, are: { class: 'ok' } };
+const readWorks: Fact = { ops: { at: 'n5', kind: 'read' }, are: { class: 'ok' } };
+const onlyWriteWorks: Fact = { all: [writeWorks, { not: readWorks }] };
 
 const majorities = attackScript({ written: ['n1', 'n2', 'n3'], read: ['n5', 'n4', 'n3'] }, values);
 
@@ -18,11 +20,14 @@ export const quorumsByHand: LessonFacts = {
   claims: ['QF'],
   script: {
     ...majorities,
-    groups: { A: ['n1', 'n2', 'n3'], B: ['n4', 'n5'] },
+    knobs: { ...majorities.knobs, w: 2, r: 4 },
+    groups: { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] },
     until: 5000,
     steps: [
+      { at: 50, do: 'read', node: 'n2', key },
       { at: 50, do: 'read', node: 'n3', key },
-      { at: 300, do: 'write', node: 'n2', key, value: 'orange' },
+      // n1 must know this version, or its write of blue would become a sibling.
+      { at: 300, do: 'write', node: 'n1', key, value: 'orange' },
       { at: 500, do: 'read', node: 'n4', key },
       { at: 1000, do: 'cut', between: ['A', 'B'] },
       { at: 2000, do: 'write', node: 'n1', key, value: 'blue' },
@@ -33,6 +38,8 @@ export const quorumsByHand: LessonFacts = {
     small: { ...attackScript({ written: ['n1', 'n2'], read: ['n5', 'n4'] }, values), groups: {} },
     // The partition ends once the read has its replies, so that the picture has no line through the write's copies.
     overlap: { ...majorities, groups: {}, steps: [...majorities.steps, { at: READ_AT + 60, do: 'heal' }] },
+    // The cluster of "Could one copy have done this?".
+    unconfirmed: { ...couldOneCopy.script, groups: {} },
   },
   view: copies,
   slides: [
@@ -67,14 +74,31 @@ export const quorumsByHand: LessonFacts = {
       kind: 'scene',
       id: 'cost',
       until: 5000,
-      view: quorum,
-      when: { all: [{ ops: { at: 'A' }, are: { class: 'ok' } }, readFails] },
+      view: { ...quorum, messages: { hide: ['ok', 'read', 'value', 'repair'] } },
+      when: onlyWriteWorks,
     },
     { kind: 'result', picture: { from: 2000, view: { ...quorum, messages: { hide: ['all'] } } } },
   ],
-  choices: [readInB('orange'), readInB('blue'), readFails],
+  choices: [
+    { all: [writeWorks, readWorks] },
+    { all: [{ not: writeWorks }, readWorks] },
+    onlyWriteWorks,
+    { all: [{ not: writeWorks }, { not: readWorks }] },
+  ],
   expected: 2,
   also: { ops: { kind: 'read' }, are: { got: 'blue' }, run: 'overlap' },
+  apply: {
+    expected: 1,
+    about: { run: 'unconfirmed', at: 8000 },
+    preview: [8000, 8200, 8500],
+    answer: {
+      id: 'not-linearizable',
+      run: 'unconfirmed',
+      from: 8000,
+      view: { kind: 'timeline', nodes: ['n1', 'n2', 'n3'], singleCopy: true },
+      when: { verdict: 'linearizable', is: 'violated' },
+    },
+  },
   summary: {
     run: 'overlap',
     from: READ_AT,

@@ -99,11 +99,31 @@ export const mergingByHand: LessonFacts = {
       { at: HEAL_AT, do: 'heal' },
     ],
   },
-  runs: Object.fromEntries(
-    RULES.flatMap((rule) => CASES.map(({ id, steps }) => [`${rule.id}-${id}`, runOf(rule, steps)])),
-  ),
+  runs: {
+    ...Object.fromEntries(
+      RULES.flatMap((rule) => CASES.map(({ id, steps }) => [`${rule.id}-${id}`, runOf(rule, steps)])),
+    ),
+    versions: {
+      system: 'vector-clock',
+      workload: 'key-value',
+      knobs: sendOnce,
+      steps: [
+        { at: CUT_AT, do: 'cut', between: ['A', 'B'] },
+        { at: 6400, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
+        { at: 6600, do: 'write', node: 'n2', key: 'colour', value: 'orange' },
+        { at: HEAL_AT, do: 'heal' },
+        { at: 10000, do: 'read', node: 'n1', key: 'colour' },
+      ],
+    },
+  },
   view: carts,
   slides: [
+    healed(
+      'versions',
+      'versions',
+      { mishap: 'concurrent values' },
+      { ...merging, kind: 'siblings', keys: ['colour'], messages: { hide: ['all'] } },
+    ),
     {
       kind: 'exercise',
       id: 'rule',
@@ -125,14 +145,20 @@ export const mergingByHand: LessonFacts = {
       kind: 'recap',
       id: 'resurrected',
       run: 'union-remove',
-      from: HEAL_AT,
-      view: merging,
+      from: CUT_AT,
+      view: { ...merging, requests: 1, messages: { hide: ['ok'], show: ['write', 'queued'], from: HEAL_AT } },
       when: holds('apples', 'eggs', 'milk'),
     },
     healed('diverged', 'replay-clash', { held: 'cart', distinct: 2 }, chart),
     { kind: 'scene', id: 'tags', until: CUT_AT },
     { kind: 'question', preview: [CUT_AT, 6400, 6600] },
-    { kind: 'scene', id: 'merge', until: 12000, view: chart, when: holds('apples #2') },
+    {
+      kind: 'scene',
+      id: 'merge',
+      until: 12000,
+      view: { ...carts, messages: { hide: ['all'] } },
+      when: holds('apples #2'),
+    },
     { kind: 'result', picture: { from: HEAL_AT, view: merging } },
   ],
   choices: [holds(), holds('apples #2'), holds('apples #1', 'apples #2'), { held: 'cart', distinct: 2 }],

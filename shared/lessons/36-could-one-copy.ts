@@ -79,6 +79,14 @@ export const couldOneCopy: LessonFacts = {
       when: lastRead('n3', 'orange'),
     },
     { kind: 'result', picture: { from: 0, view: timeline } },
+    {
+      kind: 'recap',
+      id: 'careful',
+      run: 'careful',
+      from: 8000,
+      view: { ...timeline, from: 8000, singleCopy: false },
+      when: lastRead('n3', 'blue'),
+    },
   ],
   choices: [
     { all: [orangeFits, blueFits] },
@@ -94,5 +102,4 @@ export const couldOneCopy: LessonFacts = {
       { ops: { kind: 'read' }, are: { got: 'blue' }, run: 'careful' },
     ],
   },
-  summary: { run: 'careful', view: timeline },
 };

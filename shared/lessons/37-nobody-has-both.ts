@@ -1,4 +1,5 @@
 import type { View } from '../scene/view.ts';
+import type { Step } from '../simulate/script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
@@ -12,34 +13,67 @@ const copies: View = {
 
 const consistent: Fact = { verdict: 'linearizable' };
 const available: Fact = { ops: {}, are: { class: 'ok' } };
+const both: Fact = { all: [consistent, available] };
+const onlyAvailable: Fact = { all: [{ not: consistent }, available] };
 const onlyConsistent: Fact = { all: [consistent, { not: available }] };
+
+const cut: Step = { at: 6000, do: 'cut', between: ['n1', 'n2'] };
+const writeOrange: Step = { at: 3000, do: 'write', node: 'n1', key, value: 'orange' };
+const firstRead: Step = { at: 4000, do: 'read', node: 'n2', key };
+const writeBlue: Step = { at: 7000, do: 'write', node: 'n1', key, value: 'blue' };
+const lastRead: Step = { at: 9000, do: 'read', node: 'n2', key };
+
+/** The systems of the live class. n3 gives n1's side a majority. */
+const threeNodes = { knobs: {}, nodes: 3, until: 20000 };
+const partitioned: Step[] = [
+  writeOrange,
+  firstRead,
+  { ...cut, between: [['n1', 'n3'], ['n2']] },
+  writeBlue,
+  lastRead,
+];
+const lead: Step = { at: 2500, do: 'lead', node: 'n1' };
+const sides: View = {
+  kind: 'copies',
+  keys: [key],
+  places: { n1: [32, 22], n3: [32, 80], n2: [75, 50] },
+  messages: { hide: ['all'] },
+};
 
 export const nobodyHasBoth: LessonFacts = {
   id: '37-nobody-has-both',
-  claims: ['D1', 'D3', 'D6'],
+  claims: ['D1', 'D3', 'D6', 'M1'],
   script: {
     seed: 1,
     system: 'primary-replica',
     knobs: { mode: 'synchronous' },
     nodes: 2,
     until: 10000,
-    steps: [
-      { at: 3000, do: 'write', node: 'n1', key, value: 'orange' },
-      { at: 4000, do: 'read', node: 'n2', key },
-      { at: 6000, do: 'cut', between: ['n1', 'n2'] },
-      { at: 7000, do: 'write', node: 'n1', key, value: 'blue' },
-      { at: 9000, do: 'read', node: 'n2', key },
-    ],
+    steps: [writeOrange, firstRead, cut, writeBlue, lastRead],
+  },
+  runs: {
+    cp: { ...threeNodes, system: 'etcd', steps: [lead, ...partitioned] },
+    ap: { ...threeNodes, system: 'last-write-wins', steps: partitioned },
+    healthy: { ...threeNodes, system: 'etcd', steps: [lead, writeOrange, writeBlue, lastRead] },
   },
   view: copies,
   slides: [
+    { kind: 'scene', id: 'consistent', until: 6000, view: { kind: 'timeline', singleCopy: true } },
     {
-      kind: 'scene',
+      kind: 'recap',
       id: 'available',
-      until: 6000,
-      view: { kind: 'availability', messages: { hide: ['all'] } },
+      from: 0,
+      until: 5000,
+      view: { ...copies, messages: { hide: ['all'] } },
     },
-    { kind: 'recap', id: 'consistent', from: 0, until: 5000, view: { kind: 'timeline', singleCopy: true } },
+    {
+      kind: 'recap',
+      id: 'partition',
+      run: 'ap',
+      from: 7000,
+      until: 7500,
+      view: { ...sides, messages: { hide: ['ok'] } },
+    },
     { kind: 'exercise', id: 'decide', task: { kind: 'worlds', values: ['orange', 'blue'] } },
     { kind: 'reveal', id: 'two-worlds' },
     { kind: 'reveal', id: 'orange', show: 'orange' },
@@ -49,7 +83,16 @@ export const nobodyHasBoth: LessonFacts = {
     { kind: 'question', preview: [6000, 7000, 9000] },
     { kind: 'scene', id: 'careful', until: 10000, when: onlyConsistent },
     { kind: 'result', picture: { from: 0, view: { kind: 'timeline' } } },
+    { kind: 'recap', id: 'cp', run: 'cp', from: 7000, view: sides, when: onlyConsistent },
+    { kind: 'recap', id: 'ap', run: 'ap', from: 7000, view: sides, when: onlyAvailable },
   ],
-  choices: [{ all: [consistent, available] }, onlyConsistent, { all: [{ not: consistent }, available] }],
+  choices: [both, onlyConsistent, onlyAvailable],
   expected: 1,
+  apply: {
+    expected: 0,
+    about: { run: 'healthy', at: 7000 },
+    preview: [7000, 9000],
+    view: sides,
+    answer: { id: 'healthy', run: 'healthy', from: 7000, view: sides, when: both },
+  },
 };

@@ -19,7 +19,7 @@ export function classMinutes(index: number, lessonMinutes: number): number {
  */
 export const UNITS = {
   core: CORE_CLASSES.flat(),
-  practice: ['31-box-office'],
+  practice: ['38-design-problems', '31-box-office'],
   partitions: [
     '02-fourth-server',
     '04-one-copy',

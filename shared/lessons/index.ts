@@ -37,6 +37,7 @@ import { quorumsByHand } from './34-quorums-by-hand.ts';
 import { mergingByHand } from './35-merging-by-hand.ts';
 import { couldOneCopy } from './36-could-one-copy.ts';
 import { nobodyHasBoth } from './37-nobody-has-both.ts';
+import { designProblems } from './38-design-problems.ts';
 
 /** Every lesson that comes with the product. `courses.ts` has the order in which they are taught. */
 export const LESSONS: readonly (LessonFacts & { readonly minutes: number })[] = [
@@ -77,4 +78,5 @@ export const LESSONS: readonly (LessonFacts & { readonly minutes: number })[] = 
   mergingByHand,
   couldOneCopy,
   nobodyHasBoth,
+  designProblems,
 ].map((facts) => ({ ...facts, minutes: minutesOf(facts, facts.slides ?? []) }));

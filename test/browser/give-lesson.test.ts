@@ -91,17 +91,17 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   await consolePage.getByText('Nobody has voted. Close the vote anyway?').waitFor();
   await button(consolePage, 'Keep voting').click();
 
-  await button(ana, /Only blue/).click();
-  await button(ben, /Neither/).click();
+  await button(ana, /Blue/).click();
+  await button(ben, /Grey/).click();
   await consolePage.getByText('The class is split.').waitFor();
   await button(consolePage, 'Show votes and expected answer').click();
-  await consolePage.getByText('Expected answer: Only orange').waitFor();
+  await consolePage.getByText('Expected answer: An error').waitFor();
   await expectNow(countControls(consolePage)).toBeLessThanOrEqual(12);
   await expectAccessible(consolePage);
   await button(consolePage, 'Discuss and vote again').click();
   await ana.getByText('vote again').waitFor();
-  await button(ana, /Only orange/).click();
-  await button(ben, /Only blue/).click();
+  await button(ana, /An error/).click();
+  await button(ben, /Blue/).click();
   await wall.getByText('2 of 2 answered').waitFor();
   await button(consolePage, 'Close the vote and run it').click();
   cards += await playUntil(consolePage, phones, /^Next step/);

@@ -70,5 +70,5 @@ test('one answer is played in both worlds', async () => {
   await expectNow(page.getByRole('region', { name: 'World 2' }).innerText()).toContain('Correct');
   await expectAccessible(page);
   await player.finish();
-  await page.getByText('Finished: 0 of 1 right').waitFor();
+  await page.getByText('Finished: 1 of 2 right').waitFor();
 });

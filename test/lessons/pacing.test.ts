@@ -33,7 +33,7 @@ test('every lesson outside the core course ends with a new case', () => {
   expect(BUILT_IN.filter(({ id, apply }) => !UNITS.core.includes(id) && apply === undefined)).toEqual([]);
 });
 
-describe.each(BUILT_IN.map((file) => [file.id, file] as const))('%s', (id, file) => {
+describe.each(BUILT_IN.map((file) => [file.id, file] as const))('%s', (_, file) => {
   test('shows its votes and its term on a picture, and the closing run before its answer', () => {
     const bare = planOf(file).slides.filter(
       ({ spec, isExcerpt }) => ['result', 'term', 'apply-result'].includes(spec.kind) && !isExcerpt,
@@ -54,8 +54,11 @@ describe.each(BUILT_IN.map((file) => [file.id, file] as const))('%s', (id, file)
       expect(pattern.join('')).not.toContain('......');
     }
   });
+});
 
-  test('keeps the title under which release 0.4.0 recorded its marks', () => {
-    expect(file.words.title).toBe(releasedLesson(id).words.title);
-  });
+test('every lesson of release 0.4.0 keeps the title under which its marks were recorded', () => {
+  const released = BUILT_IN.filter(({ id }) => id !== '38-design-problems');
+  expect(released.map(({ words }) => words.title)).toEqual(
+    released.map(({ id }) => releasedLesson(id).words.title),
+  );
 });

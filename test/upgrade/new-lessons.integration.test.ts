@@ -6,10 +6,11 @@ import { get, Instructor, openRoom, Student } from './client.ts';
 const LESSONS = {
   '31-box-office': 2,
   '13-press-pay-again': 2,
-  '34-quorums-by-hand': 1,
+  '34-quorums-by-hand': 2,
   '35-merging-by-hand': 1,
   '36-could-one-copy': 3,
-  '37-nobody-has-both': 1,
+  '37-nobody-has-both': 2,
+  '38-design-problems': 6,
 };
 
 test.each(Object.keys(LESSONS))(

@@ -2,28 +2,28 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const whoMayWrite: LessonWords = {
   title: 'Leaders and network partitions',
-  question: 'During a partition, n1 writes blue. Much later, n4 writes orange. Which write succeeds?',
-  choices: ['Neither', 'Only orange', 'Only blue', 'Both'],
-  headline: 'Only the majority can write.',
+  question: 'In a partition, n1 writes blue and n4 writes orange. What does n2 then read?',
+  choices: ['Grey', 'An error', 'Blue', 'Orange'],
+  headline: 'An error: even a read needs a majority.',
   term: {
     name: 'Quorum',
     definition: 'Enough nodes to approve a request.',
   },
-  decides: 'The two writes during the partition: orange succeeded in B, and blue timed out in A.',
+  decides: 'The read at n2 during the partition, which failed although n2 has a copy.',
   explains:
-    'A write needs a majority of all five nodes. B had three, so it elected a new leader and carried on. A had two, so even the old leader could commit nothing. Reads need a majority too, so the sides never give conflicting answers.',
-  hint: 'Ask the student at n1 to read out the reply. It is a timeout, so the client cannot tell whether the write took effect. Then ask someone in B whether the cluster was down for them.',
+    'B had three of the five nodes, so it elected a leader and wrote orange. n2 cannot know that. Grey may be outdated, and blue was never confirmed, so without a majority it gives no answer at all.',
+  hint: 'A class that has painted knows that the smaller side cannot write, and often expects it to keep reading. Ask how n2 could know that grey is still the latest value.',
   interview: 'What stops working in a majority-based cluster such as etcd during a network partition?',
   answer:
     'The minority side serves no writes or linearizable reads until the partition heals. The majority side carries on, after a short election if it lost the leader. If no side has a majority, all of them stop.',
   slides: {
     lobby: {
-      say: 'Each of you runs one server, called a node, in a small database. We will break the network between you and see who can still work.',
+      say: 'This is the database from the live class’s first round, “Losing the quorum”, with only five nodes and in slow motion. Each of you runs one server, called a node. We will break the network between you and see who can still work.',
     },
     cluster: {
       caption:
-        'Five nodes keep copies. One leads, and sends heartbeats. Without heartbeats, a majority can elect another leader.',
-      say: 'This is etcd, the database behind Kubernetes. Right now n1 is the leader. Nodes that stop hearing from their leader call an election.',
+        'This is etcd, from the live class’s first round. Five nodes keep copies. One leads, and sends heartbeats.',
+      say: 'Kubernetes keeps its data in etcd. Right now n1 is the leader. Nodes that stop hearing from their leader call an election, and a majority can elect another.',
     },
     grey: {
       caption: 'n3 writes grey through the leader.',
@@ -32,6 +32,7 @@ export const whoMayWrite: LessonWords = {
       cards: { n3: { button: 'Write grey', prompt: 'Store the first value in the cluster.' } },
     },
     question: {
+      given: 'This store never returns an outdated value.',
       say: 'A network partition means that all nodes keep running, but some cannot reach the others. Orange comes twelve seconds into it. Vote on your own first, then compare with a neighbour.',
     },
     blue: {
@@ -48,9 +49,9 @@ export const whoMayWrite: LessonWords = {
       cards: { n1: { button: 'Write blue', prompt: 'You are the leader. Try to change the colour.' } },
     },
     election: {
-      caption: 'B hears no heartbeats, and elects a leader for a new term.',
-      outcome: 'Three votes are enough. Blue times out.',
-      say: 'An election needs a majority too. Meanwhile n1 notices that too few nodes answer, and steps down.',
+      caption: 'B hears no heartbeats, so it holds an election.',
+      outcome: 'Three of five votes elect a leader. A has none.',
+      say: 'An election needs a majority too, and each one begins a new, numbered term. Meanwhile n1 notices that too few nodes answer, and steps down. Its write of blue times out, as strokes on the smaller side did in the live class.',
       faq: [
         {
           question: 'Why doesn’t A elect a leader as well?',
@@ -81,7 +82,7 @@ export const whoMayWrite: LessonWords = {
       cards: { n2: { button: 'Read again', prompt: 'The network is back. What does your node say now?' } },
     },
     result: {
-      say: 'Having the leader did not help; having a majority did. Any two majorities share a node, so two sides can never both have one.',
+      say: 'n2 has a copy, but cannot vouch for it. Having the leader did not help side A; having a majority helped B. Any two majorities share a node, so two sides can never both have one.',
       faq: [
         {
           question: 'Was the cluster available?',
@@ -96,7 +97,7 @@ export const whoMayWrite: LessonWords = {
       say: 'Being the largest group is not enough, and neither is having the leader.',
       cards: { n1: { button: 'Write blue' } },
     },
-    summary: { takeaway: 'With majority quorums, at most one side of a partition can write.' },
+    summary: { takeaway: 'With majority quorums, at most one side of a partition can read or write.' },
   },
   apply: {
     question: 'Seven nodes split into three, two and two. Which can write?',

@@ -2,33 +2,33 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const bothSaidYes: LessonWords = {
   title: 'Writing on both sides of a partition',
-  question:
-    'In a partition, B writes orange, A writes blue, then B reads. It heals. What differs from a single copy?',
+  question: 'B writes orange, A writes blue, B reads, the partition heals. What differs from a single copy?',
   choices: ['Only the final value', 'Read and final value', 'Nothing', 'Only B’s read'],
   headline: 'Only the stale read differs from a single copy.',
   term: {
     name: 'Eventual consistency',
     definition: 'Once writes stop and messages arrive, all copies agree.',
   },
+  runs: { main: 'Plain writes', claims: 'Claims on a blank cell' },
   decides: 'The read at n5, which returned orange after blue was confirmed, and the final value, blue.',
   explains:
     'Blue was written later, so a single copy would also have replaced orange with it. But a single copy would never have returned orange afterwards. B did, because it answers without hearing from A.',
-  hint: 'Many students blame the partition for the loss of orange. Ask what one server would hold after the same two writes. An overwrite does harm when a write builds on a stale read, as with the carts in “Merging by hand”.',
+  hint: 'Many students blame the partition for the loss of orange. Ask what one server would hold after the same two writes. An overwrite does harm when a write depends on what was there before, as a stroke in the live class does. The slide after the result shows that.',
   interview: 'A database accepts writes on both sides of a partition. What happens to them afterwards?',
   answer:
     'The conflict has to be resolved. Under last write wins, the value with the latest timestamp overwrites the others, and their writers are not told. The alternatives are to keep all versions or to merge them.',
   slides: {
     lobby: {
-      say: 'This database never turns a request away, even when the network breaks. We will find out what that costs.',
+      say: 'This is the AP database from the live class’s second round, “Split brain”. It never turns a request away, even when the network breaks. We will find out exactly what that costs.',
     },
     cluster: {
-      caption: 'No leader: any node confirms a write at once, then sends it on.',
+      caption: 'As in the live class’s second round, any node confirms alone.',
       outcome: 'Nodes keep the value with the latest timestamp.',
       say: 'No node asks for permission or waits for a majority. Of two values, a node keeps the one with the later timestamp. All clocks are correct in this lesson.',
       cards: { n3: { button: 'Write grey', prompt: 'Store the first value in the cluster.' } },
     },
     question: {
-      say: 'First work out what one server would do with these three requests. Then do the same for our cluster.',
+      say: 'First work out what one server would do with these three requests. Then do the same for our cluster. These are plain writes, which may replace any value; a stroke in the live class could only take a blank cell.',
     },
     writes: {
       caption: 'In a partition, n4 writes orange. Later, n1 writes blue.',
@@ -69,6 +69,14 @@ export const bothSaidYes: LessonWords = {
     result: {
       say: 'Follow the single copy: it also goes from orange to blue, so the overwrite is not the partition’s doing. It cannot explain n5’s read. A majority system would have avoided that by not serving side A.',
     },
-    summary: { takeaway: 'If both sides keep working, reads can be stale until the copies meet again.' },
+    claim: {
+      caption: 'A claim, like a stroke, may only take a free cell.',
+      outcome: 'One copy would refuse blue. Here, both are told “yours”.',
+      say: 'That is why the lost strokes in “Split brain” were real harm. A plain write promises nothing about the future. A claim on a cell, a seat or a user name promises that nobody else will get it, and n1 made that promise on a stale view of the cell.',
+      cards: { n4: { button: 'Claim for orange' }, n1: { button: 'Claim for blue' } },
+    },
+    summary: {
+      takeaway: 'If both sides keep working, reads can be stale, and so can the check behind a claim.',
+    },
   },
 };

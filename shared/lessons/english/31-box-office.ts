@@ -27,7 +27,7 @@ export const boxOffice: LessonWords = {
     'That depends on what a conflict costs. If a double sale is unacceptable, sell only with a majority and accept the outage elsewhere. If it can be compensated, keep selling, detect conflicts after the partition and resolve them by one deterministic rule.',
   slides: {
     lobby: {
-      say: 'Today you are the database. Each team runs five box offices that sell the same seats, and your node does whatever you press. Teams are evened out when we start; your phone will show yours.',
+      say: 'Today you are the database, and the rule is that of the live class: the first to claim a seat keeps it. Each team runs five box offices that sell the same seats, and your node does whatever you press. Teams are evened out when we start; your phone will show yours.',
     },
     practice: {
       caption:
@@ -115,7 +115,7 @@ export const boxOffice: LessonWords = {
       say: 'Bots had the same customers. Without a majority, the first refuse, the second sell, and the third ask twice more before they refuse. Selling won the free concert and refusing won the gala, where a double sale cost twenty times as much. Waiting gained points only when the network was slow, and a node cannot see which fault it has. The points leave out the customers’ time.',
     },
     question: {
-      say: 'Was it bad luck, or bad play? Bots will follow each rule without a slip. A free seat is one that nobody has bought, on either side.',
+      say: 'A class that knows the theorem should be able to say why before it votes. Was it bad luck, or bad play? Bots will follow each rule without a slip. A free seat is one that nobody has bought, on either side.',
     },
     refusing: {
       caption: 'These bots sell only if a majority agrees.',

@@ -2,17 +2,17 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const quorumsByHand: LessonWords = {
   title: 'Quorums by hand',
-  question: 'W = 3 and R = 3. During a partition, A writes blue. What does a later read in B get?',
-  choices: ['Orange', 'Blue', 'An error'],
-  headline: 'B gets an error: fresh reads cost availability.',
+  question: 'W = 2 and R = 4. In a partition, A writes blue. Then B reads. What succeeds?',
+  choices: ['Both', 'Only the read', 'Only the write', 'Neither'],
+  headline: 'Only the write: small W needs large R.',
   term: {
     name: 'Quorum overlap',
-    definition: 'If R + W > N, reads share a copy with every confirmed write.',
+    definition: 'If R + W > N, reads meet every confirmed write.',
   },
   runs: { main: 'Five copies', small: 'W = 2, R = 2', overlap: 'W = 3, R = 3' },
-  decides: 'The read in B, which reached two copies and needed three.',
+  decides: 'The write in A, which needed two copies, and the read in B, which reached three and needed four.',
   explains:
-    'B has only two copies, and both missed blue. A read that settled for those two would be stale. R = 3 prevents that by failing the read.',
+    'W and R count, not the majority. A’s two copies are enough to confirm blue. B’s three copies all missed it, so a read that settled for them would be stale. R = 4 prevents that by failing the read.',
   hint: 'Do not give the rule away: let the class find the diagonal in the table of attacks. An attack that fails against a safe design is the point, so attacks earn no marks.',
   interview: 'Does R + W > N make a store linearizable?',
   answer:
@@ -23,11 +23,12 @@ export const quorumsByHand: LessonWords = {
     },
     copies: {
       caption: 'Five copies (N = 5). A write waits for W of them. A read returns the newest of R replies.',
-      say: 'There is no leader. Here the writer and the reader each wait for three copies. On a healthy network, the others get the value anyway. Values carry versions, so a reader can tell which is newest.',
+      say: 'There is no leader. Here the writer waits for two copies, and the reader for four. On a healthy network, the others get the value anyway. Values carry versions, so a reader can tell which is newest.',
       cards: {
-        n2: { button: 'Write orange', prompt: 'Store the first value.' },
+        n2: { button: 'Read', prompt: 'Check that the store is empty.' },
+        n1: { button: 'Write orange (W = 2)', prompt: 'Store the first value.' },
         n3: { button: 'Read', prompt: 'Check that the store is empty.' },
-        n4: { button: 'Read', prompt: 'Ask the other copies.' },
+        n4: { button: 'Read (R = 4)', prompt: 'Ask the other copies.' },
       },
     },
     design: {
@@ -60,32 +61,39 @@ export const quorumsByHand: LessonWords = {
       say: 'This is a student’s attack, or a bot’s if none succeeded. The write and the read share no copy. How large must W and R be so that the two cannot avoid each other?',
     },
     rule: {
-      caption: 'The best attack on every design. If R + W > N, the read and the write must share a copy.',
+      caption: 'If R + W > N, no attack works: a read shares a copy with every write already confirmed.',
       say: 'Six picks among five copies must hit one twice. It does not matter which copies you chose, only how many. W and R are the write quorum and the read quorum.',
     },
-    question: { say: 'Three and three survives every attack. This time the partition stays where it is.' },
+    question: {
+      say: 'Two and four survives every attack. This time the partition stays where it is. In the live class, etcd’s larger side kept working: does that hold here?',
+    },
     cost: {
       caption: 'A writes blue. Then B reads.',
-      outcome: 'The write finds three copies. The read finds only two, and fails.',
+      outcome: 'Two copies confirm the write. The read needs four, and fails.',
       say: 'Ask the student at n5 what the phone says, and what its own copy holds.',
       cards: {
-        n1: { button: 'Write blue', prompt: 'Three copies must confirm it.' },
-        n5: { button: 'Read', prompt: 'Three copies must answer.' },
+        n1: { button: 'Write blue', prompt: 'Two copies must confirm it.' },
+        n5: { button: 'Read', prompt: 'Four copies must answer.' },
       },
     },
     result: {
-      say: 'This is the CAP theorem again. If A can write and B can read, W and R fit side by side into N, so the read can be stale.',
+      say: 'This is the CAP theorem again. If one side can write and the other can read, W and R fit side by side into N, so the read can be stale.',
+    },
+    'not-linearizable': {
+      caption: 'Blue is not confirmed yet, so no overlap is promised.',
+      outcome: 'One read gets blue, and a later one orange.',
+      say: 'These are Ada, Ben and Cleo from “Could one copy have done this?”. Their cluster had R + W > N all along. For linearizability, a reader must also copy the value to W copies before it answers.',
     },
     summary: {
-      takeaway: 'R + W > N: a read that succeeds meets every confirmed write.',
-      say: 'In this run the read reaches n3 as well, which is in both sets. The reader takes the newest of the three replies.',
-      faq: [
-        {
-          question: 'Is the store now linearizable?',
-          answer:
-            'Not yet. While a write is unconfirmed, one read can find it and a later one miss it, as Ben and Cleo did. A reader must also copy the value to W copies before it answers.',
-        },
-      ],
+      takeaway: 'R + W > N makes reads overlap confirmed writes. That alone is not CAP’s consistency.',
+      say: 'In this run W and R are both three, and n3 is in both sets. The reader takes the newest of the three replies.',
     },
+  },
+  apply: {
+    question:
+      'N = 3, W = 3 and R = 1. Two reads arrive during a slow write. Must the history be linearizable?',
+    choices: ['Yes, as R + W > N', 'No'],
+    explains:
+      'The overlap covers only confirmed writes. While a write is under way, one read can find the new value and a later read can miss it.',
   },
 };

@@ -11,13 +11,14 @@ export const mergingByHand: LessonWords = {
   question:
     'In a partition, n2 adds apples again. Then n1 removes the apples that it sees. Which apples remain after the heal?',
   choices: ['None', 'Only #2', '#1 and #2', 'The copies differ'],
-  headline: 'Only #2 stays: tags keep what each shopper meant.',
+  headline: 'Only #2 stays: a remove cancels only the adds it saw.',
   term: {
     name: 'CRDT',
     definition: 'Conflict-free replicated data type: copies agree, whichever side’s changes arrive first.',
   },
   runs: {
     main: 'Items with tags',
+    versions: 'Vector clocks',
     ...runsOf('latest', 'Later cart'),
     ...runsOf('union', 'All items'),
     ...runsOf('replay', 'Replay'),
@@ -31,15 +32,20 @@ export const mergingByHand: LessonWords = {
     'Copies that have received the same updates are equal, in whatever order they arrived, so a write need not wait for another node. It does not make reads fresh, and merging cannot enforce a rule such as “one buyer per seat”.',
   slides: {
     lobby: {
-      say: 'If both sides of a partition accept writes, somebody has to merge them. Today your team picks the rule, and I try to break it.',
+      say: 'If both sides of a partition accept writes, somebody has to merge them. In the live class, the painters did that cell by cell. Today your team picks the rule, and I try to break it.',
+    },
+    versions: {
+      caption: 'Vector clocks count the writes that each version has seen.',
+      outcome: 'Neither saw the other. Both stay, as in the live class.',
+      say: 'Each version carries one counter per node: its vector clock. A version replaces another only if none of its counters is lower. Here each is ahead in one, so they conflict. That is how the live class’s third round found the disputed cells. It detects a conflict, but somebody must still resolve it.',
     },
     rule: {
       caption: 'Both sides changed one cart. How should the copies merge?',
       given: 'Shoppers add and remove items. Here n1 added bread, and n2 eggs.',
       options: {
         latest: 'Keep the later cart',
-        union: 'Keep all items of both',
-        replay: 'Replay each other’s changes',
+        union: 'Keep all items',
+        replay: 'Replay all changes',
       },
       checks: {
         add: { label: 'Both add', yes: 'Kept', no: 'Item lost' },
@@ -85,7 +91,7 @@ export const mergingByHand: LessonWords = {
       },
     },
     result: {
-      say: 'This CRDT is an observed-remove set. The first two rules make the copies agree too, but lose an item or bring one back. Tags are what preserves each shopper’s intent.',
+      say: 'This CRDT is an observed-remove set. The first two rules make the copies agree too, but lose an item or bring one back. Tags make the add win, although the remove came later. That is a policy, and n1’s shopper may not like it. Other CRDTs let the remove win.',
       faq: [
         {
           question: 'Does a CRDT beat the CAP theorem?',
@@ -99,6 +105,8 @@ export const mergingByHand: LessonWords = {
         },
       ],
     },
-    summary: { takeaway: 'Agreeing is not enough: a good merge keeps what each side meant.' },
+    summary: {
+      takeaway: 'A CRDT makes the copies agree. Who wins a conflict is still a policy: here, the add.',
+    },
   },
 };

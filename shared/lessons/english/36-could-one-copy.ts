@@ -30,7 +30,7 @@ export const couldOneCopy: LessonWords = {
     'Those two are about what one client sees: its own writes, and nothing older than it has already read. Linearizability covers all clients together: once a write or read of a value has ended, no read that starts later returns an older one. It implies both, but they do not add up to it.',
   slides: {
     lobby: {
-      say: 'A database keeps several copies, but we would like it to behave as if it had one. Today you check whether it does, using only what its clients saw.',
+      say: 'A database keeps several copies, but we would like it to behave as if it had one. That is the C in CAP. Today you check whether it does, using only what its clients saw.',
     },
     orange: {
       caption: 'Three people each have a copy. Cleo writes orange.',
@@ -94,10 +94,20 @@ export const couldOneCopy: LessonWords = {
         },
       ],
     },
+    careful: {
+      caption: 'The same run, but now Cleo asks all three copies.',
+      outcome: 'She waits for the slow link, and gets blue.',
+      say: 'Consistency has cost her time. In a partition she would wait for ever, which is the choice in “Why nobody can have both”.',
+      cards: {
+        n1: { button: 'Write blue' },
+        n2: { button: 'Read own copy' },
+        n3: { button: 'Read all copies' },
+      },
+    },
     summary: {
       takeaway:
         'CAP’s consistency is linearizability: one copy could give the same answers at the same times.',
-      say: 'Here Cleo asks every copy, waits longer, and gets blue. Could she do that in a partition? That is the subject of “Why nobody can have both”, which opens the second class of the core course.',
+      say: 'This is the test that the live class’s two available systems failed: no single copy tells two painters that the same cell is theirs.',
       faq: [
         {
           question: 'Must all copies be equal at all times?',

@@ -7,8 +7,9 @@ export const nobodyHasBoth: LessonWords = {
   headline: 'Only consistency: the read is right because the write failed.',
   term: {
     name: 'CAP theorem',
-    definition: 'With partitions, no store guarantees both linearizability and availability.',
+    definition: 'In a partition, no store guarantees both consistency and availability.',
   },
+  runs: { main: 'Two nodes', cp: 'etcd', ap: 'Last write wins' },
   decides: 'The write of blue, which n1 refused because n2 never acknowledged it.',
   explains:
     'To be available, n1 must confirm the write without hearing from n2, and n2 must answer the read without hearing from n1. Then n2 gives the same answer whether or not the write happened, and is wrong in one of the two cases. The only way out is for one of them not to serve its client.',
@@ -18,26 +19,31 @@ export const nobodyHasBoth: LessonWords = {
     'Assume a store that is linearizable and available. Split its nodes in two, and lose all messages between the sides. A write on one side must complete, and so must a later read on the other. The reading side cannot tell this run from one without the write, in which it must return the old value. So it returns the old value here too, which is not linearizable.',
   slides: {
     lobby: {
-      say: 'So far, each partition has brought either refused requests or wrong answers. Could a cleverer database avoid both? You will act out Seth Gilbert and Nancy Lynch’s proof, from 2002, that none can.',
+      say: 'In the live class, one database refused strokes, and the others promised a cell twice. Could a cleverer database avoid both? You will act out Seth Gilbert and Nancy Lynch’s proof, from 2002, that none can.',
     },
-    available: {
+    consistent: {
       caption:
-        'We want two promises. The first is availability: every read or write at a running node eventually succeeds.',
-      say: 'There is no deadline, but there is no exception either: this is about every request to every node that has not failed, and not a percentage of uptime.',
+        'CAP names three promises. C is consistency: every read returns the latest write, as a single copy would.',
+      say: 'The precise name is linearizability, which “Could one copy have done this?” explores. We need only this much of it: a read that starts after all writes have ended returns the last one. Promising one cell to two painters breaks it too, because a single copy would not.',
       cards: {
         n1: { button: 'Write orange', prompt: 'Store the first value.' },
         n2: { button: 'Read', prompt: 'Did the write reach you?' },
       },
     },
-    consistent: {
+    available: {
       caption:
-        'The second is consistency, or linearizability: one copy could give the same answers at the same times.',
-      say: 'We need only this much of it: a read that starts after all writes have ended returns the last one. The paper calls this atomic consistency.',
+        'A is availability: every request to a running node eventually succeeds. An error does not count.',
+      say: 'There is no deadline, but there is no exception either: this is about every request to every node that has not failed, and not a percentage of uptime.',
+    },
+    partition: {
+      caption:
+        'P is partition tolerance: the promises hold even when the network loses all messages between two sides.',
+      say: 'Every node is still running, and clients can still reach it. C and A are things that a store does. A partition is something that happens to it.',
     },
     decide: {
       caption: 'You are n2, cut off by a partition. A client reads: what do you do?',
       given: 'n1 may have confirmed a write of blue.',
-      say: 'Can we keep both promises if no message gets through, perhaps for ever? Everybody plays n2 now, in a fresh run, and may follow any rule they like. The list is everything that has reached the node. Try to keep both promises. This answer is not graded.',
+      say: 'Can we keep both C and A if no message gets through, perhaps for ever? Everybody plays n2 now, in a fresh run, and may follow any rule they like. The list is everything that has reached the node. Try to keep both promises. This answer is not graded.',
     },
     'two-worlds': {
       caption: 'You were in two worlds. Your inputs were identical, so your answer is the same in both.',
@@ -140,9 +146,32 @@ export const nobodyHasBoth: LessonWords = {
         },
       ],
     },
-    summary: {
-      takeaway: 'In a partition, a store must risk a wrong answer or leave a request unserved.',
-      say: 'Without the partition, our first run kept both promises. The theorem says that every design has some run in which a promise breaks, not that one breaks in every run.',
+    cp: {
+      caption: 'A CP store stays consistent in a partition.',
+      outcome: 'Some requests fail, as in the live class’s first round.',
+      say: 'This is etcd again. CP does not mean that everything stops: the side with the majority carries on.',
     },
+    ap: {
+      caption: 'An AP store stays available in a partition.',
+      outcome: 'Some answers are wrong, as in the live class’s second round.',
+      say: 'Every node answers alone. These are the same requests, and the same partition. CP and AP are the two best cases: many real databases guarantee neither.',
+    },
+    healthy: {
+      caption: 'Without a partition, etcd keeps both.',
+      outcome: '“Pick two” misleads: the choice arises only in a partition.',
+      say: 'The slogan suggests that a CP store is never available. But the theorem says that every design has some run in which a promise breaks, not that one breaks in every run.',
+    },
+    summary: {
+      takeaway:
+        '“Pick two” is no free choice: partitions happen anyway. During one, choose consistency or availability.',
+      say: 'This is the slogan’s other mistake. A design that calls itself CA has merely not said which promise it will break when the network fails.',
+    },
+  },
+  apply: {
+    question:
+      'People say “pick two of three”, and etcd is CP. Today the network works. Which promises does etcd keep?',
+    choices: ['Both C and A', 'Only consistency', 'Only availability'],
+    explains:
+      'CP and AP say what a store gives up during a partition. While the network works, it can keep both promises.',
   },
 };

@@ -36,6 +36,7 @@ import { mergingByHand } from './35-merging-by-hand.ts';
 import type { LessonWords } from '../../teaching/lesson.ts';
 import { couldOneCopy } from './36-could-one-copy.ts';
 import { nobodyHasBoth } from './37-nobody-has-both.ts';
+import { designProblems } from './38-design-problems.ts';
 
 /** The lessons in English, by their names. A translation is another such folder. */
 export const english: Readonly<Record<string, LessonWords>> = {
@@ -76,4 +77,5 @@ export const english: Readonly<Record<string, LessonWords>> = {
   '35-merging-by-hand': mergingByHand,
   '36-could-one-copy': couldOneCopy,
   '37-nobody-has-both': nobodyHasBoth,
+  '38-design-problems': designProblems,
 };

@@ -136,9 +136,14 @@ export const GUIDES: Readonly<Record<string, Guide | undefined>> = {
     'Process pauses',
   ]),
   '23-one-shop-two-stores': guide(
-    'choose between consistency and availability for each operation of an application',
+    'choose CP or AP for each feature of an application, and say what each choice costs',
     ['System design', 'CAP theorem'],
     ['01-who-may-write', '35-merging-by-hand'],
+  ),
+  '38-design-problems': guide(
+    'choose a design for a cache, a shop, a chat, a bank and a feed, and say what it gives up',
+    ['System design', 'CAP theorem', 'Interview practice'],
+    ['23-one-shop-two-stores'],
   ),
   '24-answer-before-question': guide('say which order of messages a chat has to preserve, and how', [
     'Causality',

@@ -110,7 +110,7 @@ export async function replayAfterClass({ phone, wall, opened }: LiveClass): Prom
   const judge = phone.getByRole('region', { name: 'Judge' });
   await judge.getByText('Double booking').first().waitFor();
   await expectNow(judge.textContent()).toMatch(/row \d+ column \d+/);
-  await expectNow(phone.getByRole('complementary').textContent()).not.toMatch(/pic\d|\b[AB] p\d/);
+  await expectNow(phone.getByRole('main').textContent()).not.toMatch(/pic\d|\b[AB] p\d/);
   await phone.getByRole('link', { name: /Back to the class/ }).click();
   await phone.locator('main[data-step=cut]').waitFor();
   expect(opened.errors).toEqual([]);

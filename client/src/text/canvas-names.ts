@@ -5,6 +5,8 @@ import { t } from './operations/messages.ts';
 /** Replaces the canvas's keys and values in a sentence by what the class called them. */
 export type CanvasNamer = (text: string) => string;
 
+const AS_IT_IS: CanvasNamer = (text) => text;
+
 /** A cell by its row and column; any other key as it is. */
 export function keyName(key: string): string {
   const parsed = parseKey(key);
@@ -29,15 +31,15 @@ export function canvasNamer(operations: readonly OperationRecord[], reader: stri
     const who = painter === reader ? 'you' : painter === node ? 'bot' : 'student';
     names.set(String(value), t(`painter.${who}`, { node }));
   }
-  if (names.size === 0) return (text) => text;
+  if (names.size === 0) return AS_IT_IS;
   const groups = new Set([...names.keys()].map((value) => authorOf(value).group.replace(/\W/g, '\\$&')));
   const values = new RegExp(`(?:${[...groups].join('|')}) [\\w-]+`, 'g');
   return (text) => nameCells(text.replace(values, (value) => names.get(value) ?? value));
 }
 
-/** An operation with its cell and painters named, for a picture that labels it. */
-export function withNames(operation: OperationRecord, name: CanvasNamer): OperationRecord {
-  if (parseKey(operation.key) === null) return operation;
+/** Plain data, such as an operation or a scene, with names in all its texts. */
+export function withNames<T extends object>(data: T, name: CanvasNamer): T {
+  if (name === AS_IT_IS) return data;
   const named = (_key: string, value: unknown): unknown => (typeof value === 'string' ? name(value) : value);
-  return JSON.parse(JSON.stringify(operation), named) as OperationRecord;
+  return JSON.parse(JSON.stringify(data), named) as T;
 }

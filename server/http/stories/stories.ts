@@ -31,8 +31,13 @@ type Cached = {
   staleAt: number;
 };
 
-/** `header`: null if it is unreadable, and undefined if there is no recording. */
-type Lookup = { readonly act: Act; readonly id: string; readonly header: Header | null | undefined };
+/** `number`: the act's. `header`: null if it is unreadable, and undefined if there is no recording. */
+type Lookup = {
+  readonly act: Act;
+  readonly number: number;
+  readonly id: string;
+  readonly header: Header | null | undefined;
+};
 
 const STORIES_MAX = 16;
 /** Real milliseconds: how long a request waits for replays, and how long a story serves everybody who asks. */
@@ -76,9 +81,10 @@ export class Stories {
     const isOver =
       history.current.results !== null || this.#deps.registry.classroomOf(stored.id)?.act.ended === true;
     const lookups = await Promise.all(
-      history.all.flatMap((act) =>
+      history.all.flatMap((act, index) =>
         shownRecordings(act).map(async (id): Promise<Lookup> => ({
           act,
+          number: index + 1,
           id,
           header: await this.#headerOf(id),
         })),
@@ -139,12 +145,12 @@ export class Stories {
 /** Null where the classroom file has all that the story needs, or there is nothing to replay. */
 function requestFor(
   { history }: StoredClassroom,
-  { act, id, header }: Lookup,
+  { act, number, id, header }: Lookup,
   isOver: boolean,
 ): ReviewRequest | null {
-  const isRunning = act === history.current && !isOver;
+  const isRunning = number === history.number && !isOver;
   if (!header || !needsReview(act, id, isRunning)) return null;
-  const captions = history.captionsOf(history.all.indexOf(act) + 1);
+  const captions = history.captionsOf(number);
   const version = `${isRunning} ${captions?.scenes.length ?? 0} ${act.canvas?.picture.number ?? 0}`;
   return { recording: id, engine: header.engine, captions, version, isRunning };
 }

@@ -46,7 +46,7 @@
       {/if}
       {#each view.facts as [label, fact] (label)}<div>
           <dt>{label}</dt>
-          <dd>{fact}</dd>
+          <dd>{name(String(fact))}</dd>
         </div>{/each}
     </dl>
     <h3>{words.data}</h3>

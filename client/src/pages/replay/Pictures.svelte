@@ -10,6 +10,7 @@
   import NodeControls from '../../diagrams/stage/live/NodeControls.svelte';
   import type { ViewChoice } from '../../diagrams/stage/live/views.ts';
   import Stage from '../../diagrams/stage/Stage.svelte';
+  import { canvasNamer, withNames } from '../../text/canvas-names.ts';
   import { replayWords as words } from './words.ts';
   import Diagram from './ReplayDiagram.svelte';
   import type { ReplayRun } from './replay-run.svelte.ts';
@@ -77,7 +78,7 @@
   {#if stage === 'cluster' && run.knowledge !== null}
     <div class="picture seen">
       <p>{words.knows(run.knowledge.node)}</p>
-      <Stage scene={run.knowledge.scene} />
+      <Stage scene={withNames(run.knowledge.scene, canvasNamer(run.operations, reader().painter))} />
     </div>
   {/if}
 </div>

@@ -6,6 +6,7 @@
   import { sceneOf, type SceneOptions } from '../../../../../shared/scene/scene.ts';
   import type { Trace } from '../../../../../shared/scene/story/trace.ts';
   import { isCanvas } from '../../../../../shared/workloads/canvas.ts';
+  import { canvasNamer, withNames } from '../../../text/canvas-names.ts';
   import { t } from '../../status/messages.ts';
   import type { Layout } from '../layout/arrange.ts';
   import PictureStage from '../picture/PictureStage.svelte';
@@ -60,7 +61,11 @@
     const { seats } = simulation.class;
     const isAway = (node: string): boolean =>
       lookUp(seats, node)?.by === 'student' && lookUp(seats, node)?.is === 'away';
-    return { scene: sceneOf(simulation, options, trace), away: keysOf(seats).filter(isAway) };
+    const drawn = sceneOf(simulation, options, trace);
+    const named = isCanvas(simulation.header)
+      ? withNames(drawn, canvasNamer(simulation.world.operations, null))
+      : drawn;
+    return { scene: named, away: keysOf(seats).filter(isAway) };
   });
 </script>
 

@@ -18,7 +18,7 @@ import { slideId } from '../../shared/teaching/slide-spec.ts';
 const SHOWS = {
   Consistency: /stale read/i,
   Availability: /every running node/i,
-  'Partition tolerance': /two worlds/i,
+  'Partition tolerance': /partition tolerance/i,
   CP: /without a majority/i,
   AP: /stale/i,
   etcd: /without a majority/i,

@@ -74,13 +74,13 @@ test('docs/teaching/claims.md says of each claim which lessons try it, as the le
     .split('\n')
     .map(cellsOf)
     .filter(([name = '']) => /^[A-Z]/.test(name));
-  const onPage = Object.fromEntries(rows.map(([name = '', , , lessons = '']) => [name, lessons]));
-  const tried: Record<string, string[]> = {};
-  for (const id of COURSES.semester)
-    for (const name of lessonOf(id)?.claims ?? []) (tried[name] ??= []).push(id);
-  expect(rows).toHaveLength(Object.keys(onPage).length);
-  for (const [name, lessons] of Object.entries(onPage)) {
-    expect([name, lessons]).toEqual([name, titlesOf(tried[name] ?? [])]);
+  const claimsOf = (id: string) => lessonOf(id)?.claims ?? [];
+  const listed = rows.flatMap(([cell]) => cell.split(', '));
+  expect(listed).toEqual([...new Set(listed)]);
+  for (const [cell, , , lessons] of rows) {
+    const names = cell.split(', ');
+    const trying = COURSES.semester.filter((id) => claimsOf(id).some((name) => names.includes(name)));
+    expect([cell, lessons]).toEqual([cell, titlesOf(trying)]);
   }
-  expect(Object.keys(tried).filter((name) => !(name in onPage))).toEqual([]);
+  expect(COURSES.semester.flatMap(claimsOf).filter((name) => !listed.includes(name))).toEqual([]);
 });

@@ -55,7 +55,7 @@ export const PROPERTIES: readonly Property[] = [
     name: 'Partition tolerance',
     definition: 'The system keeps its guarantee, C or A, even if the network loses messages.',
     note: 'A cut cable or a wrong firewall rule is enough. No node has to crash.',
-    evidence: { lesson: '37-nobody-has-both', slide: 'two-worlds' },
+    evidence: { lesson: '37-nobody-has-both', slide: 'partition' },
   },
 ];
 

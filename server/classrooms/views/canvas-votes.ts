@@ -1,6 +1,7 @@
 import type { CanvasVote } from '../../../shared/canvas/votes.ts';
 import { answerOf, countsOf } from '../../../shared/teaching/question-results.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
+import { once } from './once.ts';
 import { turnout } from './question-view.ts';
 import type { Viewer } from './viewer.ts';
 
@@ -13,19 +14,25 @@ export function canvasVotes(
     const { topic } = asked.question;
     if (topic?.kind !== 'canvas-vote' || topic.picture !== picture) return [];
     const isOpen = asked.is === 'open';
-    const { count, of } = turnout(asked, roster);
+    // Counting is linear in the class, and every student's vote builds a view.
+    const answered = once(() => {
+      const { count, of } = turnout(asked, roster);
+      return isOpen ? { count, of } : null;
+    });
     const vote: CanvasVote = {
       about: topic.about,
       number: index + 1,
       isOpen,
-      answered: isOpen ? { count, of } : null,
+      answered: null,
       counts: isOpen ? null : (countsOf(asked.question, asked.votes).at(-1) ?? []),
       mine: null,
     };
-    return [{ asked, vote }];
+    return [{ asked, vote, answered }];
   });
   return (viewer) =>
-    votes.map(({ asked, vote }) =>
-      viewer.role === 'student' ? { ...vote, answered: null, mine: answerOf(asked, viewer.person) } : vote,
+    votes.map(({ asked, vote, answered }) =>
+      viewer.role === 'student'
+        ? { ...vote, mine: answerOf(asked, viewer.person) }
+        : { ...vote, answered: answered() },
     );
 }

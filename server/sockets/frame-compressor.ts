@@ -7,6 +7,8 @@ import {
 } from '../../shared/wire/compressed-frames.ts';
 import type { ServerPayload } from '../../shared/wire/events.ts';
 
+/** A shorter message compresses much better together with its frame. */
+const BATCH_LENGTH_MIN = 500;
 const HASH_BITS = 10;
 /** By the hash of four bytes: where they last occurred. Cleared for each frame. */
 const positions = new Int32Array(1 << HASH_BITS);
@@ -16,32 +18,37 @@ export class FrameCompressor {
   #dictionary = '';
 
   compress(frame: ServerPayload<'frame'>): string {
-    const json = frameJson(frame);
-    const compressed = compress(Buffer.from(this.#dictionary + json, 'latin1'), this.#dictionary.length);
+    const dictionary = this.#dictionary;
+    if (frame.inputs.some((value) => compressedBatch(value) !== null)) {
+      this.#dictionary = '';
+      return aroundBatches(frame);
+    }
+    const json = asciiJson(frame);
     this.#dictionary = json.slice(0, DICTIONARY_LENGTH);
-    return compressed;
+    return compress(json, dictionary);
   }
 }
 
-/** A hub sends one frozen message to hundreds of nodes, so it is serialized only once. */
-const sharedJson = new WeakMap<object, string>();
+const batches = new WeakMap<object, string | null>();
 
-function frameJson(frame: ServerPayload<'frame'>): string {
-  if (!frame.inputs.some(isShared)) return asciiJson(frame);
-  const { inputs, ...rest } = frame;
-  return `${asciiJson(rest).slice(0, -1)},"inputs":[${inputs.map(inputJson).join()}]}`;
+/** A hub sends one large, frozen message to hundreds of nodes, so that is compressed only once. Null for other values. */
+function compressedBatch(value: unknown): string | null {
+  if (typeof value !== 'object' || value === null || !Object.isFrozen(value)) return null;
+  let compressed = batches.get(value);
+  if (compressed === undefined) {
+    const json = asciiJson(value);
+    compressed = json.length < BATCH_LENGTH_MIN ? null : compress(json, '');
+    batches.set(value, compressed);
+  }
+  return compressed;
 }
 
-function isShared(value: unknown): value is object {
-  return typeof value === 'object' && value !== null && Object.isFrozen(value);
-}
-
-function inputJson(value: unknown): string {
-  if (typeof value === 'number') return String(value);
-  if (!isShared(value)) return asciiJson(value);
-  let json = sharedJson.get(value);
-  if (json === undefined) sharedJson.set(value, (json = asciiJson(value)));
-  return json;
+/** Repetitions are relative, so compressed pieces can be joined. The little that surrounds them stays as it is. */
+function aroundBatches({ inputs, ...rest }: ServerPayload<'frame'>): string {
+  const pieces = inputs.map((value) =>
+    typeof value === 'number' ? value : (compressedBatch(value) ?? asciiJson(value)),
+  );
+  return `${asciiJson(rest).slice(0, -1)},"inputs":[${pieces.join()}]}`;
 }
 
 function asciiJson(value: unknown): string {
@@ -51,9 +58,11 @@ function asciiJson(value: unknown): string {
   );
 }
 
-/** Greedy LZ77 of the bytes from `start` on. The earlier ones are the dictionary. */
-function compress(bytes: Buffer, start: number): string {
-  const utf16 = Buffer.allocUnsafe(2 * (bytes.length - start));
+/** Greedy LZ77. Both texts are ASCII. */
+function compress(text: string, dictionary: string): string {
+  const bytes = Buffer.from(dictionary + text, 'latin1');
+  const start = dictionary.length;
+  const utf16 = Buffer.allocUnsafe(2 * text.length);
   let written = 0;
   positions.fill(-WINDOW - 1);
   for (let at = 0; at < start; at++) positions[hashAt(bytes, at)] = at;

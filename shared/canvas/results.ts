@@ -1,9 +1,11 @@
 import { fatesOf } from '../analysis/fates/fates.ts';
-import type { Fate } from '../analysis/fates/model.ts';
+import type { Fate, Fates } from '../analysis/fates/model.ts';
 import { isRunning, type Situation } from '../analysis/situation.ts';
 import type { Simulation, World } from '../engine/api.ts';
+import { distinctData } from '../engine/key-snapshot.ts';
 import { expectedReplicas } from '../engine/replicas.ts';
 import type { NodeId } from '../sim/operation.ts';
+import { hubsOf } from '../systems/common/hubs/layout.ts';
 import { cellKey, cellOf, cellsIn, type Cells, type Picture } from './picture.ts';
 import { strokesIn, type Stroke } from './strokes.ts';
 
@@ -40,25 +42,49 @@ export function hasFullCopies(simulation: Simulation, picture: Picture): boolean
   return expectedReplicas(simulation)(cellKey(picture, 0)).length === simulation.world.nodes.length;
 }
 
-/** The running ones of these nodes whose copies stand for all of them. */
+/** The running ones of these nodes whose copies stand for all of them. Hubs get each stroke first. */
 export function sampleOf(simulation: Simulation, nodes: readonly NodeId[], picture: Picture): NodeId[] {
   const running = nodes.filter((node) => isRunning(simulation.world, node));
+  const hubs = hubsOf(simulation.world.nodes, simulation.plan.knobs).filter((hub) => running.includes(hub));
+  if (hubs.length > 0) return hubs;
   const stride = hasFullCopies(simulation, picture) ? Math.ceil(running.length / SAMPLE_NODES) : 1;
   return running.filter((_, i) => i % stride === 0);
 }
 
-/** The picture that the running ones of these nodes hold. */
-export function cellsAt(simulation: Simulation, nodes: readonly NodeId[], picture: Picture): Cells {
-  return cellsIn(
-    sampleOf(simulation, nodes, picture).map((node) => simulation.world.view(node)),
-    picture,
-  );
-}
+/** `basis`: all that the result was computed from. */
+const lastResults = new WeakMap<
+  Simulation,
+  { readonly basis: readonly unknown[]; readonly result: PictureResult }
+>();
 
+/** While no request is open or spreading, this returns the same object until something changes. */
 export function resultOf(simulation: Simulation, picture: Picture): PictureResult {
   const { world, now } = simulation;
-  const cells = cellsAt(simulation, world.nodes, picture);
+  const views = sampleOf(simulation, world.nodes, picture).map((node) => world.view(node));
   const fates = fatesOf(simulation);
+  const isSettled = world.operations.every(({ returned }) => (returned ?? now) + MERGE_SPREAD_MS <= now);
+  const basis = [
+    picture.number,
+    picture.size,
+    world.operations.length,
+    isSettled,
+    fates,
+    ...distinctData(views),
+  ];
+  const last = lastResults.get(simulation);
+  if (isSettled && last?.basis.length === basis.length && last.basis.every((part, i) => part === basis[i]))
+    return last.result;
+  const result = judgePicture(simulation, picture, cellsIn(views, picture), fates);
+  lastResults.set(simulation, { basis, result });
+  return result;
+}
+
+function judgePicture(
+  { world, now }: Simulation,
+  picture: Picture,
+  cells: Cells,
+  fates: Fates,
+): PictureResult {
   const strokes = strokesIn(world.operations, picture).map((stroke): JudgedStroke => {
     const { id, value } = stroke.operation;
     const versions = new Set(cells[stroke.cell]);

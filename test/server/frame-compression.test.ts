@@ -26,7 +26,9 @@ test('any sequence of frames arrives unchanged, with shared messages or without'
   let draws = 0;
   const pick = (count: number) => below(draw(1, draws++), count);
   const text = () => Array.from({ length: pick(12) }, () => PIECES[pick(PIECES.length)] + pick(50)).join('');
-  const shared = Array.from({ length: 5 }, () => freeze({ kind: 'changes', items: [text(), null, true] }));
+  const shared = Array.from({ length: 5 }, () =>
+    freeze({ kind: 'changes', items: [text(), null, true].flatMap((item) => Array(pick(4)).fill(item)) }),
+  );
   const input = () => [pick(2 ** 31), pick(9) - 5, text(), { value: text() }, shared[pick(5)]][pick(5)];
   const [compressor, decompress] = [new FrameCompressor(), frameDecompressor()];
   for (let i = 0; i < 300; i++) {

@@ -1,10 +1,12 @@
 import type { ServerPayload } from '../../../shared/wire/events.ts';
+import type { PersonId } from '../../clusters/seats/connection.ts';
 import { message, type Message } from '../views/publisher.ts';
 import { predictionView, studentQuestion, watcherQuestion } from '../views/question-view.ts';
 import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
 
 const CUES = ['ask', 'again', 'close', 'reveal', 'grade', 'dismiss'] as const;
 type OwnCue = CueOf<(typeof CUES)[number]>;
+type QuestionView = NonNullable<ServerPayload<'question'>['question']>;
 const NO_QUESTION = message('question', { question: null });
 
 /** The question on the screens, whether the teacher's, the guide's or a lesson's. */
@@ -34,24 +36,19 @@ export function pollActivity({ stored, act, polls, goals, guide }: ActivityDeps)
       if (shown === null) return [NO_QUESTION];
       // When the class is over, phones list everything that was asked.
       if (viewer.role === 'student' && act.ended) return [NO_QUESTION];
-      const person = viewer.role === 'student' ? viewer.person : null;
-      const question =
-        person === null
-          ? message('question', {
-              question: watcherQuestion(shown, roster, act.clusters, viewer.role === 'instructor'),
-            })
-          : sharedMessage(studentQuestion(shown, person, roster));
-      const facts = predictionView(shown, person, roster);
-      return facts === null ? [question] : [message('prediction', facts), question];
+      const messagesOf = (question: QuestionView, person: PersonId | null): Message[] => {
+        const facts = predictionView(shown, person, roster);
+        return [...(facts === null ? [] : [message('prediction', facts)]), message('question', { question })];
+      };
+      if (viewer.role !== 'student')
+        return messagesOf(watcherQuestion(shown, roster, act.clusters, viewer.role === 'instructor'), null);
+      const question = studentQuestion(shown, viewer.person, roster);
+      const messages = sharedMessages.get(question) ?? messagesOf(question, viewer.person);
+      sharedMessages.set(question, messages);
+      return messages;
     },
   };
 }
 
-/** Students share question views, so each is serialized once. */
-const sharedMessages = new WeakMap<object, Message>();
-
-function sharedMessage(question: NonNullable<ServerPayload<'question'>['question']>): Message {
-  const known = sharedMessages.get(question) ?? message('question', { question });
-  sharedMessages.set(question, known);
-  return known;
-}
+/** Students with the same grade and answer share a question view, so its messages are serialized once. */
+const sharedMessages = new WeakMap<QuestionView, Message[]>();

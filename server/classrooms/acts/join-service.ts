@@ -1,4 +1,5 @@
 import { studentNodesOf } from '../../../shared/classroom/class-size.ts';
+import { groupBy } from '../../../shared/checker/history.ts';
 import { isReserved } from '../../../shared/classroom/lookalikes.ts';
 import { cleanName, cleanStudentId } from '../state/names.ts';
 import { offerName } from '../../../shared/classroom/names-offered.ts';
@@ -186,17 +187,15 @@ export class JoinService {
 
   /** The node where the fewest sit, in the emptiest cluster; those who are about to sit down count as well. */
   #leastCrowded(open: readonly SeatedCluster[]): Seat {
-    const places = this.#roster.present.map((person) => this.#roster.placeOf(person));
-    const coming = [...this.#giving].map(({ part, node }) => ({ cluster: part.cluster.id, node }));
-    const crowds = new Map<string, number>();
-    for (const place of [...places, ...coming]) {
-      for (const key of [`${place?.cluster}`, `${place?.cluster} ${place?.node}`])
-        crowds.set(key, (crowds.get(key) ?? 0) + 1);
-    }
     const seats = open.flatMap((part) => {
       const { id, nodes } = part.cluster.sequencer.simulation.header;
-      const fill = (crowds.get(id) ?? 0) / nodes.length;
-      const crowdAt = (node: NodeId): number => crowds.get(`${id} ${node}`) ?? 0;
+      const coming = groupBy(
+        [...this.#giving].filter((seat) => seat.part === part),
+        ({ node }) => node,
+      );
+      const crowdAt = (node: NodeId): number =>
+        this.#roster.at(id, node).length + (coming.get(node)?.length ?? 0);
+      const fill = nodes.reduce((sum, node) => sum + crowdAt(node), 0) / nodes.length;
       return shareableNodes(part.cluster.sequencer.simulation, crowdAt).map((node) => ({
         part,
         node,

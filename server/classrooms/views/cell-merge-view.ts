@@ -31,7 +31,7 @@ export function ownMergeView(
   const merge = isMerging(round.phase) ? canvas.merges.mergeIn(cluster, round) : null;
   if (merge === null) return { merge: null, cellMerge: null };
   const { cells, conflicts } = canvas.pictureIn(cluster, round).result;
-  const own = merge.disputes.filter((dispute) => rivalOf(dispute, person) !== undefined);
+  const own = disputesOf(person, merge.disputes);
   const pair = pairOf(own, person);
   const step = canvas.merges.stepOf(round);
   const isDue = step === 'pairs' && pair?.stage === 'choosing' && rivalOf(pair, person)?.choice === undefined;
@@ -51,6 +51,20 @@ export function ownMergeView(
       cost: costOf(ruledCells(own, cells), (rival) => painterOf(rival) === person),
     },
   };
+}
+
+/** Keyed by identity: any change stores a new list. */
+const disputesByPainter = new WeakMap<readonly Dispute[], Map<string, Dispute[]>>();
+
+function disputesOf(painter: string, disputes: readonly Dispute[]): readonly Dispute[] {
+  let index = disputesByPainter.get(disputes);
+  if (index === undefined) {
+    disputesByPainter.set(disputes, (index = new Map<string, Dispute[]>()));
+    for (const dispute of disputes)
+      for (const one of new Set(dispute.rivals.map(painterOf)))
+        index.set(one, [...(index.get(one) ?? []), dispute]);
+  }
+  return index.get(painter) ?? [];
 }
 
 export function mergeOverview(sources: MergeViewSources, clusters: readonly Cluster[]): MergeOverview | null {

@@ -11,6 +11,8 @@ import { Snapshot, type ViewSources } from './snapshot.ts';
 const ROUND_MS = 250;
 /** Students who get such changes in one round. The clusters of a larger class take turns. */
 const STUDENTS_PER_ROUND = 100;
+/** A larger cluster is published as a whole, and the next students wait this long for each of its own. */
+const REST_PER_STUDENT_MS = 1;
 /** Consoles and walls also show what changes without an event, such as a phone that has stopped answering. */
 const REFRESH_MS = 1000;
 
@@ -44,6 +46,7 @@ export class Screens {
   #isClassStale = false;
   #areScreensStale = false;
   #roundAt = -Infinity;
+  #studentsDueAt = -Infinity;
   #screensPublishedAt = -Infinity;
 
   constructor(
@@ -145,12 +148,14 @@ export class Screens {
       this.#publishScreens(sources, snapshot);
     if (this.#isClassStale) for (const seated of sources.act.seated) this.#stale.add(seated);
     this.#isClassStale = false;
+    if (now < this.#studentsDueAt) return;
     let students = 0;
     for (const seated of this.#stale) {
       if (students >= STUDENTS_PER_ROUND) break;
       this.publishCluster(seated, snapshot);
       students += seated.cluster.seats.connected;
     }
+    this.#studentsDueAt = now + students * REST_PER_STUDENT_MS;
   }
 
   #publishScreens(sources: ViewSources, snapshot: Snapshot): void {

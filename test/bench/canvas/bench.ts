@@ -10,20 +10,20 @@ import type { PhoneFigures } from './phone.ts';
 const {
   STUDENTS = '100,300,1000',
   ROUNDS = '1,2,3',
-  SECONDS = '20',
+  PAINT_SECONDS = '20',
   PHONES = '0',
   SCREEN = 'wall',
 } = process.env;
 
 export const canvas: Bench = {
   name: 'canvas',
-  text: `A live class from joining to the comparison. In each round it is partitioned and paints all its strokes within ${SECONDS} s`,
+  text: `A live class from joining to the comparison. In each round it is partitioned and paints all its strokes within ${PAINT_SECONDS} s`,
   async run() {
     const rows: Row[] = [];
     for (const students of STUDENTS.split(',').map(Number)) {
       const options = {
         students,
-        paintMs: 1000 * Number(SECONDS),
+        paintMs: 1000 * Number(PAINT_SECONDS),
         phones: Number(PHONES),
         screen: SCREEN === 'console' ? 'console' : 'wall',
       } as const;

@@ -1,11 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
-import {
-  nodesFor,
-  OPENING_NODES,
-  READY_SETUPS,
-  type ReadySetup,
-} from '../../../shared/classroom/ready-setups.ts';
+import { OPENING_NODES, READY_SETUPS, type ReadySetup } from '../../../shared/classroom/ready-setups.ts';
 import type { CanvasCue, CanvasView } from '../../../shared/wire/canvas.ts';
 import { launchBrowser } from '../../support/chromium.ts';
 import { monotonicMs } from '../measure.ts';
@@ -20,7 +15,8 @@ import { Screen } from './screen.ts';
 const SETTLE_MS = 3000;
 /** The least time over which the heal's pace and the reveal's load are measured. */
 const PHASE_MS = 3000;
-const TIMEOUT_MS = 120_000;
+const CHOOSE_MS = 8000;
+const TIMEOUT_MS = 60_000;
 
 /** `students` includes the `phones`, which are real pages. */
 export type ClassOptions = {
@@ -179,29 +175,29 @@ export class LiveClass {
   }
 
   /** Gives everybody a node in a new cluster, and lets them predict. */
-  async #startRound({ system, workload }: ReadySetup): Promise<{ nodes: number; seatedMs: number }> {
+  async #startRound({ id }: ReadySetup): Promise<{ nodes: number; seatedMs: number }> {
     const { crowd, options, teacher } = this.#parts;
-    const form = { system, workload, nodes: nodesFor(options.students), seed: 1 };
     const seated = await crowd.delays('seat', options.students - options.phones, () =>
-      cue(teacher.socket, { kind: 'act', forms: [form], overflow: 'share' }),
+      cue(teacher.socket, { kind: 'ready-setup', setup: id }),
     );
     if (teacher.canvas.phase !== 'predict') await teacher.move('predict');
     await until('the prediction', () => teacher.canvas.isPredictionShown);
     await sleep(SETTLE_MS);
     await crowd.do('vote');
-    return { nodes: form.nodes, seatedMs: Math.max(...seated) };
+    return { nodes: teacher.nodes, seatedMs: Math.max(...seated) };
   }
 
-  /** In the last round, this includes merging by the rule. */
+  /** In the last round, this includes merging in pairs and by the rule. */
   async #reveal({ id }: ReadySetup): Promise<ServerLoad> {
-    const { teacher } = this.#parts;
+    const { crowd, teacher } = this.#parts;
     const load = this.#startMeasuring();
     await teacher.move('reveal');
     await sleep(PHASE_MS);
     if (id === 'merge') {
       markPhase('merge');
       await teacher.move('merge');
-      await sleep(PHASE_MS);
+      await crowd.do('chooseVersions', CHOOSE_MS);
+      markPhase('rule');
       await teacher.move('auto-merge');
       await until('the merge', () => teacher.canvas.cellMerge?.boards[0]?.cellsLeft === 0);
     }
@@ -228,6 +224,8 @@ export class LiveClass {
 class Teacher {
   /** Each report of the server's virtual time `now`, and the real time `at` which it arrived. */
   readonly ticks: { readonly at: number; readonly now: number }[] = [];
+  /** The size of the current cluster. */
+  nodes = 0;
   #socket: Instructor | null = null;
   #canvas: CanvasView | null = null;
 
@@ -243,6 +241,7 @@ class Teacher {
 
   use(socket: Instructor): void {
     this.#socket = socket;
+    socket.on('recording', ({ header }) => (this.nodes = header.nodes.length));
     socket.on('clock', ({ now }) => this.ticks.push({ at: monotonicMs(), now }));
     socket.on('canvas', ({ canvas }) => (this.#canvas = canvas));
   }

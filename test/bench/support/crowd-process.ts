@@ -175,6 +175,25 @@ const ORDERS = {
     return Promise.all(strokes);
   },
 
+  /** Each student who has been given a cell to merge keeps one of its versions, at a random time. */
+  async chooseVersions(withinMs: number): Promise<void> {
+    await Promise.all(
+      phones.map(async (phone, i) => {
+        await sleep(draw(1, i) % withinMs);
+        const { client, painting } = phone;
+        if (painting === null || painting.merge === null) return;
+        const { cell, versions } = painting.merge;
+        const keep = versions[draw(2, i) % versions.length] ?? '';
+        const answer = await client.emitWithAck('merge-cell', {
+          picture: painting.picture.number,
+          cell,
+          keep,
+        });
+        if (!answer.ok) throw new Error(`a choice was refused: ${answer.message}`);
+      }),
+    );
+  },
+
   /** From now on, each student makes each decision after thinking for `minMs` to `maxMs`. */
   startDeciding(minMs: number, maxMs: number): void {
     for (const { client } of phones) {

@@ -63,10 +63,11 @@ export class CanvasRounds {
   /** Null unless the act is free play on the canvas. */
   get current(): CanvasRound | null {
     const { lesson, canvas, clusters } = this.#deps.stored.history.current;
+    if (lesson !== null) return null;
     const simulations = this.#simulations;
     // For a moment, the next act is stored while the last one's clusters still run.
     const isPlayed = simulations.every(({ header }) => isCanvas(header) && clusters.includes(header.id));
-    return lesson === null && isPlayed ? (canvas ?? this.#opening()) : null;
+    return isPlayed ? (canvas ?? this.#opening()) : null;
   }
 
   get isPredictionShown(): boolean {

@@ -1,4 +1,4 @@
-import { isRevealed, takesStrokes, type CanvasRound } from '../../../../shared/canvas/round.ts';
+import { isMerging, isRevealed, takesStrokes, type CanvasRound } from '../../../../shared/canvas/round.ts';
 import type { Use } from '../../../../shared/canvas/votes.ts';
 import { nextSetupAfter } from '../../../../shared/classroom/ready-setups.ts';
 import type { NodeId, OperationRequest } from '../../../../shared/sim/operation.ts';
@@ -141,9 +141,12 @@ export class ClassCanvas {
   }
 
   #refresh(cluster: Cluster, round: CanvasRound): void {
-    if (!this.pictureIn(cluster, round).refresh()) return;
+    const picture = this.pictureIn(cluster, round);
+    const before = picture.result;
+    if (!picture.refresh()) return;
     void this.#logFailure(this.merges.advance(cluster, round));
-    this.#deps.onChange();
+    // A merge also shows who is absent, and whether the network is cut.
+    if (picture.result !== before || isMerging(round.phase)) this.#deps.onChange();
   }
 
   #logFailure(work: Promise<void>): Promise<void> {

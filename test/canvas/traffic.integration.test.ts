@@ -1,0 +1,104 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { Snapshot } from '../../server/classrooms/views/snapshot.ts';
+import { Feeds } from '../../server/clusters/seats/feeds.ts';
+import { FrameCompressor } from '../../server/sockets/frame-compressor.ts';
+import { draw } from '../../shared/base/random.ts';
+import { cellKey, strokeValue } from '../../shared/canvas/picture.ts';
+import { sampleOf } from '../../shared/canvas/results.ts';
+import { createSimulation } from '../../shared/engine/engines.ts';
+import { compileScript } from '../../shared/simulate/compile.ts';
+import { FakeClock } from '../support/clock.ts';
+import { CUT, request } from '../support/guided-run.ts';
+import { PaintingClass } from './painting-class.ts';
+
+const STUDENTS = 1000;
+const PICTURE = { number: 2, size: 48 };
+const [TICK_MS, STROKES_PER_TICK, SECONDS] = [50, 5, 4];
+/** Socket.IO's and WebSocket's own bytes around a frame. */
+const ENVELOPE = 8;
+
+/** A partitioned hall of 1,000, in which every twentieth student is connected. */
+async function openHall(system: string) {
+  const nodes = Array.from({ length: STUDENTS + 5 }, (_, i) => `n${i + 1}`);
+  const groups = {
+    A: [...nodes.slice(0, 2), ...nodes.slice(5, 405)],
+    B: [...nodes.slice(2, 5), ...nodes.slice(405)],
+  };
+  const script = { system, knobs: { hubs: 5 }, workload: 'canvas', seed: 1, nodes, groups };
+  const simulation = createSimulation(compileScript({ ...script, until: 1, steps: [] }).header);
+  const give = (command) =>
+    simulation.apply({ seq: simulation.seq + 1, at: simulation.now, command, ref: null });
+  simulation.advance(3000);
+  give(CUT);
+  simulation.advance(8000);
+
+  const clock = new FakeClock();
+  const deps = { simulation, run: 'r'.repeat(22), heard: new Map(), clock };
+  const feeds = new Feeds({ ...deps, classSize: () => STUDENTS, summaryOf: () => null });
+  const phones = nodes.slice(5).flatMap((node, i) => {
+    if (i % 20 !== 0) return [];
+    const [phone, compressor] = [{ bytes: 0, frames: 0, reports: 0 }, new FrameCompressor()];
+    const send = (event, frame) => {
+      if (event !== 'frame') return;
+      phone.bytes += ENVELOPE + Buffer.byteLength(JSON.stringify([event, compressor.compress(frame)]));
+      phone.frames++;
+      phone.reports += Number(frame.report);
+    };
+    feeds.open(`p${i}`, node, clock.now()).attach({ congested: false, send }, null, clock.now());
+    return [phone];
+  });
+
+  let strokes = 0;
+  async function tick(): Promise<void> {
+    for (let i = 0; i < STROKES_PER_TICK; i++) {
+      const student = draw(1, ++strokes) % STUDENTS;
+      const value = strokeValue(student < 400 ? 'A' : 'B', `p${student}`);
+      give(request(nodes[5 + student], 'reserve', cellKey(PICTURE, (strokes * 997) % 48 ** 2), value));
+      simulation.advance(simulation.now + TICK_MS / STROKES_PER_TICK);
+    }
+    await clock.pass(TICK_MS);
+    feeds.flush();
+  }
+  return { simulation, groups, phones, tick };
+}
+
+const sum = (numbers: number[]) => numbers.reduce((total, number) => total + number, 0);
+
+test.each(['etcd', 'last-write-wins', 'vector-clock'])(
+  'while 1,000 students paint 100 strokes a second on %s, a phone gets under 3 kB/s in few frames',
+  async (system) => {
+    const { simulation, groups, phones, tick } = await openHall(system);
+    const { sent } = simulation.world.counts;
+    const framesByTick: number[] = [];
+    for (let ms = 0; ms < 1000 * SECONDS; ms += TICK_MS) {
+      await tick();
+      framesByTick.push(sum(phones.map(({ frames }) => frames)) - sum(framesByTick));
+    }
+
+    expect((simulation.world.counts.sent - sent) / SECONDS).toBeLessThan(15_000);
+    const bytesPerSecond = phones.map(({ bytes }) => bytes / SECONDS);
+    expect(Math.max(...bytesPerSecond)).toBeLessThan(3000);
+    // B's strokes alone take this much.
+    expect(bytesPerSecond.at(-1)).toBeGreaterThan(500);
+    expect(sum(framesByTick) / SECONDS / phones.length).toBeLessThan(2.5);
+    expect(Math.max(...framesByTick)).toBeLessThan(phones.length / 4);
+    expect(sum(phones.map(({ reports }) => reports))).toBeLessThan(phones.length / 4);
+    expect(sampleOf(simulation, groups.B, PICTURE)).toEqual(['n3', 'n4', 'n5']);
+  },
+  60_000,
+);
+
+test('a stroke rebuilds only its painter’s view, and reaches the wall with the next tick', async () => {
+  const painting = await PaintingClass.inPartition('last-write-wins');
+  const { room } = painting;
+  const views = vi.spyOn(Snapshot.prototype, 'studentView');
+  onTestFinished(() => views.mockRestore());
+  for (const cell of [0, 1, 2]) {
+    const { entries } = room.wall.counts;
+    await painting.paint(painting.on('A')[0], cell);
+    await room.pass(TICK_MS);
+    expect(room.wall.counts['entries']).toBeGreaterThan(entries);
+  }
+  await room.pass(1000);
+  expect(views).toHaveBeenCalledTimes(3);
+});

@@ -8,7 +8,7 @@ import {
 import type { ServerPayload } from '../../shared/wire/events.ts';
 
 /** A shorter message compresses much better together with its frame. */
-const BATCH_LENGTH_MIN = 500;
+const BATCH_LENGTH_MIN = 300;
 const HASH_BITS = 10;
 /** By the hash of four bytes: where they last occurred. Cleared for each frame. */
 const positions = new Int32Array(1 << HASH_BITS);
@@ -19,7 +19,7 @@ export class FrameCompressor {
 
   compress(frame: ServerPayload<'frame'>): string {
     const dictionary = this.#dictionary;
-    if (frame.inputs.some((value) => compressedBatch(value) !== null)) {
+    if (frame.inputs.some((value) => sharedMessage(value)?.isBatch === true)) {
       this.#dictionary = '';
       return aroundBatches(frame);
     }
@@ -29,33 +29,38 @@ export class FrameCompressor {
   }
 }
 
-const batches = new WeakMap<object, string | null>();
+/** `text`: compressed if it is a batch, otherwise plain JSON. */
+type SharedMessage = { readonly isBatch: boolean; readonly text: string };
 
-/** A hub sends one large, frozen message to hundreds of nodes, so that is compressed only once. Null for other values. */
-function compressedBatch(value: unknown): string | null {
+const sharedMessages = new WeakMap<object, SharedMessage>();
+
+/** A hub sends one frozen message to hundreds of nodes, so that is encoded only once. Null for other values. */
+function sharedMessage(value: unknown): SharedMessage | null {
   if (typeof value !== 'object' || value === null || !Object.isFrozen(value)) return null;
-  let compressed = batches.get(value);
-  if (compressed === undefined) {
+  let message = sharedMessages.get(value);
+  if (message === undefined) {
     const json = asciiJson(value);
-    compressed = json.length < BATCH_LENGTH_MIN ? null : compress(json, '');
-    batches.set(value, compressed);
+    const isBatch = json.length >= BATCH_LENGTH_MIN;
+    sharedMessages.set(value, (message = { isBatch, text: isBatch ? compress(json, '') : json }));
   }
-  return compressed;
+  return message;
 }
 
 /** Repetitions are relative, so compressed pieces can be joined. The little that surrounds them stays as it is. */
-function aroundBatches({ inputs, ...rest }: ServerPayload<'frame'>): string {
+function aroundBatches({ run, now, before, inputs, report }: ServerPayload<'frame'>): string {
   const pieces = inputs.map((value) =>
-    typeof value === 'number' ? value : (compressedBatch(value) ?? asciiJson(value)),
+    typeof value === 'number' ? value : (sharedMessage(value)?.text ?? asciiJson(value)),
   );
-  return `${asciiJson(rest).slice(0, -1)},"inputs":[${pieces.join()}]}`;
+  return `{"run":${asciiJson(run)},"now":${now},"before":${before},"inputs":[${pieces.join()}],"report":${report}}`;
 }
 
+const NON_ASCII = /[\u0080-\uffff]/;
+
 function asciiJson(value: unknown): string {
-  return JSON.stringify(value).replace(
-    /[\u0080-\uffff]/g,
-    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
+  const json = JSON.stringify(value);
+  if (!NON_ASCII.test(json)) return json;
+  const escape = (char: string): string => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return json.replace(new RegExp(NON_ASCII, 'g'), escape);
 }
 
 /** Greedy LZ77. Both texts are ASCII. */

@@ -1,3 +1,4 @@
+import { groupBy } from '../checker/history.ts';
 import { lostStrokes, type PictureResult } from './results.ts';
 import { hasError, isDelayed, type Stroke } from './strokes.ts';
 
@@ -12,11 +13,11 @@ export type Harm = {
 export function harmOf(result: PictureResult, now: number): Harm | null {
   const { strokes, conflicts } = result;
   if (conflicts.length > 0) {
-    const disputed = strokes.filter(({ fate }) => fate === 'conflicting');
-    const cases = conflicts.map(({ cell }) => ({
-      cell,
-      strokes: disputed.filter((stroke) => stroke.cell === cell),
-    }));
+    const disputed = groupBy(
+      strokes.filter(({ fate }) => fate === 'conflicting'),
+      ({ cell }) => cell,
+    );
+    const cases = conflicts.map(({ cell }) => ({ cell, strokes: disputed.get(cell) ?? [] }));
     const startOf = ({ strokes: [first] }: Harm['cases'][number]): number => first?.operation.invoked ?? now;
     return { kind: 'disputed', cases: cases.sort((a, b) => startOf(a) - startOf(b)) };
   }

@@ -45,8 +45,12 @@ export function hasFullCopies(simulation: Simulation, picture: Picture): boolean
 /** The running ones of these nodes whose copies stand for all of them. Hubs get each stroke first. */
 export function sampleOf(simulation: Simulation, nodes: readonly NodeId[], picture: Picture): NodeId[] {
   const running = nodes.filter((node) => isRunning(simulation.world, node));
-  const hubs = hubsOf(simulation.world.nodes, simulation.plan.knobs).filter((hub) => running.includes(hub));
-  if (hubs.length > 0) return hubs;
+  const hubs = hubsOf(simulation.world.nodes, simulation.plan.knobs);
+  if (hubs.length > 0) {
+    const own = hubs.filter((hub) => running.includes(hub));
+    // Nodes without a hub do not replicate with each other.
+    return own.length > 0 ? own : running;
+  }
   const stride = hasFullCopies(simulation, picture) ? Math.ceil(running.length / SAMPLE_NODES) : 1;
   return running.filter((_, i) => i % stride === 0);
 }
@@ -57,11 +61,17 @@ const lastResults = new WeakMap<
   { readonly basis: readonly unknown[]; readonly result: PictureResult }
 >();
 
-/** While no request is open or spreading, this returns the same object until something changes. */
-export function resultOf(simulation: Simulation, picture: Picture): PictureResult {
+/**
+ * While no request is open or spreading, this returns the same object until something changes. `fates` cost far more
+ * than the rest, so a caller may pass slightly older ones.
+ */
+export function resultOf(
+  simulation: Simulation,
+  picture: Picture,
+  fates: Fates = fatesOf(simulation),
+): PictureResult {
   const { world, now } = simulation;
   const views = sampleOf(simulation, world.nodes, picture).map((node) => world.view(node));
-  const fates = fatesOf(simulation);
   const isSettled = world.operations.every(({ returned }) => (returned ?? now) + MERGE_SPREAD_MS <= now);
   const basis = [
     picture.number,

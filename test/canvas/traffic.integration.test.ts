@@ -102,3 +102,17 @@ test('a stroke rebuilds only its painter’s view, and reaches the wall with the
   await room.pass(1000);
   expect(views).toHaveBeenCalledTimes(3);
 });
+
+test('once the result stands, the reveal builds no more views', async () => {
+  const painting = await PaintingClass.inPartition('last-write-wins');
+  // Replicas describe a smaller table afresh each time.
+  for (const student of painting.room.students)
+    for (let i = 0; i < painting.round.budget; i++)
+      await painting.paint(student, 8 * painting.room.students.indexOf(student) + i);
+  await painting.healAndReveal();
+  await painting.room.pass(2000);
+  const views = vi.spyOn(Snapshot.prototype, 'studentView');
+  onTestFinished(() => views.mockRestore());
+  await painting.room.pass(2000);
+  expect(views).not.toHaveBeenCalled();
+});

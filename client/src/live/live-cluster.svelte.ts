@@ -49,10 +49,10 @@ const RESYNC_EVERY_MS = 8000;
 const SITUATION_EVERY_MS = 250;
 /**
  * A cluster of more than `nodes` takes dozens of requests and sends 100,000 messages a second. Its requests wait for the
- * next assessment, and its links and narrative update every `detailEveryMs`. Updates are at least `restFactor` times
- * their cost apart.
+ * next assessment, and its links and narrative update every `detailEveryMs`. Assessments are `restFactor` times their
+ * cost apart, with the drawing that follows them, but at most `restMaxMs`.
  */
-const LARGE = { nodes: 60, detailEveryMs: 700, restFactor: 4 };
+const LARGE = { nodes: 60, detailEveryMs: 700, restFactor: 12, restMaxMs: 900 };
 const ROUTINE_COMMANDS: ReadonlySet<Command['kind']> = new Set(['operate', 'seat', 'presence', 'horizon']);
 
 /**
@@ -98,7 +98,7 @@ export class LiveCluster {
   #lastUpdate = -Infinity;
   #lastSituation = -Infinity;
   #lastDetail = -Infinity;
-  #updateCostMs = 0;
+  #situationCostMs = 0;
   #isListenerNeeded = false;
   /** The host's listener, while it is being told of events. */
   #listener: RunListener | undefined;
@@ -311,13 +311,15 @@ export class LiveCluster {
     const { simulation, entries } = live;
     const hasChanged = simulation.seq !== this.#publishedSeq;
     const isUrgent = hasChanged && (!isLarge(simulation.world) || this.#hasNewFault(live));
-    const restMs = isLarge(simulation.world) ? LARGE.restFactor * this.#updateCostMs : 0;
-    if (!isUrgent && realNow - this.#lastUpdate < Math.max(UPDATE_EVERY_MS, restMs)) return;
+    if (!isUrgent && realNow - this.#lastUpdate < UPDATE_EVERY_MS) return;
     const startedAt = this.#clock();
     this.#lastUpdate = realNow;
     this.#listener?.onUpdate();
     this.now = simulation.now;
-    const isSituationDue = isUrgent || realNow - this.#lastSituation >= SITUATION_EVERY_MS;
+    const restMs = isLarge(simulation.world)
+      ? Math.min(LARGE.restFactor * this.#situationCostMs, LARGE.restMaxMs)
+      : 0;
+    const isSituationDue = isUrgent || realNow - this.#lastSituation >= Math.max(SITUATION_EVERY_MS, restMs);
     const isDetailDue =
       isUrgent ||
       !isLarge(simulation.world) ||
@@ -332,9 +334,10 @@ export class LiveCluster {
       this.#lastSituation = realNow;
       this.situation = assess(simulation);
       if (isDetailDue && !this.catchingUp) this.narrative.observe(simulation, this.situation);
+      // Svelte's update is already queued, so this runs after it.
+      queueMicrotask(() => (this.#situationCostMs = this.#clock() - startedAt));
     }
     this.#publishedSeq = simulation.seq;
-    this.#updateCostMs = this.#clock() - startedAt;
   }
 
   /** Whether anything but routine commands has been applied since the last update. */

@@ -41,10 +41,10 @@ async function measureClass(options: ClassOptions): Promise<Row[]> {
     const live = await LiveClass.open(server, crowd, options);
     try {
       for (const setup of setups) rounds.push(await live.playRound(setup));
-      const isWhole = setups.length === READY_SETUPS.length;
+      const isOver = setups.at(-1) === READY_SETUPS.at(-1);
       return [
         row(`${students} students have joined`, live.joinMs / 1000, 's'),
-        ...(isWhole ? [row('  the comparison is ready', (await live.compare()) / 1000, 's')] : []),
+        ...(isOver ? [row('  the comparison is ready', (await live.compare()) / 1000, 's')] : []),
         row('  server memory per student, peak', live.memoryKb('VmHWM') / students, 'kB', 'with the jobs'),
       ];
     } finally {
@@ -72,7 +72,12 @@ function roundRows(round: RoundFigures, { students, screen }: ClassOptions, bare
     latency(`  on the ${screen}, p99`, round.drawingDelays, 300),
     row('  server CPU', 100 * painting.cpuShare, '%', 'of a core, all threads; target 50'),
     row('    compared with bare', painting.cpuShare / bareShare, '×'),
-    row('    after the reveal', 100 * round.reveal.cpuShare, '%', stall(round.reveal.longestGapMs)),
+    row(
+      '    during the reveal and merge',
+      100 * round.reveal.cpuShare,
+      '%',
+      stall(round.reveal.longestGapMs),
+    ),
     row(
       `  ${screen}`,
       round.framesPerSecond,

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import type { Page } from 'playwright-core';
 import { build, preview } from 'vite';
+import { messages } from '../../../scripts/support/messages/plugin.ts';
 import { launchBrowser } from '../../support/chromium.ts';
 
 const WARM_MS = 3000;
@@ -18,7 +19,10 @@ export async function onMeasuredPage<T>(
 ): Promise<(T & Load)[]> {
   const root = path.join(import.meta.dirname, '../../client/measured');
   const outDir = await mkdtemp(path.join(tmpdir(), 'quorum-call-measured-'));
-  const plugins = [svelte({ configFile: path.join(import.meta.dirname, '../../../svelte.config.js') })];
+  const plugins = [
+    svelte({ configFile: path.join(import.meta.dirname, '../../../svelte.config.js') }),
+    messages(),
+  ];
   const shared = { configFile: false, root, logLevel: 'error' } as const;
   await build({ ...shared, plugins, build: { outDir, emptyOutDir: true } });
   const browser = await launchBrowser();

@@ -109,7 +109,7 @@ function worstOf(
   from: readonly NodeId[],
   to: readonly NodeId[],
 ): Pick<BundleView, 'slowBy' | 'loss'> {
-  if (world.faults.every(({ kind }) => kind !== 'link')) return { slowBy: 0, loss: untouched.loss };
+  if (world.faults.every(({ kind }) => kind !== 'link')) return { slowBy: 0, loss: 0 };
   let slowBy = 0;
   let loss = 0;
   for (const x of from) {

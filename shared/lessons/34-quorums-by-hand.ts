@@ -1,5 +1,5 @@
 import type { View } from '../scene/view.ts';
-import { attackScript, READ_AT } from '../teaching/exercises/quorum-script.ts';
+import { attackScript, READ_AT, WRITE_AT } from '../teaching/exercises/quorum-script.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 import { couldOneCopy } from './36-could-one-copy.ts';
@@ -35,6 +35,7 @@ export const quorumsByHand: LessonFacts = {
     ],
   },
   runs: {
+    connected: { ...majorities, groups: {}, steps: majorities.steps.filter((step) => 'key' in step) },
     small: { ...attackScript({ written: ['n1', 'n2'], read: ['n5', 'n4'] }, values), groups: {} },
     // The partition ends once the read has its replies, so that the picture has no line through the write's copies.
     overlap: { ...majorities, groups: {}, steps: [...majorities.steps, { at: READ_AT + 60, do: 'heal' }] },
@@ -54,8 +55,8 @@ export const quorumsByHand: LessonFacts = {
       kind: 'exercise',
       id: 'design',
       task: { kind: 'quorum-design', values },
-      about: { run: 'small', at: 190 },
-      preview: [],
+      about: { run: 'connected', at: WRITE_AT },
+      preview: [WRITE_AT, READ_AT],
     },
     { kind: 'reveal', id: 'designs' },
     {

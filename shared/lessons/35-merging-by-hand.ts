@@ -122,7 +122,7 @@ export const mergingByHand: LessonFacts = {
       'versions',
       'versions',
       { mishap: 'concurrent values' },
-      { ...merging, kind: 'siblings', keys: ['colour'], messages: { hide: ['all'] } },
+      { kind: 'siblings', keys: ['colour'], requests: 0, messages: { hide: ['all'] } },
     ),
     {
       kind: 'exercise',

@@ -129,7 +129,7 @@ export const oneShopTwoStores: LessonWords = {
       },
     }),
     ...feature('payment', {
-      requests: ['Pay €100', 'Pay €100'],
+      requests: ['Spend all €100', 'Spend all €100'],
       risk: { label: 'Gift card', yes: 'Spent once', no: 'Spent twice' },
       vote: {
         caption: 'Feature 4 of 6: should payment be CP or AP?',
@@ -195,7 +195,7 @@ export const oneShopTwoStores: LessonWords = {
       cards: { n1: { button: 'Add lamp', prompt: 'You are Ada. Start your cart.' } },
     },
     question: {
-      given: 'Checkout reads the cart, then takes stock.',
+      given: 'Checkout buys what it reads.',
       say: 'Ada shops on her phone, which reaches side A, and pays on her laptop, which reaches side B. For each step, ask which store it uses.',
     },
     carts: {
@@ -208,13 +208,15 @@ export const oneShopTwoStores: LessonWords = {
       caption: 'Ada checks out on side B, which reads her cart.',
       outcome: 'It finds only the lamp.',
       say: 'Side B has a majority, but that does not help: the rug was confirmed without one.',
-      cards: { n3: { button: 'Read cart', prompt: 'You are Ada, on your laptop. Begin the checkout.' } },
+      cards: {
+        n3: { button: 'Checkout reads cart', prompt: 'You are Ada, on your laptop. Begin the checkout.' },
+      },
     },
     orders: {
       caption: 'Checkout buys what it found in the cart.',
       outcome: 'B has a majority, so the lamp is sold.',
       say: 'The stock did its job: this lamp cannot be sold again.',
-      cards: { n3: { button: 'Buy lamp', prompt: 'Confirm the order.' } },
+      cards: { n3: { button: 'Checkout buys only lamp', prompt: 'Confirm the order.' } },
     },
     heal: {
       caption: 'The partition heals, and the carts merge.',

@@ -1,5 +1,11 @@
 import type { LessonWords } from '../../teaching/lesson.ts';
 
+const slowWrite = {
+  n1: { button: 'Write blue (W = 3)' },
+  n2: { button: 'Read (R = 1)' },
+  n3: { button: 'Read (R = 1)' },
+};
+
 export const quorumsByHand: LessonWords = {
   title: 'Quorums by hand',
   question: 'W = 2 and R = 4. In a partition, A writes blue. Then B reads. What succeeds?',
@@ -9,7 +15,7 @@ export const quorumsByHand: LessonWords = {
     name: 'Quorum overlap',
     definition: 'If R + W > N, reads meet every confirmed write.',
   },
-  runs: { main: 'Five copies', small: 'W = 2, R = 2', overlap: 'W = 3, R = 3' },
+  runs: { main: 'Five copies', connected: 'Any W and R', small: 'W = 2, R = 2', overlap: 'W = 3, R = 3' },
   decides: 'The write in A, which needed two copies, and the read in B, which reached three and needed four.',
   explains:
     'W and R count, not the majority. A’s two copies are enough to confirm blue. B’s three copies all missed it, so a read that settled for them would be stale. R = 4 prevents that by failing the read.',
@@ -35,6 +41,7 @@ export const quorumsByHand: LessonWords = {
       caption: 'Choose W and R, as small as you dare. Once blue is confirmed, no read may return orange.',
       given: 'A partition may keep blue from all but your W copies.',
       say: 'Tap the copies that must have blue before the write is confirmed. Then choose how many a read must ask. Five and five is safe, but slow. Take half a minute.',
+      cards: { n1: { button: 'Write blue (W = ?)' }, n5: { button: 'Read (R = ?)' } },
     },
     designs: {
       caption: 'The designs are in. A smaller W or R means less waiting.',
@@ -72,14 +79,16 @@ export const quorumsByHand: LessonWords = {
       outcome: 'Two copies confirm the write. The read needs four, and fails.',
       say: 'Ask the student at n5 what the phone says, and what its own copy holds.',
       cards: {
-        n1: { button: 'Write blue', prompt: 'Two copies must confirm it.' },
-        n5: { button: 'Read', prompt: 'Four copies must answer.' },
+        n1: { button: 'Write blue (W = 2)', prompt: 'Two copies must confirm it.' },
+        n5: { button: 'Read (R = 4)', prompt: 'Four copies must answer.' },
       },
     },
     result: {
       say: 'This is the CAP theorem again. If one side can write and the other can read, W and R fit side by side into N, so the read can be stale.',
     },
+    apply: { cards: slowWrite },
     'not-linearizable': {
+      cards: slowWrite,
       caption: 'Blue is not confirmed yet, so no overlap is promised.',
       outcome: 'One read gets blue, and a later one orange.',
       say: 'These are Ada, Ben and Cleo from “Could one copy have done this?”. Their cluster had R + W > N all along. For linearizability, a reader must also copy the value to W copies before it answers.',

@@ -224,7 +224,9 @@ export const oneShopTwoStores: LessonFacts = {
       id: 'heal',
       until: 70000,
       from: 15000,
-      view: sequence(['n1', 'n3'], ['ok', 'repair', 'read', 'value'], { keys: [CART] }),
+      view: sequence(['n1', 'n3'], ['ok', 'repair', 'read', 'value', 'vote', 'vote?', 'leader', 'no'], {
+        keys: [CART],
+      }),
       when: { held: CART, is: ['lamp', 'rug'] },
     },
     {

@@ -103,7 +103,7 @@ export const boxOffice: LessonWords = {
     },
     'debrief-3': {
       label: 'Cinema (only slow)',
-      caption: 'No partition this time: every message arrived, but late.',
+      caption: 'No partition: every message arrived, but late.',
       say: 'Every message took a second, and your node gave the others half a second to answer. On your phone that looked just like a partition. A team that waited could answer everybody and sell nothing twice, and its customers paid with a few seconds in the queue.',
     },
     standings: {

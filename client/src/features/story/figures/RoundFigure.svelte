@@ -65,8 +65,8 @@
     margin: 2px;
   }
   .totals {
-    display: flex;
-    flex-wrap: wrap;
+    display: grid;
+    grid-template-columns: repeat(2, auto);
     gap: 0.6em 1em;
     justify-content: space-evenly;
     width: 100%;
@@ -78,7 +78,7 @@
   }
   .isWide .totals {
     flex: 1 0 8em;
-    flex-direction: column;
+    grid-template-columns: auto;
     width: auto;
     font-size: 0.85em;
   }

@@ -40,6 +40,11 @@ test('a teacher prints a lesson’s slides one per page, with and without answer
   await page.getByText(words.headline).waitFor();
   await expectNow(page.locator('[data-moving=true]').count()).toBe(0);
   await expectNow(printedPages(page)).toBe(await slides.count());
+  await slides.filter({ hasText: 'Right answer' }).getByText(words.explains).waitFor();
+  const count = await slides.count();
+  await expectNow(slides.locator('[data-page-number]').allInnerTexts()).toEqual(
+    Array.from({ length: count }, (_, i) => `${i + 1} / ${count}`),
+  );
 
   await page.getByLabel('Without answers').check();
   await page.getByText(words.headline).waitFor({ state: 'detached' });

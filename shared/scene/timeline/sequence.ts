@@ -15,6 +15,8 @@ const LANES_MAX = 5;
 /** With `durations`, a message that took this long says so. Milliseconds. */
 const NOTABLE_DELAY = 30;
 
+type Attempt = { readonly message: TracedMessage; readonly arrow: Arrow };
+
 /** The `sequence` view: a timeline with the run's messages, and with what each node held. */
 export function sequenceTimeline(step: Subject, trace: Trace): Timeline {
   const { simulation, options } = step;
@@ -29,7 +31,9 @@ export function sequenceTimeline(step: Subject, trace: Trace): Timeline {
   const subject = new Subject(simulation, { ...options, view: { ...view, nodes: lanes }, since: from });
   const arrows = selectMessages(subject, trace, new Set(timeline.bars.map(({ id }) => id)), from)
     .filter((message, i, all) => message.from !== message.to && !isFutileRepeat(message, all.slice(0, i)))
-    .flatMap((message) => arrowsOf(subject, trace, message))
+    .flatMap((message) => arrowsOf(subject, trace, message).map((arrow) => ({ message, arrow })))
+    .filter((attempt, i, all) => !all.slice(0, i).some((earlier) => isResend(attempt, earlier)))
+    .map(({ arrow }) => arrow)
     .filter(({ sent, ended }) => (ended ?? Math.max(sent, from)) >= from);
   const histories = lanes.map((node) => nodeHistory(subject, trace, node));
   const { summary = [] } = simulation.plan.system.id === 'two-phase-commit' ? locks(subject) : {};
@@ -97,6 +101,17 @@ function arrowsOf(subject: Subject, trace: Trace, message: TracedMessage): Arrow
 /** Such a reply may repeat the new value, which the sender's lane already shows. */
 function confirmsUpdate({ messages }: Trace, { label, answers }: TracedMessage): boolean {
   return label.word === 'value' && messages.find(({ id }) => id === answers)?.label.role === 'data';
+}
+
+/** A timer sent the same value again, and it ended the same way. */
+function isResend({ message, arrow }: Attempt, earlier: Attempt): boolean {
+  const essence = ({ from, to, label }: TracedMessage): unknown => [from, to, label];
+  return (
+    message.request === null &&
+    arrow.values.length > 0 &&
+    arrow.fate === earlier.arrow.fate &&
+    equal(essence(message), essence(earlier.message))
+  );
 }
 
 /** A timer sent it again, into the same fault. */

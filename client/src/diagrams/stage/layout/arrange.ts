@@ -156,7 +156,9 @@ class Arrangement {
     const boxes = [...this.#boxes.values()];
     return (
       !this.isCrowded &&
-      cards.every(({ key }) => !this.#coversCut(key)) &&
+      [...cards, ...trails.flatMap((trail) => (trail.isStopped ? [] : trail.labels))].every(
+        ({ key }) => !this.#coversCut(key),
+      ) &&
       labels.every((key) => this.#boxes.has(key) || !this.#sizes.has(key)) &&
       cards.every(({ key, node }) => fits(this.#sizes.get(key) ?? NO_SIZE, this.#groundAt(node))) &&
       boxes.every(

@@ -185,7 +185,8 @@
     {/if}
   {/each}
   {#each trails as { trail, path, drawn, stop, colour, moving } (trail.key)}
-    {#if drawn > 0}
+    <!-- At rest, a faint line without a label would only raise questions. -->
+    {#if drawn > 0 && (fans !== null || !isFaded(trail))}
       {@const points = pathUpTo(path, drawn)}
       {@const isTether = isCrowd && trail.request !== null && moving.length === 0}
       {@const current = currentMessage(trail)}

@@ -14,6 +14,8 @@ const [blue, orange] = [succeeds('blue'), succeeds('orange')];
 const neither: Fact = { all: [{ not: blue }, { not: orange }] };
 const copies: View = { kind: 'copies', keys: ['colour'] };
 
+const counted: View = { kind: 'quorum', keys: ['colour'], messages: { hide: ['all'] } };
+
 const start: Steps = [
   { at: 4000, do: 'lead', node: 'n1' },
   { at: 6000, do: 'write', node: 'n2', key: 'colour', value: 'grey' },
@@ -68,7 +70,7 @@ export const fourthServer: LessonFacts = {
   view: { kind: 'quorum', keys: ['colour'] },
   slides: [
     { kind: 'scene', id: 'three', run: 'three', from: 8000, until: 8700, when: blue },
-    { kind: 'scene', id: 'four', from: 6000, until: 8000, view: copies, when: succeeds('grey') },
+    { kind: 'scene', id: 'four', from: 6000, until: 8000, when: succeeds('grey') },
     { kind: 'question', preview: [8000, 8200, 20000], view: copies },
     { kind: 'scene', id: 'blue', until: 8700, when: { not: blue } },
     {
@@ -76,19 +78,19 @@ export const fourthServer: LessonFacts = {
       id: 'election',
       until: 20000,
       focus: [],
-      view: { kind: 'quorum', keys: ['colour'], messages: { hide: ['all'] } },
+      view: counted,
       when: timesOut('blue'),
     },
     {
       kind: 'scene',
       id: 'read',
       until: 42000,
-      view: copies,
+      view: counted,
       when: { all: [timesOut('orange'), { ops: { kind: 'read' }, are: { class: 'fail' } }] },
     },
     {
       kind: 'result',
-      picture: { until: 31000, view: { kind: 'timeline', nodes: ['n1', 'n2', 'n3', 'n4'], from: 8000 } },
+      picture: { from: 8000, until: 31000, view: counted, focus: [] },
     },
     {
       kind: 'recap',
@@ -98,7 +100,7 @@ export const fourthServer: LessonFacts = {
       view: { kind: 'timeline', nodes: ['n1', 'n4'], from: 8000 },
       when: { all: [timesOut('blue'), { ops: { kind: 'read' }, are: { got: 'blue' } }] },
     },
-    { kind: 'term', id: 'tolerance', picture: { run: 'five', from: 20000 } },
+    { kind: 'term', id: 'tolerance', picture: { run: 'five', from: 20000, view: counted } },
     {
       kind: 'compare',
       id: 'sizes',

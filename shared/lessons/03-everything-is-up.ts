@@ -5,6 +5,11 @@ import type { Fact } from '../teaching/fact.ts';
 
 const counted: View = { kind: 'availability', from: 6000 };
 const copies: View = { kind: 'copies', keys: ['colour'] };
+const aroundCrash: View = {
+  kind: 'quorum',
+  keys: ['colour'],
+  places: { n1: [50, 50], n2: [66, 24], n3: [66, 76], n4: [34, 76], n5: [34, 24] },
+};
 const partitioned = { share: { kind: 'read' } } as const;
 const crashed = { run: 'crashed', share: { kind: 'read' } } as const;
 const sideAFailsFast: Fact = { ops: { kind: 'read', at: 'A' }, are: { class: 'fail', took: { max: 50 } } };
@@ -57,10 +62,17 @@ export const everythingIsUp: LessonFacts = {
       ],
     },
   },
-  view: { kind: 'quorum', keys: ['colour'] },
+  view: { kind: 'quorum', keys: ['colour'], places: { n3: [26, 17], n4: [26, 50], n5: [26, 83] } },
   slides: [
-    { kind: 'scene', id: 'quorum', until: 6000, when: { ops: { kind: 'write' }, are: { class: 'ok' } } },
-    { kind: 'question', preview: [6000], view: copies },
+    {
+      kind: 'scene',
+      id: 'quorum',
+      until: 6000,
+      view: { kind: 'quorum', keys: ['colour'], messages: { hide: ['ok'] } },
+      when: { ops: { kind: 'write' }, are: { class: 'ok' } },
+    },
+    { kind: 'scene', id: 'service-y', run: 'crashed', from: 6000, until: 10000, view: copies, focus: [] },
+    { kind: 'question', preview: [6000, 40000, 40200, 40400, 41000], focus: [] },
     {
       kind: 'scene',
       id: 'majority',
@@ -73,17 +85,14 @@ export const everythingIsUp: LessonFacts = {
       kind: 'scene',
       id: 'survivors',
       run: 'crashed',
-      from: 6000,
+      from: 10000,
       until: 12000,
       view: counted,
       when: readsSucceed,
     },
     {
       kind: 'result',
-      picture: {
-        from: 40000,
-        view: { kind: 'timeline', nodes: ['n1', 'n2', 'n3', 'n4', 'n5'], from: 40000 },
-      },
+      picture: { from: 40000, view: { ...counted, requests: 0 }, focus: [] },
     },
     {
       kind: 'term',
@@ -119,13 +128,13 @@ export const everythingIsUp: LessonFacts = {
   apply: {
     expected: 2,
     about: { run: 'all', at: 40000 },
-    preview: [],
-    view: copies,
+    preview: [40000],
+    view: aroundCrash,
     answer: {
       id: 'none',
       run: 'all',
       from: 40000,
-      view: counted,
+      view: aroundCrash,
       when: { ops: { kind: 'read' }, are: { class: 'fail' } },
     },
   },

@@ -43,7 +43,7 @@ export const oneCopy: LessonFacts = {
   view: { kind: 'copies', keys: ['colour'], places: { n3: [42, 15], n4: [42, 48], n5: [42, 81] } },
   slides: [
     { kind: 'scene', id: 'grey', until: 4000, when: { held: 'colour', is: 'grey' } },
-    { kind: 'question', preview: [4000, 6000] },
+    { kind: 'question', preview: [4000, 6000, 9000, 12000] },
     { kind: 'scene', id: 'partition', until: 9000, when: { held: 'colour', is: 'blue' } },
     {
       kind: 'scene',
@@ -52,7 +52,10 @@ export const oneCopy: LessonFacts = {
       when: { ops: { kind: 'read', at: 'A' }, are: { got: 'blue' } },
     },
     { kind: 'scene', id: 'far', until: 18000, when: sideBFails },
-    { kind: 'result', picture: { view: sequence(['n2', 'n1', 'n3']) } },
+    {
+      kind: 'result',
+      picture: { from: 9000, view: { kind: 'timeline', nodes: ['n1', 'n2', 'n3', 'n4', 'n5'], from: 9000 } },
+    },
     {
       kind: 'term',
       id: 'no-ca',

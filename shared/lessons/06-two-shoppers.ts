@@ -77,7 +77,7 @@ export const twoShoppers: LessonFacts = {
       view: carts,
       when: cartReads('apples', 'cheese'),
     },
-    { kind: 'result', picture: { until: 15400, view: sequence(['n1', 'n4'], ['all']) } },
+    { kind: 'result', picture: { until: 15400, view: shoppers } },
     {
       kind: 'scene',
       id: 'merged',
@@ -105,7 +105,7 @@ export const twoShoppers: LessonFacts = {
       id: 'sync',
       run: 'contact',
       from: 2000,
-      view: sequence(['n1', 'n2'], ['all']),
+      view: sequence(['n1', 'n2'], ['ok']),
       when: { held: 'contact', is: '555-11, Oak St' },
     },
   },

@@ -65,7 +65,6 @@ export const whoDecides: LessonFacts = {
       kind: 'scene',
       id: 'purple',
       until: 14000,
-      view: { ...siblings, messages: { hide: ['all'] } },
       when: {
         all: [
           { ops: { value: 'purple' }, are: { class: 'ok' } },
@@ -82,14 +81,14 @@ export const whoDecides: LessonFacts = {
     },
     { kind: 'scene', id: 'heal', until: 17400, when: { held: 'colour', distinct: 2 } },
     { kind: 'scene', id: 'read', from: 22000, until: 23000, when: readsBoth },
-    { kind: 'result', picture: { until: 17400, view: sequence(['n1', 'n2', 'n3'], ['all']) } },
+    { kind: 'result', picture: { until: 17400, from: 11000, view: sequence(['n2', 'n3'], ['ok']) } },
     {
       kind: 'term',
       id: 'vector-clock',
       picture: {
         from: 17400,
         until: 20000,
-        view: { ...siblings, nodes: ['n3'], messages: { hide: ['all'] } },
+        view: { ...siblings, messages: { hide: ['all'] } },
       },
     },
     {

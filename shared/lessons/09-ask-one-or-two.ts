@@ -11,6 +11,8 @@ const readsGreyThen = (last: { got: string } | { class: 'fail' }): Fact => ({
 });
 const quorum: View = { kind: 'quorum', keys: ['colour'] };
 const overlapping: View = { ...quorum, sets: true };
+/** n1 stands apart, so that the outline around the other four cannot take it in. */
+const places: View['places'] = { n1: [32, 76], n2: [58, 26], n3: [82, 26], n4: [58, 76], n5: [82, 76] };
 
 export const askOneOrTwo: LessonFacts = {
   id: '09-ask-one-or-two',
@@ -81,7 +83,7 @@ export const askOneOrTwo: LessonFacts = {
       when: { ops: isolatedReads, last: { got: 'grey', stale: true } },
     },
     { kind: 'scene', id: 'two', until: 19000, when: { ops: isolatedReads, last: { class: 'fail' } } },
-    { kind: 'result', picture: { view: sequence(['n1', 'n2', 'n3'], ['ok']) } },
+    { kind: 'result', picture: { view: sequence(['n1', 'n3'], ['ok']) } },
     {
       kind: 'term',
       id: 'rule',
@@ -104,12 +106,12 @@ export const askOneOrTwo: LessonFacts = {
     expected: 1,
     about: { run: 'five', at: 10000 },
     preview: [],
-    view: { kind: 'copies', keys: ['colour'], sets: true },
+    view: { kind: 'copies', keys: ['colour'], sets: true, places },
     answer: {
       id: 'any-two',
       run: 'five',
       from: 11000,
-      view: { ...overlapping, messages: { hide: ['all'] } },
+      view: { ...overlapping, places, messages: { hide: ['all'] } },
       when: { ops: { kind: 'read' }, are: { got: 'orange' } },
     },
   },

@@ -42,7 +42,7 @@ export const savedByAQuorum: LessonFacts = {
       ],
     },
   },
-  view: clocks,
+  view: { ...clocks, places: { n1: [50, 22], n2: [78, 76], n3: [22, 76] } },
   slides: [
     {
       kind: 'scene',
@@ -54,7 +54,13 @@ export const savedByAQuorum: LessonFacts = {
     },
     { kind: 'scene', id: 'skew', until: 10000 },
     { kind: 'question', preview: [10000, 17000] },
-    { kind: 'scene', id: 'orange', until: 17000, when: { held: 'colour', is: 'orange' } },
+    {
+      kind: 'scene',
+      id: 'orange',
+      until: 17000,
+      view: { ...clocks, messages: { hide: ['ok'] } },
+      when: { held: 'colour', is: 'orange' },
+    },
     {
       kind: 'scene',
       id: 'blue',
@@ -72,7 +78,7 @@ export const savedByAQuorum: LessonFacts = {
     {
       kind: 'term',
       id: 'clock-skew',
-      picture: { from: 17000, until: 20000, view: sequence(['n1', 'n2'], [], { timestamps: true }) },
+      picture: { from: 17000, until: 20000, view: sequence(['n1', 'n2', 'n3'], [], { timestamps: true }) },
     },
     {
       kind: 'scene',

@@ -65,7 +65,6 @@ export const twoQuorums: LessonFacts = {
       kind: 'scene',
       id: 'read',
       until: 7000,
-      view: copies,
       when: { ops: { kind: 'read' }, are: { got: 'grey' } },
     },
     {
@@ -95,13 +94,21 @@ export const twoQuorums: LessonFacts = {
       view: bothSets,
       when: { ops: { kind: 'read', at: 'A' }, last: { got: 'blue', stale: true } },
     },
-    { kind: 'result', picture: { until: 17000, view: { ...copies, messages: { hide: ['all'] } } } },
+    { kind: 'result', picture: { until: 17000, view: without(quorum, 'all') } },
     {
       kind: 'term',
       id: 'sloppy',
-      picture: { view: { kind: 'timeline', nodes: ['n1', 'n2', 'n4'], from: 7000 } },
+      picture: { from: 20000, view: { ...without(copies, 'all'), sets: true } },
     },
-    { kind: 'scene', id: 'strict', run: 'strict', from: 10000, until: 14000, when: sideAFails },
+    {
+      kind: 'scene',
+      id: 'strict',
+      run: 'strict',
+      from: 10000,
+      until: 14000,
+      view: writes(quorum),
+      when: sideAFails,
+    },
     {
       kind: 'compare',
       id: 'quorums',

@@ -79,7 +79,7 @@ export const pressLikeTogether: LessonFacts = {
       view: { ...counter, messages: { hide: ['all'] } },
       when: { all: [likesConfirmed(6), counterReads(2)] },
     },
-    { kind: 'result', picture: { until: 5300, view: { kind: 'timeline', keys: ['likes'], from: 5000 } } },
+    { kind: 'result', picture: { from: 5000, until: 8000, view: sequence(['n1', 'n5'], ['ok']) } },
     {
       kind: 'scene',
       id: 'increments',
@@ -96,7 +96,7 @@ export const pressLikeTogether: LessonFacts = {
   apply: {
     expected: 0,
     about: { run: 'tills', at: 4000 },
-    preview: [],
+    preview: [4000, 5000],
     view: { ...tills, from: 2000 },
     answer: {
       id: 'overwritten',

@@ -26,7 +26,8 @@ const retried = (attempt: (at: number) => Steps[number]): Steps => [
 ];
 
 const account: View = { kind: 'replies', keys: ['paid'] };
-const bankAndCustomer: View = { ...account, nodes: ['n1', 'n2'] };
+/** What the customer sees, which is the same whichever message is lost. */
+const customerOnly = sequence(['n2'], [], { from: 1000 });
 const heating: View = { kind: 'replies', keys: ['degrees'] };
 
 const timeouts = (count: number): Fact => ({ ops: { at: 'n2', class: 'info' }, count });
@@ -78,10 +79,10 @@ export const pressPayAgain: LessonFacts = {
       ],
     },
   },
-  view: { ...account, places: { n1: [76, 40], n2: [26, 40], n3: [76, 90] } },
+  view: account,
   slides: [
     { kind: 'scene', id: 'first', until: 4000, view: exchange, when: { held: 'paid', is: 20 } },
-    { kind: 'question', preview: [5000, 12000], view: bankAndCustomer },
+    { kind: 'question', about: { run: 'none-arrive', at: 18000 }, preview: [], view: customerOnly },
     {
       kind: 'scene',
       id: 'pay',
@@ -119,9 +120,9 @@ export const pressPayAgain: LessonFacts = {
       kind: 'fork',
       id: 'policy',
       branches: ['ids', 'give-up', 'persist'],
-      about: { run: 'give-up', at: 4000 },
-      preview: [5000],
-      view: bankAndCustomer,
+      about: { run: 'give-up', at: 10500 },
+      preview: [],
+      view: customerOnly,
     },
     {
       kind: 'scene',

@@ -56,7 +56,7 @@ export const oldFlag: LessonFacts = {
       ],
     },
   },
-  view: { ...quiet(flag), places: { n3: [25, 18], n4: [80, 18], n5: [52, 80] } },
+  view: { ...quiet(flag), places: { n3: [62, 14], n4: [62, 86], n5: [22, 50] } },
   slides: [
     {
       kind: 'scene',

@@ -56,7 +56,7 @@ export const mongoSaidOk: LessonFacts = {
       ],
     },
   },
-  view: log,
+  view: { ...log, places: { n3: [74, 20], n4: [30, 50], n5: [74, 80] } },
   slides: [
     {
       kind: 'scene',
@@ -93,7 +93,7 @@ export const mongoSaidOk: LessonFacts = {
       id: 'concern',
       branches: ['majority', 'two', 'all'],
       about: { run: 'two', at: 19000 },
-      preview: [],
+      preview: [19000],
       view: copies,
     },
     {
@@ -150,12 +150,12 @@ export const mongoSaidOk: LessonFacts = {
     expected: 0,
     about: { run: 'seven', at: 19000 },
     preview: [],
-    view: copies,
+    view: { ...copies, places: {} },
     answer: {
       id: 'three-of-seven',
       run: 'seven',
       from: 20000,
-      view: without(copies, 'ok', 'heartbeat', 'vote?', 'vote', 'read', 'value'),
+      view: { ...without(copies, 'ok', 'heartbeat', 'vote?', 'vote', 'read', 'value'), places: {} },
       when: { all: [blueConfirmed, { ops: { kind: 'read' }, are: { got: 'grey' } }] },
     },
   },

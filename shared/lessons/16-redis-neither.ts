@@ -7,8 +7,17 @@ const accepted = (value: string): Fact => ({ ops: { value }, are: { class: 'ok' 
 const refused = (value: string): Fact => ({ ops: { value, class: 'ok' }, count: 0 });
 const blueIsLost: Fact = { ops: { value: 'blue', class: 'ok', lost: true }, count: 1 };
 const copies: View = { kind: 'copies', keys: ['colour'] };
-const without = (...hide: string[]): View => ({ ...copies, messages: { hide } });
-const inOrder: View = { kind: 'timeline', keys: ['colour'], nodes: ['n2', 'n4', 'n5', 'n6'], from: 8000 };
+/** The three masters and the colour's replica. The other two replicas have no part in the story. */
+const masters: View = { ...copies, nodes: ['n1', 'n2', 'n3', 'n5'] };
+const afterHeal: View = {
+  ...copies,
+  nodes: ['n2', 'n5'],
+  messages: { hide: ['down', 'gossip', 'new owner', 'write'] },
+};
+const pair = sequence(
+  ['n2', 'n5'],
+  ['down', 'gossip', 'new owner', 'vote?', 'vote', 'ok', 'read', 'redirect'],
+);
 
 export const redisNeither: LessonFacts = {
   id: '16-redis-neither',
@@ -24,9 +33,10 @@ export const redisNeither: LessonFacts = {
       { at: 7000, do: 'read', node: 'n1', key: 'colour' },
       { at: 8000, do: 'cut', between: ['A', 'B'] },
       { at: 13000, do: 'write', node: 'n2', key: 'colour', value: 'blue' },
-      { at: 38000, do: 'write', node: 'n4', key: 'colour', value: 'orange' },
+      { at: 38000, do: 'write', node: 'n2', key: 'colour', value: 'orange' },
       { at: 46000, do: 'read', node: 'n3', key: 'colour' },
       { at: 53000, do: 'heal' },
+      { at: 76000, do: 'read', node: 'n4', key: 'colour' },
       { at: 76000, do: 'read', node: 'n5', key: 'colour' },
       { at: 76000, do: 'read', node: 'n6', key: 'colour' },
     ],
@@ -47,8 +57,8 @@ export const redisNeither: LessonFacts = {
     },
   },
   view: {
-    ...copies,
-    places: { n2: [55, 20], n4: [55, 82], n5: [38, 20], n1: [22, 82], n3: [65, 82], n6: [85, 20] },
+    ...masters,
+    places: { n2: [50, 20], n5: [48, 20], n1: [24, 84], n3: [74, 84] },
   },
   slides: [
     {
@@ -56,34 +66,48 @@ export const redisNeither: LessonFacts = {
       id: 'write',
       from: 5000,
       until: 7000,
-      view: sequence(['n2', 'n5'], ['gossip', 'ok']),
+      view: pair,
       when: { held: 'colour', is: 'grey' },
     },
-    { kind: 'scene', id: 'masters', until: 8000, when: { ops: { kind: 'read' }, are: { got: 'grey' } } },
     {
-      kind: 'question',
-      preview: [8000, 13000, 38000],
-      view: { ...copies, nodes: ['n1', 'n2', 'n3', 'n4', 'n5'] },
+      kind: 'scene',
+      id: 'masters',
+      until: 8000,
+      focus: ['n2'],
+      when: { ops: { kind: 'read' }, are: { got: 'grey' } },
     },
+    { kind: 'question', preview: [8000, 13000, 38000] },
     { kind: 'scene', id: 'early', until: 15000, when: accepted('blue') },
-    { kind: 'scene', id: 'election', until: 38000, view: without('down', 'gossip', 'new owner', 'vote?') },
+    {
+      kind: 'scene',
+      id: 'election',
+      until: 38000,
+      view: { ...masters, messages: { hide: ['down', 'gossip', 'new owner', 'vote?'] } },
+    },
     { kind: 'scene', id: 'late', until: 46000, when: { ops: { value: 'orange' }, are: { class: 'fail' } } },
-    { kind: 'scene', id: 'failover', until: 53000, when: { ops: { kind: 'read' }, last: { got: 'grey' } } },
+    {
+      kind: 'scene',
+      id: 'failover',
+      until: 53000,
+      focus: ['n2', 'n5'],
+      when: { ops: { kind: 'read' }, last: { got: 'grey' } },
+    },
     {
       kind: 'scene',
       id: 'heal',
       until: 78000,
       focus: ['n2'],
-      view: sequence(['n2', 'n5'], ['down', 'gossip', 'new owner', 'ok']),
+      view: { ...pair, requests: 0 },
       when: { held: 'colour', is: 'grey' },
     },
-    { kind: 'result', picture: { view: { ...inOrder, nodes: ['n2', 'n4', 'n5'] } } },
+    { kind: 'result', picture: { from: 13000, until: 76000, view: afterHeal, focus: ['n2', 'n5'] } },
     {
       kind: 'term',
       id: 'asynchronous',
       picture: {
-        until: 76000,
-        view: sequence(['n2', 'n5'], ['down', 'gossip', 'new owner', 'vote?', 'vote', 'ok']),
+        from: 13000,
+        until: 15000,
+        view: pair,
       },
     },
     {
@@ -93,9 +117,10 @@ export const redisNeither: LessonFacts = {
       tableOnly: true,
       checks: [
         { id: 'available', when: { all: [accepted('blue'), accepted('orange')] } },
+        { id: 'consistent', when: { verdict: 'linearizable' } },
         { id: 'durable', when: { not: blueIsLost } },
       ],
-      when: { all: [blueIsLost, refused('orange')] },
+      when: { all: [blueIsLost, refused('orange'), { verdict: 'linearizable', is: 'violated' }] },
     },
   ],
   choices: [
@@ -109,12 +134,13 @@ export const redisNeither: LessonFacts = {
     expected: 1,
     about: { run: 'impatient', at: 8000 },
     preview: [8000, 9000],
-
     answer: {
       id: 'still-lost',
       run: 'impatient',
       from: 8000,
-      view: { ...inOrder, nodes: ['n2', 'n5'] },
+      until: 30000,
+      view: afterHeal,
+      focus: ['n2', 'n5'],
       when: blueIsLost,
     },
   },

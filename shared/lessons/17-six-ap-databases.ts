@@ -5,8 +5,8 @@ import type { LessonFacts } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
 /** `wait`: how long the nodes get to notice the partition, and then the heal. */
-const stepsWith = (wait: number): Step[] => [
-  { at: 5000, do: 'write', node: 'n3', key: 'colour', value: 'grey' },
+const stepsWith = (wait: number, firstWriter = 'n3'): Step[] => [
+  { at: 5000, do: 'write', node: firstWriter, key: 'colour', value: 'grey' },
   { at: 9000, do: 'cut', between: ['A', 'B'] },
   { at: 9000 + wait, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
   { at: 12000 + wait, do: 'write', node: 'n5', key: 'colour', value: 'orange' },
@@ -29,11 +29,8 @@ const readsBoth: Fact = {
   any: [2, 3].map((values) => ({ ops: { phase: 'after', kind: 'read' }, are: { values } })),
 };
 const copies: View = { kind: 'copies', keys: ['colour'] };
-const clocksFrom = (from: number): View => ({
-  kind: 'clocks',
-  keys: ['colour'],
-  messages: { hide: ['ok', 'commit', 'heartbeat'], from },
-});
+const QUIET = ['ok', 'commit', 'heartbeat'];
+const clocks: View = { kind: 'clocks', keys: ['colour'], messages: { hide: QUIET } };
 const items: View = {
   kind: 'copies',
   keys: ['colour', 'size'],
@@ -51,7 +48,11 @@ export const sixApDatabases: LessonFacts = {
     nodes: 6,
     groups: { A: ['n1', 'n2', 'n3'], B: ['n4', 'n5', 'n6'] },
     until: 53000,
-    steps: [{ at: 3000, do: 'write', node: 'n6', key: 'colour', value: 'purple' }, ...stepsWith(15000)],
+    steps: [
+      { at: 3000, do: 'write', node: 'n6', key: 'colour', value: 'purple' },
+      ...stepsWith(15000, 'n2'),
+      { at: 8000, do: 'read', node: 'n3', key: 'colour' },
+    ],
   },
   runs: {
     cassandra: { ...patient, system: 'cassandra' },
@@ -72,40 +73,42 @@ export const sixApDatabases: LessonFacts = {
         { at: 4000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
         { at: 5000, do: 'write', node: 'n1', key: 'size', value: 'large' },
         { at: 6000, do: 'write', node: 'n2', key: 'colour', value: 'orange' },
-        { at: 8000, do: 'heal' },
+        // Just before the nodes retry, so that each value crosses once.
+        { at: 7990, do: 'heal' },
       ],
     },
   },
-  view: clocksFrom(0),
+  view: {
+    ...clocks,
+    places: { n1: [45, 16], n2: [78, 50], n3: [45, 84], n4: [55, 16], n5: [22, 50], n6: [55, 84] },
+  },
   slides: [
     {
       kind: 'scene',
       id: 'regions',
       from: 3000,
       until: 5000,
-      view: sequence(['n6', 'n5', 'n2'], ['ok', 'commit', 'heartbeat']),
+      view: sequence(['n6', 'n5', 'n2'], ['commit', 'heartbeat']),
       when: { held: 'colour', is: 'purple' },
     },
     {
       kind: 'scene',
       id: 'rule',
       until: 9000,
-      view: sequence(['n2', 'n5'], ['ok', 'commit', 'heartbeat'], { timestamps: true, requests: 0 }),
+      view: sequence(['n2', 'n5'], QUIET, { timestamps: true }),
       when: { held: 'colour', is: 'grey' },
     },
     { kind: 'question', preview: [9000, 24000, 27000], view: copies },
     {
       kind: 'scene',
       id: 'blue',
-      until: 24300,
-      view: { ...clocksFrom(0), messages: { hide: ['all'] } },
+      until: 27000,
       when: bothAccepted,
     },
     {
       kind: 'scene',
       id: 'orange',
-      until: 27300,
-      view: { ...clocksFrom(0), messages: { hide: ['all'] } },
+      until: 30000,
       when: bothAccepted,
     },
     {
@@ -119,7 +122,7 @@ export const sixApDatabases: LessonFacts = {
       kind: 'scene',
       id: 'heal',
       until: 53000,
-      view: sequence(['n2', 'n5'], ['ok', 'commit', 'heartbeat'], { timestamps: true, from: 35900 }),
+      view: { ...clocks, nodes: ['n2', 'n5'], messages: { hide: ['all'] } },
       when: { all: [{ held: 'colour', is: 'orange' }, finalOrange] },
     },
     { kind: 'result', picture: { view: { kind: 'timeline', nodes: ['n1', 'n2', 'n5'], from: 20000 } } },
@@ -128,13 +131,13 @@ export const sixApDatabases: LessonFacts = {
       id: 'siblings',
       run: 'dynamo',
       from: 171000,
-      view: { ...copies, nodes: ['n2', 'n4'] },
+      view: { ...copies, nodes: ['n2', 'n4'], places: {} },
       when: { all: [bothKept, readsBoth] },
     },
     {
       kind: 'term',
       id: 'resolution',
-      picture: { run: 'couchdb', from: 171000, view: { ...copies, nodes: ['n2', 'n4'] } },
+      picture: { run: 'couchdb', from: 171000, view: { ...copies, nodes: ['n2', 'n4'], places: {} } },
     },
     {
       kind: 'compare',
@@ -168,15 +171,15 @@ export const sixApDatabases: LessonFacts = {
   },
   apply: {
     expected: 2,
-    about: { run: 'items', at: 8000 },
+    about: { run: 'items', at: 7990 },
     preview: [],
-    view: items,
+    view: { kind: 'timeline', nodes: ['n1', 'n2'], from: 3000 },
     answer: {
       id: 'per-item',
       run: 'items',
-      from: 8000,
-      until: 9500,
-      view: sequence(['n1', 'n2'], ['ok']),
+      from: 7990,
+      until: 8400,
+      view: items,
       when: {
         all: [
           { held: 'colour', is: 'orange' },

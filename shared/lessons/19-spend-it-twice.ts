@@ -17,6 +17,7 @@ const branches = (from: number): View => ({
   nodes: ['n1', 'n2'],
   messages: { hide: ['ok'], from },
 });
+const balances: View = { ...accounts, nodes: ['n1', 'n2'], messages: { hide: ['all'] } };
 const balance: View = { kind: 'copies', keys: ['alice'], messages: { hide: ['ok'] } };
 const payBob: Step = { at: 9000, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 100 };
 const payCarol: Step = { at: 12300, do: 'transfer', node: 'n2', key: 'alice', to: 'carol', value: 100 };
@@ -80,8 +81,8 @@ export const spendItTwice: LessonFacts = {
       when: { ops: { at: 'B', kind: 'transfer' }, are: { class: 'fail' } },
     },
     { kind: 'question', preview: [5000, 9000, 12300], view: branches(5000) },
-    { kind: 'scene', id: 'first', until: 9500, view: branches(9000), when: paid('A') },
-    { kind: 'scene', id: 'second', until: 12800, view: branches(12300), when: paid('B') },
+    { kind: 'scene', id: 'first', until: 9500, view: balances, when: paid('A') },
+    { kind: 'scene', id: 'second', until: 12800, view: balances, when: paid('B') },
     {
       kind: 'scene',
       id: 'heal',
@@ -95,7 +96,13 @@ export const spendItTwice: LessonFacts = {
         ],
       },
     },
-    { kind: 'result', picture: { from: 36000, view: { ...accounts, nodes: ['n1', 'n2'], requests: 0 } } },
+    {
+      kind: 'result',
+      picture: {
+        from: 36000,
+        view: { ...balances, requests: 0 },
+      },
+    },
     {
       kind: 'term',
       id: 'double-spending',
@@ -107,7 +114,12 @@ export const spendItTwice: LessonFacts = {
       run: 'etcd',
       from: 9000,
       until: 21000,
-      view: { kind: 'timeline', nodes: ['n1', 'n2'], from: 5000 },
+      view: {
+        kind: 'quorum',
+        keys: ['alice'],
+        messages: { hide: ['all'] },
+        places: { n1: [70, 50], n2: [25, 25], n3: [25, 75] },
+      },
       when: { all: [paid('B'), { ops: { at: 'A', kind: 'transfer', class: 'ok' }, count: 0 }] },
     },
     {

@@ -67,7 +67,6 @@ export const coordinatorDies: LessonFacts = {
       view: { ...banks('ok'), from: 0 },
       when: { ops: { value: 10 }, are: { class: 'ok' } },
     },
-    { kind: 'question', preview: [5000, 9000] },
     {
       kind: 'scene',
       id: 'crash',
@@ -75,7 +74,8 @@ export const coordinatorDies: LessonFacts = {
       view: banks(),
       when: { ops: { value: 25, class: 'ok' }, count: 0 },
     },
-    { kind: 'scene', id: 'doubt', until: 9000, view: sequence(['n1', 'n3', 'n4']) },
+    { kind: 'question', preview: [9000] },
+    { kind: 'scene', id: 'doubt', until: 9000, view: { ...accounts, nodes: ['n1', 'n3', 'n4'] } },
     {
       kind: 'scene',
       id: 'blocked',

@@ -60,6 +60,7 @@ export const onlyLooking: LessonFacts = {
     {
       kind: 'scene',
       id: 'spend',
+      focus: ['n1'],
       until: 10000,
       view: payments,
       when: { ops: { kind: 'write', value: 10 }, are: { class: 'ok' } },
@@ -70,7 +71,7 @@ export const onlyLooking: LessonFacts = {
       kind: 'scene',
       id: 'heal',
       until: 30000,
-      view: payments,
+      view: { ...copies, messages: { hide: ['copy?', 'ok'] } },
       when: { ops: { phase: 'after', kind: 'read' }, last: { got: 10 } },
     },
     {

@@ -5,7 +5,9 @@ import type { LessonFacts } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
 const pageReads = (got: string): Fact => ({ ops: { key: 'page', kind: 'read' }, are: { got } });
-const lease: View = { kind: 'lease', keys: ['page'], messages: { hide: ['value'] } };
+/** The lock service's answers carry a token, which is explained only at the end. */
+const hide = ['value', 'token'];
+const lease: View = { kind: 'lease', keys: ['page'], messages: { hide } };
 const editors: View = { kind: 'timeline', keys: ['page'], nodes: ['n3', 'n4'] };
 const takeover: Step[] = [
   { at: 1000, do: 'lock', node: 'n3', key: 'printer' },
@@ -53,7 +55,7 @@ export const whoHasTheLock: LessonFacts = {
       kind: 'scene',
       id: 'draft',
       until: 5000,
-      view: { ...lease, messages: { show: ['renew'], hide: ['value'] } },
+      view: { ...lease, messages: { show: ['renew'], hide } },
     },
     { kind: 'question', preview: [5000, 16000, 18000, 20000, 22000], view: { ...editors, from: 4000 } },
     { kind: 'scene', id: 'freeze', until: 16000 },
@@ -72,7 +74,13 @@ export const whoHasTheLock: LessonFacts = {
       when: { ops: { kind: ['lock', 'unlock'], class: 'ok' }, count: 2 },
     },
     { kind: 'scene', id: 'late-write', until: 26000, when: { held: 'page', is: 'A’s edit' } },
-    { kind: 'scene', id: 'check', until: 28000, view: editors, when: pageReads('A’s edit') },
+    {
+      kind: 'scene',
+      id: 'check',
+      until: 28000,
+      view: { ...editors, from: 18000 },
+      when: pageReads('A’s edit'),
+    },
     { kind: 'result', picture: { from: 18000, until: 26000, view: saves } },
     { kind: 'term', id: 'fencing', picture: { run: 'fenced', from: 18000, until: 23000, view: saves } },
   ],

@@ -45,16 +45,22 @@ export const answerBeforeQuestion: LessonFacts = {
       ],
     },
   },
-  view: { ...chat, places: { n1: [26, 76], n2: [50, 20], n3: [74, 76] } },
+  view: { ...chat, places: { n1: [14, 76], n2: [46, 20], n3: [64, 76] } },
   slides: [
     { kind: 'scene', id: 'hello', until: 3000, when: { held: 'room', is: ['Anyone?'] } },
     { kind: 'question', preview: [3000, 5000, 9000] },
-    { kind: 'scene', id: 'ask', until: 9000, view: chat, when: lastReadAt('n2', [QUESTION]) },
+    {
+      kind: 'scene',
+      id: 'ask',
+      until: 9000,
+      view: { ...chat, requests: 1 },
+      when: lastReadAt('n2', [QUESTION]),
+    },
     {
       kind: 'scene',
       id: 'read',
       until: 13000,
-      view: { ...chat, messages: { hide: ['all'] } },
+      view: { ...chat, requests: 1, messages: { hide: ['all'] } },
       when: lastReadAt('n3', [REPLY], [QUESTION]),
     },
     {
@@ -64,7 +70,7 @@ export const answerBeforeQuestion: LessonFacts = {
       view: { ...chat, messages: { hide: ['ok'], from: 13001 } },
       when: lastReadAt('n3', [QUESTION, REPLY]),
     },
-    { kind: 'result', picture: { until: 23000, view: { ...phones, requests: 0 } } },
+    { kind: 'result', picture: { until: 11000, view: { ...phones, requests: 0 } } },
     {
       kind: 'term',
       id: 'causal',

@@ -57,7 +57,13 @@ export const bHearsBoth: LessonFacts = {
     },
     { kind: 'question', preview: [7000, 11000, 13000, 15000] },
     { kind: 'scene', id: 'partition', until: 11000, view: heartbeats },
-    { kind: 'scene', id: 'at-leader', until: 13000, when: succeeds('n1') },
+    {
+      kind: 'scene',
+      id: 'at-leader',
+      until: 13000,
+      view: { ...copies, kind: 'quorum' },
+      when: succeeds('n1'),
+    },
     {
       kind: 'scene',
       id: 'at-bridge',

@@ -65,7 +65,7 @@ export const noCableIsCut: LessonFacts = {
       view: { ...roundTrip, nodes: ['n2', 'n4'] },
       when: { held: 'colour', is: 'grey' },
     },
-    { kind: 'question', preview: [7200], view: copies },
+    { kind: 'question', preview: [7000, 7200], view: copies },
     { kind: 'scene', id: 'blocked', until: 16000, view: roundTrip, when: unconfirmed() },
     {
       kind: 'scene',
@@ -114,7 +114,7 @@ export const noCableIsCut: LessonFacts = {
       id: 'silence',
       run: 'frozen',
       from: 4800,
-      view: sequence(['n1', 'n3', 'n2'], ['leader', 'heartbeat', 'no', 'pre-vote', 'ok', 'commit']),
+      view: sequence(['n1', 'n3', 'n2'], ['leader', 'heartbeat', 'no', 'vote?', 'ok', 'commit']),
     },
   },
 };

@@ -15,7 +15,7 @@ const steps: Step[] = [
   ...everybodyReads(90000),
 ];
 const copies: View = { kind: 'copies', keys: ['colour'] };
-const gossip: View = { ...copies, messages: { show: ['gossip'] } };
+const gossip: View = { ...copies, nodes: ['n1', 'n2'], messages: { show: ['gossip'] } };
 const twoKeys: View = { kind: 'copies', keys: ['colour', 'shape'] };
 const allBlue: Fact = { held: 'colour', is: 'blue' };
 
@@ -63,8 +63,14 @@ export const cableIsMended: LessonFacts = {
   },
   view: copies,
   slides: [
-    { kind: 'scene', id: 'replicas', until: 5000, when: { held: 'colour', is: 'grey' } },
-    { kind: 'question', preview: [5000, 27000] },
+    {
+      kind: 'scene',
+      id: 'replicas',
+      until: 5000,
+      view: { ...copies, kind: 'quorum' },
+      when: { held: 'colour', is: 'grey' },
+    },
+    { kind: 'question', preview: [5000, 27000, 30000, 90000, 90200, 90400] },
     { kind: 'scene', id: 'partition', until: 27000, view: gossip },
     {
       kind: 'scene',
@@ -81,8 +87,7 @@ export const cableIsMended: LessonFacts = {
       kind: 'scene',
       id: 'heal',
       until: 90000,
-      focus: ['n1'],
-      view: gossip,
+      view: sequence(['n1', 'n2'], [], { from: 29000, messages: { show: ['gossip'] } }),
       when: { held: 'colour', distinct: 2 },
     },
     {

@@ -50,7 +50,7 @@ export const breakThePromise: LessonFacts = {
       id: 'promise',
       from: 5000,
       until: 5200,
-      view: { ...view, messages: { hide: ['leader?', 'ok'] } },
+      view: { ...view, requests: 1, messages: { hide: ['leader?', 'ok'] } },
       when: { share: {}, min: 1 },
     },
     { kind: 'scene', id: 'healthy', until: 35000, view: minute, when: { ops: { class: 'fail' }, count: 0 } },
@@ -105,7 +105,7 @@ export const breakThePromise: LessonFacts = {
   apply: {
     expected: 2,
     about: { run: 'longer', at: 35000 },
-    preview: [35000],
+    preview: [35000, 65000],
     answer: { id: 'longer-period', run: 'longer', view: minute, when: meetsTarget },
   },
 };

@@ -130,7 +130,7 @@ export const allThree: LessonFacts = {
       view: inOrder(15000, 'n2', 'n3', 'n5'),
       when: { all: [{ ops: { kind: 'read' }, are: { got: 'grey' } }, consistent()] },
     },
-    { kind: 'question', preview: [20000] },
+    { kind: 'question', preview: [20000, 33000, 41000] },
     {
       kind: 'scene',
       id: 'reads',
@@ -153,7 +153,7 @@ export const allThree: LessonFacts = {
       id: 'neither',
       run: 'redis-alone',
       from: 20000,
-      view: inOrder(20000, 'n1', 'n4'),
+      view: sequence(['n1', 'n4'], ['all'], { keys: ['size'] }),
       when: {
         all: [
           { ops: { value: 'large' }, are: { class: 'ok' } },
@@ -179,7 +179,7 @@ export const allThree: LessonFacts = {
   apply: {
     expected: 1,
     about: { run: 'brief', at: 20000 },
-    preview: [],
+    preview: [20000, 21000],
     answer: {
       id: 'rare',
       run: 'brief',

@@ -2,7 +2,6 @@ import { DEFAULT_NETWORK } from '../engine/header.ts';
 import type { View } from '../scene/view.ts';
 import type { Fact } from '../teaching/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
-import { sequence } from './views.ts';
 
 type Steps = LessonFacts['script']['steps'];
 
@@ -62,6 +61,8 @@ const splitBrain: Fact = { all: [confirmed(2), { held: 'colour', distinct: 2, ru
 const oneLeader: Fact = { not: { mishap: 'two leaders' } };
 const without = (...hide: string[]): View => ({ kind: 'votes', messages: { hide } });
 const votesOnly = without('leader', 'ok', 'heartbeat', 'commit', 'write', 'no', 'vote?');
+/** The candidates of the bots' runs stand at the two ends, and the voter that they share in the middle. */
+const places: View['places'] = { n1: [14, 30], n2: [32, 78], n3: [50, 22], n4: [68, 78], n5: [86, 30] };
 const twoLeaders = (run: string): Fact => ({ mishap: 'two leaders', run });
 
 export const electionByHand: LessonFacts = {
@@ -101,21 +102,21 @@ export const electionByHand: LessonFacts = {
       ],
     },
   },
-  view: { kind: 'votes' },
+  view: { kind: 'votes', places },
   slides: [
     { kind: 'scene', id: 'practice', until: FIRST, view: votesOnly, focus: [] },
     { kind: 'scene', id: 'round-1', until: SECOND, hidden: true },
     { kind: 'debrief', id: 'debrief-1', from: FIRST, damage: ['two leaders'], view: votesOnly, focus: [] },
-    { kind: 'question', view: { kind: 'copies' }, focus: [], preview: [] },
+    { kind: 'question', about: { run: 'single', at: 101 }, focus: ['n1', 'n5'], preview: [] },
     { kind: 'scene', id: 'round-2', until: THIRD, hidden: true },
-    { kind: 'debrief', id: 'debrief-2', from: SECOND, view: { kind: 'log', keys: ['colour'] }, focus: [] },
+    { kind: 'debrief', id: 'debrief-2', from: SECOND, view: without('all'), focus: [] },
     { kind: 'scene', id: 'round-3', until: END, hidden: true },
     {
       kind: 'debrief',
       id: 'debrief-3',
       from: THIRD,
       damage: ['two leaders'],
-      view: { kind: 'votes', keys: ['fruit'], requests: 0 },
+      view: { kind: 'votes', requests: 0 },
       focus: [],
     },
     { kind: 'moment', id: 'moment-3', decision: 'claim', otherwise: 'decline', side: 'node' },
@@ -133,7 +134,7 @@ export const electionByHand: LessonFacts = {
       id: 'single-vote',
       run: 'single',
       until: WRITES_AT,
-      view: { ...without('leader', 'ok', 'heartbeat', 'commit', 'vote?'), nodes: ['n1', 'n3', 'n5'] },
+      view: votesOnly,
       focus: ['n3'],
       when: oneLeader,
     },
@@ -142,7 +143,12 @@ export const electionByHand: LessonFacts = {
       picture: {
         run: 'double',
         from: WRITES_AT,
-        view: sequence(['n1', 'n3', 'n5'], ['heartbeat', 'commit']),
+        view: {
+          ...without('all'),
+          nodes: ['n1', 'n3', 'n5'],
+          places: { n1: [32, 50], n3: [50, 50], n5: [68, 50] },
+        },
+        focus: ['n3'],
       },
     },
   ],
@@ -157,8 +163,14 @@ export const electionByHand: LessonFacts = {
     expected: 1,
     about: { run: 'restart', at: 1200 },
     preview: [1200],
-    view: { kind: 'copies' },
+    view: { kind: 'votes', nodes: ['n1', 'n3'], places: {} },
     focus: ['n3'],
-    answer: { id: 'remembered', run: 'restart', from: 900, view: without('all'), focus: ['n3'] },
+    answer: {
+      id: 'remembered',
+      run: 'restart',
+      from: 900,
+      view: { ...without('all'), nodes: ['n1', 'n3'], places: {} },
+      focus: ['n3'],
+    },
   },
 };

@@ -7,7 +7,7 @@ const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'no-pref
 
 test.each([
   ['a cluster', '01-who-may-write'],
-  ['a sequence chart', '20-coordinator-dies'],
+  ['a sequence chart', '13-press-pay-again'],
 ])('the teacher steps through %s, and the wall follows', async (_picture, lesson) => {
   const opened = await stage.open({ lesson });
   onTestFinished(() => opened.close());

@@ -51,8 +51,8 @@ export const fourthServer: LessonWords = {
       ],
     },
     election: {
-      caption: 'A new leader needs three votes.',
-      outcome: 'Nobody gets them. Blue times out.',
+      caption: 'A leader needs three nodes, and neither side has them.',
+      outcome: 'Nobody leads, and blue times out.',
       say: 'n1 steps down because it no longer hears from a majority. Each node asks who would vote for it, and none finds three.',
     },
     read: {
@@ -88,7 +88,7 @@ export const fourthServer: LessonWords = {
       },
     },
     tolerance: {
-      caption: 'Five nodes also need three, so they have two to spare.',
+      caption: 'Five nodes also need three, so they can lose two.',
       say: 'The fifth node adds a spare without raising the quorum. In practice it often sits at a third site, as a tie-breaker. Subtract the majority from the size. What is left is the number of nodes that you can lose.',
     },
     'two-crashes': {

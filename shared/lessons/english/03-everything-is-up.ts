@@ -5,9 +5,9 @@ const read = { button: 'Read', prompt: 'Your node is running. Will it serve you?
 export const everythingIsUp: LessonWords = {
   title: 'Uptime and availability',
   question:
-    'X (shown) is partitioned. Y has three crashed nodes. Which serves a larger share of reads at running nodes?',
+    'Back to X: a partition splits it. Which service completes a larger share of the reads at its running nodes?',
   choices: ['Service Y', 'Service X', 'Equal shares'],
-  headline: 'Y completes all of its reads; X completes only three in five.',
+  headline: 'Y. In X, all five nodes run, but only three serve reads.',
   term: {
     name: 'Availability',
     definition:
@@ -32,9 +32,13 @@ export const everythingIsUp: LessonWords = {
       say: 'You are service X, which is Cassandra with quorum reads and writes. First we store a value.',
       cards: { n4: { button: 'Write grey', prompt: 'Store a value for everyone to read later.' } },
     },
+    'service-y': {
+      caption: 'Service Y needs only one node for a request. Three of its five nodes have crashed.',
+      say: 'Y also keeps five copies, but each node answers on its own. Bots run it.',
+    },
     question: {
-      given: 'X needs three nodes, Y any one.',
-      say: 'The picture shows service X and the partition that is about to hit it. Service Y also keeps five copies, but each node answers on its own. We count only requests sent to nodes that are running.',
+      given: 'X needs three nodes. Y needs one, and has two left.',
+      say: 'The picture shows service X and the partition that is about to hit it. We count only requests sent to nodes that are running.',
     },
     majority: {
       caption: 'A partition splits X. Side B reads.',
@@ -56,7 +60,7 @@ export const everythingIsUp: LessonWords = {
       ],
     },
     survivors: {
-      caption: 'Now service Y: three nodes crash, and the other two read.',
+      caption: 'Now service Y, where only two nodes run. Both get a read.',
       outcome: 'Each answers alone, so both reads succeed.',
       say: 'Bots run service Y. Most of it is down, and yet no request to a running node fails.',
     },
@@ -81,7 +85,7 @@ export const everythingIsUp: LessonWords = {
       say: 'So far the two services had different faults. With the same fault, the only difference is the rule. Operators also use the word for the percentage of requests that succeed. That is a different measure, and the subject of “Measuring availability”.',
     },
     none: {
-      caption: 'Each running node gets a read.',
+      caption: 'Each read needs five copies, and reaches only four.',
       outcome: 'Four nodes are up, and all four refuse.',
       say: 'There is no partition here. One crash is enough when every request needs every copy.',
     },

@@ -4,10 +4,9 @@ const read = { button: 'Read', prompt: 'Ask the database for the current colour.
 
 export const oneCopy: LessonWords = {
   title: 'A database with a single copy',
-  question:
-    'A partition separates A from B, and n2 writes blue. Then all five nodes read. How many reads succeed?',
+  question: 'In a partition, n2 writes. Then all five nodes read. How many reads succeed?',
   unit: 'reads',
-  headline: 'Two reads succeed: only side A can reach the single copy.',
+  headline: 'Two reads succeed: those on the database’s side.',
   term: {
     name: 'The CAP trade-off',
     definition:
@@ -28,7 +27,7 @@ export const oneCopy: LessonWords = {
     },
     grey: {
       caption: 'One database holds the only copy. n4 writes grey.',
-      outcome: 'n4 stores nothing: it forwards the request.',
+      outcome: 'Clients store nothing: every request goes to the database.',
       say: 'This is how many web applications start: several application servers, one database and no cache. There is no replication, no election and no conflict to resolve.',
       cards: { n4: { button: 'Write grey', prompt: 'Send a value to the database.' } },
     },
@@ -80,7 +79,7 @@ export const oneCopy: LessonWords = {
       },
     },
     'no-ca': {
-      caption: 'With a copy on every node, B gets an answer, but a stale one.',
+      caption: 'With a copy on every node, n3 gets an answer, but a stale one.',
       say: 'The same requests and the same partition, but each node answers on its own. A single copy chose consistency; this design chooses availability.',
     },
     branch: {

@@ -4,9 +4,9 @@ const checkOut = { button: 'Open cart', prompt: 'Time to check out. Is everythin
 
 export const twoShoppers: LessonWords = {
   title: 'A shared shopping cart',
-  question: 'A adds bread. Later, B adds cheese. What is in the cart after the partition heals?',
+  question: 'A adds bread. Later, B adds cheese. What is in the cart after the heal?',
   choices: ['Apples and cheese', 'Apples, bread and cheese', 'Only cheese', 'Apples and bread'],
-  headline: 'Apples and cheese: B’s whole cart replaces A’s.',
+  headline: 'Apples and cheese: the later cart replaces the other.',
   term: {
     name: 'Write conflict',
     definition: 'Two changes to one value, each made without seeing the other.',
@@ -32,7 +32,7 @@ export const twoShoppers: LessonWords = {
       cards: { n3: { button: 'Add apples', prompt: 'Start the shopping.' } },
     },
     question: {
-      given: 'The cart is one value.',
+      given: 'The cart is one value. The last write wins.',
       say: 'The cart starts with apples on both sides. Both shoppers are told that their item was added.',
     },
     bread: {

@@ -23,8 +23,8 @@ export const applesAreBack: LessonWords = {
       say: 'In “A shared shopping cart”, one cart replaced the other and an item was lost. Amazon’s Dynamo merges the carts instead.',
     },
     apples: {
-      caption: 'This shop keeps conflicting carts, and merges them later.',
-      outcome: 'A cart is only a list of items, and travels whole.',
+      caption: 'n3 adds bread, and sends the whole cart to every node.',
+      outcome: 'A cart is only a list of items.',
       say: 'Both sides of a partition may change the cart. The database keeps both versions, and the application has to combine the two lists without losing an addition.',
       cards: {
         n3: { button: 'Add bread', prompt: 'Add a second item.' },
@@ -32,7 +32,7 @@ export const applesAreBack: LessonWords = {
       },
     },
     question: {
-      given: 'No addition may be lost.',
+      given: 'The shop merges carts, and never loses an addition.',
       say: 'Both changes are confirmed. Write down the cart on each side first, then merge the two.',
     },
     remove: {
@@ -83,8 +83,8 @@ export const applesAreBack: LessonWords = {
       ],
     },
     set: {
-      caption: 'The fix: each cart remembers which additions it has seen.',
-      outcome: 'A had seen the apples and dropped them: they stay out.',
+      caption: 'The fix: a cart that remembers what was removed from it.',
+      outcome: 'The merge keeps the cheese, and the apples stay out.',
       say: 'This is a set in Riak. Its record of additions travels with the cart, and is not drawn. An item that A has seen and no longer holds must have been removed. An item that A has never seen must be new.',
     },
     merges: {
@@ -102,7 +102,7 @@ export const applesAreBack: LessonWords = {
       say: 'A union is safe only for a list that never shrinks, such as the pages you have ever visited.',
       cards: { n1: { button: 'Merge carts' } },
     },
-    summary: { takeaway: 'A merge undoes a removal unless the removal is recorded.' },
+    summary: { takeaway: 'A union of carts undoes a removal unless the removal is recorded.' },
   },
   apply: {
     question: 'In the first shop, A removes the apples and B the bread. What is in the merged cart?',

@@ -2,7 +2,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const askOneOrTwo: LessonWords = {
   title: 'How many copies should a read ask?',
-  question: 'n1 reads twice: asking one copy (R = 1), then two. What does it get?',
+  question: 'n1 misses orange. It reads one copy (R = 1), then two. What does it get?',
   choices: ['Orange, then orange', 'Grey, then orange', 'Two errors', 'Grey, then an error'],
   headline: 'One copy gives a stale grey; two give an error.',
   term: {
@@ -77,7 +77,7 @@ export const askOneOrTwo: LessonWords = {
       say: 'The more copies a write waits for, the fewer a read has to ask.',
       cards: { n1: { button: 'Read 2 copies' } },
     },
-    summary: { takeaway: 'If W + R > N, every read meets the latest confirmed write.' },
+    summary: { takeaway: 'W + R > N makes reads overlap confirmed writes. That alone is not consistency.' },
   },
   apply: {
     question: 'Four of five copies confirm each write. How few can a read ask, and be sure to see it?',

@@ -2,8 +2,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const savedByAQuorum: LessonWords = {
   title: 'Quorums and clocks',
-  question:
-    'n1 writes orange. Seven seconds later, n2 writes blue. Both writes are confirmed. What do n2 and n3 read afterwards?',
+  question: 'n1 writes orange. Seven seconds later, n2 writes blue. What do n2 and n3 read?',
   choices: ['Both read blue', 'Both read orange', 'One reads blue, one reads orange'],
   headline: 'Both read orange: n1’s fast clock gave it the higher timestamp.',
   term: {
@@ -23,9 +22,9 @@ export const savedByAQuorum: LessonWords = {
   slides: {
     lobby: { say: 'This time the network stays healthy and nothing crashes. Every request uses a quorum.' },
     timestamps: {
-      caption: 'Every request waits for two of three copies. Each write gets a timestamp.',
+      caption: 'Each write gets a timestamp, which travels with its value.',
       outcome: 'Purple’s is higher, so it replaces grey.',
-      say: 'That is last write wins. The timestamp travels with the value and never changes.',
+      say: 'That is last write wins. There are three copies, and every request waits for two.',
       cards: {
         n3: { button: 'Write grey', prompt: 'Store the first value.' },
         n2: { button: 'Write purple', prompt: 'Replace grey with a newer value.' },
@@ -36,7 +35,7 @@ export const savedByAQuorum: LessonWords = {
       say: 'Clocks drift, and the service that corrects them can fail unnoticed.',
     },
     question: {
-      given: 'The highest timestamp wins.',
+      given: 'W = R = 2. The highest timestamp wins.',
       say: 'You have all the rules. Follow each write to the three copies.',
     },
     orange: {
@@ -78,7 +77,7 @@ export const savedByAQuorum: LessonWords = {
       ],
     },
     'clock-skew': {
-      caption: 'The quorums overlapped, but the clocks decided which value counted as newest.',
+      caption: 'Every copy acknowledges blue, but keeps the higher timestamp.',
       say: 'Overlap guarantees that a read meets a copy that received blue. It does not guarantee that the copy kept it.',
     },
     log: {

@@ -2,8 +2,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const twoQuorums: LessonWords = {
   title: 'Quorums with stand-ins',
-  question:
-    'A partition separates A from B. Home 1 writes blue, then Home 2 writes orange. Which writes are confirmed?',
+  question: 'In a partition, Home 1 writes blue, then Home 2 orange. Which writes are confirmed?',
   choices: ['Both', 'Neither', 'Only orange', 'Only blue'],
   headline: 'Both succeed: A fills its quorum with stand-ins.',
   term: {
@@ -67,12 +66,12 @@ export const twoQuorums: LessonWords = {
     },
     orange: {
       caption: 'Home 2 writes orange.',
-      outcome: 'It succeeds too. The two quorums share no node.',
-      say: 'With strict majorities this could not happen.',
+      outcome: 'It succeeds too, while A still holds blue.',
+      say: 'The two quorums share no node. With strict majorities this could not happen.',
       cards: { n4: { button: 'Write orange', prompt: 'Change the colour on side B.' } },
     },
     stale: {
-      caption: 'Both sides read. In A, n1 also hears from two nodes.',
+      caption: 'A read at n1 hears from two nodes, both in A.',
       outcome: 'The read set misses the write set: a stale read.',
       say: 'Two plus two is more than three, but more than three nodes now hold this value.',
       cards: {
@@ -90,8 +89,8 @@ export const twoQuorums: LessonWords = {
       ],
     },
     sloppy: {
-      caption: 'W + R > N guarantees overlap only among the same N nodes.',
-      say: 'Each side counted to two, but among different nodes.',
+      caption: 'With stand-ins, a read and a write can share no node.',
+      say: 'Each side counted to two, but among different nodes. W + R > N guarantees overlap only among the same N nodes.',
     },
     strict: {
       caption: 'With a strict quorum, only home nodes count.',

@@ -4,7 +4,7 @@ export const pressLikeTogether: LessonWords = {
   title: 'Counting likes',
   question: 'All five nodes start a like at the same instant. All are confirmed. What does the counter show?',
   unit: 'likes',
-  headline: 'The counter shows 2: all five read 1 and wrote 2.',
+  headline: 'The counter shows 2: every like read 1 and wrote 2.',
   term: {
     name: 'Lost update',
     definition:
@@ -47,7 +47,7 @@ export const pressLikeTogether: LessonWords = {
     },
     write: {
       caption: 'Step two: each adds one and writes the total.',
-      outcome: 'All five write 2, and all five are confirmed.',
+      outcome: 'Each writes 2 and is confirmed, so likes are lost.',
       say: 'The database sees five requests to store the number 2. It does not know that they were meant to add up.',
       faq: [
         {
@@ -84,7 +84,10 @@ export const pressLikeTogether: LessonWords = {
       outcome: 'The stock is 8: the sale of 3 is lost.',
       say: 'The true stock is 5. One server is enough for a lost update.',
     },
-    apply: { given: 'Both tills have read a stock of 10.' },
+    apply: {
+      given: 'Both tills have read a stock of 10.',
+      cards: { t1: { button: 'Sell 3' }, t2: { button: 'Sell 2' } },
+    },
     summary: { takeaway: 'Send the change, not a total that you worked out from a read.' },
   },
   apply: {

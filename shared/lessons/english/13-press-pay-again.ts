@@ -5,7 +5,7 @@ export const pressPayAgain: LessonWords = {
   question:
     'The customer sends another 20. It times out, and so does one retry. What can they conclude about the total?',
   choices: ['It is 20', 'It is 20, 40 or 60', 'It is 40', 'It is 40 or 60'],
-  headline: '20, 40 or 60: a timeout does not say what happened.',
+  headline: '20, 40 or 60. In our run, two timeouts hid two payments.',
   term: {
     name: 'Idempotent request',
     definition: 'A request that has the same effect whether it arrives once or several times in a row.',
@@ -45,6 +45,7 @@ export const pressPayAgain: LessonWords = {
     },
     question: {
       given: 'The network can lose messages in either direction.',
+      cards: { n2: { button: 'Pay 20' } },
       say: 'Put yourself in the customer’s place. You have seen one confirmation and two timeouts, and nothing else.',
     },
     pay: {
@@ -95,12 +96,13 @@ export const pressPayAgain: LessonWords = {
     policy: {
       caption: 'You build the payment app. What should it do after a timeout?',
       options: { ids: 'Retry with an ID', 'give-up': 'Never retry', persist: 'Retry until confirmed' },
+      cards: { n2: { button: 'Pay 20' } },
       say: 'Every policy meets the same network: it loses the first request, then a reply, and then it recovers.',
     },
     ids: {
-      caption: 'The first attempt was lost. The app retries twice, with the same ID.',
+      caption: 'A reply is lost, and the app retries with the same ID.',
       outcome: 'Payment #2 arrives twice, but is recorded once.',
-      say: 'The ID is called an idempotency key. The app chooses it once, before the first attempt. The bank recognises it, and only repeats its confirmation.',
+      say: 'The picture begins after the first attempt, which was lost. The ID is called an idempotency key. The app chooses it once, before the first attempt. The bank recognises it, and only repeats its confirmation.',
       cards: { n2: { button: 'Pay 20, ID #2' } },
     },
     'give-up': {
@@ -110,9 +112,9 @@ export const pressPayAgain: LessonWords = {
       cards: { n2: { button: 'Pay 20' } },
     },
     persist: {
-      caption: 'The first attempt was lost. The app retries twice.',
+      caption: 'A reply is lost, and the app retries.',
       outcome: 'Confirmed at last, but the second order is paid twice.',
-      say: 'The app saw one confirmation, and the bank saw two payments.',
+      say: 'The picture begins after the first attempt, which was lost. The app saw one confirmation, and the bank saw two payments.',
       cards: { n2: { button: 'Pay 20' } },
     },
     policies: {

@@ -38,8 +38,8 @@ export const oldFlag: LessonWords = {
       },
     },
     heartbeats: {
-      caption: 'The leader sends heartbeats. A follower that hears none for ten seconds stops serving.',
-      say: 'It waits that long so that a brief hiccup does not take it out of service.',
+      caption: 'The leader sends heartbeats to all of its followers.',
+      say: 'A follower that hears none for ten seconds stops serving. It waits that long so that a brief hiccup does not take it out of service.',
     },
     question: {
       given: 'A follower stops after 10 seconds of silence.',

@@ -50,7 +50,7 @@ export const mongoSaidOk: LessonWords = {
       say: 'Three of five votes are a majority. None of the voters has ever heard of blue.',
     },
     failover: {
-      caption: 'Clients in B read from the new primary.',
+      caption: 'Clients on the majority side read.',
       outcome: 'They get grey, although blue was confirmed.',
       say: 'The two logs have gone separate ways.',
       cards: { n3: read, n4: read, n5: read },
@@ -83,9 +83,9 @@ export const mongoSaidOk: LessonWords = {
       cards: { n1: { button: 'Write, w: 2' } },
     },
     'all-wait': {
-      caption: 'With w: 5, no confirmed write is rolled back. But now n5 crashes.',
+      caption: 'With w: 5, a write needs every node. But n5 has crashed.',
       outcome: 'Four copies are not enough, so the client waits.',
-      say: 'It takes no partition: one restart holds up every write. A majority would have confirmed this one.',
+      say: 'No confirmed write is ever rolled back. But it takes no partition: one restart holds up every write. A majority would have confirmed this one.',
       cards: { n1: { button: 'Write, w: 5' } },
     },
     waits: {

@@ -2,7 +2,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const redisNeither: LessonWords = {
   title: 'Failover in Redis Cluster',
-  question: 'Cut off, n2 gets blue after 5 seconds, orange after 30. What happens?',
+  question: 'A partition cuts off the master n2. What happens to its two writes?',
   choices: ['Both refused', 'Both accepted', 'Blue lost, orange refused', 'Blue kept, orange refused'],
   headline: 'Redis accepts blue and loses it, then refuses orange.',
   term: {
@@ -27,33 +27,35 @@ export const redisNeither: LessonWords = {
       cards: { n2: { button: 'Write grey', prompt: 'You are the master for this key.' } },
     },
     masters: {
-      caption: 'Three masters share the keys. Each has one replica.',
-      outcome: 'The client at n1 asks the colour’s master, n2, directly.',
-      say: 'A Redis node never forwards a request: the arrow is the client’s. The masters also watch each other. One that cannot reach a majority of the masters for 15 seconds stops, and that majority promotes its replica. Replicas have no vote.',
+      caption: 'Three masters share the keys, and the colour belongs to n2.',
+      outcome: 'A client asks that master directly.',
+      say: 'A Redis node never forwards a request. The replicas of n1 and n3 are not drawn. The masters also watch each other. One that cannot reach a majority of the masters for 15 seconds stops, and that majority promotes its replica. Replicas have no vote.',
       cards: { n1: { button: 'Read', prompt: 'Your read goes to the master for this key.' } },
     },
     question: {
-      given: 'Cut-off masters stop after 15 seconds.',
+      given: 'A cut-off master stops after 15 s.',
       say: 'For each write, ask whether the master has noticed the partition yet, and whether the replica can hear it.',
     },
     early: {
       caption: 'Five seconds into a partition, n2 is sent blue.',
       outcome: 'It confirms at once. The copy does not reach its replica.',
       say: 'Ask the student at n2 to read out the answer. Is that value safe?',
-      cards: { n2: { button: 'Write blue', prompt: 'You are the master for this key.' } },
+      cards: { n2: { button: 'Write blue after\u00a05\u00a0s', prompt: 'You are the master for this key.' } },
     },
     election: {
       caption: 'After 15 seconds, n2 stops. Two of the three masters vote to promote its replica, n5.',
       say: 'This is the failover. Only masters vote, so count masters, not nodes. n2 reaches no other master, and stops.',
     },
     late: {
-      caption: 'After 30 seconds, a client in A tries to write orange.',
+      caption: 'After 30 seconds, n2 is sent orange.',
       outcome: 'n2 has stopped serving, so orange is refused.',
       say: 'The literal error is CLUSTERDOWN. Stopping limits the damage to the first 15 seconds.',
-      cards: { n4: { button: 'Write orange', prompt: 'You can still reach the master.' } },
+      cards: {
+        n2: { button: 'Write orange after\u00a030\u00a0s', prompt: 'Your client can still reach you.' },
+      },
     },
     failover: {
-      caption: 'In B, a read finds the new master.',
+      caption: 'A client in B cannot reach n2, and finds the new master.',
       outcome: 'n5 never received blue, and answers grey.',
       say: 'The new master has no way of knowing that it has missed a write.',
       cards: { n3: { button: 'Read', prompt: 'Your side has a new master for this key.' } },
@@ -70,6 +72,7 @@ export const redisNeither: LessonWords = {
         },
       ],
       cards: {
+        n4: { button: 'Read', prompt: 'Everyone is connected again.' },
         n5: { button: 'Read', prompt: 'Everyone is connected again.' },
         n6: { button: 'Read', prompt: 'Everyone is connected again.' },
       },
@@ -82,9 +85,9 @@ export const redisNeither: LessonWords = {
       say: 'Not waiting for the replica is what makes Redis fast.',
     },
     compare: {
-      caption: 'The same two writes in three systems.',
+      caption: 'The same requests in three systems.',
       outcome: 'Redis Cluster is neither consistent (CP) nor available (AP).',
-      say: 'The CAP theorem says that you cannot have both. It does not promise that you get either one.',
+      say: 'The CAP theorem says that you cannot have both. It does not promise that you get either one. Vector clocks keep both writes, but pay with a stale read.',
       faq: [
         {
           question: 'Why would anyone design it that way?',
@@ -93,10 +96,12 @@ export const redisNeither: LessonWords = {
         },
       ],
       checks: {
-        available: { label: 'Both writes accepted', yes: 'Yes', no: 'No' },
-        durable: { label: 'Confirmed writes', yes: 'Safe', no: 'Lost' },
+        available: { label: 'Available', yes: 'Yes', no: 'Refused' },
+        consistent: { label: 'Consistent', yes: 'Yes', no: 'Stale read' },
+        durable: { label: 'Confirmed writes', yes: 'Kept', no: 'Lost' },
       },
     },
+    apply: { cards: { n2: { button: 'Write blue after\u00a01\u00a0s' } } },
     'still-lost': {
       caption: 'The master has not noticed yet, so it confirms blue.',
       outcome: 'Blue is still lost. The window is only shorter.',
@@ -105,8 +110,7 @@ export const redisNeither: LessonWords = {
     summary: { takeaway: 'Redis Cluster can both lose confirmed writes and refuse new ones.' },
   },
   apply: {
-    question:
-      'We shorten the timeout to 3 seconds. Blue arrives 1 second into the partition. What happens to it?',
+    question: 'Now a cut-off master stops after only 3 s. What happens to blue?',
     choices: ['It is refused', 'It is confirmed, then lost', 'It is confirmed and kept'],
     explains:
       'The master still confirms without its replica until the timeout is over. A shorter timeout narrows the window in which writes are lost, but cannot close it.',

@@ -4,7 +4,7 @@ export const sixApDatabases: LessonWords = {
   title: 'Conflicts in AP databases',
   question: 'A writes blue, then B orange. What does A read before and after the heal?',
   choices: ['Orange, orange', 'Blue, orange', 'Blue, blue', 'Error, orange'],
-  headline: 'A reads its own blue, until orange replaces it.',
+  headline: 'n2 reads a stale blue, and orange after the heal.',
   term: {
     name: 'Conflict resolution',
     definition: 'The rule that decides what remains when two sides have written to the same item.',
@@ -41,7 +41,10 @@ export const sixApDatabases: LessonWords = {
       caption: 'Region A writes grey. Every write carries a timestamp.',
       outcome: 'The later timestamp wins, in both regions.',
       say: 'You know this rule as last write wins. All clocks are correct today.',
-      cards: { n3: { button: 'Write grey', prompt: 'Change the item from the other region.' } },
+      cards: {
+        n2: { button: 'Write grey', prompt: 'Change the item from the other region.' },
+        n3: { button: 'Read', prompt: 'What is the colour now?' },
+      },
     },
     question: {
       given: 'Each region answers alone.',
@@ -76,8 +79,8 @@ export const sixApDatabases: LessonWords = {
       ],
     },
     heal: {
-      caption: 'The partition heals, and the regions exchange their writes.',
-      outcome: 'Orange’s later timestamp wins.',
+      caption: 'The partition heals, and region A catches up.',
+      outcome: 'Orange has the later timestamp, so it replaces blue.',
       say: 'A single copy would also end with orange, the later write. What the partition broke was A’s earlier read.',
       cards: { n2: { button: 'Read again', prompt: 'The regions are connected again.' } },
     },
@@ -93,7 +96,7 @@ export const sixApDatabases: LessonWords = {
     resolution: {
       caption: 'CouchDB has a third rule: it keeps both, but a plain read returns one.',
       say: 'Every server picks the same winner. The other value stays stored, and a reader sees it only by asking for conflicts. All three databases were equally available. They differ in what happens afterwards.',
-      cards: { n2: { button: 'Read' } },
+      cards: { n2: { button: 'Plain read, after healing' } },
     },
     compare: {
       caption: 'All six accept both writes.',

@@ -4,7 +4,7 @@ export const oneServerDies: LessonWords = {
   title: 'A server crash in HBase',
   question: 'n4 crashes. Clients update apple and juice, and keep retrying. When do they succeed?',
   choices: ['Apple now, juice later', 'Both at once', 'Both much later', 'Apple now, juice never'],
-  headline: 'Only the crashed server’s rows have to wait.',
+  headline: 'Apple succeeds at once. Juice waits for the failover.',
   term: {
     name: 'Failover',
     definition:
@@ -52,9 +52,8 @@ export const oneServerDies: LessonWords = {
       cards: { n3: { button: 'Set juice', prompt: 'A delivery has arrived: 20 bottles are in stock.' } },
     },
     failover: {
-      caption:
-        'After 40 seconds, the master, which assigns the rows, reads juice from the log and hands it to n5.',
-      say: 'ZooKeeper keeps track of which servers are alive. Until n4’s session expires, nobody else may touch its rows.',
+      caption: 'The master reads juice from the log, and hands the row to n5.',
+      say: 'The master assigns the rows, and does this after 40 seconds of silence. ZooKeeper keeps track of which servers are alive. Until n4’s session expires, nobody else may touch its rows.',
       faq: [
         {
           question: 'Why not take over straight away?',
@@ -64,7 +63,7 @@ export const oneServerDies: LessonWords = {
       ],
     },
     retry: {
-      caption: 'n3 retries, and finds the new server.',
+      caption: 'The client at n3 retries, and finds the new server, n5.',
       outcome: 'The crash cost time, but no data.',
       say: 'The client saw no error, only a long wait.',
       cards: { n2: { button: 'Read juice', prompt: 'Did the data survive the crash?' } },
@@ -73,9 +72,9 @@ export const oneServerDies: LessonWords = {
       say: 'One fifth of the servers failed, and only their rows were unavailable. Ask how the wait could be made shorter.',
     },
     etcd: {
-      caption: 'In etcd, every node has every row, and the timeout is 1 second.',
-      outcome: 'A new leader is ready before these writes.',
-      say: 'Both are CP systems. The label says nothing about how long an outage lasts.',
+      caption: 'In etcd, every node has every row, and the leader crashes.',
+      outcome: 'Another soon leads, so the write does not wait.',
+      say: 'etcd’s timeout is one second. Both are CP systems. The label says nothing about how long an outage lasts.',
       cards: { n1: { button: 'Set apple' }, n3: { button: 'Set juice' } },
       faq: [
         {

@@ -4,7 +4,7 @@ export const spendItTwice: LessonWords = {
   title: 'A bank in a partition',
   question: 'In a partition, Alice pays Bob 100 and Carol 100. After the heal, what is the total?',
   choices: ['300: one succeeds', '300: Alice owes 100', '300: both fail', '400: both count'],
-  headline: 'Both payments succeed, and the total grows to 400.',
+  headline: '400: Alice has lost 100, but Bob and Carol each gained 100.',
   term: {
     name: 'Double spending',
     definition:
@@ -75,12 +75,12 @@ export const spendItTwice: LessonWords = {
       say: 'No merge rule can take back goods that have been handed over. Ask what would have stopped the second payment.',
     },
     'double-spending': {
-      caption: 'Each side’s books were right. Together they are wrong.',
+      caption: 'Each side saw Alice’s 100, and paid it out.',
       say: 'A node cannot check “never spend more than you have” alone.',
     },
     majority: {
       caption: 'The fix: a payment needs a majority.',
-      outcome: 'A cannot even read the balance, so only B pays.',
+      outcome: 'A has none, so its payment fails. Only B pays.',
       say: 'A timed-out write would be unknown. This payment has definitely failed, because it timed out while reading the balance, before anything was written.',
       cards: { n1: { button: 'Pay Bob 100' }, n2: { button: 'Pay Carol 100' } },
       faq: [
@@ -102,7 +102,7 @@ export const spendItTwice: LessonWords = {
     },
     overdraft: {
       caption: 'Each side allows a withdrawal of 100, and both count.',
-      outcome: 'Alice is overdrawn. Only deposits are always safe.',
+      outcome: 'Alice is overdrawn, so withdrawals are not safe.',
       say: 'No money is created now, but the rule is still broken. A deposit can never take a balance below zero.',
       cards: { n1: { button: 'Withdraw 100' }, n2: { button: 'Withdraw 100' } },
     },

@@ -2,7 +2,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const coordinatorDies: LessonWords = {
   title: 'Two-phase commit',
-  question: 'The coordinator crashes after the votes. What happens to the next payment?',
+  question: 'The coordinator is down. What happens to Alice’s next payment?',
   choices: ['Waits, then fails', 'Succeeds after a commit', 'Succeeds after an abort'],
   headline: 'It fails, because the accounts stay locked.',
   term: {
@@ -35,7 +35,7 @@ export const coordinatorDies: LessonWords = {
       say: 'Those are the two phases: first everyone promises, and then one node decides.',
     },
     question: {
-      given: 'It is down for 12 s. Payments give up after 3 s.',
+      given: 'It stays down for 12 s. A payment gives up after 3 s.',
       say: 'Put yourself in the place of Alice’s bank. You have voted yes and then heard nothing. What are you allowed to do?',
     },
     crash: {
@@ -74,7 +74,7 @@ export const coordinatorDies: LessonWords = {
       say: 'Ask why the participants do not simply give up after a while. We will try that.',
     },
     guess: {
-      caption: 'What if Bank B, out of touch, guesses “abort” while A heard “commit”?',
+      caption: 'What if A hears “commit”, and B gives up and guesses “abort”?',
       outcome: 'Alice pays, Bob gets nothing: 25 has vanished.',
       say: 'Here the coordinator crashed a moment later, after telling one participant. To the other participant, the two crashes look exactly the same.',
       cards: { n1: { button: 'Transfer 25' } },

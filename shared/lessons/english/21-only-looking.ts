@@ -2,7 +2,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const onlyLooking: LessonWords = {
   title: 'Reading from a replica',
-  question: 'Alice spends 80 in A. What balance do app and checkout get?',
+  question: 'In a partition, Alice spends 80. What do app and checkout read?',
   choices: ['App 10, checkout 10', 'App 90, checkout 10', 'App 90, checkout an error', 'Both get an error'],
   headline: 'The app shows a stale 90. The checkout gets an error.',
   term: {
@@ -32,7 +32,7 @@ export const onlyLooking: LessonWords = {
       say: 'The app only displays the balance. The checkout decides whether to hand over goods.',
       cards: {
         n3: { button: 'Show balance', prompt: 'Alice opens her banking app.' },
-        n4: { button: 'Check funds', prompt: 'Can Alice pay for a coffee?' },
+        n4: { button: 'Checkout: read', prompt: 'Can Alice pay for a coffee?' },
       },
     },
     question: {
@@ -60,9 +60,9 @@ export const onlyLooking: LessonWords = {
     },
     primary: {
       caption: 'The checkout asks the primary.',
-      outcome: 'No answer comes, so it sells nothing.',
-      say: 'Had the checkout trusted its own replica, it would have believed in 80 that no longer exist.',
-      cards: { n4: { button: 'Check funds', prompt: 'Alice wants to buy shoes for 60.' } },
+      outcome: 'Its request stops at the partition, and times out.',
+      say: 'So it sells nothing. Had the checkout trusted its own replica, it would have believed in 80 that no longer exist.',
+      cards: { n4: { button: 'Checkout: read', prompt: 'Alice wants to buy shoes for 60.' } },
     },
     heal: {
       caption: 'The partition heals.',
@@ -81,8 +81,8 @@ export const onlyLooking: LessonWords = {
       ],
     },
     lag: {
-      caption: 'Read a replica only where a stale answer does no harm.',
-      say: 'Lag exists without a partition too. It is then usually milliseconds, but nothing guarantees that.',
+      caption: 'The replica stays behind for as long as the partition lasts.',
+      say: 'Read a replica only where a stale answer does no harm. Lag exists without a partition too. It is then usually milliseconds, but nothing guarantees that.',
     },
     'old-password': {
       caption: 'The password changes, and the update is still on its way.',

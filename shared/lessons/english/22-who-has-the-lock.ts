@@ -2,7 +2,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const whoHasTheLock: LessonWords = {
   title: 'Locks and leases',
-  question: 'A freezes for 15 s, then saves. What ends up on the page?',
+  question: 'A freezes, B takes the lock and saves, and then A saves. What ends up on the page?',
   choices: ['B’s edit', 'A’s edit', 'A’s first draft'],
   headline: 'A overwrites B’s edit with an expired lease.',
   term: {
@@ -30,9 +30,8 @@ export const whoHasTheLock: LessonWords = {
       cards: { n3: { button: 'Take the lock', prompt: 'You need the lock before you edit the page.' } },
     },
     draft: {
-      caption:
-        'A saves a draft to storage, and keeps renewing its lease. Storage never asks who holds the lock.',
-      say: 'The lock service and the storage are separate machines. This is how most locks are used: every program takes the lock first, and the storage trusts them.',
+      caption: 'A saves a draft to storage, and keeps renewing its lease.',
+      say: 'The lock service and the storage are separate machines, and storage never asks who holds the lock. This is how most locks are used: every program takes the lock first, and the storage trusts them.',
       cards: { n3: { button: 'Save draft', prompt: 'You hold the lock. Save your first draft.' } },
     },
     question: {
@@ -76,7 +75,7 @@ export const whoHasTheLock: LessonWords = {
     },
     'late-write': {
       caption: 'A saves its edit with the expired lease.',
-      outcome: 'Storage accepts it and overwrites B’s edit.',
+      outcome: 'Storage accepts it, although B holds the lock.',
       say: 'Storage never talks to the lock service. To storage, this is a write like any other.',
       cards: { n3: { button: 'Save A’s edit', prompt: 'As far as you know, you still hold the lock.' } },
     },

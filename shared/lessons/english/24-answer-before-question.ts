@@ -2,9 +2,9 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const answerBeforeQuestion: LessonWords = {
   title: 'Message order in a chat',
-  question: 'A asks a question, and B replies. What does C see?',
+  question: 'The link from A to C fails. A asks, and B replies. What does C see?',
   choices: ['Neither message yet', 'The reply without the question', 'The question, then the reply'],
-  headline: 'C sees the reply before the question.',
+  headline: 'C gets the reply without the question.',
   term: {
     name: 'Causal consistency',
     definition:
@@ -25,8 +25,8 @@ export const answerBeforeQuestion: LessonWords = {
     },
     hello: {
       caption: 'Each phone sends its messages directly to the others.',
-      outcome: 'They appear in the order of arrival.',
-      say: 'A sender keeps retrying until every phone has confirmed the message, so none is ever lost. No phone forwards the messages of another.',
+      outcome: 'All three now show C’s message.',
+      say: 'Messages appear in the order of arrival. A sender keeps retrying until every phone has confirmed the message, so none is ever lost. No phone forwards the messages of another.',
       cards: { n3: { button: 'Say hello', prompt: 'Start the conversation.' } },
     },
     question: {

@@ -4,7 +4,7 @@ export const bHearsBoth: LessonWords = {
   title: 'When one link fails',
   question: 'Only the link between A and C fails. Whose writes are confirmed?',
   choices: ['A’s and B’s', 'All three', 'Only B’s', 'None'],
-  headline: 'Only C cannot write.',
+  headline: 'A’s and B’s writes are confirmed. C’s times out.',
   term: {
     name: 'Partial partition',
     definition: 'Some nodes cannot reach each other, while another node still reaches both sides.',
@@ -24,8 +24,8 @@ export const bHearsBoth: LessonWords = {
       say: 'Networks rarely split into two clean halves. Today only one link out of three will fail.',
     },
     leader: {
-      caption: 'A is the leader. It stays leader while a majority, 2 of 3, hears its heartbeats.',
-      say: 'This is etcd. A majority of three is two: the leader and any one other node.',
+      caption: 'A is the leader, and sends heartbeats to B and C.',
+      say: 'This is etcd. A stays leader while a majority hears it. A majority of three is two: the leader and any one other node.',
     },
     write: {
       caption: 'C sends its write directly to the leader.',
@@ -71,7 +71,7 @@ export const bHearsBoth: LessonWords = {
     },
     'hub-writes': {
       caption: 'What if B is the leader when the same link fails?',
-      outcome: 'Everyone reaches the leader, so every write succeeds.',
+      outcome: 'C still reaches the leader, so its write succeeds too.',
       say: 'The clients would never notice that a link is down.',
     },
     'through-leader': {

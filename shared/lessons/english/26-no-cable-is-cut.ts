@@ -3,9 +3,9 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 export const noCableIsCut: LessonWords = {
   title: 'Firewalls and slow links',
   question:
-    'We try a firewall that silences B, then one-way delays of 0.3 s and 6 s. Which make n1’s write time out?',
+    'We try a firewall that silences B (shown), then one-way delays of 0.3 s and 6 s. Which cause a timeout?',
   choices: ['None', 'Only the firewall', 'Firewall and 6 s', 'All three'],
-  headline: 'The firewall and the 6 s delay both cause a timeout.',
+  headline: 'The firewall, and this 6 s delay too: the write times out.',
   term: {
     name: 'Network partition',
     definition: 'Any period in which messages between nodes are lost, or arrive too late to be of use.',
@@ -23,9 +23,9 @@ export const noCableIsCut: LessonWords = {
       say: 'No cable breaks and no machine crashes in this lesson. We will see whether that is enough to keep a cluster working.',
     },
     write: {
-      caption: 'A write in A travels to the leader in B, and back.',
-      outcome: 'That normally takes milliseconds. The limit is 7 seconds.',
-      say: 'This is etcd. Group B has the leader and three of the five nodes, so it has a majority by itself. A write from A needs one round trip between the groups.',
+      caption: 'A write at n2 travels to the leader, and back.',
+      outcome: 'That normally takes milliseconds.',
+      say: 'This is etcd. Group B has the leader and three of the five nodes, so it has a majority by itself. A write from A needs one round trip between the groups, and times out after 7 seconds.',
       cards: {
         n2: { button: 'Write grey', prompt: 'The network is healthy. See how fast the answer comes.' },
       },
@@ -41,7 +41,7 @@ export const noCableIsCut: LessonWords = {
       cards: { n1: { button: 'Write blue', prompt: 'Your cable is plugged in, and your node is running.' } },
     },
     majority: {
-      caption: 'Group B reads.',
+      caption: 'The leader’s side reads.',
       outcome: 'It has blue: the write took effect, but n1 never heard.',
       say: 'A timeout does not mean that nothing happened. A health check of the cables and the machines would show everything green.',
       cards: {

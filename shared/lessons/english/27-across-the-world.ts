@@ -45,13 +45,13 @@ export const acrossTheWorld: LessonWords = {
     'at-leader': {
       caption: 'The leader writes grey.',
       outcome: 'The third copy is in Europe: 40 ms there, and 40 ms back.',
-      say: 'The second US node answers at once, and Europe completes the majority. Asia’s answer comes too late to matter.',
+      say: 'The second US node answers at once, and Europe completes the majority. Asia’s answer comes too late to matter, and is not drawn.',
       cards: { n1: { button: 'Write grey', prompt: 'You are the leader. Note how long it takes.' } },
     },
     'from-asia': {
-      caption: 'The others take their turns. Asia writes blue.',
-      outcome: 'It travels to the leader and back, and waits for a majority.',
-      say: 'A client far from the leader pays twice. Five such writes in a row would take more than a second.',
+      caption: 'Asia writes blue.',
+      outcome: 'It pays twice: to reach the leader, and for the leader’s majority.',
+      say: 'The other nodes have had their turns before it. Five such writes in a row would take more than a second.',
       faq: [
         {
           question: 'Would faster servers help?',
@@ -76,12 +76,12 @@ export const acrossTheWorld: LessonWords = {
     },
     'us-pays': {
       caption: 'The leader is now in Europe. US 1 writes grey.',
-      outcome: 'It takes twice as long as before.',
+      outcome: 'It now takes two round trips across the Atlantic.',
       say: 'The US now makes the extra round trip that Europe used to make.',
     },
     'europe-leads': {
       caption: 'Europe 2 writes purple.',
-      outcome: 'Twice as fast, but a majority is still an ocean away.',
+      outcome: 'It leads, but its third copy is still an ocean away.',
       say: 'No region has three nodes, so every write crosses an ocean, wherever the leader is.',
     },
     stale: {

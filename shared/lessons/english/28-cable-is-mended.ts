@@ -38,9 +38,8 @@ export const cableIsMended: LessonWords = {
       say: 'Think about which messages each node receives, and when. Cassandra normally keeps writes for an unreachable node. We have switched that off, so that a short partition behaves like a very long one.',
     },
     partition: {
-      caption:
-        'A partition isolates n1. Its status messages, called gossip, stop arriving, so the others mark it as down.',
-      say: 'After several seconds without gossip from n1, the others stop sending writes to it.',
+      caption: 'A partition isolates n1. The nodes’ status messages, called gossip, no longer get through.',
+      say: 'After several seconds without gossip from n1, the others mark it as down and stop sending writes to it.',
     },
     write: {
       caption: 'n2 writes blue.',

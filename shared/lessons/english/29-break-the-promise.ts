@@ -23,7 +23,7 @@ export const breakThePromise: LessonWords = {
     lobby: { say: '“Highly available” means nothing until it is a number. Today we set one, and test it.' },
     promise: {
       caption: 'Our target: 90% of requests succeed in each minute.',
-      outcome: 'Each request needs the leader, and a majority behind it.',
+      outcome: 'So far all do. Even a read has to ask the leader.',
       say: 'This is etcd, so reads need a majority as well as writes. The minute starts now.',
       cards: { n1: check, n2: check, n3: check, n4: check, n5: check },
     },
@@ -38,7 +38,7 @@ export const breakThePromise: LessonWords = {
     },
     writes: {
       caption: 'Halfway through the minute, a partition begins.',
-      outcome: 'B carries on. In A, every request times out.',
+      outcome: 'B carries on. A has no leader, and its requests time out.',
       say: 'The leader is on the larger side, so there is not even an election. Watch the share drop, although all five machines are running.',
       cards: {
         n1: { button: 'Write blue', prompt: 'You are a customer on the small side.' },

@@ -19,7 +19,7 @@ export const allThree: LessonWords = {
   title: 'Real databases in a partition',
   question: 'Which of these stay both available and consistent in every partition?',
   choices: ['One with a leader', 'The single copy', 'None'],
-  headline: 'None is both available and consistent in a partition.',
+  headline: 'None. A cut-off node that answers, like n2, can be wrong.',
   term: {
     name: 'CAP theorem',
     definition: 'During a network partition, a system cannot guarantee both consistency and availability.',
@@ -51,12 +51,12 @@ export const allThree: LessonWords = {
       },
     },
     question: {
-      given: 'We test etcd, ZooKeeper, MongoDB, Redis Cluster, Cassandra and a single copy',
+      given: 'We test etcd, ZooKeeper, MongoDB, Redis Cluster, Cassandra and a single copy.',
       say: 'The first three have one leader. Imagine that you are n2 when a read arrives. What would you have to know, and how could you know it?',
     },
     reads: {
       caption: 'In a partition, both sides of etcd write and read.',
-      outcome: 'A times out: consistent, but not available.',
+      outcome: 'The minority times out: consistent, but not available.',
       say: 'Configurations that make this choice are called CP.',
       cards: {
         n1: { button: 'Write blue', prompt: 'You are on the small side.' },
@@ -67,7 +67,7 @@ export const allThree: LessonWords = {
     },
     answers: {
       caption: 'The same test, with one copy enough for an answer.',
-      outcome: 'A misses orange: available, but not consistent.',
+      outcome: 'n2 misses orange: available, but not consistent.',
       say: 'This is Cassandra at level ONE. Configurations that make this choice are called AP. n2 had no way of hearing about orange.',
       faq: [
         {

@@ -2,9 +2,9 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const electionByHand: LessonWords = {
   title: 'A Raft election by hand',
-  question: 'Two of five nodes are candidates. How many nodes must vote twice for both to win?',
+  question: 'n1 and n5 are candidates. How many nodes must vote twice for both to win?',
   choices: ['None', 'One', 'Two or more'],
-  headline: 'One is enough, and two leaders can confirm different writes.',
+  headline: 'One is enough: two leaders then confirm different writes.',
   term: {
     name: 'Election safety',
     definition: 'At most one leader per term: it needs a majority, and each node votes once.',
@@ -34,8 +34,8 @@ export const electionByHand: LessonWords = {
     },
     'debrief-1': {
       label: 'Round 1: on instinct',
-      caption: 'n1 and n5 competed. A double vote is unsafe, even if only one came to lead.',
-      say: 'Count the votes. Did anybody vote twice? It did no harm this time, but only because n5’s requests were slow.',
+      caption: 'n1 and n5 competed for term 2. Who voted for whom?',
+      say: 'Count the votes, and look for a node that voted twice. If there are two leaders, ask how the second got there. If a double vote did no harm, that was luck: n5’s requests were slow.',
       faq: [
         {
           question: 'What if nobody gets a majority?',
@@ -54,8 +54,8 @@ export const electionByHand: LessonWords = {
     },
     'debrief-2': {
       label: 'Round 2: break it',
-      caption: 'n2 and n4 were both candidates. Then each received a write.',
-      say: 'Ask who voted twice. One such node can be enough for a second majority.',
+      caption: 'n2 and n4 competed, and then each received a write.',
+      say: 'Ask whether anybody voted twice, and whether both writes were confirmed. One double vote can complete a second majority.',
     },
     'round-3': {
       caption: 'Round 3: some nodes don’t answer. Elect a leader, but only one.',
@@ -63,7 +63,7 @@ export const electionByHand: LessonWords = {
     },
     'debrief-3': {
       label: 'Round 3: a partition',
-      caption: 'A partition cut off n1 and n2.',
+      caption: 'A partition cut off n1 and n2: too few for a majority.',
       say: 'If n1 declared itself leader, it still could not confirm a write: that needs a majority too.',
     },
     'moment-3': {
@@ -84,13 +84,13 @@ export const electionByHand: LessonWords = {
       say: 'This is split brain. The followers identify a log entry by position and term, so here they acknowledged blue without storing it. Raft has one more voting rule, which your phones hinted at: deny a candidate whose log is behind yours.',
     },
     remembered: {
-      caption: 'n3 restarts, and its disk says that it voted for n1. So it cannot vote again in this term.',
+      caption: 'n3 restarts and still knows its term and its vote, so it cannot vote twice.',
       say: 'That is why a node saves its vote before it answers.',
     },
     summary: { takeaway: 'A majority to win, and one vote per node: at most one leader per term.' },
   },
   apply: {
-    question: 'A node votes, crashes, and restarts in the same term. What must it have saved to disk?',
+    question: 'n3 votes, crashes, and restarts in the same term. What must it have saved to disk?',
     choices: ['The leader’s name', 'Its term and vote', 'All vote counts'],
     explains:
       'Without that record it could vote for a second candidate in the same term, just as n3 did. There may be no leader to ask yet.',

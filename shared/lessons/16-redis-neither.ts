@@ -12,7 +12,7 @@ const masters: View = { ...copies, nodes: ['n1', 'n2', 'n3', 'n5'] };
 const afterHeal: View = {
   ...copies,
   nodes: ['n2', 'n5'],
-  messages: { hide: ['down', 'gossip', 'new owner', 'write'] },
+  messages: { hide: ['down', 'gossip', 'new owner', 'vote?', 'write'] },
 };
 const pair = sequence(
   ['n2', 'n5'],

@@ -4,8 +4,7 @@ const read = { button: 'Read', prompt: 'Your node is running. Will it serve you?
 
 export const everythingIsUp: LessonWords = {
   title: 'Uptime and availability',
-  question:
-    'Back to X: a partition splits it. Which service completes a larger share of the reads at its running nodes?',
+  question: 'X is partitioned. Which service completes a larger share of reads at running nodes?',
   choices: ['Service Y', 'Service X', 'Equal shares'],
   headline: 'Y. In X, all five nodes run, but only three serve reads.',
   term: {
@@ -37,7 +36,7 @@ export const everythingIsUp: LessonWords = {
       say: 'Y also keeps five copies, but each node answers on its own. Bots run it.',
     },
     question: {
-      given: 'X needs three nodes. Y needs one, and has two left.',
+      given: 'Y needs one node, and has two left.',
       say: 'The picture shows service X and the partition that is about to hit it. We count only requests sent to nodes that are running.',
     },
     majority: {

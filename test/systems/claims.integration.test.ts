@@ -78,6 +78,12 @@ test('an etcd member without a leader refuses at once, and the heal does not rev
   expect(simulation.world.operations[0]).toMatchObject({ class: 'fail', returned: 8000 });
 });
 
+test('a seat reserved while etcd starts waits for the first leader', () => {
+  expect(told(run({ system: 'etcd', steps: [reserve(100, 'n1', '1A', 'Ada')], until: 5000 }))).toEqual([
+    'ok',
+  ]);
+});
+
 test('the rule for Cassandra at ANY follows whether a stroke reads first', () => {
   const { plan } = run({ system: 'cassandra', knobs: { consistency: 'ANY' }, steps: [], until: 1 });
   expect(strokeRuleOf(plan).needs).toEqual({ kind: 'copies', count: 2, of: 3 });

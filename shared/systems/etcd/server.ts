@@ -48,7 +48,8 @@ export function onRequest(ctx: StepContext, from: NodeId, id: number, timed: Tim
     reply(ctx, from, id, { kind: 'error', code, error });
     return;
   }
-  if (requireLeader === true && ctx.state.leader === null) {
+  // A new cluster serves no clients until it has committed something, so their requests wait for its first leader.
+  if (requireLeader === true && ctx.state.leader === null && ctx.state.commit > 0) {
     reply(ctx, from, id, NO_LEADER);
     return;
   }

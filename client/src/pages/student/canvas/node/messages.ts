@@ -47,7 +47,7 @@ export const t = defineMessages({
     '{answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}} {answering, plural, one {answers} other {answer}}. That is a quorum, so they can elect a leader.',
   'work.leaderless.missed':
     'Only {answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}} {answering, plural, one {answers} other {answer}}. Electing a leader takes a quorum of {needed, number}.',
-  'work.leaderless.unchecked': 'Your node knows of no leader, so strokes must wait.',
+  'work.leaderless.unchecked': 'Your node knows of no leader, so it cannot confirm strokes.',
   'work.member.answering':
     '{stored, plural, =0 {Your node has no vote. It sends your strokes to member {node}, and watches it for new ones.} one {Your node sends your strokes to member {node}. It has stored # stroke by another painter.} other {Your node sends your strokes to member {node}. It has stored # strokes by others.}}',
   'work.member.leaderless':

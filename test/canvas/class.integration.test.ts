@@ -57,9 +57,13 @@ test.each(sweepCases([4, 30, 100], (size) => size < 100))(
       await painting.tap(500);
       const { errors, brokenPromises, disputedCells } = expectedCosts(painting);
       expect(i === 0 ? brokenPromises : errors).toBe(0);
+      const { data } = painting.simulation.world.view('n1');
+      const hasLateStroke = painting.strokes.some(
+        (stroke) => stroke.class === 'info' && data[stroke.key]?.values.includes(stroke.value),
+      );
       expect(painting.headline.text.replace(' or more', '')).toBe(
         [
-          `${errors} strokes were turned away.`,
+          `${errors} strokes ${hasLateStroke ? 'got an error' : 'were turned away'}.`,
           `${brokenPromises} strokes were confirmed, then lost.`,
           `${disputedCells} cells have two owners.`,
         ][i],

@@ -127,6 +127,20 @@ describe('at the reveal', () => {
     ]);
   });
 
+  test('a stroke that timed out and was stored after the heal is not said to be turned away', () => {
+    const run = cluster('etcd');
+    run.give(CUT);
+    run.paint('n1', 0);
+    run.pass(9000);
+    run.paint('n1', 1);
+    run.give(HEAL);
+    run.pass(20_000);
+    expect(run.headline('reveal')).toMatchObject({
+      text: '2 strokes got an error.',
+      detail: 'In return, no cell was promised to two people. 1 stroke took effect despite the error.',
+    });
+  });
+
   test('a system without a conditional write gets no credit for keeping its promises', () => {
     const run = cluster('riak');
     run.give(CUT);

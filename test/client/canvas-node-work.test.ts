@@ -25,26 +25,43 @@ describe('with etcd', () => {
     const phone = await cluster.phone('n1');
     cluster.crown('n1');
     cluster.cut();
-    for (let frames = 0; frames < 20 && phone.strip.role === 'leader'; frames++) cluster.pass(200);
+    cluster.paint('n1', 3);
+    let frames = 0;
+    for (; frames < 20 && phone.strip.role === 'leader'; frames++) cluster.pass(200);
     expect(phone.strip.role).toBe('leaderless');
     expect(phone.strip.quorum.answering).toBeLessThanOrEqual(3);
-    cluster.paint('n1', 3);
-    cluster.pass(4000);
+    cluster.pass(6000 - 200 * frames);
     expect(phone.strip).toMatchObject({
       heard: new Set(['n2', 'n3']),
       outgoing: { kind: 'own-waiting' },
-      told: { kind: 'waiting', seconds: 4 },
+      told: { kind: 'waiting', seconds: 6 },
     });
 
     cluster.heal();
     cluster.pass(3000);
-    expect(phone.strip).toMatchObject({ role: 'follower', told: { kind: 'waited' } });
+    expect(phone.strip).toMatchObject({ role: 'follower', told: { kind: 'error', seconds: 7 } });
     expect(phone.tracker.hasLed).toBe(true);
     expect(phone.tracker.workDuringPartition.quorum).toMatchObject({ answering: 3, needed: 4, voters: 7 });
     phone.show({ phase: 'predict', picture: { number: 2, size: 7 } });
     cluster.pass(200);
     expect(phone.tracker).toMatchObject({ workDuringPartition: null, hasLed: false });
   });
+});
+
+test.each([
+  ['before it has noticed the cut waits for the heal', 0, { kind: 'waited' }],
+  ['once it has no leader is refused at once', 3000, { kind: 'error', seconds: 0 }],
+])('a stroke at a node in the minority %s', async (_, delay, told) => {
+  const cluster = new CanvasCluster('etcd');
+  const phone = await cluster.phone('n1');
+  cluster.crown('n5');
+  cluster.cut();
+  cluster.pass(delay);
+  cluster.paint('n1', 3);
+  cluster.pass(1500);
+  cluster.heal();
+  cluster.pass(3000);
+  expect(phone.strip.told).toMatchObject(told);
 });
 
 test('a node that has just lost its leader does not count that leader among those who answer', async () => {

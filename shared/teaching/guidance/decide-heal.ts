@@ -17,9 +17,11 @@ import { whyWords as words } from './words.ts';
 
 /** Virtual milliseconds between two comparisons of the copies. */
 const STEP_MS = 500;
-/** Copies that still differ after this long have stayed different, unless messages await retransmission. */
+/** Copies that still differ after this long have stayed different, unless messages or hints await delivery. */
 const SETTLE_MS = 60_000;
 const RETRANSMISSION_MAX_MS = 180_000;
+/** Voldemort delivers its hints every five minutes. */
+const HANDOFF_MAX_MS = 330_000;
 
 /** A side at the heal: the writes to the key that it had confirmed during the partition, and each node's versions. */
 type SideAtHeal = {
@@ -73,12 +75,15 @@ export function decideHeal(replay: PartitionReplay, key: string, question: Quest
 
 /** Runs until the copies agree, and returns whether they do. `awaitsLate`: also until nothing is left to retransmit. */
 function converge(simulation: Simulation, sides: Sides, key: string, awaitsLate: boolean): boolean {
-  const healedAt = simulation.now;
+  const { world, now: healedAt } = simulation;
   for (let passed = STEP_MS; ; passed += STEP_MS) {
     simulation.advance(healedAt + passed);
     const { divergedKeys, late } = assess(simulation);
-    const agree = !divergedKeys.includes(key) && !storedForOthers(simulation).includes(key);
-    const isOver = passed >= (late === null || agree ? SETTLE_MS : RETRANSMISSION_MAX_MS);
+    const hasHints = storedForOthers(simulation).includes(key);
+    const agree = !divergedKeys.includes(key) && !hasHints;
+    const awaitsHandoff = hasHints && world.nodes.every((node) => isRunning(world, node));
+    const patience = late === null || agree ? SETTLE_MS : RETRANSMISSION_MAX_MS;
+    const isOver = passed >= (awaitsHandoff ? HANDOFF_MAX_MS : patience);
     if (isOver || (agree && !(awaitsLate && late !== null))) return agree || holdSameItems(simulation, key);
     if (passed % CATCH_UP_MS !== 0) continue;
     // Some systems repair a copy only when it is read, which the guide suggests at this point.

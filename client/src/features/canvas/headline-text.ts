@@ -87,16 +87,17 @@ export function headlineText(fact: CanvasHeadline): HeadlineText {
     case 'unsettled':
       return inconsistent(t('unsettled', { cells: fact.cells }), t('unsettled.why', { cells: fact.cells }));
     case 'errors':
-    case 'waited':
+    case 'waited': {
+      const { kind, strokes, tookEffect, isGuaranteed } = fact;
+      const promises = t(isGuaranteed ? 'noDoublePromise.guaranteed' : 'noDoublePromise.luck');
       return {
         // A stroke that was stored despite its error was not turned away.
-        text: t(fact.kind === 'errors' && fact.tookEffect === 0 ? 'turnedAway' : fact.kind, {
-          strokes: fact.strokes,
-        }),
+        text: t(kind === 'errors' && tookEffect === 0 ? 'turnedAway' : kind, { strokes }),
         tone: 'fail',
         term: t('term.availability'),
-        detail: t(fact.isGuaranteed ? 'noDoublePromise.guaranteed' : 'noDoublePromise.luck'),
+        detail: tookEffect === 0 ? promises : `${promises} ${t('tookEffect', { strokes: tookEffect })}`,
       };
+    }
   }
 }
 

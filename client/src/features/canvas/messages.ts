@@ -82,6 +82,7 @@ export const t = defineMessages({
   'unsettled.why': 'The copies have not settled who keeps {cells, plural, one {it} other {them}}.',
   turnedAway: '{strokes, plural, one {# stroke was} other {# strokes were}} turned away.',
   errors: '{strokes, plural, one {# stroke} other {# strokes}} got an error.',
+  tookEffect: '{strokes, plural, one {# stroke} other {# strokes}} took effect despite the error.',
   waited: '{strokes, plural, one {# stroke} other {# strokes}} had to wait.',
   'noDoublePromise.guaranteed': 'In return, no cell was promised to two people.',
   'noDoublePromise.luck': 'No cell was promised twice, but this system does not guarantee that.',

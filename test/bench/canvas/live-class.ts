@@ -49,6 +49,7 @@ export type RoundFigures = {
 };
 
 type Parts = {
+  readonly code: string;
   readonly server: Server;
   readonly crowd: Crowd;
   readonly options: ClassOptions;
@@ -98,11 +99,15 @@ export class LiveClass {
       markPhase('join');
       const joinMs = await crowd.do('join', server.url, room.code, options.students - options.phones);
       const parts = { server, crowd, options, browser, screen, phones, teacher, emptyKb, joinMs };
-      return new LiveClass({ ...parts, stopProfiles });
+      return new LiveClass({ ...parts, code: room.code, stopProfiles });
     } catch (error) {
       await browser.close();
       throw error;
     }
+  }
+
+  get code(): string {
+    return this.#parts.code;
   }
 
   get joinMs(): number {
@@ -166,6 +171,12 @@ export class LiveClass {
     await teacher.move('compare');
     await Promise.all([screen.shows('CAP: '), ...phones.map((phone) => phone.shows('three systems'))]);
     return monotonicMs() - began;
+  }
+
+  /** Ends the class, and gives the wall time to show it. */
+  async end(): Promise<void> {
+    await command(this.#parts.teacher.socket, { kind: 'end' });
+    await sleep(PHASE_MS);
   }
 
   async close(): Promise<void> {

@@ -25,6 +25,7 @@ type Classroom = ServerPayload<'classroom'>;
 type Phone = {
   readonly client: Client;
   question: ServerPayload<'question'>['question'];
+  token: string | null;
   group: string | null;
   painting: ServerPayload<'painting'>['painting'] | null;
 };
@@ -78,6 +79,8 @@ const ORDERS = {
       }),
     );
   },
+
+  tokens: (): string[] => phones.flatMap(({ token }) => token ?? []),
 
   groups: (): Groups => phones.map(({ group }) => group),
 
@@ -239,18 +242,17 @@ function bytesReadBy(client: Client): number {
 }
 
 async function joinStudent(url: string, code: string, frames: Frames): Promise<void> {
-  let token: string | null = null;
   const client: Client = io(url, {
     transports: ['websocket'],
     forceNew: true,
     query: { room: code, frames },
-    auth: (give) => give({ wire: WIRE_VERSION, role: 'student', token, resume: null }),
+    auth: (give) => give({ wire: WIRE_VERSION, role: 'student', token: phone.token, resume: null }),
     // The page's settings.
     reconnectionDelay: 400,
     reconnectionDelayMax: 1000,
     timeout: 6000,
   });
-  const phone: Phone = { client, question: null, group: null, painting: null };
+  const phone: Phone = { client, question: null, token: null, group: null, painting: null };
   phones.push(phone);
   client.on('question', ({ question }) => (phone.question = question));
   client.on('seat', (seat) => (phone.group = seat.class.group));
@@ -268,7 +270,7 @@ async function joinStudent(url: string, code: string, frames: Frames): Promise<v
     client.once('connect', () => {
       client.emit('join', { ref: randomUUID(), name: null }, (answer) => {
         if (!answer.ok) return reject(new Error(`a student was refused: ${answer.message}`));
-        token = answer.token;
+        phone.token = answer.token;
         client.emit('confirm', {}, () => undefined);
       });
     });

@@ -1,4 +1,5 @@
 import { defineConfig, mergeConfig } from 'vite';
+import { withoutSettingDocs } from './scripts/support/without-setting-docs.ts';
 import pages from './vite.config.ts';
 
 /**
@@ -8,6 +9,7 @@ import pages from './vite.config.ts';
 export default mergeConfig(
   pages,
   defineConfig({
+    plugins: [withoutSettingDocs()],
     build: {
       emptyOutDir: false,
       rolldownOptions: {

@@ -112,10 +112,10 @@ export const etcd: RunnableSystem = {
       source: 'etcd --strict-reconfig-check',
       default: true,
     },
-    ...hubKnobs(
-      'How many of the first nodes are members. Each other node is a cache that watches one member and forwards requests to it. With 0, every node is a member.',
-      'etcd FAQ: a cluster should have no more than seven members, and five suffice in most cases',
-    ),
+    ...hubKnobs({
+      text: 'How many of the first nodes are members. Each other node is a cache that watches one member and forwards requests to it. With 0, every node is a member.',
+      source: 'etcd FAQ: a cluster should have no more than seven members, and five suffice in most cases',
+    }),
   ],
   decisions: [
     { kind: 'vote', text: 'Grant or deny a vote.' },

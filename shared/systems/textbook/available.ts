@@ -32,10 +32,10 @@ export const availableSystem: Pick<
       max: 60_000,
       unit: 'ms',
     },
-    ...hubKnobs(
-      'How many of the first nodes are relays. Each other node still accepts writes on its own, but replicates only with one relay. With 0, every node replicates with every other.',
-      'our choice, after mobile databases that sync through a few servers',
-    ),
+    ...hubKnobs({
+      text: 'How many of the first nodes are relays. Each other node still accepts writes on its own, but replicates only with one relay. With 0, every node replicates with every other.',
+      source: 'our choice, after mobile databases that sync through a few servers',
+    }),
   ],
   kinds: ['read', 'write', 'delete', 'add', 'remove', 'increment'],
   options: [],

@@ -1,7 +1,7 @@
 import type { Knob, Knobs } from '../../system.ts';
 
 /** The settings of a system that can run on hubs. `text` and `source` describe its hubs. */
-export function hubKnobs(text: string, source: string): readonly Knob[] {
+export function hubKnobs({ text, source }: Pick<Knob, 'text' | 'source'>): readonly Knob[] {
   const common = { kind: 'integer', forScripts: true, default: 0, min: 0, unit: 'nodes' } as const;
   return [
     { ...common, name: 'hubs', text, source, max: 7 },

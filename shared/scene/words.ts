@@ -42,6 +42,7 @@ export const sceneWords = {
       `Waiting delayed ${plural(customers, 'customer')} and brought ${helped === 0 ? 'no new answers' : `new answers for ${helped}`}`,
     disputed: (seats: readonly string[]): string => `The copies disagree about who has ${seats.join(', ')}`,
     sameChoice: 'To agree, all nodes must pick the same customer',
+    loses: (customer: string, seat: string): string => `${customer} loses ${seat}`,
     settled: (seats: readonly string[]): string => `All copies agree on who keeps ${seats.join(', ')}`,
   },
   link: {

@@ -4,7 +4,7 @@ import { parseLesson } from '../../shared/teaching/check-lesson.ts';
 import { debriefOf, roundsOf } from '../../shared/teaching/debrief.ts';
 import { planOf } from '../../shared/teaching/plan.ts';
 import { compileRun } from '../../shared/teaching/scripts.ts';
-import { BUILT_IN } from './support.ts';
+import { BUILT_IN, check } from './support.ts';
 
 const FILE = BUILT_IN.find(({ id }) => id === '31-box-office');
 
@@ -70,4 +70,19 @@ test.each([
 ])('a mistake in slide %s is refused', (id, change, message) => {
   const slides = FILE.slides.map((slide) => (slide.id === id ? { ...slide, ...change } : slide));
   expect(() => parseLesson({ ...FILE, slides })).toThrow(message);
+});
+
+test('once the copies agree, the picture names the customers who lose their seats', () => {
+  const heal = { kind: 'recap', id: 'merged', run: 'availability', from: 2000, until: 18_000 };
+  const slides = { ...FILE.words.slides, merged: { caption: 'The partition heals.' } };
+  const { plan, rehearsal } = check({
+    ...FILE,
+    slides: [...FILE.slides, heal],
+    words: { ...FILE.words, slides },
+  });
+  const { scenes } = rehearsal.stills[plan.slides.findIndex(({ spec }) => spec.id === 'merged')];
+  expect(scenes.get('availability').summary.map(({ text }) => text)).toEqual([
+    'All copies agree on who keeps 2A, 2F, 3C',
+    expect.stringMatching(/^(Ada|Cleo) loses 2A, (Gia|Omar) loses 2F, (Pia|Tom) loses 3C$/),
+  ]);
 });

@@ -67,7 +67,7 @@ export function seats(subject: Subject): Overlay {
             .map(noteOf),
     }),
     summary: isResolving
-      ? agreement(twice, disputed)
+      ? [...agreement(twice, disputed), ...(disputed.length === 0 ? losers(subject, orders, drawn) : [])]
       : orders.length > 0 && chosen === undefined
         ? [doubleSales(twice), ...waiting(subject)]
         : [],
@@ -126,6 +126,21 @@ function agreement(twice: readonly string[], disputed: readonly string[]): Note[
         { text: words.sameChoice, tone: 'plain', isDetail: true },
       ]
     : [{ text: words.settled(named(twice)), tone: 'good' }];
+}
+
+/** The customers who were sold one of `seats`, and whom no copy names as its owner. */
+function losers(subject: Subject, orders: readonly OperationRecord[], seats: readonly string[]): Note[] {
+  const texts = seats.flatMap((seat) => {
+    const owners = subject.simulation.world.nodes.map((node) =>
+      textOf(holdingAt(subject, node, seat).values),
+    );
+    return orders
+      .filter((order) => order.key === seat && order.class === 'ok')
+      .map(({ value }) => textOf(shownValues(subject, seat, [value])))
+      .filter((customer) => !owners.includes(customer))
+      .map((customer) => words.loses(customer, seat));
+  });
+  return texts.length === 0 ? [] : [{ text: texts.join(', '), tone: 'bad' }];
 }
 
 /** In the order of their second sales. A seat that was given back may be sold again. */

@@ -85,7 +85,7 @@ export class LiveClass {
     const browser = await launchBrowser();
     try {
       const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
-      page.setDefaultTimeout(TIMEOUT_MS);
+      page.context().setDefaultTimeout(TIMEOUT_MS);
       const path =
         options.screen === 'wall' ? `/screen/${room.code}` : `/console/${room.code}#${room.secret}`;
       const screen = await Screen.open(page, server.url + path);

@@ -39,7 +39,7 @@ export class Phone {
 
   static async join(browser: Browser, url: string, name: string): Promise<Phone> {
     const page = await browser.newPage({ viewport: { width: 390, height: 664 }, hasTouch: true });
-    page.setDefaultTimeout(60_000);
+    page.context().setDefaultTimeout(60_000);
     await page.goto(url);
     await page.getByLabel('Your name').fill(name);
     await page.getByRole('button', { name: 'Join', exact: true }).click();

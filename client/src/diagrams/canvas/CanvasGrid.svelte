@@ -1,9 +1,10 @@
 <script lang="ts">
   import { positionOf, type Cells } from '../../../../shared/canvas/picture.ts';
-  import type { Viewport } from '../../../../shared/canvas/stencils.ts';
+  import { viewportCells, type Viewport } from '../../../../shared/canvas/stencils.ts';
   import { DIMMED_OPACITY, gridLines, markArt, paintArt } from './cell-art.ts';
   import CellArt from './CellArt.svelte';
   import type { Mark } from './marks.ts';
+  import { paintLayers } from './paint-layers.ts';
 
   /** A picture of the canvas. Each group paints in its own shape as well as its colour. Its parent describes it in words. */
   type Props = {
@@ -28,18 +29,22 @@
 
   /** Cells are large enough to pop in, or to be found, with up to this many in a row. */
   const LARGE_CELLS_MAX = 12;
+  /** With more in a row, cells get no elements of their own. */
+  const ELEMENTS_MAX = 16;
 
   const { row, column, span } = $derived(viewport ?? { row: 0, column: 0, span: size });
-  // Equal text costs no update, which equal arrays would.
-  const contents = $derived(
-    colours.map((groups) => JSON.stringify(groups.length > 1 ? [groups[0], groups.at(-1)] : groups)),
-  );
   const markTexts = $derived(
     [...new Map(marks.map((mark) => [mark.cell, mark])).values()].map((mark) => JSON.stringify(mark)),
   );
   // A parent may pass the size in an object that is new with every stroke. Cells must depend only on its value.
   const columns = $derived(size);
   const zoom = $derived(hasSpotlight ? Math.max(1, span / LARGE_CELLS_MAX) : 1);
+
+  /** Equal text costs no update, which equal arrays would. */
+  function contentOf(cell: number): string {
+    const groups = colours[cell] ?? [];
+    return JSON.stringify(groups.length > 1 ? [groups[0], groups.at(-1)] : groups);
+  }
 
   function placeOf(cell: number, scale = 1): string {
     const position = positionOf(cell, columns);
@@ -52,21 +57,28 @@
 <svg
   viewBox="{10 * column} {10 * row} {10 * span} {10 * span}"
   class:large={span <= LARGE_CELLS_MAX}
+  class:dense={span > ELEMENTS_MAX}
   aria-hidden="true"
 >
   <path class="lines" d={gridLines(columns)} />
   <g opacity={isDimmed ? DIMMED_OPACITY : hasSpotlight && marks.length > 0 ? 0.3 : undefined}>
-    {#each contents as content, cell (cell)}
-      {#if content !== '[]'}
-        <g data-cell={cell} transform={placeOf(cell)}>
-          {#key content}<g class="paint"><CellArt art={paintArt(JSON.parse(content) as string[])} /></g>{/key}
-        </g>
-      {/if}
-    {/each}
+    {#if span > ELEMENTS_MAX}
+      <g data-cell="all"><CellArt art={paintLayers(colours, columns)} /></g>
+    {:else}
+      {#each viewportCells({ row, column, span }, columns) as cell (cell)}
+        {@const content = contentOf(cell)}
+        {#if content !== '[]'}
+          <g data-cell={cell} transform={placeOf(cell)}>
+            {#key content}<g class="paint"><CellArt art={paintArt(JSON.parse(content) as string[])} /></g
+              >{/key}
+          </g>
+        {/if}
+      {/each}
+    {/if}
   </g>
   {#each markTexts as text (text)}
     {@const mark = JSON.parse(text) as Mark}
-    {@const groups = JSON.parse(contents[mark.cell] ?? '[]') as string[]}
+    {@const groups = JSON.parse(contentOf(mark.cell)) as string[]}
     <g data-mark={mark.kind} transform={placeOf(mark.cell, zoom)}>
       {#if hasSpotlight}
         <rect x="-5" y="-5" width="10" height="10" rx="1" />
@@ -85,6 +97,10 @@
     border-radius: 1.5%;
     background: var(--surface);
     box-shadow: 0 0 0 2px var(--line-strong);
+  }
+  /* A layer of its own, so that nothing else on the page repaints it. */
+  .dense {
+    will-change: transform;
   }
   .lines {
     stroke: var(--line);

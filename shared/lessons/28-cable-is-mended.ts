@@ -70,7 +70,7 @@ export const cableIsMended: LessonFacts = {
       view: { ...copies, kind: 'quorum' },
       when: { held: 'colour', is: 'grey' },
     },
-    { kind: 'question', preview: [5000, 27000, 30000] },
+    { kind: 'question', preview: [5000, 27000, 30000, 90000, 90200, 90400] },
     { kind: 'scene', id: 'partition', until: 27000, view: gossip },
     {
       kind: 'scene',

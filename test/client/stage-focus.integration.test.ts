@@ -51,11 +51,14 @@ test('a write ends as one fan with one label, and its meter counts what it waite
 
 test('no frame of a busy story has more than six messages at full strength', () => {
   show(sceneBetween(6000, 20_000), false);
+  const drawn: number[] = [];
   const counts = Array.from({ length: 65 }, () => {
     pass(100);
+    drawn.push(all('[data-trail]').length);
     return arrows().length;
   });
-  expect(all('[data-trail]').length).toBeGreaterThan(9);
+  expect(Math.max(...drawn)).toBeGreaterThan(9);
+  expect(all('[data-trail].faded')).toEqual([]);
   expect(counts.at(-1)).toBeGreaterThan(0);
   expect(Math.max(...counts)).toBeLessThanOrEqual(6);
 });

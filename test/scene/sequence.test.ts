@@ -65,6 +65,22 @@ describe('the sequence view', () => {
       ['delivered', true],
     ]);
   });
+
+  test('draws a value that is resent throughout a partition once stopped, and once delivered', () => {
+    const steps = [
+      { at: 2000, do: 'cut', between: ['A', 'B'] },
+      { at: 3000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
+      { at: 5000, do: 'write', node: 'n2', key: 'colour', value: 'orange' },
+      { at: 6990, do: 'heal' },
+    ];
+    const cluster = run({ system: 'last-write-wins', nodes: 2, groups: { A: ['n1'], B: ['n2'] }, steps });
+    const view = { kind: 'sequence', messages: { hide: ['ok'] } };
+    const { arrows } = cluster.at(7400, { view, since: 2000 }).timeline.sequence;
+    expect(arrows.filter(({ from }) => from === 'n2').map(({ fate }) => fate)).toEqual([
+      'stopped',
+      'delivered',
+    ]);
+  });
 });
 
 describe('the layout', () => {
@@ -100,7 +116,13 @@ describe('the layout', () => {
   );
 
   test('draws the way to Asia nearly twice as long as the way to Europe', () => {
-    const chart = continents['at-leader'];
+    const { script } = BUILT_IN.find(({ id }) => id === '27-across-the-world');
+    const view = {
+      kind: 'sequence',
+      nodes: ['n1', 'n2', 'n3', 'n5'],
+      messages: { hide: ['commit', 'heartbeat'] },
+    };
+    const chart = run(script).at(6160, { since: 6000, view }).timeline;
     const { lines, breaks } = layOutChart(chart, chart.sequence, measure, WALL, false);
     const [europe, asia] = ['n3', 'n5']
       .map((node) => lines[chart.sequence.arrows.findIndex(({ to }) => to === node)])

@@ -86,11 +86,12 @@ const payments = (readOptions = {}): Step[] => [
 type Problem = {
   readonly id: string;
   readonly workload: string;
-  readonly designs: Readonly<Record<string, Partial<Script>>>;
+  /** By name, in the order of the options. */
+  readonly designs: readonly (readonly [string, Partial<Script>])[];
   /** The design whose data the question draws, and the times of the requests that it announces. */
   readonly about: { readonly design: string; readonly key: string; readonly preview: readonly number[] };
   /** Exactly one design meets all requirements. */
-  readonly requirements: Readonly<Record<string, Fact>>;
+  readonly requirements: readonly (readonly [string, Fact])[];
   /** What that design gives up. */
   readonly cost: {
     readonly design: string;
@@ -104,31 +105,35 @@ const PROBLEMS: readonly Problem[] = [
   {
     id: 'cache',
     workload: 'key-value',
-    designs: {
-      redis: design('redis-cluster', pages),
-      majority: design('etcd', pages),
-      local: design('last-write-wins', pages),
-    },
+    designs: [
+      ['redis', design('redis-cluster', pages)],
+      ['majority', design('etcd', pages)],
+      ['local', design('last-write-wins', pages)],
+    ],
     about: { design: 'local', key: 'page', preview: [FIRST, SECOND] },
-    requirements: {
-      served: servesAsia('read'),
-    },
+    requirements: [['served', servesAsia('read')]],
     cost: { design: 'local', until: THIRD, view: regions('page'), when: asiaReads('old') },
   },
   {
     id: 'shop',
     workload: 'stock',
-    designs: {
-      majority: design('etcd', sharedStock),
-      shares: design('last-write-wins', [
-        write(SET_UP, US, 'us-share', 1),
-        write(SET_UP, ASIA, 'asia-share', 1),
-        ...orders('us-share', 'asia-share'),
-      ]),
-      local: design('last-write-wins', sharedStock),
-    },
+    designs: [
+      ['majority', design('etcd', sharedStock)],
+      [
+        'shares',
+        design('last-write-wins', [
+          write(SET_UP, US, 'us-share', 1),
+          write(SET_UP, ASIA, 'asia-share', 1),
+          ...orders('us-share', 'asia-share'),
+        ]),
+      ],
+      ['local', design('last-write-wins', sharedStock)],
+    ],
     about: { design: 'local', key: 'lamps', preview: [FIRST, SECOND, THIRD] },
-    requirements: { served: servesAsia('checkout'), stock: atMost(2, 'checkout') },
+    requirements: [
+      ['served', servesAsia('checkout')],
+      ['stock', atMost(2, 'checkout')],
+    ],
     cost: {
       design: 'shares',
       until: THIRD,
@@ -139,16 +144,19 @@ const PROBLEMS: readonly Problem[] = [
   {
     id: 'chat',
     workload: 'chat',
-    designs: {
-      queue: design('outbox', messages),
-      majority: design('etcd', messages),
-      latest: design('last-write-wins', messages),
-    },
+    designs: [
+      ['queue', design('outbox', messages)],
+      ['majority', design('etcd', messages)],
+      ['latest', design('last-write-wins', messages)],
+    ],
     about: { design: 'queue', key: 'chat', preview: [FIRST, SECOND] },
-    requirements: {
-      served: servesAsia('send'),
-      kept: { not: { all: [servesAsia('send'), { ops: { kind: 'read' }, are: { lacks: ['Landed!'] } }] } },
-    },
+    requirements: [
+      ['served', servesAsia('send')],
+      [
+        'kept',
+        { not: { all: [servesAsia('send'), { ops: { kind: 'read' }, are: { lacks: ['Landed!'] } }] } },
+      ],
+    ],
     cost: {
       design: 'queue',
       until: THIRD,
@@ -159,25 +167,28 @@ const PROBLEMS: readonly Problem[] = [
   {
     id: 'bank',
     workload: 'bank',
-    designs: {
-      majority: design('etcd', payments()),
-      local: design('last-write-wins', payments()),
-      mixed: design('etcd', payments({ consistency: 'serializable' })),
-    },
+    designs: [
+      ['majority', design('etcd', payments())],
+      ['local', design('last-write-wins', payments())],
+      ['mixed', design('etcd', payments({ consistency: 'serializable' }))],
+    ],
     about: { design: 'local', key: 'alice', preview: [FIRST, THIRD] },
-    requirements: { served: servesAsia('read'), money: atMost(1, 'transfer') },
+    requirements: [
+      ['served', servesAsia('read')],
+      ['money', atMost(1, 'transfer')],
+    ],
     cost: { design: 'mixed', until: THIRD, view: regions('alice'), when: asiaReads(100) },
   },
 ];
 
 function slidesOf({ id, designs, about, requirements, cost }: Problem): SlideSpec[] {
-  const cases = Object.entries(requirements).map(([name, when]) => ({
+  const cases = requirements.map(([name, when]) => ({
     id: name,
     when,
     from: CUT,
     view: { kind: 'timeline' as const, nodes: [US, ASIA], from: CUT },
   }));
-  const options = Object.keys(designs).map((name) => ({ id: name, runs: cases.map(() => `${id}-${name}`) }));
+  const options = designs.map(([name]) => ({ id: name, runs: cases.map(() => `${id}-${name}`) }));
   return [
     {
       kind: 'exercise',
@@ -226,7 +237,7 @@ export const designProblems: LessonFacts = {
   runs: {
     ...Object.fromEntries(
       PROBLEMS.flatMap(({ id, workload, designs }) =>
-        Object.entries(designs).map(([name, run]) => [`${id}-${name}`, { ...run, workload }]),
+        designs.map(([name, run]) => [`${id}-${name}`, { ...run, workload }]),
       ),
     ),
     'feed-local': design('outbox', [

@@ -1,7 +1,8 @@
+import { keysOf } from '../../base/table.ts';
 import type { LessonWords } from '../../teaching/lesson.ts';
 import type { SlideWords } from '../../teaching/slide-spec.ts';
 
-const FEATURE_NAMES = {
+const FEATURE_NAMES: Readonly<Record<string, string>> = {
   catalogue: 'Catalogue',
   stock: 'Stock',
   cart: 'Cart',
@@ -57,9 +58,9 @@ export const oneShopTwoStores: LessonWords = {
     strict: 'All CP',
     loose: 'All AP',
     ...Object.fromEntries(
-      Object.entries(FEATURE_NAMES).flatMap(([id, name]) => [
-        [`${id}-cp`, `${name} as CP`],
-        [`${id}-ap`, `${name} as AP`],
+      keysOf(FEATURE_NAMES).flatMap((id) => [
+        [`${id}-cp`, `${FEATURE_NAMES[id] ?? id} as CP`],
+        [`${id}-ap`, `${FEATURE_NAMES[id] ?? id} as AP`],
       ]),
     ),
   },

@@ -22,7 +22,7 @@ const TIMES = [
   [5, 10],
   [11, 12],
   [13, 15],
-  [16, 30],
+  [16, 35],
 ] as const;
 
 /** Groups lessons, which are in teaching order, and leaves out empty headings. */
@@ -34,7 +34,7 @@ export function sectionsOf<Lesson extends Listed>(
   const sections: Record<Order, () => Section<Lesson>[]> = {
     topic: () => [
       ...CORE_CLASSES.map((ids, index) => ({
-        title: t.coreClass(index + 1, CORE_CLASS_TITLES[index]),
+        title: t.coreClass(index + 1, CORE_CLASS_TITLES[index] ?? ''),
         lessons: among(ids),
         coreClass: index,
       })),

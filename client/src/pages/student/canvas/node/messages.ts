@@ -54,7 +54,7 @@ export const t = defineMessages({
     'Member {node} has no leader, so it cannot confirm strokes. Your copy may be stale.',
   'work.member.silent': 'Member {node} is silent. Your node cannot tell why, and tries the other members.',
   'work.relay.answering':
-    '{stored, plural, =0 {Your node answers you without asking anybody. Relay {node} then tells the others.} one {Your node answers you without asking anybody. Its relay has brought # stroke by another painter.} other {Your node answers you without asking anybody. Its relay has brought # strokes by others.}}',
+    '{stored, plural, =0 {Your node answers you without asking anybody. Relay {node} then tells the others.} one {Your node answers without asking anybody. Its relay brought # stroke by somebody else.} other {Your node answers without asking anybody. Its relay brought # strokes by others.}}',
   'work.relay.silent': 'Relay {node} is silent. Your node still answers you, and looks for another relay.',
   'work.alone':
     '{stored, plural, =0 {Your node answers you without asking anybody, and tells the others afterwards.} one {Your node answers you without asking anybody. It has stored # stroke by another painter.} other {Your node answers you without asking anybody. It has stored # strokes by others.}}',

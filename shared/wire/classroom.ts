@@ -25,6 +25,9 @@ import { MERGE_CUES, MERGE_EVENT } from './merge.ts';
 export const Overflow = v.picklist(['refuse', 'share', 'grow']);
 export type Overflow = v.InferOutput<typeof Overflow>;
 
+/** A language tag, such as `de` or `zh-Hans`. A page that lacks the language shows English. */
+export const LanguageTag = v.pipe(v.string(), v.regex(/^[a-z]{2,3}(?:-[\dA-Za-z]{2,8}){0,3}$/));
+
 /** The most clusters at a time: enough for a lecture at three nodes each. */
 export const CLUSTERS_MAX = 400;
 /** The most setups in one cue. Further clusters repeat them. */
@@ -64,6 +67,8 @@ export const Cue = v.variant('kind', [
   ...CHALLENGE_CUES,
   /** Shows or hides the podium in the wall's ending. The only cue that a class takes after it has ended. */
   v.strictObject({ kind: v.literal('podium'), shown: v.boolean() }),
+  /** The language of the wall and console. Each phone has its own. */
+  v.strictObject({ kind: v.literal('language'), language: LanguageTag }),
   /** The clusters that the wall enlarges. If empty, it shows all of them, as space allows. */
   v.strictObject({ kind: v.literal('wall'), clusters: v.pipe(v.array(RecordingId), v.maxLength(2)) }),
 ]);
@@ -151,6 +156,11 @@ const CLASSROOM_EVENTS = {
     merge: MERGE_EVENT,
     canvas: CANVAS_EVENT,
     ending: ENDING_EVENT,
+    language: {
+      roles: ['instructor', 'screen'],
+      schema: v.strictObject({ language: v.nullable(LanguageTag) }),
+      text: 'The language that the instructor has chosen for the wall and console, or null.',
+    },
     owner: {
       roles: ['instructor', 'screen'],
       schema: v.strictObject({ name: v.string(), killable: v.boolean() }),

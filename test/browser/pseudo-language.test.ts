@@ -45,13 +45,10 @@ test('a small phone joins, votes, uses its menu and sees the class end, with no 
   await phone.getByLabel(pseudo('Your name')).fill('Instructor');
   await button(phone, 'Join').click();
   await check('refused name', 'could be mistaken for the instructor');
-  const beforeJoining = await translationsOf(phone);
   await phone.getByLabel(pseudo('Your name')).fill('Ada');
   await button(phone, 'Join').click();
   await check('lobby', 'Get ready');
-  expect((await translationsOf(phone)).length, 'translations come with their screen').toBeGreaterThan(
-    beforeJoining.length,
-  );
+  expect(await translationsOf(phone), 'one file has the text of every screen').toHaveLength(1);
 
   const teacher = await connectInstructor(opened.origin, opened.room.code, opened.room.secret);
   async function instruct(event: 'cue' | 'command', instruction: object): Promise<void> {

@@ -1,10 +1,12 @@
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { SteppedStage } from '../support/browser-stepped.ts';
 
 /** Bytes of scripts as a phone on a school's network has to fetch them: over plain http browsers take gzip at best. */
 const SCRIPTS_MAX = 150_000;
+/** A phone that is not in English fetches one more file, once. */
+const TRANSLATION_MAX = 20_000;
 const built = path.join(import.meta.dirname, '../../dist/client');
 
 /** The build does not compress very small files. */
@@ -36,6 +38,19 @@ describe('the student’s page', () => {
     expect(sum).toBeGreaterThan(SCRIPTS_MAX / 2);
     expect(sum).toBeLessThan(SCRIPTS_MAX);
     await lesson.close();
+  });
+
+  test('has one small file for each language', () => {
+    const assets = readdirSync(path.join(built, 'assets'));
+    const page = readFileSync(path.join(built, 'join.html'), 'utf8');
+    const scripts = assets
+      .filter((name) => name.endsWith('.js') && page.includes(name))
+      .map((name) => readFileSync(path.join(built, 'assets', name), 'utf8'));
+    const translations = assets.filter(
+      (name) => /^translation-.*\.js$/.test(name) && scripts.some((script) => script.includes(name)),
+    );
+    expect(translations.length).toBeGreaterThan(3);
+    for (const name of translations) expect(bytesOf(`assets/${name}`), name).toBeLessThan(TRANSLATION_MAX);
   });
 
   test('leads to other pages by loading them, and they lead back', async () => {

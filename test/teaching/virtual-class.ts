@@ -25,6 +25,7 @@ const VIEWS = [
   'moves',
   'deciding',
   'unmarked',
+  'language',
   'merge',
   'merging',
   'fates',

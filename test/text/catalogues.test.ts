@@ -32,6 +32,21 @@ function argumentsOf(message: string): string[] {
   return [...new Set<string>(namesIn(parse(message)))].sort();
 }
 
+/** The arguments whose value a reader sees. The others only choose a plural or a case. */
+function shownArgumentsOf(message: string): string[] {
+  const namesIn = (tokens, counted) =>
+    tokens.flatMap((token) => {
+      if (token.type === 'octothorpe') return [counted];
+      if (token.cases === undefined) return token.arg ?? [];
+      return token.cases.flatMap((option) =>
+        namesIn(option.tokens, token.type === 'select' ? counted : token.arg),
+      );
+    });
+  return namesIn(parse(message), null);
+}
+
+const tagsOf = (message: string) => [...new Set(message.match(/<\w+>/g))].sort().join();
+
 /** What keeps a message from being formatted as intended. */
 function syntaxProblems(message: string, language: string): string[] {
   const categories = (type) => new Intl.PluralRules(language, { type }).resolvedOptions().pluralCategories;
@@ -63,8 +78,16 @@ function translationProblems(
     if (!Object.hasOwn(english, key)) return [`${key}: not in English`];
     const problems = syntaxProblems(message, language);
     if (problems.length > 0) return problems.map((problem) => `${key}: ${problem}`);
-    const [expected, found] = [argumentsOf(english[key]).join(), argumentsOf(message).join()];
-    return expected === found ? [] : [`${key}: has {${found}} instead of {${expected}}`];
+    const [known, shown] = [argumentsOf(english[key]), shownArgumentsOf(message)];
+    return [
+      ...argumentsOf(message).flatMap((name) =>
+        known.includes(name) ? [] : `${key}: has unknown {${name}}`,
+      ),
+      ...shownArgumentsOf(english[key]).flatMap((name) =>
+        shown.includes(name) ? [] : `${key}: lacks {${name}}`,
+      ),
+      ...(tagsOf(message) === tagsOf(english[key]) ? [] : [`${key}: has other tags`]),
+    ];
   });
 }
 
@@ -96,7 +119,7 @@ function unusedKeys(catalogue: string, keys: string[]): string[] {
 describe.each(catalogues)('%s', (catalogue) => {
   const file = path.join(root, catalogue);
 
-  test('is valid ICU, as are its translations, which have the English keys’ arguments', () => {
+  test('is valid ICU, as are its translations, which have the English arguments and tags', () => {
     const english = readCatalogue(file);
     const pseudo = Object.fromEntries(
       Object.entries(english).map(([key, text]) => [key, pseudoTranslate(text)]),
@@ -119,7 +142,10 @@ test('a translation’s mistakes are found', () => {
     c: 'Bold',
     d: '{count} cells',
     e: '{count} cells',
-    f: 'Fine',
+    f: '{count, plural, one {Fine} other {All fine}}',
+    h: '<b>Bold</b>',
+    i: '{count, plural, one {# cell} other {# cells}}',
+    j: 'Not translated yet',
   };
   const german = {
     a: 'Hallo, {Name}.',
@@ -129,8 +155,11 @@ test('a translation’s mistakes are found', () => {
     e: '{count Felder',
     f: 'Gut',
     g: 'Neu',
+    h: 'Fett',
+    i: '{count, plural, one {Feld} other {Felder}}',
   };
-  expect(translationProblems(english, german, 'de').map((problem) => problem[0])).toEqual([...'abcdeg']);
+  const faulty = new Set(translationProblems(english, german, 'de').map((problem) => problem[0]));
+  expect([...faulty]).toEqual([...'abcdeghi']);
 });
 
 test('every refusal reason has a message, which uses only the values that the server sends', () => {

@@ -16,17 +16,27 @@ const ENGLISH = `{
   untranslated: 'Only in English',
   bare: '{value}',
 }`;
-const GERMAN = JSON.stringify({ cells: '{count, plural, one {# Feld} other {# Felder}}' });
+const GERMAN = JSON.stringify({
+  bare: '„{value}“',
+  obsolete: 'Veraltet',
+  cells: '{count, plural, one {# Feld} other {# Felder}}',
+});
 
 /** Builds a page with one catalogue and a German file beside it, as `npm run build` would. */
 async function buildPage({ english = ENGLISH, german = GERMAN, englishOnly = false } = {}) {
   const root = mkdtempSync(path.join(tmpdir(), 'quorum-call-messages-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
-  const source = path.join(root, 'client/src');
+  const source = path.join(root, 'client/src/text');
   mkdirSync(source, { recursive: true });
   const catalogue = `import { defineMessages } from './define-messages.ts';\nexport const t = defineMessages(${english});`;
-  const exports = ['./messages.ts', path.join(text, 'catalogue.ts'), path.join(text, 'lists.ts')];
+  const exports = [
+    './messages.ts',
+    './languages.ts',
+    path.join(text, 'catalogue.ts'),
+    path.join(text, 'lists.ts'),
+  ];
   writeFileSync(path.join(source, 'messages.ts'), catalogue);
+  writeFileSync(path.join(source, 'languages.ts'), 'export const TRANSLATED_LANGUAGES = [];');
   writeFileSync(path.join(source, 'messages.de.json'), german);
   writeFileSync(
     path.join(source, 'page.ts'),
@@ -43,7 +53,7 @@ async function buildPage({ english = ENGLISH, german = GERMAN, englishOnly = fal
         { find: '@messageformat/runtime/lib', replacement: path.join(runtime, 'esm') },
       ],
     },
-    build: { lib: { entry: 'client/src/page.ts', formats: ['es'], fileName: 'page' } },
+    build: { lib: { entry: 'client/src/text/page.ts', formats: ['es'], fileName: 'page' } },
   });
   const files = readdirSync(path.join(root, 'dist'));
   return {
@@ -57,15 +67,16 @@ test('a file alone adds a language, in a chunk of its own, and what it lacks fal
   const { bundle, filesWith } = await buildPage();
   expect(filesWith('Felder')).toEqual([expect.stringMatching(/^translation-de-/)]);
   expect(filesWith('new Function')).toEqual([]);
-  bundle.setLanguage('de');
+  const [{ tag, name, load }] = bundle.TRANSLATED_LANGUAGES;
+  expect([tag, name]).toEqual(['de', 'Deutsch']);
   expect(bundle.t('cells', { count: 1200 })).toBe('1,200 cells');
-  await bundle.loadTranslations();
+  const { translation } = await load();
+  bundle.setLanguageSource(() => ({ tag, translation }));
   expect(bundle.t('cells', { count: 1 })).toBe('1 Feld');
   expect(bundle.t('cells', { count: 1200 })).toBe('1.200 Felder');
   expect(bundle.formatList(['A', 'B'], 'or')).toBe('A oder B');
   expect(bundle.t('untranslated')).toBe('Only in English');
-  bundle.setLanguage('fr');
-  expect(bundle.currentLanguage()).toBe('en');
+  expect(bundle.t('bare', { value: 1 })).toBe('„1“');
 });
 
 test('tags become parts, and tags in a value stay text', async () => {

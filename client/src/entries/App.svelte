@@ -7,6 +7,7 @@
   import type { Route } from '../ui/router.ts';
   import { router } from '../ui/router.svelte.ts';
   import Button from '../ui/Button.svelte';
+  import { language, type Audience } from '../ui/language.svelte.ts';
   import LiveRegion from '../ui/LiveRegion.svelte';
   import Page from '../ui/Page.svelte';
   import Toasts from '../ui/Toasts.svelte';
@@ -15,7 +16,20 @@
   /** A screen ready to be shown: each is its own file, loaded when somebody goes there. */
   type Screen = { readonly key: string; readonly component: Component; readonly props: object };
 
-  const screen = $derived(load(router.route));
+  /** The other pages are English only. */
+  const AUDIENCES: Partial<Record<Route['name'], Audience>> = {
+    join: 'reader',
+    replay: 'reader',
+    screen: 'class',
+    console: 'class',
+  };
+
+  const screen = $derived(open(router.route));
+
+  async function open(route: Route): Promise<Screen | null> {
+    const [found] = await Promise.all([load(route), language.enter(AUDIENCES[route.name] ?? 'english')]);
+    return found;
+  }
 
   async function load(route: Route): Promise<Screen | null> {
     switch (route.name) {

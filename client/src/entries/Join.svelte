@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { language } from '../ui/language.svelte.ts';
   import { router } from '../ui/router.svelte.ts';
   import JoinPage from '../pages/student/join/JoinPage.svelte';
   import LiveRegion from '../ui/LiveRegion.svelte';
@@ -9,6 +10,8 @@
   });
 </script>
 
-{#if router.route.name === 'join'}<JoinPage code={router.route.code} />{/if}
+{#await language.enter('reader') then}
+  {#if router.route.name === 'join'}<JoinPage code={router.route.code} />{/if}
+{/await}
 
 <LiveRegion />

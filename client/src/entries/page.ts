@@ -7,15 +7,13 @@ import { installChunkLoader } from '../net/import-chunk.ts';
 import { reloadWhenOutdated } from '../net/outdated.ts';
 import { retryLoad } from '../net/retry-load.ts';
 import { reloadFailedStylesheets } from '../net/stylesheets.ts';
-import { applyLanguage, requestedLanguage } from '../ui/language.ts';
+import { language } from '../ui/language.svelte.ts';
 import { router } from '../ui/router.svelte.ts';
 import { theme } from '../ui/theme.svelte.ts';
 import { supportTranslation } from '../ui/translation.ts';
 
 // An entry may import its component lazily, before it starts the page.
 installChunkLoader();
-// Read before a frame of a solo class detaches itself from the tab's storage.
-const language = requestedLanguage();
 
 /** Starts a page: sets up its theme, language and address, and mounts its component. */
 export function startPage<Props extends object>(component: Component<Props>, props = {} as Props): void {
@@ -24,13 +22,14 @@ export function startPage<Props extends object>(component: Component<Props>, pro
   // The page's file says which browsers it needs. In one that is older that stays, in place of a page that breaks later.
   if (target === null || isTooOld()) return;
   target.textContent = '';
+  language.start();
   router.start();
   reloadWhenOutdated();
   // If they still fail, the next lazy import tries again and reports it.
   retryLoad(reloadFailedStylesheets).catch(() => undefined);
   supportTranslation(target);
   addEventListener('wheel', releaseNumberField, { passive: true, capture: true });
-  void applyLanguage(language).then(() => mount(component, { target, props }));
+  mount(component, { target, props });
 }
 
 /** Browsers let the wheel change a focused number field, when the person meant to scroll the page. */

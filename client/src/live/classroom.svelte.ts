@@ -32,6 +32,8 @@ export class ClassroomState {
   challengePlot: Plot | null = $state.raw(null);
   /** Null until the class has ended. */
   ending: ServerPayload<'ending'> | null = $state.raw(null);
+  /** The teacher's choice for the wall and console: null without one, and undefined until the server has said. */
+  language: string | null | undefined = $state();
   /** Null where there is only one server. */
   owner: Owner | null = $state.raw(null);
   /** Who has been given extra time, and who could be. Only consoles are told. */
@@ -51,6 +53,11 @@ export class ClassroomState {
   /** Null unless the act is free play on the canvas. */
   readonly canvas: CanvasView | null = $derived(
     this.#canvas?.act === this.summary?.act ? (this.#canvas?.canvas ?? null) : null,
+  );
+
+  /** Lessons and challenges are not translated. */
+  readonly isEnglishOnly: boolean = $derived(
+    (this.slide !== null || this.challengePlot !== null) && this.summary?.ended !== true,
   );
 
   /** Whether the act has more than one cluster. */
@@ -90,6 +97,7 @@ export class ClassroomState {
       connection.on('owner', ({ name, killable }) => {
         if (name !== this.owner?.name) this.owner = { name, killable, before: this.owner?.name ?? null };
       }),
+      connection.on('language', ({ language }) => (this.language = language)),
       connection.on('extra-time', ({ students }) => (this.extraTime = students)),
       connection.on('unmarked', ({ questions }) => (this.unmarked = questions)),
       connection.on('deciding', (deciding) => (this.#deciding = deciding)),

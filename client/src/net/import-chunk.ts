@@ -1,4 +1,3 @@
-import { loadTranslations } from '../text/catalogue.ts';
 import { isScormPackage } from '../ui/site.ts';
 import { reloadFailedStylesheets, trackFailedStylesheets } from './stylesheets.ts';
 
@@ -26,13 +25,7 @@ async function importChunk(file: string, isShared: boolean): Promise<unknown> {
   loading.catch(() => chunks.delete(url));
   const chunk = await loading;
   await retryBriefly(reloadFailedStylesheets);
-  // A screen waits for the translations of its catalogues. A translation must not wait for itself.
-  if (!isTranslation(chunk)) await loadTranslations();
   return chunk;
-}
-
-function isTranslation(chunk: unknown): boolean {
-  return typeof chunk === 'object' && chunk !== null && 'translation' in chunk;
 }
 
 /**

@@ -6,6 +6,10 @@ export const t = defineMessages({
   close: 'Close',
   notifications: 'Notifications',
   noGroup: 'No group',
+  language: 'Language',
+  languageNote:
+    'The translations are by an AI model, and no native speaker has reviewed them. Lessons remain in English.',
+  languageFailed: 'Couldn’t load that language. Check your connection, then try again.',
   theme: 'Appearance',
   'themes.auto': 'Match device',
   'themes.light': 'Light',

@@ -3,11 +3,11 @@
   import Segmented from './Segmented.svelte';
   import { theme, type ThemeChoice } from './theme.svelte.ts';
 
-  const options: readonly { value: ThemeChoice; label: string }[] = [
+  const options: readonly { value: ThemeChoice; label: string }[] = $derived([
     { value: 'auto', label: common('themes.auto') },
     { value: 'light', label: common('themes.light') },
     { value: 'dark', label: common('themes.dark') },
-  ];
+  ]);
 </script>
 
 <Segmented

@@ -1,6 +1,8 @@
+import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import MessageFormat from '@messageformat/core';
 import compileModule from '@messageformat/core/lib/compile-module.js';
+import { parse, type AnyNode, type Node, type Property } from 'acorn';
 import { normalizePath, type Plugin } from 'vite';
 import { SOURCE_LANGUAGE } from '../../../client/src/text/catalogue.ts';
 import { encodeTags } from '../../../client/src/text/message-tags.ts';
@@ -13,17 +15,31 @@ import {
   type Messages,
 } from './catalogue-files.ts';
 import { PSEUDO_LANGUAGE, pseudoTranslate } from './pseudo-language.ts';
+import { reachableCatalogues } from './reachable-catalogues.ts';
 
 const RUNTIME = normalizePath(path.join(import.meta.dirname, '../../../client/src/text/catalogue.ts'));
 const CATALOGUE_ID = /\/client\/src\/(?:.+\/)?messages\.ts$/;
-/** A virtual module beside a catalogue. Its name becomes that of its chunk. */
-const TRANSLATION_ID = /\/client\/src\/(?:.+\/)?translation-([\w-]+)\.compiled$/;
+const LANGUAGES_ID = /\/client\/src\/text\/languages\.ts$/;
+/** A virtual module with a whole language. Its name becomes that of its chunk. */
+const TRANSLATION_ID = /\/client\/src\/text\/translation-([\w-]+)\.compiled$/;
 
 /**
- * Compiles each `messages.ts` to plain functions, and each of its translations to a chunk of its own.
+ * Compiles each `messages.ts` to plain functions, and each language to one chunk.
  * `englishOnly` is for bundles that cannot load further files: workers and saved reports.
  */
 export function messages({ englishOnly = false } = {}): Plugin {
+  let onlyPage: string | null = null;
+
+  /** A build with one page, the phone's, leaves out the catalogues of the others. */
+  function cataloguesIn(client: string): string[] {
+    if (onlyPage !== null) return reachableCatalogues(onlyPage, client);
+    const source = path.join(client, 'src');
+    return readdirSync(source, { recursive: true, encoding: 'utf8' })
+      .filter((file) => path.basename(file) === CATALOGUE_FILE)
+      .map((file) => path.join(source, file))
+      .sort();
+  }
+
   return {
     name: 'messages',
     enforce: 'pre',
@@ -35,45 +51,100 @@ export function messages({ englishOnly = false } = {}): Plugin {
         ),
       },
     }),
+    configResolved({ command, build: { rolldownOptions } }) {
+      const { input } = rolldownOptions;
+      onlyPage = command === 'build' && typeof input === 'string' ? path.resolve(input) : null;
+    },
     resolveId: { filter: { id: TRANSLATION_ID }, handler: (id) => id },
     load: {
-      filter: { id: [CATALOGUE_ID, TRANSLATION_ID] },
+      filter: { id: [CATALOGUE_ID, LANGUAGES_ID, TRANSLATION_ID] },
       handler(id) {
-        const catalogue = path.join(path.dirname(id), CATALOGUE_FILE);
+        if (LANGUAGES_ID.test(id)) return englishOnly ? null : languagesModule(path.posix.dirname(id));
         const language = TRANSLATION_ID.exec(id)?.[1];
-        this.addWatchFile(catalogue);
         if (language === undefined) {
-          const languages = englishOnly ? [] : [...translatedLanguages(catalogue), PSEUDO_LANGUAGE];
-          return catalogueModule(id, languages, this.environment.mode === 'dev');
+          this.addWatchFile(id);
+          return catalogueModule(id);
         }
-        const isPseudo = language === PSEUDO_LANGUAGE;
-        const file = isPseudo ? catalogue : translationFile(catalogue, language);
-        this.addWatchFile(file);
-        const sources = isPseudo
-          ? mapMessages(readCatalogue(catalogue), pseudoTranslate)
-          : readTranslation(catalogue, language);
-        return compile(file, sources, language, 'export const translation');
+        const catalogues = cataloguesIn(path.join(id, '../../..'));
+        for (const catalogue of catalogues) {
+          this.addWatchFile(catalogue);
+          if (translatedLanguages(catalogue).includes(language))
+            this.addWatchFile(translationFile(catalogue, language));
+        }
+        return translationModule(catalogues, language);
       },
     },
   };
 }
 
-/** The development server has no chunk loader to wait for translations, so it imports them up front. */
-function catalogueModule(file: string, languages: readonly string[], isEager: boolean): string {
-  const lines = [`import { createCatalogue } from ${JSON.stringify(RUNTIME)};`];
-  const entries = languages.map((language, index) => {
-    const module = JSON.stringify(`${path.posix.dirname(file)}/translation-${language}.compiled`);
-    if (isEager) lines.push(`import * as translation${index} from ${module};`);
-    return `${JSON.stringify(language)}: ${isEager ? `translation${index}` : `() => import(${module})`}`;
-  });
-  lines.push(compile(file, readCatalogue(file), SOURCE_LANGUAGE, 'const english'));
-  lines.push(`export const t = /* @__PURE__ */ createCatalogue(english, { ${entries.join(', ')} });`);
-  return lines.join('\n');
+function catalogueModule(file: string): string {
+  const english = checked(file, readCatalogue(file), SOURCE_LANGUAGE);
+  return [
+    `import { createCatalogue } from ${JSON.stringify(RUNTIME)};`,
+    compile(english, SOURCE_LANGUAGE, 'const english'),
+    `export const t = /* @__PURE__ */ createCatalogue(english, ${JSON.stringify(folderOf(file))});`,
+  ].join('\n');
 }
 
-function compile(file: string, sources: Messages, language: string, declaration: string): string {
+/** A language exists if the catalogue in `client/src/text` has it. */
+function languagesModule(folder: string): string {
+  const tags = [...translatedLanguages(path.join(folder, CATALOGUE_FILE)), PSEUDO_LANGUAGE];
+  const languages = tags.map((tag) => {
+    const name = tag === PSEUDO_LANGUAGE ? null : nativeName(tag);
+    const module = JSON.stringify(`${folder}/translation-${tag}.compiled`);
+    return `{ tag: ${JSON.stringify(tag)}, name: ${JSON.stringify(name)}, load: () => import(${module}) }`;
+  });
+  return `export const TRANSLATED_LANGUAGES = [${languages.join(', ')}];`;
+}
+
+function nativeName(tag: string): string {
+  const name = new Intl.DisplayNames(tag, { type: 'language' }).of(tag) ?? tag;
+  return name.charAt(0).toLocaleUpperCase(tag) + name.slice(1);
+}
+
+function translationModule(catalogues: readonly string[], language: string): string {
+  const folders = catalogues.map((catalogue) => {
+    const english = readCatalogue(catalogue);
+    const translated = translationOf(catalogue, english, language);
+    const byPosition = Object.keys(english).flatMap((key, position) =>
+      translated[key] === undefined ? [] : [[position, translated[key]] as const],
+    );
+    return [folderOf(catalogue), Object.fromEntries(byPosition)] as const;
+  });
+  return asArrays(compile(Object.fromEntries(folders), language, 'export const translation'));
+}
+
+function translationOf(catalogue: string, english: Messages, language: string): Messages {
+  if (language === PSEUDO_LANGUAGE)
+    return checked(catalogue, mapMessages(english, pseudoTranslate), language);
+  if (!translatedLanguages(catalogue).includes(language)) return {};
+  return checked(translationFile(catalogue, language), readTranslation(catalogue, language), language);
+}
+
+/** The compiler writes only objects, so a folder comes out as `{ 0: …, 2: … }`. This makes it `[…, , …]`. */
+function asArrays(code: string): string {
+  const { body } = parse(code, { ecmaVersion: 'latest', sourceType: 'module' });
+  const statement = body.at(-1);
+  const declaration = statement?.type === 'ExportNamedDeclaration' ? statement.declaration : null;
+  const folders = declaration?.type === 'VariableDeclaration' ? declaration.declarations[0]?.init : null;
+  if (folders?.type !== 'ObjectExpression') throw new Error('The message compiler’s output has changed.');
+  const sourceOf = ({ start, end }: Node): string => code.slice(start, end);
+  const arrays = propertiesOf(folders).map(({ key, value }) => {
+    const functions: string[] = [];
+    for (const message of propertiesOf(value))
+      functions[Number(sourceOf(message.key).replaceAll('"', ''))] = sourceOf(message.value);
+    return `${sourceOf(key)}: [${functions.join(',\n')}]`;
+  });
+  return `${code.slice(0, folders.start)}{ ${arrays.join(',\n')} };`;
+}
+
+function propertiesOf(node: AnyNode): Property[] {
+  return node.type === 'ObjectExpression' ? node.properties.filter((one) => one.type === 'Property') : [];
+}
+
+/** With their tags encoded. The compiler's own error names neither the file nor the key. */
+function checked(file: string, sources: Messages, language: string): Messages {
   const compiler = new MessageFormat(language);
-  // The compiler's own error names neither the file nor the key.
   for (const [key, message] of Object.entries(sources)) {
     try {
       compiler.compile(message);
@@ -83,8 +154,20 @@ function compile(file: string, sources: Messages, language: string, declaration:
       });
     }
   }
-  const code = compileModule(compiler, mapMessages(sources, encodeTags));
+  return mapMessages(sources, encodeTags);
+}
+
+function compile(
+  sources: Messages | Record<string, Messages>,
+  language: string,
+  declaration: string,
+): string {
+  const code = compileModule(new MessageFormat(language), sources);
   return `${code.replace(/^export default/m, `${declaration} =`)};`;
+}
+
+function folderOf(catalogue: string): string {
+  return path.posix.dirname(normalizePath(catalogue).replace(/^.*\/client\/src\//, ''));
 }
 
 function mapMessages(sources: Messages, change: (message: string) => string): Messages {

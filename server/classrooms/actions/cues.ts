@@ -18,7 +18,7 @@ import type { ScreenSessions } from './screen-sessions.ts';
 export const CLASS_ENDED = refusal('ended', 'the classroom has ended');
 
 export interface CuesDeps {
-  readonly stored: Pick<StoredClassroom, 'history' | 'roster' | 'decisionLimit'>;
+  readonly stored: Pick<StoredClassroom, 'history' | 'roster' | 'decisionLimit' | 'wall'>;
   readonly act: CurrentAct;
   readonly acts: Acts;
   readonly joinService: Pick<JoinService, 'waiting'>;
@@ -64,6 +64,9 @@ export class Cues {
         return { ok: true };
       case 'wall':
         screenSessions.setWallClusters(cue.clusters);
+        return { ok: true };
+      case 'language':
+        await stored.wall.set({ language: cue.language });
         return { ok: true };
       case 'podium':
         screenSessions.setPodiumShown(cue.shown);

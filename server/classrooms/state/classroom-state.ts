@@ -90,6 +90,8 @@ export type ClassroomState = {
   readonly namesShown: boolean;
   /** The address at which students join, if the instructor has chosen one. */
   readonly joinUrl: string | null;
+  /** Of the wall and console, if the instructor has chosen one. */
+  readonly language?: string;
   /** Time for a decision by hand, if the instructor has changed it; null for no limit. */
   readonly decisionSeconds?: number | null;
   /** The last one is the current one. */

@@ -23,6 +23,7 @@ export function parseClassroomFile(text: string, id: string): ClassroomState | n
   });
   return {
     ...{ code, secret, offered, namesShown, joinUrl, acts, lesson },
+    ...(file.language === undefined ? {} : { language: file.language }),
     ...(file.decisionSeconds === undefined ? {} : { decisionSeconds: file.decisionSeconds }),
     ...detailsOf(file),
     questions: { asked, shown },
@@ -58,6 +59,7 @@ function contentOf(state: ClassroomState): Version3 {
     ...detailsOf(state),
     namesShown,
     ...(joinUrl === null ? {} : { joinUrl }),
+    ...(state.language === undefined ? {} : { language: state.language }),
     ...(state.decisionSeconds === undefined ? {} : { decisionSeconds: state.decisionSeconds }),
     acts: acts.map(
       ({

@@ -11,7 +11,7 @@ import { Captions } from '../../../shared/teaching/captions.ts';
 import { LessonPosition } from '../../../shared/teaching/lesson-progress.ts';
 import { Lesson } from '../../../shared/teaching/lesson.ts';
 import { RecordingId } from '../../../shared/wire/act-result.ts';
-import { Overflow } from '../../../shared/wire/classroom.ts';
+import { LanguageTag, Overflow } from '../../../shared/wire/classroom.ts';
 import { DecisionSeconds } from '../../../shared/wire/deciding.ts';
 import { Count } from '../../../shared/wire/event.ts';
 import { PersonId } from '../../../shared/wire/watch.ts';
@@ -105,6 +105,7 @@ const Version3 = v.strictObject({
   shown: v.nullable(Count),
   name: v.optional(v.string()),
   keepDays: v.optional(Count),
+  language: v.optional(LanguageTag),
   decisionSeconds: v.optional(DecisionSeconds),
   lesson: v.nullable(LessonPosition),
   people: v.array(

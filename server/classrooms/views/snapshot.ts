@@ -97,9 +97,10 @@ export class Snapshot {
   }
 
   #watcherView(seated: SeatedCluster, role: 'screen' | 'instructor'): Message[] {
-    const { act, owner } = this.#sources;
+    const { act, owner, stored } = this.#sources;
     const own = { looksAt: seated.cluster.id, sharing: role === 'instructor' ? this.#sharing() : [] };
     return [
+      message('language', { language: stored.wall.current.language ?? null }),
       ...(owner === null ? [] : [message('owner', owner)]),
       ...(act.ended ? [message('ending', this.#ending())] : []),
       message('classroom', { ...this.#classroom(), ...own }, JSON.stringify(own) + this.#classroomKey()),

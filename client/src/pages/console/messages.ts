@@ -94,6 +94,7 @@ export const t = defineMessages({
   'marking.ifMarked': 'If the right answer is known, they count in the gradebook and students can see it.',
   'marking.ifNotMarked': 'They will get no marks, and you cannot mark them later.',
 
+  language: 'Language of the wall and console',
   'podium.title': 'Podium',
   'podium.hidden': 'The wall shows what the class learned, without names.',
   'podium.shown': 'The wall shows the names of the students with the most right answers.',

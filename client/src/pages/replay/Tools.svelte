@@ -12,6 +12,7 @@
   import { pathOf } from '../../ui/router.ts';
   import ReplayJudge from './ReplayJudge.svelte';
   import type { AnalysisTab } from './tab.ts';
+  import { language } from '../../ui/language.svelte.ts';
   import Logo from '../../ui/Logo.svelte';
   import DropFile from './DropFile.svelte';
   import { takeHandedOver } from './handed.ts';
@@ -26,6 +27,7 @@
   let loaded = $state.raw<LoadedStory | null>(null);
   let loading = $state(false);
 
+  $effect(() => language.keepEnglish());
   $effect(() => {
     const wanted = id;
     const file = takeHandedOver();

@@ -8,6 +8,7 @@
   import { writeStorage } from '../../ui/storage.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import Field from '../../ui/Field.svelte';
+  import LanguageChooser from '../../ui/LanguageChooser.svelte';
   import { isSolo } from '../../ui/site.ts';
   import ThemeSwitch from '../../ui/ThemeSwitch.svelte';
   import { announce } from '../../ui/announce.svelte.ts';
@@ -22,13 +23,13 @@
   };
   let { open = $bindable(), student, awake, onclass }: Props = $props();
 
-  const eraseWords = {
+  const eraseWords = $derived({
     open: t('erase.open'),
     title: t('erase.title'),
     text: t('erase.text'),
     cancel: t('erase.cancel'),
     confirm: t('erase.confirm'),
-  };
+  });
 
   let name = $state('');
   let error = $state<string | null>(null);
@@ -85,6 +86,7 @@
     <Button onclick={() => leave('leave')}>{t('leave')}</Button>
     {#if !isSolo}<ConfirmButton words={eraseWords} onconfirm={() => void leave('erase')} />{/if}
   </div>
+  {#if !isSolo}<LanguageChooser />{/if}
   <ThemeSwitch />
   {#if !awake}<p class="hint">{t('keepAwake')}</p>{/if}
 </Dialog>

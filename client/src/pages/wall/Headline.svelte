@@ -15,7 +15,11 @@
   /** Characters that fit in one line, in the largest type and in the next. Longer headlines may take two. */
   const LONG = 40;
   const TWO_LINES = 56;
-  const length = $derived((availability?.parts ?? []).reduce((sum, { text }) => sum + text.length + 1, 0));
+  /** Chinese, Japanese and Korean characters are about twice as wide as Latin ones. */
+  const WIDE = /[\u2E80-\uD7FF\uFF00-\uFF60]/g;
+  const length = $derived(
+    (availability?.parts ?? []).reduce((sum, { text }) => sum + text.replace(WIDE, 'xx').length + 1, 0),
+  );
 </script>
 
 <header class={over === null ? availability?.tone : 'held'}>

@@ -12,6 +12,7 @@
   import { theme } from '../../ui/theme.svelte.ts';
   import { ScreenWakeLock } from '../../ui/wake-lock.svelte.ts';
   import { storyPath } from '../../features/story/story-path.ts';
+  import { followClassLanguage } from '../../live/class-language.svelte.ts';
   import { fetchEnding } from '../../net/ending.ts';
   import Ending from './Ending.svelte';
   import JoinCard from './JoinCard.svelte';
@@ -42,6 +43,7 @@
     void wall?.classroom.summary;
     wall?.notice();
   });
+  followClassLanguage(() => wall?.classroom);
   onMount(() => {
     const wakeLock = new ScreenWakeLock();
     // A projector in a lit room washes dark pages out; who wants one anyway has said so.

@@ -45,10 +45,12 @@
     </Button>
     <Refused commands={course} control={NEXT_LESSON} />
   {/if}
-  <LessonPicker
-    given={course.given}
-    {startLiveClass}
-    confirm={() => classroom.lessonControls.confirmDiscard('another')}
-    {start}
-  />
+  <div lang="en" style:display="contents">
+    <LessonPicker
+      given={course.given}
+      {startLiveClass}
+      confirm={() => classroom.lessonControls.confirmDiscard('another')}
+      {start}
+    />
+  </div>
 </Dialog>

@@ -4,6 +4,7 @@
   import type { InstructorKey } from '../../../net/instructor-key.ts';
   import { fetchQuestions } from '../../../net/questions.ts';
   import { connectConsole } from '../state/connect.svelte.ts';
+  import { followClassLanguage } from '../../../live/class-language.svelte.ts';
   import SystemBanner from '../../../live/SystemBanner.svelte';
   import AccessError from './AccessError.svelte';
   import Views from './Views.svelte';
@@ -26,6 +27,7 @@
     () => secret,
   );
   onDestroy(() => connected.close());
+  followClassLanguage(() => connected.classroom);
 
   const { connection } = connected.classroom;
   const reconnect = (): void => connected.reconnect();

@@ -47,6 +47,11 @@ export class Cues extends ControlStatuses {
     return this.#send('wall', { kind: 'wall', clusters: [...clusters] });
   }
 
+  /** Sets the language of the wall and console. */
+  language(language: string): Promise<boolean> {
+    return this.#send('language', { kind: 'language', language });
+  }
+
   /** Moves through the lesson, or out of it. */
   slide(cue: SlideCue | WhatIfCue): Promise<boolean> {
     return this.#send('slide', cue);

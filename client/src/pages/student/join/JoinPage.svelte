@@ -15,6 +15,8 @@
   import { retryLoad } from '../../../net/retry-load.ts';
   import { announce } from '../../../ui/announce.svelte.ts';
   import Student from '../Student.svelte';
+  import { language } from '../../../ui/language.svelte.ts';
+  import LanguageChooser from '../../../ui/LanguageChooser.svelte';
   import Page from '../../../ui/Page.svelte';
   import Sentence from '../../../ui/Sentence.svelte';
   import JoinCard from './JoinCard.svelte';
@@ -47,6 +49,11 @@
     if (modeName === null) return;
     return prefetch(modeName, () => student?.connection.online === true);
   });
+
+  const isEnglishOnly = $derived(
+    (modeName === 'lesson' || modeName === 'challenge') && student?.ended !== true,
+  );
+  $effect(() => (isEnglishOnly ? language.keepEnglish() : undefined));
 
   const codeError = $derived.by(() => {
     if (code !== null && room === null) return t('badCode');
@@ -113,6 +120,7 @@
       onjoin={enter}
       onchange={changeCode}
     />
+    <div class="language"><LanguageChooser /></div>
   </Page>
 {:else if student.phase === 'gone'}
   {#await loadGone() then Gone}<Gone {student} {codeError} />{/await}
@@ -128,6 +136,9 @@
 {/if}
 
 <style>
+  .language {
+    padding: var(--space-3) var(--space-4) 0;
+  }
   .wait {
     padding: var(--space-7) var(--space-4);
     color: var(--ink-soft);

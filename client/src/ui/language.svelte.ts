@@ -1,0 +1,109 @@
+import { untrack } from 'svelte';
+import { ENGLISH, setLanguageSource, SOURCE_LANGUAGE, type ActiveLanguage } from '../text/catalogue.ts';
+import { TRANSLATED_LANGUAGES } from '../text/languages.ts';
+import { matchLanguage } from '../text/match-language.ts';
+import { isSolo } from './site.ts';
+import { readStorage, writeStorage } from './storage.ts';
+
+/** Whose language a page speaks: its reader's, the one that the teacher chose for the class, or only English. */
+export type Audience = 'reader' | 'class' | 'english';
+
+/** In the browser's storage, the reader's choice. In the tab's, the address's `lang` parameter. */
+const SETTING = 'language';
+/** For the moments in which a wall or console has no connection: while it loads, and after the class. */
+const CLASS_SETTING = 'class-language';
+/** A page waits this long for its translation, and then starts in English. */
+const WAIT_MAX_MS = 3000;
+
+export const OFFERED_LANGUAGES: readonly { readonly tag: string; readonly name: string }[] = [
+  { tag: SOURCE_LANGUAGE, name: 'English' },
+  ...TRANSLATED_LANGUAGES.flatMap(({ tag, name }) => (name === null ? [] : [{ tag, name }])),
+];
+
+/** The page's language. It changes in place, and only once its translation has arrived. */
+class Language {
+  #audience: Audience = 'english';
+  /** The tab remembers the `lang` parameter, because moving between screens drops it. */
+  #requested = new URLSearchParams(location.search).get('lang') ?? readStorage(SETTING, 'tab');
+  #readersChoice = readStorage(SETTING);
+  #classChoice = readStorage(CLASS_SETTING, 'tab');
+  #loaded = $state.raw(ENGLISH);
+  #englishParts = $state(0);
+  readonly #shown = $derived(this.#englishParts > 0 ? ENGLISH : this.#loaded);
+
+  /** What a chooser shows, also while a lesson keeps the page in English. */
+  get chosen(): string {
+    return this.#loaded.tag;
+  }
+
+  start(): void {
+    writeStorage(SETTING, this.#requested, 'tab');
+    setLanguageSource(() => this.#shown);
+    $effect.root(() => {
+      $effect(() => void (document.documentElement.lang = this.#shown.tag));
+    });
+  }
+
+  /** Resolves when a page for this audience can be shown. */
+  async enter(audience: Audience): Promise<void> {
+    this.#audience = audience;
+    const timeout = new Promise((resolve) => setTimeout(resolve, WAIT_MAX_MS));
+    await Promise.race([this.#update().catch(() => undefined), timeout]);
+  }
+
+  /** The reader's own choice. Rejects if the translation does not arrive. */
+  choose(tag: string): Promise<void> {
+    this.#readersChoice = tag;
+    writeStorage(SETTING, tag);
+    this.#forgetParameter();
+    return this.#update();
+  }
+
+  /** The teacher's choice, if any. Rejects if the translation does not arrive. */
+  followClass(tag: string | null): Promise<void> {
+    this.#classChoice = tag;
+    writeStorage(CLASS_SETTING, tag, 'tab');
+    return this.#update();
+  }
+
+  /** For an effect: the whole page is English until its cleanup. */
+  keepEnglish(): () => void {
+    untrack(() => this.#englishParts++);
+    return () => void this.#englishParts--;
+  }
+
+  #wanted(): string {
+    if (this.#audience === 'english') return SOURCE_LANGUAGE;
+    if (this.#audience === 'class') return this.#classChoice ?? this.#requested ?? SOURCE_LANGUAGE;
+    if (isSolo) return this.#requested ?? SOURCE_LANGUAGE;
+    const offered = OFFERED_LANGUAGES.map(({ tag }) => tag);
+    return (
+      this.#requested ??
+      this.#readersChoice ??
+      this.#classChoice ??
+      matchLanguage(navigator.languages, offered)
+    );
+  }
+
+  async #update(): Promise<void> {
+    const wanted = this.#wanted();
+    const loaded = await load(wanted);
+    if (wanted === this.#wanted() && loaded.tag !== this.#loaded.tag) this.#loaded = loaded;
+  }
+
+  #forgetParameter(): void {
+    this.#requested = null;
+    writeStorage(SETTING, null, 'tab');
+    const address = new URL(location.href);
+    address.searchParams.delete('lang');
+    history.replaceState(history.state, '', address);
+  }
+}
+
+/** An unknown language means English. */
+async function load(tag: string): Promise<ActiveLanguage> {
+  const found = TRANSLATED_LANGUAGES.find((one) => one.tag === tag);
+  return found === undefined ? ENGLISH : { tag, translation: (await found.load()).translation };
+}
+
+export const language = new Language();

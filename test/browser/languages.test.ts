@@ -1,0 +1,99 @@
+import type { Page } from 'playwright-core';
+import { expect, onTestFinished, test } from 'vitest';
+import { PHONE } from '../support/browser.ts';
+import { connectInstructor, newRef } from '../support/browser-line.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
+
+const stage = new SteppedStage();
+const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const languageOf = (page: Page) => () => page.locator('html').getAttribute('lang');
+const downloadsOf = (page: Page) => () =>
+  page.evaluate(() =>
+    performance
+      .getEntriesByType('resource')
+      .flatMap(({ name }) => /\/translation-([\w-]+)-[\w-]{8}\.js/.exec(name)?.[1] ?? []),
+  );
+
+async function openClass() {
+  const opened = await stage.open({ system: 'etcd', workload: 'canvas', nodes: 3 });
+  onTestFinished(() => opened.close());
+  return opened;
+}
+
+test('a phone follows its browser, and switches without losing the typed name or the seat', async () => {
+  const opened = await openClass();
+  const phone = await opened.page(opened.room.joinUrl, { ...PHONE, locale: 'es-MX' });
+  await phone.getByLabel('Tu nombre').fill('Ada');
+  await phone.getByText('sin revisión de hablantes nativos').waitFor();
+  await expect.poll(downloadsOf(phone)).toEqual(['es']);
+
+  await phone.getByLabel('Idioma').selectOption('Deutsch');
+  await button(phone, 'Beitreten').click();
+  await phone.getByRole('heading', { name: 'Gleich wird gemalt' }).waitFor();
+  await button(phone, 'Menü').click();
+  await phone.getByLabel('Sprache').selectOption('简体中文');
+  await button(phone, '清除我的得分并离开').waitFor();
+  await expect.poll(() => phone.getByLabel('你的名字').inputValue()).toBe('Ada');
+
+  await phone.reload();
+  await phone.getByRole('heading', { name: '准备涂画' }).waitFor();
+  await expect.poll(languageOf(phone)).toBe('zh-Hans');
+  await expect.poll(downloadsOf(phone)).toEqual(['zh-Hans']);
+
+  await phone.goto(opened.origin);
+  await button(phone, 'Start the live class').waitFor();
+  await expect.poll(languageOf(phone)).toBe('en');
+  await expect.poll(downloadsOf(phone)).toEqual([]);
+  expect(opened.errors).toEqual([]);
+});
+
+test('a language that does not arrive is reported, and can be chosen again', async () => {
+  const opened = await openClass();
+  const phone = await opened.page(opened.room.joinUrl);
+  await phone.route('**/translation-*.js*', (route) => route.abort());
+  await phone.getByLabel('Your name').fill('Ada');
+  await phone.getByLabel('Language').selectOption('Deutsch');
+  await phone.getByText('Couldn’t load that language').waitFor();
+  await expect.poll(() => phone.getByLabel('Language').inputValue()).toBe('en');
+  await phone.unrouteAll();
+  await phone.getByLabel('Language').selectOption('Deutsch');
+  await expect.poll(() => phone.getByLabel('Dein Name').inputValue()).toBe('Ada');
+});
+
+test('the wall follows the teacher’s choice, phones do not, and a lesson is in English everywhere', async () => {
+  const opened = await openClass();
+  const { code, secret, joinUrl } = opened.room;
+  const openWall = () => opened.page(`/screen/${code}`, { ...LAPTOP, locale: 'zh-CN' });
+  const wall = await openWall();
+  const phone = await opened.page(joinUrl, { ...PHONE, locale: 'es' });
+  await button(phone, 'Entrar').click();
+  await wall.getByText('1 student has joined').waitFor();
+
+  const teacher = await opened.page(`/console/${code}#${secret}`, LAPTOP);
+  await button(teacher, 'Menu').click();
+  await teacher.getByLabel('Language of the wall and console').selectOption('Deutsch');
+  await button(teacher, 'Stunde beenden').waitFor();
+  await wall.getByText('1 Person ist dabei').waitFor();
+  await (await openWall()).getByText('1 Person ist dabei').waitFor();
+  await expect.poll(languageOf(phone)).toBe('es');
+
+  const speak = (...expected: string[]) =>
+    stage.until(expected.join(), async () => {
+      const found = await Promise.all([teacher, wall, phone].map((page) => languageOf(page)()));
+      return found.join() === expected.join();
+    });
+  const lesson = fetch(`${opened.origin}/api/classrooms/${code}/lesson`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json', authorization: `Bearer ${secret}` },
+    body: JSON.stringify({ lesson: '04-one-copy', ref: newRef() }),
+  });
+  expect((await stage.clock.during('the lesson', lesson)).status).toBeLessThan(300);
+  await speak('en', 'en', 'en');
+  const line = await connectInstructor(opened.origin, code, secret);
+  const reply = line.raw('cue', { ref: newRef(), cue: { kind: 'ready-setup', setup: 'split-brain' } });
+  expect(await stage.clock.during('the next round', reply)).toMatchObject({ ok: true });
+  await speak('de', 'de', 'es');
+  expect(opened.errors).toEqual([]);
+});

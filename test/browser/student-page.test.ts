@@ -5,8 +5,8 @@ import { SteppedStage } from '../support/browser-stepped.ts';
 
 /** Bytes of scripts as a phone on a school's network has to fetch them: over plain http browsers take gzip at best. */
 const SCRIPTS_MAX = 150_000;
-/** A phone that is not in English fetches one more file, once. */
-const TRANSLATION_MAX = 20_000;
+/** A phone that is not in English fetches one more file, once. The long pseudo-language must fit too. */
+const TRANSLATION_MAX = 24_000;
 const built = path.join(import.meta.dirname, '../../dist/client');
 
 /** The build does not compress very small files. */

@@ -38,6 +38,7 @@ const CUE_KINDS: Readonly<Record<Cue['kind'], string>> = {
     'Sets a [programming challenge](challenges.md#in-class) and the nodes that its partition cuts off, and dismisses any poll. A change empties the plot. Null ends it, as does the next act. Refused in a lesson.',
   'challenge-run':
     'Has walls and consoles play the run behind a point of the plot: one `step`, counted from 0, or all. A null `run` returns to the plot.',
+  language: 'Sets the [language](../teaching/languages.md) of the wall and console. Each phone has its own.',
   podium:
     'Shows or hides the podium on the wall’s ending screen. It is the only cue accepted after the class has ended.',
   wall: 'Chooses up to two clusters for the wall to show large. An empty list shows all of them.',

@@ -1,10 +1,6 @@
 import { defineMessages } from '../../text/define-messages.ts';
 
 export const t = defineMessages({
-  round: 'Round {number}: {title}',
-  'round.quorum-loss': 'Losing the quorum',
-  'round.split-brain': 'Split brain',
-  'round.merge': 'Merging a conflict',
   rule: 'The first to paint a cell keeps it.',
 
   'term.warmUp': 'WARM-UP',

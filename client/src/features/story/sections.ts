@@ -3,7 +3,7 @@ import type { Chapter, ComparisonChapter, OwnPart } from '../../../../shared/sto
 import { shortTitle } from '../../text/format.ts';
 import { controlText } from '../canvas/comparison/comparison-text.ts';
 import { t as comparisonText } from '../canvas/comparison/messages.ts';
-import { roundTitle } from '../canvas/round-title.ts';
+import { roundTitle } from '../canvas/round-title/round-title.ts';
 import { t } from './messages.ts';
 import { questionsOf, scoreOf } from './questions.ts';
 import { roundSteps } from './round-steps.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { readySetupOf } from '../../../../../shared/classroom/ready-setups.ts';
-  import { roundTitle } from '../../../features/canvas/round-title.ts';
+  import { roundTitle } from '../../../features/canvas/round-title/round-title.ts';
   import { clockTime, paceText, shortTitle } from '../../../text/format.ts';
   import { t } from './messages.ts';
   import type { PhaseScreenProps } from './screen.ts';

@@ -1,0 +1,8 @@
+import { defineMessages } from '../../../text/define-messages.ts';
+
+export const t = defineMessages({
+  round: 'Round {number}: {title}',
+  'round.quorum-loss': 'Losing the quorum',
+  'round.split-brain': 'Split brain',
+  'round.merge': 'Merging a conflict',
+});

@@ -57,7 +57,7 @@ test('a message that its sender may still change is serialized afresh', () => {
   const [compressor, decompress] = [new FrameCompressor(), frameDecompressor()];
   const message = { count: 0 };
   for (; message.count < 2; message.count++) {
-    const frame = frameOf([freeze({ kind: 'shared' }), message]);
+    const frame = frameOf([freeze({ batch: 'x'.repeat(400) }), message]);
     expect(JSON.parse(decompress(compressor.compress(frame)))).toEqual(frame);
   }
 });

@@ -95,6 +95,7 @@ export class Analysis {
         break;
       case 'compared':
       case 'recollected':
+      case 'reviewed':
         break;
     }
     this.#orders.shift();

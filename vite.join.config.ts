@@ -28,7 +28,7 @@ export default mergeConfig(
               { name: 'questions', test: /pages.student.(Notices|question.FreePlayQuestion)\.svelte$/ },
               {
                 name: 'canvas-support',
-                test: /(describe.messages.(etcd|available)|features.canvas.(prediction.texts|vote-texts|round-title|own-result.result-text|comparison.comparison-text)|shared.canvas.votes|diagrams.canvas.(cell-art|CellArt|MarkIcon))\.(ts|svelte)$/,
+                test: /(describe.messages.(etcd|available)|features.canvas.(prediction.texts|vote-texts|round-title.round-title|own-result.result-text|comparison.comparison-text)|shared.canvas.votes|diagrams.canvas.(cell-art|CellArt|MarkIcon))\.(ts|svelte)$/,
               },
               {
                 name: 'node-screen',

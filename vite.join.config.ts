@@ -34,6 +34,8 @@ export default mergeConfig(
                 name: 'node-screen',
                 test: /(pages.student.NodeScreen\.svelte|stage.parts.value-colours\.ts)$/,
               },
+              // What its closing screens share with it would otherwise be one more file.
+              { name: 'canvas', test: /pages.student.modes.canvas\.ts$/ },
               // Only for a challenge, whose screen would otherwise be one very large file.
               { name: 'codemirror', test: /@codemirror|@lezer/ },
             ],

@@ -1,5 +1,7 @@
 import { retryLoad } from '../../net/retry-load.ts';
 
+export const closingScreens = () => import('./canvas/closing-screens.ts');
+
 export const decisionScreen = () => retryLoad(() => import('./decision/DecisionScreen.svelte'));
 
 export const exerciseCard = () => retryLoad(() => import('./exercise/ExerciseCard.svelte'));

@@ -1,6 +1,6 @@
 import { READY_SETUPS } from '../../../../shared/classroom/ready-setups.ts';
 import { ENGINE_NUMBER } from '../../../../shared/engine/number.ts';
-import { decisionScreen, exerciseCard, myClass, ownStage, proposalForm } from './cards.ts';
+import { closingScreens, decisionScreen, exerciseCard, myClass, ownStage, proposalForm } from './cards.ts';
 import type { ModeName } from './modes/modes.ts';
 import { loadRunner } from './parts.ts';
 import { messageLabels } from './picture/exchange.ts';
@@ -15,7 +15,7 @@ const roundSystems = READY_SETUPS.map(
 
 /** What a cue in each activity can make every phone load, in the order in which a class needs it. */
 const LOADS: Readonly<Record<ModeName, readonly Load[]>> = {
-  canvas: [messageLabels, ...roundSystems, myClass],
+  canvas: [messageLabels, ...roundSystems, closingScreens, myClass],
   challenge: [myClass],
   'free-play': [messageLabels, ownStage, decisionScreen, proposalForm, myClass],
   lesson: [messageLabels, ownStage, decisionScreen, exerciseCard, myClass],

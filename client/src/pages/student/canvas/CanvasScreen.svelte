@@ -3,6 +3,7 @@
   import { cellsIn } from '../../../../../shared/canvas/picture.ts';
   import { takesStrokes } from '../../../../../shared/canvas/round.ts';
   import Button from '../../../ui/Button.svelte';
+  import LoadFailed from '../../../ui/LoadFailed.svelte';
   import { vibrate } from '../attention.ts';
   import type { ScreenProps } from '../modes/mode.ts';
   import Notices from '../Notices.svelte';
@@ -10,7 +11,7 @@
   import LeadershipNotice from './node/LeadershipNotice.svelte';
   import { roleOf } from './node/role.ts';
   import { trackerOf } from './node/tracker-of.ts';
-  import { PHASE_SCREENS } from './phase-screens.ts';
+  import { screenOf } from './phase-screens.ts';
   import RoundLine from './RoundLine.svelte';
   import VoteScreen from './VoteScreen.svelte';
 
@@ -19,7 +20,7 @@
 
   const { view } = $derived(student.painting);
   const phase = $derived(view?.phase ?? 'lobby');
-  const Screen = $derived(PHASE_SCREENS[student.pastView.shown === null ? phase : 'paint']);
+  const Screen = $derived(screenOf(student.pastView.shown === null ? phase : 'paint'));
 
   // Tracking starts now, even if the first screen is a vote.
   untrack(() => trackerOf(student, nodeView));
@@ -41,6 +42,8 @@
       <RoundLine {student} {nodeView} {view} />
       {#if student.foreground === 'poll' && student.voting.question !== null}
         <VoteScreen question={student.voting.question} voting={student.voting} />
+      {:else if Screen === 'failed'}
+        <LoadFailed />
       {:else}
         {#key view.picture.number}
           <Screen

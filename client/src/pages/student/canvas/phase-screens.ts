@@ -1,14 +1,21 @@
 import type { Component } from 'svelte';
 import type { Phase } from '../../../../../shared/canvas/round.ts';
-import ComparisonScreen from './comparison/ComparisonScreen.svelte';
+import { LazyTable } from '../../../net/lazy-table.svelte.ts';
+import { closingScreens } from '../cards.ts';
 import DropOutScreen from './drop-out/DropOutScreen.svelte';
-import MergeScreen from './merge/MergeScreen.svelte';
 import PaintScreen from './PaintScreen.svelte';
 import ResultScreen from './ResultScreen.svelte';
 import type { PhaseScreenProps } from './screen.ts';
 
-/** The screen of each phase. Phases that share a screen keep it mounted. */
-export const PHASE_SCREENS: Readonly<Record<Phase, Component<PhaseScreenProps>>> = {
+type Screen = Component<PhaseScreenProps>;
+
+const CLOSING_SCREENS = new LazyTable<'merge' | 'comparison', Screen>({
+  merge: async () => (await closingScreens()).MergeScreen,
+  comparison: async () => (await closingScreens()).ComparisonScreen,
+});
+
+/** Phases that share a screen keep it mounted. */
+const PHASE_SCREENS: Readonly<Record<Phase, Screen | 'merge' | 'comparison'>> = {
   lobby: PaintScreen,
   'warm-up': PaintScreen,
   'drop-out': DropOutScreen,
@@ -16,7 +23,13 @@ export const PHASE_SCREENS: Readonly<Record<Phase, Component<PhaseScreenProps>>>
   paint: PaintScreen,
   'catch-up': PaintScreen,
   reveal: ResultScreen,
-  merge: MergeScreen,
-  'auto-merge': MergeScreen,
-  compare: ComparisonScreen,
+  merge: 'merge',
+  'auto-merge': 'merge',
+  compare: 'comparison',
 };
+
+/** The round's result stays until a later screen has loaded. Reactive. */
+export function screenOf(phase: Phase): Screen | 'failed' {
+  const screen = PHASE_SCREENS[phase];
+  return typeof screen === 'string' ? (CLOSING_SCREENS.get(screen) ?? ResultScreen) : screen;
+}

@@ -6,8 +6,7 @@ const CALLERS: Readonly<Record<Access, string>> = {
   anyone: 'Anyone',
   'signed-in': 'Anyone, or only a signed-in instructor if the server has a password',
   password: 'A signed-in instructor',
-  member:
-    "Anyone or, if the server has a password, the class's instructor and students and any signed-in instructor",
+  member: 'Anyone, or only [members](#authorisation) if the server has a password',
   student: "The class's students",
   instructor: "The class's instructor",
   'local-instructor': "The class's instructor, connected directly from the server's own computer",
@@ -23,7 +22,7 @@ Requests and replies are JSON unless noted. Send bodies as \`application/json\` 
 
 ## Authorisation
 
-There are no accounts. A caller proves who they are with \`Authorization: Bearer PROOF\`. [Access](../operating/access.md) has a table of who can do what.
+There are no accounts. A caller proves who they are with \`Authorization: Bearer PROOF\`. [Access](../operating/access.md) has a table of who can do what. A class's *members* are its instructor, its students and any signed-in instructor.
 
 | Caller | Proof |
 |---|---|

@@ -1,13 +1,16 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
+import { Premise } from '../../shared/canvas/prediction.ts';
 import { ClassCommand, Entry } from '../../shared/engine/command.ts';
 import { Header } from '../../shared/engine/header.ts';
-import { ClusterCommand, Side } from '../../shared/sim/command.ts';
+import { RequestId } from '../../shared/engine/request-id.ts';
+import { ClusterCommand, Flap, Side } from '../../shared/sim/command.ts';
 import { EmitCommand } from '../../shared/sim/emit.ts';
 import { Name, Request, Value } from '../../shared/sim/operation.ts';
-import { WIRE_VERSION, type ClientEvent, type ServerEvent } from '../../shared/wire/event.ts';
+import { RecordingId, Writes } from '../../shared/wire/act-result.ts';
+import { Token, WIRE_VERSION, type ClientEvent, type ServerEvent } from '../../shared/wire/event.ts';
 import { CLIENT_EVENTS, Hello, SERVER_EVENTS } from '../../shared/wire/events.ts';
-import { InstructorCommand, PeopleAction } from '../../shared/wire/watch.ts';
+import { InstructorCommand, PeopleAction, PersonId } from '../../shared/wire/watch.ts';
 import { REFUSAL_REASONS } from '../../shared/wire/refusal-reasons.ts';
 import { CONNECTION_REFUSALS, Refusal, RefusalCode } from '../../shared/wire/refusals.ts';
 import { cueText } from './cue-text.ts';
@@ -25,6 +28,13 @@ const NAMED = {
   PeopleAction,
   Request,
   Side,
+  Flap,
+  Premise,
+  Writes,
+  RequestId,
+  RecordingId,
+  PersonId,
+  Token,
   Value,
   Name,
 };
@@ -56,7 +66,7 @@ export function wireText(): string {
     code(text.explain(Hello).trimStart()),
     `A refused connection gets \`connect_error\` with one of these messages: ${list(CONNECTION_REFUSALS)}. ${RESUME_ERRORS}`,
     '## From a browser to the server',
-    'Each event may request an acknowledgement, which carries the reply or a `Refusal`. A refusal ' +
+    'Each event may request an acknowledgement, which carries a `Refusal` or the reply: `{ ok: true }`, unless another is shown. A refusal ' +
       'always means that nothing was changed. Rate limits are per socket: events per second, and burst ' +
       'size.',
     REASONS,
@@ -86,11 +96,13 @@ export function wireText(): string {
 function clientEvent(name: string, event: ClientEvent, text: SchemaText): string {
   const { perSecond, burst } = event.limit;
   const head = `### \`${name}\` (${event.roles.join(', ')}; ${perSecond} per second, burst ${burst})`;
+  const reply = text.write(event.reply).replace(/\s+\| Refusal$/, '');
+  const replyLine = reply === '{ ok: true }' ? '' : `\nreply ${reply}`;
   return [
     head,
     event.text,
     ...(name === 'cue' ? [cueText()] : []),
-    code(`${name} ${text.write(event.schema)}\nreply ${text.write(event.reply)}`),
+    code(`${name} ${text.write(event.schema)}${replyLine}`),
   ].join('\n\n');
 }
 

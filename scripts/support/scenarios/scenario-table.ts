@@ -13,10 +13,10 @@ export type PlayedSystem = { readonly subject: Subject; readonly scenarios: read
 type Cell = { readonly text: string; readonly result: string; readonly latencies: readonly number[] };
 
 /** The read, write and outcome, 1 s and 90 s after the fault, of clients that had the same results. */
-type Row = { readonly clients: string } & Readonly<Record<When, readonly Cell[]>>;
+type Row = { readonly scenario: string; readonly clients: string } & Readonly<Record<When, readonly Cell[]>>;
 
 const COLUMNS = ['read', 'write', 'fate'];
-const HEAD = ['scenario', 'clients', ...COLUMNS];
+const HEAD = ['clients (scenarios)', ...COLUMNS];
 
 /** The fates that are shown in bold, worst first. */
 const HARMS: readonly WriteOutcome[] = ['lost', 'diverged', 'dropped', 'in conflict'];
@@ -40,27 +40,29 @@ export function scenarioTables(variants: readonly PlayedSystem[]): string[] {
   return [...blocks, '### Numbered errors', legend];
 }
 
-/** What every client saw in every scenario. Appends the errors that it is the first to number to `errors`. */
+/** One line for each distinct result. Appends the errors that it is the first to number to `errors`. */
 function scenarioTable(scenarios: readonly PlayedScenario[], errors: string[]): string {
-  const groups = groupAlike(
-    scenarios.map(({ id, played }) => ({ id, rows: rowsOf(played, errors) })),
-    (a, b) => allMatch(a.rows, b.rows, isSameRow),
-  );
-  const hasChanges = groups.some(([{ rows }]) => rows.some((row) => changesText(row) !== ''));
-  const lines = groups.flatMap((group) =>
-    group[0].rows.map((row, index) => [
-      index === 0 ? group.map(({ id }) => id).join(', ') : '',
-      row.clients,
-      ...row.soon.map(({ text }) => text),
-      ...(hasChanges ? [changesText(row)] : []),
-    ]),
-  );
+  const rows = scenarios.flatMap((scenario) => rowsOf(scenario, errors));
+  const hasChanges = rows.some((row) => changesText(row) !== '');
+  const lines = groupAlike(rows, hasSameResults).map((group) => [
+    clientsText(group),
+    ...group[0].soon.map(({ text }) => text),
+    ...(hasChanges ? [changesText(group[0])] : []),
+  ]);
   return markdownTable(hasChanges ? [...HEAD, 'changes at 90 s'] : HEAD, lines);
 }
 
-function rowsOf(played: Played, errors: string[]): Row[] {
+/** For example, “minority (S1, S2); decider (S4)”. */
+function clientsText(rows: readonly Row[]): string {
+  return groupAlike(rows, (a, b) => a.clients === b.clients)
+    .map((group) => `${group[0].clients} (${group.map(({ scenario }) => scenario).join(', ')})`)
+    .join('; ');
+}
+
+function rowsOf({ id, played }: PlayedScenario, errors: string[]): Row[] {
   const rows = played.witnesses.map((witness): Row => {
     return {
+      scenario: id,
       clients: witness.client.name,
       soon: cellsOf(witness, played, 'soon', errors),
       late: cellsOf(witness, played, 'late', errors),
@@ -106,10 +108,6 @@ function changesText({ soon, late }: Row): string {
     return earlier !== undefined && isSameCell(earlier, cell) ? [] : [`${COLUMNS[index]}: ${cell.text}`];
   });
   return changes.join('; ');
-}
-
-function isSameRow(a: Row, b: Row): boolean {
-  return a.clients === b.clients && hasSameResults(a, b);
 }
 
 function hasSameResults(a: Row, b: Row): boolean {

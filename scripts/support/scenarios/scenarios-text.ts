@@ -27,7 +27,7 @@ const HOW_TO_READ = `**The decider** is the leader. In Redis Cluster and HBase i
 
 ## How to read a table
 
-Clients are named after the node or side that they are on. A row shows the requests sent 1 s after the fault. If anything was different at 90 s, a last column says what. Clients and scenarios with the same results share their rows, and latencies within ${LATENCY_TOLERANCE_PERCENT} % of each other count as the same.
+A row is one result, with the clients that had it and their scenarios. Clients are named after the node or side that they are on. The row shows the requests sent 1 s after the fault. If anything was different at 90 s, a last column says what. Latencies within ${LATENCY_TOLERANCE_PERCENT} % of each other count as the same.
 
 A request's cell has up to three parts:
 

@@ -30,7 +30,7 @@ const SHOWS = {
   Riak: /Riak/,
   Cassandra: /lost/i,
   DynamoDB: /timestamp/i,
-  Voldemort: /minority<\/td>\s*<td>fail/,
+  Voldemort: /minority \(S1\)[^<]*<\/td>\s*<td>fail/,
   'Could both sides': /both sides sell|twice/i,
   'Which is worse': /still|stale/i,
   'If AP': /CRDT/,

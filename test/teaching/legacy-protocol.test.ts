@@ -6,8 +6,8 @@ test('each old event arrives just before the one that has replaced it', async ()
   const room = await VirtualClass.open(EXAMPLE, 1);
   const eventsOnReload = (screen: Screen) => Object.keys(room.reload(screen).latest);
   expect(eventsOnReload(room.students[0])).toEqual(['part', 'question', 'card', 'activity', 'class']);
-  expect(eventsOnReload(room.teacher)).toEqual(['classroom', 'question', 'lesson', 'slide']);
-  expect(eventsOnReload(room.wall)).toEqual(['classroom', 'question', 'slide']);
+  expect(eventsOnReload(room.teacher)).toEqual(['language', 'classroom', 'question', 'lesson', 'slide']);
+  expect(eventsOnReload(room.wall)).toEqual(['language', 'classroom', 'question', 'slide']);
 });
 
 test('a console that follows slides is not sent the `lesson` event', async () => {
@@ -15,7 +15,13 @@ test('a console that follows slides is not sent the `lesson` event', async () =>
   room.teacher.usesLegacyLessons = false;
   room.reload(room.teacher);
   await room.playTo('predict');
-  expect(Object.keys(room.teacher.latest)).toEqual(['classroom', 'question', 'slide', 'unmarked']);
+  expect(Object.keys(room.teacher.latest)).toEqual([
+    'language',
+    'classroom',
+    'question',
+    'slide',
+    'unmarked',
+  ]);
 });
 
 test('a `point` cue skips the pending cards while a point is playing, and does not move on', async () => {

@@ -4,7 +4,7 @@ import { anomaliesOf } from '../checker/anomalies.ts';
 import { ANOMALY_KINDS } from '../checker/anomaly.ts';
 import { checkParts, CONSISTENCIES, type Consistency } from '../checker/check.ts';
 import type { Operation } from '../checker/history.ts';
-import { timeOf, type Judgement } from '../checker/judgement.ts';
+import { timeOf, type Judgement, type Options } from '../checker/judgement.ts';
 import {
   availabilityResult,
   score,
@@ -98,7 +98,7 @@ export type Findings = Pick<RunJudgement, 'anomalies' | 'untested' | 'stale' | '
 
 /** Judges a run by definition: every model, every anomaly, and the counts. */
 export function judge(run: AnalysedRun, targets: ServiceTargets): RunJudgement {
-  const { counted, verdictOn } = examine(run, targets);
+  const { counted, verdictOn } = examine(run, targets, { findsEarliest: true });
   return { ...counted, verdicts: CONSISTENCIES.map(verdictOn) };
 }
 
@@ -108,11 +108,17 @@ export type Examination = {
   readonly verdictOn: (consistency: Consistency) => Verdict;
 };
 
-export function examine(run: AnalysedRun, targets: ServiceTargets): Examination {
+/** A lesson asks only whether a model holds, and must stay within its work budget, so it leaves `options` out. */
+export function examine(
+  run: AnalysedRun,
+  targets: ServiceTargets,
+  options: Pick<Options, 'findsEarliest'> = {},
+): Examination {
   const judgeable = judgeableOf({ header: run.header, operations: dataOperations(run.operations) });
   const counted = count(run, find(run, judgeable, targets), targets);
   const verdicts: Partial<Record<Consistency, Verdict>> = {};
-  return { counted, verdictOn: (model) => (verdicts[model] ??= verdictOf(run, judgeable, targets, model)) };
+  const bounded = { ...options, ...(targets.window === null ? {} : { bound: targets.window }) };
+  return { counted, verdictOn: (model) => (verdicts[model] ??= verdictOf(run, judgeable, bounded, model)) };
 }
 
 /** Everything that can be found in a run without asking any model for a verdict. */
@@ -198,16 +204,11 @@ function find(run: AnalysedRun, judgeable: Judgeable, { window }: ServiceTargets
 function verdictOf(
   run: AnalysedRun,
   { parts }: Judgeable,
-  { window }: ServiceTargets,
+  options: Options,
   consistency: Consistency,
 ): Verdict {
   const operations = dataOperations(run.operations);
-  const options = {
-    cuts: cutsOf(run.intervals),
-    findsEarliest: true,
-    ...(window === null ? {} : { bound: window }),
-  };
-  const judgement = checkParts(parts, consistency, options);
+  const judgement = checkParts(parts, consistency, { ...options, cuts: cutsOf(run.intervals) });
   const { verdict, reason, story = null, witness = [] } = judgement;
   const at = verdict === 'violated' ? timeOf(judgement) : null;
   const named = witness.flatMap((operation) => operations[operation.at]?.id ?? []);

@@ -94,7 +94,7 @@ export class LiveRun {
   #checkWhole(run: AnalysedRun, targets: ServiceTargets): Verdict | null {
     return this.#operations.length > CHECKED_WHOLE_MAX
       ? null
-      : examine(run, targets).verdictOn('linearizable');
+      : examine(run, targets, { findsEarliest: true }).verdictOn('linearizable');
   }
 
   #findings(run: AnalysedRun, targets: ServiceTargets): Findings {

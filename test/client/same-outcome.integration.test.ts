@@ -16,6 +16,7 @@ import OperationList from '../../client/src/pages/console/operations/OperationLi
 import OperationTable from '../../client/src/pages/replay/OperationTable.svelte';
 import RequestOutcome from '../../client/src/pages/student/lesson/RequestOutcome.svelte';
 import Operation from '../../client/src/pages/student/Operation.svelte';
+import { canvasNamer } from '../../client/src/text/canvas-names.ts';
 import { decidingRequestText } from '../../client/src/text/questions.ts';
 import type { OutcomeKind } from '../../shared/describe/outcome.ts';
 import type { Simulation } from '../../shared/engine/api.ts';
@@ -108,7 +109,8 @@ const SCREENS: Record<string, (sample: Sample) => Shown | null> = {
   replay: ({ record }) => show(OperationTable, { operations: [record], node: null }, '.mark', '.mark'),
   'student’s replay': ({ record, simulation }) => {
     const revealed = revealFor(record.node, [record], NO_FINDINGS, simulation.plan.system);
-    return show(Reveal, { node: record.node, revealed, onseek: () => undefined }, '.verdict', 'li');
+    const props = { node: record.node, revealed, name: canvasNamer([record], null), onseek: () => undefined };
+    return show(Reveal, props, '.verdict', 'li');
   },
   'space-time diagram': ({ record, simulation }) => {
     const line = new Teller(simulation).item({ kind: 'operation', operation: record, node: 0, lane: 0 });

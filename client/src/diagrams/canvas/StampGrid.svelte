@@ -26,20 +26,17 @@
   const LARGE_CELLS_MAX = 11;
 
   const stamps = $derived.by(() => {
-    const cellsByArt = new Map<Art, number[]>();
-    const add = (art: Art, cell: number): void => {
-      const cells = cellsByArt.get(art) ?? [];
-      cells.push(cell);
-      cellsByArt.set(art, cells);
-    };
-    for (const [cell, groups] of colours.entries()) if (groups.length > 0) add(paintArt(groups), cell);
+    const placed: { art: Art; cell: number }[] = [];
+    for (const [cell, groups] of colours.entries())
+      if (groups.length > 0) placed.push({ art: paintArt(groups), cell });
     for (const mark of marks)
-      if (mark.kind !== 'conflicting') add(markArt(mark, colours[mark.cell] ?? [], false), mark.cell);
-    // Only the vertices between a line's ends get a marker.
-    return [...cellsByArt].map(([art, cells]) => ({
-      art,
-      points: [0, ...cells, 0].map((cell) => centreOf(cell)).join(' '),
-    }));
+      if (mark.kind !== 'conflicting')
+        placed.push({ art: markArt(mark, colours[mark.cell] ?? [], false), cell: mark.cell });
+    return [...new Set(placed.map(({ art }) => art))].map((art) => {
+      const cells = placed.filter((stamp) => stamp.art === art).map(({ cell }) => cell);
+      // Only the vertices between a line's ends get a marker.
+      return { art, points: [0, ...cells, 0].map((cell) => centreOf(cell)).join(' ') };
+    });
   });
   const zoom = $derived(Math.max(1, size / LARGE_CELLS_MAX));
 

@@ -58,7 +58,9 @@ export function reviewRun({ text, captions }: { text: string; captions: Captions
       return { ...review, rounds };
     }
     const moments = captions === null ? [] : lessonMoments(recording, captions);
-    return { ...review, ...(moments.length > 0 ? { moments } : reviewFreePlay(recording)) };
+    const found = { ...review, ...(moments.length > 0 ? { moments } : reviewFreePlay(recording)) };
+    // The class may have done everything after the damaged line.
+    return { ...found, isIdle: found.isIdle && !found.isDamaged };
   } catch (error) {
     if (error instanceof ReplayError) return { ...UNREADABLE_RUN, rounds };
     throw error;

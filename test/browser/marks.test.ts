@@ -101,8 +101,8 @@ test('a poll answered in a browser that blocks site data fills a course gradeboo
   await joinAndAnswer(opened, phone, 'Ada', /Never/);
   await teacher.request('cue', { ref: newRef(), cue: { kind: 'reveal' } });
   await button(phone, 'Menu').click();
-  await button(phone.getByRole('dialog'), /predictions/).click();
-  await phone.getByRole('listitem').filter({ hasText: 'Your answer: Never' }).waitFor();
+  await button(phone.getByRole('dialog'), 'My class').click();
+  await phone.getByRole('listitem').filter({ hasText: 'Your answer: Never' }).last().waitFor();
   await phone.close();
   await stage.until('the seat to be freed', () => teacher.all('classroom').at(-1)?.students === 0);
 

@@ -145,6 +145,7 @@ test('free play on the product’s server shows a split brain and its replay, an
     await frame.getByRole('region', { name: 'Your copy' }).getByText(colour).first().waitFor();
   }
   await fromMenu(screen, 'Replay');
+  await screen.getByRole('link', { name: 'Analyse' }).click();
   await screen.getByRole('region', { name: 'Story' }).waitFor();
   await page.getByRole('button', { name: 'Back to the console' }).click();
   await fromMenu(screen, 'Make this a lesson');

@@ -88,6 +88,20 @@ Cleo;Park;12347;cleo@uni.example;;
 "Neil"\t"Ben"\t"ben"\t""\t""\t"«|1»"
 "Park"\t"Cleo"\t"cleo"\t""\t""\t""
 `,
+  'Google Classroom': `Last Name,First Name,Email Address,Essay,CAP
+Date,,,"Nov 2, 2026","Nov 9, 2026"
+Points,,,100,20
+Fernández,María,12345@uni.example,85,«|15»
+Neil,Ben,ben@uni.example,Excused,«|5»
+Date,Cleo,cleo@uni.example,,
+`,
+  'a spreadsheet with its maxima in the last row': `Student ID,Name,Section name,Section ID,CAP
+0012345,María Fernández,Lecture,L1,«|6»
+0012345,María Fernández,Lab,B2,«|6»
+ben,Ben Neil,Lecture,L1,«|2»
+77,Cleo Park,Lecture,L1,
+,Max. points,,,8
+`,
   Brightspace: `OrgDefinedId,Username,Last Name,First Name,CAP Points Grade <Numeric MaxPoints:2 Weight:5>,Calculated Final Grade Numerator,End-of-Line Indicator
 #0012345,#mfo,Fernández,María,«|1.5»,,#
 #0012346,#ben,Neil,Ben,«|0.5»,,#
@@ -180,6 +194,18 @@ test('a mistyped ID does not fill a classmate’s row', () => {
   const { onlyInClass } = expectFilled(rows, [student('Ada', '2', '11..'), student('Ben', '2', '..11')]);
   expect(onlyInClass).toEqual(['Ada: contested', 'Ben: contested']);
   expectFilled('Ada Example,1,,«|4»', [student('Ada E.', '1', '11..'), student('example', '1', '..11')]);
+});
+
+test('a first name shows a mistyped ID, unless the classmate of that name has joined too', () => {
+  const ada = student('Ada', '2', '1111');
+  expect(expectFilled('Ada Example,1,,\nBen Sample,2,,', [ada]).onlyInClass).toEqual(['Ada: other-name']);
+  expectFilled('Ada Example,1,,«|1»\nWen Li,2,,«|4»', [ada, student('Ada E.', '1', '1...')]);
+  expectFilled('Ada Example,1,,\nAdaeze Sample,2,,«|4»', [ada]);
+});
+
+test.each(['-', 'N/A', 'none', '0', '???'])('%s in place of an ID identifies nobody', (id) => {
+  expectFilled(`Ada,1,,\nBen,${id},,`, [student('Guest', id, '1111')]);
+  expectFilled(`Ben,${id},,\nBen,${id},,`, [student('Ben', undefined, '1111')], { matchesNames: true });
 });
 
 test('a grade in any of a student’s rows stays, and the preview lists the student once', () => {
@@ -280,10 +306,40 @@ test('names match only on request, in any order and without accents', () => {
   expectFilled('"Fernández, María",1,,«|2»\nBen,2,,\nBen,3,,', students, { matchesNames: true });
 });
 
+test.each([
+  ['Jurgen Gross', 'Groß,Jürgen'],
+  ['Lukasz Sorensen', 'Sørensen,Łukasz'],
+  ['ISIL YILDIZ', 'Yıldız,Işıl'],
+  ['Ben ONeil', 'O’Neil,Ben'],
+  ['Anne Marie Example', 'Example,Anne-Marie'],
+  ['Ada Example', 'Ada Example,Ada'],
+  ['王小明', '王,小明'],
+  ['김민준', '민준,김'],
+])('the name %s fits %s', (name, listed) => {
+  const template = `No.,Last name,First name,ID,CAP\n1,${listed},7,«|10»\n2,王,明小,8,`;
+  const { bytes } = fill(before(template), [student(name, undefined, '1111')], { matchesNames: true });
+  expect(bytes.toString()).toBe(after(template));
+});
+
+test('Chinese titles name the columns of IDs and names', () => {
+  const { course } = fill('序号,学号,姓名,CAP\n1,2026001,王小明,', []);
+  expect(course.students).toMatchObject([{ name: '王小明', ids: ['2026001'] }]);
+});
+
+test('a name that is also a part of a classmate’s fills no row without an ID', () => {
+  const byName = { matchesNames: true };
+  const rows = 'Ana López,1,,\nAna López García,2,,';
+  expect(expectFilled(rows, [student('Ana López', undefined, '1111')], byName).onlyInClass).toEqual([
+    'Ana López: ambiguous',
+  ]);
+  expectFilled('Ana López,1,,«|4»\nAna López García,2,,', [student('Ana López', '1', '1111')], byName);
+});
+
 test('existing grades are replaced only on request, and an excused student’s never', () => {
   const students = [student('Ana', '1', '11..'), student('Ben', '2', '11..')];
   expectFilled('Ana,1,,3.5\nBen,2,,EX', students);
   expectFilled('Ana,1,,«3.5|2»\nBen,2,,EX', students, { replacesGrades: true });
+  expectFilled('Ana,1,,Excused\nBen,2,,Exempt', students, { replacesGrades: true });
 });
 
 test('points can be for one lesson or for taking part, and use the file’s decimal mark', () => {

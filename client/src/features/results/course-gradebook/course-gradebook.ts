@@ -19,7 +19,7 @@ export type CourseStudent = {
   readonly isLocked: boolean;
 };
 
-/** A gradebook that Canvas, Moodle, Blackboard or Brightspace exported. */
+/** A gradebook that Canvas, Moodle, Blackboard, Brightspace or another site exported. */
 export type CourseGradebook = {
   readonly file: DelimitedFile;
   readonly columns: readonly GradeColumn[];
@@ -35,9 +35,12 @@ export type CourseGradebook = {
 
 /** Moodle and Blackboard translate their titles. */
 const ID_TITLE =
-  /(?:^|[^\p{L}])id(?:$|[^\p{L}])|(?:defined|user|student|net)id$|mail|user ?name|login|student n(?!ame)|matr[ií][ck]|anmeldename|benutzername|gebruikersnaam|identifi[ac]|utilisateur|utente|courriel|usu[aá]rio|correo/iu;
-const NAME_TITLE = /^student$|name$|^(?:pré)?nom\b|^nombre\b|^apellido|^(?:cog|sobre)?nome\b|naam$/i;
-const COURSE_TITLE = /^(?:child course id|sections?|groups?)$/i;
+  /(?:^|[^\p{L}])id(?:$|[^\p{L}])|(?:defined|user|student|net)id$|mail|user ?name|login|student n(?!ame)|matr[ií][ck]|anmeldename|benutzername|gebruikersnaam|identifi[ac]|utilisateur|utente|courriel|usu[aá]rio|correo|学号/iu;
+const NAME_TITLE =
+  /^student$|name$|^(?:pré)?nom\b|^nombre\b|^apellido|^(?:cog|sobre)?nome\b|naam$|^(?:[姓氏]名?|名)$/i;
+const COURSE_TITLE = /^(?:child )?(?:course|section|group|team|term)s?[ _]?(?:id|name|code)?$/i;
+/** What a file has in place of a missing ID. A student without one may type the same. */
+const NO_ID = /^(?:[-–—?0]*|n\/a|none|null|unknown)$/;
 
 /** `knownIds` are the class's own, which reveal an ID column whose title is in any language. Throws FileTextError. */
 export function readCourseGradebook(bytes: Uint8Array, knownIds: readonly string[]): CourseGradebook {
@@ -50,12 +53,13 @@ export function readCourseGradebook(bytes: Uint8Array, knownIds: readonly string
   );
 
   const listings = table.rows
-    .filter((row) => row !== layout.pointsRow)
+    .filter((row) => layout.headerRows?.includes(row) !== true)
     .map((row) => {
       const cellsIn = (columns: readonly Column[]): string[] =>
         columns.map(({ index }) => textAt(row, index)).filter((text) => exactKey(text) !== '');
       const isLocked = layout.isLocked?.(row) ?? false;
-      return { rows: [row], name: cellsIn(nameColumns).join(' '), ids: cellsIn(idColumns), isLocked };
+      const ids = cellsIn(idColumns).filter((id) => !NO_ID.test(exactKey(id)));
+      return { rows: [row], name: cellsIn(nameColumns).join(' '), ids, isLocked };
     })
     .filter(({ name, ids }) => name !== '' || ids.length > 0);
   const students = mergeListings(listings);

@@ -1,14 +1,16 @@
 import type { CourseStudent } from './course-gradebook.ts';
-import { nameKey, parseId, withoutNumber } from './keys.ts';
+import { isShortFor, nameKey, nameKeys, parseId, withoutNumber, wordsOf } from './keys.ts';
 
 /** Finds the students of a course by what somebody typed. */
 export class CourseIndex {
   readonly #accounts: ReadonlyMap<string, CourseStudent[]>;
   readonly #names: ReadonlyMap<string, CourseStudent[]>;
+  readonly #nameWords: ReadonlyMap<string, CourseStudent[]>;
 
   constructor(students: readonly CourseStudent[]) {
     this.#accounts = indexBy(students, ({ ids }) => ids.map((id) => parseId(id).account));
-    this.#names = indexBy(students, ({ name }) => [nameKey(name)]);
+    this.#names = indexBy(students, ({ name }) => nameKeys(name));
+    this.#nameWords = indexBy(students, ({ name }) => wordsOf(name));
   }
 
   /** Everybody whom the ID fits, in any column. An exact match does not outrank one without leading zeros. */
@@ -20,6 +22,12 @@ export class CourseIndex {
 
   byName(name: string): readonly CourseStudent[] {
     return this.#names.get(nameKey(name)) ?? this.#names.get(nameKey(withoutNumber(name))) ?? [];
+  }
+
+  /** Everybody whom the name could be short for, and who shares a whole word with it. */
+  byShortName(name: string): readonly CourseStudent[] {
+    const candidates = new Set(wordsOf(name).flatMap((word) => this.#nameWords.get(word) ?? []));
+    return [...candidates].filter((student) => isShortFor(name, student.name));
   }
 }
 

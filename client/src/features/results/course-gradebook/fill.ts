@@ -35,8 +35,8 @@ export type FillPlan = {
   readonly onlyInFile: readonly CourseStudent[];
 };
 
-/** Canvas's marks for a student who is excused, or who was not given the assignment. */
-const EXEMPT = /^(?:EX|N\/A)$/i;
+/** The marks for a student who is excused, or who was not given the assignment. */
+const EXEMPT = /^(?:EX|N\/A|excused|exempt)$/i;
 
 export function planFill(course: CourseGradebook, marks: Gradebook, options: FillOptions): FillPlan {
   const pointsOf = (entries: readonly ClassEntry[]): string => {

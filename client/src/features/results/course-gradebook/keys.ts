@@ -1,5 +1,19 @@
 /* The forms in which IDs and names are compared. */
 
+/** Letters that Unicode does not split into a plain letter and an accent. */
+const PLAIN_LETTERS: Readonly<Record<string, string>> = {
+  ß: 'ss',
+  æ: 'ae',
+  œ: 'oe',
+  ø: 'o',
+  ł: 'l',
+  đ: 'd',
+  ð: 'd',
+  þ: 'th',
+  ı: 'i',
+};
+const UNSPACED_SCRIPT = /^[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}]/u;
+
 /** An ID without case, Brightspace's `#`, or the `'` and `="…"` that keep it as text in a spreadsheet. */
 export function exactKey(id: string): string {
   return id
@@ -30,9 +44,16 @@ function numericKey(key: string): string {
   return /^\d+$/.test(digits) ? digits.replace(/^0+/, '') : '';
 }
 
-/** A name's words in any order, without case or accents. */
+/** A name's words in any order, without case or accents. A file may repeat them in several columns. */
 export function nameKey(name: string): string {
-  return wordsOf(name).sort().join(' ');
+  return [...new Set(wordsOf(name))].sort().join(' ');
+}
+
+/** Every key that finds a listed name. Chinese, Japanese and Korean names are typed without a space between their parts. */
+export function nameKeys(name: string): string[] {
+  const words = wordsOf(name);
+  if (!words.every((word) => UNSPACED_SCRIPT.test(word))) return [nameKey(name)];
+  return [nameKey(name), words.join(''), [...words].reverse().join('')];
 }
 
 /** Removes the number that the server appends to a name that is taken, as on a student's second device. */
@@ -48,7 +69,12 @@ export function isShortFor(name: string, fullName: string): boolean {
   return words.every((word) => fullWords.some((fullWord) => fullWord.startsWith(word)));
 }
 
-function wordsOf(name: string): string[] {
-  const plain = name.normalize('NFKD').replace(/[\u0300-\u036F]/g, '');
-  return plain.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+export function wordsOf(name: string): string[] {
+  const plain = name
+    .replace(/['’‘ʼʻ`´]/g, '')
+    .normalize('NFKD')
+    .toLowerCase()
+    .replace(/[\u0300-\u036F\p{Cf}]/gu, '')
+    .replace(/[^ -~]/g, (letter) => PLAIN_LETTERS[letter] ?? letter);
+  return plain.match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
 }

@@ -42,6 +42,10 @@ export function matchStudents(
     else claims.set(found, [...(claims.get(found) ?? []), entry]);
   }
 
+  // Most students type only a first name. One that fits an absent classmate, and not the ID's owner, suggests a typo.
+  const namesAbsentee = ({ name }: ClassEntry, owner: CourseStudent): boolean =>
+    !areSimilar(name, owner.name) && index.byShortName(name).some((other) => !claims.has(other));
+
   const matches = new Map<CourseStudent, ClassEntry[]>();
   const doubts = new Map<ClassEntry, UnmatchedReason>();
   for (const [student, entries] of claims) {
@@ -52,6 +56,8 @@ export function matchStudents(
       return !together.hasConflict && together.share > share;
     });
     if (!isOnePerson(entries, student, index)) for (const entry of entries) doubts.set(entry, 'contested');
+    else if (entries.every((entry) => namesAbsentee(entry, student)))
+      for (const entry of entries) doubts.set(entry, 'other-name');
     else if (hasConflict) for (const entry of entries) doubts.set(entry, 'conflict');
     else if (otherDevices.length > 0)
       for (const entry of [...entries, ...otherDevices]) doubts.set(entry, 'split');
@@ -71,6 +77,8 @@ function identify(
   const [student, ...others] = byId.length === 0 && matchesNames ? byName : byId;
   if (student === undefined) return studentId === undefined ? 'no-id' : 'not-found';
   if (others.length > 0) return 'ambiguous';
+  // "Ana López" may as well be Ana López García.
+  if (byId.length === 0 && index.byShortName(name).some((other) => other !== student)) return 'ambiguous';
   // A mistyped number is often a classmate's.
   const isOtherName = byName.length > 0 && !byName.includes(student) && !isShortFor(name, student.name);
   return isOtherName ? 'other-name' : student;

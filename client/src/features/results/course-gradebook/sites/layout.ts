@@ -13,8 +13,8 @@ export type Layout = {
   readonly advice?: string | undefined;
   /** Set if the site's import needs this mark, whichever one the file uses. */
   readonly decimalMark?: '.';
-  /** A row that holds each column's maximum instead of a student. */
-  readonly pointsRow?: Row;
+  /** Rows that hold each column's maximum or date instead of a student. */
+  readonly headerRows?: readonly Row[];
   /** Whether the site would ignore a new grade in this row. */
   readonly isLocked?: (row: Row) => boolean;
 };

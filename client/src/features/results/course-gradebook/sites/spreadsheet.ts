@@ -1,4 +1,5 @@
-import { parseMaximum, type Column, type Table } from '../table.ts';
+import type { Row } from '../delimited-file.ts';
+import { parseMaximum, textAt, type Column, type Table } from '../table.ts';
 import { gradeColumn, type Layout } from './layout.ts';
 
 /** A sum, but not an item such as "Total order broadcast". */
@@ -7,7 +8,7 @@ export const TOTAL =
 const NOT_A_GRADE =
   /^(?:|sections?|root account|institution|department|groups?|availability|status|suspended|notes|comments?|feedback(?: comments)?)$|^last (?:access|downloaded|modified)|^feedback:/i;
 /** Points, or the mark of an excused student. Longer numbers are IDs, years or times. */
-const GRADE = /^-?(?:\d{1,3}|\d*[.,]\d+)$|^(?:EX|N\/A)$/i;
+const GRADE = /^-?(?:\d{1,3}|\d*[.,]\d+)$|^(?:EX|N\/A|excused|exempt)$/i;
 
 const POINTS = String.raw`(\d{1,3}(?:[.,]\d{1,2})?)`;
 const UNIT = String.raw` ?(?:pts?\.?|points?|marks?)`;
@@ -22,9 +23,18 @@ const TITLES_WITH_MAXIMUM = [
 const COMMENT_MARK =
   /^\* ?|^(?:comments?|feedback|notes?|remarks?)(?: on| for)?[ :-]{1,3}|[ :(-]{1,3}(?:comments?|feedback|notes?|remarks?)\)?$/i;
 
-/** A table from no known course site. */
-export function spreadsheetLayout({ columns }: Table): Layout {
-  const items = columns.map((column) => ({ column, ...parseTitle(column.title) }));
+/** The labels of rows below the titles, as Google Classroom and teachers write them. */
+const POINTS_LABEL =
+  /^(?:(?:max(?:imum|\.)? )?(?:points|marks|score|puntos|punkte|pontos|punti|punten)|max(?:imum|\.)?|out of|分数|满分):?$/i;
+const DATE_LABEL = /^(?:(?:due )?date|fecha|datum|data|日期):?$/i;
+
+/** A table from Google Classroom, or from no known course site. */
+export function spreadsheetLayout({ columns, rows }: Table): Layout {
+  const pointsRow = rows.find((row) => hasLabel(row, POINTS_LABEL));
+  const items = columns.map((column) => {
+    const { name, maximum } = parseTitle(column.title);
+    return { column, name, maximum: maximum ?? parseMaximum(textAt(pointsRow, column.index)) };
+  });
   const isComment = (name: string): boolean =>
     COMMENT_MARK.test(name) && items.some((item) => item.name === name.replace(COMMENT_MARK, ''));
   // A title such as "Quiz: Email" or "Login (12)" belongs to a grade item.
@@ -37,7 +47,14 @@ export function spreadsheetLayout({ columns }: Table): Layout {
     grades: items
       .filter(({ column, name }) => !isComment(name) && couldTakePoints({ ...column, title: name }))
       .map(({ column, maximum }) => gradeColumn(column, maximum)),
+    headerRows: rows.filter((row) => row === pointsRow || hasLabel(row, DATE_LABEL)),
   };
+}
+
+/** A label stands alone in the first two cells, where a student of that name would have a first name or an ID too. */
+function hasLabel(row: Row, label: RegExp): boolean {
+  const [only = '', ...others] = [textAt(row, 0), textAt(row, 1)].filter((text) => text !== '');
+  return others.length === 0 && label.test(only);
 }
 
 function parseTitle(title: string): { readonly name: string; readonly maximum: number | null } {

@@ -103,6 +103,10 @@ test('a slide opens although its # was escaped, and prints in colour on one page
   const fromServer = await open(`http://127.0.0.1:${stage.server.port}/solo.html${fragment}`);
   await fromServer.getByText(words.question).waitFor();
 
+  // The links of release 0.5 have no query.
+  const fromErrorPage = await open(`${host.url}solo.html${fragment}`);
+  await fromErrorPage.getByText(words.question).waitFor();
+
   const page = await open(`${host.url}solo.html?slides${fragment}`);
   const question = page.getByText(words.question);
   await question.waitFor();

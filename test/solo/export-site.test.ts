@@ -33,6 +33,15 @@ test('an update keeps the assets that open pages may still ask for', () => {
   expect(readdirSync(path.join(site, 'assets')).sort()).toEqual(['a.js', 'b.js']);
 });
 
+test('an error page is added, but never replaces the owner’s', () => {
+  exportSite(built, site);
+  const page = path.join(site, '404.html');
+  expect(readFileSync(page, 'utf8')).toContain('Page not found');
+  writeFileSync(page, 'my error page');
+  exportSite(built, site);
+  expect(readFileSync(page, 'utf8')).toBe('my error page');
+});
+
 test('an incomplete build is not exported', () => {
   const page = path.join(built, 'index.html');
   writeFileSync(page, '<html lang="en"><script src="/assets/lost.js"></script></html>');

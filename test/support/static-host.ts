@@ -38,7 +38,9 @@ export async function hostExportedSite(): Promise<StaticHost> {
     const file = path.join(folder, pathname.slice(BELOW.length) || 'index.html');
     if (!pathname.startsWith(BELOW) || !existsSync(file) || !statSync(file).isFile()) {
       missing.push(pathname);
-      response.writeHead(404).end();
+      response
+        .writeHead(404, { 'content-type': 'text/html' })
+        .end(readFileSync(path.join(folder, '404.html')));
       return;
     }
     const body = packed.get(file) ?? gzipSync(readFileSync(file));

@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { NOT_FOUND_PAGE } from '../../../shared/site/not-found-page.ts';
 import { staticPage, withFolderAsBase } from '../../../shared/site/static-page.ts';
 import { isHiddenOrSystemFile } from '../../stores/foreign-files.ts';
 import { ProgramError, reasonOf } from './program.ts';
@@ -28,6 +29,9 @@ export function exportSite(built: string, folder: string): Exported {
     checkTarget(folder);
     mkdirSync(folder, { recursive: true });
     writeFileSync(path.join(folder, MARKER), MARKER_TEXT);
+    // The site's owner may have an error page of their own.
+    const errorPage = path.join(folder, '404.html');
+    if (!existsSync(errorPage)) writeFileSync(errorPage, NOT_FOUND_PAGE);
     for (const file of files) {
       const content = exported(file, readFileSync(path.join(built, file)));
       mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });

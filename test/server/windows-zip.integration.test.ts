@@ -23,6 +23,7 @@ test('the Windows ZIP has everything that its launcher and the smoke test need',
   expect(launcher).not.toMatch(/[^\r]\n/);
   const [, ...started] = /^"%~dp0(.+)" "%~dp0(.+)" %\*/m.exec(launcher.replaceAll('\\', '/'));
   expect(started.filter((name) => !(name in entries))).toEqual([]);
+  expect(strFromU8(entries['README.txt'])).toMatch(/1\. .*Unblock[^]*Press Esc/);
   // Native code would be for the system that built the ZIP, and Explorer cannot extract paths over 260 characters.
   expect(Object.keys(entries).filter((name) => name.endsWith('.node') || name.length > 150)).toEqual([]);
 

@@ -4,6 +4,7 @@ import { defineConfig } from 'vite';
 import { chunkImports } from './scripts/support/chunk-imports.ts';
 import { loaders } from './scripts/support/loaders.ts';
 import { packageList } from './scripts/support/package-list.ts';
+import { phoneFiles } from './scripts/support/phone-files.ts';
 import { manual } from './scripts/support/manual/plugin.ts';
 import { messages } from './scripts/support/messages/plugin.ts';
 import { translationHook } from './scripts/support/translation-hook.ts';
@@ -19,6 +20,7 @@ export default defineConfig({
     chunkImports(),
     manual(path.join(import.meta.dirname, 'docs')),
     packageList(),
+    phoneFiles(),
   ],
   build: {
     outDir: '../dist/client',

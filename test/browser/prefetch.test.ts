@@ -1,33 +1,68 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { READY_SETUPS } from '../../shared/classroom/ready-setups.ts';
-import { join, PHONE } from '../support/browser.ts';
+import { join, PHONE, type BrowserClass } from '../support/browser.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
+import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { teach } from '../support/browser-teacher.ts';
 
 const stage = new SteppedStage();
+const PREFETCH_TIMEOUT_MS = 90_000;
 
-/** A student who has waited in the lobby, and the scripts and styles that their phone requests from then on. */
+/** A student who has waited in the lobby, and the scripts and styles that their phone downloads from then on. */
 async function joinEarly(form: object) {
   const opened = await stage.open(form);
   onTestFinished(() => opened.close());
   const phone = await opened.page(opened.room.joinUrl, PHONE);
   // Shortens the pauses between downloads.
   await phone.evaluate(() => {
+    performance.setResourceTimingBufferSize(10_000);
     const { random } = Math;
-    Math.random = () => random() / 100;
+    Math.random = () => random() / 1000;
   });
-  const lastPart = phone.waitForRequest(/MyClass.*\.js/);
+  const list = phone.waitForResponse(/\.js\.json$/, { timeout: PREFETCH_TIMEOUT_MS });
   await join(phone, 'Ada');
-  // Resolves once the files that it imports have arrived too.
-  await phone.evaluate(`import(${JSON.stringify((await lastPart).url())}).then(() => true)`);
-  const requested: string[] = [];
-  phone.on('request', (request) => /\.(?:js|css)$/.test(request.url()) && requested.push(request.url()));
-  return { opened, phone, requested };
+  const files: string[] = await (await list).json();
+  const missing = () =>
+    phone.evaluate((names) => {
+      const loaded = performance.getEntriesByType('resource').map(({ name }) => name.split('/').at(-1));
+      return names.filter((name) => !loaded.includes(name));
+    }, files);
+  await expect.poll(missing).toEqual([]);
+  const since = await phone.evaluate(() => performance.now());
+  // A file from the cache transfers nothing.
+  const downloaded = () =>
+    phone.evaluate(
+      (start) =>
+        (performance.getEntriesByType('resource') as PerformanceResourceTiming[])
+          .filter(
+            ({ name, startTime, transferSize }) =>
+              startTime > start && transferSize > 0 && /\.(?:js|css)$/.test(name),
+          )
+          .map(({ name }) => name),
+      since,
+    );
+  return { opened, phone, files, downloaded };
 }
 
-test('painting and the rounds on other systems make a phone request nothing', async () => {
-  const { opened, phone, requested } = await joinEarly({ system: 'etcd', workload: 'canvas', nodes: 3 });
+async function playToQuestion(opened: BrowserClass): Promise<void> {
+  const teacher = await teach(stage, opened);
+  await teacher.canGoOn();
+  while (teacher.view().slide.content.kind !== 'question') {
+    const { notes, slide } = teacher.view();
+    const move = notes.next.does === 'skip-cards' ? 'skip-cards' : 'next';
+    await teacher.cue({ kind: 'slide', move, act: notes.act, from: slide.index });
+    await stage.clock.pass(500);
+    await teacher.canGoOn();
+  }
+}
+
+test('three rounds, a lesson on another system and the ending make a phone download nothing', async () => {
+  const { opened, phone, files, downloaded } = await joinEarly({
+    system: 'etcd',
+    workload: 'canvas',
+    nodes: 3,
+  });
   const teacher = await connectInstructor(opened.origin, opened.room.code, opened.room.secret);
   async function cue(cue: object): Promise<void> {
     const reply = await stage.clock.during('the cue', teacher.raw('cue', { ref: newRef(), cue }));
@@ -42,21 +77,28 @@ test('painting and the rounds on other systems make a phone request nothing', as
     await phone.getByRole('button', { name: 'Pick for me' }).click();
     await phone.getByText('1 cell confirmed as yours.').first().waitFor();
   }
-  expect([requested, opened.errors]).toEqual([[], []]);
+
+  const lesson = fetch(`${opened.origin}/api/classrooms/${opened.room.code}/lesson`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json', authorization: `Bearer ${opened.room.secret}` },
+    body: JSON.stringify({ lesson: '07-apples-are-back', ref: newRef() }),
+  });
+  expect((await stage.clock.during('the lesson', lesson)).status).toBeLessThan(300);
+  await playToQuestion(opened);
+  await phone.getByRole('button', { name: /Only bread/ }).waitFor();
+  const ending = teacher.raw('everywhere', { ref: newRef(), command: { kind: 'end' } });
+  expect(await stage.clock.during('the ending', ending)).toMatchObject({ ok: true });
+  await phone.getByRole('button', { name: 'Save my class' }).waitFor();
+  await expectNow(downloaded()).toEqual([]);
+  expect(opened.errors).toEqual([]);
+  expect(files.filter((name) => /^(?:translation|codemirror)-/.test(name))).toEqual([]);
 });
 
-test('a lesson’s first steps make a phone request nothing', async () => {
-  const { opened, phone, requested } = await joinEarly({ lesson: '05-both-said-yes' });
-  const teacher = await teach(stage, opened);
-  await teacher.canGoOn();
-  while (teacher.view().slide.content.kind !== 'question') {
-    const { notes, slide } = teacher.view();
-    const move = notes.next.does === 'skip-cards' ? 'skip-cards' : 'next';
-    await teacher.cue({ kind: 'slide', move, act: notes.act, from: slide.index });
-    await stage.clock.pass(500);
-    await teacher.canGoOn();
-  }
+test('a lesson’s first steps make a phone download nothing', async () => {
+  const { opened, phone, downloaded } = await joinEarly({ lesson: '05-both-said-yes' });
+  await playToQuestion(opened);
   await phone.getByRole('button', { name: /^4 / }).waitFor();
   await phone.getByRole('button', { name: 'Inside your node' }).click();
-  expect([requested, opened.errors]).toEqual([[], []]);
+  await expectNow(downloaded()).toEqual([]);
+  expect(opened.errors).toEqual([]);
 });

@@ -217,7 +217,11 @@ export class BrowserClass {
       // Nor is a polled connection that the server has given up meanwhile: the page opens another one.
       const isForgotten =
         /status of 400/.test(message.text()) && /\/socket\.io\//.test(message.location().url);
-      if (message.type() === 'error' && !isLostServer && !isForgotten) {
+      // Phones cache files in the background, and a download may be under way when a test stops its server.
+      const isInterrupted =
+        /ERR_CONNECTION_RESET|ERR_EMPTY_RESPONSE|status of 50[23]/.test(message.text()) &&
+        /\/assets\//.test(message.location().url);
+      if (message.type() === 'error' && !isLostServer && !isForgotten && !isInterrupted) {
         this.#errors.push(`${page.url()}: ${message.text()}`);
       }
     });

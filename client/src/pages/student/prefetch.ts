@@ -1,5 +1,6 @@
 import { READY_SETUPS } from '../../../../shared/classroom/ready-setups.ts';
 import { ENGINE_NUMBER } from '../../../../shared/engine/number.ts';
+import { isSolo } from '../../ui/site.ts';
 import { closingScreens, decisionScreen, exerciseCard, myClass, ownStage, proposalForm } from './cards.ts';
 import type { ModeName } from './modes/modes.ts';
 import { loadRunner } from './parts.ts';
@@ -23,29 +24,47 @@ const LOADS: Readonly<Record<ModeName, readonly Load[]>> = {
 
 const PAUSE_MIN_MS = 500;
 const PAUSE_SPREAD_MS = 3000;
+/** On average, less than 1 kB a second for each phone. */
+const CACHE_PAUSE_SPREAD_MS = 8000;
 
 /**
- * Loads an activity's later parts one at a time, at random moments. Otherwise a whole class would ask for them at one
- * cue, and a shared address refuses more than 200 requests at once. Returns a function that stops it.
+ * Loads an activity's later parts, and then caches the files of the other activities, one at a time and at random moments.
+ * Otherwise a whole class would ask for them at one cue, and a shared address refuses more than 200 requests at once.
+ * Returns a function that stops it.
  */
 export function prefetch(mode: ModeName, isOnline: () => boolean): () => void {
   let isStopped = false;
+  /** False once stopped. Browsers remember a failed import, so nothing is tried without a connection. */
+  const takeTurn = async (minMs: number, spreadMs: number): Promise<boolean> => {
+    do await new Promise((resolve) => setTimeout(resolve, minMs + spreadMs * Math.random()));
+    while (!isStopped && !isOnline());
+    return !isStopped;
+  };
   const run = async (): Promise<void> => {
     for (const load of LOADS[mode]) {
-      // Browsers remember a failed import, so none is tried without a connection.
-      do await pause();
-      while (!isStopped && !isOnline());
-      if (isStopped) return;
+      if (!(await takeTurn(PAUSE_MIN_MS, PAUSE_SPREAD_MS))) return;
       // Separates these downloads from those that a student waits for.
       performance.mark('prefetch');
       // The screen that needs this part tries again, and reports a failure.
       await load().catch(() => undefined);
+    }
+    if (isSolo) return;
+    for (const url of await phoneFiles().catch(() => [])) {
+      if (performance.getEntriesByName(url).length > 0) continue;
+      if (!(await takeTurn(0, CACHE_PAUSE_SPREAD_MS))) return;
+      // Unlike an import, this runs no code, and its failure is not remembered.
+      await fetch(url, { priority: 'low' })
+        .then((response) => response.arrayBuffer())
+        .catch(() => undefined);
     }
   };
   void run();
   return () => void (isStopped = true);
 }
 
-function pause(): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, PAUSE_MIN_MS + PAUSE_SPREAD_MS * Math.random()));
+/** `scripts/support/phone-files.ts` writes this list. */
+async function phoneFiles(): Promise<string[]> {
+  const script = import.meta.url;
+  const names = (await (await fetch(`${new URL(script).pathname}.json`)).json()) as string[];
+  return names.map((name) => new URL(name, script).href);
 }

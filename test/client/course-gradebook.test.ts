@@ -196,6 +196,31 @@ test('a mistyped ID does not fill a classmate’s row', () => {
   expectFilled('Ada Example,1,,«|4»', [student('Ada E.', '1', '11..'), student('example', '1', '..11')]);
 });
 
+test('a full name shows a mistyped ID on a second device', () => {
+  const students = [student('Ada Example', '1', '1...'), student('Ada Example 2', '2', '1...')];
+  expect(expectFilled('Ada Example,1,,«|1»\nBen Sample,2,,', students).onlyInClass).toEqual([
+    'Ada Example 2: other-name',
+  ]);
+});
+
+test('a nickname, or a second device that adds no answer, does not cost a student their grade', () => {
+  expectFilled('Robert Sample,2,,«|4»', [student('Bob', '2', '11..'), student('Bob 2', '2', '..11')]);
+  expectFilled('Ben Sample,2,,«|2»', [student('Ben', '2', '11..'), student('Ben 2', undefined, '1...')]);
+});
+
+test.each(['"=""0048213"""', "'0048213", '48213.0', '"48,213"'])(
+  'a spreadsheet’s %s is the ID 48213',
+  (id) => {
+    expectFilled(`Ada,${id},,«|4»`, [student('Ada', '48213', '1111')]);
+  },
+);
+
+test('a grade that is locked in any of a student’s rows stays', () => {
+  const file = 'Full name,ID number,Grade,Maximum Grade,Grade can be changed\nAda,7,,10,Yes\nAda,7,,10,No';
+  const course = readCourseGradebook(Buffer.from(file), []);
+  expect(course.students).toMatchObject([{ isLocked: true }]);
+});
+
 test('a first name shows a mistyped ID, unless the classmate of that name has joined too', () => {
   const ada = student('Ada', '2', '1111');
   expect(expectFilled('Ada Example,1,,\nBen Sample,2,,', [ada]).onlyInClass).toEqual(['Ada: other-name']);
@@ -333,6 +358,7 @@ test('a name that is also a part of a classmate’s fills no row without an ID',
     'Ana López: ambiguous',
   ]);
   expectFilled('Ana López,1,,«|4»\nAna López García,2,,', [student('Ana López', '1', '1111')], byName);
+  expectFilled('Ana López,1,,\nAna López García,2,,«|4»', [student('Ana López', '2', '1111')], byName);
 });
 
 test('existing grades are replaced only on request, and an excused student’s never', () => {

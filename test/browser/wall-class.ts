@@ -11,6 +11,8 @@ import { CUT } from '../support/guided-run.ts';
 /** A class on the canvas in which only the wall is a page. The teacher and the students are sockets. */
 export class WallClass {
   #draws = 0;
+  /** The group of each stroke that the last `paint` sent. */
+  #strokeGroups: string[] = [];
 
   private constructor(
     readonly stage: SteppedStage,
@@ -79,14 +81,21 @@ export class WallClass {
     const left = Object.fromEntries(
       ['A', 'B'].map((group) => [group, stencilCells(stencilOf(group), picture.size)]),
     );
+    this.#strokeGroups = [];
     for (let tap = 0; tap < taps; tap++)
       for (const [i, { line }] of this.students.entries()) {
-        const cells = left[line.all('class').at(-1).group];
+        const { group } = line.all('class').at(-1);
+        const cells = left[group];
         const [cell] = cells.splice(below(draw(3, this.#draws++), Math.max(1, cells.length)), 1);
-        if (cell !== undefined) await line.request('paint', { picture: picture.number, cell });
+        if (cell !== undefined && (await line.request('paint', { picture: picture.number, cell })).ok)
+          this.#strokeGroups.push(group);
         if (i % 10 === 0) await this.stage.clock.pass(100);
       }
     await this.stage.clock.pass(500);
+  }
+
+  paintedBy(group: string): number {
+    return this.#strokeGroups.filter((one) => one === group).length;
   }
 
   heading(name: string | RegExp): Promise<void> {

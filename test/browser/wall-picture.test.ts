@@ -72,8 +72,11 @@ test('the wall draws a round on large pictures, counts the lost strokes, and the
       .toContain(student.name);
     await expect.poll(() => wall.locator('[data-node].bot').count()).toBe(2);
     for (const side of ['A', 'B']) {
-      const told = Number(await wall.locator(`[data-totals=${side}] [data-total=yours] b`).textContent());
-      await expect.poll(() => drawnCells(wall, side, 'paint', room.round.picture.size)).toBe(told);
+      // The totals follow the picture a moment later, so both are compared with what was painted.
+      const painted = room.paintedBy(side);
+      const total = wall.locator(`[data-totals=${side}] [data-total=yours] b`);
+      await expect.poll(() => total.textContent()).toBe(String(painted));
+      await expect.poll(() => drawnCells(wall, side, 'paint', room.round.picture.size)).toBe(painted);
     }
     await expect.poll(() => shareOfWall(wall)).toBeGreaterThan(0.42);
   });

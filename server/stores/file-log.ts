@@ -16,8 +16,11 @@ export interface LogFile {
    * StoreError.
    */
   verify?(): Promise<void>;
-  /** Like `verify`, but does nothing if the file's folder is known to be unchanged since the last check. */
-  verifyIfChanged?(): Promise<void>;
+  /**
+   * Looks at the file's folder, which is safe during a write. The function that it gives is like `verify`, but does
+   * nothing if the folder was unchanged since the last check.
+   */
+  prepareVerify?(): Promise<() => Promise<void>>;
   close(): Promise<void>;
 }
 
@@ -54,6 +57,8 @@ export class FileLog implements RecordingLog {
     if (this.#hasPartialWrite) await this.#rollBack();
     const bytes = Buffer.from(lines.map((line) => `${line}\n`).join(''));
     this.#hasPartialWrite = true;
+    // Each wait for the disk costs a turn of the event loop, which is long on a busy server.
+    const verifyIfChanged = this.#file.prepareVerify?.();
     try {
       await this.#writeAll(bytes);
     } catch (error) {
@@ -65,7 +70,9 @@ export class FileLog implements RecordingLog {
     // If the process froze and lost the lock, or the file is no longer at its path, these lines will never be read.
     await this.#verify();
     try {
-      await this.#file.verifyIfChanged?.();
+      await (
+        await verifyIfChanged
+      )?.();
     } catch (error) {
       // The lines are refused, so they must be gone when the file is put back.
       this.#isMisplaced = true;

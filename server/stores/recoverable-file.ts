@@ -59,11 +59,13 @@ export class RecoverableFile implements LogFile {
     return this.#handle.close();
   }
 
-  async verifyIfChanged(): Promise<void> {
+  async prepareVerify(): Promise<() => Promise<void>> {
     const version = await this.#folder.read();
-    if (version !== null && version === this.#verifiedAt) return;
-    await this.verify();
-    this.#verifiedAt = version;
+    return async () => {
+      if (version !== null && version === this.#verifiedAt) return;
+      await this.verify();
+      this.#verifiedAt = version;
+    };
   }
 
   /** Checks that the file is at its path, and restores it if it was deleted. Throws StoreError. */

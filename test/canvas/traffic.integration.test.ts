@@ -80,7 +80,7 @@ test.each(['etcd', 'last-write-wins', 'vector-clock'])(
     expect(Math.max(...bytesPerSecond)).toBeLessThan(3000);
     // B's strokes alone take this much.
     expect(bytesPerSecond.at(-1)).toBeGreaterThan(500);
-    expect(sum(framesByTick) / SECONDS / phones.length).toBeLessThan(2.5);
+    expect(sum(framesByTick) / SECONDS / phones.length).toBeLessThan(1.5);
     expect(Math.max(...framesByTick)).toBeLessThan(phones.length / 4);
     expect(sum(phones.map(({ reports }) => reports))).toBeLessThan(phones.length / 4);
     expect(sampleOf(simulation, groups.B, PICTURE)).toEqual(['n3', 'n4', 'n5']);

@@ -98,17 +98,20 @@ test('a change to the class reaches phones that did not cause it', async () => {
   expect(room.students[0].latest['part']).toMatchObject({ clusters: 2 });
 });
 
-test('a phone in a class of 1,000 gets two frames a second, and its own request’s outcome at once', async () => {
-  const room = await VirtualClass.open({ form: { system: 'etcd', nodes: 3, seed: 1 } }, 2);
-  const [phone] = room.students;
-  const framesIn = async (ms: number) => (await eventsDuring(phone, () => room.pass(ms)))['frame'];
-  await room.pass(3000);
-  expect(await framesIn(2000)).toBe(20);
-  vi.spyOn(room.classroom.stored.roster, 'size', 'get').mockReturnValue(1000);
-  expect(await framesIn(2000)).toBe(4);
-  for (const value of ['red', 'green', 'blue']) {
-    await phone.send('operate', { ref: newRef(), request: { kind: 'write', key: 'colour', value } });
-    expect(await framesIn(100)).toBeGreaterThan(0);
-  }
-  expect(await framesIn(2000)).toBeLessThanOrEqual(4);
-});
+test.each([1000, 2000])(
+  'a phone in a class of %i gets one frame a second, and its own request’s outcome at once',
+  async (students) => {
+    const room = await VirtualClass.open({ form: { system: 'etcd', nodes: 3, seed: 1 } }, 2);
+    const [phone] = room.students;
+    const framesIn = async (ms: number) => (await eventsDuring(phone, () => room.pass(ms)))['frame'];
+    await room.pass(3000);
+    expect(await framesIn(2000)).toBe(20);
+    vi.spyOn(room.classroom.stored.roster, 'size', 'get').mockReturnValue(students);
+    expect(await framesIn(2000)).toBe(2);
+    for (const value of ['red', 'green', 'blue']) {
+      await phone.send('operate', { ref: newRef(), request: { kind: 'write', key: 'colour', value } });
+      expect(await framesIn(100)).toBeGreaterThan(0);
+    }
+    expect(await framesIn(2000)).toBeLessThanOrEqual(2);
+  },
+);

@@ -1,15 +1,17 @@
 /** How often one phone gets a frame while it awaits no answer, and is asked for its node's digest. Real milliseconds. */
 export type Cadence = { readonly frameGapMs: number; readonly reportEveryMs: number };
 
-/** A frame costs about the same however many inputs it has, so a class of more than 200 gets fewer and larger ones. */
-const CLASS_FRAMES_PER_SECOND = 2000;
+/** A frame costs about the same however many inputs it has, so a class of more than 100 gets fewer and larger ones. */
+const CLASS_FRAMES_PER_SECOND = 1000;
+/** A phone carries its clock on between frames, but not for long. */
+const FRAME_GAP_MAX_MS = 1000;
 const CLASS_REPORTS_PER_SECOND = 30;
 export const REPORT_EVERY_MIN_MS = 5000;
 
 /** `students`: in all clusters of the class. */
 export function cadenceFor(students: number): Cadence {
   return {
-    frameGapMs: (1000 * students) / CLASS_FRAMES_PER_SECOND,
+    frameGapMs: Math.min(FRAME_GAP_MAX_MS, (1000 * students) / CLASS_FRAMES_PER_SECOND),
     reportEveryMs: Math.max(REPORT_EVERY_MIN_MS, (1000 * students) / CLASS_REPORTS_PER_SECOND),
   };
 }

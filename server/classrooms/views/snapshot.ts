@@ -86,9 +86,13 @@ export class Snapshot {
     };
     const readiness = { ...clusterRoster.readiness(), blocked: stored.roster.blocked };
     // Consoles count an absence on by themselves, and start afresh when they look at another cluster.
-    const key = JSON.stringify([cluster.id, people, readiness], (name, value: unknown) =>
-      name === 'awayMs' ? value !== 0 : value,
-    );
+    const presences = people.people.map(({ name, presence, awayMs, agrees }) => [
+      name,
+      presence,
+      awayMs !== 0,
+      agrees,
+    ]);
+    const key = JSON.stringify([cluster.id, { ...people, people: presences }, readiness]);
     return [
       message('people', people, key),
       message('readiness', readiness, key),

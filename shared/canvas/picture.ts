@@ -1,5 +1,4 @@
 import { memoizeLast } from '../base/memoize.ts';
-import { lookUp } from '../base/table.ts';
 import type { OperationRecord, Stored } from '../sim/operation.ts';
 import type { ReplicaView } from '../sim/protocol.ts';
 
@@ -69,12 +68,28 @@ const cellKeys = memoizeLast((picture: Picture) =>
 export function cellsIn(views: readonly ReplicaView[], picture: Picture): Cells {
   const tables = [...new Set(views.map(({ data }) => data))];
   return cellKeys(picture).map((key) => {
-    let most: readonly Stored[] = [];
+    let most: readonly Stored[] = BLANK;
     for (const data of tables) {
-      const values = lookUp(data, key)?.values ?? [];
+      const values = data[key]?.values ?? BLANK;
       if (values.length > most.length) most = values;
     }
-    const versions = most.filter((value) => value !== null).map(String);
-    return versions.length > 1 ? versions.sort() : versions;
+    return most === BLANK ? BLANK : versionsOf(most);
   });
+}
+
+const BLANK: readonly string[] = [];
+
+/** A wall reads the picture many times a second, and redraws only the cells whose array is new. */
+const knownVersions = new WeakMap<readonly Stored[], readonly string[]>();
+
+function versionsOf(values: readonly Stored[]): readonly string[] {
+  let versions = knownVersions.get(values);
+  if (versions === undefined) {
+    versions = values
+      .filter((value) => value !== null)
+      .map(String)
+      .sort();
+    knownVersions.set(values, versions);
+  }
+  return versions;
 }

@@ -1,7 +1,9 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { paintArt } from '../../client/src/diagrams/canvas/cell-art.ts';
+import { markArt, paintArt } from '../../client/src/diagrams/canvas/cell-art.ts';
 import { CellBitmap } from '../../client/src/diagrams/canvas/cell-bitmap.ts';
+import { pictureArt } from '../../client/src/diagrams/canvas/picture-art.ts';
 import { arrangeNodes } from '../../client/src/diagrams/stage/picture/node-columns.ts';
+import { NodeFlashes } from '../../client/src/diagrams/stage/picture/node-flashes.ts';
 import { REVEAL_END, revealMomentAt } from '../../client/src/pages/wall/canvas/reveal-timeline.ts';
 import { Sounds } from '../../client/src/pages/wall/canvas/sound/sounds.svelte.ts';
 
@@ -19,6 +21,36 @@ test('the bitmap redraws only the cells that have changed', () => {
   context.setTransform.mockClear();
   bitmap.draw([['A'], ['B'], [], ['B']].map(paintArt), 2, 100);
   expect(context.setTransform.mock.calls).toEqual([[5, 0, 0, 5, 75, 25]]);
+});
+
+test('a mark follows the paint under it', () => {
+  const mark = { cell: 1, group: 'A', kind: 'waiting' } as const;
+  const artOf = pictureArt([mark], false);
+  const [blank, painted] = [[], ['A p1']];
+  const before = artOf([painted, blank]);
+  const after = artOf([painted, ['B p2']]);
+  expect(before).toMatchObject({ paint: [['A'], []].map(paintArt), marks: [[], markArt(mark, [], false)] });
+  expect(after).toMatchObject({
+    paint: [['A'], ['B']].map(paintArt),
+    marks: [[], markArt(mark, ['B'], false)],
+  });
+});
+
+test('a flash ends together with the next answer, or soon without one', () => {
+  const flashes = new NodeFlashes();
+  const flashingAt = (now: number, ...nodes: string[]) => {
+    flashes.update(
+      nodes.map((node) => ({ node, answer: 'yours' })),
+      now,
+    );
+    return [...flashes.answers.keys()];
+  };
+  flashingAt(0, 'n1', 'n2');
+  flashingAt(500, 'n1');
+  expect(flashingAt(920)).toEqual(['n1', 'n2']);
+  expect(flashingAt(940, 'n3')).toEqual(['n1', 'n3']);
+  expect(flashingAt(1500)).toEqual(['n3']);
+  expect(flashingAt(1940)).toEqual([]);
 });
 
 test.each([

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { memoizeLast } from '../../../../shared/base/memoize.ts';
-  import { authorOf, type Cells } from '../../../../shared/canvas/picture.ts';
+  import type { Cells } from '../../../../shared/canvas/picture.ts';
   import { everyFrame } from '../../ui/frames.ts';
-  import { DIMMED_OPACITY, gridLines, markArt, paintArt, type Art } from './cell-art.ts';
+  import { DIMMED_OPACITY, gridLines } from './cell-art.ts';
   import { CellBitmap } from './cell-bitmap.ts';
   import type { Mark } from './marks.ts';
+  import { pictureArt } from './picture-art.ts';
 
   /** The same picture as `CanvasGrid`, for a whole class's strokes: a new one costs one cell of a bitmap. */
   type Props = {
@@ -23,28 +23,7 @@
   let markCanvas = $state<HTMLCanvasElement>();
   let clientWidth = $state(0);
 
-  /** By painter. Most cells have one version, and the picture is read in every frame. */
-  const solids: Record<string, Art> = Object.create(null) as Record<string, Art>;
-
-  function groupsIn(versions: readonly string[]): string[] {
-    return versions.map((value) => authorOf(value).group);
-  }
-
-  function paintOf(versions: readonly string[]): Art {
-    const [value] = versions;
-    if (value === undefined || versions.length > 1) return paintArt(groupsIn(versions));
-    return (solids[value] ??= paintArt(groupsIn(versions)));
-  }
-
-  const artOf = $derived.by(() => {
-    const shown = { marks, isDimmed };
-    return memoizeLast((cells: Cells) => {
-      const marked = new Array<Art>(cells.length).fill(paintArt([]));
-      for (const mark of shown.marks)
-        marked[mark.cell] = markArt(mark, groupsIn(cells[mark.cell] ?? []), shown.isDimmed);
-      return { paint: cells.map(paintOf), marks: marked };
-    });
-  });
+  const artOf = $derived(pictureArt(marks, isDimmed));
 
   $effect(() => {
     if (paintCanvas === undefined || markCanvas === undefined) return;

@@ -72,6 +72,7 @@ function roundRows(round: RoundFigures, { students, screen }: ClassOptions, bare
     latency(`  on the ${screen}, p99`, round.drawingDelays, 300),
     row('  server CPU', 100 * painting.cpuShare, '%', 'of a core, all threads; target 50'),
     row('    compared with bare', painting.cpuShare / bareShare, '×'),
+    row('    waiting for a core', 100 * painting.waitShare, '%', 'of the time'),
     row(
       '    during the reveal and merge',
       100 * round.reveal.cpuShare,

@@ -27,7 +27,12 @@ export type ClassOptions = {
 };
 
 /** `pace`: virtual seconds per real second. `longestGapMs`: between two reports of the server's clock. */
-type ServerLoad = { readonly pace: number; readonly cpuShare: number; readonly longestGapMs: number };
+type ServerLoad = {
+  readonly pace: number;
+  readonly cpuShare: number;
+  readonly waitShare: number;
+  readonly longestGapMs: number;
+};
 
 export type RoundFigures = {
   readonly system: string;
@@ -218,13 +223,19 @@ export class LiveClass {
   /** Returns a function that gives the server's load since this call. */
   #startMeasuring(): () => ServerLoad {
     const { server, teacher } = this.#parts;
-    const began = { at: monotonicMs(), cpuMs: server.cpuMs, tick: teacher.ticks.length - 1 };
+    const began = {
+      at: monotonicMs(),
+      cpuMs: server.cpuMs,
+      waitMs: server.waitMs,
+      tick: teacher.ticks.length - 1,
+    };
     return () => {
       const ticks = teacher.ticks.slice(began.tick);
       const [first = { at: NaN, now: NaN }, last = first] = [ticks[0], ticks.at(-1)];
       return {
         pace: (last.now - first.now) / (last.at - first.at),
         cpuShare: (server.cpuMs - began.cpuMs) / (monotonicMs() - began.at),
+        waitShare: (server.waitMs - began.waitMs) / (monotonicMs() - began.at),
         longestGapMs: Math.max(...ticks.map(({ at }, i) => (ticks[i + 1]?.at ?? monotonicMs()) - at)),
       };
     };

@@ -53,6 +53,11 @@ export class Server {
     return cpuMsOf(this.#process?.pid);
   }
 
+  /** How long the event loop has been ready to run, but without a core. Linux only. */
+  get waitMs(): number {
+    return Number(readFileSync(`/proc/${this.#process?.pid}/schedstat`, 'utf8').split(' ')[1]) / 1e6;
+  }
+
   /** Resident memory now, or at its peak. Linux only. */
   memoryKb(field: 'VmRSS' | 'VmHWM' = 'VmRSS'): number {
     const status = readFileSync(`/proc/${this.#process?.pid}/status`, 'utf8');

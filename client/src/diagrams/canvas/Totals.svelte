@@ -21,6 +21,10 @@
 
   /** More figures than this are drawn smaller. */
   const LARGE_MAX = { column: 4, row: 3, list: 3 };
+  /** Beside the picture, so are figures with four digits. */
+  const isSmall = $derived(
+    totals.length > LARGE_MAX[style] || (style === 'column' && totals.some(({ count }) => count > 999)),
+  );
 
   /** Null if the picture does not show such strokes. */
   function artOf(kind: Total['kind']): Art | null {
@@ -34,7 +38,7 @@
   }
 </script>
 
-<div class={[style, { small: totals.length > LARGE_MAX[style] }]} data-totals={panel.name}>
+<div class={[style, { small: isSmall }]} data-totals={panel.name}>
   <p class={isNamed ? 'name' : 'unseen'} data-group={groupStyle(panel.group).hue}>
     <bdi translate="no">{panel.name}</bdi>
   </p>

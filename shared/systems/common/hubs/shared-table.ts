@@ -1,46 +1,49 @@
 import { digest } from '../../../base/digest.ts';
 import { freeze } from '../../../base/json.ts';
 import { streamSeed } from '../../../base/random.ts';
-import { copyOf, keysOf, lookUp, unorderedKeysOf, type Table } from '../../../base/table.ts';
+import { copyOf, lookUp, unorderedKeysOf, type Table } from '../../../base/table.ts';
 import type { DataView } from '../../../sim/protocol.ts';
 
+type Bucket<T> = Readonly<Table<T>>;
+type Branch<T> = Readonly<Table<Bucket<T>>>;
+
 /**
- * An immutable table, which a thousand nodes with equal copies can share. It is split into buckets, so that a changed
- * version shares most of its content and cached digests with the previous one. Every bucket exists from the start, so that a
- * checkpoint repeats only the buckets in which neighbouring nodes differ.
+ * An immutable table, which a thousand nodes with equal copies can share. It is a tree of branches and buckets, so that
+ * a changed version shares most of its content and cached digests with the previous one. Every bucket exists from the
+ * start, so that a checkpoint repeats only the buckets in which neighbouring nodes differ.
  */
-export type SharedTable<T> = Readonly<Table<Readonly<Table<T>>>>;
+export type SharedTable<T> = Readonly<Table<Branch<T>>>;
 
 /** A key's new value; undefined deletes the key. */
 export type TableChange<T> = readonly [key: string, value: T | undefined];
 
-const BUCKETS = 128;
+/** The number of branches in a table, and of buckets in a branch. */
+const FAN_OUT = 12;
 const RECENT_VIEWS_MAX = 32;
 
-export const EMPTY_TABLE: SharedTable<never> = freeze(
-  Object.fromEntries(Array.from({ length: BUCKETS }, (_, name) => [name, {}])),
-);
+export const EMPTY_TABLE: SharedTable<never> = freeze(fanOut(() => fanOut(() => ({}))));
 
 export function valueAt<T>(table: SharedTable<T>, key: string): T | undefined {
-  return lookUp(table[bucketOf(key)] ?? {}, key);
+  const [branch, bucket] = pathOf(key);
+  return lookUp(table[branch]?.[bucket] ?? {}, key);
 }
 
 /** Sorted by key. */
 export function entriesIn<T>(table: SharedTable<T>): (readonly [key: string, value: T])[] {
-  const keys = keysOf(table).flatMap((name) => unorderedKeysOf(table[name] ?? {}));
+  const keys = bucketsIn(table).flatMap(unorderedKeysOf);
   return keys.sort().map((key) => [key, valueAt(table, key) as T]);
 }
 
 /** The table after these changes, in order. `table` itself if there are none. */
 export function withChanges<T>(table: SharedTable<T>, changes: readonly TableChange<T>[]): SharedTable<T> {
   if (changes.length === 0) return table;
-  const changed: Table<Table<T>> = { ...table };
+  const changed: Table<Table<Table<T>>> = { ...table };
   for (const [key, value] of changes) {
-    const name = bucketOf(key);
-    if (changed[name] === table[name]) changed[name] = copyOf(table[name] ?? {});
-    const bucket = changed[name] as Table<T>;
-    if (value === undefined) delete bucket[key];
-    else bucket[key] = value;
+    const [branch, bucket] = pathOf(key);
+    const original = table[branch] ?? {};
+    const entries = writableChild(writableChild(changed, table, branch), original, bucket);
+    if (value === undefined) delete entries[key];
+    else entries[key] = value;
   }
   return freeze(changed);
 }
@@ -77,10 +80,13 @@ export function sharedTableViewer<T extends object>(
 
   function build(table: SharedTable<T>): Table<DataView> {
     const data: Table<DataView> = {};
-    for (const [key, stored] of entriesIn(table)) {
-      let view = byEntry.get(stored);
-      if (view === undefined) byEntry.set(stored, (view = describe(stored)));
-      if (view !== null) data[key] = view;
+    for (const bucket of bucketsIn(table)) {
+      for (const key of unorderedKeysOf(bucket)) {
+        const stored = bucket[key] as T;
+        let view = byEntry.get(stored);
+        if (view === undefined) byEntry.set(stored, (view = describe(stored)));
+        if (view !== null) data[key] = view;
+      }
     }
     return data;
   }
@@ -99,6 +105,23 @@ export function sharedTableViewer<T extends object>(
   };
 }
 
-function bucketOf(key: string): number {
-  return streamSeed(0, key) % BUCKETS;
+function fanOut<T>(createChild: () => T): Table<T> {
+  return Object.fromEntries(Array.from({ length: FAN_OUT }, (_, name) => [name, createChild()]));
+}
+
+function pathOf(key: string): readonly [branch: number, bucket: number] {
+  const hash = streamSeed(0, key);
+  return [hash % FAN_OUT, Math.floor(hash / FAN_OUT) % FAN_OUT];
+}
+
+function bucketsIn<T>(table: SharedTable<T>): Bucket<T>[] {
+  const childrenOf = <Child>(parent: Readonly<Table<Child>>): Child[] =>
+    unorderedKeysOf(parent).map((name) => parent[name] as Child);
+  return childrenOf(table).flatMap(childrenOf);
+}
+
+/** A child of `parent`, which is copied first if `original` still shares it. */
+function writableChild<T>(parent: Table<Table<T>>, original: Branch<T>, name: number): Table<T> {
+  const child = parent[name] ?? {};
+  return child === original[name] ? (parent[name] = copyOf(child)) : child;
 }

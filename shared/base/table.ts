@@ -10,6 +10,12 @@ export function keysOf(table: object): string[] {
   return keys.length > 1 ? keys.sort() : keys;
 }
 
+/** Like `keysOf`, but given `only`, just that key if the table has it. */
+export function selectKeys(table: object, only: string | undefined): string[] {
+  if (only === undefined) return keysOf(table);
+  return Object.hasOwn(table, only) ? [only] : [];
+}
+
 /** A table's keys in unspecified order. Only for order-independent work, such as a sum or a copy. */
 export function unorderedKeysOf(table: object): string[] {
   return Object.keys(table);

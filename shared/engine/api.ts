@@ -163,9 +163,10 @@ export interface World {
   node(id: NodeId): NodeFacts;
   /** How many operations were submitted to a node, including those queued while it is paused. */
   asked(id: NodeId): number;
-  view(id: NodeId): ReplicaView;
+  /** Given `onlyKey`, the view may lack the other keys. */
+  view(id: NodeId, onlyKey?: string): ReplicaView;
   /** The replica as a restart would recover it from the node's disk. */
-  diskView(id: NodeId): ReplicaView;
+  diskView(id: NodeId, onlyKey?: string): ReplicaView;
   /** Whether the directed link is currently cut for this traffic (by default, between replicas). */
   isCut(from: NodeId, to: NodeId, traffic?: Traffic): boolean;
   quality(from: NodeId, to: NodeId): Quality;

@@ -1,4 +1,4 @@
-import { canonical, clone, equal } from '../base/json.ts';
+import { equal } from '../base/json.ts';
 import { memoizeLast } from '../base/memoize.ts';
 import { lookUp } from '../base/table.ts';
 import type { NodeId } from '../sim/operation.ts';
@@ -10,8 +10,10 @@ import { expectedReplicas } from './replicas.ts';
 export type Views = ReadonlyMap<NodeId, ReplicaView>;
 
 /** What each node stores. For a node that is down, that is what a restart would recover. */
-export function storageViews({ world }: Simulation): Views {
-  return new Map(world.nodes.map((id) => [id, world.node(id).up ? world.view(id) : world.diskView(id)]));
+export function storageViews({ world }: Simulation, onlyKey?: string): Views {
+  return new Map(
+    world.nodes.map((id) => [id, world.node(id).up ? world.view(id, onlyKey) : world.diskView(id, onlyKey)]),
+  );
 }
 
 /** The data of these replicas. Data that several of them share is listed once. */
@@ -19,7 +21,7 @@ export function distinctData(views: readonly ReplicaView[]): ReplicaView['data']
   return [...new Set(views.map(({ data }) => data))];
 }
 
-/** Returns a function that takes the snapshot of any key in these views. */
+/** Returns a function that takes the snapshot of any key in these views. It shares data with them. */
 export function keySnapshots(simulation: Simulation, views: Views): (key: string) => KeySnapshot {
   const { world } = simulation;
   const replicasOf = expectedReplicas(simulation);
@@ -34,7 +36,7 @@ export function keySnapshots(simulation: Simulation, views: Views): (key: string
     distinctData(nodes.flatMap((node) => views.get(node) ?? []).filter(({ role }) => role !== 'arbiter')),
   );
   return (key) => {
-    const held = tables.flatMap((data) => lookUp(data, key) ?? []);
+    const held = heldIn(tables, key);
     const copies = distinct(held.filter(({ values }) => values.length > 0));
     const hinted = hints.filter((hint) => hint.key === key).map(({ values }) => ({ values, version: '' }));
     const onlyHinted = hinted.filter(({ values }) => !copies.some((copy) => equal(copy.values, values)));
@@ -43,7 +45,7 @@ export function keySnapshots(simulation: Simulation, views: Views): (key: string
     return {
       key,
       at: world.now,
-      copies: clone([...copies, ...distinct(onlyHinted).filter(({ values }) => values.length > 0)]),
+      copies: [...copies, ...distinct(onlyHinted).filter(({ values }) => values.length > 0)],
       mayBeAbsent: replicas.length === 0 || isMissing || hinted.some(({ values }) => values.length === 0),
       isComplete:
         !held.some(({ isLocked }) => isLocked === true) &&
@@ -51,6 +53,16 @@ export function keySnapshots(simulation: Simulation, views: Views): (key: string
       isPartitioned: world.wholeSince === null,
     };
   };
+}
+
+/** What these tables hold under a key. Most hold the same object, which is listed once for each run of them. */
+function heldIn(tables: readonly ReplicaView['data'][], key: string): DataView[] {
+  const held: DataView[] = [];
+  for (const data of tables) {
+    const copy = lookUp(data, key);
+    if (copy !== undefined && copy !== held.at(-1)) held.push(copy);
+  }
+  return held;
 }
 
 /** Whether a store that rebuilds its data from a log may still have to apply a confirmed write. */
@@ -73,6 +85,12 @@ function isRecovering(
 }
 
 function distinct(copies: readonly DataView[]): DataView[] {
-  if (copies.every((copy) => copy === copies[0])) return copies.slice(0, 1);
-  return [...new Map(copies.map((copy) => [`${copy.version} ${canonical(copy.values)}`, copy])).values()];
+  const found: DataView[] = [];
+  for (const copy of copies) {
+    const index = found.findIndex(
+      ({ version, values }) => version === copy.version && equal(values, copy.values),
+    );
+    found[index === -1 ? found.length : index] = copy;
+  }
+  return found;
 }

@@ -1,5 +1,6 @@
 import { digest } from '../base/digest.ts';
 import type { NodeId } from '../sim/operation.ts';
+import type { World as KernelWorld } from '../sim/world.ts';
 import type { World, WriteSnapshot } from './api.ts';
 
 /** Changes whenever the sides may have: a cut between groups follows their members. */
@@ -13,11 +14,11 @@ type Reach = { readonly origin: NodeId; readonly nodes: ReadonlySet<NodeId>; rea
 /** The sides of a partition, each searched once. Valid until the faults or groups change. */
 export class PartitionSides {
   readonly id: string;
-  readonly #world: World;
+  readonly #world: KernelWorld;
   readonly #isFlapping: boolean;
   readonly #known: Reach[] = [];
 
-  constructor(world: World) {
+  constructor(world: KernelWorld) {
     this.id = partitionId(world);
     this.#world = world;
     this.#isFlapping = world.faults.some((fault) => fault.kind !== 'link' && fault.flap !== undefined);
@@ -29,24 +30,11 @@ export class PartitionSides {
       ({ origin, nodes }) => origin === node || (nodes.has(node) && this.#isOpen(node, origin)),
     );
     if (reach === undefined) {
-      reach = this.#search(node);
+      const nodes = this.#world.reachableFrom(node);
+      reach = { origin: node, nodes: new Set(nodes), first: nodes[0] ?? node };
       if (!this.#isFlapping) this.#known.push(reach);
     }
     return { partition: this.id, first: reach.first };
-  }
-
-  #search(origin: NodeId): Reach {
-    const all = this.#world.nodes;
-    const nodes = new Set([origin]);
-    const others = new Set(all.filter((node) => node !== origin));
-    for (const member of nodes) {
-      for (const other of others) {
-        if (!this.#isOpen(member, other)) continue;
-        others.delete(other);
-        nodes.add(other);
-      }
-    }
-    return { origin, nodes, first: all.find((node) => nodes.has(node)) ?? origin };
   }
 
   #isOpen(from: NodeId, to: NodeId): boolean {

@@ -1,7 +1,8 @@
-import { canonical, freeze } from '../base/json.ts';
+import { canonical, clone, freeze } from '../base/json.ts';
 import { memoizeLast } from '../base/memoize.ts';
 import { unorderedKeysOf } from '../base/table.ts';
 import type { NodeId, OperationRequest } from '../sim/operation.ts';
+import type { World } from '../sim/world.ts';
 import type { KeySnapshot, Simulation, WriteSnapshot } from './api.ts';
 import { keySnapshots, storageViews, type Views } from './key-snapshot.ts';
 import { PartitionSides } from './partition-sides.ts';
@@ -33,7 +34,11 @@ export class SnapshotLog {
     return { taken: this.#taken, paidUntil: this.#paidUntil };
   }
 
-  beforeWrite(simulation: Simulation, node: NodeId, write: OperationRequest): void {
+  beforeWrite(
+    simulation: Simulation & { readonly world: World },
+    node: NodeId,
+    write: OperationRequest,
+  ): void {
     const { world, now } = simulation;
     const sides = world.wholeSince === null ? (this.#sides ??= new PartitionSides(world)) : null;
     // The first write of a partition is never skipped: the narrator counts each side's writes from it.
@@ -42,10 +47,10 @@ export class SnapshotLog {
     const needsCopies = this.#need.needsCopies(world, write);
     if (!needsCopies && sides === null) return;
 
-    const views: Views = needsCopies ? storageViews(simulation) : new Map();
+    const views: Views = needsCopies ? storageViews(simulation, write.key) : new Map();
     const snapshot = needsCopies ? keySnapshots(simulation, views)(write.key) : withoutCopies(write.key, now);
     const position = world.operations.length;
-    this.#taken.push(freeze({ ...snapshot, position, side: sides?.sideOf(node) ?? null }));
+    this.#taken.push(freeze({ ...clone(snapshot), position, side: sides?.sideOf(node) ?? null }));
     const countKeys = memoizeLast((data: object) => unorderedKeysOf(data).length);
     const inspected = [...views.values()].reduce((sum, { data }) => sum + 1 + countKeys(data), 0);
     const cost = inspected + (canonical(snapshot).length >> 2) + (position >> 4);

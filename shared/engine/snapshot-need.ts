@@ -1,5 +1,6 @@
 import { lookUp } from '../base/table.ts';
 import { isWrite, type NodeId, type OperationRecord, type OperationRequest } from '../sim/operation.ts';
+import type { DataView } from '../sim/protocol.ts';
 import type { World } from './api.ts';
 
 /**
@@ -20,40 +21,67 @@ export class SnapshotNeed {
     // A reservation never replaces another, so a lost one stays missing.
     if (write.kind === 'reserve' && earlier.every(({ kind }) => kind === 'reserve')) return false;
 
-    const isPlain = last.kind === 'write' && last.class === 'ok' && last.returned !== null;
-    if (!isPlain || world.wholeSince === null || last.invoked < world.wholeSince) return true;
-    // Only their versions can tell equal values apart.
+    const { wholeSince } = world;
     const before = earlier.findLast((other, i) => i < lastIndex && mayHaveEffect(other));
+    const isPlain = last.kind === 'write' && last.class === 'ok' && last.returned !== null;
+    if (!isPlain || wholeSince === null || (before ?? last).invoked < wholeSince) return true;
+    // The history alone cannot tell which of two overlapping writes replaced the other.
+    if (before !== undefined && (before.returned ?? Infinity) >= last.invoked) return true;
+    // Only their versions can tell equal values apart.
     if (last.value === write.value || last.value === before?.value) return true;
-    return !this.#isStored(world, last);
+    const wasAlwaysWhole = (earlier[0] ?? last).invoked >= wholeSince;
+    return !this.#isStored(world, last, (copy) =>
+      copy.values.length === 1
+        ? copy.values[0] === last.value
+        : wasAlwaysWhole && isAmongConfirmedSiblings(last, copy, earlier),
+    );
   }
 
   #writesTo({ operations }: World, key: string): readonly OperationRecord[] {
-    for (const operation of operations.slice(this.#indexed).filter(isWrite)) {
-      for (const changed of new Set([operation.key, operation.to ?? operation.key])) {
-        const writes = this.#writesByKey.get(changed) ?? [];
-        writes.push(operation);
-        this.#writesByKey.set(changed, writes);
-      }
+    for (let next = operations[this.#indexed]; next !== undefined; next = operations[++this.#indexed]) {
+      if (!isWrite(next)) continue;
+      this.#index(next.key, next);
+      if (next.to !== undefined && next.to !== next.key) this.#index(next.to, next);
     }
-    this.#indexed = operations.length;
     return this.#writesByKey.get(key) ?? [];
   }
 
-  /** Whether a running member holds the write's value, and no other. */
-  #isStored(world: World, { key, value, node: writer }: OperationRecord): boolean {
+  #index(key: string, write: OperationRecord): void {
+    const writes = this.#writesByKey.get(key);
+    if (writes === undefined) this.#writesByKey.set(key, [write]);
+    else writes.push(write);
+  }
+
+  /** Whether a running member has a copy of the write's key that `isMatch` accepts. */
+  #isStored(
+    world: World,
+    { key, node: writer }: OperationRecord,
+    isMatch: (copy: DataView) => boolean,
+  ): boolean {
     const holds = (node: NodeId): boolean => {
       const { up, paused } = world.node(node);
       if (!up || paused) return false;
-      const { role, data } = world.view(node);
-      const values = lookUp(data, key)?.values ?? [];
-      return role !== 'spare' && values.length === 1 && values[0] === value;
+      const { role, data } = world.view(node, key);
+      const copy = lookUp(data, key);
+      return role !== 'spare' && copy !== undefined && isMatch(copy);
     };
     if (holds(this.#holders.get(key) ?? writer)) return true;
     const holder = world.nodes.find(holds);
     if (holder !== undefined) this.#holders.set(key, holder);
     return holder !== undefined;
   }
+}
+
+/** Only its sibling proves that an unconfirmed write arrived, so such siblings need a snapshot. */
+function isAmongConfirmedSiblings(
+  { value, result }: OperationRecord,
+  { values, versions = [] }: DataView,
+  writes: readonly OperationRecord[],
+): boolean {
+  return (
+    versions.some(({ id }, i) => id === result?.version && values[i] === value) &&
+    values.every((sibling) => writes.findLast((write) => write.value === sibling)?.class === 'ok')
+  );
 }
 
 function mayHaveEffect({ class: outcome, result }: OperationRecord): boolean {

@@ -88,6 +88,21 @@ export class Network {
     return !this.isCut(one, other, 'replicas', now) && !this.isCut(other, one, 'replicas', now);
   }
 
+  /** `origin`, and the nodes to which some traffic from it gets, directly or through others. */
+  reachableFrom(origin: number, now: number): Set<number> {
+    const reached = new Set([origin]);
+    const others = Array.from({ length: this.#size }, (_, node) => node);
+    for (const from of reached) {
+      let left = 0;
+      for (const to of others) {
+        if (!this.isCut(from, to, 'clients', now) || !this.isCut(from, to, 'replicas', now)) reached.add(to);
+        else others[left++] = to;
+      }
+      others.length = left;
+    }
+    return reached;
+  }
+
   /** A directed link as one number. */
   link(from: number, to: number): number {
     return from * this.#size + to;

@@ -303,7 +303,8 @@ export interface Protocol<P extends Shape = Shape> {
   durable(state: P['state']): P['durable'];
   /** Freezes the immutable parts of a deserialised state, such as log entries, so that copies share them. */
   freeze?(state: P['state']): void;
-  view(state: P['state']): ReplicaView;
+  /** Given `onlyKey`, it may leave the other keys out of `data` and `facts`. The engine asks for that before writes. */
+  view(state: P['state'], onlyKey?: string): ReplicaView;
   describeMessage(message: P['message']): string;
   describeState(state: P['state']): string;
 }

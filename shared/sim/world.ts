@@ -128,15 +128,16 @@ export class World {
     return openDecisionsOf(this.#cluster.slot(id).node);
   }
 
-  view(id: NodeId): ReplicaView {
-    return this.setup.protocol.view(this.#cluster.slot(id).node.replica);
+  /** Given `onlyKey`, the view may lack the other keys. */
+  view(id: NodeId, onlyKey?: string): ReplicaView {
+    return this.setup.protocol.view(this.#cluster.slot(id).node.replica, onlyKey);
   }
 
   /** The replica as a restart would recover it from the node's disk. */
-  diskView(id: NodeId): ReplicaView {
+  diskView(id: NodeId, onlyKey?: string): ReplicaView {
     const { durable, incarnation } = this.node(id);
     const { protocol } = this.setup;
-    return protocol.view(protocol.init(configOf(this.setup, id, incarnation + 1), clone(durable)));
+    return protocol.view(protocol.init(configOf(this.setup, id, incarnation + 1), clone(durable)), onlyKey);
   }
 
   /** The current leader: of the running nodes that claim to lead, the one with the highest term. */
@@ -156,6 +157,13 @@ export class World {
   isCut(from: NodeId, to: NodeId, traffic: Traffic = 'replicas'): boolean {
     const { network, now } = this.#cluster;
     return network.isCut(this.#cluster.indexOf(from), this.#cluster.indexOf(to), traffic, now);
+  }
+
+  /** The nodes that a node's replica or clients can reach, directly or through others, in the cluster's order. */
+  reachableFrom(origin: NodeId): NodeId[] {
+    const { network, now } = this.#cluster;
+    const reached = network.reachableFrom(this.#cluster.indexOf(origin), now);
+    return this.nodes.filter((_, index) => reached.has(index));
   }
 
   quality(from: NodeId, to: NodeId): Quality {

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { fatesOf } from '../../shared/analysis/fates/fates.ts';
 import { createSimulation } from '../../shared/engine/engines.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
+import { SYSTEMS } from '../../shared/systems/index.ts';
 import { request } from '../support/guided-run.ts';
 
 function start(system: string, workload = 'key-value') {
@@ -30,6 +31,39 @@ test.each(['etcd', 'dynamo', 'single-copy', 'last-write-wins'])(
     expect(fates()).toEqual(['replaced', 'replaced', 'replaced', 'kept']);
   },
 );
+
+test('siblings that were all confirmed need no snapshot', () => {
+  const { simulation, write, fates } = start('couchdb');
+  simulation.apply({ seq: 1, at: simulation.now, command: request('n1', 'write', 'x', 'red'), ref: null });
+  write('n2', 'green');
+  write('n3', 'blue');
+  const taken = simulation.writeSnapshots.length;
+  for (const value of ['black', 'white']) write('n3', value);
+  expect(simulation.world.view('n3').data['x'].values).toHaveLength(2);
+  expect(simulation.writeSnapshots).toHaveLength(taken);
+  expect(fates().toSorted()).toEqual(['conflicting', 'conflicting', 'replaced', 'replaced', 'replaced']);
+});
+
+test('a write from a partition is replaced by the first write after the heal, not by a later one', () => {
+  const { simulation, give, write } = start('last-write-wins');
+  give({ kind: 'isolate', node: 'n5' });
+  write('n1', 'red');
+  give({ kind: 'heal', between: null });
+  for (const value of ['green', 'blue', 'black']) write('n2', value);
+  const [red, green] = simulation.world.operations;
+  expect(fatesOf(simulation).get(red.id)).toEqual({ fate: 'replaced', cause: green.id });
+});
+
+test.each(SYSTEMS.map(({ id }) => id))('on %s, the view of one key agrees with the whole view', (system) => {
+  const { simulation, give, write } = start(system);
+  write('n1', 'red');
+  give(request('n2', 'write', 'y', 'green'));
+  const { world } = simulation;
+  const copiesIn = (onlyKey?: string) => world.nodes.map((node) => world.view(node, onlyKey).data['x']);
+  expect(copiesIn('x')).toEqual(copiesIn());
+  expect(copiesIn('x').some((copy) => copy?.values[0] === 'red')).toBe(true);
+  expect(world.nodes.filter((node) => 'y' in world.view(node, 'x').data)).toEqual([]);
+});
 
 test('a write that was lost without a partition stays lost after the next one', () => {
   const { give, write, fates } = start('single-copy');

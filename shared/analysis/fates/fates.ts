@@ -1,4 +1,4 @@
-import { equal } from '../../base/json.ts';
+import { clone, equal } from '../../base/json.ts';
 import { groupBy } from '../../checker/history.ts';
 import type { KeySnapshot, Simulation } from '../../engine/api.ts';
 import { keySnapshots, storageViews } from '../../engine/key-snapshot.ts';
@@ -13,6 +13,8 @@ import type { Fate, Fates, WriteFate } from './model.ts';
 
 /** A transfer changes two keys, and has the worse of its two fates. */
 const WORST_FIRST: readonly Fate[] = ['lost', 'conflicting', 'unknown', 'replaced', 'kept'];
+
+const KEPT: WriteFate = { fate: 'kept', cause: null };
 
 type SnapshotOf = (key: string) => KeySnapshot;
 
@@ -78,9 +80,15 @@ function judgeKeys(simulation: Simulation, keys: Cache['keys'], snapshotOf: Snap
   const past = groupBy(simulation.writeSnapshots ?? [], ({ key }) => key);
   const fates = new Map<string, WriteFate>();
   for (const [key, writes] of writesByKey(simulation)) {
+    const present = snapshotOf(key);
+    const kept = keptSoleWrite(writes, present);
+    if (kept !== null) {
+      fates.set(kept.id, KEPT);
+      continue;
+    }
     const cache = keys.get(key) ?? { history: new KeyHistory(upgrade), basis: null, entries: [] };
     keys.set(key, cache);
-    const [earlier, present] = [past.get(key) ?? [], snapshotOf(key)];
+    const earlier = past.get(key) ?? [];
     const { copies, mayBeAbsent, isComplete, isPartitioned } = present;
     const progress = writes.map(({ operation, position }) =>
       operation.returned === null ? -1 - position : position,
@@ -88,7 +96,7 @@ function judgeKeys(simulation: Simulation, keys: Cache['keys'], snapshotOf: Snap
     const basis = [progress, earlier.length, copies, mayBeAbsent, isComplete, isPartitioned];
     if (!equal(cache.basis, basis)) {
       cache.entries = cache.history.judge(writes, earlier, present);
-      cache.basis = basis;
+      cache.basis = clone(basis);
     }
     for (const { operation, fate, cause } of cache.entries) {
       const other = fates.get(operation.id)?.fate;
@@ -97,6 +105,21 @@ function judgeKeys(simulation: Simulation, keys: Cache['keys'], snapshotOf: Snap
     }
   }
   return fates;
+}
+
+/**
+ * A key's only write, if it stored a plain value, was confirmed and is all that the replicas hold. The register rule
+ * would call it kept, at many times the cost, and most cells of a canvas are like this.
+ */
+function keptSoleWrite(writes: readonly Write[], { copies }: KeySnapshot): OperationRecord | null {
+  const write = writes[0];
+  if (write === undefined || writes.length > 1 || (write.action !== 'reserve' && write.action !== 'write'))
+    return null;
+  const { operation } = write;
+  const isConfirmed = operation.class === 'ok' && operation.returned !== null;
+  const isHeld =
+    copies.length > 0 && copies.every(({ values }) => values.length === 1 && values[0] === operation.value);
+  return isConfirmed && isHeld && operation.options?.['column'] === undefined ? operation : null;
 }
 
 function hadNoEffect({ class: outcome, result }: OperationRecord): boolean {

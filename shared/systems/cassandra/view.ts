@@ -1,4 +1,4 @@
-import { keysOf, lookUp, type Table } from '../../base/table.ts';
+import { keysOf, lookUp, selectKeys, type Table } from '../../base/table.ts';
 import { liveNames, newestTimestamp, type Cells } from '../../data/cells.ts';
 import type { DataView, HintView, ReplicaView } from '../../sim/protocol.ts';
 import { namedColumns, read } from './columns.ts';
@@ -9,12 +9,12 @@ import { pendingOf, replicasOf, ringOf } from './step-context.ts';
 import type { CassandraState } from './types.ts';
 
 /** A node as it looks from outside: its rows as data, hints, suspects and tombstones as facts. */
-export function view(state: CassandraState): ReplicaView {
+export function view(state: CassandraState, onlyKey?: string): ReplicaView {
   const { rows, hints } = state.durable;
   const data: Table<DataView> = {};
   const deleted: string[] = [];
   const foreign: string[] = [];
-  for (const key of keysOf(rows)) {
+  for (const key of selectKeys(rows, onlyKey)) {
     const row = rowOf(state, key);
     if (isForeign(state, key)) foreign.push(key);
     else if (liveNames(row).length === 0) deleted.push(key);

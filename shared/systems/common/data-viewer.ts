@@ -1,5 +1,5 @@
 import { trackedDigest } from '../../base/digest.ts';
-import { keysOf, type Table } from '../../base/table.ts';
+import { keysOf, selectKeys, type Table } from '../../base/table.ts';
 import type { DataView } from '../../sim/protocol.ts';
 
 /** A smaller table is cheaper to describe than to track. */
@@ -15,7 +15,7 @@ type SharedView = { readonly digest: string; readonly data: Table<DataView> };
  */
 export function dataViewer<T extends object>(
   describe: (stored: T) => DataView | null,
-): (table: Readonly<Table<T>>) => Table<DataView> {
+): (table: Readonly<Table<T>>, onlyKey?: string) => Table<DataView> {
   const byTable = new WeakMap<object, SharedView>();
   const byEntry = new WeakMap<T, DataView | null>();
   let recent: readonly SharedView[] = [];
@@ -31,7 +31,8 @@ export function dataViewer<T extends object>(
     return data;
   }
 
-  return (table) => {
+  return (table, onlyKey) => {
+    if (onlyKey !== undefined) return build(table, selectKeys(table, onlyKey));
     const last = byTable.get(table);
     if (last === undefined) {
       const keys = keysOf(table);

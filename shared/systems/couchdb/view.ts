@@ -1,4 +1,4 @@
-import { keysOf, lookUp, type Table } from '../../base/table.ts';
+import { keysOf, lookUp, selectKeys, type Table } from '../../base/table.ts';
 import { conflictsOf, revisionOf, winnerOf } from '../../data/revision-tree.ts';
 import type { DataView, ReplicaView } from '../../sim/protocol.ts';
 import { documentAt } from './database.ts';
@@ -7,10 +7,10 @@ import { isMember, mapOf, membersOf, targetsOf } from './membership.ts';
 import type { CouchState } from './types.ts';
 
 /** A node as it looks from outside: for each document the winner and then the live losers. */
-export function view(state: CouchState): ReplicaView {
+export function view(state: CouchState, onlyKey?: string): ReplicaView {
   const data: Table<DataView> = {};
   const deleted: string[] = [];
-  for (const key of keysOf(state.durable.documents)) {
+  for (const key of selectKeys(state.durable.documents, onlyKey)) {
     const revisions = documentAt(state, key);
     const winner = winnerOf(revisions);
     if (winner === null) continue;

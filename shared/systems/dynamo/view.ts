@@ -1,4 +1,4 @@
-import { keysOf, lookUp, type Table } from '../../base/table.ts';
+import { keysOf, lookUp, selectKeys, type Table } from '../../base/table.ts';
 import { describeVersions } from '../../data/versions.ts';
 import type { DataView, HintView, ReplicaView } from '../../sim/protocol.ts';
 import { isMember, ringOf } from './membership.ts';
@@ -6,10 +6,10 @@ import { resolve } from './storage.ts';
 import type { Copies, QuorumState } from './types.ts';
 
 /** A replica as it looks from outside: its own keys as data, what it keeps for others as a fact. */
-export function view(state: QuorumState): ReplicaView {
+export function view(state: QuorumState, onlyKey?: string): ReplicaView {
   const { data, hints } = state.durable;
   const shown: Table<DataView> = {};
-  for (const key of keysOf(data)) {
+  for (const key of selectKeys(data, onlyKey)) {
     const versions = resolve(state.knobs, lookUp(data, key) ?? []);
     const values = liveValues(versions);
     if (values.length > 0)

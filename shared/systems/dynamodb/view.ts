@@ -1,4 +1,4 @@
-import { keysOf, lookUp, type Table } from '../../base/table.ts';
+import { keysOf, lookUp, selectKeys, type Table } from '../../base/table.ts';
 import type { DataView, ReplicaView } from '../../sim/protocol.ts';
 import { diskOf } from './group.ts';
 import { valueOf } from './items.ts';
@@ -6,7 +6,7 @@ import { regionOf } from './placement.ts';
 import type { DynamoDbState } from './types.ts';
 
 /** A storage node as it looks from outside: what its eventually consistent reads would show. */
-export function view(state: DynamoDbState): ReplicaView {
+export function view(state: DynamoDbState, onlyKey?: string): ReplicaView {
   const { self, knobs } = state;
   const data: Table<DataView> = {};
   const [leads, follows]: [string[], string[]] = [[], []];
@@ -20,7 +20,7 @@ export function view(state: DynamoDbState): ReplicaView {
       if (keys.length > 0) behind.push(`Region ${Number(region) + 1}: ${keys.join(', ')}`);
     }
     const { items } = diskOf(state, group);
-    for (const key of keysOf(items)) {
+    for (const key of selectKeys(items, onlyKey)) {
       const value = valueOf(lookUp(items, key)?.committed);
       const timestamp = items[key]?.committed?.at ?? 0;
       if (value !== null) data[key] = { values: [value], version: `@${timestamp}`, timestamp };

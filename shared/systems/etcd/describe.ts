@@ -20,12 +20,12 @@ export function viewOfKey({ value, modified, via }: Pick<KeyValue, 'value' | 'mo
 
 const viewData = dataViewer<KeyValue>(viewOfKey);
 
-export function view(state: RaftState): ReplicaView {
+export function view(state: RaftState, onlyKey?: string): ReplicaView {
   return {
     role: roleOf(state),
     term: state.term,
     leader: state.leader,
-    data: viewData(state.store.keys),
+    data: viewData(state.store.keys, onlyKey),
     facts: [
       ['revision', `${state.store.revision}`],
       ['log', `${state.log.length}`],

@@ -1,18 +1,18 @@
 import { unreachable } from '../../base/assert.ts';
-import { keysOf, type Table } from '../../base/table.ts';
+import { keysOf, selectKeys, type Table } from '../../base/table.ts';
 import { LOG_VIEW, type DataView, type LogView, type ReplicaView } from '../../sim/protocol.ts';
 import { isServed } from './region-moves.ts';
 import { describeFrame } from './words.ts';
 import type { Ensemble, HBaseMessage, HBaseState } from './types.ts';
 import type { WalEntry } from './rows.ts';
 
-export function view(ensemble: Ensemble, state: HBaseState): ReplicaView {
+export function view(ensemble: Ensemble, state: HBaseState, onlyKey?: string): ReplicaView {
   const { server, master } = state;
   const data: Table<DataView> = {};
   for (const name of keysOf(server.regions)) {
     const region = server.regions[name];
     if (!isServed(region)) continue;
-    for (const key of keysOf(region.visible)) {
+    for (const key of selectKeys(region.visible, onlyKey)) {
       const cell = region.visible[key];
       if (cell === undefined || cell.value === null) continue;
       const id = `change ${cell.sequence}`;

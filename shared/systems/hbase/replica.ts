@@ -42,7 +42,7 @@ export function createHBase(ensemble: Ensemble): Protocol<HBase> {
       if (state.ensemble !== null) ensemble.freeze?.(state.ensemble);
       for (const log of keysOf(state.logs)) state.logs[log]?.entries.forEach(freeze);
     },
-    view: (state) => view(ensemble, state),
+    view: (state, onlyKey) => view(ensemble, state, onlyKey),
     describeMessage: (message) => describeMessage(ensemble, message),
     describeState,
   };

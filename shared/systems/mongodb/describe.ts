@@ -1,5 +1,5 @@
 import { unreachable } from '../../base/assert.ts';
-import { keysOf, type Table } from '../../base/table.ts';
+import { keysOf, selectKeys, type Table } from '../../base/table.ts';
 import { LOG_VIEW, type DataView, type LogView, type ReplicaView } from '../../sim/protocol.ts';
 import { describeConfig, placeOf, type ReplicaSet } from './config.ts';
 import type { FetchMessage, Message } from './messages.ts';
@@ -11,10 +11,10 @@ import { describePlace, describeValue } from './words.ts';
 /** Configurations are ordered by term, then version: as one number. */
 const VERSIONS_PER_TERM = 1_000_000;
 
-export function view(state: MemberState): ReplicaView {
+export function view(state: MemberState, onlyKey?: string): ReplicaView {
   const data: Table<DataView> = {};
   const { documents } = state.data;
-  for (const key of keysOf(documents)) {
+  for (const key of selectKeys(documents, onlyKey)) {
     const found = documents[key];
     if (found === undefined) continue;
     const isUncommitted = found.at.index > state.commit;

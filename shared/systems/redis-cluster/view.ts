@@ -1,4 +1,4 @@
-import { keysOf, lookUp, type Table } from '../../base/table.ts';
+import { keysOf, lookUp, selectKeys, type Table } from '../../base/table.ts';
 import type { DataView, ReplicaView } from '../../sim/protocol.ts';
 import { valueOf } from '../common/store.ts';
 import { unreachablePeers } from './detector.ts';
@@ -12,10 +12,10 @@ export const STATE_FACT = 'cluster state';
 export const EPOCH_FACT = 'config epoch';
 
 /** A node as it looks from outside. */
-export function view(state: RedisState): ReplicaView {
+export function view(state: RedisState, onlyKey?: string): ReplicaView {
   const { self, durable, replication } = state;
   const data: Table<DataView> = {};
-  for (const key of keysOf(state.data)) {
+  for (const key of selectKeys(state.data, onlyKey)) {
     data[key] = { values: [valueOf(lookUp(state.data, key))], version: `offset ${replication.offset}` };
   }
   const amMaster = isMaster(state, self);

@@ -1,4 +1,4 @@
-import { keysOf, lookUp, type Table } from '../../base/table.ts';
+import { keysOf, lookUp, selectKeys, type Table } from '../../base/table.ts';
 import { describeClock } from '../../data/vector-clock.ts';
 import type { Stored } from '../../sim/operation.ts';
 import type { DataView, HintView, ReplicaView } from '../../sim/protocol.ts';
@@ -13,12 +13,12 @@ import { fallbacks } from './vnode.ts';
  * A node as it looks from outside: what all its vnodes together have, and whose fallback it is. A machine that belongs
  * to no cluster knows less of it than anybody.
  */
-export function view(state: RiakState): ReplicaView {
+export function view(state: RiakState, onlyKey?: string): ReplicaView {
   const { vnodes } = state.durable;
   const merged: Table<Entry> = {};
   for (const partition of keysOf(vnodes)) {
     const shelf = lookUp(vnodes, partition) ?? {};
-    for (const key of keysOf(shelf)) {
+    for (const key of selectKeys(shelf, onlyKey)) {
       const entry = lookUp(shelf, key)?.entry ?? EMPTY;
       merged[key] = mergeEntries(state.knobs, lookUp(merged, key) ?? EMPTY, entry);
     }

@@ -134,11 +134,11 @@ export function availableStore<Held extends Json & object>(
       return ctx;
     },
     durable: ({ disk }) => disk,
-    view: ({ disk }) => ({
+    view: ({ disk }, onlyKey) => ({
       role: 'replica',
       term: null,
       leader: null,
-      data: viewData(disk.data),
+      data: viewData(disk.data, onlyKey),
       facts: queueFacts(disk.owed),
     }),
     describeMessage: (message) =>

@@ -1,4 +1,4 @@
-import { keysOf, lookUp, type Table } from '../../base/table.ts';
+import { keysOf, lookUp, selectKeys, type Table } from '../../base/table.ts';
 import type { NodeId, Stored } from '../../sim/operation.ts';
 import type {
   StepEnvironment,
@@ -68,9 +68,9 @@ export const quorumStore: Protocol<QuorumStoreShape> = {
   init: ({ self }: Config<QuorumStoreKnobs>, durable) => ({ self, data: durable ?? {} }),
   step,
   durable: ({ data }) => data,
-  view: ({ data }) => {
+  view: ({ data }, onlyKey) => {
     const shown: Table<DataView> = {};
-    for (const key of keysOf(data)) {
+    for (const key of selectKeys(data, onlyKey)) {
       const held = lookUp(data, key);
       if (held === undefined || held.value === null) continue;
       const [id, author] = [describeVersion(held.version), held.version.writer];

@@ -1,4 +1,4 @@
-import { keysOf, lookUp, type Table } from '../../base/table.ts';
+import { keysOf, lookUp, selectKeys, type Table } from '../../base/table.ts';
 import { describeClock } from '../../data/vector-clock.ts';
 import type { DataView, ReplicaView } from '../../sim/protocol.ts';
 import { describeLayout } from './cluster.ts';
@@ -9,10 +9,10 @@ import type { VoldemortState } from './types.ts';
 export const CLUSTER_FACT = 'cluster.xml';
 
 /** A server as it looks from outside: its versions as data, slops as facts; and its cluster, where that changes. */
-export function view(state: VoldemortState): ReplicaView {
+export function view(state: VoldemortState, onlyKey?: string): ReplicaView {
   const { durable, members } = state;
   const data: Table<DataView> = {};
-  for (const key of keysOf(durable.data)) {
+  for (const key of selectKeys(durable.data, onlyKey)) {
     const versions = lookUp(durable.data, key) ?? [];
     const ids = versions.map(({ clock }) => describeClock(clock));
     data[key] = {

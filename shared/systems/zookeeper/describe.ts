@@ -1,5 +1,5 @@
 import { unreachable } from '../../base/assert.ts';
-import { keysOf, type Table } from '../../base/table.ts';
+import { keysOf, selectKeys, type Table } from '../../base/table.ts';
 import { LOG_VIEW, type DataView, type LogView, type ReplicaView } from '../../sim/protocol.ts';
 import type { LeaderBody, LearnerBody, ServerState, Transaction, ZabMessage, ZabState } from './types.ts';
 import { currentVoters, isFixed, isVoter } from './configuration.ts';
@@ -7,11 +7,11 @@ import { appliedZxid, lastZxid } from './log.ts';
 import { describeChange } from './words.ts';
 import { showZxid } from './zxid.ts';
 
-export function view(state: ZabState): ReplicaView {
+export function view(state: ZabState, onlyKey?: string): ReplicaView {
   const { tree } = state;
   const current = currentVoters(state);
   const data: Table<DataView> = {};
-  for (const path of keysOf(tree.znodes)) {
+  for (const path of selectKeys(tree.znodes, onlyKey)) {
     const znode = tree.znodes[path];
     if (znode === undefined) continue;
     const owner = znode.owner === null ? '' : `, ephemeral of ${znode.owner}`;

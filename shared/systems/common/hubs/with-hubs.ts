@@ -47,7 +47,7 @@ export function withHubs(full: Protocol, design: HubDesign): Protocol {
     mayDecide: (state, input) => roleOf(state).mayDecide?.(state, input) === true,
     durable: (state) => roleOf(state).durable(state),
     freeze: (state) => roleOf(state).freeze?.(state),
-    view: (state) => roleOf(state).view(state),
+    view: (state, onlyKey) => roleOf(state).view(state, onlyKey),
     describeState: (state) => roleOf(state).describeState(state),
     describeMessage: (message: Message) => {
       if (isHubMessage(message)) return describeHubMessage(message);

@@ -1,5 +1,5 @@
 import { unreachable } from '../../../base/assert.ts';
-import { keysOf, lookUp, type Table } from '../../../base/table.ts';
+import { keysOf, lookUp, selectKeys, type Table } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import type { DataView, Protocol, ReplicaView } from '../../../sim/protocol.ts';
 import { execute } from '../../common/store.ts';
@@ -105,9 +105,9 @@ function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   }
 }
 
-function view({ disk }: BoxOfficeState): ReplicaView {
+function view({ disk }: BoxOfficeState, onlyKey?: string): ReplicaView {
   const data: Table<DataView> = {};
-  for (const key of keysOf(disk.data)) {
+  for (const key of selectKeys(disk.data, onlyKey)) {
     const version = lookUp(disk.data, key);
     if (version === undefined || version.entry === null) continue;
     const how = version.order === null ? 'written' : 'sold';

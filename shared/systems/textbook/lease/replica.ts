@@ -1,5 +1,5 @@
 import { unreachable } from '../../../base/assert.ts';
-import { keysOf, lookUp, type Table } from '../../../base/table.ts';
+import { keysOf, lookUp, selectKeys, type Table } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import type { StepEnvironment, Config, DataView, Input, Effects, Protocol } from '../../../sim/protocol.ts';
 import { execute, isWrite, valueOf } from '../../common/store.ts';
@@ -29,10 +29,10 @@ export const leaseService: Protocol<LeaseShape> = {
   }),
   step,
   durable: ({ disk }) => disk,
-  view: (state) => {
+  view: (state, onlyKey) => {
     const { self, service, resource, disk } = state;
     const data: Table<DataView> = {};
-    for (const key of keysOf(disk.data)) {
+    for (const key of selectKeys(disk.data, onlyKey)) {
       const value = valueOf(lookUp(disk.data, key));
       data[key] = { values: [value], version: tokenOf(state, key) };
     }

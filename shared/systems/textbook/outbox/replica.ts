@@ -1,4 +1,4 @@
-import { keysOf, lookUp, type Table } from '../../../base/table.ts';
+import { keysOf, lookUp, selectKeys, type Table } from '../../../base/table.ts';
 import { takeOnce, type Inbox } from '../../../data/inbox.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import type {
@@ -88,9 +88,9 @@ export const outboxStore: Protocol<OutboxShape> = {
   },
   step,
   durable: ({ disk }) => disk,
-  view: ({ disk }) => {
+  view: ({ disk }, onlyKey) => {
     const data: Table<DataView> = {};
-    for (const key of keysOf(disk.data)) {
+    for (const key of selectKeys(disk.data, onlyKey)) {
       const value = valueOf(lookUp(disk.data, key));
       data[key] = { values: [value], version: `${disk.events} events of its own` };
     }

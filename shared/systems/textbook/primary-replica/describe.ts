@@ -1,16 +1,16 @@
 import { unreachable } from '../../../base/assert.ts';
 import { canonical } from '../../../base/json.ts';
-import { keysOf, lookUp, type Table } from '../../../base/table.ts';
+import { keysOf, lookUp, selectKeys, type Table } from '../../../base/table.ts';
 import type { DataView, PreparedView, ReplicaView } from '../../../sim/protocol.ts';
 import { execute, valueOf, type Entry } from '../../common/store.ts';
 import { isPrimary } from './step-context.ts';
 import type { Message, PrimaryState, Reply, Request } from './types.ts';
 
 /** A node as it looks from outside. */
-export function view(state: PrimaryState): ReplicaView {
+export function view(state: PrimaryState, onlyKey?: string): ReplicaView {
   const { durable, holders, self, replicas } = state;
   const data: Table<DataView> = {};
-  for (const key of keysOf(durable.data)) {
+  for (const key of selectKeys(durable.data, onlyKey)) {
     const value = valueOf(lookUp(durable.data, key));
     data[key] = { values: [value], version: `${durable.history.epoch}.${durable.changes}` };
   }

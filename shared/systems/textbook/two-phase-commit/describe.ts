@@ -1,17 +1,17 @@
 import { unreachable } from '../../../base/assert.ts';
 import { canonical } from '../../../base/json.ts';
-import { keysOf, lookUp, type Table } from '../../../base/table.ts';
+import { keysOf, lookUp, selectKeys, type Table } from '../../../base/table.ts';
 import type { DataView, ReplicaView, TransactionView } from '../../../sim/protocol.ts';
 import { valueOf } from '../../common/store.ts';
 import { lockHolder } from './locks.ts';
 import type { Branch, Knowledge, Message, Move, Reply, Request, TwoPhaseState } from './types.ts';
 
 /** A node as it looks from outside. A key that is locked says so where others have a version. */
-export function view(state: TwoPhaseState): ReplicaView {
+export function view(state: TwoPhaseState, onlyKey?: string): ReplicaView {
   const { durable, open, self, nodes, knobs, waiting } = state;
   const data: Table<DataView> = {};
   const locked = keysOf(durable.prepared).flatMap((id) => keysOf(durable.prepared[id]?.balances ?? {}));
-  for (const key of [...keysOf(durable.data), ...locked]) {
+  for (const key of [...selectKeys(durable.data, onlyKey), ...locked]) {
     const holder = lockHolder(state, key);
     const version = holder === null ? 'free' : `locked by ${holder}`;
     data[key] = { values: [valueOf(lookUp(durable.data, key))], version, isLocked: holder !== null };

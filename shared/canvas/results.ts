@@ -96,11 +96,14 @@ function judgePicture(
   fates: Fates,
 ): PictureResult {
   const strokes = strokesIn(world.operations, picture).map((stroke): JudgedStroke => {
-    const { id, value } = stroke.operation;
-    const versions = new Set(cells[stroke.cell]);
+    const { operation, cell, group, painter, answer, waitedMs } = stroke;
+    const versions = cells[cell] ?? [];
+    const value = String(operation.value);
     // Two merges that disagree each keep a stroke, and neither has won yet.
-    const isSibling = versions.size > 1 && versions.has(String(value));
-    return { ...stroke, fate: isSibling ? 'conflicting' : (fates.get(id)?.fate ?? 'unknown') };
+    const isSibling = versions.includes(value) && versions.some((version) => version !== value);
+    const fate = isSibling ? 'conflicting' : (fates.get(operation.id)?.fate ?? 'unknown');
+    // A spread costs several times as much.
+    return { operation, cell, group, painter, answer, waitedMs, fate };
   });
   const merges = new Map<string, number>();
   for (const { kind, key, returned } of world.operations)

@@ -96,9 +96,9 @@ test('the wall draws a round on large pictures, counts the lost strokes, and the
     `${lost} strokes were confirmed, then lost.`,
     `${lost} strokes were confirmed, then lost. (lit)`,
   ]);
-  const lostBySide = await wall.locator('[data-total=lost] b').allTextContents();
-  expect(lostBySide.reduce((sum, text) => sum + Number(text), 0)).toBe(lost);
-  expect(await drawnCells(wall, 'A', 'marks', room.round.picture.size)).toBe(lost);
+  const lostBySide = () => wall.locator('[data-total=lost] b').allTextContents();
+  await expect.poll(async () => (await lostBySide()).reduce((sum, text) => sum + Number(text), 0)).toBe(lost);
+  await expect.poll(() => drawnCells(wall, 'A', 'marks', room.round.picture.size)).toBe(lost);
   await expectAccessible(wall);
 
   await wall.reload();

@@ -75,7 +75,7 @@ test('the wall draws a round on large pictures, counts the lost strokes, and the
       // The totals follow the picture a moment later, so both are compared with what was painted.
       const painted = room.paintedBy(side);
       const total = wall.locator(`[data-totals=${side}] [data-total=yours] b`);
-      await expect.poll(() => total.textContent()).toBe(String(painted));
+      await expect.poll(async () => Number(await total.textContent())).toBe(painted);
       await expect.poll(() => drawnCells(wall, side, 'paint', room.round.picture.size)).toBe(painted);
     }
     await expect.poll(() => shareOfWall(wall)).toBeGreaterThan(0.42);

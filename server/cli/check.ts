@@ -48,6 +48,7 @@ await runProgram(MANUAL, (args) => {
   const start = performance.now();
   const { parts, untested } = parse(file, text, model);
   const judgement = checkParts(parts, consistency, {
+    findsEarliest: true,
     ...(bound === null ? {} : { bound }),
     ...(steps === null ? {} : { steps }),
   });

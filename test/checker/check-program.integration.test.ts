@@ -29,6 +29,14 @@ test('the exit status says the verdict', { timeout: 60_000 }, () => {
   expect(check([write(1, 0)]).status).toBe(4);
 });
 
+test('of several violations, the earliest on any key is reported', { timeout: 60_000 }, () => {
+  const onY = (line: string) => line.replace('"x"', '"y"');
+  const late = [write(1, 0), write(2, 100), read(1, 200)];
+  const early = [write(1, 10), write(2, 20), read(1, 30)].map(onY);
+  const { brokenAt, witness } = JSON.parse(check([...late, ...early]).stdout);
+  expect([brokenAt, witness.at(-1).key]).toEqual([35, 'y']);
+});
+
 test('a key that is only read gets a hint at --model', { timeout: 60_000 }, () => {
   expect(JSON.parse(check([read(0, 10)]).stdout).hint).toContain('--model counter');
 });

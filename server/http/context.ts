@@ -1,7 +1,7 @@
 import type { TunnelStatus } from '../../shared/wire/tunnel.ts';
 import type { SignIn } from '../access/sign-in.ts';
 import type { LessonLibrary } from '../classrooms/teaching/lesson-library.ts';
-import type { Clock } from '../base/clock.ts';
+import { realClock, type Clock } from '../base/clock.ts';
 import type { Config } from '../config.ts';
 import type { CodeGuessLimiter } from '../access/code-guess-limiter.ts';
 import type { JobPool } from '../jobs/pool.ts';
@@ -11,6 +11,7 @@ import type { SharedOwners } from '../owners/owners.ts';
 import type { Registry } from '../registry/registry.ts';
 import { HeaderCache } from './header-cache.ts';
 import { LessonTitles } from './lesson-titles.ts';
+import { RequestPacer } from './request-pacer.ts';
 import type { Route } from './route.ts';
 import { Stories } from './stories/stories.ts';
 
@@ -46,6 +47,7 @@ export interface ApiContext extends ApiDeps {
   readonly headers: HeaderCache;
   readonly titles: LessonTitles;
   readonly stories: Stories;
+  readonly pacer: RequestPacer;
 }
 
 export type ApiRoute = Route<ApiContext>;
@@ -58,5 +60,7 @@ export function createContext(deps: ApiDeps): ApiContext {
     headers: new HeaderCache(registry),
     titles: new LessonTitles(registry),
     stories: new Stories(deps),
+    // Turns of the event loop pass in real time, even if the classes use another clock.
+    pacer: new RequestPacer(realClock),
   };
 }

@@ -1,7 +1,7 @@
 import { classroomOf } from '../../shared/classroom/recording-id.ts';
 import { parseRoomCode, type RoomCode } from '../../shared/classroom/room-code.ts';
 import { mayLookUp } from '../access/class-access.ts';
-import { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
+import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import type { CodeGuessLimiter } from '../access/code-guess-limiter.ts';
 import type { Registry } from '../registry/registry.ts';
 import { hashSecret } from '../base/secrets.ts';
@@ -13,8 +13,7 @@ type Deps = { readonly registry: Registry; readonly guard: CodeGuessLimiter };
 
 /** The class with this ID or with this recording, from memory or from the store. Throws StoreError. */
 export async function classById(registry: Registry, id: string): Promise<StoredClassroom | null> {
-  if (!isId(id)) return null;
-  return registry.classroomOf(id)?.stored ?? StoredClassroom.load(registry.store, classroomOf(id));
+  return isId(id) ? registry.read(classroomOf(id)) : null;
 }
 
 /** The class whose code is in the path; null if its file is damaged. Throws ApiError and StoreError. */

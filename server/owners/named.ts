@@ -7,6 +7,8 @@ export type Named = { readonly code: RoomCode } | { readonly id: string };
 const CLASSROOM = /^\/api\/classrooms\/([^/]+)/;
 /** Only a class's owner may change it. Anyone can read it from the store. */
 const CHANGE = /^\/api\/(?:recordings|classes)\/([^/]+)(?:\/link)?$/;
+/** The owner has a running class in memory. Any other process would load its file again after every vote. */
+const WHOLE_CLASS_READS = /^\/api\/classes\/([^/]+)\/(?:story|membership)$/;
 
 /** Null for a request that any process can answer: a page, the list of recordings, a download. */
 export function nameIn({
@@ -24,7 +26,8 @@ export function nameIn({
       const code = parseRoomCode(isSocket ? typed : decodeURIComponent(typed));
       return code === null ? null : { code };
     }
-    const recording = method === 'GET' || method === 'HEAD' ? undefined : CHANGE.exec(pathname)?.[1];
+    const change = method === 'GET' || method === 'HEAD' ? null : CHANGE.exec(pathname);
+    const recording = (change ?? WHOLE_CLASS_READS.exec(pathname))?.[1];
     return recording === undefined ? null : { id: classroomOf(decodeURIComponent(recording)) };
   } catch {
     return null;

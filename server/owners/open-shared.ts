@@ -46,7 +46,7 @@ export async function openShared(
   let name = run;
   const sharing: Sharing = {
     owners,
-    codes: new RedisCodes(line, store),
+    codes: new RedisCodes(line),
     assets,
     get name() {
       return name;

@@ -1,23 +1,19 @@
 import { drawRoomCode, type RoomCode } from '../../shared/classroom/room-code.ts';
 import type { Codes, Known } from './codes.ts';
-import { ClassroomFile } from '../classrooms/state/classroom-file.ts';
 import { drawBelow } from '../base/secrets.ts';
 import { storeErrorOf } from '../stores/redis-retry.ts';
 import { CODES } from '../stores/redis-keys.ts';
 import type { Redis, Reply } from '../stores/redis.ts';
-import type { Store } from '../stores/store.ts';
 
 /**
  * Room codes shared by several processes. A code stays reserved after its class is deleted, so it never leads to
- * another class, and a restored class keeps it. The list of people shows whether the class exists.
+ * another class, and a restored class keeps it. The registry checks whether the class exists.
  */
 export class RedisCodes implements Codes {
   readonly #redis: Redis;
-  readonly #store: Store;
 
-  constructor(redis: Redis, store: Store) {
+  constructor(redis: Redis) {
     this.#redis = redis;
-    this.#store = store;
   }
 
   async take(id: string): Promise<RoomCode> {
@@ -32,9 +28,7 @@ export class RedisCodes implements Codes {
 
   async find(code: RoomCode): Promise<Known | undefined> {
     const found = await this.#request(['HGET', CODES, code]);
-    if (found === null) return undefined;
-    const id = String(found);
-    return (await ClassroomFile.codeOf(this.#store, id)) === code ? { id, lastUsed: Infinity } : undefined;
+    return found === null ? undefined : { id: String(found), lastUsed: Infinity };
   }
 
   add(): void {

@@ -6,11 +6,12 @@ import { describeError } from '../monitoring/log.ts';
 import { drawBelow } from '../base/secrets.ts';
 import { alone } from '../owners/alone.ts';
 import type { Owners, Sharing } from '../owners/owners.ts';
-import { StoreError, type Pause, type Store } from '../stores/store.ts';
+import { StoreError, StoreUnavailable, type Pause, type Store } from '../stores/store.ts';
 import { startClass, type ClassOptions } from '../classrooms/setup/start-class.ts';
 import { Classroom } from '../classrooms/classroom.ts';
+import { ClassroomCache } from './classroom-cache.ts';
 import { CodeIndex } from './code-index.ts';
-import type { Codes } from '../owners/codes.ts';
+import type { Codes, Known } from '../owners/codes.ts';
 import { DamagedRecordings } from './damaged.ts';
 import { Draining, ServedElsewhere, TooManyClassrooms } from './not-now.ts';
 import { LoadQueue } from './load-queue.ts';
@@ -44,6 +45,7 @@ export class Registry {
   /** Ended classes whose results exceeded a job's limits. They are not tried again until the server restarts. */
   readonly #tooLarge = new Set<string>();
   readonly #codes: Codes;
+  readonly #cache: ClassroomCache;
   readonly #loadQueue: LoadQueue;
   readonly #reopener: Reopener;
   readonly #mutex = new KeyedMutex();
@@ -59,6 +61,7 @@ export class Registry {
     this.#settings = settings;
     this.#owners = sharing?.owners ?? alone;
     this.#codes = sharing?.codes ?? new CodeIndex(store, (id) => this.damaged.loadPeople(id, false));
+    this.#cache = new ClassroomCache(store);
     this.#isShared = sharing !== null;
     this.#loadQueue = new LoadQueue(parts.clock);
     this.#reopener = new Reopener(store, this.damaged, parts.log);
@@ -108,21 +111,43 @@ export class Registry {
     this.#refuseWhenDraining();
     const open = this.#open.get(code);
     if (open !== undefined) return open;
-    const known = await this.#codes.find(code);
-    return known === undefined ? null : this.#load(known);
+    const known = await this.#lookUp(code);
+    return known === undefined || (await this.#hasEnded(known.id)) ? null : this.#load(known);
   }
 
   /** The ID of the class with this code, even if it has ended. */
   async idOf(code: RoomCode): Promise<string | undefined> {
-    return this.#open.get(code)?.id ?? (await this.#codes.find(code))?.id;
+    return this.#open.get(code)?.id ?? (await this.#lookUp(code))?.id;
   }
 
   /** The stored classroom for a code, even if it has ended. Null if unreadable, undefined if there is no such code. */
   async storedOf(code: RoomCode): Promise<{ id: string; stored: StoredClassroom | null } | undefined> {
+    const id = await this.idOf(code);
+    return id === undefined ? undefined : { id, stored: await this.read(id) };
+  }
+
+  /** A class for reading, open or not; `edit` changes one. Null if its file is missing or damaged. Throws StoreError. */
+  async read(id: string): Promise<StoredClassroom | null> {
+    return this.classroomOf(id)?.stored ?? (await this.#cache.get(id)).stored;
+  }
+
+  /** A shared code stays reserved after its class is deleted, so only the class's file shows that it is in use. */
+  async #lookUp(code: RoomCode): Promise<Known | undefined> {
     const known = await this.#codes.find(code);
-    if (known === undefined) return undefined;
-    const stored = this.classroomOf(known.id)?.stored ?? (await StoredClassroom.load(this.store, known.id));
-    return { id: known.id, stored };
+    if (known === undefined || !this.#isShared) return known;
+    return (await this.#cache.get(known.id)).code === code ? known : undefined;
+  }
+
+  /** Spares an ended class a lease and a load for each of its students. Loading reports a file that cannot be read. */
+  async #hasEnded(id: string): Promise<boolean> {
+    if (this.#loading.has(id)) return false;
+    try {
+      const { stored } = await this.#cache.get(id);
+      return stored !== null && stored.history.current.results !== null;
+    } catch (error) {
+      if (error instanceof StoreError && !(error instanceof StoreUnavailable)) return false;
+      throw error;
+    }
   }
 
   /** The classroom in memory that a recording belongs to. */
@@ -217,8 +242,9 @@ export class Registry {
     return false;
   }
 
-  /** Unloads idle classrooms. Using a code reloads its classroom. */
+  /** Unloads idle classrooms and all cached ones. Using a code reloads its classroom. */
   async sweep(): Promise<void> {
+    this.#cache.clear();
     for (const classroom of this.classrooms) {
       const { connected, idleMs, ended } = classroom.act;
       if (connected > 0) continue;
@@ -268,6 +294,8 @@ export class Registry {
       try {
         return await task();
       } finally {
+        // Two writes in quick succession may have the same stamp.
+        this.#cache.forget(id);
         if (this.classroomOf(id) === undefined) await this.#owners.leave(id);
       }
     });
@@ -341,6 +369,7 @@ export class Registry {
     this.#open.delete(classroom.code);
     return this.#mutex.take(classroom.id, async () => {
       await this.#close(classroom);
+      this.#cache.forget(classroom.id);
       await this.#owners.leave(classroom.id);
     });
   }

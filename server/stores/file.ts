@@ -60,8 +60,6 @@ class FileStore implements Store {
   readonly #version: FolderVersion;
   /** The files of classrooms that have an open recording, cached to restore them if the folder is deleted. */
   readonly #sides = new Map<string, CachedSideFile>();
-  /** A whole class asks for the same file after it ends, and decoding it costs far more than comparing it. */
-  #lastSide: { readonly bytes: Buffer; readonly text: string } | null = null;
 
   constructor(folder: string, disk: Disk, lock: FolderLock, clock: Clock) {
     this.#folder = folder;
@@ -164,11 +162,7 @@ class FileStore implements Store {
   }
 
   async readSide(id: string): Promise<string | undefined> {
-    const bytes = await this.#readFile(this.#sideFile(id));
-    if (bytes === undefined) this.#lastSide = null;
-    else if (this.#lastSide?.bytes.equals(bytes) !== true)
-      this.#lastSide = { bytes, text: bytes.toString('utf8') };
-    return this.#lastSide?.text;
+    return (await this.#readFile(this.#sideFile(id)))?.toString('utf8');
   }
 
   async writeSide(id: string, text: string): Promise<void> {

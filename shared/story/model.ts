@@ -109,7 +109,7 @@ export type FreePlayChapter = ChapterBase & {
   /** The workload's title. */
   readonly workload: string;
   readonly moments: readonly Moment[];
-  /** Of the first cluster. Null if it met no partition, or tested nothing. */
+  /** Of the cluster shown. Null if it met no partition, or tested nothing. */
   readonly tradeOff: TradeOff | null;
   /** Of all clusters that played this system. Null until the act is over. */
   readonly totals: Pick<ActResult, 'clusters' | 'writes' | 'conflicts'> | null;
@@ -143,6 +143,8 @@ export type OwnPart = {
   /** Of their own cluster, which need not be the one that the chapter shows. */
   readonly recording: string;
   readonly node: NodeId;
+  /** In a lesson or free play that shows another cluster: what this student sees instead. */
+  readonly cluster?: Pick<FreePlayChapter, 'state' | 'system' | 'workload' | 'moments' | 'tradeOff'>;
   /** In a round. `index`: among the round's strokes. */
   readonly strokes?: readonly (OwnStroke & { readonly index: number })[];
   readonly merge?: OwnMerge;

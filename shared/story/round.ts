@@ -1,4 +1,5 @@
 import { pairOf } from '../canvas/merge/choices.ts';
+import { painterOf } from '../canvas/merge/disputes.ts';
 import type { CellMerge, Dispute } from '../canvas/merge/model.ts';
 import { authorOf } from '../canvas/picture.ts';
 import type { RecordedStroke, RoundRecord, RoundResult } from '../canvas/round-record.ts';
@@ -36,30 +37,40 @@ export function publicRound(source: RoundSource): Round {
   };
 }
 
-/** What became of one painter's strokes, at the reveal and in the merge. */
-export function ownRound(source: RoundSource, painter: string): Pick<OwnPart, 'strokes' | 'merge'> {
+/** Indexes a round by painter. The result says what became of one painter's strokes, at the reveal and in the merge. */
+export function indexRound(source: RoundSource): (painter: string) => Pick<OwnPart, 'strokes' | 'merge'> {
   const { result, merge } = source.record;
-  const strokes = result.strokes.flatMap((recorded, index) => {
-    if (recorded[5] !== painter) return [];
-    const { cell, answer, fate, waitedMs } = strokeOf(recorded);
-    const rivals = (promisesIn(result).get(cell) ?? []).filter((other) => other.painter !== painter);
-    const rival = (rivals.find((other) => other.fate === 'kept') ?? rivals[0])?.group ?? null;
-    return { index, cell, answer, fate, waitedMs, rival, versions: [] };
-  });
-  if (merge === undefined) return { strokes };
-  const winners = new Map(merge.winners);
-  const cost = { kept: 0, lost: 0, open: 0 };
-  for (const { cell } of strokes.filter(({ fate }) => fate === 'conflicting')) {
-    const winner = winners.get(cell);
-    cost[winner === undefined ? 'open' : authorOf(winner).painter === painter ? 'kept' : 'lost']++;
-  }
-  const keptCells = merge.winners.flatMap(([cell, value]) =>
-    authorOf(value).painter === painter ? cell : [],
+  const promises = promisesIn(result);
+  const numbered = result.strokes.map((recorded, index) => ({ ...strokeOf(recorded), index }));
+  const strokesBy = groupBy(numbered, ({ painter }) => painter);
+  const winners = new Map(merge?.winners.map(([cell, value]) => [cell, authorOf(value).painter]));
+  const winsBy = groupBy([...winners], ([, painter]) => painter);
+  const rivalries = disputesOf(source).flatMap((dispute) =>
+    dispute.rivals.map((rival) => ({ painter: painterOf(rival), dispute })),
   );
-  const pair = pairOf(disputesOf(source), painter);
-  const settled = authorOf(pair?.kept ?? '').painter === painter ? 'kept' : 'gave';
-  const ending = pair?.stage === 'settled' ? settled : pair?.stage === 'conflict' ? 'conflict' : null;
-  return { strokes, merge: { ...cost, keptCells, pair: ending } };
+  const rivalriesBy = groupBy(rivalries, ({ painter }) => painter);
+
+  return (painter) => {
+    const strokes = (strokesBy.get(painter) ?? []).map(({ index, cell, answer, fate, waitedMs }) => {
+      const rivals = (promises.get(cell) ?? []).filter((other) => other.painter !== painter);
+      const rival = (rivals.find((other) => other.fate === 'kept') ?? rivals[0])?.group ?? null;
+      return { index, cell, answer, fate, waitedMs, rival, versions: [] };
+    });
+    if (merge === undefined) return { strokes };
+    const cost = { kept: 0, lost: 0, open: 0 };
+    for (const { cell } of strokes.filter(({ fate }) => fate === 'conflicting')) {
+      const winner = winners.get(cell);
+      cost[winner === undefined ? 'open' : winner === painter ? 'kept' : 'lost']++;
+    }
+    const keptCells = (winsBy.get(painter) ?? []).map(([cell]) => cell);
+    const pair = pairOf(
+      (rivalriesBy.get(painter) ?? []).map(({ dispute }) => dispute),
+      painter,
+    );
+    const settled = authorOf(pair?.kept ?? '').painter === painter ? 'kept' : 'gave';
+    const ending = pair?.stage === 'settled' ? settled : pair?.stage === 'conflict' ? 'conflict' : null;
+    return { strokes, merge: { ...cost, keptCells, pair: ending } };
+  };
 }
 
 function publicMerge(source: RoundSource): Merge | null {
@@ -98,17 +109,8 @@ function strokeOf([cell, group, answer, fate, waitedMs, painter]: RecordedStroke
   return { cell, group, answer, fate, waitedMs, painter };
 }
 
-/** Every student of a class asks for these. */
-const promises = new WeakMap<RoundResult, ReadonlyMap<number, readonly Stroke[]>>();
-
 /** By cell, the strokes that were told “yours”. */
 function promisesIn(result: RoundResult): ReadonlyMap<number, readonly Stroke[]> {
-  const byCell =
-    promises.get(result) ??
-    groupBy(
-      result.strokes.map(strokeOf).filter(({ answer }) => answer === 'yours'),
-      ({ cell }) => cell,
-    );
-  promises.set(result, byCell);
-  return byCell;
+  const promised = result.strokes.map(strokeOf).filter(({ answer }) => answer === 'yours');
+  return groupBy(promised, ({ cell }) => cell);
 }

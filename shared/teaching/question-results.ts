@@ -134,6 +134,15 @@ export function finalVotes([alone = {}, discussed]: AskedQuestion['votes']): Ask
   return discussed === undefined ? [alone] : [alone, { ...alone, ...discussed }];
 }
 
+/** One person's entries in `finalVotes`, without copying everybody else's. */
+export function finalVotesOf(
+  [alone = {}, discussed]: AskedQuestion['votes'],
+  person: string,
+): (number | undefined)[] {
+  const first = lookUp(alone, person);
+  return discussed === undefined ? [first] : [first, lookUp(discussed, person) ?? first];
+}
+
 /** How often each choice was taken, round by round. */
 export function countsOf(question: Question, votes: AskedQuestion['votes']): number[][] {
   const options = optionsOf(question);

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { english } from '../../shared/lessons/english/index.ts';
 import { startApp, temporaryFolder } from '../support/app.ts';
+import { CUT, HEAL } from '../support/guided-run.ts';
 import { clockSetTo } from '../support/set-date.ts';
 import { newRef, VirtualClass } from '../teaching/virtual-class.ts';
 import { fixturesOf, readJson } from '../upgrade/fixtures.ts';
@@ -40,6 +41,55 @@ test('a lesson’s chapter has the prediction, the scenes with their outcomes, t
   expect(outcomes.length).toBeGreaterThan(0);
   expect(textOf(result)).toContain(`${slides.summary.takeaway} ${term.name}: ${term.definition}`);
   expect(textOf(ending.steps[0])).toContain('cannot be both consistent and available');
+});
+
+test('in free play, each student gets their own system and cluster, and the public story has one of each system', async () => {
+  const form = (system: string) => ({ system, workload: 'key-value', nodes: 3, seed: 5 });
+  const room = await VirtualClass.open({ form: { ...form('etcd'), overflow: 'share' } }, 12);
+  const forms = [form('last-write-wins'), form('vector-clock')].flatMap((one) => [one, one]);
+  expect(await room.cue({ kind: 'act', forms, overflow: 'share' })).toMatchObject({ ok: true });
+  await room.pass(1000);
+  await room.settle(room.teacher.send('everywhere', { ref: newRef(), command: CUT }));
+  const writers = [1, 2, 3, 4].map((cluster) => room.at('n1', cluster));
+  for (const [i, writer] of writers.entries()) {
+    const request = { kind: 'write', key: 'colour', value: `shade${i}` };
+    expect(await room.settle(writer.send('operate', { ref: newRef(), request }))).toMatchObject({ ok: true });
+  }
+  await room.pass(3000);
+  await room.settle(room.teacher.send('everywhere', { ref: newRef(), command: HEAL }));
+  await room.pass(5000);
+  const recordings = room.classroom.act.clusters.map(({ id }) => id);
+  const shadesIn = (value) => [...new Set(JSON.stringify(value).match(/shade\d/g))];
+
+  for (const isOver of [false, true]) {
+    if (isOver)
+      await room.settle(room.teacher.send('everywhere', { ref: newRef(), command: { kind: 'end' } }));
+    await room.pass(2000);
+    const served = await ServedClass.of(room);
+    expect(shadesIn(await served.story())).toEqual(isOver ? ['shade0', 'shade2'] : ['shade0']);
+    for (const [i, { token }] of writers.entries()) {
+      const { sections } = await served.read(token);
+      const own = sections.filter((section) => section.own !== null);
+      expect(own.map(({ chapter }) => chapter.recording)).toEqual([recordings[i]]);
+      expect(own[0].title).toMatch(i < 2 ? /last.write/i : /vector/i);
+      expect(shadesIn(own[0].chapter.moments)).toEqual([`shade${i}`]);
+      expect(textOf(own[0].steps.at(-1))).toContain(`shade${i}`);
+      expect(sections.flatMap(({ steps }) => steps.map(textOf)).join()).not.toContain('You were not in');
+    }
+  }
+});
+
+test('a lesson’s chapter comes from the student’s own cluster', async () => {
+  const room = await VirtualClass.open(ID, 12);
+  await room.playTo('summary');
+  const [first, second] = room.classroom.act.clusters.map(({ id }) => id);
+  const served = await ServedClass.of(room, (files) => files.delete(`${first}.jsonl`));
+  const chapterOf = async (cluster: number) =>
+    (await served.read(room.at('n1', cluster).token)).sections[0].chapter;
+  expect(await chapterOf(1)).toMatchObject({ state: 'gone', moments: [] });
+  const own = await chapterOf(2);
+  expect(own).toMatchObject({ kind: 'lesson', state: 'ready', recording: second });
+  expect(own.moments.length).toBeGreaterThan(0);
 });
 
 const FIXTURES = ['0.2.0', '0.3.2', '0.4.0', '0.5.0'].flatMap((version) =>

@@ -49,9 +49,19 @@ export class ServedClass {
 
   async read(token: string | null = null) {
     const story = await this.story();
-    const own =
-      token === null ? null : await (await this.get(`classrooms/${this.code}/own-story`, token)).json();
+    const own = token === null ? null : await this.ownStory(token);
     return { story, own, sections: sectionsOf({ story, own }) };
+  }
+
+  /** Waits until the student's own clusters have been replayed. */
+  async ownStory(token: string) {
+    let own;
+    const isPreparing = async () => {
+      own = await (await this.get(`classrooms/${this.code}/own-story`, token)).json();
+      return own.isPreparing;
+    };
+    await expect.poll(isPreparing, PATIENT).toBe(false);
+    return own;
   }
 }
 

@@ -13,6 +13,7 @@ export function boundStore(store: Store): Store {
     appendSide: (id, line, at) => store.appendSide(id, line, at),
     readSnapshot: (id) => store.readSnapshot(id),
     writeSnapshot: (id, lines) => store.writeSnapshot(id, lines),
+    stamp: (id) => store.stamp(id),
     remove: (id, withSide) => store.remove(id, withSide),
     aside: store.aside,
     close: () => store.close(),

@@ -1,4 +1,3 @@
-import { RecentMap } from '../../base/recent-map.ts';
 import { StoreError, type Store } from '../../stores/store.ts';
 import type { ClassroomState } from './classroom-state.ts';
 import {
@@ -14,9 +13,6 @@ const WAITING_MAX = 4000;
 
 /** Appended lines may grow to the size of the state before them, and at least to this many bytes. */
 const APPENDED_MIN = 64 * 1024;
-
-/** After a class, each of its students' requests loads its file. Reading it is cheap, and parsing it is not. */
-const parsed = new RecentMap<{ readonly text: string; readonly state: ClassroomState | null }>(4);
 
 export type Change = (state: ClassroomState) => ClassroomState;
 type Waiting = {
@@ -48,13 +44,7 @@ export class ClassroomFile {
   /** Null when there is no such file, or when it is not one of ours. */
   static async load(store: Store, id: string): Promise<ClassroomFile | null> {
     const text = await store.readSide(id);
-    if (text === undefined) {
-      parsed.delete(id);
-      return null;
-    }
-    const known = parsed.get(id);
-    const state = known?.text === text ? known.state : parseClassroomFile(text, id);
-    parsed.set(id, { text, state });
+    const state = text === undefined ? null : parseClassroomFile(text, id);
     return state === null ? null : new ClassroomFile(store, id, state);
   }
 

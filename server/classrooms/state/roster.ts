@@ -24,20 +24,6 @@ type PlaceIndex = {
   readonly clusters: Map<string, { readonly all: PersonId[]; readonly byNode: Map<NodeId, PersonId[]> }>;
 };
 
-/** After a class, each of its students' requests builds a roster of the same state. */
-const highestNumbers = new WeakMap<ClassroomState, number>();
-
-function highestNumberIn(state: ClassroomState): number {
-  const known = highestNumbers.get(state);
-  if (known !== undefined) return known;
-  const { students, former, questions } = state;
-  const voters = questions.asked.flatMap(({ votes }) => votes.flatMap((round) => Object.keys(round)));
-  const people = [...students.keys(), ...former.keys(), ...voters];
-  const highest = people.reduce((max, id) => Math.max(max, numberOf(id)), 0);
-  highestNumbers.set(state, highest);
-  return highest;
-}
-
 /** The students: who sits where under which name, and the token that proves it. */
 export class Roster {
   readonly #file: ClassroomFile;
@@ -47,7 +33,12 @@ export class Roster {
 
   constructor(file: ClassroomFile) {
     this.#file = file;
-    this.#count = highestNumberIn(file.state);
+    const { students, former, questions } = file.state;
+    const voters = questions.asked.flatMap(({ votes }) => votes.flatMap((round) => Object.keys(round)));
+    this.#count = [...students.keys(), ...former.keys(), ...voters].reduce(
+      (max, id) => Math.max(max, numberOf(id)),
+      0,
+    );
   }
 
   get all(): PersonId[] {

@@ -9,6 +9,7 @@ import {
   gradeFor,
   isAnswerRight,
   finalVotes,
+  finalVotesOf,
   predictionFacts,
   voteResults,
 } from '../../../shared/teaching/question-results.ts';
@@ -56,7 +57,7 @@ export function pastQuestions(
         ...findingsOf(asked, grades),
         ...(prediction === null ? {} : { prediction }),
         ...(question.topic?.kind === 'canvas-vote' && { about: question.topic.about }),
-        mine: person === null ? null : finalVotes(votes).map((round) => reportedAnswer(asked, round[person])),
+        mine: person === null ? null : finalVotesOf(votes, person).map((vote) => reportedAnswer(asked, vote)),
         isRight: isAnswerRight(asked, last, clusters),
         votes: requester.is === 'instructor' ? votesOf(asked, roster, requester.names) : null,
       },

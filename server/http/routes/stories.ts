@@ -1,8 +1,7 @@
-import { ownStoryOf } from '../../classrooms/views/story/own-story.ts';
 import type { ApiRoute } from '../context.ts';
 import { noSuchClass, noSuchRoom } from '../errors.ts';
 import { classByCode, classById } from '../find-class.ts';
-import { ok } from '../route.ts';
+import { jsonResponse } from '../json-response.ts';
 
 export const CLASS_STORY_ROUTE: ApiRoute = {
   method: 'GET',
@@ -12,13 +11,14 @@ export const CLASS_STORY_ROUTE: ApiRoute = {
     request: 'Tells what a class has done so far: its rounds, lessons, free play and comparisons.',
     response:
       "Returns `{id, opened, isOver, chapters}` in the form of `shared/story/model.ts`, without anybody's name or answers. While a chapter's `state` is `preparing`, ask again in a second.",
-    errors: '404 `not-found`',
+    errors: '404 `not-found`, 503 `overloaded`',
   },
-  async handle({ registry, stories }, { param }) {
+  async handle({ registry, stories, pacer }, { param }) {
     const stored = await classById(registry, param);
     if (stored === null) throw noSuchClass();
-    const { json, gzip } = await stories.of(stored);
-    return { status: 200, headers: { 'Content-Type': 'application/json; charset=utf-8' }, text: json, gzip };
+    const { response } = await stories.of(stored);
+    await pacer.turn();
+    return response;
   },
 };
 
@@ -29,15 +29,17 @@ export const OWN_STORY_ROUTE: ApiRoute = {
   doc: {
     request: "Returns a student's own part in their class's story.",
     response:
-      "Returns `{id, name, painter, questions, parts, isPreparing}` in the form of `shared/story/model.ts`: the class's ID, their answers and marks, and their seat and strokes in each chapter.",
-    errors: '403 `not-allowed`, 404 `no-room`',
+      "Returns `{id, name, painter, questions, parts, isPreparing}` in the form of `shared/story/model.ts`: the class's ID, their answers and marks, and their seat and strokes in each chapter. If a lesson or free play shows another cluster, the part has their own in `cluster`. While `isPreparing` is true, ask again in a second.",
+    errors: '403 `not-allowed`, 404 `no-room`, 503 `overloaded`',
   },
   async handle(context, request) {
     const stored = await classByCode(context, request);
     const person = stored?.roster.find(request.bearer ?? '') ?? null;
     if (stored === null || person === null) throw noSuchRoom();
-    const { story, sources } = await context.stories.of(stored);
+    const { ownStories, runsOf } = await context.stories.of(stored);
+    await context.pacer.turn();
+    const runs = await runsOf(ownStories.replayedPlaces(stored.roster.placesOf(person)));
     // The prepared story may be older than this student's name and seat.
-    return ok(ownStoryOf({ ...sources, stored }, story, person));
+    return jsonResponse(ownStories.of({ stored, person, runs }));
   },
 };

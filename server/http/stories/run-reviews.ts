@@ -26,11 +26,17 @@ export type ReviewRequest = {
   readonly isRunning: boolean;
 };
 
+/** A recording is replayed for the whole class's story, or for a student of its cluster. */
+export type Asker = 'story' | 'student';
+
 type Done = { readonly review: RunReview; readonly version: string; readonly staleAt: number };
 
-const REVIEWS_MAX = 200;
-/** Further recordings are asked for again by the next request. */
-const PENDING_MAX = 100;
+const REVIEWS_MAX = 500;
+/**
+ * How many replays may be queued when another is added: in all, and of one class. Further ones are asked for again by
+ * the next request. A lecture has hundreds of clusters, which must not hold up the chapters that everybody waits for.
+ */
+const PENDING_MAX = { story: { all: 200, ofClass: 100 }, student: { all: 100, ofClass: 20 } };
 /** How long a review of a running act, or a failure, is served. Real milliseconds. */
 const FRESH_MS = 10_000;
 
@@ -51,15 +57,15 @@ export class RunReviews {
   }
 
   /** Starts a replay if one is due. The promise never rejects. */
-  refresh(request: ReviewRequest): Promise<void> {
+  refresh(request: ReviewRequest, askedBy: Asker): Promise<void> {
     const { recording, version } = request;
     const done = this.#done.get(recording);
     const isFresh = done?.version === version && this.#deps.clock.now() < done.staleAt;
-    if (isFresh || this.#pending.has(recording) || this.#pending.size >= PENDING_MAX)
-      return this.#pending.get(recording) ?? Promise.resolve();
-    const [, before] =
-      [...this.#pending].findLast(([id]) => classroomOf(id) === classroomOf(recording)) ?? [];
-    const work = Promise.resolve(before)
+    if (isFresh || this.#pending.has(recording)) return this.#pending.get(recording) ?? Promise.resolve();
+    const queued = [...this.#pending].filter(([id]) => classroomOf(id) === classroomOf(recording));
+    const { all, ofClass } = PENDING_MAX[askedBy];
+    if (this.#pending.size >= all || queued.length >= ofClass) return Promise.resolve();
+    const work = Promise.resolve(queued.at(-1)?.[1])
       .then(() => this.#review(request))
       .finally(() => this.#pending.delete(recording));
     this.#pending.set(recording, work);

@@ -1,17 +1,20 @@
-import { gzipSync, strToU8 } from 'fflate';
+import { impossible } from '../../../shared/base/assert.ts';
 import { hiddenPicturesOf } from '../../../shared/canvas/round.ts';
+import { locationOf } from '../../../shared/classroom/recording-id.ts';
 import type { Header } from '../../../shared/engine/header.ts';
 import { readHeader } from '../../../shared/recording/read.ts';
-import type { Story } from '../../../shared/story/model.ts';
-import type { RunSource } from '../../../shared/story/run-chapters.ts';
+import { playedRounds, type RunSource } from '../../../shared/story/run-chapters.ts';
 import { RecentMap } from '../../base/recent-map.ts';
-import type { Act } from '../../classrooms/state/classroom-state.ts';
+import type { Act, Place } from '../../classrooms/state/classroom-state.ts';
 import type { StoredClassroom } from '../../classrooms/state/stored-classroom.ts';
 import { chaptersOf } from '../../classrooms/views/story/class-story.ts';
-import { needsReview, shownRecordings, type StorySources } from '../../classrooms/views/story/sources.ts';
+import { OwnStories } from '../../classrooms/views/story/own-story.ts';
+import { needsReview, shownRecordings } from '../../classrooms/views/story/sources.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { StoreError } from '../../stores/store.ts';
-import { RunReviews, type ReviewRequest, type RunReviewDeps } from './run-reviews.ts';
+import { jsonResponse } from '../json-response.ts';
+import type { ApiResponse } from '../route.ts';
+import { RunReviews, type Asker, type ReviewRequest, type RunReviewDeps } from './run-reviews.ts';
 
 export interface StoryDeps extends Omit<RunReviewDeps, 'store'> {
   readonly registry: Registry;
@@ -19,10 +22,10 @@ export interface StoryDeps extends Omit<RunReviewDeps, 'store'> {
 
 /** A story, ready to be sent to a whole class. */
 export type PreparedStory = {
-  readonly story: Story;
-  readonly sources: StorySources;
-  readonly json: string;
-  readonly gzip: Uint8Array;
+  readonly response: ApiResponse;
+  readonly ownStories: OwnStories;
+  /** The clusters of a student's places, by recording. Those that the story does not show are replayed on demand. */
+  readonly runsOf: (places: readonly Place[]) => Promise<ReadonlyMap<string, RunSource>>;
 };
 
 type Cached = {
@@ -58,11 +61,12 @@ export class Stories {
   /** Chapters whose replay takes longer than a moment are `preparing`. */
   of(stored: StoredClassroom): Promise<PreparedStory> {
     const { clock } = this.#deps;
-    const inputs = [stored.history.all, stored.questions.current, stored.lesson.position];
+    const inputs = urgentInputsOf(stored);
     const known = this.#cache.get(stored.id);
     if (
       known !== undefined &&
       clock.now() < known.staleAt &&
+      known.inputs.length === inputs.length &&
       known.inputs.every((one, i) => one === inputs[i])
     )
       return known.prepared;
@@ -80,35 +84,54 @@ export class Stories {
     const { history } = stored;
     const isOver =
       history.current.results !== null || this.#deps.registry.classroomOf(stored.id)?.act.ended === true;
-    const lookups = await Promise.all(
-      history.all.flatMap((act, index) =>
-        shownRecordings(act).map(async (id): Promise<Lookup> => ({
-          act,
-          number: index + 1,
-          id,
-          header: await this.#headerOf(id),
-        })),
-      ),
-    );
-    const requests = new Map(lookups.map((lookup) => [lookup.id, requestFor(stored, lookup, isOver)]));
-    await this.#waitBriefly(
-      [...requests.values()].flatMap((one) => (one === null ? [] : this.#reviews.refresh(one))),
-    );
-
-    const runs = new Map(
-      lookups.map((lookup) => [lookup.id, this.#runOf(lookup, requests.get(lookup.id) ?? null)]),
-    );
+    const shown = await this.#replay(stored, history.all.flatMap(shownRecordings), isOver, 'story');
+    const runs = new Map(shown.map(({ run }) => [run.recording, run]));
     // The class may have moved on while this waited.
     const runOf = (recording: string): RunSource =>
       runs.get(recording) ?? { recording, system: '', workload: '', state: 'preparing', review: null };
     const sources = { stored, isOver, runOf };
-    const opened = lookups.find(({ header }) => header)?.header?.opened ?? null;
+    const opened = shown.find(({ header }) => header)?.header?.opened ?? null;
     const hiddenPictures = history.all.flatMap(({ canvas }) =>
       canvas === undefined ? [] : hiddenPicturesOf(canvas),
     );
     const story = { id: stored.id, opened, isOver, chapters: chaptersOf(sources), hiddenPictures };
-    const json = JSON.stringify(story);
-    return { story, sources, json, gzip: gzipSync(strToU8(json), { level: 1, mtime: 0 }) };
+    const runsOf: PreparedStory['runsOf'] = async (places) => {
+      const clusters = places.map(({ cluster }) => cluster);
+      const others = await this.#replay(
+        stored,
+        clusters.filter((id) => !runs.has(id)),
+        isOver,
+        'student',
+      );
+      const own = [...clusters.flatMap((id) => runs.get(id) ?? []), ...others.map(({ run }) => run)];
+      return new Map(own.map((run) => [run.recording, run]));
+    };
+    return { response: jsonResponse(story), ownStories: new OwnStories(sources, story), runsOf };
+  }
+
+  /** Starts the replays that are due, and gives them a moment to finish. */
+  async #replay(
+    stored: StoredClassroom,
+    recordings: readonly string[],
+    isOver: boolean,
+    askedBy: Asker,
+  ): Promise<{ readonly header: Lookup['header']; readonly run: RunSource }[]> {
+    const lookups = await Promise.all(
+      recordings.map(async (id) => {
+        const { act: number } = locationOf(id);
+        const act = stored.history.all[number - 1] ?? impossible('a recording belongs to an act');
+        const lookup = { act, number, id, header: await this.#headerOf(id) };
+        return { lookup, request: requestFor(stored, lookup, isOver) };
+      }),
+    );
+    const replays = lookups.flatMap(({ request }) =>
+      request === null ? [] : this.#reviews.refresh(request, askedBy),
+    );
+    if (replays.length > 0) await this.#waitBriefly(replays);
+    return lookups.map(({ lookup, request }) => ({
+      header: lookup.header,
+      run: this.#runOf(lookup, request),
+    }));
   }
 
   #runOf({ act, id, header }: Lookup, request: ReviewRequest | null): RunSource {
@@ -140,6 +163,23 @@ export class Stories {
       });
     });
   }
+}
+
+/**
+ * What changes a story at once, such as a reveal or a hidden picture. Students' votes and merges wait until it is stale,
+ * or each of them would build it again.
+ */
+function urgentInputsOf({ history, questions, lesson }: StoredClassroom): unknown[] {
+  return [
+    ...history.all.flatMap(({ canvas, rounds = [], comparison, results }) => [
+      canvas,
+      playedRounds(rounds).length,
+      comparison,
+      results,
+    ]),
+    ...questions.current.asked.filter(({ is }) => is !== 'open'),
+    lesson.position,
+  ];
 }
 
 /** Null where the classroom file has all that the story needs, or there is nothing to replay. */

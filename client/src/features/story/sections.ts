@@ -11,7 +11,7 @@ import { freePlaySteps, lessonSteps } from './run-steps.ts';
 import { plain, type Note, type Question, type Section, type Step } from './step.ts';
 import type { LoadedStory } from './story-loader.svelte.ts';
 
-/** A story as one reader sees it. Of several clusters' rounds, a student gets their own. */
+/** A story as one reader sees it. Of several clusters, a student gets their own. */
 export function sectionsOf(loaded: LoadedStory): Section[] {
   const { story, own } = loaded;
   const partIn = ({ id }: Chapter): OwnPart | null =>
@@ -22,26 +22,38 @@ export function sectionsOf(loaded: LoadedStory): Section[] {
     story.chapters.some(
       (other) => other.act === chapter.act && other.kind === 'round' && partIn(other) !== null,
     );
-  const chapters = story.chapters.filter((chapter) => !isElsewhere(chapter));
+  const chapters = story.chapters
+    .filter((chapter) => !isElsewhere(chapter))
+    .map((chapter) => inOwnCluster(chapter, partIn(chapter)));
+  const wasPresent = ({ act }: Chapter): boolean =>
+    chapters.some((chapter) => chapter.act === act && partIn(chapter) !== null);
   const sections = chapters.map((chapter): Section => {
     const [part, questions] = [partIn(chapter), questionsOf(chapter, chapters, own)];
     const { steps, outcome } = stepsOf(chapter, part, questions);
     const notices: Note[] = [
       ...(chapter.state === 'ready' ? [] : [{ kind: 'problem', text: t(`state.${chapter.state}`) } as const]),
-      ...(own !== null && !own.isPreparing && part === null
+      ...(own !== null && !own.isPreparing && !wasPresent(chapter)
         ? [{ kind: 'own', text: t('absent') } as const]
         : []),
     ];
     const title = chapterTitle(chapter);
+    const lang = chapter.kind === 'lesson' ? 'en' : undefined;
     const [first = { key: 'notice', entrance: 'step', heading: title, notes: [], questions }, ...rest] =
       steps;
     return {
       ...{ id: chapter.id, chapter, title, own: part, questions },
+      lang,
       outcome: [...notices, ...outcome],
       steps: [{ ...first, notes: [...notices, ...first.notes] }, ...rest],
     };
   });
   return sections.length === 0 ? [] : [...sections, endingOf(loaded)];
+}
+
+function inOwnCluster(chapter: Chapter, part: OwnPart | null): Chapter {
+  if (part?.cluster === undefined || (chapter.kind !== 'lesson' && chapter.kind !== 'free-play'))
+    return chapter;
+  return { ...chapter, ...part.cluster, recording: part.recording };
 }
 
 /** A chapter's name, as the class knew it. */

@@ -1,60 +1,139 @@
+import { groupBy } from '../../../../shared/checker/history.ts';
 import { locationOf } from '../../../../shared/classroom/recording-id.ts';
-import type { Chapter, OwnPart, OwnStory, Story } from '../../../../shared/story/model.ts';
-import { ownRound } from '../../../../shared/story/round.ts';
+import type {
+  Chapter,
+  ComparisonChapter,
+  FreePlayChapter,
+  LessonChapter,
+  OwnPart,
+  OwnStory,
+  Story,
+} from '../../../../shared/story/model.ts';
+import { indexRound, type RoundSource } from '../../../../shared/story/round.ts';
+import { freePlayChapter, type RunSource } from '../../../../shared/story/run-chapters.ts';
 import type { PersonId } from '../../../clusters/seats/connection.ts';
 import type { Place } from '../../state/classroom-state.ts';
 import { pastQuestions } from '../past-questions.ts';
 import { roundsIn, type StorySources } from './sources.ts';
 
-/** A student's strokes, answers and marks in a story. A stroke names its painter, so a shared node mixes nothing up. */
-export function ownStoryOf(sources: StorySources, story: Story, person: PersonId): OwnStory {
-  const { roster } = sources.stored;
-  const places = roster.placesOf(person);
-  const parts = story.chapters.flatMap((chapter): OwnPart[] => {
-    const inAct = places.filter(({ cluster }) => locationOf(cluster).act === chapter.act);
-    const place = inAct.findLast(({ cluster }) => cluster === chapter.recording) ?? inAct.at(-1);
-    if (place === undefined || (chapter.kind === 'round' && place.cluster !== chapter.recording)) return [];
-    const seat = { chapter: chapter.id, recording: place.cluster, node: place.node };
-    return [{ ...seat, ...detailsOf(sources, chapter, place, person) }];
-  });
-  return {
-    id: story.id,
-    name: roster.nameOf(person) ?? '',
-    painter: person,
-    questions: pastQuestions(sources.stored, { is: 'student', person }),
-    parts,
-    isPreparing: story.chapters.some(({ state }) => state === 'preparing'),
-  };
+/** Looks up a student's strokes in one chapter. */
+type StrokeIndex = (person: PersonId) => Partial<OwnPart>;
+
+/** `runs`: what is known about each of their `replayedPlaces`, by recording. */
+type Reader = {
+  readonly stored: StorySources['stored'];
+  readonly person: PersonId;
+  readonly runs: ReadonlyMap<string, RunSource>;
+};
+
+/** The students' parts in one story. Its strokes are indexed once, so a part costs the same in a class of any size. */
+export class OwnStories {
+  readonly #sources: StorySources;
+  readonly #story: Story;
+  readonly #indexes = new Map<Chapter, StrokeIndex>();
+
+  constructor(sources: StorySources, story: Story) {
+    this.#sources = sources;
+    this.#story = story;
+  }
+
+  /** Of a student's places, the last one in each lesson or free play that the story tells. */
+  replayedPlaces(places: readonly Place[]): Place[] {
+    const acts = new Set(this.#story.chapters.filter(isReplayed).map(({ act }) => act));
+    return [...acts].flatMap((act) => placesIn(places, act).at(-1) ?? []);
+  }
+
+  /** A student's strokes, answers and marks. A stroke names its painter, so a shared node mixes nothing up. */
+  of(reader: Reader): OwnStory {
+    const { stored, person } = reader;
+    const { id, chapters } = this.#story;
+    const parts = chapters.flatMap((chapter) => this.#partIn(chapter, reader) ?? []);
+    return {
+      id,
+      name: stored.roster.nameOf(person) ?? '',
+      painter: person,
+      questions: pastQuestions(stored, { is: 'student', person }),
+      parts,
+      isPreparing: [...chapters, ...reader.runs.values()].some(({ state }) => state === 'preparing'),
+    };
+  }
+
+  #partIn(chapter: Chapter, { stored, person, runs }: Reader): OwnPart | null {
+    const places = placesIn(stored.roster.placesOf(person), chapter.act);
+    const last = places.at(-1);
+    if (last === undefined) return null;
+    if (isReplayed(chapter)) {
+      const run = runs.get(last.cluster);
+      return run !== undefined && this.#chapterFor(run) === chapter ? replayedPart(chapter, last, run) : null;
+    }
+    const place = places.findLast(({ cluster }) => cluster === chapter.recording);
+    if (place === undefined) return chapter.kind === 'round' ? null : seatIn(chapter, last);
+    return { ...seatIn(chapter, place), ...this.#indexOf(chapter)(person) };
+  }
+
+  /** Free play that is over has a chapter for each system. Until then, its one chapter stands for all clusters. */
+  #chapterFor({ recording, system, workload }: RunSource): Chapter | undefined {
+    const chapters = this.#story.chapters.filter(({ act }) => act === locationOf(recording).act);
+    const results = this.#sources.stored.history.all[locationOf(recording).act - 1]?.results;
+    const shown = results?.find((result) => result.system === system && result.workload === workload);
+    return (
+      chapters.find((chapter) => chapter.recording === shown?.recording) ??
+      chapters.find((chapter) => shown === undefined || chapter.kind === 'lesson')
+    );
+  }
+
+  #indexOf(chapter: Chapter): StrokeIndex {
+    const index = this.#indexes.get(chapter) ?? this.#buildIndex(chapter);
+    this.#indexes.set(chapter, index);
+    return index;
+  }
+
+  #buildIndex(chapter: Chapter): StrokeIndex {
+    if (chapter.kind === 'comparison') return this.#indexComparison(chapter);
+    const round =
+      chapter.kind === 'round' ? this.#roundOf(chapter, chapter.round?.picture.number) : undefined;
+    return round === undefined ? () => ({}) : indexRound(round);
+  }
+
+  #indexComparison(chapter: ComparisonChapter): StrokeIndex {
+    const { strokeOutcomes } = this.#sources.stored.history.all[chapter.act - 1] ?? {};
+    if (strokeOutcomes?.picture !== chapter.comparison.picture.number) return () => ({});
+    const strokes = this.#roundOf(chapter, strokeOutcomes.picture)?.record.result.strokes ?? [];
+    const groups = new Map(strokes.toReversed().map(([, group, , , , painter]) => [painter, group]));
+    const byPainter = groupBy(strokeOutcomes.strokes, ({ painter }) => painter);
+    return (person) => {
+      const group = groups.get(person) ?? '';
+      return {
+        outcomes: (byPainter.get(person) ?? []).map(({ cell, outcomes }) => ({ cell, group, outcomes })),
+      };
+    };
+  }
+
+  #roundOf({ act: number, recording }: Chapter, picture: number | undefined): RoundSource | undefined {
+    const act = this.#sources.stored.history.all[number - 1];
+    const rounds = act === undefined ? [] : roundsIn(this.#sources, act, this.#sources.runOf(recording));
+    return rounds.find(({ record }) => record.picture.number === picture);
+  }
 }
 
-function detailsOf(
-  sources: StorySources,
-  chapter: Chapter,
-  { cluster, node }: Place,
-  person: PersonId,
-): Partial<OwnPart> {
-  const act = sources.stored.history.all[chapter.act - 1];
-  if (act === undefined || cluster !== chapter.recording) return {};
-  const run = sources.runOf(cluster);
-  switch (chapter.kind) {
-    case 'round': {
-      const number = chapter.round?.picture.number;
-      const source = roundsIn(sources, act, run).find(({ record }) => record.picture.number === number);
-      return source === undefined ? {} : ownRound(source, person);
-    }
-    case 'comparison': {
-      const { strokeOutcomes } = act;
-      if (strokeOutcomes?.picture !== chapter.comparison.picture.number) return {};
-      const own = strokeOutcomes.strokes.filter(({ painter }) => painter === person);
-      const round = roundsIn(sources, act, run).find(
-        ({ record }) => record.picture.number === strokeOutcomes.picture,
-      );
-      const [, group = ''] = round?.record.result.strokes.find((stroke) => stroke[5] === person) ?? [];
-      return { outcomes: own.map(({ cell, outcomes }) => ({ cell, group, outcomes })) };
-    }
-    case 'free-play':
-      return { requests: run.review?.requests.filter(({ operation }) => operation.node === node) ?? [] };
-    case 'lesson':
-      return {};
-  }
+function isReplayed(chapter: Chapter): chapter is LessonChapter | FreePlayChapter {
+  return chapter.kind === 'lesson' || chapter.kind === 'free-play';
+}
+
+function placesIn(places: readonly Place[], act: number): Place[] {
+  return places.filter(({ cluster }) => locationOf(cluster).act === act);
+}
+
+function seatIn({ id }: Chapter, { cluster, node }: Place): OwnPart {
+  return { chapter: id, recording: cluster, node };
+}
+
+function replayedPart(chapter: LessonChapter | FreePlayChapter, place: Place, run: RunSource): OwnPart {
+  const { state, system, workload, moments, tradeOff } = freePlayChapter(run, null);
+  const requests = run.review?.requests.filter(({ operation }) => operation.node === place.node) ?? [];
+  return {
+    ...seatIn(chapter, place),
+    ...(run.recording !== chapter.recording && { cluster: { state, system, workload, moments, tradeOff } }),
+    ...(chapter.kind === 'free-play' && { requests }),
+  };
 }

@@ -11,7 +11,7 @@ export type StorySources = {
   readonly runOf: (recording: string) => RunSource;
 };
 
-/** Every cluster paints its own picture. Of other clusters, the first one of each system stands for the rest. */
+/** Every cluster paints its own picture. Of other clusters, the public story shows the first one of each system. */
 export function shownRecordings({ clusters, canvas, lesson, results }: Act): readonly string[] {
   if (canvas !== undefined && lesson === null) return clusters;
   return lesson !== null || results === null

@@ -1,0 +1,57 @@
+import { RecentMap } from '../base/recent-map.ts';
+import { ClassroomFile } from '../classrooms/state/classroom-file.ts';
+import { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
+import type { Store } from '../stores/store.ts';
+
+/** `stored` refuses changes, and is null if the file is missing or damaged. A damaged file may still have a `code`. */
+export type CachedClassroom = { readonly code: string | null; readonly stored: StoredClassroom | null };
+
+type Entry = { readonly stamp: string; readonly loaded: Promise<CachedClassroom> };
+
+/** A class of 1,000 takes a few megabytes. */
+const CLASSES_MAX = 32;
+
+/**
+ * Read-only copies of classes that are not open here. After a class all its students ask for it at once, and share one
+ * load. Each use checks the store's stamp, so a change by another server or an operator is seen at once.
+ */
+export class ClassroomCache {
+  readonly #store: Store;
+  readonly #entries = new RecentMap<Entry>(CLASSES_MAX);
+
+  constructor(store: Store) {
+    this.#store = store;
+  }
+
+  /** Throws StoreError. */
+  async get(id: string): Promise<CachedClassroom> {
+    // The stamp comes first, so that a write during the load makes the entry stale.
+    const stamp = await this.#store.stamp(id);
+    const known = this.#entries.get(id);
+    if (known?.stamp === stamp) return known.loaded;
+    const loaded = this.#load(id);
+    this.#entries.set(id, { stamp, loaded });
+    let exists = false;
+    try {
+      exists = (await loaded).code !== null;
+      return await loaded;
+    } finally {
+      // A failed read is retried, and unknown IDs must not fill the cache.
+      if (!exists) this.forget(id);
+    }
+  }
+
+  forget(id: string): void {
+    this.#entries.delete(id);
+  }
+
+  clear(): void {
+    this.#entries.clear();
+  }
+
+  async #load(id: string): Promise<CachedClassroom> {
+    const stored = await StoredClassroom.load(this.#store, id);
+    await stored?.close();
+    return { stored, code: stored?.code ?? (await ClassroomFile.codeOf(this.#store, id)) };
+  }
+}

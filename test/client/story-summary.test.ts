@@ -1,7 +1,10 @@
 import { cleanup, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
 import ClassSummary from '../../client/src/features/story/ClassSummary.svelte';
-import { CLASS_ID, freePlay, serveStory, storyOf } from './story-fixture.ts';
+import { sectionsOf } from '../../client/src/features/story/sections.ts';
+import StoryDocument from '../../client/src/features/story/StoryDocument.svelte';
+import StorySummary from '../../client/src/features/story/StorySummary.svelte';
+import { CLASS_ID, freePlay, ownStoryOf, serveStory, storyOf } from './story-fixture.ts';
 
 afterEach(() => {
   cleanup();
@@ -25,6 +28,43 @@ test('every chapter has its name, what became of its writes, and the way to its 
   expect(screen.getAllByRole('link').map((link) => link.getAttribute('href'))).toEqual(
     ['1-1', '2-1'].map((step) => `/replay/${CLASS_ID}?step=${step}`),
   );
+});
+
+test('a lesson’s text is marked as English, and the page’s own words and a teacher’s poll are not', () => {
+  const question = {
+    ...{ number: 1, act: 1, lesson: 'own', lessonTitle: 'EN title', text: 'EN question', kind: 'choice' },
+    ...{ choices: ['EN yes', 'EN no'], unit: '', gradable: true, right: [1, 0], found: null, by: null },
+    ...{ why: 'EN why', mine: [1, 0], isRight: true, votes: [{ counts: [2, 1], right: 2, graded: 3 }] },
+  };
+  const poll = {
+    ...{ ...question, number: 2, lesson: null, lessonTitle: null, gradable: false, isRight: null },
+    ...{ text: 'Kaffee?', choices: ['Ja', 'Nein'], right: [0, 0], why: null },
+  };
+  const learned = {
+    answer: 'EN answer',
+    term: 'EN term',
+    definition: 'EN definition',
+    takeaway: 'EN takeaway',
+  };
+  const lesson = freePlay(1, {
+    kind: 'lesson',
+    title: 'EN title',
+    prediction: 1,
+    learned,
+    questions: [question, poll],
+  });
+  const loaded = { story: storyOf([lesson]), own: ownStoryOf([question, poll]) };
+  render(StorySummary, { loaded });
+  render(StoryDocument, { sections: sectionsOf(loaded) });
+
+  const marked = [...document.body.querySelectorAll('[lang="en"]')];
+  expect(
+    marked.map(({ textContent }) => textContent.trim()).filter((text) => !text.startsWith('EN ')),
+  ).toEqual([]);
+  expect(document.body.textContent).toContain('Your answer: EN no → EN yes');
+  for (const element of marked) element.textContent = '';
+  expect(document.body.textContent).toContain('Kaffee?');
+  expect(document.body.textContent).not.toContain('EN ');
 });
 
 test('a chapter that is still being replayed says so, and is asked for until it has arrived', async () => {

@@ -2,9 +2,9 @@
   import { decidingRequestText, happenedIn } from '../../text/questions.ts';
   import Icon from '../../ui/Icon.svelte';
   import { check, x } from '../../ui/icons.ts';
-  import Sentence from '../../ui/Sentence.svelte';
   import { t } from './messages.ts';
   import { ownAnswers } from './questions.ts';
+  import Quotation from './Quotation.svelte';
   import type { Question } from './step.ts';
 
   /** Questions with their answers, the reader's marks and the reasons. `isBrief` folds the reasons away. */
@@ -14,15 +14,15 @@
   }: { readonly questions: readonly Question[]; readonly isBrief?: boolean } = $props();
 </script>
 
-{#snippet reasons({ by, why }: Question)}
+{#snippet reasons({ by, why, lang }: Question)}
   {#if by !== null}<p>{decidingRequestText(by)}</p>{/if}
-  {#if why !== null}<p dir="auto">{why}</p>{/if}
+  {#if why !== null}<p dir="auto" {lang}>{why}</p>{/if}
 {/snippet}
 
 {#if questions.length > 0}
   <ol>
     {#each questions as question (question.number)}
-      {@const { isRight, choices, votes } = question}
+      {@const { isRight, choices, votes, lang } = question}
       {@const mark = isRight === null ? null : isRight ? 'right' : 'wrong'}
       {@const answers = ownAnswers(question)}
       {@const happened = happenedIn(question)}
@@ -31,20 +31,34 @@
         {#if mark !== null}
           <p class="mark"><Icon path={isRight ? check : x} size={18} />{t(`mark.${mark}`)}</p>
         {/if}
-        <p class="text" dir="auto">{question.text}</p>
+        <p class="text" dir="auto" {lang}>{question.text}</p>
         {#if answers.length > 0}
-          <p><Sentence parts={t.parts('question.yours', { answer: answers.join(' → ') })} /></p>
+          <p>
+            <Quotation
+              text={answers.join(' → ')}
+              {lang}
+              sentence={(answer) => t.parts('question.yours', { answer })}
+            />
+          </p>
         {:else if question.isOwn && question.kind !== 'goal'}
           <p>{t('question.missed')}</p>
         {/if}
         {#if happened !== null}
-          <p><Sentence parts={t.parts('question.answer', { answer: happened })} /></p>
+          <p>
+            <Quotation
+              text={happened}
+              lang={question.kind === 'goal' ? undefined : lang}
+              sentence={(answer) => t.parts('question.answer', { answer })}
+            />
+          </p>
         {:else if question.gradable}
           <p>{t('question.pending')}</p>
         {/if}
         {#if question.isSuperseded}<p>{t('question.superseded')}</p>{/if}
         {#each counts as count, i (i)}
-          {#if count > 0}<p class="votes"><bdi>{choices[i]}</bdi>: {t('question.votes', { count })}</p>{/if}
+          {#if count > 0}<p class="votes">
+              <bdi {lang}>{choices[i]}</bdi>: {t('question.votes', { count })}
+            </p>{/if}
         {/each}
         {#if !isBrief}
           {@render reasons(question)}

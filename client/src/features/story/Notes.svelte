@@ -17,8 +17,8 @@
 
 {#each groups as { kind, members }, i (i)}
   <div class={['notes', kind]}>
-    {#each members as { text, mark }, j (j)}
-      <p dir="auto">
+    {#each members as { text, mark, lang }, j (j)}
+      <p dir="auto" {lang}>
         {#if mark !== undefined}<MarkIcon kind={mark} />{/if}
         {#if typeof text === 'string'}{text}{:else}<Sentence parts={text} />{/if}
       </p>

@@ -35,6 +35,7 @@
     this={isStill ? 'h3' : 'h2'}
     class={['heading', step.tone]}
     dir={step.isQuoted ? 'auto' : undefined}
+    lang={step.lang}
   >
     {step.heading}
   </svelte:element>

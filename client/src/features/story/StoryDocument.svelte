@@ -7,9 +7,9 @@
 </script>
 
 <div class="story">
-  {#each sections as { id, title, steps } (id)}
+  {#each sections as { id, title, lang, steps } (id)}
     <section data-chapter={id}>
-      <h2 dir="auto">{title}</h2>
+      <h2 dir="auto" {lang}>{title}</h2>
       {#each steps as step (step.key)}<div class="sheet"><StepView {step} isStill /></div>{/each}
     </section>
   {/each}

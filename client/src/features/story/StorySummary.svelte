@@ -21,9 +21,9 @@
   <p>{t('empty')}</p>
 {:else}
   <ol aria-label={t('chapters')}>
-    {#each sections as { id, title, outcome, questions } (id)}
+    {#each sections as { id, title, lang, outcome, questions } (id)}
       <li>
-        <h3 dir="auto">
+        <h3 dir="auto" {lang}>
           {#if target === null}{title}{:else}<a
               href={storyPath(loaded.story.id, id)}
               target={target === '_blank' ? target : undefined}>{title}</a

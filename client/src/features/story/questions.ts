@@ -30,7 +30,17 @@ export function questionsOf(
 export function worded(question: PastQuestion, isOwn: boolean): Question {
   if (question.about !== undefined) return { ...question, ...voteTexts(question.about), rule: [], isOwn };
   const { rule, question: text, choices, reason } = predictionTexts(question);
-  return { ...question, text, choices: [...choices], why: reason, rule, isOwn };
+  // Lessons and the guide ask in English. A teacher's own poll may be in any language.
+  const isEnglish = question.prediction === undefined && (question.lessonTitle !== null || question.gradable);
+  return {
+    ...question,
+    text,
+    choices: [...choices],
+    why: reason,
+    rule,
+    isOwn,
+    lang: isEnglish ? 'en' : undefined,
+  };
 }
 
 /** A student's answers as text: one, or two if the discussion changed their mind. */

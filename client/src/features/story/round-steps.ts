@@ -43,6 +43,7 @@ export function predictionStep(question: Question): Step {
     entrance: 'question',
     heading: question.text,
     isQuoted: question.rule.length === 0,
+    lang: question.lang,
     figure: { kind: 'votes', question, showsAnswer: false },
     notes: question.rule.length === 0 ? [] : [plain(question.rule.join(' '))],
   };

@@ -26,7 +26,10 @@ export function lessonSteps(
     entrance: 'result',
     heading: learned?.answer ?? t('lesson.unfinished'),
     isQuoted: learned !== null,
-    notes: takeaways.flatMap((text): Note[] => (text === null ? [] : [{ kind: 'takeaway', text }])),
+    lang: learned === null ? undefined : 'en',
+    notes: takeaways.flatMap((text): Note[] =>
+      text === null ? [] : [{ kind: 'takeaway', text, lang: 'en' }],
+    ),
     questions: prediction === undefined ? questions : [prediction],
     at: moments.at(-1)?.at,
   };
@@ -45,7 +48,7 @@ export function lessonSteps(
       result,
       ...(others.length === 0 ? [] : [more]),
     ],
-    outcome: learned === null ? [] : [plain(learned.answer)],
+    outcome: learned === null ? [] : [{ kind: 'plain', text: learned.answer, lang: 'en' }],
   };
 }
 
@@ -85,8 +88,9 @@ function momentSteps(moments: readonly Moment[], own: OwnPart | null): Step[] {
     } as const;
     if (moment.kind === 'fact')
       return { ...common, heading: phaseTitle(moment.phase), notes: [plain(factText(moment.fact)), ...seat] };
-    const outcome: Note[] = moment.outcome === null ? [] : [{ kind: 'takeaway', text: moment.outcome }];
-    return { ...common, heading: moment.caption, isQuoted: true, notes: [...outcome, ...seat] };
+    const outcome: Note[] =
+      moment.outcome === null ? [] : [{ kind: 'takeaway', text: moment.outcome, lang: 'en' }];
+    return { ...common, heading: moment.caption, isQuoted: true, lang: 'en', notes: [...outcome, ...seat] };
   });
 }
 

@@ -3,6 +3,9 @@ import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
 import type { MarkKind } from '../../diagrams/canvas/marks.ts';
 import type { MessagePart } from '../../text/message-types.ts';
 
+/** Set on text that stays English in every language, such as a lesson's, so that screen readers pronounce it. */
+export type Lang = 'en' | undefined;
+
 /** One screen of a story, in words and pictures. The player shows one at a time, and a saved file all of them. */
 export type Step = {
   /** Unique in its chapter. */
@@ -15,6 +18,8 @@ export type Step = {
   readonly tone?: 'ok' | 'fail' | 'info' | 'plain';
   /** The heading is a lesson's or a teacher's text, which is not translated. */
   readonly isQuoted?: boolean;
+  /** Of the heading. */
+  readonly lang?: Lang;
   readonly figure?: Figure;
   readonly notes: readonly Note[];
   /** Shown below the notes, with their answers. */
@@ -34,16 +39,23 @@ export type Note = {
   readonly kind: 'plain' | 'own' | 'takeaway' | 'problem';
   readonly text: string | readonly MessagePart[];
   readonly mark?: MarkKind;
+  readonly lang?: Lang;
 };
 
 /** A worded question, with the class's votes if it has seen them. `isOwn`: the reader is a student. */
-export type Question = PastQuestion & { readonly rule: readonly string[]; readonly isOwn: boolean };
+export type Question = PastQuestion & {
+  readonly rule: readonly string[];
+  readonly isOwn: boolean;
+  readonly lang?: Lang;
+};
 
 /** A chapter as one reader sees it. `chapter` is null for the ending. */
 export type Section = {
   readonly id: string;
   readonly chapter: Chapter | null;
   readonly title: string;
+  /** Of the title. */
+  readonly lang?: Lang;
   readonly own: OwnPart | null;
   readonly questions: readonly Question[];
   /** The chapter in a line or two, for summaries. */

@@ -11,7 +11,7 @@
 </script>
 
 <div class="frame">
-  <div class="box">
+  <div class="box" lang={moment.kind === 'scene' ? 'en' : undefined}>
     {#if moment.kind === 'scene'}<Picture scene={moment.scene} />{:else}<Stage scene={moment.scene} />{/if}
   </div>
 </div>

@@ -1,11 +1,13 @@
 <script lang="ts">
   import { t } from '../messages.ts';
   import { ownAnswers } from '../questions.ts';
+  import Quotation from '../Quotation.svelte';
   import type { Question } from '../step.ts';
 
   /** How the class voted, and the reader among them. */
   const { question, showsAnswer }: { readonly question: Question; readonly showsAnswer: boolean } = $props();
 
+  const { lang } = $derived(question);
   const counts = $derived(question.votes?.at(-1)?.counts ?? []);
   const voters = $derived(
     Math.max(
@@ -23,7 +25,7 @@
     {@const isRight = showsAnswer && (question.right[i] ?? 0) > 0}
     <li class={{ mine: i === mine, isRight }} style:--share="{(100 * count) / voters}%">
       <span
-        ><bdi>{choice}</bdi>{#if isRight}<b class="tag happened">✓ {t('question.happened')}</b
+        ><bdi {lang}>{choice}</bdi>{#if isRight}<b class="tag happened">✓ {t('question.happened')}</b
           >{/if}{#if i === mine}<b class="tag">{t('question.mine')}</b>{/if}</span
       >
       <b class="count tabular">{t('question.votes', { count })}</b>
@@ -33,9 +35,15 @@
 {#if question.isOwn && answers.length === 0}
   <p>{t('question.missed')}</p>
 {:else if answers.length > 0 && mine === null}
-  <p><b>{t('question.mine')}:</b> {answers.join(' → ')}</p>
+  <p><b>{t('question.mine')}:</b> <bdi {lang}>{answers.join(' → ')}</bdi></p>
 {:else if answers.length > 1}
-  <p>{t('question.changed', { answer: answers[0] ?? '' })}</p>
+  <p>
+    <Quotation
+      text={answers[0] ?? ''}
+      {lang}
+      sentence={(answer) => t.parts('question.changed', { answer })}
+    />
+  </p>
 {/if}
 
 <style>

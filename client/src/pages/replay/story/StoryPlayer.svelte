@@ -57,13 +57,13 @@
   <div class={['player', { wide: wide.current }]}>
     <header>
       <h1>
-        <span dir="auto">{section.title}</span>
+        <span dir="auto" lang={section.lang}>{section.title}</span>
         <select
           aria-label={t('chapters')}
           value={section.id}
           onchange={({ currentTarget }) => go(findPlace(places, currentTarget.value))}
         >
-          {#each sections as { id, title } (id)}<option value={id}>{title}</option>{/each}
+          {#each sections as { id, title, lang } (id)}<option value={id} {lang}>{title}</option>{/each}
         </select>
       </h1>
       {#if chapter !== null && chapter.state !== 'gone'}

@@ -1,22 +1,25 @@
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
 import { stat } from 'node:fs/promises';
+import { get } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
 import { READY_SETUPS } from '../../shared/classroom/ready-setups.ts';
 import { parseRoomCode } from '../../shared/classroom/room-code.ts';
 import { launchBrowser } from '../support/chromium.ts';
 import { LiveClass } from './canvas/live-class.ts';
-import { monotonicMs, row } from './measure.ts';
+import { median, monotonicMs, row } from './measure.ts';
 import type { Bench, Row } from './report.ts';
+import type { SaveOrder } from './support/savers-process.ts';
 import { withServer, type Server } from './support/server.ts';
 
-const { STUDENTS = '300' } = process.env;
-const SAVERS = 1000;
-/** As many requests as a shared address lets through at once. */
-const AT_ONCE = 200;
+const { STUDENTS = '1000' } = process.env;
+/** A console may send five requests a second, so several take turns. */
+const PROBES = { consoles: 10, everyMs: 25 };
 
 export const story: Bench = {
   name: 'story',
-  text: `A class plays three rounds and ends. After a restart, a student opens its story, and ${SAVERS} save it at once`,
+  text: 'A class plays three rounds. Everybody saves it at once, during its last vote and again after a restart',
   run: () =>
     withServer({}, async (server, crowd) => {
       const students = Number(STUDENTS);
@@ -26,32 +29,47 @@ export const story: Bench = {
         phones: 0,
         screen: 'wall',
       });
+      const rows: Row[] = [];
+      let order: SaveOrder;
       try {
         for (const setup of READY_SETUPS) await live.playRound(setup);
         await live.compare();
+        const [code, tokens] = [parseRoomCode(live.code) ?? '', await crowd.do('tokens')];
+        order = { url: server.url, id: await classIdOf(server, code), code, tokens };
+        await live.openClosingVote();
+        rows.push(...(await saveTogether(server, order, 'while they vote', () => crowd.do('vote'))));
         await live.end();
       } finally {
         await live.close();
       }
-      const [code, tokens] = [parseRoomCode(live.code) ?? '', await crowd.do('tokens')];
-      const { id } = await getJson(server, `classrooms/${code}/own-story`, tokens[0]);
-      await server.kill();
-      await server.start();
+      crowd.stop();
+      await restart(server);
+      rows.push(...(await saveTogether(server, order, 'after a restart')));
+      await restart(server);
       const browser = await launchBrowser();
       try {
-        const onPhone = await openAndSave(browser, `${server.url}/replay/${id}`, code, tokens[0]);
-        return [...onPhone(students), ...(await saveTogether(server, id, code, tokens))];
+        return [...rows, ...(await openAndSave(browser, order))];
       } finally {
         await browser.close();
       }
     }),
 };
 
-async function openAndSave(browser: Browser, url: string, code: string, token: string) {
+async function restart(server: Server): Promise<void> {
+  await server.kill();
+  await server.start();
+}
+
+async function classIdOf({ url }: Server, code: string): Promise<string> {
+  const { classroom } = await (await fetch(`${url}/api/classrooms/${code}`)).json();
+  return classroom;
+}
+
+async function openAndSave(browser: Browser, { url, id, code, tokens }: SaveOrder): Promise<Row[]> {
   const page = await browser.newPage({ viewport: { width: 390, height: 664 } });
-  await page.addInitScript(`localStorage.setItem('quorum-call:seat:${code}', '${token}')`);
+  await page.addInitScript(`localStorage.setItem('quorum-call:seat:${code}', '${tokens[0]}')`);
   const began = monotonicMs();
-  await page.goto(url);
+  await page.goto(`${url}/replay/${id}`);
   await page.getByRole('button', { name: 'Next: the cut' }).click();
   await page.getByText('You were in').waitFor();
   const shownMs = monotonicMs() - began;
@@ -61,53 +79,70 @@ async function openAndSave(browser: Browser, url: string, code: string, token: s
     page.getByRole('button', { name: 'Save my class' }).click(),
   ]);
   const { size } = await stat(await download.path());
-  return (students: number): Row[] => [
-    row(`${students} students: the first round's picture shows after`, shownMs, 'ms', 'with empty caches'),
+  return [
+    row("a student sees the first round's picture after", shownMs, 'ms', 'with empty caches'),
     row('  the saved file has', size / 1000, 'kB'),
   ];
 }
 
-/** Sends the requests that saving makes, and meanwhile checks that the server still answers. */
+/** Everybody saves at once. Meanwhile, a console of another class and a new visitor measure how long they wait. */
 async function saveTogether(
   server: Server,
-  id: string,
-  code: string,
-  tokens: readonly string[],
+  order: SaveOrder,
+  when: string,
+  alongside?: () => Promise<unknown>,
 ): Promise<Row[]> {
-  const [began, cpuBefore] = [monotonicMs(), server.cpuMs];
-  let started = 0;
-  const save = async (): Promise<void> => {
-    while (started < SAVERS) {
-      const token = tokens[started++ % tokens.length];
-      await getJson(server, `classrooms/${code}/own-story`, token);
-      await (await get(server, `classes/${id}/story`, token)).arrayBuffer();
-    }
-  };
-  const progress = { isDone: false };
-  const saving = Promise.all(Array.from({ length: AT_ONCE }, save)).finally(() => (progress.isDone = true));
-  let slowestMs = 0;
-  while (!progress.isDone) {
-    const sentAt = monotonicMs();
-    await fetch(`${server.url}/healthz`);
-    slowestMs = Math.max(slowestMs, monotonicMs() - sentAt);
-    await sleep(20);
-  }
-  await saving;
-  return [
-    row(`${SAVERS} students have their story after`, (monotonicMs() - began) / 1000, 's'),
-    row('  server CPU for each', (server.cpuMs - cpuBefore) / SAVERS, 'ms'),
-    row('  another request waits at most', slowestMs, 'ms'),
-  ];
-}
-
-async function get(server: Server, route: string, token: string): Promise<Response> {
-  const response = await fetch(`${server.url}/api/${route}`, {
-    headers: { authorization: `Bearer ${token}` },
+  const other = await server.openClass({ system: 'etcd', nodes: 5 });
+  const consoles = await Promise.all(
+    Array.from({ length: PROBES.consoles }, () => server.openConsole(other)),
+  );
+  const savers = fork(new URL('./support/savers-process.ts', import.meta.url), {
+    execArgv: ['--import', 'tsx'],
   });
-  if (!response.ok) throw new Error(`${route}: ${response.status}`);
-  return response;
+  try {
+    await once(savers, 'message');
+    const cpuBefore = server.cpuMs;
+    savers.send(order);
+    const saved = new Promise<number>((resolve, reject) => {
+      savers.once('message', resolve).once('exit', () => reject(new Error('a save failed')));
+    });
+    const [savedMs, socketWaits, httpWaits] = await Promise.all([
+      saved,
+      waitsUntil(saved, (turn) => consoles[turn % consoles.length].emitWithAck('look', { cluster: null })),
+      waitsUntil(saved, () => visit(`${server.url}/healthz`)),
+      alongside?.(),
+    ]);
+    const count = order.tokens.length;
+    return [
+      row(`${count} students save ${when}: all are done after`, savedMs / 1000, 's'),
+      row('  server CPU for each', (server.cpuMs - cpuBefore) / count, 'ms'),
+      row("  another class's socket waits, median", median(socketWaits), 'ms'),
+      row('    at most', Math.max(...socketWaits), 'ms'),
+      row('  HTTP on a new connection waits, median', median(httpWaits), 'ms'),
+      row('    at most', Math.max(...httpWaits), 'ms'),
+    ];
+  } finally {
+    savers.kill();
+    for (const instructor of consoles) instructor.disconnect();
+  }
 }
 
-async function getJson(server: Server, route: string, token: string) {
-  return (await get(server, route, token)).json();
+/** Sends a request at a steady rate until `end`, and returns how many milliseconds each took. */
+async function waitsUntil(
+  end: Promise<unknown>,
+  request: (turn: number) => Promise<unknown>,
+): Promise<number[]> {
+  const ended = end.then(() => true);
+  const waits: Promise<number>[] = [];
+  do {
+    const sentAt = monotonicMs();
+    waits.push(request(waits.length).then(() => monotonicMs() - sentAt));
+  } while (!(await Promise.race([ended, sleep(PROBES.everyMs, false)])));
+  return Promise.all(waits);
+}
+
+function visit(url: string): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    get(url, { agent: false }, (response) => response.resume().once('end', resolve)).once('error', reject);
+  });
 }

@@ -178,6 +178,12 @@ export class LiveClass {
     return monotonicMs() - began;
   }
 
+  /** Asks one of the questions that follow the comparison, and gives the phones time to show it. */
+  async openClosingVote(): Promise<void> {
+    await this.#parts.teacher.move('vote-seats');
+    await sleep(SETTLE_MS);
+  }
+
   /** Ends the class, and gives the wall time to show it. */
   async end(): Promise<void> {
     await command(this.#parts.teacher.socket, { kind: 'end' });

@@ -21,7 +21,8 @@ export const story: Bench = {
   name: 'story',
   text: 'A class plays three rounds. Everybody saves it at once, during its last vote and again after a restart',
   run: () =>
-    withServer({}, async (server, crowd) => {
+    // The other class must open however busy the server has just been.
+    withServer({ LAG_MAX_MS: '600000' }, async (server, crowd) => {
       const students = Number(STUDENTS);
       const live = await LiveClass.open(server, crowd, {
         students,

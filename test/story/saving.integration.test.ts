@@ -105,8 +105,10 @@ test('a running class is not loaded at all, and its story is built again for a r
   const { url, reads, clock } = await countingApp();
   // The first search for expired classes is over before this one exists.
   await clock.pass(60_000);
-  const ticking = setInterval(() => void clock.pass(10), 10);
-  const { room, teacher, students, tokens } = await runningClass(url).finally(() => clearInterval(ticking));
+  let isSeated = false;
+  const joining = runningClass(url).finally(() => (isSeated = true));
+  await until('the class is seated', () => clock.pass(10).then(() => isSeated), 50_000);
+  const { room, teacher, students, tokens } = await joining;
   await teacher.request('cue', { ref: newRef(), cue: { kind: 'ask', question: POLL } });
   Object.assign(reads, { file: 0, header: 0 });
   for (const { line } of students) {

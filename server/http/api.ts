@@ -44,8 +44,12 @@ async function dispatch(context: ApiContext, request: ApiRequest): Promise<ApiRe
     signal: request.signal,
     readJson: () => request.readJson(),
   };
-  await authorize(context, match.route, routed, credential);
-  return match.route.handle(context, routed);
+  const { route } = match;
+  const respond = async (): Promise<ApiResponse> => {
+    await authorize(context, route, routed, credential);
+    return route.handle(context, routed);
+  };
+  return route.isPaced === true ? context.pacer.run(respond) : respond();
 }
 
 function decodeParam(encoded: string): string {

@@ -3,41 +3,61 @@ import { ApiError } from './route.ts';
 
 /** A few milliseconds of work. */
 const REQUESTS_PER_TURN = 8;
+/** Those that wait for the same load all resume in one turn. */
+const RUNNING_MAX = 64;
 /** Several lecture halls at once. */
 const WAITING_MAX = 5000;
+/** How long the queue stands still while more requests arrive, in milliseconds. */
+const GIVE_WAY_MS = 200;
 
-/** Spreads the requests that a whole class sends at once over turns of the event loop, so that live classes keep running. */
+/**
+ * Spreads the requests that a whole class sends at once over turns of the event loop, so that live classes keep running.
+ * Node accepts one connection per turn, so a crowd is let in before it is served, or every other visitor would wait
+ * behind it.
+ */
 export class RequestPacer {
   readonly #clock: Clock;
   readonly #waiting: (() => void)[] = [];
-  /** How many requests this turn has let through. */
-  #admitted = 0;
+  #running = 0;
+  #isScheduled = false;
+  #hasNewArrivals = false;
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  /** Resolves when a request may do its work, in the order of arrival. Rejects with ApiError if too many are waiting. */
-  async turn(): Promise<void> {
-    if (this.#admitted < REQUESTS_PER_TURN) return this.#admit();
+  /** Runs requests in the order of arrival. Rejects with ApiError if too many are waiting. */
+  async run<T>(request: () => Promise<T>): Promise<T> {
     if (this.#waiting.length >= WAITING_MAX)
       throw new ApiError(
         503,
         'overloaded',
         'The server has too many requests waiting. Try again in a moment.',
       );
-    await new Promise<void>((resolve) => this.#waiting.push(resolve));
-  }
-
-  #admit(): void {
-    if (this.#admitted++ === 0) this.#clock.after(0, () => this.#nextTurn());
-  }
-
-  #nextTurn(): void {
-    this.#admitted = 0;
-    for (const resume of this.#waiting.splice(0, REQUESTS_PER_TURN)) {
-      this.#admit();
-      resume();
+    this.#hasNewArrivals = true;
+    await new Promise<void>((start) => {
+      this.#waiting.push(start);
+      this.#schedule();
+    });
+    try {
+      return await request();
+    } finally {
+      this.#running--;
+      this.#schedule();
     }
+  }
+
+  #schedule(latest = this.#clock.now() + GIVE_WAY_MS): void {
+    if (this.#isScheduled || this.#waiting.length === 0 || this.#running >= RUNNING_MAX) return;
+    this.#isScheduled = true;
+    this.#hasNewArrivals = false;
+    this.#clock.after(0, () => {
+      this.#isScheduled = false;
+      if (this.#hasNewArrivals && this.#clock.now() < latest) return this.#schedule(latest);
+      const starts = this.#waiting.splice(0, Math.min(REQUESTS_PER_TURN, RUNNING_MAX - this.#running));
+      this.#running += starts.length;
+      for (const start of starts) start();
+      this.#schedule();
+    });
   }
 }

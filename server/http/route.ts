@@ -53,6 +53,8 @@ export interface Route<Context> {
   readonly method: 'GET' | 'POST' | 'PATCH' | 'DELETE';
   readonly path: string;
   readonly access: Access;
+  /** A whole class may call it at once, so its requests queue for the `RequestPacer`. */
+  readonly isPaced?: boolean;
   /** Markdown for the HTTP API reference. */
   readonly doc: { readonly request: string; readonly response: string; readonly errors?: string };
   /** Throws ApiError to refuse the request. */

@@ -8,6 +8,9 @@ export type CachedClassroom = { readonly code: string | null; readonly stored: S
 
 type Entry = { readonly stamp: string; readonly loaded: Promise<CachedClassroom> };
 
+/** `next` is shared by everybody who asks while `current` is being read, which may be too old for them. */
+type StampRead = { readonly current: Promise<string>; next?: Promise<string> };
+
 /** A class of 1,000 takes a few megabytes. */
 const CLASSES_MAX = 32;
 
@@ -18,6 +21,7 @@ const CLASSES_MAX = 32;
 export class ClassroomCache {
   readonly #store: Store;
   readonly #entries = new RecentMap<Entry>(CLASSES_MAX);
+  readonly #stampReads = new Map<string, StampRead>();
 
   constructor(store: Store) {
     this.#store = store;
@@ -26,7 +30,7 @@ export class ClassroomCache {
   /** Throws StoreError. */
   async get(id: string): Promise<CachedClassroom> {
     // The stamp comes first, so that a write during the load makes the entry stale.
-    const stamp = await this.#store.stamp(id);
+    const stamp = await this.#stampOf(id);
     const known = this.#entries.get(id);
     if (known?.stamp === stamp) return known.loaded;
     const loaded = this.#load(id);
@@ -47,6 +51,15 @@ export class ClassroomCache {
 
   clear(): void {
     this.#entries.clear();
+  }
+
+  #stampOf(id: string): Promise<string> {
+    const running = this.#stampReads.get(id);
+    const readAgain = (): Promise<string> => this.#stampOf(id);
+    if (running !== undefined) return (running.next ??= running.current.then(readAgain, readAgain));
+    const current = this.#store.stamp(id).finally(() => this.#stampReads.delete(id));
+    this.#stampReads.set(id, { current });
+    return current;
   }
 
   async #load(id: string): Promise<CachedClassroom> {

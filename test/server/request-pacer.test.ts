@@ -1,51 +1,70 @@
 import { expect, test } from 'vitest';
 import { RequestPacer } from '../../server/http/request-pacer.ts';
 
-/** A pacer whose turns of the event loop are taken by hand. */
+/** A pacer whose turns of the event loop are taken by hand. Each takes 50 ms. */
 function openPacer() {
   const timers: (() => void)[] = [];
-  const pacer = new RequestPacer({ after: (_ms, task) => void timers.push(task) });
-  const served: number[] = [];
-  const refused: unknown[] = [];
-  const settle = () => new Promise((resolve) => setImmediate(resolve));
-  let sent = 0;
+  let [now, sent] = [0, 0];
+  const pacer = new RequestPacer({ now: () => now, after: (_ms, task) => void timers.push(task) });
+  const started: number[] = [];
+  const errors: unknown[] = [];
   return {
-    served,
-    refused,
-    async send(count: number) {
+    started,
+    errors,
+    send(count: number, work = () => Promise.resolve()) {
       for (const end = sent + count; sent < end;) {
         const number = sent++;
-        pacer.turn().then(
-          () => served.push(number),
-          (error) => refused.push(error),
-        );
+        pacer.run(() => (started.push(number), work())).catch((error) => errors.push(error));
       }
-      await settle();
     },
-    async nextTurn() {
-      for (const task of timers.splice(0)) task();
-      await settle();
+    /** Returns how many requests have started so far. */
+    async turns(count = 1) {
+      for (let turn = 0; turn < count; turn++) {
+        now += 50;
+        for (const task of timers.splice(0)) task();
+        await new Promise((resolve) => setImmediate(resolve));
+      }
+      return started.length;
     },
   };
 }
 
 test('a crowd is served a few requests per turn, in the order of arrival', async () => {
-  const { served, send, nextTurn } = openPacer();
-  await send(20);
-  expect(served).toHaveLength(8);
-  await nextTurn();
-  await send(1);
-  expect(served).toHaveLength(16);
-  await nextTurn();
-  await nextTurn();
-  await send(1);
-  expect(served).toEqual(Array.from({ length: 22 }, (_, i) => i));
+  const { started, send, turns } = openPacer();
+  send(20);
+  expect([await turns(), await turns(), await turns(), await turns()]).toEqual([0, 8, 16, 20]);
+  send(1);
+  await turns();
+  expect(started).toEqual(Array.from({ length: 21 }, (_, i) => i));
+});
+
+test('the queue gives way while requests keep arriving, but not for ever', async () => {
+  const { send, turns } = openPacer();
+  const counts: number[] = [];
+  while (counts.length < 8) {
+    send(10);
+    counts.push(await turns());
+  }
+  expect(counts).toEqual([0, 0, 0, 8, 8, 8, 8, 16]);
+});
+
+test('only so many requests run at once, and one that fails frees its place', async () => {
+  const { send, turns, errors } = openPacer();
+  let fail;
+  const load = new Promise<void>((_, reject) => (fail = reject));
+  send(64, () => load);
+  send(10);
+  expect(await turns(20)).toBe(64);
+  fail(new Error('unreadable'));
+  expect(await turns(4)).toBe(74);
+  expect(errors).toHaveLength(64);
 });
 
 test('the queue is bounded, and takes requests again once it has moved', async () => {
-  const { refused, send, nextTurn } = openPacer();
-  await send(5009);
-  await nextTurn();
-  await send(1);
-  expect(refused).toMatchObject([{ status: 503, code: 'overloaded' }]);
+  const { errors, send, turns } = openPacer();
+  send(5001);
+  await turns(2);
+  send(1);
+  await turns();
+  expect(errors).toMatchObject([{ status: 503, code: 'overloaded' }]);
 });

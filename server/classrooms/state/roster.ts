@@ -30,6 +30,8 @@ export class Roster {
   /** The highest person number so far. The number of someone who has left is never reused. */
   #count: number;
   #index: { readonly of: Students; readonly byPlace: PlaceIndex } | null = null;
+  /** The students by the hash of their token. */
+  #tokens: { readonly of: Students; readonly people: ReadonlyMap<string, PersonId> } | null = null;
 
   constructor(file: ClassroomFile) {
     this.#file = file;
@@ -113,14 +115,18 @@ export class Roster {
 
   /** Whose browser has this token. */
   find(token: string): PersonId | null {
-    const hash = hashSecret(token);
-    return this.#findWhere((student) => student.token === hash);
+    if (this.#tokens?.of !== this.#students) {
+      const people = new Map([...this.#students].map(([person, student]) => [student.token, person]));
+      this.#tokens = { of: this.#students, people };
+    }
+    return this.#tokens.people.get(hashSecret(token)) ?? null;
   }
 
   /** Who joined with this request ID, as long as their browser has not confirmed the seat. */
   findJoin(ref: string): PersonId | null {
     const hash = hashSecret(ref);
-    return this.#findWhere((student) => student.ref === hash);
+    for (const [person, student] of this.#students) if (student.ref === hash) return person;
+    return null;
   }
 
   /** Whether their browser has yet to say that it has stored its token. */
@@ -270,11 +276,6 @@ export class Roster {
   /** The students, to be modified. Changes that share a write share one copy, which nobody sees before it is stored. */
   #draftOf({ students }: ClassroomState): Map<PersonId, Student> {
     return students === this.#students ? new Map(students) : (students as Map<PersonId, Student>);
-  }
-
-  #findWhere(matches: (student: Student) => boolean): PersonId | null {
-    for (const [person, student] of this.#students) if (matches(student)) return person;
-    return null;
   }
 
   /** Replaces a student. False if that changes nothing. */

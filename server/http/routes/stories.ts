@@ -7,18 +7,17 @@ export const CLASS_STORY_ROUTE: ApiRoute = {
   method: 'GET',
   path: '/api/classes/:id/story',
   access: 'member',
+  isPaced: true,
   doc: {
     request: 'Tells what a class has done so far: its rounds, lessons, free play and comparisons.',
     response:
       "Returns `{id, opened, isOver, chapters}` in the form of `shared/story/model.ts`, without anybody's name or answers. While a chapter's `state` is `preparing`, ask again in a second.",
     errors: '404 `not-found`, 503 `overloaded`',
   },
-  async handle({ registry, stories, pacer }, { param }) {
+  async handle({ registry, stories }, { param }) {
     const stored = await classById(registry, param);
     if (stored === null) throw noSuchClass();
-    const { response } = await stories.of(stored);
-    await pacer.turn();
-    return response;
+    return (await stories.of(stored)).response;
   },
 };
 
@@ -26,6 +25,7 @@ export const OWN_STORY_ROUTE: ApiRoute = {
   method: 'GET',
   path: '/api/classrooms/:code/own-story',
   access: 'student',
+  isPaced: true,
   doc: {
     request: "Returns a student's own part in their class's story.",
     response:
@@ -37,7 +37,6 @@ export const OWN_STORY_ROUTE: ApiRoute = {
     const person = stored?.roster.find(request.bearer ?? '') ?? null;
     if (stored === null || person === null) throw noSuchRoom();
     const { ownStories, runsOf } = await context.stories.of(stored);
-    await context.pacer.turn();
     const runs = await runsOf(ownStories.replayedPlaces(stored.roster.placesOf(person)));
     // The prepared story may be older than this student's name and seat.
     return jsonResponse(ownStories.of({ stored, person, runs }));

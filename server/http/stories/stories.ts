@@ -22,6 +22,8 @@ export interface StoryDeps extends Omit<RunReviewDeps, 'store'> {
 
 /** A story, ready to be sent to a whole class. */
 export type PreparedStory = {
+  /** All that it was built from, to be compared by identity. */
+  readonly inputs: readonly unknown[];
   readonly response: ApiResponse;
   readonly ownStories: OwnStories;
   /** The clusters of a student's places, by recording. Those that the story does not show are replayed on demand. */
@@ -29,7 +31,7 @@ export type PreparedStory = {
 };
 
 type Cached = {
-  readonly inputs: readonly unknown[];
+  readonly urgentInputs: readonly unknown[];
   readonly prepared: Promise<PreparedStory>;
   staleAt: number;
 };
@@ -61,17 +63,14 @@ export class Stories {
   /** Chapters whose replay takes longer than a moment are `preparing`. */
   of(stored: StoredClassroom): Promise<PreparedStory> {
     const { clock } = this.#deps;
-    const inputs = urgentInputsOf(stored);
-    const known = this.#cache.get(stored.id);
-    if (
-      known !== undefined &&
-      clock.now() < known.staleAt &&
-      known.inputs.length === inputs.length &&
-      known.inputs.every((one, i) => one === inputs[i])
-    )
-      return known.prepared;
-    const prepared = this.#prepare(stored).finally(() => (cached.staleAt = clock.now() + FRESH_MS));
-    const cached: Cached = { inputs, prepared, staleAt: Infinity };
+    const urgentInputs = urgentInputsOf(stored);
+    const last = this.#cache.get(stored.id);
+    const known = last !== undefined && areSame(last.urgentInputs, urgentInputs) ? last : undefined;
+    if (known !== undefined && clock.now() < known.staleAt) return known.prepared;
+    const prepared = this.#prepare(stored, known?.prepared).finally(
+      () => (cached.staleAt = clock.now() + FRESH_MS),
+    );
+    const cached: Cached = { urgentInputs, prepared, staleAt: Infinity };
     this.#cache.set(stored.id, cached);
     return prepared;
   }
@@ -80,11 +79,19 @@ export class Stories {
     this.#cache.delete(id);
   }
 
-  async #prepare(stored: StoredClassroom): Promise<PreparedStory> {
+  /** Looks at the recordings again, and keeps the `previous` story if nothing has changed. */
+  async #prepare(stored: StoredClassroom, previous?: Promise<PreparedStory>): Promise<PreparedStory> {
+    const before = await previous?.catch(() => undefined);
     const { history } = stored;
     const isOver =
       history.current.results !== null || this.#deps.registry.classroomOf(stored.id)?.act.ended === true;
     const shown = await this.#replay(stored, history.all.flatMap(shownRecordings), isOver, 'story');
+    const inputs = [
+      ...[history.all, isOver, ...urgentInputsOf(stored)],
+      ...shown.flatMap(({ run }) => [run.state, run.review]),
+    ];
+    if (before !== undefined && areSame(before.inputs, inputs)) return before;
+
     const runs = new Map(shown.map(({ run }) => [run.recording, run]));
     // The class may have moved on while this waited.
     const runOf = (recording: string): RunSource =>
@@ -106,7 +113,7 @@ export class Stories {
       const own = [...clusters.flatMap((id) => runs.get(id) ?? []), ...others.map(({ run }) => run)];
       return new Map(own.map((run) => [run.recording, run]));
     };
-    return { response: jsonResponse(story), ownStories: new OwnStories(sources, story), runsOf };
+    return { inputs, response: jsonResponse(story), ownStories: new OwnStories(sources, story), runsOf };
   }
 
   /** Starts the replays that are due, and gives them a moment to finish. */
@@ -180,6 +187,10 @@ function urgentInputsOf({ history, questions, lesson }: StoredClassroom): unknow
     ...questions.current.asked.filter(({ is }) => is !== 'open'),
     lesson.position,
   ];
+}
+
+function areSame(a: readonly unknown[], b: readonly unknown[]): boolean {
+  return a.length === b.length && a.every((one, i) => one === b[i]);
 }
 
 /** Null where the classroom file has all that the story needs, or there is nothing to replay. */

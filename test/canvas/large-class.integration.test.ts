@@ -9,6 +9,9 @@ import { expectedCosts, expectTruePhones, voteOn } from './class-checks.ts';
 import { boardOf } from './merge/merging-class.ts';
 import { PaintingClass, refusal } from './painting-class.ts';
 
+/** When a relay was down, in virtual milliseconds. */
+type Outage = { from: number; until: number };
+
 const crash = (node: string) => ({ kind: 'crash', node, disk: 'kept' });
 const restart = (node: string) => ({ kind: 'restart', node });
 
@@ -95,14 +98,16 @@ async function splitOneWay(painting: PaintingClass): Promise<void> {
   expect(painting.room.wall.question.right.indexOf(1)).toBe(2);
 }
 
-async function conflictWhileRelayCrashes(painting: PaintingClass): Promise<number> {
+async function conflictWhileRelayCrashes(painting: PaintingClass): Promise<Outage> {
   const { room } = painting;
   await painting.vote();
   await painting.command(CUT);
   await painting.tap(2000);
   await painting.command(crash('n1'));
+  const from = painting.simulation.now;
   await painting.tap(7000);
   await painting.command(restart('n1'));
+  const until = painting.simulation.now;
   const { errors, brokenPromises, disputedCells } = await reveal(painting);
   expect([errors, painting.headline.text.replace(' or more', '')]).toEqual([
     0,
@@ -119,7 +124,21 @@ async function conflictWhileRelayCrashes(painting: PaintingClass): Promise<numbe
   await room.pass(1000);
   expect(boardOf(painting).brokenPromises).toBe(brokenPromises);
   expectTruePhones(painting);
-  return brokenPromises;
+  return { from, until };
+}
+
+/**
+ * The comparison starts a fresh cluster, whose timers have other phases, so a node may find a new relay earlier or later
+ * than it did in class. Each stroke that is confirmed or refused only for that reason changes the losses by one.
+ */
+function expectedLosses(painting: PaintingClass, { from, until }: Outage): number {
+  const replayed = painting.room.classroom.stored.history.current.strokeOutcomes.strokes;
+  const changed = painting.strokes.filter(
+    (stroke, i) => (stroke.class === 'ok') === (replayed[i].outcomes[1] === 'taken'),
+  );
+  expect(changed.filter(({ invoked }) => invoked < from || invoked > until)).toEqual([]);
+  const change = changed.reduce((sum, stroke) => sum + (stroke.class === 'ok' ? -1 : 1), 0);
+  return expectedCosts(painting).brokenPromises + change;
 }
 
 test.each(sweepCases([120, 999], (size) => size === 120))(
@@ -133,15 +152,14 @@ test.each(sweepCases([120, 999], (size) => size === 120))(
     await startRound(painting, 'split-brain');
     await splitOneWay(painting);
     await startRound(painting, 'merge');
-    const brokenPromises = await conflictWhileRelayCrashes(painting);
+    const outage = await conflictWhileRelayCrashes(painting);
 
     const { runs, strokes } = await painting.compare();
     expect(strokes).toBe(painting.strokes.length);
     expect(runs.map(sacrificeOf)).toEqual(['availability', 'consistency', 'consistency']);
     expect(runs[0].costs.promisedTwice).toBe(0);
     expect(runs[2].costs.conflicts).toBe(expectedCosts(painting).disputedCells);
-    // On another system, messages take slightly different times, so a close race can end differently.
-    expect(runs[1].costs.lost / brokenPromises).toBeCloseTo(1, 1);
+    expect(runs[1].costs.lost).toBe(expectedLosses(painting, outage));
     expect(painting.room.errors).toEqual([]);
   },
 );

@@ -1,4 +1,4 @@
-import { studentNodesOf } from '../../shared/classroom/class-size.ts';
+import { studentNodesOf } from '../../shared/canvas/class-size.ts';
 import type { Command, Entry } from '../../shared/engine/command.ts';
 import type { NodeId, OperationRequest } from '../../shared/sim/operation.ts';
 import { kindsByHand } from '../../shared/systems/system.ts';

@@ -9,7 +9,7 @@ import type { Picture } from '../canvas/picture.ts';
 import type { RoundCut, RoundResult } from '../canvas/round-record.ts';
 import type { Answer } from '../canvas/strokes.ts';
 import type { SystemChoice } from '../canvas/votes.ts';
-import type { ReadySetup } from '../classroom/ready-setups.ts';
+import type { ReadySetup } from '../canvas/ready-setups.ts';
 import type { Scene } from '../scene/scene.ts';
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
 import type { ActResult } from '../wire/act-result.ts';

@@ -1,5 +1,5 @@
 import { locationOf } from '../classroom/recording-id.ts';
-import { readySetupOf } from '../classroom/ready-setups.ts';
+import { readySetupOf } from '../canvas/ready-setups.ts';
 import { currentEngine } from '../engine/engines.ts';
 import type { Header } from '../engine/header.ts';
 import { isCanvas } from '../workloads/canvas.ts';

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { Question } from '../teaching/question.ts';
 import type { Headline } from '../analysis/situation.ts';
 import type { Delta } from '../base/delta.ts';
-import { READY_SETUPS } from '../classroom/ready-setups.ts';
+import { READY_SETUPS } from '../canvas/ready-setups.ts';
 import { RequestId } from '../engine/request-id.ts';
 import { ClusterSetup } from '../recording/cluster-setup.ts';
 import { Name } from '../sim/operation.ts';

@@ -4,7 +4,7 @@ import { stat } from 'node:fs/promises';
 import { get } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
-import { READY_SETUPS } from '../../shared/classroom/ready-setups.ts';
+import { READY_SETUPS } from '../../shared/canvas/ready-setups.ts';
 import { parseRoomCode } from '../../shared/classroom/room-code.ts';
 import { launchBrowser } from '../support/chromium.ts';
 import { LiveClass } from './canvas/live-class.ts';

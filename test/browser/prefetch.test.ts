@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { READY_SETUPS } from '../../shared/classroom/ready-setups.ts';
+import { READY_SETUPS } from '../../shared/canvas/ready-setups.ts';
 import { join, PHONE, type BrowserClass } from '../support/browser.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { expectNow } from '../support/browser-now.ts';

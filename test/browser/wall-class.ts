@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core';
 import { expect, onTestFinished } from 'vitest';
 import { below, draw } from '../../shared/base/random.ts';
 import { stencilCells, stencilOf } from '../../shared/canvas/stencils.ts';
-import { readyForm } from '../../shared/classroom/ready-setups.ts';
+import { readyForm } from '../../shared/canvas/ready-setups.ts';
 import type { BrowserClass } from '../support/browser.ts';
 import { connectInstructor, join, newRef, type BrowserLine, type Seated } from '../support/browser-line.ts';
 import type { SteppedStage } from '../support/browser-stepped.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { sacrificeOf } from '../../shared/canvas/comparison.ts';
 import { quorumCountOf } from '../../shared/canvas/drop-out.ts';
-import { nodesFor, READY_SETUPS, readyForm } from '../../shared/classroom/ready-setups.ts';
+import { nodesFor, READY_SETUPS, readyForm } from '../../shared/canvas/ready-setups.ts';
 import { currentEngine } from '../../shared/engine/engines.ts';
 import { CUT } from '../support/guided-run.ts';
 import { sweepCases } from '../support/sweep.ts';

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { dealInGroups } from '../../server/classrooms/seating/dealing.ts';
 import { headerOf, setupFrom } from '../../server/classrooms/setup/class-setup.ts';
 import { groupBy } from '../../shared/checker/history.ts';
-import { studentNodesOf } from '../../shared/classroom/class-size.ts';
-import { OPENING_NODES, READY_SETUPS, readyForm } from '../../shared/classroom/ready-setups.ts';
+import { studentNodesOf } from '../../shared/canvas/class-size.ts';
+import { OPENING_NODES, READY_SETUPS, readyForm } from '../../shared/canvas/ready-setups.ts';
 import { hubGroups } from '../../shared/systems/common/hubs/layout.ts';
 import { groupOf, PaintingClass } from './painting-class.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { SteppedClock } from '../../scripts/support/storyboard/stepped-clock.ts';
 import { sacrificeOf } from '../../shared/canvas/comparison.ts';
-import { READY_SETUPS } from '../../shared/classroom/ready-setups.ts';
+import { READY_SETUPS } from '../../shared/canvas/ready-setups.ts';
 import { openClass, startApp } from '../support/app.ts';
 import { connectInstructor, connectScreen, connectStudent, join, newRef } from '../support/browser-line.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';

@@ -5,7 +5,7 @@ import { below, draw } from '../../shared/base/random.ts';
 import { canvasHeadline } from '../../shared/canvas/headline.ts';
 import { catchUpOf } from '../../shared/canvas/results.ts';
 import { stencilCells, stencilOf } from '../../shared/canvas/stencils.ts';
-import { readyForm } from '../../shared/classroom/ready-setups.ts';
+import { readyForm } from '../../shared/canvas/ready-setups.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { newRef, VirtualClass, type Screen } from '../teaching/virtual-class.ts';
 

@@ -4,7 +4,7 @@ import { onQuestion } from '../../client/src/net/on-question.ts';
 import { ruleSentences } from '../../client/src/text/stroke-rule/rule-text.ts';
 import { Reason, StrokeRule } from '../../shared/canvas/prediction.ts';
 import { fullRule } from '../../shared/canvas/rule-statements.ts';
-import { READY_SETUPS } from '../../shared/classroom/ready-setups.ts';
+import { READY_SETUPS } from '../../shared/canvas/ready-setups.ts';
 import { createSimulation } from '../../shared/engine/engines.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 import { premiseOf } from '../../shared/teaching/guidance/canvas-question.ts';

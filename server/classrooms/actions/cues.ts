@@ -3,7 +3,7 @@ import {
   readyForm,
   type NodeLimits,
   type ReadySetup,
-} from '../../../shared/classroom/ready-setups.ts';
+} from '../../../shared/canvas/ready-setups.ts';
 import type { Cue } from '../../../shared/wire/classroom.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import { Cancelled, QueueFull } from '../../jobs/errors.ts';

@@ -1,5 +1,5 @@
-import { studentNodesOf } from '../../../shared/classroom/class-size.ts';
-import type { NodeLimits } from '../../../shared/classroom/ready-setups.ts';
+import { studentNodesOf } from '../../../shared/canvas/class-size.ts';
+import type { NodeLimits } from '../../../shared/canvas/ready-setups.ts';
 import { locationOf, laterRecording } from '../../../shared/classroom/recording-id.ts';
 import type { Command } from '../../../shared/engine/command.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';

@@ -1,4 +1,4 @@
-import { studentNodesOf } from '../../../shared/classroom/class-size.ts';
+import { studentNodesOf } from '../../../shared/canvas/class-size.ts';
 import { groupBy } from '../../../shared/checker/history.ts';
 import { isReserved } from '../../../shared/classroom/lookalikes.ts';
 import { cleanName, cleanStudentId } from '../state/names.ts';

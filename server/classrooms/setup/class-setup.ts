@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { formatIssues } from '../../../shared/base/format-issues.ts';
-import type { NodeLimits } from '../../../shared/classroom/ready-setups.ts';
+import type { NodeLimits } from '../../../shared/canvas/ready-setups.ts';
 import { currentEngine } from '../../../shared/engine/engines.ts';
 import { DEFAULT_NETWORK, Header, HeaderError } from '../../../shared/engine/header.ts';
 import { FORMAT_VERSION } from '../../../shared/recording/codec.ts';

@@ -1,4 +1,4 @@
-import { READY_SETUPS } from '../../../shared/classroom/ready-setups.ts';
+import { READY_SETUPS } from '../../../shared/canvas/ready-setups.ts';
 import { median, percentile, row } from '../measure.ts';
 import type { Bench, Row } from '../report.ts';
 import { measureBareRelay } from '../support/bare.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
-import { OPENING_NODES, READY_SETUPS, type ReadySetup } from '../../../shared/classroom/ready-setups.ts';
+import { OPENING_NODES, READY_SETUPS, type ReadySetup } from '../../../shared/canvas/ready-setups.ts';
 import type { CanvasCue, CanvasView } from '../../../shared/wire/canvas.ts';
 import { launchBrowser } from '../../support/chromium.ts';
 import { monotonicMs } from '../measure.ts';

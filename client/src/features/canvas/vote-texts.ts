@@ -1,6 +1,6 @@
 import { MERGE_RULES } from '../../../../shared/canvas/merge/model.ts';
 import type { VoteSubject } from '../../../../shared/canvas/votes.ts';
-import { READY_SETUPS } from '../../../../shared/classroom/ready-setups.ts';
+import { READY_SETUPS } from '../../../../shared/canvas/ready-setups.ts';
 import { t as comparisonText } from './comparison/messages.ts';
 import { t as mergeText } from './merge/messages.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
-  import { READY_SETUPS, type ReadySetup } from '../../../../shared/classroom/ready-setups.ts';
+  import { READY_SETUPS, type ReadySetup } from '../../../../shared/canvas/ready-setups.ts';
   import { t } from './messages.ts';
 
   /** One button for each ready set-up. */

@@ -1,4 +1,4 @@
-import { OPENING_NODES, READY_SETUPS, type ReadySetup } from '../../../../shared/classroom/ready-setups.ts';
+import { OPENING_NODES, READY_SETUPS, type ReadySetup } from '../../../../shared/canvas/ready-setups.ts';
 import { t as setupText } from '../../features/cluster-setup/messages.ts';
 import { goToConsole } from '../../features/lesson-picker/go-to-console.ts';
 import { saveRecentClassroom } from '../../features/lesson-picker/recent.ts';

@@ -1,4 +1,4 @@
-import { READY_SETUPS } from '../../../../shared/classroom/ready-setups.ts';
+import { READY_SETUPS } from '../../../../shared/canvas/ready-setups.ts';
 import { ENGINE_NUMBER } from '../../../../shared/engine/number.ts';
 import { isSolo } from '../../ui/site.ts';
 import { closingScreens, decisionScreen, exerciseCard, myClass, ownStage, proposalForm } from './cards.ts';

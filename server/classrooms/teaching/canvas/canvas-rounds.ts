@@ -11,7 +11,7 @@ import {
 } from '../../../../shared/canvas/round.ts';
 import { sizingFor } from '../../../../shared/canvas/sizing.ts';
 import { strokesIn } from '../../../../shared/canvas/strokes.ts';
-import { FULL_MEMBERS_MAX } from '../../../../shared/classroom/class-size.ts';
+import { FULL_MEMBERS_MAX } from '../../../../shared/canvas/class-size.ts';
 import type { Simulation } from '../../../../shared/engine/api.ts';
 import { canvasQuestion } from '../../../../shared/teaching/guidance/canvas-question.ts';
 import type { CanvasCue } from '../../../../shared/wire/canvas.ts';

@@ -1,6 +1,6 @@
 import { isMerging, isRevealed, takesStrokes, type CanvasRound } from '../../../../shared/canvas/round.ts';
 import type { Use } from '../../../../shared/canvas/votes.ts';
-import { nextSetupAfter } from '../../../../shared/classroom/ready-setups.ts';
+import { nextSetupAfter } from '../../../../shared/canvas/ready-setups.ts';
 import type { NodeId, OperationRequest } from '../../../../shared/sim/operation.ts';
 import type { CanvasCue } from '../../../../shared/wire/canvas.ts';
 import type { ClientPayload } from '../../../../shared/wire/events.ts';

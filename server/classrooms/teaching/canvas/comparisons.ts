@@ -1,7 +1,7 @@
 import type { Comparison, StrokeOutcome } from '../../../../shared/canvas/comparison.ts';
 import type { Picture } from '../../../../shared/canvas/picture.ts';
 import { isStroke, stepsOf } from '../../../../shared/canvas/replay-strokes.ts';
-import { READY_SETUPS } from '../../../../shared/classroom/ready-setups.ts';
+import { READY_SETUPS } from '../../../../shared/canvas/ready-setups.ts';
 import type { Clock } from '../../../base/clock.ts';
 import { entriesOf } from '../../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';

@@ -3,7 +3,7 @@ import { below, draw, streamSeed } from '../../../../shared/base/random.ts';
 import { cellKey, cellsIn, strokeValue, type Picture } from '../../../../shared/canvas/picture.ts';
 import { targetCells } from '../../../../shared/canvas/stencils.ts';
 import { strokesIn } from '../../../../shared/canvas/strokes.ts';
-import { studentNodesOf } from '../../../../shared/classroom/class-size.ts';
+import { studentNodesOf } from '../../../../shared/canvas/class-size.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import type { Refusal } from '../../../../shared/wire/refusals.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';

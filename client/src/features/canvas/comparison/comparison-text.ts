@@ -1,5 +1,5 @@
 import type { Comparison, Costs } from '../../../../../shared/canvas/comparison.ts';
-import { READY_SETUPS } from '../../../../../shared/classroom/ready-setups.ts';
+import { READY_SETUPS } from '../../../../../shared/canvas/ready-setups.ts';
 import type { MarkKind } from '../../../diagrams/canvas/marks.ts';
 import { t } from './messages.ts';
 

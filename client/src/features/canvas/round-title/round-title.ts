@@ -1,4 +1,4 @@
-import { READY_SETUPS, type ReadySetup } from '../../../../../shared/classroom/ready-setups.ts';
+import { READY_SETUPS, type ReadySetup } from '../../../../../shared/canvas/ready-setups.ts';
 import { t } from './messages.ts';
 
 /** A round's name, wherever it is shown: “Round 1: Losing the quorum”. */

@@ -1,8 +1,8 @@
 import { allowsDropOut, quorumCountOf } from '../../../../../shared/canvas/drop-out.ts';
 import { catchUpOf, hasCut, resultOf } from '../../../../../shared/canvas/results.ts';
 import { closingVotesOf, USES } from '../../../../../shared/canvas/votes.ts';
-import { STUDENT_NODES_MAX, studentNodesOf } from '../../../../../shared/classroom/class-size.ts';
-import { nextSetupAfter, readySetupOf } from '../../../../../shared/classroom/ready-setups.ts';
+import { STUDENT_NODES_MAX, studentNodesOf } from '../../../../../shared/canvas/class-size.ts';
+import { nextSetupAfter, readySetupOf } from '../../../../../shared/canvas/ready-setups.ts';
 import type { Simulation } from '../../../../../shared/engine/api.ts';
 import type { CanvasCue, CanvasView } from '../../../../../shared/wire/canvas.ts';
 import { t as setupText } from '../../../features/cluster-setup/messages.ts';

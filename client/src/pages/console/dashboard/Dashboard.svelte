@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { readySetupOf } from '../../../../../shared/classroom/ready-setups.ts';
+  import { readySetupOf } from '../../../../../shared/canvas/ready-setups.ts';
   import { t as setupText } from '../../../features/cluster-setup/messages.ts';
   import Button from '../../../ui/Button.svelte';
   import LoadFailed from '../../../ui/LoadFailed.svelte';

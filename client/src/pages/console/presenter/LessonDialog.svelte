@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { READY_SETUPS } from '../../../../../shared/classroom/ready-setups.ts';
+  import { READY_SETUPS } from '../../../../../shared/canvas/ready-setups.ts';
   import LessonPicker from '../../../features/lesson-picker/LessonPicker.svelte';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';

@@ -1,4 +1,4 @@
-import type { ReadySetup } from '../../../../../shared/classroom/ready-setups.ts';
+import type { ReadySetup } from '../../../../../shared/canvas/ready-setups.ts';
 import type { CanvasCue } from '../../../../../shared/wire/canvas.ts';
 import type { ChallengeCue } from '../../../../../shared/wire/challenge.ts';
 import type { Cue, Overflow } from '../../../../../shared/wire/classroom.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { readySetupOf } from '../../../../../shared/classroom/ready-setups.ts';
+  import { readySetupOf } from '../../../../../shared/canvas/ready-setups.ts';
   import { roundTitle } from '../../../features/canvas/round-title/round-title.ts';
   import { clockTime, paceText, shortTitle } from '../../../text/format.ts';
   import { t } from './messages.ts';

@@ -1,4 +1,3 @@
-import type { ClusterSetup } from '../recording/cluster-setup.ts';
 import { FULL_MEMBERS_MAX, HUBS, STUDENT_NODES_MAX } from './class-size.ts';
 
 /** Free play without settings. In each of these systems every node holds the data, so every student has a part. */
@@ -20,6 +19,13 @@ export type NodeLimits = { readonly cluster: number; readonly classroom: number 
 const NO_LIMITS: NodeLimits = { cluster: Infinity, classroom: Infinity };
 
 type ClusterKind = { readonly system: string; readonly workload: string };
+
+/** The fields of a `ClusterSetup` that a ready set-up decides. */
+type ReadyForm = ClusterKind & {
+  readonly nodes: number;
+  readonly spares: number;
+  readonly knobs: { readonly hubs?: number };
+};
 
 export function readySetupOf(cluster: ClusterKind): ReadySetup | null {
   return (
@@ -45,7 +51,7 @@ export function readyForm(
   { system, workload }: ClusterKind,
   students: number,
   limits: NodeLimits = NO_LIMITS,
-): ClusterSetup {
+): ReadyForm {
   const form = { system, workload, spares: 0 };
   const nodes = nodesFor(students);
   if (nodes > FULL_MEMBERS_MAX && limits.classroom > FULL_MEMBERS_MAX + HUBS)

@@ -48,7 +48,8 @@ export function prefetch(mode: ModeName, isOnline: () => boolean): () => void {
       // The screen that needs this part tries again, and reports a failure.
       await load().catch(() => undefined);
     }
-    if (isSolo) return;
+    // A class in one tab has no other phones, and only a build has the list.
+    if (isSolo || import.meta.env.DEV) return;
     for (const url of await phoneFiles().catch(() => [])) {
       if (performance.getEntriesByName(url).length > 0) continue;
       if (!(await takeTurn(0, CACHE_PAUSE_SPREAD_MS))) return;

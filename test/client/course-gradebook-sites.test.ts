@@ -128,6 +128,11 @@ Ejemplo, Ada;501;700101;A;;«|7,5»;`,
     null,
     `ID,Seen,CAP\n700101,09:00:00-10:00:00,«|7.5»${'\n7,09:00:00-10:00:00,'.repeat(5)}`,
   ],
+  [
+    'a spreadsheet with only remarks so far',
+    20,
+    'ID,Degree,CAP [20]\n700101,BSc,«|15»\n700102,BSc,absent\n700103,MSc,#N/A',
+  ],
   ['a spreadsheet with vertical bars', null, 'Student name|ID|Degree|CAP|Total\nAda|700101|BSc|«|7.5»|'],
 ];
 

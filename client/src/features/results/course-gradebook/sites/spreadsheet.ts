@@ -45,7 +45,11 @@ export function spreadsheetLayout({ columns, rows }: Table): Layout {
   return {
     results: results.map(({ column }) => column),
     grades: items
-      .filter(({ column, name }) => !isComment(name) && couldTakePoints({ ...column, title: name }))
+      .filter(({ name }) => !isComment(name))
+      // A column with a maximum takes points, even if it holds only remarks such as "absent" so far.
+      .filter(({ column, name, maximum }) =>
+        couldTakePoints({ ...column, title: name, values: maximum === null ? column.values : [] }),
+      )
       .map(({ column, maximum }) => gradeColumn(column, maximum)),
     headerRows: rows.filter((row) => row === pointsRow || hasLabel(row, DATE_LABEL)),
   };

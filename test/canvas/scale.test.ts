@@ -56,8 +56,8 @@ test.each([
 
     // Although the snapshots' budget is used up.
     give(CUT);
-    for (let i = 0; i < 240; i++) give(request('n1', 'write', 'c100', `v${i}`));
-    expect(simulation.writeSnapshots.filter(({ key }) => key === 'c100').length).toBeLessThan(120);
+    for (let i = 0; i < 400; i++) give(request('n1', 'write', 'c100', `v${i}`));
+    expect(simulation.writeSnapshots.filter(({ key }) => key === 'c100').length).toBeLessThan(200);
     give({ kind: 'isolate', node: 'n2' });
     paint('n1', 105);
     expect(simulation.writeSnapshots.at(-1).key).toBe('c105');

@@ -66,7 +66,7 @@ export function describeCommand(command: Command): string {
     case 'horizon':
       return 'Shown so far';
     case 'end':
-      return 'The class ended';
+      return 'The run ended';
   }
 }
 

@@ -96,8 +96,11 @@ function actSection(act: number, content: ReportContent): string {
 }
 
 function introduction(run: ReportedRun, { runs, player }: ReportContent): string {
-  const { id, opened, workload } = run.script.header;
-  const facts = [opened ?? '', workload, reportWords.cluster(locationOf(id).cluster)];
+  const { header } = run.script;
+  const { id, opened } = header;
+  const date =
+    opened === null ? '' : new Date(opened).toLocaleString(LOCALE, { dateStyle: 'long', timeStyle: 'short' });
+  const facts = [date, planOf(header).workload.title, reportWords.cluster(locationOf(id).cluster)];
   const label = `<p>${escape(facts.filter((fact) => fact !== '').join(' · '))}</p>`;
   if (player === null || run.recording === null) return label;
   return `${label}\n<p><a class="open" href="${replayHash(runs.indexOf(run))}">${escape(words.openReplay)}</a></p>`;

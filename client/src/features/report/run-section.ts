@@ -11,6 +11,9 @@ import { questionSection } from './questions.ts';
 import { heading, list, operationTable, scoreTables, verdictTable } from './tables.ts';
 import { reportWords } from './words.ts';
 
+/** A round has dozens, which would fill pages between the chapters. */
+const UNFOLDED_ANOMALIES_MAX = 10;
+
 /** What a report adds to the story about one run. `level`: that of its headings. */
 export function runSection(run: ReportedRun, questions: readonly PastQuestion[], level: number): string {
   const { judgement } = run.analysed;
@@ -25,7 +28,7 @@ export function runSection(run: ReportedRun, questions: readonly PastQuestion[],
     part(words.anomaliesTitle, anomalyList(run, name)),
     part(words.damage, damageList(run)),
     part(words.moments, momentList(run)),
-    part(words.operations, foldedOperations(run)),
+    part(words.operations, folded(run.analysed.operations.length, operationTable(run.analysed, run.names))),
   ].join('\n');
 }
 
@@ -33,7 +36,8 @@ function anomalyList({ analysed: { judgement } }: ReportedRun, name: CanvasNamer
   const lines = judgement.anomalies.map(
     ({ kind, at, story }) => `<b>${clockTime(at)} ${escape(words.anomaly[kind])}</b> ${escape(name(story))}`,
   );
-  return list(lines, words.noAnomalies(judgement.gap));
+  const anomalies = list(lines, words.noAnomalies(judgement.gap));
+  return lines.length > UNFOLDED_ANOMALIES_MAX ? folded(lines.length, anomalies) : anomalies;
 }
 
 function damageList({ analysed: { findings } }: ReportedRun): string {
@@ -53,7 +57,6 @@ function momentList({ script }: ReportedRun): string {
   );
 }
 
-function foldedOperations({ analysed, names }: ReportedRun): string {
-  return `<details><summary>${reportWords.operations(analysed.operations.length)}</summary>
-<div class="wide">${operationTable(analysed, names)}</div></details>`;
+function folded(count: number, markup: string): string {
+  return `<details><summary>${reportWords.showAll(count)}</summary>\n${markup}</details>`;
 }

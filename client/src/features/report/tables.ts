@@ -78,10 +78,11 @@ function cellsOf(tally: Tally, gap: CoverageGap | null): string[] {
 }
 
 /** A table of texts. The first row is the head. */
+/** It scrolls by itself, so that a phone's page keeps its width. */
 export function table([head = [], ...rows]: readonly (readonly string[])[]): string {
   const line = (cells: readonly string[], tag: string) =>
     `<tr>${cells.map((text) => `<${tag}>${escape(text)}</${tag}>`).join('')}</tr>`;
-  return `<table><thead>${line(head, 'th')}</thead><tbody>${rows.map((row) => line(row, 'td')).join('\n')}</tbody></table>`;
+  return `<div class="wide"><table><thead>${line(head, 'th')}</thead><tbody>${rows.map((row) => line(row, 'td')).join('\n')}</tbody></table></div>`;
 }
 
 export function heading(level: number, text: string): string {

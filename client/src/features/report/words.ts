@@ -6,7 +6,7 @@ export const reportWords = {
   overview: ['Chapter', 'Result'],
   partial: 'Some parts are missing from the report, because their recordings couldn’t be loaded.',
   cluster: (number: number): string => `cluster ${number}`,
-  operations: (count: number): string => `Show all (${count})`,
+  showAll: (count: number): string => `Show all (${count})`,
   leftOut: (what: string): string => `Left out: ${what}.`,
   fate: 'Fate',
   details: (subject: string): string => `In detail: ${subject}`,

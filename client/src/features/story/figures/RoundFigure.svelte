@@ -93,6 +93,10 @@
     color: var(--group-line);
     font-weight: 750;
   }
+  [data-total] {
+    padding-inline-start: 0.8em;
+    text-indent: -0.8em;
+  }
   .harmful {
     color: var(--fail);
   }

@@ -95,7 +95,7 @@
         {#if step.figure?.kind === 'cut' || step.figure?.kind === 'moment'}
           <button class="again" type="button" onclick={() => showing++}>{t('again')}</button>
         {:else if chapter === null}
-          <SaveButton {loaded} {request} />
+          <div class="save"><SaveButton {loaded} {request} /></div>
           <nav aria-label={t('title.ending')}>
             <a href={pathOf({ name: 'revision' })}>{t('revision')}</a>
             <a href={pathOf({ name: 'home' })}>{common('toStart')}</a>
@@ -131,7 +131,8 @@
     font-size: 1rem;
   }
   .wide {
-    --picture-size: 54dvh;
+    /* A phone that is held sideways has little room between the heading and the buttons. */
+    --picture-size: clamp(40dvh, 100dvh - 13rem, 54dvh);
     --scene-height: 52dvh;
     max-width: none;
     padding-inline: max(0px, 50vw - 32em);
@@ -152,6 +153,7 @@
     justify-self: start;
     max-width: 100%;
     min-height: var(--target);
+    padding-block: 0.15em;
     font-size: min(1em, 6vw);
     overflow-wrap: anywhere;
   }
@@ -184,7 +186,8 @@
     font-weight: 650;
   }
   .again {
-    justify-self: start;
+    flex: none;
+    align-self: start;
     padding: 0;
     border: 0;
     background: none;
@@ -204,13 +207,29 @@
     background: linear-gradient(to right, var(--ink) var(--share), var(--line) var(--share));
   }
   main {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
+    display: flex;
+    flex-direction: column;
     gap: 0.6em;
-    align-content: start;
-    padding: 0.3em 12px 0.6em;
+    padding: 0.3em 12px 0;
     overflow-y: auto;
     outline-offset: -3px;
+  }
+  /* Text that continues below fades out. */
+  main::after {
+    content: '';
+    position: sticky;
+    bottom: 0;
+    flex: 0 0 1.2em;
+    margin-top: -0.6em;
+    background: linear-gradient(transparent, var(--ground));
+    pointer-events: none;
+  }
+  .save {
+    position: sticky;
+    bottom: 0;
+    z-index: 1;
+    padding-block: 4px;
+    background: var(--ground);
   }
   nav {
     display: flex;
@@ -218,6 +237,8 @@
     gap: 0 1.5em;
   }
   footer {
+    /* The buttons' labels stay whole on a narrow phone. */
+    --text-l: min(1.25rem, 5.5vw);
     display: grid;
     grid-template-columns: auto minmax(0, 1fr);
     gap: 8px;
@@ -228,5 +249,14 @@
     grid-template-columns: auto minmax(0, 20rem);
     justify-content: end;
     border: 0;
+  }
+  @media (max-height: 28rem) {
+    footer {
+      padding-block: 4px;
+    }
+    footer :global(.button) {
+      min-height: var(--target);
+      padding-block: 0;
+    }
   }
 </style>

@@ -51,7 +51,8 @@ async function predictCutAndPaint(
   await reached(`votes ${round}`);
   await cut();
   await live.heading(phone, 'Paint the house');
-  await stage.clock.pass(3000);
+  // A leader in A steps down within 2 s, and its followers notice within 2 s more. An earlier stroke may take effect.
+  await stage.clock.pass(4500);
   const { size } = live.round.picture;
   const heart = stencilCells('heart', size);
   const offered = await phone

@@ -7,7 +7,7 @@ const REQUESTS_PER_TURN = 8;
 const RUNNING_MAX = 64;
 /** Several lecture halls at once. */
 const WAITING_MAX = 5000;
-/** How long the queue stands still while more requests arrive, in milliseconds. */
+/** How long the queue is paused while more requests arrive, in milliseconds. */
 const GIVE_WAY_MS = 200;
 
 /**

@@ -58,7 +58,7 @@ export class FileLog implements RecordingLog {
     const bytes = Buffer.from(lines.map((line) => `${line}\n`).join(''));
     this.#hasPartialWrite = true;
     // Each wait for the disk costs a turn of the event loop, which is long on a busy server.
-    const verifyIfChanged = this.#file.prepareVerify?.();
+    const folderCheck = this.#file.prepareVerify?.();
     try {
       await this.#writeAll(bytes);
     } catch (error) {
@@ -70,9 +70,8 @@ export class FileLog implements RecordingLog {
     // If the process froze and lost the lock, or the file is no longer at its path, these lines will never be read.
     await this.#verify();
     try {
-      await (
-        await verifyIfChanged
-      )?.();
+      const verifyIfChanged = await folderCheck;
+      await verifyIfChanged?.();
     } catch (error) {
       // The lines are refused, so they must be gone when the file is put back.
       this.#isMisplaced = true;

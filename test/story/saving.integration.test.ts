@@ -73,7 +73,7 @@ async function expectChangesToShow(writer: string, reader: string, room: OpenedC
   expect((await call(reader, `classes/${id}/story`, tokens[1])).status).toBe(404);
 }
 
-/** A server whose time stands still, so that nothing expires and no housekeeping reads the store. */
+/** A server with a frozen clock, so that nothing expires and no housekeeping reads the store. */
 async function countingApp(folder?: string) {
   const reads = { file: 0, header: 0 };
   const clock = new FakeClock();

@@ -21,7 +21,7 @@
 
   /** More figures than this are drawn smaller. */
   const LARGE_MAX = { column: 4, row: 3, list: 3 };
-  /** Beside the picture, so are figures with four digits. */
+  /** Four digits at full size would touch the picture beside a column. */
   const isSmall = $derived(
     totals.length > LARGE_MAX[style] || (style === 'column' && totals.some(({ count }) => count > 999)),
   );

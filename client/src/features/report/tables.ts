@@ -77,8 +77,7 @@ function cellsOf(tally: Tally, gap: CoverageGap | null): string[] {
   ];
 }
 
-/** A table of texts. The first row is the head. */
-/** It scrolls by itself, so that a phone's page keeps its width. */
+/** A table of texts, whose first row is the head. It scrolls by itself, so that a phone's page keeps its width. */
 export function table([head = [], ...rows]: readonly (readonly string[])[]): string {
   const line = (cells: readonly string[], tag: string) =>
     `<tr>${cells.map((text) => `<${tag}>${escape(text)}</${tag}>`).join('')}</tr>`;

@@ -21,6 +21,9 @@ test('on plain http the private link is copied, and Cut, Heal and Undo do what t
   await page.keyboard.press('Control+V');
   await expect.poll(() => page.locator('#pasted').inputValue()).toContain(lesson.room.secret);
   await page.locator('#pasted').evaluate((field) => field.remove());
+  // The cut, the heal and the second cut then share one instant, which the replay must be able to draw.
+  await page.getByRole('button', { name: /^Pause/ }).click();
+  await page.getByRole('button', { name: /^Resume/ }).waitFor();
   await cutNetwork(page);
   await expectAccessible(page);
   await openTab(page, 'Cut');

@@ -53,6 +53,16 @@ test('a class without lessons ends with the last chapters of its story', async (
   expect(screen.getByText('with 1 more run')).not.toBeNull();
 });
 
+test('a single run ends with its turns, even if they share an instant', async () => {
+  const moments = [
+    { kind: 'fact', at: 5000, phase: 'cut', fact: { kind: 'links-cut' } },
+    { kind: 'fact', at: 5000, phase: 'healed', fact: { kind: 'untested' } },
+  ];
+  serveStory(() => storyOf([freePlay(1, { moments })]));
+  show([], null);
+  expect(await screen.findAllByRole('term')).toHaveLength(2);
+});
+
 test('a class that compared its canvas ends with that comparison and the way to the replay', () => {
   const comparison = { picture: { number: 1, size: 4 }, strokes: 68, runs: [] };
   render(Ending, {

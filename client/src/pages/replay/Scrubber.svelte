@@ -76,7 +76,8 @@
       </pattern>
     </defs>
     <rect class="rail" y="20" {width} height="12" rx="6" />
-    {#each cutSpans as span (span.from)}
+    <!-- Keyed by position: in a paused class, several spans begin at the same instant. -->
+    {#each cutSpans as span, index (index)}
       <rect
         class="cut"
         x={x(span.from)}
@@ -85,7 +86,7 @@
         height="12"
       />
     {/each}
-    {#each absences as absence (`${absence.node} ${absence.from}`)}
+    {#each absences as absence, index (index)}
       <rect
         class="absence"
         x={x(absence.from)}

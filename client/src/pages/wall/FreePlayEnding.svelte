@@ -37,7 +37,7 @@
           {#each runs as run (run.id)}<TradeOffColumn {run} />{/each}
           {#if turns.length > 0}
             <dl>
-              {#each turns as { at, phase, fact } (at)}
+              {#each turns as { phase, fact } (phase)}
                 <dt>{phaseTitle(phase)}</dt>
                 <dd>{factText(fact)}</dd>
               {/each}

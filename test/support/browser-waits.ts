@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import type { Browser, Locator } from 'playwright-core';
+import type { Browser, Locator, Page } from 'playwright-core';
 import type { SteppedClock } from '../../scripts/support/storyboard/stepped-clock.ts';
 import { WAIT_TIMEOUT_MS } from './browser.ts';
 
@@ -56,8 +56,7 @@ function wrapMethods(prototype: Locator, clock: SteppedClock): () => void {
   const originals = Object.getOwnPropertyDescriptors(prototype);
   prototype.waitFor = async function (this: Locator, { state = 'visible', timeout } = {}) {
     if (await stepUntil(clock, () => HAS_STATE[state](this), timeout)) return;
-    const text = await this.page().locator('body').innerText();
-    throw new Error(`${String(this)} did not become ${state}. The page says: ${text.replace(/\s+/g, ' ')}`);
+    throw new Error(`${String(this)} did not become ${state}. ${await describePage(this.page())}`);
   };
   for (const name of ACTIONS) {
     const action = prototype[name] as (...args: unknown[]) => Promise<unknown>;
@@ -81,5 +80,15 @@ async function stepDuring<T>(clock: SteppedClock, locator: Locator, action: Prom
   ) {
     await clock.pass(ADVANCE_MS);
   }
-  return action;
+  return action.catch(async (error: Error) => {
+    error.message += `\n${await describePage(locator.page())}`;
+    throw error;
+  });
+}
+
+/** For the message of a failed wait. */
+async function describePage(page: Page): Promise<string> {
+  const text = await page.evaluate<string>('document.body.innerText').catch(() => 'nothing: it is closed');
+  const errors = (await page.pageErrors()).map(({ message }) => `\nIt threw: ${message}`);
+  return `The page says: ${text.replace(/\s+/g, ' ')}${errors.join('')}`;
 }

@@ -1,4 +1,4 @@
-import { copyFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
@@ -148,7 +148,12 @@ test('a long lesson is shared by a short link, with its file from the student or
 
 test('an iPhone warns before the first step of homework that another site embeds', async () => {
   const link = `${host.origin}/spring/solo.html?homework#course=seminar`;
-  writeFileSync(path.join(host.folder, 'course.html'), `<iframe src="${link}" height="600"></iframe>`);
+  // The permissions that the manual tells a course site to give must be enough.
+  const [, sandbox] = /it must include `([^`]+)`/.exec(readFileSync('docs/operating/static-site.md', 'utf8'));
+  writeFileSync(
+    path.join(host.folder, 'course.html'),
+    `<iframe src="${link}" sandbox="${sandbox}" height="600"></iframe>`,
+  );
   const userAgent =
     'Mozilla/5.0 (iPhone; CPU iPhone OS 17_5 like Mac OS X) AppleWebKit/605.1.15 (KHTML, like Gecko) CriOS/126.0 Mobile/15E148 Safari/604.1';
   const page = await newPage({ userAgent });

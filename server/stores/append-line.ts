@@ -1,6 +1,6 @@
 import type { Disk } from './disk.ts';
 import { FileLog } from './file-log.ts';
-import { reasonOf } from './store.ts';
+import { reasonOf, StoreError } from './store.ts';
 
 /**
  * Appends a line to a file and syncs it. Returns false, without writing, if the file is missing or is not `at` bytes
@@ -26,7 +26,9 @@ export async function appendLine(
     await log.append([line]);
     await log.sync().catch(async (error: unknown) => {
       // The caller reports a failure, so a restart must not find the line.
-      await handle.truncate(size).catch(() => undefined);
+      await handle.truncate(size).catch(() => {
+        throw new StoreError('unknown', reasonOf(error));
+      });
       throw error;
     });
     return true;

@@ -15,6 +15,7 @@ import { checkedId, isId } from './recording-name.ts';
 import { replaceFile, temporary } from './replace-file.ts';
 import { recoverTail } from './safe-end.ts';
 import {
+  mayBeWritten,
   reasonOf,
   StoreError,
   type OpenOptions,
@@ -174,7 +175,8 @@ class FileStore implements Store {
   async appendSide(id: string, line: string, at: number): Promise<boolean> {
     const isAppended = await appendLine(this.#disk, this.#sideFile(id), line, at, this.#verify).catch(
       (error: unknown) => {
-        throw new StoreError('unwritable', `the people file cannot be written: ${reasonOf(error)}`);
+        const kind = mayBeWritten(error) ? 'unknown' : 'unwritable';
+        throw new StoreError(kind, `the people file cannot be written: ${reasonOf(error)}`);
       },
     );
     const side = this.#sides.get(classroomOf(id));
@@ -254,11 +256,16 @@ class FileStore implements Store {
 
   async #replace(file: string, lines: readonly string[], what: string): Promise<void> {
     await this.#verify();
+    let isReplaced = false;
     try {
       await replaceFile(this.#disk, file, lines, this.#verify);
+      isReplaced = true;
       await this.#syncFolder();
     } catch (error) {
-      throw new StoreError('unwritable', `${what} cannot be written: ${reasonOf(error)}`);
+      throw new StoreError(
+        isReplaced ? 'unknown' : 'unwritable',
+        `${what} cannot be written: ${reasonOf(error)}`,
+      );
     }
   }
 

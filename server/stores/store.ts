@@ -109,7 +109,7 @@ export interface RecordingLog {
  * A failed read or write. The message names the file and the system's error code. Kinds:
  * - `unwritable`, `unreadable`: can be retried, for example after a full disk or wrong permissions.
  * - `broken`: must not be retried.
- * - `unknown`: the write may have succeeded; only reading the recording can tell.
+ * - `unknown`: the write may have succeeded; only reading the store can tell.
  */
 export class StoreError extends Error {
   override readonly name = 'StoreError';
@@ -128,4 +128,9 @@ export function reasonOf(error: unknown): string {
   const code = (error as { code?: unknown }).code;
   if (typeof code === 'string') return code;
   return error instanceof Error ? error.message : 'unknown';
+}
+
+/** Whether a restart may find what a failed write tried to store. */
+export function mayBeWritten(error: unknown): error is StoreError {
+  return error instanceof StoreError && error.kind === 'unknown';
 }

@@ -1,4 +1,4 @@
-import { readdir, readFile } from 'node:fs/promises';
+import { copyFile, cp, readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { readRecording } from '../../shared/recording/read.ts';
@@ -107,6 +107,53 @@ test('an act that cannot be written down does not begin, and the class goes on w
   expect((await readdir(folder)).filter((name) => name.endsWith('.jsonl'))).toHaveLength(1);
   expect((await teacher.request('cue', act([{ system: 'dynamo' }]))).ok).toBe(true);
   expect((await ana.line.next('seat', ({ system }) => system === 'dynamo')).nodes).toHaveLength(12);
+});
+
+test.each([
+  ['once', 1],
+  ['for good', 2],
+])(
+  'a class survives a kill after the folder sync of its next act has failed %s',
+  async (how, actAfterKill) => {
+    const faulty = new FaultyDisk();
+    let isArmed = false;
+    const rename = async (from: string, to: string) => {
+      await faulty.disk.rename(from, to);
+      if (!isArmed || !to.endsWith('.people.json')) return;
+      isArmed = false;
+      faulty.failWith = 'EMFILE';
+      if (how === 'once') faulty.failAt = faulty.calls + 1;
+      else faulty.failing.set('open', 'EMFILE');
+    };
+    const { url, folder } = await startApp({ disk: { ...faulty.disk, rename } });
+    const room = await openClass(url);
+    const teacher = await connectInstructor(url, room.code, room.secret);
+    isArmed = true;
+    expect(await teacher.request('cue', act([{ system: 'dynamo' }]))).toMatchObject({
+      code: 'cannot-record',
+    });
+
+    const afterKill = await temporaryFolder();
+    await cp(folder, afterKill, { recursive: true, filter: (file) => !/\.(lock|tmp)$/.test(file) });
+    faulty.failing.clear();
+    const again = await connectInstructor(
+      (await startApp({ folder: afterKill })).url,
+      room.code,
+      room.secret,
+    );
+    expect((await again.next('classroom')).act).toBe(actAfterKill);
+  },
+);
+
+test('a class grows although a cluster that never began has left its recording behind', async () => {
+  const { url, folder } = await startApp();
+  const room = await openClass(url, { nodes: 2, overflow: 'grow' });
+  const second = `${room.id}-1-2`;
+  await copyFile(path.join(folder, `${room.id}.jsonl`), path.join(folder, `${second}.jsonl`));
+  for (const name of ['Ana', 'Ben']) await join(url, room.code, name);
+  const cem = await join(url, room.code, 'Cem');
+  expect(await cem.line.next('part')).toMatchObject({ cluster: 2 });
+  expect((await recordingIn(folder, second)).header.id).toBe(second);
 });
 
 test('whoever finds no free node is counted, and shares one as soon as the instructor wants it so', async () => {

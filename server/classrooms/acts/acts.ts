@@ -15,7 +15,7 @@ import { createRecording, type ResumedRecording } from '../../clusters/opening.t
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import { groupsBy, groupsOf } from '../../clusters/seats/seating.ts';
-import type { Store } from '../../stores/store.ts';
+import { mayBeWritten, type Store } from '../../stores/store.ts';
 import type { ClassOptions } from '../setup/start-class.ts';
 import { deal, dealInGroups, dealRoles, type Dealt, type Guest, type Table } from '../seating/dealing.ts';
 import type { GroupSizes } from '../setup/canvas-groups.ts';
@@ -192,6 +192,7 @@ export class Acts {
         ? simulations.slice(0, 1).flatMap(qualitiesOf)
         : clusterOfLesson(position.lesson).commands;
     const hold = simulations[0]?.class.held === true ? [{ kind: 'hold', held: true } as const] : [];
+    await this.#removeLeftovers(added);
     const opened = await this.#create(added, () => [...this.#settings(position !== null), ...hold, ...links]);
     await this.#orRemove(opened, () =>
       history.changeCurrent(({ clusters }) => ({ clusters: [...clusters, ...added.map(({ id }) => id)] })),
@@ -331,10 +332,23 @@ export class Acts {
     } catch (error) {
       for (const { log, simulation } of opened) {
         await log.close().catch(() => undefined);
+        // The stored classroom file may name them, and the class would then not open without them.
+        if (mayBeWritten(error)) continue;
         await this.#deps.store.remove(simulation.header.id, false).catch(() => undefined);
       }
       throw error;
     }
+  }
+
+  /** Frees the IDs of clusters that never began, because a write failed or the server died. Throws StoreError. */
+  async #removeLeftovers(headers: readonly Header[]): Promise<void> {
+    const { history, store } = this.#deps;
+    const firstLines = await Promise.all(headers.map(({ id }) => store.firstLine(id)));
+    const leftovers = headers.filter((_, i) => firstLines[i] !== undefined);
+    if (leftovers.length === 0) return;
+    // After this write, the stored classroom file certainly does not name them.
+    await history.changeCurrent(({ clusters }) => ({ clusters }));
+    for (const { id } of leftovers) await store.remove(id, false);
   }
 }
 

@@ -1,4 +1,4 @@
-import { StoreError, type Store } from '../../stores/store.ts';
+import { mayBeWritten, StoreError, type Store } from '../../stores/store.ts';
 import type { ClassroomState } from './classroom-state.ts';
 import {
   codeIn,
@@ -71,7 +71,8 @@ export class ClassroomFile {
 
   /**
    * Changes the state: `change` computes the next one, it is written, and then everybody sees
-   * it. Changes that come during a write share the one after it. Throws StoreError, and then nothing has changed.
+   * it. Changes that come during a write share the one after it. Throws StoreError, and then nothing has changed. If
+   * its kind is `unknown`, a restart before the next write may still find the change.
    */
   change(change: Change): Promise<void> {
     return this.#accept(change, 'rewrite');
@@ -123,7 +124,7 @@ export class ClassroomFile {
           await this.#save(
             next,
             batch.every(({ mode }) => mode === 'append'),
-          );
+          ).catch((error: unknown) => this.#undo(error));
           this.#state = next;
           this.#onChange();
         }
@@ -133,6 +134,13 @@ export class ClassroomFile {
       }
     }
     this.#writing = false;
+  }
+
+  /** Rewrites the present state if a failed write may have reached the store. Always throws. */
+  async #undo(error: unknown): Promise<never> {
+    if (!mayBeWritten(error)) throw error;
+    await this.#save(this.#state, false).catch(() => Promise.reject(error));
+    throw new StoreError('unwritable', error.message);
   }
 
   async #save(next: ClassroomState, mayAppend: boolean): Promise<void> {

@@ -2,7 +2,7 @@ import type { Command, Entry } from '../../../shared/engine/command.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
 import type { Refusal } from '../../../shared/wire/refusals.ts';
 import type { Clock } from '../../base/clock.ts';
-import { StoreError } from '../../stores/store.ts';
+import { mayBeWritten, StoreError } from '../../stores/store.ts';
 import { refusal } from './request-result.ts';
 import { CommandQueue, type SubmitOptions, type QueuedCommand } from './command-queue.ts';
 import { OutcomeUnknown, type Health } from './health.ts';
@@ -182,7 +182,7 @@ export class Sequencer {
       if (error instanceof StoreError && error.kind === 'unwritable') this.cannotRecord(error.message);
       else if (error instanceof StoreError) this.stop(error.message, true);
       else this.stop('the recording cannot be continued');
-      return error instanceof StoreError && error.kind === 'unknown' ? 'perhaps' : 'no';
+      return mayBeWritten(error) ? 'perhaps' : 'no';
     }
   }
 

@@ -156,6 +156,22 @@ test('a class grows although a cluster that never began has left its recording b
   expect((await recordingIn(folder, second)).header.id).toBe(second);
 });
 
+test('a class that has lost a cluster grows without touching the others', async () => {
+  const { url, folder } = await startApp();
+  const room = await openClass(url, { nodes: 2, overflow: 'grow' });
+  const students = [];
+  while (students.length < 6) students.push(await join(url, room.code));
+  const third = `${room.id}-1-3`;
+  const before = await readFile(path.join(folder, `${third}.jsonl`), 'utf8');
+  const headers = { authorization: `Bearer ${room.secret}` };
+  const deleted = await fetch(`${url}/api/recordings/${room.id}-1-2`, { method: 'DELETE', headers });
+  expect(deleted.status).toBe(204);
+
+  await join(url, room.code);
+  expect(await readFile(path.join(folder, `${third}.jsonl`), 'utf8')).toContain(before);
+  expect(await readdir(folder)).toContain(`${room.id}-1-4.jsonl`);
+});
+
 test('whoever finds no free node is counted, and shares one as soon as the instructor wants it so', async () => {
   const { url } = await startApp();
   const room = await openClass(url, { nodes: 2 });

@@ -206,10 +206,12 @@ export class Acts {
     const kinds = kindsOf(existing);
     const opened = isoTime(this.#deps.clock.wall());
     const headers = [...existing];
+    // A cluster that has stopped or was deleted keeps its number.
+    let cluster = this.#deps.history.current.clusters.length;
     for (let nodes = 0; nodes < students;) {
       const kind = kinds[headers.length % kinds.length];
       if (kind === undefined) break;
-      const id = laterRecording({ ...locationOf(kind.id), cluster: headers.length + 1 });
+      const id = laterRecording({ ...locationOf(kind.id), cluster: ++cluster });
       const header = { ...kind, id, opened };
       if (this.#refuse([...headers, header]) !== null) break;
       headers.push(header);

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HEAL, studentIn, type Instructor, type Student } from './client.ts';
 
-/* The canvas through socket contract 4, as version 0.5.0 defined it. Like `client.ts`, it imports no product code. */
+/* The canvas through socket contract 4, as versions 0.5.0 and 0.6.0 defined it. Like `client.ts`, it imports no product code. */
 
 export const FAST = { kind: 'pace', perMille: 10_000 };
 const REVEAL_ATTEMPTS = 600;
@@ -68,6 +68,15 @@ export async function mergeCell(student: Student, group: string): Promise<number
   await student.send('merge-cell', { picture: picture.number, cell: merge.cell, keep });
   await waitForPainting(student, (next) => next.merge?.cell !== merge.cell);
   return merge.cell;
+}
+
+/** Chooses a group's version of the cell that the student disputes with a rival. Returns the cell. Since 0.6.0. */
+export async function chooseInPair(student: Student, group: string): Promise<number> {
+  const { picture, cellMerge } = await waitForPainting(student, ({ cellMerge }) => cellMerge?.pair);
+  const { cell, rivals } = cellMerge.pair;
+  const keep = rivals.find((rival) => rival.group === group).value;
+  await student.send('merge-cell', { picture: picture.number, cell, keep });
+  return cell;
 }
 
 export async function compare(instructor: Instructor) {

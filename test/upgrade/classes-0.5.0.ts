@@ -22,40 +22,38 @@ const SAME_DAY = Date.parse('2026-12-29T05:00Z');
 /** Every student has become absent, and the class has not expired. */
 export const NEXT_WEEK = Date.parse('2027-01-05T05:00Z');
 
-const MARKS_AFTER_THREE_ROUNDS = ['RWW', 'WRW', 'WWR', 'WWW', 'WRW', 'WWR', '---'];
+const POLL = { timeout: 120_000 };
+
+export const MARKS_AFTER_THREE_ROUNDS = ['RWW', 'WRW', 'WWR', 'WWW', 'WRW', 'WWR', '---'];
 
 /** Also checks that the round, and what became of each student's strokes, are as everybody saw them last. */
-async function resumeCanvas(fixture: string, serve: Serve, date: number) {
+export async function resumeCanvas(fixture: string, serve: Serve, date: number) {
   const resumed = await resumeClass(fixture, serve, date);
   const { saved, instructor, students } = resumed;
   const { canvas } = saved.instructor;
-  const round = await waitForRound(
-    instructor,
-    ({ comparison }) => canvas.comparison === null || comparison !== null,
-  );
-  expect(round).toMatchObject(canvas);
+  // Results are replayed first, and the views count the students who are back a moment later.
+  await expect.poll(() => waitForRound(instructor), POLL).toMatchObject(canvas);
   for (const [i, student] of students.entries()) {
     // Cells to merge are handed out again after a restart.
     const { merge: _merge, ...painting } = saved.students[i].painting;
-    const isComplete = ({ results }) => painting.results === null || results !== null;
-    expect(await waitForPainting(student, isComplete)).toMatchObject(painting);
+    await expect.poll(() => waitForPainting(student), POLL).toMatchObject(painting);
   }
   return resumed;
 }
 
-async function waitForGrade(instructor: Instructor) {
+export async function waitForGrade(instructor: Instructor) {
   return (await instructor.waitFor('question', ({ question }) => question?.is === 'graded')).question;
 }
 
 /** The fate of each of a student's strokes by cell, once none of them is in conflict. */
-async function settledFates(student: Student) {
+export async function settledFates(student: Student) {
   const { results } = await waitForPainting(student, ({ results }) =>
     results?.every(({ fate, versions }) => fate !== 'conflicting' && versions.length === 1),
   );
   return Object.fromEntries(results.map(({ cell, fate }) => [cell, fate]));
 }
 
-async function endClass(instructor: Instructor) {
+export async function endClass(instructor: Instructor) {
   await instructor.commandAll({ kind: 'end' });
   return instructor.waitFor('ending');
 }

@@ -6,6 +6,7 @@ import { testClassesOf020 } from './classes-0.2.0.ts';
 import { testClassesOf032 } from './classes-0.3.2.ts';
 import { testClassesOf040 } from './classes-0.4.0.ts';
 import { testClassesOf050 } from './classes-0.5.0.ts';
+import { testClassesOf060 } from './classes-0.6.0.ts';
 import { readJson } from './fixtures.ts';
 import { restoreRedis } from './redis-dump.ts';
 
@@ -19,3 +20,4 @@ describe('classes that version 0.2.0 left in Redis', () => testClassesOf020('red
 describe('classes that version 0.3.2 left in Redis', () => testClassesOf032('redis', serve));
 describe('classes that version 0.4.0 left in Redis', () => testClassesOf040('redis', serve));
 describe('classes that version 0.5.0 left in Redis', () => testClassesOf050('redis', serve));
+describe('classes that version 0.6.0 left in Redis', () => testClassesOf060('redis', serve));

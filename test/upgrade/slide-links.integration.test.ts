@@ -12,13 +12,16 @@ function deckOf(lesson: string | object) {
   return decks.get(json);
 }
 
-test('every slide link and embed code of version 0.5.0 opens the same kind of slide', () => {
-  const links = readJson(fixturesOf('0.5.0'), 'slide-links.json');
-  expect(Object.keys(links).length).toBeGreaterThan(300);
-  for (const [link, kind] of Object.entries(links)) {
-    const address = parseAddress(new URL(link, 'http://classroom.test'));
-    expect(address.kind, link).toBe('deck');
-    const slide = deckOf(address.lesson)?.slides.find(({ id }) => id === address.slide);
-    expect(slide?.content.kind, link).toBe(kind);
-  }
-});
+test.each(['0.5.0', '0.6.0'])(
+  'every slide link and embed code of version %s opens the same kind of slide',
+  (version) => {
+    const links = readJson(fixturesOf(version), 'slide-links.json');
+    expect(Object.keys(links).length).toBeGreaterThan(300);
+    for (const [link, kind] of Object.entries(links)) {
+      const address = parseAddress(new URL(link, 'http://classroom.test'));
+      expect(address.kind, link).toBe('deck');
+      const slide = deckOf(address.lesson)?.slides.find(({ id }) => id === address.slide);
+      expect(slide?.content.kind, link).toBe(kind);
+    }
+  },
+);

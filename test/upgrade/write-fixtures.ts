@@ -9,6 +9,7 @@ import { SCENARIOS as SCENARIOS_0_2_0 } from './writer/scenarios-0.2.0.ts';
 import { SCENARIOS as SCENARIOS_0_3_2 } from './writer/scenarios-0.3.2.ts';
 import { SCENARIOS as SCENARIOS_0_4_0 } from './writer/scenarios-0.4.0.ts';
 import { SCENARIOS as SCENARIOS_0_5_0 } from './writer/scenarios-0.5.0.ts';
+import { SCENARIOS as SCENARIOS_0_6_0 } from './writer/scenarios-0.6.0.ts';
 import { writeSlideLinks } from './writer/slide-links.ts';
 
 /*
@@ -32,6 +33,11 @@ const WRITERS: Record<string, (release: Release) => Promise<unknown>> = {
   '0.5.0': async (release) => {
     await writeClasses(release, SCENARIOS_0_5_0);
     await writeBackupAndExport(release, SCENARIOS_0_5_0['canvas-merge']);
+    await writeSlideLinks(release);
+  },
+  '0.6.0': async (release) => {
+    await writeClasses(release, SCENARIOS_0_6_0);
+    await writeBackupAndExport(release, SCENARIOS_0_6_0['rule-vote']);
     await writeSlideLinks(release);
   },
 };

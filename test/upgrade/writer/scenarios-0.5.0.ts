@@ -13,12 +13,12 @@ import {
 import { CUT, get, Student, studentIn, type Instructor, type Room } from '../client.ts';
 import type { Scenario } from './classes.ts';
 
-const FIRST_ROUND = { system: 'etcd', workload: 'canvas', nodes: 12, seed: 1, overflow: 'share' };
+export const FIRST_ROUND = { system: 'etcd', workload: 'canvas', nodes: 12, seed: 1, overflow: 'share' };
 /** Each side uses its whole budget of five strokes, and four cells are painted on both sides. */
-const CELLS_OF_A = [1, 2, 3, 4, 10];
-const CELLS_OF_B = [1, 2, 3, 4, 20];
+export const CELLS_OF_A = [1, 2, 3, 4, 10];
+export const CELLS_OF_B = [1, 2, 3, 4, 20];
 
-async function vote(students: Student[], votes: number[]) {
+export async function vote(students: Student[], votes: number[]) {
   for (const [i, choice] of votes.entries()) await students[i].vote(choice);
 }
 
@@ -31,7 +31,7 @@ async function warmUpAndPredict(instructor: Instructor, students: Student[]) {
   await cueMove(instructor, 'predict');
 }
 
-async function voteAndCut(instructor: Instructor, students: Student[]) {
+export async function voteAndCut(instructor: Instructor, students: Student[]) {
   await vote(students, [1, 2, 3, 0, 2, 3]);
   await instructor.commandAll(FAST);
   await instructor.commandAll(CUT);
@@ -46,18 +46,22 @@ async function playRound(instructor: Instructor, students: Student[]) {
 }
 
 /** Without bots, so that the figures follow from the students' strokes. */
-async function playFirstRound(instructor: Instructor, students: Student[]) {
+export async function playFirstRound(instructor: Instructor, students: Student[]) {
   await cueMove(instructor, 'remove-bots');
   await warmUpAndPredict(instructor, students);
   await playRound(instructor, students);
 }
 
-async function playUntilOneCellIsMerged(instructor: Instructor, students: Student[]) {
+export async function playThreeRounds(instructor: Instructor, students: Student[]) {
   await playFirstRound(instructor, students);
   for (const system of ['last-write-wins', 'vector-clock']) {
     await startRound(instructor, system);
     await playRound(instructor, students);
   }
+}
+
+async function playUntilOneCellIsMerged(instructor: Instructor, students: Student[]) {
+  await playThreeRounds(instructor, students);
   await cueMove(instructor, 'merge');
   const mergedCell = await mergeCell(studentIn(students, 'A'), 'B');
   await instructor.letTimePass(10_000);
@@ -74,7 +78,7 @@ async function playUntilCompared(instructor: Instructor, students: Student[]) {
   await compare(instructor);
 }
 
-async function readJson(url: string, { code, secret }: Room, route: string) {
+export async function readJson(url: string, { code, secret }: Room, route: string) {
   return (await get(`${url}/api/classrooms/${code}/${route}`, secret)).json();
 }
 

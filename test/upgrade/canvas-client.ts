@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HEAL, studentIn, type Instructor, type Student } from './client.ts';
 
-/* The canvas through socket contract 4, as versions 0.5.0 and 0.6.0 defined it. Like `client.ts`, it imports no product code. */
+/* The canvas through socket contract 4, as 0.5.0 and 0.6.0 defined it. Like `client.ts`, it imports no product code. */
 
 export const FAST = { kind: 'pace', perMille: 10_000 };
 const REVEAL_ATTEMPTS = 600;

@@ -37,7 +37,7 @@ async function readRecording(url: string, id: string, secret: string) {
     .map((line) => JSON.parse(line));
 }
 
-/** Checks that the story and each student's part have all that the release told. */
+/** Checks that the story and each student's part contain everything that the release returned. */
 async function expectSameStories(url: string, saved) {
   const tokens = saved.students.map(({ token }) => token);
   const stories = await readStories(url, saved, tokens);
@@ -66,7 +66,7 @@ export function testClassesOf060(store: 'folder' | 'redis', serve: Serve): void 
   const fixture = (name: string) => path.join(FIXTURES, store, name);
   const resume = (name: string) => resumeCanvas(fixture(name), serve, SAME_DAY);
 
-  test('a class killed with two nodes switched off keeps its language, and switches them on to go on', async () => {
+  test('a class killed with two nodes switched off keeps its language, and restarts them at the next step', async () => {
     const { url, saved, instructor } = await resume('drop-out');
     const restartedNodes = async () =>
       (await readRecording(url, saved.id, saved.secret))
@@ -91,7 +91,7 @@ export function testClassesOf060(store: 'folder' | 'redis', serve: Serve): void 
   test('a class killed while it votes on a rule keeps the votes, and merges by that rule', () =>
     finishRuleVote(fixture('rule-vote'), serve, SAME_DAY));
 
-  test('a class stopped in the lesson after the live class keeps its story, and finishes that lesson', async () => {
+  test('a class stopped in the lesson after the live class keeps its story, and is graded', async () => {
     const { url, saved, instructor, students } = await resumeClass(fixture('next-lesson'), serve, SAME_DAY);
     await expectSameStories(url, saved);
     await students[4].vote(1);

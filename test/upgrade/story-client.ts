@@ -5,7 +5,7 @@ import { get, type Room } from './client.ts';
 
 const ATTEMPTS = 240;
 
-/** Scenes are drawn anew from the recording, so a later version may draw them differently. */
+/** Scenes are derived from the recording on each read, so a later version may draw them differently. */
 const withoutScenes = (key: string, value: unknown) => (key === 'scene' ? undefined : value);
 
 async function readWhenPrepared(url: string, bearer: string, isPrepared: (body) => boolean) {

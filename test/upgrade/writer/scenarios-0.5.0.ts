@@ -78,7 +78,7 @@ async function playUntilCompared(instructor: Instructor, students: Student[]) {
   await compare(instructor);
 }
 
-export async function readJson(url: string, { code, secret }: Room, route: string) {
+async function readJson(url: string, { code, secret }: Room, route: string) {
   return (await get(`${url}/api/classrooms/${code}/${route}`, secret)).json();
 }
 

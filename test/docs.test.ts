@@ -5,7 +5,7 @@ import { readConfig } from '../server/config.ts';
 import { CHAIN_START, decodeLine } from '../shared/recording/codec.ts';
 import { compileScript } from '../shared/simulate/compile.ts';
 import { parseScript } from '../shared/simulate/script.ts';
-import { parseLesson } from '../shared/teaching/check-lesson.ts';
+import { parseLesson } from '../shared/teaching/checks/check-lesson.ts';
 import { httpText } from '../scripts/support/http-text.ts';
 import { wireText } from '../scripts/support/wire-text.ts';
 

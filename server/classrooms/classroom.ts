@@ -1,5 +1,5 @@
 import type { Command, Entry } from '../../shared/engine/command.ts';
-import { isLessonRef } from '../../shared/teaching/cluster-progress.ts';
+import { isLessonRef } from '../../shared/teaching/progress/cluster-progress.ts';
 import { isCanvas } from '../../shared/workloads/canvas.ts';
 import type { Cluster } from '../clusters/cluster.ts';
 import type { ResumedRecording } from '../clusters/opening.ts';

@@ -1,4 +1,4 @@
-import { LessonError } from '../../shared/teaching/lesson-error.ts';
+import { LessonError } from '../../shared/teaching/checks/lesson-error.ts';
 import type { Lesson } from '../../shared/teaching/lesson.ts';
 import { Cancelled, QueueFull } from '../jobs/errors.ts';
 import type { ApiDeps } from './context.ts';

@@ -1,4 +1,4 @@
-import '../../client/src/ui/array-copies.ts';
+import '../../shared/base/array-copies.ts';
 import type { TestRequest } from '../../shared/challenges/report.ts';
 import { serveTest } from './serve-test.ts';
 import type { WorkerMessage } from './worker-protocol.ts';

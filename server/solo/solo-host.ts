@@ -1,10 +1,10 @@
 import { parseRoomCode } from '../../shared/classroom/room-code.ts';
-import { validateLesson } from '../../shared/teaching/check-lesson.ts';
-import { LessonError } from '../../shared/teaching/lesson-error.ts';
-import { DEFAULT_MAX_NODES } from '../../shared/teaching/limits.ts';
-import { planOf } from '../../shared/teaching/plan.ts';
-import { isByHand } from '../../shared/teaching/scripts.ts';
-import type { Casting } from '../../shared/teaching/single-player.ts';
+import { validateLesson } from '../../shared/teaching/checks/check-lesson.ts';
+import { LessonError } from '../../shared/teaching/checks/lesson-error.ts';
+import { DEFAULT_MAX_NODES } from '../../shared/teaching/checks/limits.ts';
+import { planOf } from '../../shared/teaching/planning/plan.ts';
+import { isByHand } from '../../shared/teaching/planning/scripts.ts';
+import type { Casting } from '../../shared/teaching/planning/single-player.ts';
 import { contentVersion } from '../../shared/teaching/student-copy.ts';
 import { WIRE_VERSION } from '../../shared/wire/event.ts';
 import type { ClientEventName, ClientPayload, ClientReply } from '../../shared/wire/events.ts';

@@ -1,4 +1,4 @@
-import '../../client/src/ui/array-copies.ts';
+import '../../shared/base/array-copies.ts';
 import type { WorkerRequest } from '../../shared/wire/solo.ts';
 import { realClock } from '../base/clock.ts';
 import { runJob } from '../jobs/run-job.ts';

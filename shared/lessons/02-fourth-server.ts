@@ -1,7 +1,7 @@
 import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
-import type { Fact } from '../teaching/fact.ts';
+import type { Fact } from '../teaching/grading/fact.ts';
 
 type Steps = LessonFacts['script']['steps'];
 

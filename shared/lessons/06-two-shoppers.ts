@@ -2,7 +2,7 @@ import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-import type { Fact } from '../teaching/fact.ts';
+import type { Fact } from '../teaching/grading/fact.ts';
 
 const added = (value: string): Fact => ({ ops: { kind: 'add', value }, are: { class: 'ok' } });
 const cartReads = (...got: string[]): Fact => ({ ops: { phase: 'after', kind: 'read' }, are: { got } });

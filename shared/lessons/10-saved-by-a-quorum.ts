@@ -2,7 +2,7 @@ import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-import type { Fact } from '../teaching/fact.ts';
+import type { Fact } from '../teaching/grading/fact.ts';
 
 const reads = (got: string): Fact => ({ ops: { kind: 'read' }, are: { got } });
 const blueConfirmed: Fact = { ops: { value: 'blue' }, are: { class: 'ok' } };

@@ -2,7 +2,7 @@ import type { View } from '../scene/view.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-import type { Fact } from '../teaching/fact.ts';
+import type { Fact } from '../teaching/grading/fact.ts';
 
 const succeeds = (value: string): Fact => ({ ops: { kind: 'write', value }, are: { class: 'ok' } });
 const [blue, orange] = [succeeds('blue'), succeeds('orange')];

@@ -1,6 +1,6 @@
 import type { View } from '../scene/view.ts';
 import type { Step } from '../simulate/script.ts';
-import type { Fact } from '../teaching/fact.ts';
+import type { Fact } from '../teaching/grading/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 

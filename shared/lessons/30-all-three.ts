@@ -1,7 +1,7 @@
 import { keysOf, type Table } from '../base/table.ts';
 import type { View } from '../scene/view.ts';
 import type { Script, Step } from '../simulate/script.ts';
-import type { Fact } from '../teaching/fact.ts';
+import type { Fact } from '../teaching/grading/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 

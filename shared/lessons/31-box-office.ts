@@ -1,5 +1,5 @@
 import type { View } from '../scene/view.ts';
-import type { Fact } from '../teaching/fact.ts';
+import type { Fact } from '../teaching/grading/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 
 type Steps = LessonFacts['script']['steps'];

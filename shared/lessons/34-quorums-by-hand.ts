@@ -1,6 +1,6 @@
 import type { View } from '../scene/view.ts';
 import { attackScript, READ_AT, WRITE_AT } from '../teaching/exercises/quorum-script.ts';
-import type { Fact } from '../teaching/fact.ts';
+import type { Fact } from '../teaching/grading/fact.ts';
 import type { LessonFacts } from '../teaching/lesson.ts';
 import { couldOneCopy } from './36-could-one-copy.ts';
 

@@ -3,7 +3,7 @@ import { hasCut, resultOf } from '../canvas/results.ts';
 import { roundCutOf, roundMergeOf, roundResultOf, type RoundRecord } from '../canvas/round-record.ts';
 import type { Entry } from '../engine/command.ts';
 import type { Replay } from '../recording/replay.ts';
-import { isFault } from '../teaching/grading.ts';
+import { isFault } from '../teaching/grading/grading.ts';
 
 type Painting = {
   readonly picture: Picture;

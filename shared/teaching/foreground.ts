@@ -1,5 +1,5 @@
 import type { Phase } from '../canvas/round.ts';
-import type { AskedQuestion } from './asked-question.ts';
+import type { AskedQuestion } from './questions/asked-question.ts';
 
 export type Foreground = 'poll' | 'challenge' | 'what-if' | 'lesson' | 'merge' | 'comparison' | 'cluster';
 

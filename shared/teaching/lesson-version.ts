@@ -1,4 +1,4 @@
-import { LessonError } from './lesson-error.ts';
+import { LessonError } from './checks/lesson-error.ts';
 
 /** The version of the lesson format, in files, links and editor drafts. A lesson that names none has version 1. */
 export const LESSON_VERSION = 1;

@@ -1,9 +1,18 @@
 import * as v from 'valibot';
 import { Name } from '../sim/operation.ts';
 import { Script } from '../simulate/script.ts';
-import { Fact } from './fact.ts';
+import { Fact } from './grading/fact.ts';
 import { LESSON_VERSION } from './lesson-version.ts';
-import { CHOICE_MAX, CHOICES_MAX, EXPLAINS_MAX, NO_SPAN, NUMBER, TEXT_MAX, Unit, words } from './question.ts';
+import {
+  CHOICE_MAX,
+  CHOICES_MAX,
+  EXPLAINS_MAX,
+  NO_SPAN,
+  NUMBER,
+  TEXT_MAX,
+  Unit,
+  words,
+} from './questions/question.ts';
 import { STAGING_FACTS, STAGING_WORDS } from './slide-spec.ts';
 
 /** The facts of a lesson: what happens in it, and what comes true. It reads the same in every language. */

@@ -3,8 +3,8 @@ import { DAMAGE_KINDS } from '../analysis/damage.ts';
 import { View } from '../scene/view.ts';
 import { Name } from '../sim/operation.ts';
 import { ExerciseSpec } from './exercises/specs.ts';
-import { Fact } from './fact.ts';
-import { CHOICE_MAX, CHOICES_MAX, EXPLAINS_MAX, TEXT_MAX, words } from './question.ts';
+import { Fact } from './grading/fact.ts';
+import { CHOICE_MAX, CHOICES_MAX, EXPLAINS_MAX, TEXT_MAX, words } from './questions/question.ts';
 
 const SLIDES_MAX = 40;
 const CHECKS_MAX = 4;

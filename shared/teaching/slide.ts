@@ -9,7 +9,7 @@ import type {
   SeenDamage,
   SeenMove,
   TracedDamage,
-} from './decision-view.ts';
+} from './decisions/decision-view.ts';
 import type { PhoneDisplay, WallDisplay } from './exercises/kinds.ts';
 
 /* What the screens are sent during a lesson. The server computes all of it; screens only draw it. */

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { Question } from '../teaching/question.ts';
+import { Question } from '../teaching/questions/question.ts';
 import type { Headline } from '../analysis/situation.ts';
 import type { Delta } from '../base/delta.ts';
 import { READY_SETUPS } from '../canvas/ready-setups.ts';

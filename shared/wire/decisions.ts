@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { RequestId } from '../engine/request-id.ts';
 import { DecisionId } from '../sim/decision.ts';
 import { Name } from '../sim/operation.ts';
-import type { OwnRound, Turn } from '../teaching/decision-view.ts';
+import type { OwnRound, Turn } from '../teaching/decisions/decision-view.ts';
 import { Count, Deep, type Contract } from './event.ts';
 import { Reply } from './refusals.ts';
 
@@ -28,7 +28,7 @@ export const DECISION_EVENTS = {
     turn: {
       roles: ['student'],
       schema: v.strictObject({ act: Count, turn: Deep<Turn>() }),
-      text: "The open decision of the student's node, whole whenever it changes. Sent only in acts with decisions by hand. The type is in `shared/teaching/decision-view.ts`.",
+      text: "The open decision of the student's node, whole whenever it changes. Sent only in acts with decisions by hand. The type is in `shared/teaching/decisions/decision-view.ts`.",
     },
     moves: {
       roles: ['student'],

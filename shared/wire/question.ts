@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { Prediction } from '../canvas/prediction.ts';
-import { DecidingRequest } from '../teaching/deciding-request.ts';
+import { DecidingRequest } from '../teaching/questions/deciding-request.ts';
 import { Count, type ServerEvent } from './event.ts';
 
 /** A question asks for a choice or a number, or sets the class a goal. */

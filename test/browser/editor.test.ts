@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
-import { parseLesson } from '../../shared/teaching/check-lesson.ts';
+import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { latestOperation, operate, type BrowserClass } from '../support/browser.ts';
 import { expectNow } from '../support/browser-now.ts';

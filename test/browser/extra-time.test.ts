@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { CARD_TIMEOUT_MS } from '../../shared/teaching/next-action.ts';
+import { CARD_TIMEOUT_MS } from '../../shared/teaching/progress/next-action.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { expectNow } from '../support/browser-now.ts';

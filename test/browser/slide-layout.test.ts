@@ -12,8 +12,8 @@ import { english } from '../../shared/lessons/english/index.ts';
 import { whoMayWrite } from '../../shared/lessons/01-who-may-write.ts';
 import type { Scene } from '../../shared/scene/scene.ts';
 import { Lesson } from '../../shared/teaching/lesson.ts';
-import { planOf } from '../../shared/teaching/plan.ts';
-import { rehearse } from '../../shared/teaching/rehearsal.ts';
+import { planOf } from '../../shared/teaching/planning/plan.ts';
+import { rehearse } from '../../shared/teaching/rehearsal/rehearsal.ts';
 import type { Slide } from '../../shared/teaching/slide.ts';
 import type { Ending } from '../../shared/wire/ending.ts';
 import {

@@ -3,7 +3,7 @@ import { ownStrokesOf, summarize } from '../../client/src/pages/student/canvas/n
 import { trackerOf } from '../../client/src/pages/student/canvas/node/tracker-of.ts';
 import { trafficOf } from '../../client/src/pages/student/canvas/node/traffic.ts';
 import { loadRunner } from '../../client/src/pages/student/parts.ts';
-import { StudentState } from '../../client/src/pages/student/student-state.svelte.ts';
+import { StudentState } from '../../client/src/pages/student/state/student-state.svelte.ts';
 import { cellKey, strokeValue } from '../../shared/canvas/picture.ts';
 import type { Simulation } from '../../shared/engine/api.ts';
 import type { Command } from '../../shared/engine/command.ts';

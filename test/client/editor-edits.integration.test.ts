@@ -7,7 +7,7 @@ import { findAuthoringProblem, locateProblem } from '../../client/src/pages/edit
 import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
 import { lessonFileText } from '../../client/src/features/lesson-picker/lesson-file.ts';
 import type { Lesson } from '../../shared/teaching/lesson.ts';
-import { LESSON_LIMITS } from '../../shared/teaching/limits.ts';
+import { LESSON_LIMITS } from '../../shared/teaching/checks/limits.ts';
 import { releasedLesson } from '../lessons/support.ts';
 import { builtIn, play } from './editor-support.ts';
 

@@ -2,7 +2,7 @@ import { cleanup, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
 import SituationStrip from '../../client/src/diagrams/status/SituationStrip.svelte';
 import { LiveNarrative } from '../../client/src/live/live-narrative.svelte.ts';
-import Wall from '../../client/src/pages/wall/Wall.svelte';
+import Wall from '../../client/src/features/wall/free-play/Wall.svelte';
 import { networkViewOf } from '../../client/src/diagrams/status/network-view.ts';
 import { t } from '../../client/src/diagrams/status/messages.ts';
 import { assess, type Situation } from '../../shared/analysis/situation.ts';

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import OperationForm from '../../client/src/pages/student/OperationForm.svelte';
+import OperationForm from '../../client/src/pages/student/requests/OperationForm.svelte';
 import type { OperationRequest } from '../../shared/sim/operation.ts';
 import { findSystem, SYSTEMS } from '../../shared/systems/index.ts';
 import { withStores } from '../../shared/systems/stores/stores.ts';

@@ -2,7 +2,7 @@ import { render, screen } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
 import { Exchange } from '../../client/src/pages/student/picture/exchange.ts';
 import OwnStage from '../../client/src/pages/student/picture/OwnStage.svelte';
-import { ownNodeViewOf } from '../../client/src/pages/student/own-node-view.ts';
+import { ownNodeViewOf } from '../../client/src/pages/student/node/own-node-view.ts';
 import { currentEngine } from '../../shared/engine/engines.ts';
 import { run } from '../support/scenes.ts';
 

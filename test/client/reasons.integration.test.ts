@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { loadRunner } from '../../client/src/pages/student/parts.ts';
-import { Seat } from '../../client/src/pages/student/seat.svelte.ts';
+import { Seat } from '../../client/src/pages/student/state/seat.svelte.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import type { OperationRequest } from '../../shared/sim/operation.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';

@@ -1,6 +1,6 @@
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { OperationSet } from '../../client/src/pages/student/operation-set.svelte.ts';
-import { Seat } from '../../client/src/pages/student/seat.svelte.ts';
+import { OperationSet } from '../../client/src/pages/student/state/operation-set.svelte.ts';
+import { Seat } from '../../client/src/pages/student/state/seat.svelte.ts';
 import { loadRunner } from '../../client/src/pages/student/parts.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';
 import systems from '../../shared/systems/index.ts?loaders';

@@ -1,8 +1,8 @@
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import type { Connection } from '../../client/src/net/connection.ts';
 import { loadRunner } from '../../client/src/pages/student/parts.ts';
-import { StudentState } from '../../client/src/pages/student/student-state.svelte.ts';
-import { SeatToken } from '../../client/src/pages/student/token.ts';
+import { StudentState } from '../../client/src/pages/student/state/student-state.svelte.ts';
+import { SeatToken } from '../../client/src/pages/student/state/token.ts';
 import type { Hello } from '../../shared/wire/events.ts';
 import { choice, Cluster, FakeConnection } from './student-support.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';

@@ -4,11 +4,11 @@ import LiveStage from '../../client/src/diagrams/stage/live/LiveStage.svelte';
 import { versionsOf } from '../../client/src/diagrams/stage/marks/crowd-values.ts';
 import { groupsOf } from '../../client/src/diagrams/status/groups.ts';
 import { LineReader, spokenLineOf } from '../../client/src/live/line-reader.ts';
-import { NewAddress } from '../../client/src/pages/wall/new-address.svelte.ts';
+import { NewAddress } from '../../client/src/features/wall/joining/new-address.svelte.ts';
 import {
   writeAvailabilityOf,
   type WriteAvailability,
-} from '../../client/src/pages/wall/write-availability.ts';
+} from '../../client/src/features/wall/headline/write-availability.ts';
 import { withStranded } from '../../shared/analysis/sides.ts';
 import { assess } from '../../shared/analysis/situation.ts';
 import type { NodeId, OperationRequest } from '../../shared/sim/operation.ts';

@@ -1,16 +1,16 @@
 import { flushSync } from 'svelte';
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import Clusters from '../../client/src/pages/wall/Clusters.svelte';
-import { outcomeText, totalsOf } from '../../client/src/pages/wall/cluster-outcomes.ts';
-import { Wall } from '../../client/src/pages/wall/wall-state.svelte.ts';
+import Clusters from '../../client/src/features/wall/clusters/Clusters.svelte';
+import { outcomeText, totalsOf } from '../../client/src/features/wall/clusters/cluster-outcomes.ts';
+import { Wall } from '../../client/src/features/wall/state/wall-state.svelte.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import type { Header } from '../../shared/engine/header.ts';
 import type { ActClusterSummary } from '../../shared/wire/classroom.ts';
 import type { Hello, ServerPayload } from '../../shared/wire/events.ts';
 import { sceneContent, slideOf } from './slide-support.ts';
 import { FakeConnection } from './student-support.ts';
-import { t } from '../../client/src/pages/wall/messages.ts';
+import { t } from '../../client/src/features/wall/messages.ts';
 
 const ID = '2026-12-18-abcdefgh';
 type Summary = NonNullable<ActClusterSummary['summary']>;

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { outcomeOf } from '../../shared/describe/outcome.ts';
 import { currentEngine } from '../../shared/engine/engines.ts';
 import { dataOperations } from '../../shared/sim/operation.ts';
-import { parseLesson } from '../../shared/teaching/check-lesson.ts';
-import { find } from '../../shared/teaching/facts.ts';
-import { planOf } from '../../shared/teaching/plan.ts';
-import { playRun } from '../../shared/teaching/rehearsal.ts';
-import { MAIN, scriptOf } from '../../shared/teaching/scripts.ts';
+import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
+import { find } from '../../shared/teaching/grading/facts.ts';
+import { planOf } from '../../shared/teaching/planning/plan.ts';
+import { playRun } from '../../shared/teaching/rehearsal/rehearsal.ts';
+import { MAIN, scriptOf } from '../../shared/teaching/planning/scripts.ts';
 import { BUILT_IN } from './support.ts';
 
 const FAULTS = ['cut', 'cause', 'isolate', 'shape', 'sever', 'link', 'crash', 'pause', 'skew', 'jump'];

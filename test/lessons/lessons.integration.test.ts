@@ -1,13 +1,13 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { isRight } from '../../shared/teaching/answers.ts';
-import { comparedRuns, runsOf } from '../../shared/teaching/compared-runs.ts';
-import { playTo } from '../../shared/teaching/debrief.ts';
-import { find } from '../../shared/teaching/facts.ts';
-import { grade } from '../../shared/teaching/grading.ts';
-import { predictionOf } from '../../shared/teaching/lesson-questions.ts';
-import { planOf, rolesOf } from '../../shared/teaching/plan.ts';
-import { rehearse } from '../../shared/teaching/rehearsal.ts';
-import { compileRun, MAIN, runNames } from '../../shared/teaching/scripts.ts';
+import { isRight } from '../../shared/teaching/questions/answers.ts';
+import { comparedRuns, runsOf } from '../../shared/teaching/rehearsal/compared-runs.ts';
+import { playTo } from '../../shared/teaching/decisions/debrief.ts';
+import { find } from '../../shared/teaching/grading/facts.ts';
+import { grade } from '../../shared/teaching/grading/grading.ts';
+import { predictionOf } from '../../shared/teaching/questions/lesson-questions.ts';
+import { planOf, rolesOf } from '../../shared/teaching/planning/plan.ts';
+import { rehearse } from '../../shared/teaching/rehearsal/rehearsal.ts';
+import { compileRun, MAIN, runNames } from '../../shared/teaching/planning/scripts.ts';
 import { BUILT_IN, check } from './support.ts';
 
 const wordsIn = (text = '') => text.split(/\s+/).filter((word) => word !== '').length;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { classMinutes, CORE_CLASSES, UNITS } from '../../shared/lessons/courses.ts';
-import { minutesOf } from '../../shared/teaching/minutes.ts';
-import { planOf } from '../../shared/teaching/plan.ts';
+import { minutesOf } from '../../shared/teaching/planning/minutes.ts';
+import { planOf } from '../../shared/teaching/planning/plan.ts';
 import { isOwnScene } from '../../shared/teaching/slides/builder.ts';
 import { slideKind } from '../../shared/teaching/slides/kinds.ts';
 import { BUILT_IN, releasedLesson } from './support.ts';

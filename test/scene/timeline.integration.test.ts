@@ -12,9 +12,9 @@ import type { View } from '../../shared/scene/view.ts';
 import type { OperationRecord } from '../../shared/sim/operation.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 import type { Script, Step } from '../../shared/simulate/script.ts';
-import { planOf } from '../../shared/teaching/plan.ts';
-import { rehearse } from '../../shared/teaching/rehearsal.ts';
-import { stepsOf } from '../../shared/teaching/steps.ts';
+import { planOf } from '../../shared/teaching/planning/plan.ts';
+import { rehearse } from '../../shared/teaching/rehearsal/rehearsal.ts';
+import { stepsOf } from '../../shared/teaching/planning/steps.ts';
 import { run } from '../support/scenes.ts';
 
 const write = (at: number, node: string, value: string): Step => ({

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
 import { dryRun } from '../../client/src/features/lesson-picker/dry-run.ts';
-import { planOf } from '../../shared/teaching/plan.ts';
+import { planOf } from '../../shared/teaching/planning/plan.ts';
 import { slideId } from '../../shared/teaching/slide-spec.ts';
 import { EXAMPLE } from './example.ts';
 

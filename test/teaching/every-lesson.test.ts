@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { isRight } from '../../shared/teaching/answers.ts';
-import { ballotOfStep, withOption } from '../../shared/teaching/ballots.ts';
-import { parseLesson } from '../../shared/teaching/check-lesson.ts';
-import { predictionOf } from '../../shared/teaching/lesson-questions.ts';
-import { planOf } from '../../shared/teaching/plan.ts';
+import { isRight } from '../../shared/teaching/questions/answers.ts';
+import { ballotOfStep, withOption } from '../../shared/teaching/questions/ballots.ts';
+import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
+import { predictionOf } from '../../shared/teaching/questions/lesson-questions.ts';
+import { planOf } from '../../shared/teaching/planning/plan.ts';
 import { BUILT_IN } from '../lessons/support.ts';
 import { newRef, VirtualClass } from './virtual-class.ts';
 

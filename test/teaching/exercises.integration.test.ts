@@ -9,8 +9,8 @@ import {
   designOf,
   overlapOf,
 } from '../../shared/teaching/exercises/quorum-sets.ts';
-import { planOf } from '../../shared/teaching/plan.ts';
-import { playRun } from '../../shared/teaching/rehearsal.ts';
+import { planOf } from '../../shared/teaching/planning/plan.ts';
+import { playRun } from '../../shared/teaching/rehearsal/rehearsal.ts';
 import { check, releasedLesson } from '../lessons/support.ts';
 import { POLL } from './example.ts';
 import { VirtualClass, type Screen } from './virtual-class.ts';

@@ -6,7 +6,7 @@ import { JobPool } from '../../server/jobs/pool.ts';
 import { Registry } from '../../server/registry/registry.ts';
 import { StoreError } from '../../server/stores/store.ts';
 import { spend } from '../../shared/base/work-budget.ts';
-import { LESSON_LIMITS } from '../../shared/teaching/limits.ts';
+import { LESSON_LIMITS } from '../../shared/teaching/checks/limits.ts';
 import { EXAMPLE, STAGED, write } from './example.ts';
 import { openMemoryStore } from './memory-store.ts';
 import { newRef, VirtualClass } from './virtual-class.ts';

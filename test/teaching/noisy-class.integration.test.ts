@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { MEASURES } from '../../client/src/pages/console/poll/presets.ts';
 import { pastQuestions } from '../../server/classrooms/views/past-questions.ts';
-import { evidenceOf } from '../../shared/teaching/grading.ts';
+import { evidenceOf } from '../../shared/teaching/grading/grading.ts';
 import { request } from '../support/guided-run.ts';
 import { NoisyClass, SETUPS } from '../support/noisy-class.ts';
 import * as oracle from '../support/noisy-oracle.ts';

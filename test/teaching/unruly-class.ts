@@ -1,12 +1,12 @@
 import { expect } from 'vitest';
 import { StoreError } from '../../server/stores/store.ts';
-import { isRight } from '../../shared/teaching/answers.ts';
-import { parseLesson } from '../../shared/teaching/check-lesson.ts';
+import { isRight } from '../../shared/teaching/questions/answers.ts';
+import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
 import { countAnswers } from '../../shared/teaching/exercises/answer.ts';
-import { predictionOf } from '../../shared/teaching/lesson-questions.ts';
-import { ballotOfStep, withOption } from '../../shared/teaching/ballots.ts';
-import { planOf } from '../../shared/teaching/plan.ts';
-import { answerOf } from '../../shared/teaching/question-results.ts';
+import { predictionOf } from '../../shared/teaching/questions/lesson-questions.ts';
+import { ballotOfStep, withOption } from '../../shared/teaching/questions/ballots.ts';
+import { planOf } from '../../shared/teaching/planning/plan.ts';
+import { answerOf } from '../../shared/teaching/questions/question-results.ts';
 import { drawRequest } from '../../shared/workloads/load.ts';
 import { BUILT_IN } from '../lessons/support.ts';
 import { createChance } from '../support/runs.ts';

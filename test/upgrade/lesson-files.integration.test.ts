@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { parseLesson } from '../../shared/teaching/check-lesson.ts';
+import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
 import { startApp } from '../support/app.ts';
 import { get, Instructor, openRoom } from './client.ts';
 import { fixturesOf, readJson } from './fixtures.ts';

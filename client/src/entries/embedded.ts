@@ -1,4 +1,4 @@
-import '../ui/array-copies.ts';
+import '../../../shared/base/array-copies.ts';
 import '../ui/styles/tokens.css';
 import '../ui/styles/base.css';
 import { mount, unmount } from 'svelte';

@@ -4,7 +4,7 @@ import type { Entry } from '../../../shared/engine/command.ts';
 import type { Leadership } from '../../../shared/sim/ledger.ts';
 import type { NodeId, OperationRecord } from '../../../shared/sim/operation.ts';
 import type { Mark } from '../../../shared/sim/protocol.ts';
-import { isLessonRef } from '../../../shared/teaching/cluster-progress.ts';
+import { isLessonRef } from '../../../shared/teaching/progress/cluster-progress.ts';
 import { t } from '../text/moments/messages.ts';
 import { describeCommand } from '../text/commands.ts';
 import { operationText } from '../text/operations.ts';

@@ -9,7 +9,7 @@ import type {
   OptionOf,
   SaleRule,
 } from '../../../shared/systems/decisions.ts';
-import type { SeenDecision } from '../../../shared/teaching/decision-view.ts';
+import type { SeenDecision } from '../../../shared/teaching/decisions/decision-view.ts';
 import { counted } from './format.ts';
 import { formatList } from './lists.ts';
 

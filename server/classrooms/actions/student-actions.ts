@@ -1,5 +1,5 @@
 import type { OperationRequest, Value } from '../../../shared/sim/operation.ts';
-import { isLessonRef } from '../../../shared/teaching/cluster-progress.ts';
+import { isLessonRef } from '../../../shared/teaching/progress/cluster-progress.ts';
 import type { ClientPayload } from '../../../shared/wire/events.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';

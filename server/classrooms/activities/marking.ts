@@ -1,7 +1,11 @@
-import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
+import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
 import { topicOf } from '../../../shared/teaching/guidance/topic.ts';
-import { outlastsAct } from '../../../shared/teaching/question-events.ts';
-import { allAnswers, allGrades, describeQuestion } from '../../../shared/teaching/question-results.ts';
+import { outlastsAct } from '../../../shared/teaching/questions/question-events.ts';
+import {
+  allAnswers,
+  allGrades,
+  describeQuestion,
+} from '../../../shared/teaching/questions/question-results.ts';
 import type { UnmarkedQuestion } from '../../../shared/wire/marking.ts';
 import type { RequestResult } from '../../clusters/recording/request-result.ts';
 import { message } from '../views/publisher.ts';

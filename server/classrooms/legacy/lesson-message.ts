@@ -1,6 +1,6 @@
-import type { LessonPlan } from '../../../shared/teaching/plan.ts';
-import type { Point } from '../../../shared/teaching/points.ts';
-import type { Step } from '../../../shared/teaching/steps.ts';
+import type { LessonPlan } from '../../../shared/teaching/planning/plan.ts';
+import type { Point } from '../../../shared/teaching/planning/points.ts';
+import type { Step } from '../../../shared/teaching/planning/steps.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';

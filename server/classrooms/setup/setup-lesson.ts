@@ -2,8 +2,8 @@ import * as v from 'valibot';
 import type { Command } from '../../../shared/engine/command.ts';
 import { ClusterSetup } from '../../../shared/recording/cluster-setup.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
-import { compileRun, MAIN } from '../../../shared/teaching/scripts.ts';
-import { distancesOf } from '../../../shared/teaching/steps.ts';
+import { compileRun, MAIN } from '../../../shared/teaching/planning/scripts.ts';
+import { distancesOf } from '../../../shared/teaching/planning/steps.ts';
 
 /**
  * What each cluster of a lesson is opened with. It has the script's size and seed, so that its run equals the rehearsal.

@@ -1,9 +1,9 @@
 import { impossible } from '../../../shared/base/assert.ts';
-import { captionsOf, type Captions } from '../../../shared/teaching/captions.ts';
-import { startOf, type LessonPosition } from '../../../shared/teaching/lesson-progress.ts';
+import { captionsOf, type Captions } from '../../../shared/teaching/planning/captions.ts';
+import { startOf, type LessonPosition } from '../../../shared/teaching/progress/lesson-progress.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
-import { planOf, rolesOf } from '../../../shared/teaching/plan.ts';
-import { outlastsAct, showQuestion } from '../../../shared/teaching/question-events.ts';
+import { planOf, rolesOf } from '../../../shared/teaching/planning/plan.ts';
+import { outlastsAct, showQuestion } from '../../../shared/teaching/questions/question-events.ts';
 import type { ActResult } from '../../../shared/wire/act-result.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { ClassroomFile } from './classroom-file.ts';

@@ -4,11 +4,11 @@ import {
   type AskedQuestion,
   type ClusterGrade,
   type ClusterMoment,
-} from '../../../shared/teaching/asked-question.ts';
-import { hasActiveFault } from '../../../shared/teaching/grading.ts';
+} from '../../../shared/teaching/questions/asked-question.ts';
+import { hasActiveFault } from '../../../shared/teaching/grading/grading.ts';
 import type { Ruling, Undecided } from '../../../shared/teaching/guidance/ruling.ts';
 import { whyWords } from '../../../shared/teaching/guidance/words.ts';
-import type { Question, Topic } from '../../../shared/teaching/question.ts';
+import type { Question, Topic } from '../../../shared/teaching/questions/question.ts';
 import { engineOf, recordedRunOf } from '../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { JobAborted } from '../../jobs/errors.ts';

@@ -2,7 +2,7 @@ import type { Simulation } from '../../../shared/engine/api.ts';
 import type { Entry } from '../../../shared/engine/command.ts';
 import { Trace } from '../../../shared/scene/story/trace.ts';
 import type { ClusterCommand } from '../../../shared/sim/command.ts';
-import type { AskedQuestion, QuestionRole } from '../../../shared/teaching/asked-question.ts';
+import type { AskedQuestion, QuestionRole } from '../../../shared/teaching/questions/asked-question.ts';
 import {
   askedExercise,
   revealExercise,
@@ -14,7 +14,7 @@ import {
   pathOf,
   type Fork,
   type GivenLesson,
-} from '../../../shared/teaching/forks.ts';
+} from '../../../shared/teaching/planning/forks.ts';
 import {
   advance,
   canVoteAgain,
@@ -22,10 +22,10 @@ import {
   review,
   voteAgain,
   type LessonPosition,
-} from '../../../shared/teaching/lesson-progress.ts';
-import { planOf, type LessonPlan } from '../../../shared/teaching/plan.ts';
-import { indexOfRole } from '../../../shared/teaching/question-events.ts';
-import type { RehearsalSummary } from '../../../shared/teaching/rehearsal-summary.ts';
+} from '../../../shared/teaching/progress/lesson-progress.ts';
+import { planOf, type LessonPlan } from '../../../shared/teaching/planning/plan.ts';
+import { indexOfRole } from '../../../shared/teaching/questions/question-events.ts';
+import type { RehearsalSummary } from '../../../shared/teaching/rehearsal/rehearsal-summary.ts';
 import { applyGrades } from '../../../shared/teaching/slides/apply.ts';
 import { isOwnScene } from '../../../shared/teaching/slides/builder.ts';
 import type { Graded } from '../../../shared/teaching/slides/kind.ts';

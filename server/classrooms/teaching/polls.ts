@@ -1,8 +1,8 @@
 import type { Command } from '../../../shared/engine/command.ts';
-import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
-import { hasActiveFault, isFault, isRepair } from '../../../shared/teaching/grading.ts';
-import { latestOfLesson } from '../../../shared/teaching/question-events.ts';
-import { isGradable, type Question } from '../../../shared/teaching/question.ts';
+import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
+import { hasActiveFault, isFault, isRepair } from '../../../shared/teaching/grading/grading.ts';
+import { latestOfLesson } from '../../../shared/teaching/questions/question-events.ts';
+import { isGradable, type Question } from '../../../shared/teaching/questions/question.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';

@@ -1,5 +1,5 @@
-import type { Fact } from '../../../shared/teaching/fact.ts';
-import type { LessonPlan } from '../../../shared/teaching/plan.ts';
+import type { Fact } from '../../../shared/teaching/grading/fact.ts';
+import type { LessonPlan } from '../../../shared/teaching/planning/plan.ts';
 import { isOwnScene } from '../../../shared/teaching/slides/builder.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { Cancelled, isTransient } from '../../jobs/errors.ts';

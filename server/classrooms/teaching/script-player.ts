@@ -10,10 +10,10 @@ import {
   trackEntry,
   type ClusterProgress,
   type Track,
-} from '../../../shared/teaching/cluster-progress.ts';
-import type { LessonPosition, Timeline } from '../../../shared/teaching/lesson-progress.ts';
-import { CARD_TIMEOUT_MS, nextAction, type Action } from '../../../shared/teaching/next-action.ts';
-import type { Card, LessonPlan } from '../../../shared/teaching/plan.ts';
+} from '../../../shared/teaching/progress/cluster-progress.ts';
+import type { LessonPosition, Timeline } from '../../../shared/teaching/progress/lesson-progress.ts';
+import { CARD_TIMEOUT_MS, nextAction, type Action } from '../../../shared/teaching/progress/next-action.ts';
+import type { Card, LessonPlan } from '../../../shared/teaching/planning/plan.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 

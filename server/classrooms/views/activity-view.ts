@@ -1,8 +1,13 @@
 import { isAdministration, type NodeId } from '../../../shared/sim/operation.ts';
-import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
-import { cardRef } from '../../../shared/teaching/cluster-progress.ts';
-import type { LessonPlan } from '../../../shared/teaching/plan.ts';
-import { answerOf, answerText, gradeFor, isAnswerRight } from '../../../shared/teaching/question-results.ts';
+import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
+import { cardRef } from '../../../shared/teaching/progress/cluster-progress.ts';
+import type { LessonPlan } from '../../../shared/teaching/planning/plan.ts';
+import {
+  answerOf,
+  answerText,
+  gradeFor,
+  isAnswerRight,
+} from '../../../shared/teaching/questions/question-results.ts';
 import { headlineOf, labelOf, storyName, termAt } from '../../../shared/teaching/slide-text.ts';
 import type { Activity } from '../../../shared/teaching/slide.ts';
 import { isOwnScene } from '../../../shared/teaching/slides/builder.ts';

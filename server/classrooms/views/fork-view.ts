@@ -1,5 +1,5 @@
-import { optionsOf } from '../../../shared/teaching/answers.ts';
-import { forkCounts, leadingOption, optionOf } from '../../../shared/teaching/forks.ts';
+import { optionsOf } from '../../../shared/teaching/questions/answers.ts';
+import { forkCounts, leadingOption, optionOf } from '../../../shared/teaching/planning/forks.ts';
 import type { ForkView } from '../../../shared/teaching/slide.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';

@@ -1,4 +1,4 @@
-import { allAnswers, answerOf } from '../../../shared/teaching/question-results.ts';
+import { allAnswers, answerOf } from '../../../shared/teaching/questions/question-results.ts';
 import type { Gradebook, Mark, StudentRecord } from '../../../shared/wire/gradebook.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Identity, Roster } from '../state/roster.ts';

@@ -1,11 +1,11 @@
-import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
+import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
 import {
   allGrades,
   answerOf,
   answersOf,
   gradeFor,
   isAnswerRight,
-} from '../../../shared/teaching/question-results.ts';
+} from '../../../shared/teaching/questions/question-results.ts';
 import type { Mark } from '../../../shared/wire/gradebook.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { ActLesson } from '../state/classroom-state.ts';

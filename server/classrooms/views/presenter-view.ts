@@ -1,8 +1,8 @@
-import { optionsOf } from '../../../shared/teaching/answers.ts';
+import { optionsOf } from '../../../shared/teaching/questions/answers.ts';
 import { kindOf } from '../../../shared/teaching/exercises/kinds.ts';
-import { applyQuestionOf, predictionOf } from '../../../shared/teaching/lesson-questions.ts';
-import type { Card } from '../../../shared/teaching/plan.ts';
-import { answerText, countsOf } from '../../../shared/teaching/question-results.ts';
+import { applyQuestionOf, predictionOf } from '../../../shared/teaching/questions/lesson-questions.ts';
+import type { Card } from '../../../shared/teaching/planning/plan.ts';
+import { answerText, countsOf } from '../../../shared/teaching/questions/question-results.ts';
 import type { PresenterNotes } from '../../../shared/teaching/slide.ts';
 import { slideKind } from '../../../shared/teaching/slides/kinds.ts';
 import type { Roster } from '../state/roster.ts';

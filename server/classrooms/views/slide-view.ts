@@ -1,15 +1,19 @@
 import { SLOW } from '../../../shared/scene/requests.ts';
 import { sceneOf, type Scene } from '../../../shared/scene/scene.ts';
-import { optionAt } from '../../../shared/teaching/answers.ts';
-import type { AskedQuestion } from '../../../shared/teaching/asked-question.ts';
-import type { PlannedSlide } from '../../../shared/teaching/plan.ts';
-import { allGrades, describeQuestion, voteResults } from '../../../shared/teaching/question-results.ts';
+import { optionAt } from '../../../shared/teaching/questions/answers.ts';
+import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
+import type { PlannedSlide } from '../../../shared/teaching/planning/plan.ts';
+import {
+  allGrades,
+  describeQuestion,
+  voteResults,
+} from '../../../shared/teaching/questions/question-results.ts';
 import {
   compareContent,
   stillContent,
   type RehearsedSlide,
-} from '../../../shared/teaching/rehearsed-content.ts';
-import { MAIN } from '../../../shared/teaching/scripts.ts';
+} from '../../../shared/teaching/rehearsal/rehearsed-content.ts';
+import { MAIN } from '../../../shared/teaching/planning/scripts.ts';
 import type { PlannedSpec, SlideOf } from '../../../shared/teaching/slide-spec.ts';
 import {
   evidenceLine,

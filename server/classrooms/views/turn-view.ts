@@ -1,7 +1,7 @@
 import { openDecisions } from '../../../shared/engine/open-decisions.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
-import { seenMove } from '../../../shared/teaching/debrief.ts';
-import type { SeenMove, Turn } from '../../../shared/teaching/decision-view.ts';
+import { seenMove } from '../../../shared/teaching/decisions/debrief.ts';
+import type { SeenMove, Turn } from '../../../shared/teaching/decisions/decision-view.ts';
 import { isOwnScene } from '../../../shared/teaching/slides/builder.ts';
 import { slideKind } from '../../../shared/teaching/slides/kinds.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';

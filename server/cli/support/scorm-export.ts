@@ -11,8 +11,8 @@ import {
   type PackagedHomework,
 } from '../../../shared/site/scorm-package.ts';
 import { lookUp } from '../../../shared/base/table.ts';
-import { checkLesson, parseLesson } from '../../../shared/teaching/check-lesson.ts';
-import { LessonError } from '../../../shared/teaching/lesson-error.ts';
+import { checkLesson, parseLesson } from '../../../shared/teaching/checks/check-lesson.ts';
+import { LessonError } from '../../../shared/teaching/checks/lesson-error.ts';
 import { withVersion } from '../../../shared/teaching/lesson-version.ts';
 import { withoutNotes } from '../../../shared/teaching/student-copy.ts';
 import { readInput } from './input.ts';

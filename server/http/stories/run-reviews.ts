@@ -1,6 +1,6 @@
 import { classroomOf } from '../../../shared/classroom/recording-id.ts';
 import { UNREADABLE_RUN, type RunReview } from '../../../shared/story/review-run.ts';
-import type { Captions } from '../../../shared/teaching/captions.ts';
+import type { Captions } from '../../../shared/teaching/planning/captions.ts';
 import type { Clock } from '../../base/clock.ts';
 import { RecentMap } from '../../base/recent-map.ts';
 import { Cancelled, QueueFull } from '../../jobs/errors.ts';

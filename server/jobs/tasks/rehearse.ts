@@ -1,11 +1,14 @@
-import { checkLesson } from '../../../shared/teaching/check-lesson.ts';
-import { LessonError } from '../../../shared/teaching/lesson-error.ts';
+import { checkLesson } from '../../../shared/teaching/checks/check-lesson.ts';
+import { LessonError } from '../../../shared/teaching/checks/lesson-error.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
-import { checkLimits } from '../../../shared/teaching/limits.ts';
-import { planOf } from '../../../shared/teaching/plan.ts';
-import { summarizeRehearsal, type RehearsalSummary } from '../../../shared/teaching/rehearsal-summary.ts';
-import { rehearse } from '../../../shared/teaching/rehearsal.ts';
-import { MAIN } from '../../../shared/teaching/scripts.ts';
+import { checkLimits } from '../../../shared/teaching/checks/limits.ts';
+import { planOf } from '../../../shared/teaching/planning/plan.ts';
+import {
+  summarizeRehearsal,
+  type RehearsalSummary,
+} from '../../../shared/teaching/rehearsal/rehearsal-summary.ts';
+import { rehearse } from '../../../shared/teaching/rehearsal/rehearsal.ts';
+import { MAIN } from '../../../shared/teaching/planning/scripts.ts';
 
 /** Throws LessonError. */
 export function checkFile(lesson: Lesson): RehearsalSummary {

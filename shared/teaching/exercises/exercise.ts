@@ -1,8 +1,8 @@
-import type { AskedQuestion } from '../asked-question.ts';
-import type { GivenLesson } from '../forks.ts';
-import type { LessonPlan } from '../lesson-plan.ts';
-import type { QuestionEvent } from '../question-events.ts';
-import { allAnswers } from '../question-results.ts';
+import type { AskedQuestion } from '../questions/asked-question.ts';
+import type { GivenLesson } from '../planning/forks.ts';
+import type { LessonPlan } from '../planning/lesson-plan.ts';
+import type { QuestionEvent } from '../questions/question-events.ts';
+import { allAnswers } from '../questions/question-results.ts';
 import type { SlideWords } from '../slide-spec.ts';
 import { decodeAnswer } from './answer.ts';
 import { kindOf } from './kinds.ts';

@@ -1,5 +1,5 @@
 import type { Scene } from '../../scene/scene.ts';
-import type { Runs } from '../facts.ts';
+import type { Runs } from '../grading/facts.ts';
 import type { Lesson } from '../lesson.ts';
 import type { Excerpt, SlideWords } from '../slide-spec.ts';
 import type { Answer } from './answer.ts';

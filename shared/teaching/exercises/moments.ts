@@ -4,7 +4,7 @@ import type { Timeline, TimelineValue } from '../../scene/timeline/model.ts';
 import { plainValue } from '../../scene/timeline/single-copy.ts';
 import { timelineOf } from '../../scene/timeline/timeline.ts';
 import { dataOperations, type OperationRecord } from '../../sim/operation.ts';
-import { LessonError } from '../lesson-error.ts';
+import { LessonError } from '../checks/lesson-error.ts';
 import type { Answer } from './answer.ts';
 import type { ExerciseKind } from './kind.ts';
 import { IMPOSSIBLE, onGrid, placementOf, POSSIBLE, type Placement } from './placement.ts';

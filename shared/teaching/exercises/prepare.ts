@@ -1,4 +1,4 @@
-import { LessonError } from '../lesson-error.ts';
+import { LessonError } from '../checks/lesson-error.ts';
 import type { Exercise } from './exercise.ts';
 import type { Rehearsed } from './kind.ts';
 import { kindOf } from './kinds.ts';

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { View } from '../../scene/view.ts';
 import { Name } from '../../sim/operation.ts';
-import { Fact } from '../fact.ts';
-import { CHOICES_MAX } from '../question.ts';
+import { Fact } from '../grading/fact.ts';
+import { CHOICES_MAX } from '../questions/question.ts';
 
 const CASES_MAX = 4;
 

@@ -1,7 +1,7 @@
 import { lookUp } from '../../base/table.ts';
 import type { Scene } from '../../scene/scene.ts';
-import { find, runOf } from '../facts.ts';
-import { LessonError } from '../lesson-error.ts';
+import { find, runOf } from '../grading/facts.ts';
+import { LessonError } from '../checks/lesson-error.ts';
 import { cachedBy } from './cache.ts';
 import type { ExerciseKind, Form, Rehearsed, Round } from './kind.ts';
 import type { SpecOf } from './specs.ts';

@@ -4,7 +4,7 @@ import { premiseStatements } from '../../canvas/rule-statements.ts';
 import { strokeRuleOf } from '../../canvas/stroke-rule.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { NamedGroup } from '../../analysis/sides.ts';
-import { TEXT_MAX, type Question } from '../question.ts';
+import { TEXT_MAX, type Question } from '../questions/question.ts';
 import { CHOICE_TEXTS, QUESTION_TEXT, statementText } from './canvas-words.ts';
 import { countOn, twoSides, votersOf } from './layout.ts';
 

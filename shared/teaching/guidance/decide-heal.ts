@@ -5,9 +5,9 @@ import { isConfirmed, isSame, valuesAt } from '../../analysis/narrative/data.ts'
 import { assess, isRunning } from '../../analysis/situation.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { isWrite, type OperationRecord, type Stored } from '../../sim/operation.ts';
-import { evidenceOf, grade } from '../grading.ts';
-import type { Question } from '../question.ts';
-import { mayChangeFaults } from '../replay-to.ts';
+import { evidenceOf, grade } from '../grading/grading.ts';
+import type { Question } from '../questions/question.ts';
+import { mayChangeFaults } from '../rehearsal/replay-to.ts';
 import { CATCH_UP_MS, readCommands } from './attempts.ts';
 import { areSeparated, type Sides } from './layout.ts';
 import { rulesOf } from './rules.ts';

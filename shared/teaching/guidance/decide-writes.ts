@@ -3,7 +3,7 @@ import { abilityOf, type NamedGroup } from '../../analysis/sides.ts';
 import { assess, isRunning } from '../../analysis/situation.ts';
 import { keysOf } from '../../base/table.ts';
 import { isWrite } from '../../sim/operation.ts';
-import { mayChangeFaults } from '../replay-to.ts';
+import { mayChangeFaults } from '../rehearsal/replay-to.ts';
 import { attemptsOf, type Attempts } from './attempts.ts';
 import { areSeparated, countOn, describeLayout, votersOf } from './layout.ts';
 import { rulesOf } from './rules.ts';

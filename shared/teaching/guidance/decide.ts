@@ -1,9 +1,9 @@
 import { assess } from '../../analysis/situation.ts';
 import type { Recording } from '../../recording/recording.ts';
-import type { ClusterMoment } from '../asked-question.ts';
-import { isFault } from '../grading.ts';
-import type { Question, Topic } from '../question.ts';
-import { mayChangeFaults, replayTo, seqAt } from '../replay-to.ts';
+import type { ClusterMoment } from '../questions/asked-question.ts';
+import { isFault } from '../grading/grading.ts';
+import type { Question, Topic } from '../questions/question.ts';
+import { mayChangeFaults, replayTo, seqAt } from '../rehearsal/replay-to.ts';
 import { decideHeal } from './decide-heal.ts';
 import { decideWrites } from './decide-writes.ts';
 import { areSeparated, twoSides, type Sides } from './layout.ts';

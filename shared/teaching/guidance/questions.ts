@@ -2,7 +2,7 @@ import { isConfirmed } from '../../analysis/narrative/data.ts';
 import type { Narrative } from '../../analysis/narrative/model.ts';
 import type { Situation } from '../../analysis/situation.ts';
 import type { Simulation } from '../../engine/api.ts';
-import { TEXT_MAX, type Question } from '../question.ts';
+import { TEXT_MAX, type Question } from '../questions/question.ts';
 import { attemptsIn, focusKey, writeOffer } from './attempts.ts';
 import { describeLayout, twoSides, type Sides } from './layout.ts';
 import { rulesOf, type Rules } from './rules.ts';

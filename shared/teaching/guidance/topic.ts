@@ -1,4 +1,4 @@
-import { isGradable, type Question, type Topic } from '../question.ts';
+import { isGradable, type Question, type Topic } from '../questions/question.ts';
 import { questionWords as words } from './words.ts';
 
 /** The choices of the question about the heal. Stored votes depend on this order. */

@@ -1,8 +1,8 @@
 import { keysOf, type Table } from '../../base/table.ts';
-import type { ClusterGrade } from '../asked-question.ts';
-import { BESIDE_PICTURE_WORDS_MAX, SLIDE_WORDS_MAX } from '../legibility.ts';
-import type { PlannedSlide } from '../lesson-plan.ts';
-import { applyQuestionOf } from '../lesson-questions.ts';
+import type { ClusterGrade } from '../questions/asked-question.ts';
+import { BESIDE_PICTURE_WORDS_MAX, SLIDE_WORDS_MAX } from '../checks/legibility.ts';
+import type { PlannedSlide } from '../planning/lesson-plan.ts';
+import { applyQuestionOf } from '../questions/lesson-questions.ts';
 import type { Lesson } from '../lesson.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { askQuestion, gradeQuestion } from './events.ts';

@@ -1,9 +1,9 @@
 import { lookUp } from '../../base/table.ts';
 import { planOf } from '../../engine/engines.ts';
 import { refuseOptions } from '../../systems/options.ts';
-import { ballotAt, ballotRef } from '../ballots.ts';
-import { LessonError } from '../lesson-error.ts';
-import { compileRun, MAIN } from '../scripts.ts';
+import { ballotAt, ballotRef } from '../questions/ballots.ts';
+import { LessonError } from '../checks/lesson-error.ts';
+import { compileRun, MAIN } from '../planning/scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { checkByHand, playedUntil } from './checks.ts';
 import { closeQuestion } from './events.ts';

@@ -2,12 +2,12 @@ import { lookUp } from '../../base/table.ts';
 import { requestLabel } from '../../describe/request-words.ts';
 import type { SceneOptions } from '../../scene/scene.ts';
 import type { View } from '../../scene/view.ts';
-import type { Card, LessonPlan, PlannedSlide, Staging } from '../lesson-plan.ts';
+import type { Card, LessonPlan, PlannedSlide, Staging } from '../planning/lesson-plan.ts';
 import type { Lesson } from '../lesson.ts';
-import { compileRun, MAIN, scriptOf } from '../scripts.ts';
+import { compileRun, MAIN, scriptOf } from '../planning/scripts.ts';
 import { slideId, type Excerpt, type PlannedSpec, type SlideOf, type SlideWords } from '../slide-spec.ts';
 import type { Section } from '../slide.ts';
-import { stepsOf, type Step } from '../steps.ts';
+import { stepsOf, type Step } from '../planning/steps.ts';
 import { focusOf } from './focus.ts';
 
 /** Requests and faults that the picture of a question announces, unless the lesson chooses them. */

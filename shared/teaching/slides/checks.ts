@@ -1,6 +1,6 @@
-import { LessonError } from '../lesson-error.ts';
+import { LessonError } from '../checks/lesson-error.ts';
 import type { Lesson } from '../lesson.ts';
-import { isByHand, MAIN, runNames, scriptOf } from '../scripts.ts';
+import { isByHand, MAIN, runNames, scriptOf } from '../planning/scripts.ts';
 import type { Excerpt, SlideSpec } from '../slide-spec.ts';
 import type { SlidePlace } from './kind.ts';
 

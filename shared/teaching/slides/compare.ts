@@ -1,7 +1,7 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
-import { SLIDE_WORDS_MAX } from '../legibility.ts';
-import { LessonError } from '../lesson-error.ts';
-import { MAIN } from '../scripts.ts';
+import { SLIDE_WORDS_MAX } from '../checks/legibility.ts';
+import { LessonError } from '../checks/lesson-error.ts';
+import { MAIN } from '../planning/scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { checkKnown } from './checks.ts';
 import type { CreatableSlideKind } from './kind.ts';

@@ -1,4 +1,4 @@
-import { LessonError } from '../lesson-error.ts';
+import { LessonError } from '../checks/lesson-error.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { isOwnScene } from './builder.ts';
 import { checkAfterDebrief, checkByHand, checkKnown, isAfterResult } from './checks.ts';

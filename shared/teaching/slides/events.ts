@@ -1,5 +1,5 @@
-import { indexOfRole, type QuestionEvent } from '../question-events.ts';
-import type { Question } from '../question.ts';
+import { indexOfRole, type QuestionEvent } from '../questions/question-events.ts';
+import type { Question } from '../questions/question.ts';
 import type { Graded, SlideEntry } from './kind.ts';
 
 export function askQuestion(

@@ -1,7 +1,7 @@
 import { exerciseAround, openExercise } from '../exercises/exercise.ts';
 import { kindOf } from '../exercises/kinds.ts';
-import { LessonError } from '../lesson-error.ts';
-import { MAIN } from '../scripts.ts';
+import { LessonError } from '../checks/lesson-error.ts';
+import { MAIN } from '../planning/scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { checkKnown, checkOutsideGoal } from './checks.ts';
 import { closeQuestion } from './events.ts';

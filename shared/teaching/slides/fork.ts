@@ -1,8 +1,8 @@
 import { keysOf, lookUp } from '../../base/table.ts';
-import { branchOf, forkAround } from '../forks.ts';
-import { LessonError } from '../lesson-error.ts';
+import { branchOf, forkAround } from '../planning/forks.ts';
+import { LessonError } from '../checks/lesson-error.ts';
 import type { Lesson } from '../lesson.ts';
-import { MAIN } from '../scripts.ts';
+import { MAIN } from '../planning/scripts.ts';
 import type { SlideOf, SlideSpec } from '../slide-spec.ts';
 import { isOwnScene } from './builder.ts';
 import { checkOutsideGoal } from './checks.ts';

@@ -1,9 +1,9 @@
 import type { Table } from '../../base/table.ts';
-import type { ClusterGrade, ClusterMoment } from '../asked-question.ts';
-import type { GivenLesson } from '../forks.ts';
-import type { PlannedSlide } from '../lesson-plan.ts';
+import type { ClusterGrade, ClusterMoment } from '../questions/asked-question.ts';
+import type { GivenLesson } from '../planning/forks.ts';
+import type { PlannedSlide } from '../planning/lesson-plan.ts';
 import type { Lesson } from '../lesson.ts';
-import type { QuestionEvent } from '../question-events.ts';
+import type { QuestionEvent } from '../questions/question-events.ts';
 import type { Excerpt, SlideOf, SlideSpec, SlideWords } from '../slide-spec.ts';
 import type { SlideContent } from '../slide.ts';
 import type { SlideBuilder } from './builder.ts';

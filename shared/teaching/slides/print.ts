@@ -1,7 +1,7 @@
 import type { Exercise } from '../exercises/exercise.ts';
 import { kindOf, type WallDisplay } from '../exercises/kinds.ts';
-import { answerText, describeQuestion } from '../question-results.ts';
-import type { Question } from '../question.ts';
+import { answerText, describeQuestion } from '../questions/question-results.ts';
+import type { Question } from '../questions/question.ts';
 import type { ExerciseView } from '../slide.ts';
 import type { AnswerContent, PrintedSlide, PrintSource } from './printed-content.ts';
 

@@ -1,5 +1,5 @@
 import type { Scene } from '../../scene/scene.ts';
-import type { LessonPlan, PlannedSlide } from '../lesson-plan.ts';
+import type { LessonPlan, PlannedSlide } from '../planning/lesson-plan.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import type { ExerciseView, SlideContent, Term } from '../slide.ts';
 

@@ -1,6 +1,6 @@
-import { BESIDE_PICTURE_WORDS_MAX } from '../legibility.ts';
-import { predictionOf } from '../lesson-questions.ts';
-import { MAIN } from '../scripts.ts';
+import { BESIDE_PICTURE_WORDS_MAX } from '../checks/legibility.ts';
+import { predictionOf } from '../questions/lesson-questions.ts';
+import { MAIN } from '../planning/scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { askQuestion } from './events.ts';
 import type { SlideKind } from './kind.ts';

@@ -1,5 +1,5 @@
-import { LessonError } from '../lesson-error.ts';
-import { MAIN } from '../scripts.ts';
+import { LessonError } from '../checks/lesson-error.ts';
+import { MAIN } from '../planning/scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { checkExcerpt, isAfterResult, playedUntil } from './checks.ts';
 import type { SlideKind } from './kind.ts';

@@ -1,7 +1,7 @@
 import { keysOf } from '../../base/table.ts';
 import { askedExercise, exerciseAround, revealExercise } from '../exercises/exercise.ts';
 import { kindOf } from '../exercises/kinds.ts';
-import { LessonError } from '../lesson-error.ts';
+import { LessonError } from '../checks/lesson-error.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { closeQuestion } from './events.ts';
 import type { SlideKind } from './kind.ts';

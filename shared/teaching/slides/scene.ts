@@ -1,6 +1,6 @@
-import { ballotAt } from '../ballots.ts';
-import { LessonError } from '../lesson-error.ts';
-import { MAIN, scriptOf } from '../scripts.ts';
+import { ballotAt } from '../questions/ballots.ts';
+import { LessonError } from '../checks/lesson-error.ts';
+import { MAIN, scriptOf } from '../planning/scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { isOwnScene } from './builder.ts';
 import { checkByHand, checkKnown, isAfterResult, playedUntil } from './checks.ts';

@@ -1,4 +1,4 @@
-import { CAPTION_WORDS_MAX, SLIDE_WORDS_MAX } from '../legibility.ts';
+import { CAPTION_WORDS_MAX, SLIDE_WORDS_MAX } from '../checks/legibility.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import type { SlideKind } from './kind.ts';
 

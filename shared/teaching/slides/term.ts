@@ -1,6 +1,6 @@
-import { BESIDE_PICTURE_WORDS_MAX, SLIDE_WORDS_MAX } from '../legibility.ts';
-import { LessonError } from '../lesson-error.ts';
-import { MAIN } from '../scripts.ts';
+import { BESIDE_PICTURE_WORDS_MAX, SLIDE_WORDS_MAX } from '../checks/legibility.ts';
+import { LessonError } from '../checks/lesson-error.ts';
+import { MAIN } from '../planning/scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { isAfterResult } from './checks.ts';
 import type { CreatableSlideKind } from './kind.ts';

@@ -1,5 +1,5 @@
 import { keysOf } from '../../base/table.ts';
-import { BESIDE_PICTURE_WORDS_MAX, CAPTION_WORDS_MAX } from '../legibility.ts';
+import { BESIDE_PICTURE_WORDS_MAX, CAPTION_WORDS_MAX } from '../checks/legibility.ts';
 import type { SlideWords } from '../slide-spec.ts';
 import type { SlideText } from './kind.ts';
 

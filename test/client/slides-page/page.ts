@@ -3,7 +3,7 @@ import '../../../client/src/ui/styles/tokens.css';
 import '../../../client/src/ui/styles/base.css';
 import { flushSync, mount, unmount, type ComponentProps } from 'svelte';
 import SlideView from '../../../client/src/features/slides/SlideView.svelte';
-import Ending from '../../../client/src/pages/wall/Ending.svelte';
+import Ending from '../../../client/src/features/wall/ending/Ending.svelte';
 
 let shown: ReturnType<typeof mount> | undefined;
 

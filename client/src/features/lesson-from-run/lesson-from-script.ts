@@ -1,7 +1,7 @@
 import { compileScript } from '../../../../shared/simulate/compile.ts';
 import type { Script } from '../../../../shared/simulate/script.ts';
-import type { Which } from '../../../../shared/teaching/fact.ts';
-import { faultsAfter } from '../../../../shared/teaching/grading.ts';
+import type { Which } from '../../../../shared/teaching/grading/fact.ts';
+import { faultsAfter } from '../../../../shared/teaching/grading/grading.ts';
 import type { Lesson } from '../../../../shared/teaching/lesson.ts';
 import { firstSentence } from '../cluster-setup/families.ts';
 import { systemOf } from './system-of.ts';

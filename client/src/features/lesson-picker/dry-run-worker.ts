@@ -1,4 +1,4 @@
-import '../../ui/array-copies.ts';
+import '../../../../shared/base/array-copies.ts';
 import { withBudget } from '../../../../shared/base/work-budget.ts';
 import { dryRun, type DryRunEvent } from './dry-run.ts';
 

@@ -1,6 +1,6 @@
 import type { ChallengeId } from '../../../../shared/challenges/rules.ts';
 import type { CourseId } from '../../../../shared/lessons/courses.ts';
-import { LESSON_BYTES_MAX } from '../../../../shared/teaching/lesson-bytes.ts';
+import { LESSON_BYTES_MAX } from '../../../../shared/teaching/checks/lesson-bytes.ts';
 import { isNewerLesson, LESSON_VERSION, withVersion } from '../../../../shared/teaching/lesson-version.ts';
 import { withoutNotes } from '../../../../shared/teaching/student-copy.ts';
 import { packJson, unpackJson } from '../../../../shared/packing/packed-json.ts';

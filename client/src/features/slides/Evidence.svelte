@@ -1,7 +1,7 @@
 <script lang="ts">
   import { OUTCOME_MARKS } from '../../../../shared/describe/outcome.ts';
   import { outcomeWords } from '../../../../shared/describe/outcome-words.ts';
-  import { storedOutcomeKind } from '../../../../shared/teaching/deciding-request.ts';
+  import { storedOutcomeKind } from '../../../../shared/teaching/questions/deciding-request.ts';
   import type { EvidenceLine } from '../../../../shared/teaching/slide.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import { t } from './messages.ts';

@@ -1,8 +1,8 @@
 import { equal } from '../../../../shared/base/json.ts';
 import { lookUp } from '../../../../shared/base/table.ts';
 import { valueText } from '../../../../shared/describe/values.ts';
-import type { Became, Fact, Span, Which } from '../../../../shared/teaching/fact.ts';
-import { MAIN } from '../../../../shared/teaching/scripts.ts';
+import type { Became, Fact, Span, Which } from '../../../../shared/teaching/grading/fact.ts';
+import { MAIN } from '../../../../shared/teaching/planning/scripts.ts';
 import { judgeWords } from '../../features/analysis/words.ts';
 import { conditionWords as t } from './words.ts';
 

@@ -1,7 +1,7 @@
-import { parseLesson } from '../../../../shared/teaching/check-lesson.ts';
-import { closingRun } from '../../../../shared/teaching/lesson-questions.ts';
+import { parseLesson } from '../../../../shared/teaching/checks/check-lesson.ts';
+import { closingRun } from '../../../../shared/teaching/questions/lesson-questions.ts';
 import type { Lesson } from '../../../../shared/teaching/lesson.ts';
-import { planOf, questionTime } from '../../../../shared/teaching/plan.ts';
+import { planOf, questionTime } from '../../../../shared/teaching/planning/plan.ts';
 import type { Excerpt, SlideSpec, SlideWords } from '../../../../shared/teaching/slide-spec.ts';
 import { isOwnScene } from '../../../../shared/teaching/slides/builder.ts';
 import type { CreatableKind } from '../../../../shared/teaching/slides/kind.ts';

@@ -1,5 +1,5 @@
 import { lookUp } from '../../../../shared/base/table.ts';
-import { branchOf } from '../../../../shared/teaching/forks.ts';
+import { branchOf } from '../../../../shared/teaching/planning/forks.ts';
 import type { Lesson } from '../../../../shared/teaching/lesson.ts';
 import type { SlideSpec } from '../../../../shared/teaching/slide-spec.ts';
 import { sideEffectWords } from './words.ts';

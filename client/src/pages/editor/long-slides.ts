@@ -1,5 +1,5 @@
 import { lookUp } from '../../../../shared/base/table.ts';
-import { countWords } from '../../../../shared/teaching/legibility.ts';
+import { countWords } from '../../../../shared/teaching/checks/legibility.ts';
 import type { Lesson } from '../../../../shared/teaching/lesson.ts';
 import { slideId } from '../../../../shared/teaching/slide-spec.ts';
 import { allSlides, slideKind } from '../../../../shared/teaching/slides/kinds.ts';

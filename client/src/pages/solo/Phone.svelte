@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import Student from '../student/Student.svelte';
-  import { StudentState } from '../student/student-state.svelte.ts';
-  import { SeatToken } from '../student/token.ts';
+  import { StudentState } from '../student/state/student-state.svelte.ts';
+  import { SeatToken } from '../student/state/token.ts';
   import LiveRegion from '../../ui/LiveRegion.svelte';
   import Button from '../../ui/Button.svelte';
   import type { PaneHost, PhoneTask } from './pane-host.ts';

@@ -1,7 +1,7 @@
 import type { ClassKeys, StartMessage, WorkerRequest } from '../../../../shared/wire/solo.ts';
 import { portTransport, type PostToWorker } from '../../net/port-transport.ts';
 import { useLocalTransport } from '../../net/transport.ts';
-import { SeatTab } from '../student/seat-tab.ts';
+import { SeatTab } from '../student/state/seat-tab.ts';
 import { serverPath } from '../../ui/server-path.ts';
 import { ClassStorage, type StorageState } from './storage/class-storage.svelte.ts';
 

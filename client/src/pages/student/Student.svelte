@@ -1,8 +1,8 @@
 <script lang="ts">
   import LoadFailed from '../../ui/LoadFailed.svelte';
   import { modeOf } from './modes/modes.ts';
-  import NodePage from './NodePage.svelte';
-  import type { StudentState } from './student-state.svelte.ts';
+  import NodePage from './node/NodePage.svelte';
+  import type { StudentState } from './state/student-state.svelte.ts';
 
   /** A seated student's page, in the mode of the class's activity. */
   const { student }: { readonly student: StudentState } = $props();

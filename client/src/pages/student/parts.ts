@@ -7,7 +7,7 @@ import { isNative } from '../../../../shared/workloads/definition.ts';
 import loaders from '../../../../shared/workloads/index.ts?loaders';
 import type { Workload } from '../../../../shared/workloads/workload.ts';
 import { importEngine } from '../../net/engines.ts';
-import { loadSystem } from './systems.ts';
+import { loadSystem } from './node/systems.ts';
 
 /** Each workload is a file of its own, too. */
 const WORKLOADS = loaders as Readonly<Record<string, (() => Promise<Workload>) | undefined>>;

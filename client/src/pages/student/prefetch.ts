@@ -1,7 +1,14 @@
 import { READY_SETUPS } from '../../../../shared/canvas/ready-setups.ts';
 import { ENGINE_NUMBER } from '../../../../shared/engine/number.ts';
 import { isSolo } from '../../ui/site.ts';
-import { closingScreens, decisionScreen, exerciseCard, myClass, ownStage, proposalForm } from './cards.ts';
+import {
+  closingScreens,
+  decisionScreen,
+  exerciseCard,
+  myClass,
+  ownStage,
+  proposalForm,
+} from './node/cards.ts';
 import type { ModeName } from './modes/modes.ts';
 import { loadRunner } from './parts.ts';
 import { messageLabels } from './picture/exchange.ts';

@@ -2,7 +2,7 @@
   import { onDestroy } from 'svelte';
   import { clickerMoveOf, relayMove } from '../../features/slides/clicker.ts';
   import { enterFullScreenOnF5 } from '../../ui/full-screen.ts';
-  import { t } from './messages.ts';
+  import { t } from '../../features/wall/messages.ts';
 
   /** Forwards a clicker's keys to the console, because the wall has the focus once the teacher has clicked it. */
   let { code, hasLesson }: { readonly code: string; readonly hasLesson: boolean } = $props();

@@ -2,7 +2,7 @@
   import { onMount } from 'svelte';
   import { classroomOf } from '../../../../shared/classroom/recording-id.ts';
   import { formatRoomCode, parseRoomCode } from '../../../../shared/classroom/room-code.ts';
-  import { t } from './messages.ts';
+  import { t } from '../../features/wall/messages.ts';
   import { t as questionText } from '../../text/questions/messages.ts';
   import { connectionRefusalText, goneText } from '../../text/refusals/refusal-text.ts';
   import Button from '../../ui/Button.svelte';
@@ -14,16 +14,16 @@
   import { storyPath } from '../../features/story/story-path.ts';
   import { followClassLanguage } from '../../live/class-language.svelte.ts';
   import { fetchEnding } from '../../net/ending.ts';
-  import Ending from './Ending.svelte';
-  import JoinCard from './JoinCard.svelte';
-  import { modeOf } from './modes/modes.ts';
-  import { NewAddress } from './new-address.svelte.ts';
-  import NewOwner from './NewOwner.svelte';
-  import NextAct from './NextAct.svelte';
-  import Notice from './Notice.svelte';
-  import { Wall as WallState } from './wall-state.svelte.ts';
+  import Ending from '../../features/wall/ending/Ending.svelte';
+  import JoinCard from '../../features/wall/joining/JoinCard.svelte';
+  import { modeOf } from '../../features/wall/modes/modes.ts';
+  import { NewAddress } from '../../features/wall/joining/new-address.svelte.ts';
+  import NewOwner from '../../features/wall/notices/NewOwner.svelte';
+  import NextAct from '../../features/wall/notices/NextAct.svelte';
+  import Notice from '../../features/wall/notices/Notice.svelte';
+  import { Wall as WallState } from '../../features/wall/state/wall-state.svelte.ts';
   import WallClicker from './WallClicker.svelte';
-  import WholeScreen from './WholeScreen.svelte';
+  import WholeScreen from '../../features/wall/WholeScreen.svelte';
 
   /** `/screen/CODE`: what the class sees. Nothing on it is private. Keys: J join card, F full screen. */
   let { code }: { readonly code: string } = $props();

@@ -8,8 +8,8 @@ import {
   unplayedRound,
   type RunSource,
 } from '../../../../shared/story/run-chapters.ts';
-import { voteResults } from '../../../../shared/teaching/question-results.ts';
-import type { AskedQuestion } from '../../../../shared/teaching/asked-question.ts';
+import { voteResults } from '../../../../shared/teaching/questions/question-results.ts';
+import type { AskedQuestion } from '../../../../shared/teaching/questions/asked-question.ts';
 import { headlineOf } from '../../../../shared/teaching/slide-text.ts';
 import type { LearnedLesson } from '../../../../shared/wire/ending.ts';
 import type { PastQuestion } from '../../../../shared/wire/past-question.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { teamName } from '../../../../../shared/classroom/teams.ts';
-  import type { ScoreLabels } from '../../../../../shared/teaching/decision-view.ts';
+  import type { ScoreLabels } from '../../../../../shared/teaching/decisions/decision-view.ts';
   import type { PlotPanel } from '../../../../../shared/teaching/slide.ts';
   import Marker from './Marker.svelte';
   import { spotsOf } from './spots.ts';

@@ -1,4 +1,4 @@
-import type { RoundScore, ScoreLabels } from '../../../../../shared/teaching/decision-view.ts';
+import type { RoundScore, ScoreLabels } from '../../../../../shared/teaching/decisions/decision-view.ts';
 import type { ShownCluster } from '../../../../../shared/teaching/slide.ts';
 import { moveText } from '../../../text/decisions.ts';
 import { counted } from '../../../text/format.ts';

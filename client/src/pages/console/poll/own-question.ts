@@ -1,4 +1,9 @@
-import { ANSWER_MAX, CHOICE_MAX, TEXT_MAX, type Question } from '../../../../../shared/teaching/question.ts';
+import {
+  ANSWER_MAX,
+  CHOICE_MAX,
+  TEXT_MAX,
+  type Question,
+} from '../../../../../shared/teaching/questions/question.ts';
 import { GOALS, MEASURES, type GoalName, type MeasureName } from './presets.ts';
 import { t } from './messages.ts';
 

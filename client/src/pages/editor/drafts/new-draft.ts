@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { isDeeper } from '../../../../../shared/base/json.ts';
 import { describeIssue } from '../../../../../shared/simulate/explain.ts';
-import { LessonError } from '../../../../../shared/teaching/lesson-error.ts';
+import { LessonError } from '../../../../../shared/teaching/checks/lesson-error.ts';
 import { refuseNewerLesson, withVersion } from '../../../../../shared/teaching/lesson-version.ts';
 import { Lesson } from '../../../../../shared/teaching/lesson.ts';
 import { createDraft } from './draft-store.ts';

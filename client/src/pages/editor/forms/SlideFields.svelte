@@ -1,6 +1,6 @@
 <script lang="ts">
   import { requestLabel } from '../../../../../shared/describe/request-words.ts';
-  import type { Fact } from '../../../../../shared/teaching/fact.ts';
+  import type { Fact } from '../../../../../shared/teaching/grading/fact.ts';
   import { slideId, type SlideSpec, type SlideWords } from '../../../../../shared/teaching/slide-spec.ts';
   import { isOwnScene } from '../../../../../shared/teaching/slides/builder.ts';
   import { playedUntil } from '../../../../../shared/teaching/slides/checks.ts';

@@ -6,7 +6,7 @@
   import { DecisionSender } from '../../student/decision/decision-sender.svelte.ts';
   import { moveSentence } from '../../student/decision/spoken.ts';
   import { lessonWords } from '../../student/lesson/words.ts';
-  import type { StudentState } from '../../student/student-state.svelte.ts';
+  import type { StudentState } from '../../student/state/student-state.svelte.ts';
   import { playerWords as t } from './words.ts';
 
   /** One decision or card of the player's node. */

@@ -6,7 +6,7 @@ import type { ClassKeys } from '../../../../../shared/wire/solo.ts';
 import { openConnection, type Connection } from '../../../net/connection.ts';
 import { newRequestId } from '../../../net/request-id.ts';
 import { sendWithRetry } from '../../../net/send-with-retry.ts';
-import { StudentState } from '../../student/student-state.svelte.ts';
+import { StudentState } from '../../student/state/student-state.svelte.ts';
 
 /**
  * One person in a lesson. They turn its slides as the instructor, and act as the student at their node. They hold several

@@ -11,8 +11,8 @@ import {
 import type { Scene, SceneNode } from '../../../../../shared/scene/model.ts';
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import { known, type FactsOf } from '../../../../../shared/systems/decisions.ts';
-import type { SeenDecision } from '../../../../../shared/teaching/decision-view.ts';
-import type { OwnNodeView } from '../../student/own-node-view.ts';
+import type { SeenDecision } from '../../../../../shared/teaching/decisions/decision-view.ts';
+import type { OwnNodeView } from '../../student/node/own-node-view.ts';
 import { t as pictureText } from '../../student/picture/messages.ts';
 import { ownSceneOf } from '../../student/picture/own-scene.ts';
 

@@ -4,9 +4,9 @@
   import { takesStrokes } from '../../../../../shared/canvas/round.ts';
   import Button from '../../../ui/Button.svelte';
   import LoadFailed from '../../../ui/LoadFailed.svelte';
-  import { vibrate } from '../attention.ts';
+  import { vibrate } from '../state/attention.ts';
   import type { ScreenProps } from '../modes/mode.ts';
-  import Notices from '../Notices.svelte';
+  import Notices from '../frame/Notices.svelte';
   import { t } from './messages.ts';
   import LeadershipNotice from './node/LeadershipNotice.svelte';
   import { roleOf } from './node/role.ts';

@@ -1,7 +1,7 @@
 import type { Component } from 'svelte';
 import type { Phase } from '../../../../../shared/canvas/round.ts';
 import { LazyTable } from '../../../net/lazy-table.svelte.ts';
-import { closingScreens } from '../cards.ts';
+import { closingScreens } from '../node/cards.ts';
 import DropOutScreen from './drop-out/DropOutScreen.svelte';
 import PaintScreen from './PaintScreen.svelte';
 import ResultScreen from './ResultScreen.svelte';

@@ -1,8 +1,8 @@
 import type { Snippet } from 'svelte';
 import type { Cells } from '../../../../../shared/canvas/picture.ts';
 import type { PaintingView } from '../../../../../shared/wire/painting.ts';
-import type { OwnNodeView } from '../own-node-view.ts';
-import type { StudentState } from '../student-state.svelte.ts';
+import type { OwnNodeView } from '../node/own-node-view.ts';
+import type { StudentState } from '../state/student-state.svelte.ts';
 
 /** What every screen of the canvas gets. */
 export type PhaseScreenProps = {

@@ -1,7 +1,7 @@
 import { withPredictionTexts } from '../../../features/canvas/prediction/texts.ts';
 import { voteTexts } from '../../../features/canvas/vote-texts.ts';
 import type { QuestionView } from '../../../text/questions.ts';
-import type { StudentState } from '../student-state.svelte.ts';
+import type { StudentState } from '../state/student-state.svelte.ts';
 
 /** A prediction or vote in the words on the screen, for a screen reader. A teacher's own question stays as typed. */
 export function wordQuestion(question: QuestionView, { painting }: StudentState): QuestionView {

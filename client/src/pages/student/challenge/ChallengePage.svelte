@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { StudentState } from '../student-state.svelte.ts';
+  import type { StudentState } from '../state/student-state.svelte.ts';
   import ChallengeScreen from './ChallengeScreen.svelte';
 
   /** The class's current challenge. */

@@ -22,7 +22,7 @@
   import { workspaceOf } from '../../../features/challenges/workspace.svelte.ts';
   import { plotWords } from '../../../features/class-challenge/words.ts';
   import SystemBanner from '../../../live/SystemBanner.svelte';
-  import type { StudentState } from '../student-state.svelte.ts';
+  import type { StudentState } from '../state/student-state.svelte.ts';
   import { entryWords as words } from './words.ts';
 
   /** A student's page during a challenge in class. Create a new one for another challenge. */

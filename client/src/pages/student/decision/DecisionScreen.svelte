@@ -4,8 +4,8 @@
   import { spokenDecision } from '../../../text/decisions.ts';
   import Button from '../../../ui/Button.svelte';
   import { announce } from '../../../ui/announce.svelte.ts';
-  import { showTopOfPage, vibrate } from '../attention.ts';
-  import type { StudentState } from '../student-state.svelte.ts';
+  import { showTopOfPage, vibrate } from '../state/attention.ts';
+  import type { StudentState } from '../state/student-state.svelte.ts';
   import DecisionCard from './DecisionCard.svelte';
   import RoundReport from './RoundReport.svelte';
   import { DecisionSender } from './decision-sender.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { OwnNodeView } from '../own-node-view.ts';
-  import { isHeard } from '../role-summary.ts';
+  import type { OwnNodeView } from '../node/own-node-view.ts';
+  import { isHeard } from '../node/role-summary.ts';
   import { t } from './messages.ts';
 
   /** Whom the node hears, in a fixed height. A peer that it has no reason to talk to is neither heard nor silent. */

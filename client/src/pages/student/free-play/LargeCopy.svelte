@@ -1,6 +1,6 @@
 <script lang="ts">
   import { valueText } from '../../../../../shared/describe/values.ts';
-  import type { KeyValues } from '../key-values.ts';
+  import type { KeyValues } from '../node/key-values.ts';
   import { fillOf } from '../../../features/merge/fill.ts';
   import { t } from './messages.ts';
 

@@ -2,10 +2,10 @@
   import { OUTCOME_MARKS, outcomeOf } from '../../../../../shared/describe/outcome.ts';
   import type { FateNotice } from '../../../../../shared/wire/fates.ts';
   import OutcomeMark from '../../../ui/OutcomeMark.svelte';
-  import { outcomeSentence } from '../outcome-sentence.ts';
-  import type { PendingRequests } from '../pending-requests.svelte.ts';
-  import type { SeenOperation } from '../reasons.ts';
-  import Sending from '../Sending.svelte';
+  import { outcomeSentence } from '../requests/outcome-sentence.ts';
+  import type { PendingRequests } from '../state/pending-requests.svelte.ts';
+  import type { SeenOperation } from '../node/reasons.ts';
+  import Sending from '../requests/Sending.svelte';
   import { t } from './messages.ts';
 
   /** The answer to the student's own last request, and what became of their last write before a heal. */

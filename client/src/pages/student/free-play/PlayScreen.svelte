@@ -4,12 +4,12 @@
   import { t as common } from '../../../text/messages.ts';
   import Button from '../../../ui/Button.svelte';
   import { guardTaps } from '../../../ui/tap-guard.ts';
-  import { proposalForm } from '../cards.ts';
-  import { isStoredElsewhere, keyValuesOf } from '../key-values.ts';
+  import { proposalForm } from '../node/cards.ts';
+  import { isStoredElsewhere, keyValuesOf } from '../node/key-values.ts';
   import type { ScreenProps } from '../modes/mode.ts';
-  import NextAct from '../NextAct.svelte';
-  import Notices from '../Notices.svelte';
-  import OperationForm from '../OperationForm.svelte';
+  import NextAct from '../frame/NextAct.svelte';
+  import Notices from '../frame/Notices.svelte';
+  import OperationForm from '../requests/OperationForm.svelte';
   import FreePlayQuestion from '../question/FreePlayQuestion.svelte';
   import HeardNodes from './HeardNodes.svelte';
   import LargeCopy from './LargeCopy.svelte';

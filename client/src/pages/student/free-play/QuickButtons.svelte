@@ -2,7 +2,7 @@
   import { requestWords } from '../../../../../shared/describe/request-words.ts';
   import type { OperationRequest } from '../../../../../shared/sim/operation.ts';
   import { guardTaps } from '../../../ui/tap-guard.ts';
-  import { SLIP_MS } from '../pending-requests.svelte.ts';
+  import { SLIP_MS } from '../state/pending-requests.svelte.ts';
   import { fillOf } from '../../../features/merge/fill.ts';
 
   /** One button per write. They stay pale, so that only the copy's colour shows across the room. */

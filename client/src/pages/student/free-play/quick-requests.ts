@@ -1,5 +1,5 @@
 import type { OperationRequest } from '../../../../../shared/sim/operation.ts';
-import type { OwnNodeView } from '../own-node-view.ts';
+import type { OwnNodeView } from '../node/own-node-view.ts';
 
 /** A one-tap write for each value of the workload's first key. Empty for workloads that need the whole form. */
 export function quickWrites({ workload, view, operations }: OwnNodeView): OperationRequest[] {

@@ -3,10 +3,10 @@
   import { PRODUCT_NAME } from '../../../text/product.ts';
   import { goneText } from '../../../text/refusals/refusal-text.ts';
   import { t } from '../messages.ts';
-  import type { StudentState } from '../student-state.svelte.ts';
+  import type { StudentState } from '../state/student-state.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import Page from '../../../ui/Page.svelte';
-  import { myClass } from '../cards.ts';
+  import { myClass } from '../node/cards.ts';
   import { pathOf } from '../../../ui/router.ts';
 
   /** Why this page no longer is a node, and the one thing to do about it. */

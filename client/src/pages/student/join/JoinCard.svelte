@@ -3,7 +3,7 @@
   import { STUDENT_ID_MAX } from '../../../../../shared/wire/event.ts';
   import { t } from '../../../text/join/messages.ts';
   import { t as common } from '../../../text/messages.ts';
-  import { myClass } from '../cards.ts';
+  import { myClass } from '../node/cards.ts';
   import { readStorage, writeStorage } from '../../../ui/storage.ts';
   import Button from '../../../ui/Button.svelte';
   import Field from '../../../ui/Field.svelte';

@@ -10,8 +10,8 @@
   import { router } from '../../../ui/router.svelte.ts';
   import { modeNameOf } from '../modes/modes.ts';
   import { prefetch } from '../prefetch.ts';
-  import { StudentState } from '../student-state.svelte.ts';
-  import { SeatToken } from '../token.ts';
+  import { StudentState } from '../state/student-state.svelte.ts';
+  import { SeatToken } from '../state/token.ts';
   import { retryLoad } from '../../../net/retry-load.ts';
   import { announce } from '../../../ui/announce.svelte.ts';
   import Student from '../Student.svelte';

@@ -7,7 +7,7 @@
   import Field from '../../../ui/Field.svelte';
   import { writeStorage } from '../../../ui/storage.ts';
   import { t as phoneText } from '../messages.ts';
-  import type { StudentState } from '../student-state.svelte.ts';
+  import type { StudentState } from '../state/student-state.svelte.ts';
 
   /** Lets a student who has already joined add, correct or delete their ID. */
   let { student }: { readonly student: StudentState } = $props();

@@ -1,8 +1,8 @@
 <script lang="ts">
   import Icon from '../../../ui/Icon.svelte';
   import { check } from '../../../ui/icons.ts';
-  import type { OwnNodeView } from '../own-node-view.ts';
-  import { isHeard } from '../role-summary.ts';
+  import type { OwnNodeView } from '../node/own-node-view.ts';
+  import { isHeard } from '../node/role-summary.ts';
   import { lessonWords as t } from './words.ts';
 
   /** Whom this node hears from. A peer that it has no reason to talk to is neither heard nor silent. */

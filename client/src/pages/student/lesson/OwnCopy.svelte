@@ -1,8 +1,8 @@
 <script lang="ts">
   import { valueText } from '../../../../../shared/describe/values.ts';
   import type { Activity } from '../../../../../shared/teaching/slide.ts';
-  import { keyValuesOf } from '../key-values.ts';
-  import type { OwnNodeView } from '../own-node-view.ts';
+  import { keyValuesOf } from '../node/key-values.ts';
+  import type { OwnNodeView } from '../node/own-node-view.ts';
   import { lessonWords as t } from './words.ts';
 
   /** This node's own copy of the keys that the lesson is about. */

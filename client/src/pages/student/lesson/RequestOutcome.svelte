@@ -5,8 +5,8 @@
   import { valuesText } from '../../../../../shared/describe/values.ts';
   import { sentence } from '../../../text/format.ts';
   import OutcomeMark from '../../../ui/OutcomeMark.svelte';
-  import Term from '../Term.svelte';
-  import { ownResultText } from '../request-text.ts';
+  import Term from '../glossary/Term.svelte';
+  import { ownResultText } from '../requests/request-text.ts';
   import type { LatestRequest } from './lesson-activity.svelte.ts';
   import { lessonWords as t } from './words.ts';
 

@@ -4,8 +4,8 @@ import type { Connection } from '../../../net/connection.ts';
 import { sendWithRetry } from '../../../net/send-with-retry.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';
 import { operationText } from '../../../text/operations.ts';
-import type { SeenOperation } from '../reasons.ts';
-import type { Seat } from '../seat.svelte.ts';
+import type { SeenOperation } from '../node/reasons.ts';
+import type { Seat } from '../state/seat.svelte.ts';
 import type { LessonCard } from './focus.ts';
 
 type Tap = {

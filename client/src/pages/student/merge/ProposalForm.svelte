@@ -6,7 +6,7 @@
   import type { Stored, Value } from '../../../../../shared/sim/operation.ts';
   import { areSets, candidatesOf } from '../../../../../shared/teaching/merge/request.ts';
   import Button from '../../../ui/Button.svelte';
-  import type { StudentState } from '../student-state.svelte.ts';
+  import type { StudentState } from '../state/student-state.svelte.ts';
   import type { OpenMerge } from './merging.svelte.ts';
   import { t } from './messages.ts';
   import { readVersions } from './read-versions.ts';

@@ -1,6 +1,6 @@
 import { valuesOf } from '../../../../../shared/describe/values.ts';
 import type { Stored } from '../../../../../shared/sim/operation.ts';
-import type { Seat } from '../seat.svelte.ts';
+import type { Seat } from '../state/seat.svelte.ts';
 
 /** Reads every version of a key through the student's node. CouchDB only names its losing revisions, so each takes another read. */
 export async function readVersions(seat: Pick<Seat, 'perform'>, key: string): Promise<Stored[]> {

@@ -1,5 +1,5 @@
 import LessonStep from '../lesson/LessonStep.svelte';
-import NodeScreen from '../NodeScreen.svelte';
+import NodeScreen from '../frame/NodeScreen.svelte';
 import type { NodeMode } from './mode.ts';
 
 export const mode: NodeMode = {

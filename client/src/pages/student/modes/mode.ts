@@ -1,7 +1,7 @@
 import type { Component } from 'svelte';
 import type { QuestionView } from '../../../text/questions.ts';
-import type { OwnNodeView } from '../own-node-view.ts';
-import type { StudentState } from '../student-state.svelte.ts';
+import type { OwnNodeView } from '../node/own-node-view.ts';
+import type { StudentState } from '../state/student-state.svelte.ts';
 
 export type ScreenProps = {
   readonly student: StudentState;

@@ -1,5 +1,5 @@
 import { LazyTable } from '../../../net/lazy-table.svelte.ts';
-import type { StudentState } from '../student-state.svelte.ts';
+import type { StudentState } from '../state/student-state.svelte.ts';
 import type { PhoneMode } from './mode.ts';
 
 /** One module for each activity. A phone fetches only those that its class plays. */

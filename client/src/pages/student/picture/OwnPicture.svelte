@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { ownStage } from '../cards.ts';
-  import type { OwnNodeView } from '../own-node-view.ts';
+  import { ownStage } from '../node/cards.ts';
+  import type { OwnNodeView } from '../node/own-node-view.ts';
 
   /** Loads the stage once the node has messages to show. The page works without it. */
   const { nodeView }: { readonly nodeView: OwnNodeView } = $props();

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import Stage from '../../../diagrams/stage/Stage.svelte';
-  import type { OwnNodeView } from '../own-node-view.ts';
+  import type { OwnNodeView } from '../node/own-node-view.ts';
   import { t } from './messages.ts';
   import { ownSceneOf } from './own-scene.ts';
 

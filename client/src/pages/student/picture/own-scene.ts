@@ -4,7 +4,7 @@ import { valueText } from '../../../../../shared/describe/values.ts';
 import type { Scene, SceneNode, SceneValue } from '../../../../../shared/scene/model.ts';
 import type { StoryStep } from '../../../../../shared/scene/story/model.ts';
 import type { NodeId, Stored } from '../../../../../shared/sim/operation.ts';
-import type { OwnNodeView } from '../own-node-view.ts';
+import type { OwnNodeView } from '../node/own-node-view.ts';
 import { isAnswer, type OwnMessage } from './exchange.ts';
 import { t } from './messages.ts';
 

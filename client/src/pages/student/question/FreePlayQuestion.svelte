@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { StudentState } from '../student-state.svelte.ts';
+  import type { StudentState } from '../state/student-state.svelte.ts';
   import QuestionCard from './QuestionCard.svelte';
   import { t } from './messages.ts';
   import { resultOf, verdictOf } from './result.ts';

@@ -4,7 +4,7 @@
   import ExerciseWall from '../../../../features/slides/exercises/ExerciseWall.svelte';
   import Picture from '../../../../features/slides/Picture.svelte';
   import ExerciseForm from '../../../student/exercise/ExerciseForm.svelte';
-  import type { StudentState } from '../../../student/student-state.svelte.ts';
+  import type { StudentState } from '../../../student/state/student-state.svelte.ts';
   import Lead from './Lead.svelte';
 
   /** The player's own answer and outcome. Further reveals, and Back, show what a wall would. */

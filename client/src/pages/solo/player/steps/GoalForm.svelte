@@ -2,7 +2,7 @@
   import type { GoalProgress } from '../../../../../../shared/teaching/slide.ts';
   import GoalBar from '../../../../features/slides/GoalBar.svelte';
   import Button from '../../../../ui/Button.svelte';
-  import Dock from '../../../student/Dock.svelte';
+  import Dock from '../../../student/frame/Dock.svelte';
   import { nameOf, type Playthrough } from '../playthrough.svelte.ts';
   import { playerWords as t } from '../words.ts';
 

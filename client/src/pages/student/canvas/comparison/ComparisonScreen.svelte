@@ -5,7 +5,7 @@
   import { t as comparisonText } from '../../../../features/canvas/comparison/messages.ts';
   import UseVotes from '../../../../features/canvas/comparison/UseVotes.svelte';
   import Button from '../../../../ui/Button.svelte';
-  import { vibrate } from '../../attention.ts';
+  import { vibrate } from '../../state/attention.ts';
   import CanvasFrame from '../CanvasFrame.svelte';
   import type { PhaseScreenProps } from '../screen.ts';
   import { t } from './messages.ts';

@@ -1,6 +1,6 @@
 import { parseKey, positionOf, type authorOf } from '../../../../../../shared/canvas/picture.ts';
 import { formatList } from '../../../../text/lists.ts';
-import type { OwnNodeView } from '../../own-node-view.ts';
+import type { OwnNodeView } from '../../node/own-node-view.ts';
 import type { LogEntry } from '../node/message-log.ts';
 import { t } from './messages.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { vibrate } from '../../attention.ts';
+  import { vibrate } from '../../state/attention.ts';
   import ResultScreen from '../ResultScreen.svelte';
   import type { PhaseScreenProps } from '../screen.ts';
   import ChoiceScreen from './ChoiceScreen.svelte';

@@ -3,7 +3,7 @@
   import { announce } from '../../../../ui/announce.svelte.ts';
   import Icon from '../../../../ui/Icon.svelte';
   import { crown } from '../../../../ui/icons.ts';
-  import { vibrate } from '../../attention.ts';
+  import { vibrate } from '../../state/attention.ts';
   import { t } from './messages.ts';
   import type { Role } from './role.ts';
 

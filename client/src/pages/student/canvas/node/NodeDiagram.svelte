@@ -1,7 +1,7 @@
 <script lang="ts">
   import Icon from '../../../../ui/Icon.svelte';
   import { crown, pause, powerOff } from '../../../../ui/icons.ts';
-  import type { OwnNodeView } from '../../own-node-view.ts';
+  import type { OwnNodeView } from '../../node/own-node-view.ts';
   import Lane from './Lane.svelte';
   import { t } from './messages.ts';
   import type { NodeWork } from './node-work.ts';

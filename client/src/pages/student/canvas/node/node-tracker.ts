@@ -2,7 +2,7 @@ import type { Choice } from '../../../../../../shared/engine/api.ts';
 import type { NodeId } from '../../../../../../shared/sim/operation.ts';
 import type { MirrorEvent } from '../../../../../../shared/sim/timeline.ts';
 import type { PaintingView } from '../../../../../../shared/wire/painting.ts';
-import type { OwnNodeView } from '../../own-node-view.ts';
+import type { OwnNodeView } from '../../node/own-node-view.ts';
 import { MessageLog } from './message-log.ts';
 import { nodeWorkOf, SILENCE_MS, type Beginnings, type NodeWork } from './node-work.ts';
 import { roleOf, type Role } from './role.ts';

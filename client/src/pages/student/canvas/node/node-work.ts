@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../../../../shared/sim/operation.ts';
-import type { OwnNodeView } from '../../own-node-view.ts';
+import type { OwnNodeView } from '../../node/own-node-view.ts';
 import { peersHeardSince, quorumOf, type Quorum } from './quorum.ts';
 import { roleOf, type Role } from './role.ts';
 

@@ -6,7 +6,7 @@ import {
   strokesIn,
   type Answer,
 } from '../../../../../../shared/canvas/strokes.ts';
-import type { OwnNodeView } from '../../own-node-view.ts';
+import type { OwnNodeView } from '../../node/own-node-view.ts';
 
 /** One of this student's strokes, as far as their node has told them. Times are virtual. */
 export type ToldStroke = {

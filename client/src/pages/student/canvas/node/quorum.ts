@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../../../../shared/sim/operation.ts';
-import type { OwnNodeView } from '../../own-node-view.ts';
+import type { OwnNodeView } from '../../node/own-node-view.ts';
 
 /** How many voters answer this node, itself included, and how many make a majority. */
 export type Quorum = {

@@ -1,4 +1,4 @@
-import type { OwnNodeView } from '../../own-node-view.ts';
+import type { OwnNodeView } from '../../node/own-node-view.ts';
 
 /**
  * A node's part in painting, in terms that fit every system. `alone`: it answers a stroke from its own copy. `peer`: it

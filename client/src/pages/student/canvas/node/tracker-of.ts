@@ -1,5 +1,5 @@
-import type { OwnNodeView } from '../../own-node-view.ts';
-import type { StudentState } from '../../student-state.svelte.ts';
+import type { OwnNodeView } from '../../node/own-node-view.ts';
+import type { StudentState } from '../../state/student-state.svelte.ts';
 import { NodeTracker } from './node-tracker.ts';
 
 type Tracked = { readonly seatKey: string; readonly tracker: NodeTracker };

@@ -1,0 +1,45 @@
+<script lang="ts">
+  import { canvasHeadline } from '../../../../../shared/canvas/headline.ts';
+  import type { CanvasView } from '../../../../../shared/wire/canvas.ts';
+  import { headlineText, type HeadlineText } from '../../canvas/headline-text.ts';
+  import RoundStage from '../../canvas/RoundStage.svelte';
+  import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
+  import ClusterViews from '../clusters/ClusterViews.svelte';
+  import type { WallModeProps } from '../modes/mode.ts';
+  import { PHASE_SCREENS } from './phases.ts';
+  import PredictionScreen from './prediction/PredictionScreen.svelte';
+  import RoundScreen from './RoundScreen.svelte';
+  import { playClusterSounds } from './sound/cluster-sounds.svelte.ts';
+
+  /** The wall while the class paints: the prediction, or else the screen of the round's phase. */
+  const { wall, join }: WallModeProps = $props();
+
+  const { canvas, question } = $derived(wall.classroom);
+
+  playClusterSounds(() => wall.live);
+
+  function headlineOf({ simulation, situation }: LiveCluster, round: CanvasView): HeadlineText[] {
+    return simulation === null || situation === null
+      ? []
+      : [headlineText(canvasHeadline(round, simulation, situation))];
+  }
+</script>
+
+{#if canvas !== null}
+  {@const PhaseScreen = PHASE_SCREENS[canvas.phase]}
+  {#if wall.view === 'poll' && canvas.isPredictionShown && question !== null}
+    <PredictionScreen {wall} {join} {question} />
+  {:else if wall.view === 'comparison'}
+    <PhaseScreen {wall} {canvas} {join} />
+  {:else}
+    <ClusterViews {wall} {join} headlineOf={(live) => headlineOf(live, canvas)}>
+      {#snippet alone()}
+        <!-- A cut during the comparison, or looking back in any phase, brings the picture back. -->
+        {@const Screen =
+          canvas.phase === 'compare' || wall.live.pastView !== null ? RoundScreen : PhaseScreen}
+        <Screen {wall} {canvas} {join} />
+      {/snippet}
+      {#snippet picture(live)}<RoundStage {live} round={canvas} beside="totals" />{/snippet}
+    </ClusterViews>
+  {/if}
+{/if}

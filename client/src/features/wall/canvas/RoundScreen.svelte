@@ -1,0 +1,68 @@
+<script lang="ts">
+  import { canvasHeadline, type CanvasHeadline } from '../../../../../shared/canvas/headline.ts';
+  import { isRevealed } from '../../../../../shared/canvas/round.ts';
+  import { headlineText, type HeadlineText } from '../../canvas/headline-text.ts';
+  import { t } from './messages.ts';
+  import type { PhaseProps } from './phase-props.ts';
+  import PictureScreen from './PictureScreen.svelte';
+  import PredictionResult from './prediction/PredictionResult.svelte';
+  import { RevealPlayer } from './reveal-player.svelte.ts';
+  import { SOUND_KEY, sounds } from './sound/sounds.svelte.ts';
+
+  /** A round from the warm-up to the reveal. A click or a key skips the reveal's motion. */
+  const { wall, canvas, join }: PhaseProps = $props();
+
+  const fact = $derived.by((): CanvasHeadline => {
+    const { simulation, situation } = wall.live;
+    return simulation === null || situation === null
+      ? { kind: 'lobby' }
+      : canvasHeadline(canvas, simulation, situation);
+  });
+  const reveal = new RevealPlayer(
+    () => canvas,
+    () => (fact.kind === 'disputed' ? fact.cells : 'strokes' in fact ? fact.strokes : 0),
+  );
+  const isLookingBack = $derived(wall.live.pastView !== null);
+  const counted = $derived(isLookingBack ? null : reveal.moment.counted);
+  const isAnswerShown = $derived(reveal.moment.isAnswerShown);
+  const headline = $derived.by((): HeadlineText => {
+    if (counted === null) return headlineText(fact);
+    if (counted === 0) return { text: t('suspense'), tone: 'info', detail: '' };
+    const { text, tone } = headlineText(
+      fact.kind === 'disputed'
+        ? { ...fact, cells: counted }
+        : 'strokes' in fact
+          ? { ...fact, strokes: counted }
+          : fact,
+    );
+    return { text, tone, detail: '' };
+  });
+  /** Null unless somebody has voted, and the votes can be shown beside the result. */
+  const prediction = $derived.by(() => {
+    const { question } = wall.classroom;
+    const hasVotes = question?.counts?.at(-1)?.some((count) => count > 0) === true;
+    return canvas.isPredictionShown && isRevealed(canvas.phase) && hasVotes && !isLookingBack
+      ? question
+      : null;
+  });
+
+  $effect(() => {
+    if (counted !== null && counted > 0) sounds.play('drop');
+  });
+
+  function skip(event: MouseEvent | KeyboardEvent): void {
+    const isForSound =
+      'key' in event
+        ? event.key.toLowerCase() === SOUND_KEY
+        : event.target instanceof Element && event.target.closest('button') !== null;
+    if (reveal.isPlaying && !isForSound) reveal.skip();
+  }
+</script>
+
+<svelte:window onclick={skip} onkeydown={skip} />
+
+{#snippet votes()}
+  {#if prediction !== null}<PredictionResult question={prediction} {isAnswerShown} />{/if}
+{/snippet}
+
+<PictureScreen {wall} {canvas} {join} {headline} {counted} aside={prediction === null ? undefined : votes} />

@@ -1,0 +1,54 @@
+<script lang="ts">
+  import { mergeBoardOf, mergeHeadline } from '../../../canvas/merge/merge-headline.ts';
+  import { ruleVoteOf } from '../../../canvas/merge/rule-vote.ts';
+  import Fitted from '../../../slides/Fitted.svelte';
+  import type { PhaseProps } from '../phase-props.ts';
+  import PictureScreen from '../PictureScreen.svelte';
+  import RoundScreen from '../RoundScreen.svelte';
+  import PairTally from './PairTally.svelte';
+  import RuleCosts from './RuleCosts.svelte';
+  import RuleVotes from './RuleVotes.svelte';
+
+  /** The picture as it is merged. Beside it: the pairs, then the vote, and then who paid for the rule. */
+  const props: PhaseProps = $props();
+
+  const { wall, canvas } = $derived(props);
+  const { board, headline } = $derived.by(() => {
+    const { simulation, situation } = wall.live;
+    if (simulation === null || situation === null) return { board: null, headline: null };
+    return { board: mergeBoardOf(canvas, simulation), headline: mergeHeadline(canvas, simulation) };
+  });
+</script>
+
+{#if board === null || headline === null || canvas.cellMerge === null}
+  <RoundScreen {...props} />
+{:else}
+  {@const { step, ruling } = canvas.cellMerge}
+  <!-- The totals include what was lost in pairs, so they would seem to contradict the rule's cost. -->
+  <PictureScreen {...props} {headline} beside={ruling === null ? 'totals' : 'nodes'}>
+    {#snippet aside()}
+      <Fitted
+        ><section>
+          {#if step === 'pairs'}
+            <PairTally {board} />
+          {:else}
+            <RuleVotes vote={ruleVoteOf(canvas.votes)} {ruling} />
+            {#if ruling !== null}<RuleCosts costs={board.costs} pairs={board.pairs} />{/if}
+          {/if}
+        </section></Fitted
+      >
+    {/snippet}
+  </PictureScreen>
+{/if}
+
+<style>
+  section {
+    display: flex;
+    flex-direction: column;
+    gap: 0.7em;
+    padding: 0.6em 0.7em;
+    border-radius: 0.4em;
+    background: var(--surface);
+    line-height: 1.15;
+  }
+</style>

@@ -1,0 +1,55 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { predictionTexts } from '../../../canvas/prediction/texts.ts';
+  import Fitted from '../../../slides/Fitted.svelte';
+  import type { QuestionView } from '../../../../text/questions.ts';
+  import { t } from '../messages.ts';
+  import { sounds } from '../sound/sounds.svelte.ts';
+  import VoteBars from './VoteBars.svelte';
+
+  /** Beside the revealed picture: how the class voted, and at last the right answer with its reason. */
+  type Props = { readonly question: QuestionView; readonly isAnswerShown: boolean };
+  const { question, isAnswerShown }: Props = $props();
+
+  const { choices, reason } = $derived(predictionTexts(question));
+  const counts = $derived(question.counts?.at(-1) ?? []);
+  const right = $derived((question.right ?? []).flatMap((clusters, index) => (clusters > 0 ? index : [])));
+  const isLit = $derived(isAnswerShown && right.length > 0);
+  const sum = (numbers: readonly number[]): number => numbers.reduce((total, count) => total + count, 0);
+
+  $effect(() => {
+    if (isLit) untrack(() => sounds.play('right'));
+  });
+</script>
+
+<Fitted>
+  <section>
+    <h2>
+      {isLit
+        ? t('wereRight', { count: sum(right.map((index) => counts[index] ?? 0)), voters: sum(counts) })
+        : t('predictions')}
+    </h2>
+    <VoteBars {choices} {counts} right={isLit ? right : []} />
+    <!-- It takes its room from the start, so that the bars stay where they are. -->
+    <p style:visibility={isAnswerShown ? null : 'hidden'}>{reason}</p>
+  </section>
+</Fitted>
+
+<style>
+  section {
+    display: grid;
+    grid-template-rows: auto minmax(min-content, 15em) auto;
+    gap: 0.55em;
+    align-content: start;
+    padding: 0.1em 0.3em;
+    font-size: 1.08em;
+  }
+  h2 {
+    font-size: 1.25em;
+    font-weight: 850;
+  }
+  p {
+    font-weight: 620;
+    line-height: 1.22;
+  }
+</style>

@@ -1,0 +1,18 @@
+<script lang="ts">
+  import LiveStage from '../../../diagrams/stage/live/LiveStage.svelte';
+  import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
+
+  /** A cluster as it runs, or at the past moment that the instructor shows. */
+  const { live }: { readonly live: LiveCluster } = $props();
+
+  const simulation = $derived(live.pastView?.simulation ?? live.simulation);
+</script>
+
+{#if simulation !== null}
+  <LiveStage
+    {simulation}
+    trace={live.pastView === null ? live.trace : null}
+    revision={live.situation}
+    names={live.names}
+  />
+{/if}

@@ -1,0 +1,48 @@
+<script lang="ts">
+  import type { Ending } from '../../../../../shared/wire/ending.ts';
+  import ComparisonBoard from '../../canvas/comparison/ComparisonBoard.svelte';
+  import { storyPath } from '../../story/story-path.ts';
+  import QrCode from '../../../ui/QrCode.svelte';
+  import { isSolo } from '../../../ui/site.ts';
+  import FreePlayEnding from './FreePlayEnding.svelte';
+  import Learned from './Learned.svelte';
+  import { t } from '../messages.ts';
+
+  /** The end of the class: what it learned or, without lessons, what each system kept and paid; and the way to the replays. Nobody can join any more. */
+  type Props = {
+    /** The class's ID. */
+    readonly id: string;
+    readonly ending: Ending | null;
+    /** Where phones reach the server: `http://192.168.1.5:3000`. */
+    readonly origin: string;
+  };
+  let { id, ending, origin }: Props = $props();
+
+  const url = $derived(origin + storyPath(id));
+</script>
+
+{#snippet replays()}
+  <a href={url} aria-label={t('replays')}
+    >{#if isSolo}{t('replay')}{:else}<QrCode text={url} label={t('qr', { url })} />{/if}</a
+  >
+{/snippet}
+
+<main>
+  {#if ending !== null && ending.lessons.length > 0}
+    <Learned {ending} {replays} />
+  {:else if ending?.comparison !== undefined}
+    <h1 class="unseen">{t('over')}</h1>
+    <ComparisonBoard comparison={ending.comparison} choices={ending.choices ?? []}>
+      {#snippet corner()}<div class="corner">{@render replays()}</div>{/snippet}
+    </ComparisonBoard>
+  {:else}
+    <FreePlayEnding {id} {replays} />
+  {/if}
+</main>
+
+<style>
+  .corner {
+    flex: none;
+    width: 4.5em;
+  }
+</style>

@@ -1,0 +1,134 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { Ending } from '../../../../../shared/wire/ending.ts';
+  import Canvas from '../../slides/Canvas.svelte';
+  import Fitted from '../../slides/Fitted.svelte';
+  import ShareBars from '../../slides/ShareBars.svelte';
+  import { overallShares } from './learned.ts';
+  import Podium from './Podium.svelte';
+  import { t } from '../messages.ts';
+
+  /** The end of a class with lessons: what each one taught, and how the predictions improved. */
+  type Props = { readonly ending: Ending; readonly replays: Snippet };
+  const { ending, replays }: Props = $props();
+
+  /** With more lessons, the answers would be too small to read. Titles and terms remain. */
+  const ANSWERS_MAX = 10;
+  /** More lessons than this stand in two columns. */
+  const ONE_COLUMN_MAX = 5;
+  const { lessons, podium } = $derived(ending);
+  const shares = $derived(overallShares(lessons));
+  const hasPodium = $derived(podium !== null && podium.length > 0);
+</script>
+
+<Canvas>
+  <div class={['learned', { hasPodium, several: lessons.length > 3 }]}>
+    <h1>{t('learned')}</h1>
+    <div class="lessons">
+      <Fitted>
+        <ol class={{ columns: lessons.length > ONE_COLUMN_MAX }}>
+          {#each lessons as { title, answer, term }, index (index)}
+            <li>
+              <p class="topic">
+                <bdi>{title}</bdi>
+                {#if term !== null}<b dir="auto">{term}</b>{/if}
+              </p>
+              {#if lessons.length <= ANSWERS_MAX}<p class="answer" dir="auto">{answer}</p>{/if}
+            </li>
+          {/each}
+        </ol>
+      </Fitted>
+    </div>
+    {#if podium !== null && hasPodium}
+      <div class="podium"><Fitted><Podium places={podium} /></Fitted></div>
+    {/if}
+    <div class="shares"><ShareBars {shares} /></div>
+    <div class="replays">
+      <h2>{t('replays')}</h2>
+      {@render replays()}
+    </div>
+  </div>
+</Canvas>
+
+<style>
+  .learned {
+    display: grid;
+    grid-template:
+      'title title' auto
+      'lessons lessons' minmax(0, 1fr)
+      'shares replays' auto
+      / minmax(0, 1fr) 18em;
+    gap: 0.5em 1.2em;
+  }
+  .hasPodium {
+    grid-template-areas: 'title podium' 'lessons podium' 'shares replays';
+  }
+  h1 {
+    grid-area: title;
+    font-size: 2em;
+    font-weight: 780;
+    letter-spacing: -0.025em;
+  }
+  .lessons,
+  .podium {
+    display: grid;
+    grid-area: lessons;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+  }
+  .podium {
+    grid-area: podium;
+  }
+  ol {
+    display: grid;
+    gap: 0.25em;
+    font-size: 1.3em;
+  }
+  .several ol {
+    font-size: 1.05em;
+  }
+  .columns {
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+  }
+  li {
+    display: grid;
+    align-content: center;
+    padding: 0.2em 0.7em;
+    border: 1px solid var(--line);
+    border-radius: 0.5em;
+    background: var(--surface);
+  }
+  .topic {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    justify-content: space-between;
+    gap: 0 0.8em;
+    color: var(--ink-soft);
+    font-size: 0.9em;
+  }
+  b {
+    color: var(--accent);
+  }
+  .answer {
+    font-size: 1.05em;
+    font-weight: 650;
+    letter-spacing: -0.01em;
+    line-height: 1.15;
+  }
+  .shares {
+    grid-area: shares;
+    align-self: center;
+    font-size: 1.1em;
+  }
+  .replays {
+    display: grid;
+    grid-area: replays;
+    grid-template-columns: minmax(0, 1fr) 6.8em;
+    align-items: center;
+    gap: 0.7em;
+  }
+  h2 {
+    font-size: 1.1em;
+    text-align: end;
+  }
+</style>

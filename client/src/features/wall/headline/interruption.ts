@@ -1,0 +1,24 @@
+import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
+import { clockTime } from '../../../text/format.ts';
+import { t as momentText } from '../../../text/moments/messages.ts';
+import { t } from '../messages.ts';
+import { situationText } from '../../../diagrams/status/situation-text.ts';
+
+/** What replaces any headline: the class is over, is looking back, or is paused. Null while it runs. */
+export function interruptionOf({
+  simulation,
+  pastView,
+  now,
+  entries,
+}: LiveCluster): { readonly word: string; readonly text: string } | null {
+  // The simulation is mutated in place, and a pause adds an entry without advancing time.
+  void [now, entries];
+  if (simulation === null) return null;
+  if (simulation.class.ended) return { word: simulation.plan.system.title, text: t('ended') };
+  if (pastView !== null)
+    return {
+      word: momentText('wallAt', { time: clockTime(pastView.at) }),
+      text: situationText(pastView.situation),
+    };
+  return simulation.class.held ? { word: t('paused'), text: t('pausedText') } : null;
+}

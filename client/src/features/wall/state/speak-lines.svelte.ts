@@ -1,0 +1,15 @@
+import { LineReader, type SpokenLine } from '../../../live/line-reader.ts';
+import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
+import { announce } from '../../../ui/announce.svelte.ts';
+
+/** Tells a screen reader of each turn in a running cluster. Call it while a component initialises. */
+export function speakLines(live: () => LiveCluster, line: () => SpokenLine | undefined): void {
+  const simulation = $derived(live().simulation);
+  const reader = $derived(simulation === null ? null : new LineReader());
+  $effect(() => {
+    const [{ now, pastView }, current] = [live(), line()];
+    if (current === undefined || pastView !== null) return;
+    const text = reader?.read(current, now) ?? null;
+    if (text !== null) announce(text);
+  });
+}

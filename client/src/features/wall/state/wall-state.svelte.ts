@@ -1,0 +1,188 @@
+import { untrack } from 'svelte';
+import { locationOf } from '../../../../../shared/classroom/recording-id.ts';
+import type { Foreground } from '../../../../../shared/teaching/foreground.ts';
+import { classroomOf } from '../../../../../shared/classroom/recording-id.ts';
+import type { ServerPayload } from '../../../../../shared/wire/events.ts';
+import { ClassroomState } from '../../../live/classroom.svelte.ts';
+import type { ConnectionState } from '../../../live/connection.svelte.ts';
+import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
+import { openConnection } from '../../../net/connection.ts';
+import { toggleFullScreen } from '../../../ui/full-screen.ts';
+import { isSolo } from '../../../ui/site.ts';
+import { hasActivityStarted } from '../modes/lobby.ts';
+import { Sight } from './sight.svelte.ts';
+
+/** How long the cursor stays after it was moved. */
+const CURSOR_MS = 3000;
+/** How long the wall has nothing but the name of the system that is played from now on. */
+const ACT_MS = 4000;
+
+/** What the wall shows: an activity, how to join, the next act, one, two or many clusters, or the final results. */
+type View =
+  Exclude<Foreground, 'lesson' | 'cluster'> | 'slide' | 'join' | 'act' | 'one' | 'two' | 'many' | 'results';
+
+/** The wall: a watched classroom, and what its keys and the mouse do. */
+export class Wall {
+  readonly classroom = new ClassroomState();
+  cursorHidden = $state(false);
+  /** The cluster that somebody has pressed on, to see it large. */
+  #large: string | null = $state(null);
+  /** True while J has turned the join card round: on while the class runs, off in the lobby. */
+  #turned = $state(false);
+  /** Latched: a class that has begun does not go back to its lobby when all is healed. */
+  #hasStarted = $state(false);
+  #isActStarting = $state(false);
+  /** The other one of two clusters side by side. */
+  #second: Sight | null = $state.raw(null);
+  #secondOf: string | null = null;
+  /** What the classroom was like when it was heard of last. */
+  #known: { readonly act: number; readonly wall: string; readonly ended: boolean } | null = null;
+  #slideIndex: number | undefined;
+  readonly #code: string;
+  readonly #open: typeof openConnection;
+  readonly #first: Sight;
+  #cursorTimer: ReturnType<typeof setTimeout> | undefined;
+  #actTimer: ReturnType<typeof setTimeout> | undefined;
+
+  /** The class's ID, once all its acts are over and counted; null before. */
+  readonly endedClass: string | null = $derived.by(() => {
+    const { ended = false, past = [], clusters = [] } = this.classroom.summary ?? {};
+    const hasLast = past.at(-1)?.some(({ recording }) => clusters.some(({ id }) => id === recording));
+    return ended && hasLast === true ? classroomOf(clusters[0]?.id ?? '') : null;
+  });
+
+  readonly view: View = $derived.by(() => {
+    const { summary, onWall, slide } = this.classroom;
+    if (this.endedClass !== null && !this.#turned && this.live.pastView === null) return 'results';
+    const foreground = this.classroom.wallForeground(this.live);
+    if (foreground === 'challenge') return this.#turned ? 'join' : 'challenge';
+    if (slide !== null && summary?.ended !== true) {
+      if (this.#turned && !isSolo) return 'join';
+      if (foreground === 'cluster') return 'one';
+      return foreground === 'lesson' ? 'slide' : foreground;
+    }
+    // The picture of the act before stays until the first one of the next has come: nobody may take it for that.
+    const shown = this.live.simulation?.header.id;
+    if (this.#isActStarting || (shown !== undefined && isEarlier(shown, summary?.clusters[0]?.id)))
+      return 'act';
+    // A poll has its own join code, and can be asked in the lobby.
+    if (foreground === 'poll') return 'poll';
+    if (summary?.ended !== true && this.#hasStarted === this.#turned && !isSolo) return 'join';
+    if (foreground !== 'cluster' && foreground !== 'lesson') return foreground;
+    if (this.#large !== null && this.#first.shows === this.#large) return 'one';
+    return onWall.length > 2 ? 'many' : onWall.length === 2 ? 'two' : 'one';
+  });
+
+  /** `open` makes connections; tests give their own. */
+  constructor(code: string, open = openConnection) {
+    this.#code = code;
+    this.#open = open;
+    this.#first = new Sight(code, () => this.#large, open);
+    this.#first.socket.on('challenge-plot', ({ plot }) => {
+      // A new round takes the join card away. This runs before the classroom's own listener.
+      if (plot?.round.seed !== this.classroom.challengePlot?.round.seed) this.#turned = false;
+    });
+    this.classroom.listen(this.#first.socket);
+    this.#first.socket.on('classroom', (summary) => this.#follow(summary));
+    this.#first.socket.on('slide', ({ slide }) => {
+      // The next slide takes the join card away.
+      if (slide?.index !== this.#slideIndex) this.#turned = false;
+      this.#slideIndex = slide?.index;
+    });
+  }
+
+  get connection(): ConnectionState {
+    return this.#first.connection;
+  }
+
+  /** Of the cluster that is shown alone, or first. */
+  get live(): LiveCluster {
+    return this.#first.live;
+  }
+
+  /** How many have joined. */
+  get students(): number {
+    const { summary } = this.classroom;
+    if (summary !== null) return summary.students;
+    void this.live.networkView;
+    return Object.values(this.live.simulation?.class.seats ?? {}).filter(({ by }) => by === 'student').length;
+  }
+
+  /** Which of several clusters is shown alone, counted from 1; null where there is only one. */
+  get place(): { readonly number: number; readonly of: number } | null {
+    const { clusters = [] } = this.classroom.summary ?? {};
+    const number = clusters.findIndex(({ id }) => id === this.live.simulation?.header.id) + 1;
+    return clusters.length > 1 && number > 0 ? { number, of: clusters.length } : null;
+  }
+
+  /** Of one cluster beside another; null until there is a picture of it. */
+  liveClusterOf(cluster: string): LiveCluster | null {
+    return [this.#first, this.#second].find((sight) => sight?.shows === cluster)?.live ?? null;
+  }
+
+  /** One of several clusters is shown large, because somebody has pressed on it. */
+  get isLarge(): boolean {
+    return this.#large !== null;
+  }
+
+  /** Shows a cluster large, or with null all of them again. */
+  enlarge(cluster: string | null): void {
+    if (this.#large === cluster) return;
+    this.#large = cluster;
+    void this.#first.socket.request('look', { cluster });
+  }
+
+  /** Call after every update. Ends the lobby, and opens a second socket when the wall shows a second cluster. */
+  notice(): void {
+    if (!this.#hasStarted && hasActivityStarted(this.classroom, this.live)) {
+      this.#hasStarted = true;
+      this.#turned = false;
+    }
+    const { summary, onWall } = this.classroom;
+    const isPair = onWall.length === 2 && onWall.some(({ id }) => id === summary?.looksAt);
+    const other =
+      isPair && !this.isLarge ? (onWall.find(({ id }) => id !== summary?.looksAt)?.id ?? null) : null;
+    if (other === this.#secondOf) return;
+    this.#secondOf = other;
+    untrack(() => this.#second?.close());
+    this.#second = other === null ? null : new Sight(this.#code, () => other, this.#open);
+  }
+
+  onKey(event: KeyboardEvent): void {
+    if (event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
+    if (event.key === 'j' || event.key === 'J') this.#turned = !this.#turned;
+    else if (event.key === 'f' || event.key === 'F') void toggleFullScreen();
+    else if (event.key === 'Escape') this.enlarge(null);
+  }
+
+  onPointer(): void {
+    this.cursorHidden = false;
+    clearTimeout(this.#cursorTimer);
+    this.#cursorTimer = setTimeout(() => (this.cursorHidden = true), CURSOR_MS);
+  }
+
+  close(): void {
+    clearTimeout(this.#cursorTimer);
+    clearTimeout(this.#actTimer);
+    this.#second?.close();
+    this.#first.close();
+  }
+
+  #follow({ act, wall, ended }: ServerPayload<'classroom'>): void {
+    const before = this.#known;
+    this.#known = { act, wall: wall.join(' '), ended };
+    if (before === null) return;
+    // The instructor has chosen since: that counts for more than what was pressed on before.
+    if (before.act !== act || before.wall !== this.#known.wall) this.enlarge(null);
+    if (ended && !before.ended) this.#turned = false;
+    if (before.act === act) return;
+    this.#isActStarting = true;
+    clearTimeout(this.#actTimer);
+    this.#actTimer = setTimeout(() => (this.#isActStarting = false), ACT_MS);
+  }
+}
+
+/** Of two recordings of a classroom, whether the first is of an earlier act. */
+function isEarlier(one: string, other: string | undefined): boolean {
+  return other !== undefined && locationOf(one).act < locationOf(other).act;
+}

@@ -1,0 +1,67 @@
+<script lang="ts">
+  import { t } from '../messages.ts';
+  import type { OwnNodeView } from '../node/own-node-view.ts';
+  import type { Seat } from '../state/seat.svelte.ts';
+  import Operation from '../requests/Operation.svelte';
+  import OperationForm from '../requests/OperationForm.svelte';
+  import Sending from '../requests/Sending.svelte';
+  import Icon from '../../../ui/Icon.svelte';
+  import { eye } from '../../../ui/icons.ts';
+
+  /** The bottom of the screen, in the reach of a thumb: what came of the last thing, and the next one to do. */
+  type Props = { readonly seat: Seat; readonly nodeView: OwnNodeView; readonly enabled: boolean };
+  let { seat, nodeView, enabled }: Props = $props();
+
+  const asked = $derived(seat.pendingRequests.list.at(-1));
+  const latest = $derived(nodeView.operations[0]);
+</script>
+
+<section class="dock" aria-label={t('operate')}>
+  {#if seat.summary?.held}
+    <p class="held"><Icon path={eye} size={24} />{t('paused')}</p>
+  {:else if asked !== undefined}
+    <div class="latest">
+      <Sending pending={asked} ondismiss={() => seat.pendingRequests.dismiss(asked.ref)} />
+    </div>
+  {:else if latest !== undefined}
+    <div class="latest"><Operation record={latest} now={seat.clock.now} brief /></div>
+  {/if}
+  <!-- The form stays: what somebody was typing is there when time goes on. -->
+  {#key nodeView.workload.id}
+    <OperationForm
+      workload={nodeView.workload}
+      system={nodeView.system}
+      node={nodeView.id}
+      name={seat.summary?.name ?? ''}
+      {enabled}
+      onperform={(request) => seat.pendingRequests.press(request)}
+    />
+  {/key}
+</section>
+
+<style>
+  .dock {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-2);
+  }
+  .latest {
+    display: block;
+    min-height: 2.75rem;
+    padding: var(--space-1) 0;
+  }
+  @media (max-height: 30rem) and (min-width: 34rem), (max-height: 24rem) {
+    .latest {
+      display: none;
+    }
+  }
+  .held {
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    gap: var(--space-3);
+    min-height: 2.75rem;
+    font-size: var(--text-l);
+    font-weight: 750;
+  }
+</style>

@@ -1,0 +1,129 @@
+<script lang="ts">
+  import { clockTime } from '../../../text/format.ts';
+  import { myClass } from '../node/cards.ts';
+  import { t } from '../messages.ts';
+  import type { OwnNodeView } from '../node/own-node-view.ts';
+  import type { Seat } from '../state/seat.svelte.ts';
+  import Icon from '../../../ui/Icon.svelte';
+  import { eye, pause, powerOff } from '../../../ui/icons.ts';
+
+  /** Events of the exercise that concern the class or this node: cards in the page, never a banner. */
+  type Props = {
+    readonly seat: Seat;
+    readonly nodeView: OwnNodeView;
+    readonly code: string;
+    readonly ended: boolean;
+    /** The moment of the past that is shown, virtual milliseconds; null: the present. */
+    readonly lookingAt: number | null;
+    /** A lesson changes the pace all the time, which is nothing to tell. */
+    readonly showsPace: boolean;
+  };
+  let { seat, nodeView, code, ended, lookingAt, showsPace }: Props = $props();
+  const summary = $derived(seat.summary);
+
+  function paceNotice(perMille: number): string {
+    return perMille > 1000
+      ? t('fastPace', { factor: perMille / 1000 })
+      : t('slowPace', { divisor: Math.round(1000 / perMille) });
+  }
+</script>
+
+{#if ended}
+  <section class="notice end">
+    <div>
+      <h2>{t('ended')}</h2>
+      <p>{t('endedText')}</p>
+      {#await myClass() then { default: MyClass }}
+        <MyClass {code} isOver />
+      {/await}
+    </div>
+  </section>
+{:else if lookingAt !== null}
+  <section class="notice held">
+    <Icon path={eye} size={30} />
+    <div role="status">
+      <h2>{t('nodeAt', { time: clockTime(lookingAt) })}</h2>
+      <p>{t('nodeAtText')}</p>
+    </div>
+  </section>
+{:else if summary?.held}
+  <section class="notice held">
+    <Icon path={eye} size={30} />
+    <div>
+      <h2>{t('paused')}</h2>
+      <p>{t('pausedText')}</p>
+    </div>
+  </section>
+{:else if showsPace && summary !== null && summary.pacePerMille !== 1000}
+  <p class="pace">{paceNotice(summary.pacePerMille)}</p>
+{/if}
+
+{#if !nodeView.up}
+  <section class="notice own">
+    <Icon path={powerOff} size={26} />
+    <div>
+      <h2>{t('crashed')}</h2>
+      <p>{t('crashedText')}</p>
+    </div>
+  </section>
+{:else if nodeView.paused}
+  <section class="notice own">
+    <Icon path={pause} size={26} />
+    <div>
+      <h2>{t('frozen')}</h2>
+      <p>{t('frozenText')}</p>
+    </div>
+  </section>
+{/if}
+
+<style>
+  .notice {
+    display: grid;
+    grid-template-columns: auto 1fr;
+    gap: var(--space-3);
+    padding: var(--space-4);
+    border: 2px solid var(--line-strong);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+  }
+  .notice > div {
+    display: grid;
+    justify-items: start;
+    gap: var(--space-1);
+  }
+  h2 {
+    font-size: var(--text-l);
+  }
+  p {
+    color: var(--ink-soft);
+  }
+  .end {
+    grid-template-columns: minmax(0, 1fr);
+    border-color: var(--ink);
+  }
+  .held {
+    border-color: var(--ink);
+    background: var(--ink);
+    color: var(--on-ink);
+  }
+  .held p {
+    color: inherit;
+    opacity: 0.9;
+  }
+  .held h2 {
+    font-size: var(--text-2xl);
+  }
+  .own {
+    border-style: dashed;
+    border-color: var(--group-line, var(--line-strong));
+    background: var(--group-tint, var(--surface));
+  }
+  .pace {
+    justify-self: start;
+    padding: 2px var(--space-3);
+    border-radius: var(--radius-pill);
+    background: var(--sunken);
+    font-size: var(--text-s);
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,233 @@
+<script lang="ts">
+  import { teamName } from '../../../../../shared/classroom/teams.ts';
+  import SystemBanner from '../../../live/SystemBanner.svelte';
+  import { t as common } from '../../../text/messages.ts';
+  import { groupName } from '../../../text/names.ts';
+  import { t as playText } from '../free-play/messages.ts';
+  import { t } from '../messages.ts';
+  import type { StudentState } from '../state/student-state.svelte.ts';
+  import GroupShape from '../../../ui/GroupShape.svelte';
+  import type SeatMenu from './SeatMenu.svelte';
+  import Icon from '../../../ui/Icon.svelte';
+  import { arrowLeft, crown, menu } from '../../../ui/icons.ts';
+  import { lessonWords } from '../lesson/words.ts';
+  import type { RoleBadge } from '../modes/mode.ts';
+  import LostVoteNotice from '../question/LostVoteNotice.svelte';
+
+  /** The student's node, name and group: always in sight. */
+  type Props = {
+    readonly student: StudentState;
+    readonly awake: boolean;
+    readonly badge: RoleBadge | null;
+    /** Leads from the node's internals back to the lesson or the copy; null where there is no such way. */
+    readonly onback: (() => void) | null;
+    readonly onclass: () => void;
+  };
+  let { student, awake, badge, onback, onclass }: Props = $props();
+
+  let menuOpen = $state(false);
+  let hasFailed = $state(false);
+  let Menu = $state.raw<typeof SeatMenu | null>(null);
+  const connection = $derived(student.connection);
+  const word = $derived(connection.word);
+  const part = $derived(student.seat.part);
+  const node = $derived(student.seat.nodeView?.id ?? '');
+  const others = $derived(part?.sharing ?? 0);
+  const group = $derived(student.group);
+  const activity = $derived(student.lesson.activity);
+  const place = $derived(activity?.role ?? (group === null ? null : groupName(group)));
+  const isTeam = $derived(activity !== null && student.turns.turn !== null);
+  const places = $derived([
+    ...(badge === null ? [] : [badge.label]),
+    ...(place !== null ? [place] : activity === null ? [common('noGroup')] : []),
+    ...(part !== null && part.clusters > 1
+      ? [isTeam ? teamName(part.cluster) : t('cluster', { number: part.cluster, total: part.clusters })]
+      : []),
+  ]);
+
+  /** Most people never open it: it is fetched then. */
+  async function openMenu(): Promise<void> {
+    try {
+      Menu ??= (await import('./SeatMenu.svelte')).default;
+      menuOpen = true;
+      hasFailed = false;
+    } catch {
+      hasFailed = true;
+    }
+  }
+</script>
+
+<header class={{ leader: badge?.isLeader }}>
+  {#if onback !== null}
+    <button
+      type="button"
+      class="back"
+      aria-label={activity === null ? playText('back') : lessonWords.back}
+      onclick={onback}
+    >
+      <Icon path={arrowLeft} size={24} />
+    </button>
+  {:else if group !== null || activity === null}
+    <GroupShape {group} size={40} />
+  {/if}
+  <div class="who">
+    <h1>
+      <span class="node">{others === 0 ? node : t('sharedNode', { node, others })}</span>
+      <span translate="no" class="name">{student.seat.summary?.name ?? ''}</span>
+    </h1>
+    <p class={['group', { steady: badge !== null }]}>
+      {#each places as place, index (index)}<span>{index === 0 ? '' : '· '}{place}</span>{/each}
+    </p>
+  </div>
+  {#if badge?.isLeader}<Icon path={crown} size={28} />{/if}
+  <p class={['line', { online: connection.online }]}><span class="dot" aria-hidden="true"></span>{word}</p>
+  <button type="button" aria-label={t('menu')} onclick={openMenu}><Icon path={menu} size={24} /></button>
+  <div class={['notices', { indented: onback !== null }]}>
+    <SystemBanner {connection} />
+    {#if student.voting.lost !== null}
+      <LostVoteNotice lost={student.voting.lost} ondismiss={() => student.voting.dismissLost()} />
+    {/if}
+    {#if hasFailed}<p class="failed" role="alert">{common('loadFailed')}</p>{/if}
+  </div>
+</header>
+
+{#if Menu !== null}<Menu bind:open={menuOpen} {student} {awake} {onclass} />{/if}
+
+<style>
+  header {
+    position: sticky;
+    top: 0;
+    z-index: 20;
+    display: flex;
+    align-items: center;
+    gap: var(--space-3);
+    min-height: 3.5rem;
+    padding: env(safe-area-inset-top) var(--space-1) 0 var(--space-3);
+    background: var(--surface);
+    border-bottom: 3px solid var(--group, var(--line));
+  }
+  .leader {
+    --ink: var(--on-leader);
+    --ink-soft: var(--on-leader);
+    --ok: var(--on-leader);
+    --on-ink: var(--leader);
+    --sunken: transparent;
+    background: var(--leader);
+    color: var(--on-leader);
+  }
+  .who {
+    flex: 1;
+    min-width: 0;
+    line-height: 1.2;
+  }
+  h1 {
+    /* Room for the marks above and below letters, which would be cut off with what is too long. */
+    line-height: 1.6;
+    overflow: hidden;
+    font-size: var(--text-m);
+    font-weight: 500;
+    white-space: nowrap;
+    text-overflow: ellipsis;
+  }
+  .node {
+    font-weight: 800;
+  }
+  .name {
+    color: var(--ink-soft);
+  }
+  .group span {
+    display: inline-block;
+    margin-right: 0.3em;
+    overflow-wrap: anywhere;
+  }
+  .group {
+    font-size: var(--text-xs);
+    font-weight: 600;
+    color: var(--ink-soft);
+  }
+  /* A role can change under a finger, so it must not change the bar's height. */
+  .steady {
+    overflow: hidden;
+    white-space: nowrap;
+    text-overflow: ellipsis;
+  }
+  .steady span {
+    display: inline;
+  }
+  .line {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    font-size: var(--text-xs);
+    font-weight: 600;
+    color: var(--ink-soft);
+  }
+  /* A full dot and an empty ring: the word beside it says the same. */
+  .dot {
+    width: 0.75rem;
+    height: 0.75rem;
+    border: 2px solid var(--ink-soft);
+    border-radius: 50%;
+  }
+  .online .dot {
+    border-color: var(--ok);
+    background: var(--ok);
+  }
+  /* On a narrow phone the dot says enough, and the group and cluster fit on one line. */
+  @media (max-width: 22rem) {
+    header {
+      gap: var(--space-2);
+    }
+    .line {
+      gap: 0;
+      font-size: 0;
+    }
+  }
+  /* With a font twice as large the node and the name matter more than the dot. */
+  @media (max-width: 16rem) {
+    .dot {
+      width: 12px;
+      height: 12px;
+    }
+  }
+  /* Over the bar, between its buttons, so that a notice never moves what can be tapped. */
+  .notices {
+    position: absolute;
+    inset: env(safe-area-inset-top) calc(var(--target) + var(--space-1)) auto 0;
+    display: grid;
+    min-height: calc(100% - env(safe-area-inset-top));
+    line-height: 1.2;
+  }
+  .indented {
+    left: calc(var(--target) + var(--space-4));
+  }
+  .notices > :global(div) {
+    gap: 8px;
+    padding: 2px 8px;
+    font-size: var(--text-xs);
+    overflow-wrap: anywhere;
+  }
+  .failed {
+    background: var(--surface);
+    padding: var(--space-2) var(--space-3);
+    color: var(--fail);
+  }
+  button {
+    display: grid;
+    place-items: center;
+    width: var(--target);
+    height: var(--target);
+    border: 0;
+    border-radius: var(--radius-m);
+    background: none;
+    cursor: pointer;
+  }
+  button:hover {
+    background: var(--sunken);
+  }
+  .back,
+  .back:hover {
+    background: var(--ink);
+    color: var(--on-ink);
+  }
+</style>

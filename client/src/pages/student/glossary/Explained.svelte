@@ -1,0 +1,15 @@
+<script lang="ts">
+  import type { System } from '../../../../../shared/systems/system.ts';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import { explain, type Tapped } from '../../../text/glossary.ts';
+
+  /** The word that was tapped, in one plain sentence. */
+  type Props = { readonly tapped: Tapped | null; readonly system: System; readonly onclose: () => void };
+  let { tapped, system, onclose }: Props = $props();
+</script>
+
+{#if tapped !== null}
+  <Dialog open title={tapped.text} {onclose}>
+    <p>{explain(tapped.kind, tapped.of, system, tapped.outcomeClass)}</p>
+  </Dialog>
+{/if}

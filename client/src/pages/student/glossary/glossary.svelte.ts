@@ -1,0 +1,15 @@
+import type { Tapped } from '../../../text/glossary.ts';
+import type Explained from './Explained.svelte';
+
+/** What is explained now, and what explains it: fetched with the first tap. */
+class Glossary {
+  tapped: Tapped | null = $state.raw(null);
+  Dialog: typeof Explained | null = $state.raw(null);
+
+  async open(tapped: Tapped): Promise<void> {
+    this.tapped = tapped;
+    this.Dialog ??= (await import('./Explained.svelte')).default;
+  }
+}
+
+export const glossary = new Glossary();

@@ -1,0 +1,140 @@
+<script lang="ts">
+  import { valueText } from '../../../../../shared/describe/values.ts';
+  import type { Value } from '../../../../../shared/sim/operation.ts';
+  import { valueFrom } from '../../../features/request-form/request-draft.ts';
+  import { t } from '../messages.ts';
+  import type { Seat } from '../state/seat.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import Field from '../../../ui/Field.svelte';
+  import type { KeyValues } from '../node/key-values.ts';
+  import { areSets, candidatesOf, mergeRequest } from '../../../../../shared/teaching/merge/request.ts';
+
+  /** Concurrent values become one: choose a value, keep all of them, or write another. */
+  type Props = { open: boolean; readonly seat: Seat; readonly keyValues: KeyValues };
+  let { open = $bindable(), seat, keyValues }: Props = $props();
+
+  // The choices stay as they were when the dialog opened: they must not change under the finger.
+  let shown = $state.raw<KeyValues | null>(null);
+  let kept = $state.raw<readonly Value[]>([]);
+  let chosen = $state('');
+  let runs = $state(false);
+  let failed = $state(false);
+  const items = $derived(shown === null ? [] : candidatesOf(shown.values));
+  const isSet = $derived(areSets(keyValues.values));
+
+  $effect(() => {
+    if (!open) return;
+    shown = keyValues;
+    kept = candidatesOf(keyValues.values);
+    chosen = '';
+    failed = false;
+  });
+
+  function toggle(item: Value, keep: boolean): void {
+    kept = items.filter((one) => (one === item ? keep : kept.includes(one)));
+  }
+
+  async function merge(keep: readonly Value[]): Promise<void> {
+    const { key, values } = keyValues;
+    runs = true;
+    failed = (await seat.perform(mergeRequest(key, values, keep)))?.class !== 'ok';
+    runs = false;
+    if (failed) return;
+    open = false;
+    // Its answer is the merged value, and stands at the button and on the card of a node that has no copy.
+    void seat.perform({ kind: 'read', key });
+  }
+
+  function submit(event: SubmitEvent): void {
+    event.preventDefault();
+    if (isSet) void merge(kept);
+    else if (chosen.trim() !== '') void merge([valueFrom(chosen, items)]);
+  }
+</script>
+
+<Dialog bind:open title={t('merging.title', { key: keyValues.key })}>
+  <form onsubmit={submit}>
+    <p class="how">{t('merging.text')}</p>
+    {#if isSet}
+      <fieldset disabled={runs}>
+        <legend>{t('merging.items')}</legend>
+        {#each items as item (item)}
+          <label class="item">
+            <input
+              type="checkbox"
+              checked={kept.includes(item)}
+              onchange={(event) => toggle(item, event.currentTarget.checked)}
+            />
+            {valueText(item)}
+          </label>
+        {/each}
+      </fieldset>
+    {:else if shown !== null}
+      <div class="choices">
+        {#each shown.values as value, index (index)}
+          <Button onclick={() => (chosen = valueText(value))} aria-pressed={chosen === valueText(value)}>
+            {valueText(value)}
+          </Button>
+        {/each}
+      </div>
+      <Button onclick={() => (chosen = items.map(valueText).join(' + '))}>{t('merging.union')}</Button>
+      <Field
+        label={t('merging.edit')}
+        bind:value={chosen}
+        maxlength={200}
+        disabled={runs}
+        enterkeyhint="done"
+      />
+    {/if}
+    {#if failed}<p class="failed" role="alert">{t('merging.failed')}</p>{/if}
+    <Button type="submit" tone="primary" size="l" wide disabled={runs || (!isSet && chosen.trim() === '')}>
+      {runs ? t('merging.runs') : t('merging.write')}
+    </Button>
+  </form>
+</Dialog>
+
+<style>
+  form,
+  fieldset {
+    display: grid;
+    gap: var(--space-3);
+  }
+  legend {
+    padding: 0;
+    font-weight: 600;
+  }
+  .how {
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+  }
+  .choices {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(8rem, 1fr));
+    gap: var(--space-2);
+  }
+  .choices :global(.button[aria-pressed='true']) {
+    border: 2.5px solid var(--ink);
+    background: var(--sunken);
+  }
+  .item {
+    display: flex;
+    align-items: center;
+    gap: var(--space-3);
+    min-height: var(--target);
+    padding: 0 var(--space-3);
+    border: 1.5px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    font-weight: 600;
+    cursor: pointer;
+  }
+  .item input {
+    width: 1.5rem;
+    height: 1.5rem;
+    accent-color: var(--ink);
+  }
+  .failed {
+    color: var(--fail);
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,141 @@
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import { PRODUCT_NAME } from '../../../text/product.ts';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import { announce } from '../../../ui/announce.svelte.ts';
+  import { groupStyle } from '../../../ui/groups.ts';
+  import { ScreenWakeLock } from '../../../ui/wake-lock.svelte.ts';
+  import TopBar from '../frame/TopBar.svelte';
+  import { announceNode } from '../state/announce-node.svelte.ts';
+  import { showTopOfPage, vibrate } from '../state/attention.ts';
+  import { t as common } from '../../../text/messages.ts';
+  import { decisionScreen, myClass } from './cards.ts';
+  import { t as playText } from '../free-play/messages.ts';
+  import { glossary } from '../glossary/glossary.svelte.ts';
+  import { focusOf, headlineOf } from '../lesson/focus.ts';
+  import { t } from '../messages.ts';
+  import type { NodeMode } from '../modes/mode.ts';
+  import type { StudentState } from '../state/student-state.svelte.ts';
+
+  /** The top bar and the activity's screen, with the node's internals one tap away. `mode` is null while it loads. */
+  let { student, mode }: { readonly student: StudentState; readonly mode: NodeMode | null } = $props();
+
+  const { seat, voting, lesson, foreground } = $derived(student);
+  /** A moment of the past, where the instructor has everybody look at one. */
+  const moment = $derived(student.pastView.shown);
+  const nodeView = $derived(moment?.nodeView ?? seat.nodeView);
+  const question = $derived(
+    voting.question && (mode?.wordQuestion?.(voting.question, student) ?? voting.question),
+  );
+  const focus = $derived(
+    student.ended || mode === null ? null : focusOf(lesson.activity, question, foreground),
+  );
+  const hasScreen = $derived(mode?.hasScreen?.(student) ?? true);
+  const isByHand = $derived(student.turns.turn !== null && !student.ended);
+  /** A decision, or the list of one's moves, takes the page's place. */
+  let isCovered = $state(false);
+  let isNodeOpen = $state(false);
+  let isClassOpen = $state(false);
+
+  function showNode(isOpen: boolean): void {
+    isNodeOpen = isOpen;
+    showTopOfPage();
+  }
+
+  // Views are sent many times over: only a new card, round or result interrupts the student.
+  const interruption = $derived(focus?.id ?? null);
+  $effect(() => {
+    if (interruption === null) return;
+    untrack(() => {
+      if (focus === null) return;
+      showNode(false);
+      if (focus.kind === 'turn' || voting.openQuestion !== null) vibrate();
+      announce(headlineOf(focus), focus.kind === 'turn' ? 'assertive' : 'polite');
+    });
+  });
+
+  const mergeNumber = $derived(foreground === 'merge' ? student.merging.open?.number : undefined);
+  $effect(() => {
+    if (mergeNumber === undefined) return;
+    untrack(() => {
+      showNode(false);
+      vibrate();
+      announce(playText('mergeStarted'));
+    });
+  });
+
+  const step = $derived(mode?.stepOf?.(student) ?? null);
+  $effect(() => {
+    if (step !== null) isNodeOpen = false;
+  });
+
+  // svelte-ignore state_referenced_locally
+  announceNode(student);
+  const wakeLock = new ScreenWakeLock();
+  onDestroy(() => wakeLock.stop());
+</script>
+
+<svelte:head><title>{nodeView?.id ?? ''} · {PRODUCT_NAME}</title></svelte:head>
+
+{#if glossary.Dialog !== null && nodeView !== null}
+  <glossary.Dialog
+    tapped={glossary.tapped}
+    system={nodeView.system}
+    onclose={() => (glossary.tapped = null)}
+  />
+{/if}
+
+{#if isClassOpen}
+  <Dialog bind:open={isClassOpen} title={t('myClass')}>
+    {#await myClass()}
+      <p>{common('loading')}</p>
+    {:then { default: MyClass }}
+      <MyClass code={student.code} isOver={student.ended} />
+    {:catch}
+      <p role="alert">{common('loadFailed')}</p>
+    {/await}
+  </Dialog>
+{/if}
+
+<div class="screen" data-group={student.group === null ? undefined : groupStyle(student.group).hue}>
+  <TopBar
+    {student}
+    awake={wakeLock.isHeld}
+    badge={(nodeView && mode?.badgeOf?.(nodeView)) ?? null}
+    onback={hasScreen && isNodeOpen ? () => showNode(false) : null}
+    onclass={() => (isClassOpen = true)}
+  />
+  {#if isByHand && nodeView !== null}
+    {#await decisionScreen() then { default: DecisionScreen }}
+      <DecisionScreen {student} node={nodeView.id} oncover={(covers) => (isCovered = covers)} />
+    {:catch}
+      <p role="alert">{t('decisionsFailed')}</p>
+    {/await}
+  {/if}
+  {#if nodeView !== null && mode !== null}
+    <div class="page" hidden={isCovered}>
+      {#if hasScreen && !isNodeOpen}
+        <mode.Screen
+          {student}
+          {nodeView}
+          onnode={() => showNode(true)}
+          onclass={() => (isClassOpen = true)}
+        />
+      {:else}
+        <mode.Inside {student} {nodeView} onback={() => showNode(false)} />
+      {/if}
+    </div>
+  {/if}
+</div>
+
+<style>
+  .screen {
+    display: flex;
+    flex-direction: column;
+    min-height: 100vh;
+    min-height: 100dvh;
+  }
+  .page:not([hidden]) {
+    display: contents;
+  }
+</style>

@@ -1,0 +1,13 @@
+import { retryLoad } from '../../../net/retry-load.ts';
+
+export const closingScreens = () => import('../canvas/closing-screens.ts');
+
+export const decisionScreen = () => retryLoad(() => import('../decision/DecisionScreen.svelte'));
+
+export const exerciseCard = () => retryLoad(() => import('../exercise/ExerciseCard.svelte'));
+
+export const myClass = () => retryLoad(() => import('../frame/MyClass.svelte'));
+
+export const ownStage = () => retryLoad(() => import('../picture/OwnStage.svelte'));
+
+export const proposalForm = () => retryLoad(() => import('../merge/ProposalForm.svelte'));

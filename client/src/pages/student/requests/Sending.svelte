@@ -1,0 +1,69 @@
+<script lang="ts">
+  import { outcomeWords } from '../../../../../shared/describe/outcome-words.ts';
+  import { operationText } from '../../../text/operations.ts';
+  import { failureText } from '../../../text/refusals/refusal-text.ts';
+  import { t } from '../messages.ts';
+  import type { PendingRequest } from '../state/pending-requests.svelte.ts';
+  import OutcomeMark from '../../../ui/OutcomeMark.svelte';
+  import Icon from '../../../ui/Icon.svelte';
+  import { x } from '../../../ui/icons.ts';
+
+  /** An operation that the node has not taken yet, or that the classroom did not take. */
+  let { pending, ondismiss }: { readonly pending: PendingRequest; readonly ondismiss: () => void } = $props();
+  const status = $derived(pending.refused !== null ? 'refused' : pending.recorded ? 'open' : 'sending');
+  const word = $derived(status === 'open' ? outcomeWords.pending.short : t(`asks.${status}`));
+</script>
+
+<div class={['sending', { refused: pending.refused !== null }]} data-outcome={status}>
+  <OutcomeMark outcome={pending.refused === null ? 'open' : 'fail'} size={26} />
+  <div>
+    <p class="line">
+      <span class="request">{operationText(pending.request)}</span>
+      <b>{word}</b>
+    </p>
+    {#if pending.refused !== null}<p class="why" role="alert">
+        {failureText({ code: pending.refused })}
+      </p>{/if}
+  </div>
+  {#if pending.refused !== null}
+    <button type="button" aria-label={t('dismiss')} onclick={ondismiss}><Icon path={x} size={20} /></button>
+  {/if}
+</div>
+
+<style>
+  .sending {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr) auto;
+    align-items: start;
+    gap: var(--space-3);
+  }
+  .request {
+    font-weight: 600;
+    overflow-wrap: anywhere;
+  }
+  b {
+    padding: 0 0.5em;
+    border-radius: var(--radius-pill);
+    background: var(--pending-tint);
+    color: var(--pending);
+    font-size: var(--text-s);
+  }
+  .refused b {
+    background: var(--fail-tint);
+    color: var(--fail);
+  }
+  .why {
+    font-size: var(--text-s);
+    color: var(--ink-soft);
+  }
+  button {
+    display: grid;
+    place-items: center;
+    width: var(--target);
+    height: var(--target);
+    margin-top: calc(-1 * var(--space-3));
+    border: 0;
+    background: none;
+    cursor: pointer;
+  }
+</style>

@@ -1,0 +1,61 @@
+import { newRequestId } from '../../../net/request-id.ts';
+import { readStorage, writeStorage } from '../../../ui/storage.ts';
+
+/** A tab that is open answers within a few milliseconds. */
+const ANSWER_MS = 200;
+
+/**
+ * Which tab of this browser has the seat of a classroom. A tab that is loaded or wakes up must not take it from one that
+ * is open: only the person may, by a tap.
+ */
+export class SeatTab {
+  readonly #name: string;
+  readonly #id = newRequestId();
+  readonly #channel: BroadcastChannel;
+  readonly #release = (): void => {
+    if (readStorage(this.#name) === this.#id) writeStorage(this.#name, null);
+  };
+
+  constructor(code: string) {
+    this.#name = `tab:${code}`;
+    this.#channel = new BroadcastChannel(this.#name);
+    // Somebody asks whether this tab is still there, by its id.
+    this.#channel.onmessage = ({ data }) => {
+      if (data === this.#id) this.#channel.postMessage(`${this.#id} is here`);
+    };
+    addEventListener('pagehide', this.#release);
+  }
+
+  /** The seat is this tab's from now on. */
+  take(): void {
+    writeStorage(this.#name, this.#id);
+  }
+
+  /** Takes the seat unless it belongs to another tab that is open. */
+  async takeIfFree(): Promise<boolean> {
+    const holder = readStorage(this.#name);
+    if (holder !== null && holder !== this.#id && (await this.#isOpen(holder))) return false;
+    this.take();
+    return true;
+  }
+
+  stop(): void {
+    this.#release();
+    removeEventListener('pagehide', this.#release);
+    this.#channel.close();
+  }
+
+  #isOpen(tab: string): Promise<boolean> {
+    return new Promise((resolve) => {
+      const listen = ({ data }: MessageEvent): void => {
+        if (data === `${tab} is here`) resolve(true);
+      };
+      this.#channel.addEventListener('message', listen);
+      this.#channel.postMessage(tab);
+      setTimeout(() => {
+        this.#channel.removeEventListener('message', listen);
+        resolve(false);
+      }, ANSWER_MS);
+    });
+  }
+}

@@ -1,0 +1,28 @@
+import * as v from 'valibot';
+import { Name } from '../../sim/operation.ts';
+import { byField, OF, Which, type Of } from './fact.ts';
+
+/** A number that a run gives by itself, as data. */
+export type Measure = Of &
+  (
+    | { readonly ops: Which }
+    /** The share of operations that ended ok, in per cent. */
+    | { readonly share: Which }
+    /** Until the slowest of these operations had its answer, in seconds. */
+    | { readonly took: Which }
+    /** The number that the last of these operations brought back. */
+    | { readonly got: Which }
+    /** The number that every node holds under this key. */
+    | { readonly held: string }
+    /** For how long nodes differed at most, in seconds. */
+    | { readonly divergence: true }
+  );
+
+export const Measure = byField<Measure>([
+  ['ops', v.strictObject({ ...OF, ops: Which })],
+  ['share', v.strictObject({ ...OF, share: Which })],
+  ['took', v.strictObject({ ...OF, took: Which })],
+  ['got', v.strictObject({ ...OF, got: Which })],
+  ['held', v.strictObject({ ...OF, held: Name })],
+  ['divergence', v.strictObject({ ...OF, divergence: v.literal(true) })],
+]);

@@ -1,0 +1,56 @@
+import * as v from 'valibot';
+import type { Entry } from '../../engine/command.ts';
+import { View } from '../../scene/view.ts';
+import { Name, Request } from '../../sim/operation.ts';
+import { isLessonRef, isStepOrExtra } from '../progress/cluster-progress.ts';
+import type { LessonPosition } from '../progress/lesson-progress.ts';
+import { planOf } from './plan.ts';
+import { isOwnScene } from '../slides/builder.ts';
+
+const Time = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+
+const CaptionedScene = v.object({
+  /** The scene plays from the end of the previous one to just before this virtual time. */
+  until: Time,
+  caption: v.string(),
+  outcome: v.nullable(v.string()),
+  view: v.nullable(View),
+  focus: v.array(Name),
+  since: Time,
+});
+export type CaptionedScene = v.InferOutput<typeof CaptionedScene>;
+
+/** What a replay needs to show a recording as the wall showed it. */
+export const Captions = v.object({
+  scenes: v.array(CaptionedScene),
+  labels: v.record(Name, v.string()),
+  requests: v.array(v.object({ node: Name, request: Request, label: v.string() })),
+});
+export type Captions = v.InferOutput<typeof Captions>;
+
+/** The scenes that a class has reached in its own clusters. Later ones would give the answer away. */
+export function captionsOf({ lesson, reached }: LessonPosition): Captions {
+  const shown = planOf(lesson)
+    .slides.slice(0, reached + 1)
+    .filter(({ spec, isFree }) => isOwnScene(spec) && !isFree);
+  return {
+    scenes: shown.map(({ until, words, picture: { view, focus, since } }) => {
+      const { caption = '', outcome = null } = words;
+      return { until, caption, outcome, view, focus: [...focus], since };
+    }),
+    labels: lesson.words.labels ?? {},
+    // A lesson without slides has no names of its own for requests.
+    requests: lesson.slides === undefined ? [] : [...(shown.at(-1)?.picture.requests ?? [])],
+  };
+}
+
+/** The scenes that hold for a recording. An outcome is known only until somebody adds a request or fault to the script. */
+export function scenesFor({ scenes }: Captions, entries: readonly Entry[]): CaptionedScene[] {
+  const steps = entries.filter(isStepOrExtra);
+  const extra = steps.find(({ ref }) => !isLessonRef(ref));
+  // A lesson that began under release 0.2 did not keep to the script's times.
+  if (extra !== undefined && !steps.some(({ ref }) => isLessonRef(ref))) return [];
+  return scenes.map((scene) =>
+    extra !== undefined && extra.at < scene.until ? { ...scene, outcome: null } : scene,
+  );
+}

@@ -1,0 +1,71 @@
+import type { Table } from '../../base/table.ts';
+import { comparedRuns } from '../rehearsal/compared-runs.ts';
+import { faultsAfter } from '../grading/grading.ts';
+import type { Staging } from './lesson-plan.ts';
+import type { Lesson } from '../lesson.ts';
+import type { SlideSpec, SlideWords } from '../slide-spec.ts';
+import type { Step } from './steps.ts';
+import { defaultWords, stepCaption } from '../words.ts';
+
+/** Longer stretches of a script get several steps per slide. */
+const SCENES_PER_PHASE = 8;
+
+/** When a lesson without `slides` asks its question. */
+export function defaultQuestionTime({ asks }: Lesson, steps: readonly Step[]): number {
+  const { from } = faultsAfter(steps, 0);
+  return asks ?? (from === Infinity ? 0 : from);
+}
+
+/** When the last fault ends, or the script if some fault never does. */
+export function recoveryTime({ script }: Lesson, steps: readonly Step[], askedAt: number): number {
+  return Math.max(askedAt, Math.min(faultsAfter(steps, 0).until, script.until));
+}
+
+/** Slides for a lesson that has none: a scene per step, the question, the other runs and the result. */
+export function defaultStaging(lesson: Lesson, steps: readonly Step[], askedAt: number): Staging {
+  const recoveredAt = recoveryTime(lesson, steps, askedAt);
+  const words: Table<SlideWords> = { ...lesson.words.slides };
+  let count = 0;
+  const scenes = (from: number, until: number): SlideSpec[] => {
+    const chunks = chunksOf(steps.filter(({ at }) => at >= from && at < until));
+    return chunks.map((chunk, i) => {
+      const id = `step-${++count}`;
+      words[id] = { caption: captionOf(chunk) };
+      return { kind: 'scene', id, until: chunks[i + 1]?.[0]?.at ?? until };
+    });
+  };
+  const runs = comparedRuns(lesson);
+  const comparison: SlideSpec[] = runs.length > 1 ? [{ kind: 'compare', id: 'runs', runs, checks: [] }] : [];
+  words['runs'] = { caption: defaultWords.compare };
+  const slides: SlideSpec[] = [
+    ...scenes(0, askedAt),
+    { kind: 'question' },
+    ...scenes(askedAt, recoveredAt),
+    ...scenes(recoveredAt, lesson.script.until + 1),
+    ...comparison,
+    { kind: 'result' },
+  ];
+  return { slides, words };
+}
+
+/** The steps of each scene, without the load. A phase with nothing but load is one scene. */
+function chunksOf(phase: readonly Step[]): Step[][] {
+  const shown = phase.filter(({ kind }) => kind !== 'load');
+  if (shown.length === 0) return phase.length === 0 ? [] : [[]];
+  const times = [...new Set(shown.map(({ at }) => at))];
+  const size = Math.ceil(times.length / SCENES_PER_PHASE);
+  return Array.from({ length: Math.ceil(times.length / size) }, (_, i) => {
+    const own = new Set(times.slice(i * size, (i + 1) * size));
+    return shown.filter(({ at }) => own.has(at));
+  });
+}
+
+function captionOf(chunk: readonly Step[]): string {
+  if (chunk.length === 0) return defaultWords.load;
+  const told = chunk.length === 2 ? chunk : chunk.slice(0, 1);
+  const rest = chunk.length - told.length;
+  return [
+    ...told.map(({ command }) => stepCaption(command)),
+    ...(rest > 0 ? [defaultWords.more(rest)] : []),
+  ].join(' ');
+}

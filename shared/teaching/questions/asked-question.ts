@@ -1,0 +1,63 @@
+import * as v from 'valibot';
+import { Reason } from '../../canvas/prediction.ts';
+import { RequestId } from '../../engine/request-id.ts';
+import { DecidingRequest } from './deciding-request.ts';
+import { Question } from './question.ts';
+
+const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+
+/** The right answer for one cluster, and the operation that decided it. `right` is null if nothing did. */
+export const ClusterGrade = v.strictObject({
+  right: v.nullable(v.number()),
+  by: v.nullable(DecidingRequest),
+  /** The mechanism behind the answer, or the reason why there is none. */
+  why: v.optional(v.string()),
+  /** For a canvas prediction: the facts behind `why`. */
+  reason: v.optional(Reason),
+  /** Nothing that the question is about happened after it was asked, so the run before it was graded. */
+  isPast: v.optional(v.literal(true)),
+});
+export type ClusterGrade = v.InferOutput<typeof ClusterGrade>;
+
+/** A cluster when a question was asked: its virtual time, and whether a fault already stood. */
+const ClusterMoment = v.strictObject({
+  at: Whole,
+  isBroken: v.boolean(),
+  /** How many operations it had. Those just before and just after a question can have the same virtual time. */
+  operations: v.optional(Whole),
+  /** Its last entry. */
+  seq: v.optional(Whole),
+});
+export type ClusterMoment = v.InferOutput<typeof ClusterMoment>;
+export const RUN_START: ClusterMoment = { at: 0, isBroken: false, seq: 0 };
+
+/** A question that a class was asked, with its answers. Clusters are named by recording ID, people by person ID. */
+export const AskedQuestion = v.strictObject({
+  question: Question,
+  /** The request ID of the cue that asked it. */
+  ref: RequestId,
+  /** Which question of which act's lesson it is; null for a poll. */
+  role: v.nullable(
+    v.strictObject({ act: Whole, kind: v.picklist(['prediction', 'apply', 'fork', 'ballot', 'exercise']) }),
+  ),
+  /** For a fork: its slide, the option that the lesson now follows, and all that were played, the first one first. */
+  fork: v.optional(v.strictObject({ slide: Whole, chosen: v.nullable(Whole), played: v.array(Whole) })),
+  /** For an exercise: its slide, the sizes of an answer's parts, and the votes marked right (null if it has no marks). */
+  exercise: v.optional(
+    v.strictObject({ slide: Whole, sizes: v.array(Whole), rightVotes: v.nullable(v.array(Whole)) }),
+  ),
+  is: v.picklist(['open', 'closed', 'revealed', 'graded']),
+  /** Each person's answer: alone, and then after discussion. */
+  votes: v.pipe(v.array(v.record(v.string(), Whole)), v.minLength(1), v.maxLength(2)),
+  /** Like `votes`, for those who left before the vote closed. They earn marks, but are in no total. */
+  untallied: v.optional(v.array(v.record(v.string(), Whole))),
+  askedAt: v.record(v.string(), ClusterMoment),
+  grades: v.record(v.string(), ClusterGrade),
+  /** Clusters in which extra requests or faults led to another outcome than the one that was graded. */
+  changed: v.array(v.string()),
+});
+export type AskedQuestion = v.InferOutput<typeof AskedQuestion>;
+export type QuestionRole = NonNullable<AskedQuestion['role']>;
+
+/** Every question of a class in order, and the index of the one on the screens. */
+export type Questions = { readonly asked: readonly AskedQuestion[]; readonly shown: number | null };

@@ -1,0 +1,57 @@
+import * as v from 'valibot';
+import type { OutcomeKind } from '../../describe/outcome.ts';
+import { valuesOf } from '../../describe/values.ts';
+import { Request, type OperationRecord } from '../../sim/operation.ts';
+
+/** The operation that decided a question, in readable form. */
+export const DecidingRequest = v.strictObject({
+  node: v.string(),
+  request: Request,
+  /** What came back; null if the answer had no value. */
+  got: v.nullable(v.string()),
+  class: v.picklist(['ok', 'fail', 'info']),
+  /** Present only for a write that was answered but changed nothing. */
+  applied: v.optional(v.literal(false)),
+  error: v.nullable(v.string()),
+});
+export type DecidingRequest = v.InferOutput<typeof DecidingRequest>;
+
+export function describeOperation({
+  node,
+  returned,
+  result,
+  error,
+  ...operation
+}: OperationRecord): DecidingRequest {
+  const { kind, key, value, expected, to, options } = operation;
+  const got = valuesOf(result);
+  return {
+    node,
+    request: {
+      ...{ kind, key },
+      ...(value === null ? {} : { value }),
+      ...(expected === undefined ? {} : { expected }),
+      ...(to === undefined ? {} : { to }),
+      ...(options === null ? {} : { options }),
+    },
+    got: got.length === 0 ? null : got.map(textOf).join(' | '),
+    class: returned === null ? 'info' : operation.class,
+    ...(result?.applied === false ? { applied: false } : {}),
+    error,
+  };
+}
+
+/** A request that was still pending when its question was graded is stored as `unknown`. */
+export function storedOutcomeKind({
+  class: outcomeClass,
+  applied,
+}: Pick<DecidingRequest, 'class' | 'applied'>): OutcomeKind {
+  if (outcomeClass === 'ok' && applied === false) return 'not-applied';
+  return ({ ok: 'ok', fail: 'failed', info: 'unknown' } as const)[outcomeClass];
+}
+
+function textOf(value: unknown): string {
+  if (value === null) return '';
+  if (Array.isArray(value)) return value.map(textOf).join(', ');
+  return typeof value === 'string' ? value : JSON.stringify(value);
+}

@@ -1,0 +1,40 @@
+import type { Lesson } from '../lesson.ts';
+import type { Question } from './question.ts';
+import type { Recap } from '../slide-spec.ts';
+
+/** The prediction that a lesson asks for, or its goal. */
+export function predictionOf({ id, choices, number, goal, expected, words }: Lesson): Question {
+  const { question: text, choices: texts, unit, explains } = words;
+  return {
+    text,
+    ...(choices === undefined ? {} : { choices: texts.map((one, i) => ({ text: one, when: choices[i] })) }),
+    ...(number === undefined ? {} : { number: { ...number, ...(unit === undefined ? {} : { unit }) } }),
+    ...(goal === undefined ? {} : { goal }),
+    ...(expected === undefined ? {} : { expected }),
+    explains,
+    lesson: id,
+  };
+}
+
+/** The closing question, which applies the idea to a new case; null if the lesson has none. */
+export function applyQuestionOf({ id, apply, words }: Lesson): Question | null {
+  if (apply === undefined || words.apply === undefined) return null;
+  const { question: text, choices, explains } = words.apply;
+  return {
+    text,
+    choices: choices.map((one) => ({ text: one })),
+    expected: apply.expected,
+    explains,
+    lesson: id,
+  };
+}
+
+/** The run that answers the closing question. */
+export function closingRun({ apply }: Lesson): Recap | undefined {
+  return apply?.answer ?? apply?.recap;
+}
+
+/** Where that run is in the lesson file. */
+export function placeOfClosingRun({ apply }: Lesson): string {
+  return apply?.answer === undefined ? 'apply.recap' : 'apply.answer';
+}

@@ -1,0 +1,212 @@
+import { unreachable } from '../../base/assert.ts';
+import { keysOf, type Table } from '../../base/table.ts';
+import { isAnswer } from './answers.ts';
+import type { AskedQuestion, ClusterGrade, QuestionRole, Questions } from './asked-question.ts';
+import { countAnswers } from '../exercises/answer.ts';
+import { topicOf } from '../guidance/topic.ts';
+
+/** Polls in one class. The questions of lessons are bounded by the number of acts. */
+export const POLLS_MAX = 100;
+const NO_SUCH_QUESTION = { refusal: 'question: there is no such question' };
+
+export type Vote = { readonly person: string; readonly answer: number };
+
+/** `index` names a question. Events without one concern the question on the screens. */
+export type QuestionEvent =
+  | ({ readonly kind: 'ask' } & Pick<
+      AskedQuestion,
+      'question' | 'ref' | 'role' | 'askedAt' | 'fork' | 'exercise'
+    >)
+  /** Votes that `checkVote` refuses are ignored, so that one bad vote does not affect the others. */
+  | { readonly kind: 'votes'; readonly index: number; readonly votes: readonly Vote[] }
+  | { readonly kind: 'close' | 'reveal' | 'again'; readonly index: number }
+  | {
+      readonly kind: 'grade';
+      readonly index: number;
+      readonly grades: Readonly<Table<ClusterGrade>>;
+      readonly changed: readonly string[];
+    }
+  /** Grades an exercise, which can have many right answers. */
+  | {
+      readonly kind: 'mark';
+      readonly index: number;
+      readonly grades: Readonly<Table<ClusterGrade>>;
+      readonly rightVotes: readonly number[];
+    }
+  /** Ends the vote of a fork, and plays this option. */
+  | { readonly kind: 'choose'; readonly index: number; readonly option: number }
+  /** A cluster has reached a goal. The question is graded once all of `clusters` have. */
+  | {
+      readonly kind: 'reach';
+      readonly index: number;
+      readonly cluster: string;
+      readonly grade: ClusterGrade;
+      readonly clusters: readonly string[];
+    }
+  /** Shows another question, or none. The one that leaves the screens takes no more answers. */
+  | { readonly kind: 'show'; readonly index: number | null };
+
+export type Refused = {
+  readonly refusal: string;
+  /** For the refusals that a page can meet. */
+  readonly reason?: 'vote-closed' | 'vote-open' | 'second-vote-taken' | 'too-many-questions';
+};
+export type IsPresent = (person: string) => boolean;
+
+/** The only way in which questions change. Returns the same object if nothing does. */
+export function applyQuestionEvent(
+  questions: Questions,
+  event: QuestionEvent,
+  isPresent: IsPresent,
+): Questions | Refused {
+  if (event.kind === 'ask') return ask(questions, event, isPresent);
+  if (event.kind === 'show') return showQuestion(questions, event.index, isPresent);
+  const asked = questions.asked[event.index];
+  if (asked === undefined) return NO_SUCH_QUESTION;
+  const next = change(asked, event, isPresent);
+  return 'refusal' in next ? next : replace(questions, event.index, next);
+}
+
+/** Why a question does not accept this answer; null if it does. */
+export function checkVote(asked: AskedQuestion | undefined, answer: number): Refused | null {
+  if (asked === undefined) return NO_SUCH_QUESTION;
+  if (asked.is !== 'open') return { refusal: 'question: the vote is closed', reason: 'vote-closed' };
+  const { question, exercise } = asked;
+  const isValid = exercise === undefined ? isAnswer(question, answer) : answer < countAnswers(exercise.sizes);
+  return isValid ? null : { refusal: 'choice: there is no such choice' };
+}
+
+/**
+ * Whether a question on the screens stays there when free play begins: a poll that still waits for its outcome. The
+ * guide's questions describe the cluster that is being replaced.
+ */
+export function outlastsAct({ question, role, is }: AskedQuestion): boolean {
+  return (
+    role === null && (question.topic ?? topicOf(question)) === null && (is === 'open' || is === 'closed')
+  );
+}
+
+/** The index of one of a lesson's questions; null if it has not been asked. */
+export function indexOfRole({ asked }: Questions, { act, kind }: QuestionRole): number | null {
+  const index = asked.findLastIndex(({ role }) => role?.act === act && role.kind === kind);
+  return index === -1 ? null : index;
+}
+
+/** The index of the question that an act's lesson asked last; null if it has asked none. A fork counts until it is decided, and an exercise until it is revealed. */
+export function latestOfLesson(questions: Questions, act: number): number | null {
+  const fork = indexOfRole(questions, { act, kind: 'fork' });
+  if (questions.asked[fork ?? -1]?.fork?.chosen === null) return fork;
+  const ballot = indexOfRole(questions, { act, kind: 'ballot' });
+  if (questions.asked[ballot ?? -1]?.is === 'open') return ballot;
+  const exercise = indexOfRole(questions, { act, kind: 'exercise' });
+  const state = questions.asked[exercise ?? -1]?.is;
+  if (state === 'open' || state === 'closed') return exercise;
+  return (
+    indexOfRole(questions, { act, kind: 'apply' }) ?? indexOfRole(questions, { act, kind: 'prediction' })
+  );
+}
+
+/** The votes that count. Someone who leaves during a vote may join again under another ID, and must not count twice. */
+export function countedVotes({ is, votes }: AskedQuestion, isPresent: IsPresent): AskedQuestion['votes'] {
+  if (is !== 'open') return votes;
+  return votes.map((round) => {
+    const counted: Table<number> = {};
+    for (const person of keysOf(round)) if (isPresent(person)) counted[person] = round[person] ?? 0;
+    return counted;
+  });
+}
+
+function ask(
+  questions: Questions,
+  { question, ref, role, askedAt, fork, exercise }: Extract<QuestionEvent, { kind: 'ask' }>,
+  isPresent: IsPresent,
+): Questions | Refused {
+  if (questions.asked.some((asked) => asked.ref === ref)) return questions;
+  if (role === null && questions.asked.filter((asked) => asked.role === null).length >= POLLS_MAX) {
+    return {
+      refusal: `a classroom has at most ${POLLS_MAX} questions: open a new one`,
+      reason: 'too-many-questions',
+    };
+  }
+  // A poll only covers a lesson's question, whose vote continues afterwards.
+  const covers = role === null && questions.asked[questions.shown ?? -1]?.role !== null;
+  const { asked } = covers ? questions : showQuestion(questions, null, isPresent);
+  // Nobody votes on a goal.
+  const is = question.goal === undefined ? 'open' : 'closed';
+  const added: AskedQuestion = { question, ref, role, is, votes: [{}], askedAt, grades: {}, changed: [] };
+  return {
+    asked: [...asked, { ...added, ...(fork && { fork }), ...(exercise && { exercise }) }],
+    shown: asked.length,
+  };
+}
+
+export function showQuestion(questions: Questions, index: number | null, isPresent: IsPresent): Questions {
+  const { shown } = questions;
+  if (shown === index) return questions;
+  const leaving = questions.asked[shown ?? -1];
+  const rest =
+    shown === null || leaving === undefined
+      ? questions
+      : replace(questions, shown, close(leaving, isPresent));
+  return { ...rest, shown: index };
+}
+
+function change(
+  asked: AskedQuestion,
+  event: Exclude<QuestionEvent, { kind: 'ask' | 'show' }>,
+  isPresent: IsPresent,
+): AskedQuestion | Refused {
+  const isGoal = asked.question.goal !== undefined;
+  switch (event.kind) {
+    case 'votes': {
+      const valid = event.votes.filter(({ answer }) => checkVote(asked, answer) === null);
+      if (valid.length === 0) return asked;
+      const round = { ...asked.votes.at(-1) };
+      for (const { person, answer } of valid) round[person] = answer;
+      return { ...asked, votes: [...asked.votes.slice(0, -1), round] };
+    }
+    case 'close':
+      return close(asked, isPresent);
+    case 'reveal':
+      return isGoal || asked.is === 'graded' ? asked : { ...close(asked, isPresent), is: 'revealed' };
+    case 'again':
+      if (isGoal) return { refusal: 'nobody votes on a goal' };
+      if (asked.is !== 'closed') return { refusal: 'close the question first', reason: 'vote-open' };
+      if (asked.votes.length > 1)
+        return { refusal: 'there has already been a second vote', reason: 'second-vote-taken' };
+      return { ...asked, is: 'open', votes: [...asked.votes, {}] };
+    case 'grade':
+      return { ...close(asked, isPresent), is: 'graded', grades: event.grades, changed: [...event.changed] };
+    case 'mark': {
+      if (asked.exercise === undefined) return asked;
+      const exercise = { ...asked.exercise, rightVotes: [...event.rightVotes] };
+      return { ...close(asked, isPresent), is: 'graded', grades: event.grades, exercise };
+    }
+    case 'choose': {
+      if (asked.fork === undefined || !isAnswer(asked.question, event.option))
+        return { refusal: 'branch: there is no such option' };
+      const played = [...new Set([...asked.fork.played, event.option])];
+      return { ...close(asked, isPresent), fork: { ...asked.fork, chosen: event.option, played } };
+    }
+    case 'reach': {
+      if (asked.is !== 'closed') return asked;
+      const grades = { ...asked.grades, [event.cluster]: event.grade };
+      return { ...asked, grades, is: event.clusters.every((id) => id in grades) ? 'graded' : 'closed' };
+    }
+    default:
+      return unreachable(event);
+  }
+}
+
+function close(asked: AskedQuestion, isPresent: IsPresent): AskedQuestion {
+  if (asked.is !== 'open') return asked;
+  const closed: AskedQuestion = { ...asked, is: 'closed', votes: countedVotes(asked, isPresent) };
+  const departed = countedVotes(asked, (person) => !isPresent(person));
+  if (departed.every((round) => keysOf(round).length === 0)) return closed;
+  return { ...closed, untallied: departed.map((round, i) => ({ ...asked.untallied?.[i], ...round })) };
+}
+
+function replace(questions: Questions, index: number, asked: AskedQuestion): Questions {
+  if (questions.asked[index] === asked) return questions;
+  return { ...questions, asked: questions.asked.map((other, i) => (i === index ? asked : other)) };
+}

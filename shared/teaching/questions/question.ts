@@ -1,0 +1,113 @@
+import * as v from 'valibot';
+import { Premise } from '../../canvas/prediction.ts';
+import { VOTE_SUBJECTS } from '../../canvas/votes.ts';
+import { Name } from '../../sim/operation.ts';
+import { Fact } from '../grading/fact.ts';
+import { Measure } from '../grading/measure.ts';
+
+export const TEXT_MAX = 300;
+export const CHOICE_MAX = 120;
+export const CHOICES_MAX = 6;
+export const EXPLAINS_MAX = 1000;
+const UNIT_MAX = 20;
+/** Words of a person, of at most so many characters. */
+export const words = (most: number) => v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(most));
+
+export const ANSWER_MAX = 1_000_000;
+const Answer = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(ANSWER_MAX));
+
+/** What a number has to be, and how the run gives the right one. */
+export const NUMBER = {
+  /** Where the run gives the number; without it nobody is right or wrong. */
+  of: v.optional(Measure),
+  /** The smallest and the largest answer. */
+  min: Answer,
+  max: Answer,
+  /** How far from the right number an answer may be and still be right. */
+  within: v.optional(v.pipe(v.number(), v.minValue(0)), 0),
+};
+export const NO_SPAN = 'must be larger than min';
+const AskedNumber = v.pipe(
+  v.strictObject({ ...NUMBER, unit: v.optional(words(UNIT_MAX)) }),
+  v.forward(
+    v.check(({ min, max }) => min < max, NO_SPAN),
+    ['max'],
+  ),
+);
+export const Unit = words(UNIT_MAX);
+
+/** What one of the guide's questions is about: which sides confirm `writes`, or what the `heal` does to a key. */
+const Topic = v.variant('kind', [
+  v.strictObject({ kind: v.literal('writes'), key: v.optional(Name) }),
+  v.strictObject({ kind: v.literal('heal'), key: Name }),
+]);
+export type Topic = v.InferOutput<typeof Topic>;
+
+/** What a partition does to a cell of the canvas, from this picture on. */
+const CanvasTopic = v.strictObject({
+  kind: v.literal('canvas'),
+  picture: Answer,
+  premise: v.optional(Premise),
+});
+export type CanvasTopic = v.InferOutput<typeof CanvasTopic>;
+
+/** The class's opinion about a picture. */
+const CanvasVoteTopic = v.strictObject({
+  kind: v.literal('canvas-vote'),
+  picture: Answer,
+  about: v.picklist(VOTE_SUBJECTS),
+});
+
+const TOPIC_CHOICES = { writes: 4, heal: 5, canvas: 4, 'canvas-vote': 3 } as const;
+
+/**
+ * A question to a whole class: which of these will happen, which number will come out, or can you make this happen? A
+ * choice may say in which case it comes true. Without that a question is an opinion, and nobody is right or wrong.
+ */
+export const Question = v.pipe(
+  v.strictObject({
+    text: words(TEXT_MAX),
+    choices: v.optional(
+      v.pipe(
+        v.array(v.strictObject({ text: words(CHOICE_MAX), when: v.optional(Fact) })),
+        v.minLength(2),
+        v.maxLength(CHOICES_MAX),
+      ),
+    ),
+    number: v.optional(AskedNumber),
+    /** What the class is to make happen. */
+    goal: v.optional(Fact),
+    /** Has to be true before anybody is graded: what the class must have tried. */
+    needs: v.optional(Fact),
+    /** Why it comes out as expected. Nobody is told where it came out otherwise. */
+    explains: v.optional(words(EXPLAINS_MAX)),
+    /** The answer that is expected to be right: the place of a choice from 0, or a number. */
+    expected: v.optional(v.pipe(v.number(), v.minValue(0))),
+    /** The choices of such a question have fixed meanings. The server grades it by itself, unless it is a vote. */
+    topic: v.optional(v.variant('kind', [Topic, CanvasTopic, CanvasVoteTopic])),
+    /** `fault`: only the current or next fault counts, and the grade is final. */
+    scope: v.optional(v.literal('fault')),
+    /** The lesson that asks it. */
+    lesson: v.optional(v.string()),
+  }),
+  v.check(
+    ({ choices, number, goal }) =>
+      [choices, number, goal].filter((given) => given !== undefined).length === 1,
+    'choices: there must be either choices, a number or a goal',
+  ),
+  v.check(
+    ({ topic, choices }) => topic === undefined || choices?.length === TOPIC_CHOICES[topic.kind],
+    `choices: the topic "writes" needs ${TOPIC_CHOICES.writes} choices, and "heal" needs ${TOPIC_CHOICES.heal} ("canvas": ${TOPIC_CHOICES.canvas}, "canvas-vote": ${TOPIC_CHOICES['canvas-vote']})`,
+  ),
+);
+export type Question = v.InferOutput<typeof Question>;
+
+/** Whether the run can say what is right. */
+export function isGradable({ choices, number, goal, topic }: Question): boolean {
+  return (
+    (topic !== undefined && topic.kind !== 'canvas-vote') ||
+    goal !== undefined ||
+    number?.of !== undefined ||
+    choices?.some(({ when }) => when !== undefined) === true
+  );
+}

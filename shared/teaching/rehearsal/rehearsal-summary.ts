@@ -1,0 +1,56 @@
+import { canonical } from '../../base/json.ts';
+import { keysOf } from '../../base/table.ts';
+import { dataOperations, type OperationRecord } from '../../sim/operation.ts';
+import { describeOperation, type DecidingRequest } from '../questions/deciding-request.ts';
+import type { Rehearsal } from './rehearsal.ts';
+import { MAIN } from '../planning/scripts.ts';
+
+/** An answer that rests on this many requests is a statistic, and quotes none. */
+const STATISTIC_MIN = 13;
+
+/** `earlier`: how many equal requests its node had sent before. */
+type Quote = { readonly run: string; readonly operation: OperationRecord; readonly earlier: number };
+
+export type RequestCounts = { readonly ok: number; readonly fail: number; readonly info: number };
+
+/** What a class needs of a rehearsal. It is plain data and leaves out the runs, so it is cheap to send between threads. */
+export type RehearsalSummary = Pick<Rehearsal, 'answer' | 'stills'> & {
+  /** The last request of the class's own run that decided the answer. */
+  readonly decidedBy: DecidingRequest | null;
+  /** The requests that the result may quote, the latest last. */
+  readonly quotes: readonly Quote[];
+  /** For every run that was played. */
+  readonly requests: ReadonlyMap<string, RequestCounts>;
+};
+
+export function summarizeRehearsal({ answer, stills, runs, evidence }: Rehearsal): RehearsalSummary {
+  const operationsOf = (run: string): readonly OperationRecord[] => runs[run]?.operations ?? [];
+  const last = evidence.findLast(({ run }) => run === MAIN)?.operation;
+  const unique = new Map(evidence.map(({ run, operation }) => [operation, run]));
+  return {
+    answer,
+    stills,
+    decidedBy: last === undefined ? null : describeOperation(last),
+    quotes: (unique.size >= STATISTIC_MIN ? [] : [...unique]).map(([operation, run]) => {
+      return { run, operation, earlier: equalRequestsBefore(operation, operationsOf(run)) };
+    }),
+    requests: new Map(keysOf(runs).map((run) => [run, countRequests(operationsOf(run))])),
+  };
+}
+
+function equalRequestsBefore(operation: OperationRecord, operations: readonly OperationRecord[]): number {
+  const request = canonical(describeOperation(operation).request);
+  return operations
+    .slice(0, operations.indexOf(operation))
+    .filter(
+      (other) => other.node === operation.node && canonical(describeOperation(other).request) === request,
+    ).length;
+}
+
+function countRequests(operations: readonly OperationRecord[]): RequestCounts {
+  const counts = { ok: 0, fail: 0, info: 0 };
+  for (const operation of dataOperations(operations)) {
+    counts[operation.returned === null ? 'info' : operation.class]++;
+  }
+  return counts;
+}

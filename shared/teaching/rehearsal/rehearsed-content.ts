@@ -1,0 +1,60 @@
+import type { LessonPlan, PlannedSlide } from '../planning/plan.ts';
+import type { RehearsalSummary } from './rehearsal-summary.ts';
+import type { Still } from './rehearsal.ts';
+import type { SlideOf } from '../slide-spec.ts';
+import { runLabel, runLabelIfSeveral } from '../slide-text.ts';
+import type { ComparedRun, SlideContent } from '../slide.ts';
+import { defaultWords } from '../words.ts';
+
+/* The content of slides that depend only on how bots played the lesson. */
+
+/** `still` is undefined while the lesson is being rehearsed. */
+export type RehearsedSlide = {
+  readonly plan: LessonPlan;
+  readonly slide: PlannedSlide;
+  readonly still: Still | undefined;
+};
+
+export function stillContent({
+  plan,
+  slide: { words, run },
+  still,
+}: RehearsedSlide): Extract<SlideContent, { kind: 'scene' }> {
+  return {
+    kind: 'scene',
+    caption: words.caption ?? '',
+    outcome: still?.holds === true ? (words.outcome ?? null) : null,
+    hasOutcome: words.outcome !== undefined,
+    scene: still?.scenes.get(run) ?? null,
+    run: runLabelIfSeveral(plan.lesson, run),
+    ...{ isPlaying: false, waiting: [], tally: null, disturbance: null, goal: null },
+  };
+}
+
+export function compareContent(
+  { plan: { lesson, slides }, slide: { words, section }, still }: RehearsedSlide,
+  { runs, checks }: SlideOf<'compare'>,
+  counts: RehearsalSummary['requests'] | undefined,
+): Extract<SlideContent, { kind: 'compare' }> {
+  const texts = checks.map(({ id }) => words.checks?.[id] ?? { label: id, yes: '', no: '' });
+  const compared = runs.map((run): ComparedRun => {
+    const requests = counts?.get(run) ?? { ok: 0, fail: 0, info: 0 };
+    const cells = texts.map(({ yes, no }, i) => {
+      const holds = still?.checks.get(run)?.[i] ?? null;
+      return { holds, text: holds === null ? defaultWords.untested : holds ? yes : no };
+    });
+    return { label: runLabel(lesson, run), scene: still?.scenes.get(run) ?? null, cells, requests };
+  });
+  return {
+    kind: 'compare',
+    caption: words.caption ?? '',
+    outcome: still?.holds === true ? (words.outcome ?? null) : null,
+    checks: texts.map(({ label }) => label),
+    runs: compared,
+    term:
+      section === 'fix' &&
+      !slides.some(({ spec, isExcerpt }) => spec.kind === 'term' || (spec.kind === 'result' && isExcerpt))
+        ? (lesson.words.term ?? null)
+        : null,
+  };
+}

@@ -1,0 +1,27 @@
+import type { Simulation } from '../../engine/api.ts';
+import type { Entry } from '../../engine/command.ts';
+import type { Recording } from '../../recording/recording.ts';
+import { Replay } from '../../recording/replay.ts';
+import type { ClusterMoment } from '../questions/asked-question.ts';
+
+const ROUTINE: ReadonlySet<string> = new Set(['operate', 'horizon', 'emit', 'decide']);
+
+/** False for the frequent entries that can neither start nor end a fault. */
+export function mayChangeFaults({ command }: Entry): boolean {
+  return !ROUTINE.has(command.kind);
+}
+
+/** The last entry before a question was asked. Questions from release 0.4 and earlier have only a time. */
+export function seqAt({ entries }: Recording, { seq, at }: ClusterMoment): number {
+  return seq ?? entries.findLastIndex((entry) => entry.at <= at) + 1;
+}
+
+/** A recording as it was just after an entry. */
+export function truncate({ header, entries, checkpoints }: Recording, seq: number): Recording {
+  return { header, entries: entries.slice(0, seq), checkpoints: checkpoints.filter((one) => one.seq < seq) };
+}
+
+/** The cluster just after an entry. Seeking by time alone would not do: all entries of a paused class have the same. */
+export function replayTo(recording: Recording, seq: number): Simulation {
+  return new Replay(truncate(recording, seq)).seek(recording.entries[seq - 1]?.at ?? 0, Infinity);
+}

@@ -10,7 +10,7 @@ import { loadEngine } from '../../net/load-engine.ts';
 import { fetchRecordedLesson, fetchRecording } from '../../net/recordings.ts';
 import { judgeRecording, reviewRecording } from '../analysis/recall.ts';
 import { sectionsOf } from '../story/sections.ts';
-import { renderStatic } from '../story/static-html.ts';
+import { renderStatic } from '../story/saving/static-html.ts';
 import { loadComplete, loadPublic } from '../story/story-loader.svelte.ts';
 import type { EnclosedPlayer, ReportContent, ReportedRun, ReportedStory } from './content.ts';
 import { pack } from './packed.ts';

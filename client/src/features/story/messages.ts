@@ -6,7 +6,6 @@ export const t = defineMessages({
   theClass: 'The class',
   'intro.canvas':
     'The class painted one picture together. Every phone was a node: one computer of a database, with its own copy. The rule: the first to paint a cell keeps it. In each round, the teacher cut the network between the nodes, and then healed it.',
-  footer: 'Saved from Quorum Call. This file needs no network.',
 
   'title.attempt': '{title}, try {attempt}',
   'title.cluster': '{title}, cluster {cluster}',
@@ -151,13 +150,6 @@ export const t = defineMessages({
   score: 'Your answers: {right, number} of {total, number} right',
   revision: 'Revision page',
 
-  save: 'Save my class',
-  saveClass: 'Save the class',
-  saving: 'Preparing the file…',
-  saved: 'Your class is in your downloads. It opens without a network.',
-  saveFailed: 'Couldn’t prepare the file. Check your connection, then try again.',
-  watch: 'Watch my class',
-  watchClass: 'Watch the class',
   loading: 'Loading the class…',
   empty: 'Nothing to tell yet. Each round and lesson appears here after its result.',
   'failure.none': 'This class has expired or was deleted.',
@@ -165,6 +157,4 @@ export const t = defineMessages({
     'This class is only for its own students and its teacher. Open it in the browser that you joined with.',
   'failure.unreachable': 'Couldn’t load the class. Check your connection, then try again.',
   retry: 'Try again',
-  'returning.title': 'Welcome back, <name>{name}</name>',
-  'returning.text': 'Your class has your strokes, answers and marks.',
 });

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
   import { t } from '../../../features/story/messages.ts';
-  import SaveButton from '../../../features/story/SaveButton.svelte';
+  import SaveButton from '../../../features/story/saving/SaveButton.svelte';
   import { sectionsOf } from '../../../features/story/sections.ts';
   import StepView from '../../../features/story/StepView.svelte';
   import type { LoadedStory, StoryRequest } from '../../../features/story/story-loader.svelte.ts';

@@ -2,7 +2,8 @@
   import { classroomOf } from '../../../../../shared/classroom/recording-id.ts';
   import { t as storyText } from '../../../features/story/messages.ts';
   import { scoreOf } from '../../../features/story/questions.ts';
-  import SaveButton from '../../../features/story/SaveButton.svelte';
+  import { t as savingText } from '../../../features/story/saving/messages.ts';
+  import SaveButton from '../../../features/story/saving/SaveButton.svelte';
   import {
     loadForSeat,
     loadPublic,
@@ -46,7 +47,7 @@
     {#if loaded.story.chapters.length > 0}
       <SaveButton {loaded} request={() => load(code)} />
       <Button wide href={storyPath(loaded.story.id)} {target}>
-        {storyText(loaded.own === null ? 'watchClass' : 'watch')}
+        {savingText(loaded.own === null ? 'watchClass' : 'watch')}
       </Button>
     {/if}
     {#if score !== null && score.total > 0}<p class="score">{storyText('score', score)}</p>{/if}

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import Button from '../../ui/Button.svelte';
-  import { saveText } from '../../ui/download.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { saveText } from '../../../ui/download.ts';
   import { t } from './messages.ts';
-  import { isComplete, loadComplete, type LoadedStory, type StoryRequest } from './story-loader.svelte.ts';
+  import { isComplete, loadComplete, type LoadedStory, type StoryRequest } from '../story-loader.svelte.ts';
 
   /** Saves a story as one file. The browser writes it, so the server only sends the story. */
   type Props = {

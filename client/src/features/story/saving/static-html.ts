@@ -1,5 +1,5 @@
 import { flushSync, mount, unmount } from 'svelte';
-import type { Section } from './step.ts';
+import type { Section } from '../step.ts';
 import StoryDocument from './StoryDocument.svelte';
 
 /** `chapters`: the markup of each section, by its ID. */

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Section } from './step.ts';
-  import StepView from './StepView.svelte';
+  import type { Section } from '../step.ts';
+  import StepView from '../StepView.svelte';
 
   /** Chapters with all their steps, one below the other and at rest, for a file. */
   const { sections }: { readonly sections: readonly Section[] } = $props();

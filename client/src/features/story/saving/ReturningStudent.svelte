@@ -1,11 +1,12 @@
 <script lang="ts">
-  import type { OwnStory } from '../../../../shared/story/model.ts';
-  import { storedSeats } from '../../net/seat-tokens.ts';
-  import { fetchOwnStory } from '../../net/story.ts';
-  import Button from '../../ui/Button.svelte';
-  import Sentence from '../../ui/Sentence.svelte';
+  import type { OwnStory } from '../../../../../shared/story/model.ts';
+  import { storedSeats } from '../../../net/seat-tokens.ts';
+  import { fetchOwnStory } from '../../../net/story.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Sentence from '../../../ui/Sentence.svelte';
+  import { t as storyText } from '../messages.ts';
   import { t } from './messages.ts';
-  import { storyPath } from './story-path.ts';
+  import { storyPath } from '../story-path.ts';
 
   /** Offers a student the last class that they joined in this browser, if the server still has it. */
 
@@ -23,7 +24,7 @@
 
 {#await findClass() then own}
   {#if own !== null}
-    <section class="card" aria-label={t('myClass')}>
+    <section class="card" aria-label={storyText('myClass')}>
       <div>
         <h2><Sentence parts={t.parts('returning.title', { name: own.name })} /></h2>
         <p>{t('returning.text')}</p>

@@ -1,9 +1,10 @@
-import { currentLanguage } from '../../text/catalogue.ts';
-import { escape } from '../../text/escape.ts';
+import { currentLanguage } from '../../../text/catalogue.ts';
+import { escape } from '../../../text/escape.ts';
+import { t as storyText } from '../messages.ts';
 import { t } from './messages.ts';
-import { sectionsOf } from './sections.ts';
+import { sectionsOf } from '../sections.ts';
 import { renderStatic } from './static-html.ts';
-import type { LoadedStory } from './story-loader.svelte.ts';
+import type { LoadedStory } from '../story-loader.svelte.ts';
 
 const PAGE_STYLE = `
 main { max-width: 34rem; margin: 0 auto; padding: 1rem 0.75rem 3rem; }
@@ -18,7 +19,7 @@ export async function storyFile(
 ): Promise<{ readonly name: string; readonly html: string }> {
   const { story, own } = loaded;
   const { chapters, style } = await renderStatic(sectionsOf(loaded));
-  const title = t(own === null ? 'theClass' : 'myClass');
+  const title = storyText(own === null ? 'theClass' : 'myClass');
   const opened = new Date(story.opened ?? NaN);
   const date = Number.isNaN(opened.getTime())
     ? ''
@@ -39,7 +40,7 @@ export async function storyFile(
 <main>
 <h1>${escape(title)}</h1>
 <p><b>${byline.join(' · ')}</b></p>
-${story.chapters.some(({ kind }) => kind === 'round') ? `<p>${escape(t('intro.canvas'))}</p>` : ''}
+${story.chapters.some(({ kind }) => kind === 'round') ? `<p>${escape(storyText('intro.canvas'))}</p>` : ''}
 ${[...chapters.values()].join('\n')}
 <footer>${escape(t('footer'))}</footer>
 </main>

@@ -38,7 +38,11 @@ async function playUntilHealed(room: WallClass, whileCut: () => Promise<void> = 
   await room.vote(2, 0, 1, 2, 3, 1, 2, 0, 1, 1);
   await room.cue({ kind: 'reveal' });
   await room.heading('This is how you voted.');
-  await room.wall.getByRole('listitem').nth(2).getByText('3 votes').waitFor({ state: 'attached' });
+  await room.wall
+    .getByRole('listitem')
+    .nth(2)
+    .filter({ hasText: /Votes:\s*3/ })
+    .waitFor({ state: 'attached' });
   await room.cut();
   await room.paint();
   await room.heading(/cells are promised to two people/);

@@ -14,6 +14,4 @@ export const t = defineMessages({
   rule: 'The system’s rule',
   predictions: 'Your predictions',
   wereRight: '{count} of {voters} predicted it.',
-  rightAnswer: 'Right answer:',
-  votes: '{count, plural, one {# vote} other {# votes}}',
 });

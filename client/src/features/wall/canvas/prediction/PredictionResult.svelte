@@ -5,7 +5,7 @@
   import type { QuestionView } from '../../../../text/questions.ts';
   import { t } from '../messages.ts';
   import { sounds } from '../sound/sounds.svelte.ts';
-  import VoteBars from './VoteBars.svelte';
+  import VoteChart from '../../../../ui/VoteChart.svelte';
 
   /** Beside the revealed picture: how the class voted, and at last the right answer with its reason. */
   type Props = { readonly question: QuestionView; readonly isAnswerShown: boolean };
@@ -29,7 +29,7 @@
         ? t('wereRight', { count: sum(right.map((index) => counts[index] ?? 0)), voters: sum(counts) })
         : t('predictions')}
     </h2>
-    <VoteBars {choices} {counts} right={isLit ? right : []} />
+    <VoteChart {choices} counts={[counts]} right={isLit ? right : []} isNumbered />
     <!-- It takes its room from the start, so that the bars stay where they are. -->
     <p style:visibility={isAnswerShown ? null : 'hidden'}>{reason}</p>
   </section>

@@ -5,7 +5,7 @@
   import type { WallModeProps } from '../../modes/mode.ts';
   import { t } from '../messages.ts';
   import RoundFrame from '../RoundFrame.svelte';
-  import VoteBars from './VoteBars.svelte';
+  import VoteChart from '../../../../ui/VoteChart.svelte';
 
   /** Before the cut: the system's rule and the question, and then how the class voted. */
   const { wall, join, question }: WallModeProps & { readonly question: QuestionView } = $props();
@@ -31,7 +31,11 @@
     <Fitted>
       <div class="question">
         <h2>{texts.question}</h2>
-        <VoteBars choices={texts.choices} counts={isOpen ? null : (question.counts?.at(-1) ?? null)} />
+        <VoteChart
+          choices={texts.choices}
+          counts={isOpen ? [] : (question.counts?.slice(-1) ?? [])}
+          isNumbered
+        />
         <p class="answered" style:visibility={isOpen ? null : 'hidden'}>
           <progress value={count} max={Math.max(1, students)} aria-hidden="true"></progress>
           {t('answered', { count, students })}

@@ -1,0 +1,9 @@
+import { defineMessages } from '../define-messages.ts';
+
+/** The labels of a vote chart. */
+export const t = defineMessages({
+  rightAnswer: 'Right answer:',
+  ownAnswer: 'Your answer',
+  votes: 'Votes:',
+  share: '{count, number} of {total, number}',
+});

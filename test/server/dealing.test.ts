@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { deal, type Guest, type Table } from '../../server/classrooms/seating/dealing.ts';
+import { deal, dealRoles, type Guest, type Table } from '../../server/classrooms/seating/dealing.ts';
 import { createChance } from '../support/runs.ts';
 
 function table(size: number, groups: number): Table {
@@ -51,4 +51,37 @@ test('neighbours get different clusters where there are more than before', () =>
   });
   const dealt = deal(guests, [table(6, 2), table(6, 2)], 1);
   expect(dealt.map(({ cluster }) => cluster)).toEqual([0, 1, 0, 1, 0, 1, 0, 1, 0, 1, 0, 1]);
+});
+
+describe('a lesson after the live class', () => {
+  /** n1 and n2 are in g0, and n3 to n5 in g1. */
+  const cluster: Table = { nodes: table(5, 1).nodes, groupOf: (node) => (node < 'n3' ? 'g0' : 'g1') };
+  const guestsIn = (groups: string, away = ''): Guest[] =>
+    Array.from(groups + away, (group, i) => ({
+      person: `p${i}`,
+      cluster: 0,
+      node: 'n1',
+      group: `g${group}`,
+      isAway: i >= groups.length,
+    }));
+  function nodesOf(guests: Guest[], roles: string[], keepsGroups = true): string[] {
+    const dealt = dealRoles(guests, [cluster], roles, () => 0, keepsGroups);
+    return guests.map(({ person }) => dealt.find((seat) => seat.person === person).node);
+  }
+
+  test('keeps everybody in their group, which a later lesson does not', () => {
+    expect(nodesOf(guestsIn('10101'), ['n1', 'n3'])).toEqual(['n3', 'n1', 'n4', 'n2', 'n5']);
+    expect(nodesOf(guestsIn('10101'), ['n1', 'n3'], false)).toEqual(['n1', 'n3', 'n2', 'n4', 'n5']);
+  });
+
+  test('passes over a free node of the other group, but never over a role', () => {
+    expect(nodesOf(guestsIn('10'), ['n1'])).toEqual(['n3', 'n1']);
+    expect(nodesOf(guestsIn('11'), ['n1'])).toEqual(['n3', 'n1']);
+    expect(nodesOf(guestsIn('1', '0'), ['n1'])).toEqual(['n1', 'n2']);
+  });
+
+  test('moves only those for whom their group has no node left', () => {
+    expect(nodesOf(guestsIn('0000'), ['n1'])).toEqual(['n1', 'n2', 'n3', 'n4']);
+    expect(nodesOf(guestsIn('1111100'), ['n1'])).toEqual(['n3', 'n4', 'n5', 'n3', 'n1', 'n1', 'n2']);
+  });
 });

@@ -263,7 +263,7 @@ export class Acts {
     });
   }
 
-  /** A lesson rotates its roles, the canvas keeps groups, and other acts keep nodes. */
+  /** A lesson rotates its roles, the canvas and the lesson after it keep groups, and other acts keep nodes. */
   #deal(
     guests: readonly Guest[],
     headers: readonly Header[],
@@ -277,7 +277,8 @@ export class Acts {
     });
     let dealt: Dealt[];
     if (lesson !== undefined && keepsSeats !== true) {
-      dealt = dealRoles(guests, tables, rolesOf(planOf(lesson)), (person) => this.#prominenceOf(person));
+      const roles = rolesOf(planOf(lesson));
+      dealt = dealRoles(guests, tables, roles, (person) => this.#prominenceOf(person), this.#isPainting);
     } else if (
       lesson === undefined &&
       forms.every((form) => isCanvas(form) && typeof form.groups !== 'object')

@@ -98,25 +98,76 @@ export function nextGroup<Load extends GroupLoad>(loads: readonly Load[]): Load 
   return loads.reduce((best, load) => (isLess(rankOf(load), rankOf(best)) ? load : best));
 }
 
+/** `round`: how many students get this node before it. */
+type LessonSeat = {
+  readonly cluster: number;
+  readonly node: NodeId;
+  readonly group: string | null;
+  readonly hasRole: boolean;
+  readonly round: number;
+};
+
 /**
  * Assigns seats for a lesson. `roles`: the nodes that get cards, leading role first. `prominenceOf`: how prominent a
- * person's roles have been so far. The least prominent get the leading roles, and absent students come last.
+ * person's roles have been so far. The least prominent get the leading roles, and absent students come last. With
+ * `keepsGroups`, as many as possible stay in their group.
  */
 export function dealRoles(
   guests: readonly Guest[],
   tables: readonly Table[],
   roles: readonly NodeId[],
   prominenceOf: (person: PersonId) => number,
+  keepsGroups: boolean,
 ): Dealt[] {
   const nodes = [...new Set([...roles, ...(tables[0]?.nodes ?? [])])];
-  const seats = nodes.flatMap((node) => tables.map((_, cluster) => ({ cluster, node })));
-  return guests
-    .map((guest) => ({ ...guest, prominence: prominenceOf(guest.person) }))
-    .sort((a, b) => Number(a.isAway) - Number(b.isAway) || a.prominence - b.prominence)
-    .flatMap(({ person }, i) => {
-      const seat = seats[i % seats.length];
-      return seat === undefined ? [] : [{ person, ...seat }];
-    });
+  const seats = nodes.flatMap((node) =>
+    tables.map(({ groupOf }, cluster) => ({
+      cluster,
+      node,
+      group: groupOf(node),
+      hasRole: roles.includes(node),
+    })),
+  );
+  if (seats.length === 0) return [];
+  const rounds = Array.from({ length: Math.ceil(guests.length / seats.length) }, (_, round) => round);
+  const free = new Set(rounds.flatMap((round) => seats.map((seat): LessonSeat => ({ ...seat, round }))));
+  const ranked = guests
+    .map((guest) => ({
+      ...guest,
+      group: keepsGroups ? guest.group : null,
+      prominence: prominenceOf(guest.person),
+    }))
+    .sort((a, b) => a.prominence - b.prominence);
+  return [false, true].flatMap((isAway) =>
+    takeLessonSeats(
+      ranked.filter((guest) => guest.isAway === isAway),
+      free,
+    ),
+  );
+}
+
+/** Removes the seats from `free`. Keeping a group never leaves a role to a bot, or shares a node while another is free. */
+function takeLessonSeats(guests: readonly Guest[], free: Set<LessonSeat>): Dealt[] {
+  const first = [...free].slice(0, guests.length);
+  const lastRound = first.at(-1)?.round ?? 0;
+  const required = new Set(first.filter(({ hasRole, round }) => hasRole || round < lastRound));
+  const waiting = [...guests];
+  const dealt: Dealt[] = [];
+  const fill = (seat: LessonSeat, isSuitable: (guest: Guest) => boolean): void => {
+    const index = waiting.findIndex(isSuitable);
+    const [guest] = index < 0 ? [] : waiting.splice(index, 1);
+    if (guest === undefined) return;
+    dealt.push({ person: guest.person, cluster: seat.cluster, node: seat.node });
+    free.delete(seat);
+    required.delete(seat);
+  };
+  const fillFromGroup = (seat: LessonSeat): void =>
+    fill(seat, ({ group }) => group !== null && group === seat.group);
+  for (const seat of required) fillFromGroup(seat);
+  for (const seat of free)
+    if (seat.round === lastRound && waiting.length > required.size) fillFromGroup(seat);
+  for (const seat of new Set([...required, ...free])) fill(seat, () => true);
+  return dealt;
 }
 
 /** The nodes of one group in one cluster. None has fewer people than `level`, and those before `cursor` have more. */

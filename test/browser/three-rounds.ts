@@ -79,7 +79,7 @@ async function loseTheQuorum(live: LiveClass, reached: Checkpoint): Promise<void
   await live.press('Heal the network');
   await live.press('Reveal');
   await live.heading(phone, 'The system turned away your 2 strokes.');
-  await live.shows(phone, 'You predicted it:');
+  await live.shows(phone, 'You predicted it.');
   await live.shows(wall, 'predicted it.');
   await reached('reveal 1');
   await live.press('Clear picture');

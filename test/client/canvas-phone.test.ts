@@ -45,6 +45,7 @@ test('gaining and losing the lead are events, and the reveal explains the wait b
   cluster.heal();
   cluster.pass(2000);
   expect(await pageText()).not.toMatch(/3 of 7|Tap a dotted cell/);
+  expect(screen.getByRole('heading', { name: 'The network is back' })).toBeDefined();
   phone.show({ phase: 'reveal', results: [{ ...KEPT, waitedMs: 5200 }] });
   expect(await pageText()).toContain('You led until the cut left you with 3 of 7 nodes.');
   expect(screen.getByRole('heading', { name: 'You waited 5 s for an answer.' }).className).toContain('fail');
@@ -78,7 +79,7 @@ test('a cell that the heal overwrites is no longer called confirmed', async () =
   expect(await pageText()).toContain('Others painted 1 of your cells too!');
 });
 
-test('the reveal gives a wrong prediction the right answer and its reason', async () => {
+test('the reveal gives a wrong prediction the right answer, and leaves the reason to the wall', async () => {
   const { phone } = await open('last-write-wins');
   const prediction = { premise: null, reason: { kind: 'later-won', count: 4 } } as const;
   const graded = { is: 'graded', mine: 1, isRight: false, right: [0, 0, 1, 0], why: 'stored text' } as const;
@@ -88,7 +89,8 @@ test('the reveal gives a wrong prediction the right answer and its reason', asyn
   const text = await pageText();
   expect(text).toContain('You were promised 1 cell. You lost 1.');
   expect(text).toContain('When the copies met, the later stroke won.');
-  expect(text).toMatch(/Not what you predicted\. The answer was “.+”\. 4 cells were promised twice/);
+  expect(text).toMatch(/Not as you predicted: “.+”\./);
+  expect(text).not.toContain('4 cells were promised twice');
 });
 
 test('inside the node, cells and messages have rows, columns and painters instead of keys', async () => {

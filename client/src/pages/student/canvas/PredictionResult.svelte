@@ -6,10 +6,10 @@
   import { verdictOf } from '../question/result.ts';
   import { t } from './messages.ts';
 
-  /** A graded prediction: whether the student was right, the right answer, and its reason. */
+  /** A graded prediction: whether the student was right, and the right answer. The wall has the reason. */
   const { question }: { readonly question: QuestionView } = $props();
 
-  const { choices, reason } = $derived(predictionTexts(question));
+  const { choices } = $derived(predictionTexts(question));
   const mine = $derived(choices[question.mine ?? -1]);
   const answer = $derived(
     formatList(
@@ -17,16 +17,12 @@
       'or',
     ),
   );
-  const kind = $derived.by(() => {
-    if (mine === undefined) return answer === '' ? 'none' : 'missed';
-    return verdictOf(question);
-  });
+  const verdict = $derived(verdictOf(question));
 </script>
 
-<p class={kind}>
-  <Sentence parts={t.parts(`prediction.${kind}`, { mine: mine ?? '', answer })} />
-  {reason}
-</p>
+{#if mine !== undefined}
+  <p class={verdict}><Sentence parts={t.parts(`prediction.${verdict}`, { mine, answer })} /></p>
+{/if}
 
 <style>
   p {

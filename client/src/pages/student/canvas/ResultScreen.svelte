@@ -26,6 +26,11 @@
   const colours = $derived(
     coloursOf(cells.map((held, i) => results.find(({ cell }) => cell === i)?.versions ?? held)),
   );
+  /** The heading already describes strokes that all fared alike and had no rival. */
+  const legend = $derived.by(() => {
+    const lines = byStatus(results);
+    return lines.length > 1 || results.some(({ rival }) => rival !== null) ? lines : [];
+  });
   const why = $derived.by(() => {
     const tracker = trackerOf(student, nodeView);
     const present = tracker.workOf(nodeView);
@@ -50,7 +55,7 @@
     />
   {/snippet}
   <div>
-    {#each byStatus(results) as { status, strokes } (status)}
+    {#each legend as { status, strokes } (status)}
       <p class={status}><MarkIcon kind={status} /> <Sentence parts={statusText(status, strokes)} /></p>
     {/each}
     <p>

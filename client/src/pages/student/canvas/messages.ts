@@ -24,7 +24,7 @@ export const t = defineMessages({
   'heading.paint.free': 'Paint any free cell',
   'heading.finished': 'Your shape is full',
   'heading.dropOut': 'Can they paint without you?',
-  'heading.catchUp': 'The copies are catching up',
+  'heading.catchUp': 'The network is back',
   'heading.leader': 'Every stroke goes through you',
   'heading.follower': 'Your node follows the leader',
   'heading.leaderless': 'Your node looks for a leader',
@@ -66,11 +66,9 @@ export const t = defineMessages({
   'told.taken': 'Taken: somebody else was first.',
   'told.yours': '{count, plural, one {# cell} other {# cells}} confirmed as yours.',
 
-  'prediction.right': '<b>You predicted it:</b> “{answer}”.',
-  'prediction.wrong': '<b>Not what you predicted.</b> The answer was “{answer}”.',
+  'prediction.right': '<b>You predicted it.</b>',
+  'prediction.wrong': '<b>Not as you predicted:</b> “{answer}”.',
   'prediction.neutral': '<b>You predicted</b> “{mine}”.',
-  'prediction.missed': '<b>You made no prediction.</b> The answer was “{answer}”.',
-  'prediction.none': '<b>You made no prediction.</b>',
 
   why: 'Why?',
   'why.leader.reached':

@@ -31,6 +31,8 @@ export const CanvasRound = v.strictObject({
   isHidden: v.boolean(),
   /** Bots paint at the nodes that have no student. */
   hasBots: v.boolean(),
+  /** For one student among bots: in a partition, they wait for the student, and one paints the same cells. */
+  hasRival: v.optional(v.boolean()),
   /** The numbers of this act's earlier pictures that were hidden when the class moved on. */
   hiddenPictures: v.optional(v.array(Whole)),
   /** Rivals in a merge know each other only by their nodes. */

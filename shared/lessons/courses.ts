@@ -6,6 +6,8 @@ export const CORE_CLASSES = [
 ] as const;
 
 export const LIVE_CLASS_MINUTES = 15;
+/** The live class for one person. Links, courses and homework results name it like a lesson. */
+export const LIVE_CLASS_ALONE = { id: 'live-class', minutes: 5 } as const;
 export const JOINING_MINUTES = 5;
 
 /** How long the class at `index` of `CORE_CLASSES` takes, if its lessons take `lessonMinutes` in all. */
@@ -84,16 +86,25 @@ export const SEMESTER: readonly (readonly string[])[] = [
   ['18-one-server-dies', '30-all-three'],
 ];
 
-export const COURSE_IDS = ['core', 'semester', 'evening', 'seminar'] as const;
+export const COURSE_IDS = ['core-live', 'core', 'semester', 'evening', 'seminar'] as const;
 
 export type CourseId = (typeof COURSE_IDS)[number];
 
 /**
  * What a homework link can assign. Links and SCORM scores depend on these lists, so a course never loses a lesson.
- * `evening` and `seminar` are not offered, but release 0.3 handed out links to them.
+ * `core`, `evening` and `seminar` are not offered, but earlier releases handed out links to them.
  */
 export const COURSES: Readonly<Record<CourseId, readonly string[]>> = {
-  // Nobody can play the live class alone, so Box office takes its place.
+  'core-live': [
+    LIVE_CLASS_ALONE.id,
+    '01-who-may-write',
+    '37-nobody-has-both',
+    '36-could-one-copy',
+    '34-quorums-by-hand',
+    '05-both-said-yes',
+    '35-merging-by-hand',
+    '23-one-shop-two-stores',
+  ],
   core: [
     '31-box-office',
     '01-who-may-write',

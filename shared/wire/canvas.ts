@@ -20,6 +20,7 @@ export const CanvasCue = v.strictObject({
     'show',
     'add-bots',
     'remove-bots',
+    'add-rival',
     'skip-motion',
     'play-motion',
     'drop-out',

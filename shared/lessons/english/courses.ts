@@ -10,6 +10,8 @@ export const UNIT_TITLES: Readonly<Record<UnitId, string>> = {
   failover: 'Failover in real systems',
 };
 
+export const LIVE_CLASS_TITLE = 'The live class';
+
 /** In the order of `CORE_CLASSES`. */
 export const CORE_CLASS_TITLES = [
   'The CAP theorem',
@@ -18,6 +20,7 @@ export const CORE_CLASS_TITLES = [
 ] as const;
 
 export const COURSE_TITLES: Readonly<Record<CourseId, string>> = {
+  'core-live': UNIT_TITLES.core,
   core: UNIT_TITLES.core,
   semester: 'A semester',
   evening: 'One evening',

@@ -1,5 +1,5 @@
 import type { ChallengeId } from '../../../../shared/challenges/rules.ts';
-import type { CourseId } from '../../../../shared/lessons/courses.ts';
+import { LIVE_CLASS_ALONE, type CourseId } from '../../../../shared/lessons/courses.ts';
 import { LESSON_BYTES_MAX } from '../../../../shared/teaching/checks/lesson-bytes.ts';
 import { isNewerLesson, LESSON_VERSION, withVersion } from '../../../../shared/teaching/lesson-version.ts';
 import { withoutNotes } from '../../../../shared/teaching/student-copy.ts';
@@ -26,6 +26,11 @@ const t = lessonsWords.link;
 /** A lesson for one player, with nothing to hand in. */
 export function soloLink(lesson: LessonSource): string {
   return serverPath(`/solo.html#play&${lessonParameter(lesson)}`);
+}
+
+/** The live class for one player, with bots as classmates. */
+export function liveClassLink(): string {
+  return soloLink(LIVE_CLASS_ALONE.id);
 }
 
 /** A lesson as its teacher sees it, with the notes. */

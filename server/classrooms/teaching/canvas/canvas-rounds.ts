@@ -140,6 +140,7 @@ export class CanvasRounds {
     const {
       picture,
       hasBots,
+      hasRival = false,
       skipsMotion = false,
       areNamesHidden = false,
     } = earlier.findLast((round) => round !== undefined) ?? LOBBY;
@@ -149,6 +150,7 @@ export class CanvasRounds {
         picture,
         // In a large class, the empty nodes are only a reserve for latecomers.
         hasBots: hasBots && this.#deps.stored.roster.size <= FULL_MEMBERS_MAX,
+        ...(hasRival && { hasRival }),
         ...(skipsMotion && { skipsMotion }),
         ...(areNamesHidden && { areNamesHidden }),
       },
@@ -197,6 +199,8 @@ export class CanvasRounds {
       case 'add-bots':
       case 'remove-bots':
         return { ...round, hasBots: move === 'add-bots' };
+      case 'add-rival':
+        return { ...round, hasRival: true };
       case 'skip-motion':
       case 'play-motion':
         return { ...round, skipsMotion: move === 'skip-motion' };

@@ -126,7 +126,7 @@ export class ClassCanvas {
     if (round.phase === 'drop-out')
       void this.#logFailure(this.dropOut.keepPainting(round, this.pictureIn(cluster, round).painters));
     else if (takesStrokes(round.phase) && round.hasBots)
-      void this.#logFailure(this.pictureIn(cluster, round).painters.paintWithBot());
+      void this.#logFailure(this.pictureIn(cluster, round).painters.paintWithBot(round));
     if (!isRevealed(round.phase)) return;
     this.#refresh(cluster, round);
     // After the last round, the replays run while the class looks at its results.

@@ -1,8 +1,9 @@
 import { isRunning } from '../../../../shared/analysis/situation.ts';
 import { below, draw, streamSeed } from '../../../../shared/base/random.ts';
 import { cellKey, cellsIn, strokeValue, type Picture } from '../../../../shared/canvas/picture.ts';
+import type { CanvasRound } from '../../../../shared/canvas/round.ts';
 import { targetCells } from '../../../../shared/canvas/stencils.ts';
-import { strokesIn } from '../../../../shared/canvas/strokes.ts';
+import { strokesIn, type Stroke } from '../../../../shared/canvas/strokes.ts';
 import { studentNodesOf } from '../../../../shared/canvas/class-size.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import type { Refusal } from '../../../../shared/wire/refusals.ts';
@@ -15,6 +16,9 @@ export const STROKE_REF_PREFIX = 'stroke-';
 
 /** Bots hesitate as people do, and then spread their strokes over a few seconds. Virtual milliseconds. */
 const BOTS = { delayMs: 2500, durationMs: 6000, patienceMs: 20_000 };
+
+/** A rival wants this many of a student's cells. */
+const CONTESTED_CELLS = 2;
 
 /** While students switch nodes off: the time between two strokes, and how many may wait. Virtual milliseconds. */
 const STEADY = { everyMs: 400, waitingMax: 8 };
@@ -47,23 +51,29 @@ export class Painters {
     return problem === null ? this.#send(painter, node, cell) : problem;
   }
 
-  /** Lets one bot paint, if one is due. Like a student, it sees only its own node's copy. Throws OutcomeUnknown. */
-  async paintWithBot(): Promise<void> {
+  /**
+   * Lets one bot paint, if one is due. Like a student, it sees only its own node's copy; only a rival knows which cells
+   * a student wants. Throws OutcomeUnknown.
+   */
+  async paintWithBot({ phase, hasRival }: CanvasRound): Promise<void> {
     const { simulation } = this.#cluster.sequencer;
     const { world, now } = simulation;
+    const wanted = hasRival === true && phase === 'paint' ? this.#firstStudentStrokes() : null;
+    if (wanted?.length === 0) return;
     this.#startedAt ??= now;
     if (now < Math.max(this.#nextBotAt, this.#startedAt + BOTS.delayMs)) return;
-    const allowance = now < this.#startedAt + BOTS.patienceMs ? this.#studentsPace() : this.#budget;
+    const isPatient = wanted === null && now < this.#startedAt + BOTS.patienceMs;
+    const allowance = isPatient ? this.#studentsPace() : this.#budget;
     const bots = studentNodesOf(simulation.header).filter(
       (node) => simulation.class.seats[node]?.by === 'bot' && isRunning(world, node),
     );
     this.#nextBotAt = now + BOTS.durationMs / Math.max(1, bots.length * this.#budget);
-    const node = this.#pick(
-      bots.filter((bot) => this.#cellsOf(bot).size < allowance),
-      'painter',
-    );
-    const cell = node === undefined ? undefined : this.#freeCellAt(node, false);
-    if (node !== undefined && cell !== undefined) await this.paint(node, node, cell);
+    const ready = bots.filter((bot) => this.#cellsOf(bot).size < allowance);
+    const [contest] = wanted?.flatMap((stroke) => this.#contest(stroke, bots) ?? []) ?? [];
+    const node = contest?.node ?? this.#pick(ready, 'painter');
+    if (node === undefined) return;
+    const cell = contest?.cell ?? this.#freeCellAt(node, false);
+    if (cell !== undefined) await this.paint(node, node, cell);
   }
 
   /** Sends a stroke through any running node if one is due, without a budget. Throws OutcomeUnknown. */
@@ -97,6 +107,21 @@ export class Painters {
     const result = await this.#cluster.submit({ kind: 'operate', node, operation }, ref, false);
     if (!result.ok) this.#cellsOf(painter).delete(cell);
     return result.ok ? { ok: true } : result;
+  }
+
+  #firstStudentStrokes(): Stroke[] {
+    return strokesIn(this.#cluster.sequencer.simulation.world.operations, this.#picture)
+      .filter(({ painter, operation }) => painter !== operation.node)
+      .slice(0, CONTESTED_CELLS);
+  }
+
+  /** The bot of another group that should paint a student's cell; null if one of them has tried it already. */
+  #contest({ cell, group }: Stroke, bots: readonly NodeId[]): { node: NodeId; cell: number } | null {
+    const groups = groupsOf(this.#cluster.sequencer.simulation);
+    const rivals = bots.filter((bot) => groups.get(bot) !== group);
+    if (rivals.some((bot) => this.hasPainted(bot, cell))) return null;
+    const node = rivals.find((bot) => this.#cellsOf(bot).size < this.#budget);
+    return node === undefined ? null : { node, cell };
   }
 
   /** A cell that is blank in the node's own copy, and that its bot has not tried. */

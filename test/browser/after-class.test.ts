@@ -64,7 +64,10 @@ test('after a lobby, two systems and a merge, the wall, phone, replay and report
   await expectNow(wall.getByRole('region', { name: /^Version/ }).count()).toBe(2);
   await expectNow(wall.getByRole('main').innerText()).not.toMatch(/remove|lost|to keep/i);
   await send('cue', { kind: 'end-merge', merge: 1, write: 'class' }, 2000);
-  await wall.getByRole('row', { name: /^Confirmed writes lost “Remove bread”/ }).waitFor();
+  await wall
+    .getByRole('region', { name: 'The class' })
+    .getByText('Confirmed writes lost: “Remove bread”')
+    .waitFor();
 
   await send('command', { kind: 'end' });
   await wall.getByText(/and the reverse. The CAP theorem/).waitFor();

@@ -84,7 +84,7 @@ test('a student sells during a hidden partition, and sees what came of it', asyn
   for (let i = 0; i < 4; i++) await next();
   await wall
     .getByRole('listitem')
-    .filter({ hasText: /Right answer\s*Neither/ })
+    .filter({ hasText: /Right answer:\s*Neither/ })
     .waitFor();
   await expectAccessible(wall);
   expect(room.errors).toEqual([]);

@@ -41,6 +41,6 @@ test('the answer to a closing question waits for its run', () => {
   flushSync();
   expect(answers().map((element) => element?.textContent)).toEqual([
     picture.outcome,
-    expect.stringMatching(/Right answer\s*Only green, in the larger group\s*22/),
+    expect.stringMatching(/Right answer:\s*Only green, in the larger group\s*Votes:\s*22/),
   ]);
 });

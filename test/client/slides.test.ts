@@ -85,7 +85,7 @@ test('a result has the answer as its headline, evidence with its run, both votes
     'n4: Read → returned green',
   ]);
   expect(items().filter((item) => item.includes('Right answer'))).toEqual([
-    '2 Only green, in the larger group Right answer 12 → 22',
+    '✓ Right answer: Only green, in the larger group Votes: 12 → 22',
   ]);
   expect(text).toContain('12 of 30 right at first, 22 of 30 after discussion');
   expect(text).toContain(`${TERM.name} ${TERM.definition}`);
@@ -177,7 +177,7 @@ test('a teacher’s poll covers the slide, in the direction of its own text', ()
   for (const text of [poll.text, ...poll.choices])
     expect(screen.getByText(text).getAttribute('dir')).toBe('auto');
   show(sceneContent(), { ...poll, is: 'revealed', counts: [[2, 1]] });
-  expect(items()).toEqual(['1 כן 2', '2 לא! 1']);
+  expect(items()).toEqual(['1 כן Votes: 2', '2 לא! Votes: 1']);
 });
 
 test.each<[Partial<QuestionView>, string]>([

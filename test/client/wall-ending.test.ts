@@ -33,6 +33,9 @@ test('the ending lists each lesson, and adds up the votes of all', () => {
   expect(screen.getAllByRole('listitem').map(textOf)).toEqual([
     'Leaders Quorum Green wins.',
     'Locks The edit is lost.',
+    'Right at first 6 of 20',
+    'After discussion 11 of 20',
+    'Right on a new case 9 of 10',
   ]);
   expect(text).toMatch(/Right at first 6 of 20.*After discussion 11 of 20.*Right on a new case 9 of 10/);
   expect(screen.queryByRole('list', { name: 'Podium' })).toBeNull();

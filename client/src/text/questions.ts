@@ -53,3 +53,8 @@ export function answerText(
 ): string {
   return kind === 'number' ? numberText(answer, unit) : (choices[answer] ?? '');
 }
+
+/** The indexes of the choices that came true. `right`: by choice, in how many clusters it did. */
+export function rightIndexes(right: readonly number[] | null): number[] {
+  return (right ?? []).flatMap((clusters, index) => (clusters > 0 ? index : []));
+}

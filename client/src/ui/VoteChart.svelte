@@ -22,6 +22,7 @@
     /** Numbers the choices, as the phones do. */
     readonly isNumbered?: boolean;
     readonly layout?: 'rows' | 'strip';
+    /** Names the list. A strip also shows it. */
     readonly label?: string;
     /** The language of the choices, if it differs from the page's. */
     readonly lang?: string | undefined;
@@ -174,6 +175,13 @@
   .strip {
     display: flex;
     min-width: 0;
+  }
+  .strip::before {
+    flex: none;
+    align-self: center;
+    margin-inline-end: 0.2em;
+    color: var(--ink-soft);
+    content: attr(aria-label);
   }
   .strip li {
     flex: auto;

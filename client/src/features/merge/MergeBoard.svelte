@@ -6,7 +6,7 @@
   import Frame from '../slides/Frame.svelte';
   import Headline from '../slides/Headline.svelte';
   import type { JoinDetails } from '../slides/join-details.ts';
-  import MergeTally from './MergeTally.svelte';
+  import MergeOutcome from './MergeOutcome.svelte';
   import Versions from './Versions.svelte';
   import { t } from './messages.ts';
   import { namedColour } from '../../diagrams/stage/parts/value-colours.ts';
@@ -36,7 +36,7 @@
     <Headline text={headline} />
     <Fitted>
       {#if merge.phase === 'written' && merge.writes === 1 && merge.confirmed === 1}
-        <MergeTally {merge} />
+        <MergeOutcome {merge} />
       {:else if merge.phase !== 'discarded'}
         <Versions versions={merge.versions} />
       {:else}

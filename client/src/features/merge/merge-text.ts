@@ -1,5 +1,6 @@
 import { valueText } from '../../../../shared/describe/values.ts';
 import { shorten } from '../../../../shared/scene/values.ts';
+import type { Value } from '../../../../shared/sim/operation.ts';
 import type { Stake } from '../../../../shared/teaching/merge/round.ts';
 import type { MergeView } from '../../../../shared/wire/merge.ts';
 import { listAtMost, listWithRest } from '../../text/narrative/list-with-rest.ts';
@@ -15,6 +16,15 @@ export function lossesLabel(losses: readonly Stake[]): string {
   return listWithRest([...labels].slice(0, NAMED_LOSSES_MAX), losses.length);
 }
 
+/** The items that a merge keeps. */
+export function itemsLabel(items: readonly Value[]): string {
+  if (items.length === 0) return t('noItems');
+  return listAtMost(
+    items.map((item) => shorten(valueText(item))),
+    NAMED_ITEMS_MAX,
+  );
+}
+
 export function mergeResultText({
   writes,
   confirmed,
@@ -23,11 +33,7 @@ export function mergeResultText({
 }: Extract<MergeView, { phase: 'written' }>): string {
   if (confirmed === 0) return t('result.unconfirmed');
   if (writes > 1) return t('result.several', { confirmed, writes });
-  const items = keep.map((item) => shorten(valueText(item)));
-  const kept =
-    items.length === 0
-      ? t('result.keptNothing')
-      : t('result.kept', { items: listAtMost(items, NAMED_ITEMS_MAX) });
+  const kept = keep.length === 0 ? t('result.keptNothing') : t('result.kept', { items: itemsLabel(keep) });
   const lost =
     loses.length === 0 ? t('result.lostNothing') : t('result.lost', { writes: lossesLabel(loses) });
   return `${kept} ${lost}`;

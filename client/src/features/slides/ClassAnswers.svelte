@@ -1,5 +1,5 @@
 <script lang="ts">
-  import ChoiceVotes from './ChoiceVotes.svelte';
+  import VoteChart from '../../ui/VoteChart.svelte';
   import type { ContentOf } from './content.ts';
   import GoalBar from './GoalBar.svelte';
   import { t } from './messages.ts';
@@ -26,11 +26,11 @@
 <div class="answers">
   {#if showsQuestion}<p class="asked" dir="auto">{question.text}</p>{/if}
   {#if question.kind !== 'goal'}
-    <ChoiceVotes
+    <VoteChart
       choices={question.choices}
       isNumbered={question.kind === 'choice'}
       counts={votes.map(({ counts }) => counts)}
-      right={question.choices.map((_, index) => Number(index === content.rightChoice))}
+      right={content.rightChoice === null ? [] : [content.rightChoice]}
     />
     {#if score !== null}<p class="score tabular">{score}</p>{/if}
   {:else if goal !== null}

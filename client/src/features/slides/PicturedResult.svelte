@@ -1,12 +1,14 @@
 <script lang="ts">
   import type { ResultPicture } from '../../../../shared/teaching/slide.ts';
+  import VoteChart from '../../ui/VoteChart.svelte';
   import Caption from './Caption.svelte';
   import type { ContentOf } from './content.ts';
+  import Fitted from './Fitted.svelte';
+  import GoalBar from './GoalBar.svelte';
   import Headline from './Headline.svelte';
   import Notice from './Notice.svelte';
   import Picture from './Picture.svelte';
   import TermCard from './TermCard.svelte';
-  import VoteStrip from './VoteStrip.svelte';
   import { t } from './messages.ts';
 
   /** The picture that decides a question, with the class's votes or the term under it. */
@@ -30,7 +32,23 @@
   <Picture scene={content.scene} onmotion={(isMoving) => (hasPlayed ||= !isMoving)} />
   {#if content.beat !== 'term'}
     <!-- Its room is kept, so that the picture does not move when it appears. -->
-    <div style:visibility={isHeldBack ? 'hidden' : null}><VoteStrip {content} /></div>
+    <div style:visibility={isHeldBack ? 'hidden' : null}>
+      {#if content.goal !== null}
+        <GoalBar goal={content.goal} showsText={false} />
+      {:else}
+        <Fitted maxHeight="calc(4.6 * var(--headline-room, 1) * var(--unit))">
+          <div data-caption>
+            <VoteChart
+              layout="strip"
+              label={t('classVotes')}
+              choices={content.question.choices}
+              counts={[content.votes.at(-1)?.counts ?? []]}
+              right={content.rightChoice === null ? [] : [content.rightChoice]}
+            />
+          </div>
+        </Fitted>
+      {/if}
+    </div>
     {#if content.changed > 0}<Notice
         text={t('changed', { count: content.changed, of: content.clusters })}
       />{/if}

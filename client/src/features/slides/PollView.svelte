@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { type QuestionView, decidingRequestText, numberText } from '../../text/questions.ts';
+  import { type QuestionView, decidingRequestText, numberText, rightIndexes } from '../../text/questions.ts';
   import { t as questionText } from '../../text/questions/messages.ts';
-  import ChoiceVotes from './ChoiceVotes.svelte';
+  import VoteChart from '../../ui/VoteChart.svelte';
   import Fitted from './Fitted.svelte';
   import Frame from './Frame.svelte';
   import Headline from './Headline.svelte';
@@ -14,6 +14,7 @@
   const { poll, title = '', join }: Props = $props();
 
   const right = $derived(poll.right ?? []);
+  const rightChoices = $derived(rightIndexes(right));
   const clusters = $derived(right.reduce((sum, count) => sum + count, 0));
   const isGoal = $derived(poll.kind === 'goal');
   const showsVotes = $derived(poll.is === 'graded' || (poll.is === 'revealed' && !isGoal));
@@ -37,11 +38,14 @@
         <div class="details">
           {#if answer !== null}<p class="asked" dir="auto">{poll.text}</p>{/if}
           {#if !isGoal}
-            <ChoiceVotes
+            <VoteChart
               choices={poll.choices}
               isNumbered={poll.kind === 'choice'}
               counts={poll.counts ?? []}
-              {right}
+              right={rightChoices}
+              notes={right.map((count) =>
+                rightChoices.length > 1 && count > 0 ? t('inClusters', { count }) : null,
+              )}
             />
             {#if (poll.counts?.length ?? 0) > 1}<p class="legend">{t('bothVotes')}</p>{/if}
           {:else if clusters > 1}

@@ -1,10 +1,10 @@
 <script lang="ts">
+  import VoteChart from '../../ui/VoteChart.svelte';
   import Card from './Card.svelte';
   import type { ContentOf } from './content.ts';
   import Fitted from './Fitted.svelte';
   import Headline from './Headline.svelte';
   import Picture from './Picture.svelte';
-  import ShareBars from './ShareBars.svelte';
   import { sharesOf } from './shares.ts';
   import TermCard from './TermCard.svelte';
   import { t } from './messages.ts';
@@ -28,7 +28,9 @@
   {/if}
   <div class="foot">
     {#if term !== null}<TermCard {term} isNameOnly={scene !== null} />{/if}
-    {#if shares.length > 0}<div class="shares"><ShareBars {shares} /></div>{/if}
+    {#if shares.choices.length > 0}<div class="shares">
+        <VoteChart {...shares} layout={scene === null ? 'rows' : 'strip'} />
+      </div>{/if}
   </div>
 </div>
 

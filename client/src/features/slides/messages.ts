@@ -62,7 +62,6 @@ export const t = defineMessages({
   rightFirst: 'Right at first',
   rightSecond: 'After discussion',
   rightApplied: 'Right on a new case',
-  share: '{right} of {voters}',
   evidence: 'What happened',
   returned: 'returned {value}',
   returnedNothing: 'returned nothing',

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Ending } from '../../../../../shared/wire/ending.ts';
+  import VoteChart from '../../../ui/VoteChart.svelte';
   import Canvas from '../../slides/Canvas.svelte';
   import Fitted from '../../slides/Fitted.svelte';
-  import ShareBars from '../../slides/ShareBars.svelte';
   import { overallShares } from './learned.ts';
   import Podium from './Podium.svelte';
   import { t } from '../messages.ts';
@@ -42,7 +42,7 @@
     {#if podium !== null && hasPodium}
       <div class="podium"><Fitted><Podium places={podium} /></Fitted></div>
     {/if}
-    <div class="shares"><ShareBars {shares} /></div>
+    <div class="shares"><VoteChart {...shares} /></div>
     <div class="replays">
       <h2>{t('replays')}</h2>
       {@render replays()}
@@ -118,7 +118,6 @@
   .shares {
     grid-area: shares;
     align-self: center;
-    font-size: 1.1em;
   }
   .replays {
     display: grid;

@@ -69,7 +69,7 @@
   {#if poll !== null && canvas.isPredictionShown}
     <PredictionGuide {poll} />
   {:else if poll !== null && vote === undefined}
-    <QuestionBar {classroom} question={poll} stacked />
+    <QuestionBar {classroom} question={poll} />
   {/if}
   {#if phase !== 'lobby'}<PictureControls {canvas} {cues} />{/if}
 {/if}

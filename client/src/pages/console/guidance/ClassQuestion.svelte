@@ -39,7 +39,7 @@
 </script>
 
 {#if asked === null && classroom.poll !== null}
-  <QuestionBar {classroom} question={classroom.poll} stacked />
+  <QuestionBar {classroom} question={classroom.poll} />
 {:else if text !== undefined}
   <SideSection title={t('ask')}>
     <p lang="en">{text}</p>

@@ -38,7 +38,7 @@
 {#if poll !== null}
   <section>
     <h2>{t('poll')}</h2>
-    <QuestionBar {classroom} question={poll} stacked />
+    <QuestionBar {classroom} question={poll} />
   </section>
 {:else}
   {#if ['lobby', 'scene', 'round'].includes(slide.content.kind)}<Decisions {classroom} />{/if}

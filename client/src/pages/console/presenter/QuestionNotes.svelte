@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { PresenterNotes } from '../../../../../shared/teaching/slide.ts';
+  import VoteChart from '../../../ui/VoteChart.svelte';
   import { t } from './messages.ts';
 
   /** The lesson's question. Votes and answer are shown only on request: students may see this screen. */
@@ -13,18 +14,14 @@
   {isShown ? t('hideAnswer') : t('showAnswer')}
 </button>
 {#if isShown}
-  <ol>
-    {#each question.choices as choice, index (index)}
-      <li class={{ expected: choice === question.expected }}>
-        <b>{index + 1}</b>
-        <span dir="auto">{choice}</span>
-        {#if question.counts.length > 0}<strong class="tabular">
-            <span class="unseen">{t('votesLabel')}:</span>
-            {question.counts.map((round) => round[index] ?? 0).join(' → ')}
-          </strong>{/if}
-      </li>
-    {/each}
-  </ol>
+  <div class="text-s">
+    <VoteChart
+      choices={question.choices}
+      counts={question.counts}
+      highlighted={question.choices.flatMap((choice, index) => (choice === question.expected ? index : []))}
+      isNumbered
+    />
+  </div>
   {#if question.expected === null}
     <p>{t('noExpected')}</p>
   {:else}
@@ -44,27 +41,6 @@
     text-align: left;
     text-decoration: underline;
     text-underline-offset: 0.18em;
-  }
-  li {
-    display: grid;
-    grid-template-columns: 1.5rem minmax(0, 1fr) auto;
-    align-items: baseline;
-    gap: var(--space-2);
-    padding: 2px var(--space-1);
-    border-radius: var(--radius-s);
-    font-size: var(--text-s);
-  }
-  b {
-    border-radius: var(--radius-s);
-    background: var(--choice);
-    color: var(--on-choice);
-    text-align: center;
-  }
-  li strong {
-    position: relative;
-  }
-  .expected {
-    background: var(--ok-tint);
   }
   @media (pointer: coarse) {
     button {

@@ -58,7 +58,6 @@ export const t = defineMessages({
   showAnswer: 'Show votes and expected answer',
   hideAnswer: 'Hide votes and expected answer',
   expected: 'Expected answer',
-  votesLabel: 'Votes',
   noExpected: 'This question has no single expected answer.',
   waitingFor: 'Waiting for',
   waitingForCards: 'Waiting for {cards}',

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { MomentsResults, MomentsTask } from '../../../../../../shared/teaching/exercises/moments.ts';
   import Timeline from '../../../../diagrams/timeline/Timeline.svelte';
-  import AnswerCounts from '../AnswerCounts.svelte';
+  import VoteChart from '../../../../ui/VoteChart.svelte';
   import { momentWords as words } from './words.ts';
 
   const { task, results }: { readonly task: MomentsTask; readonly results: MomentsResults | null } = $props();
@@ -11,19 +11,15 @@
   <div class="picture"><Timeline timeline={(results ?? task).timeline} /></div>
   {#if results !== null}
     {@const { solved, misplaced, impossible } = results.counts}
-    {#if results.isPossible}
-      <AnswerCounts
-        title={words.counts}
-        labels={[words.solved, words.misplaced, words.impossible]}
-        counts={[solved, misplaced, impossible]}
-        highlighted={0}
-      />
-    {:else}
-      <AnswerCounts
-        title={words.counts}
-        labels={[words.yes, words.impossible]}
-        counts={[misplaced, impossible]}
-        highlighted={1}
+    {#if solved + misplaced + impossible > 1}
+      <VoteChart
+        layout="strip"
+        label={words.counts}
+        choices={results.isPossible
+          ? [words.solved, words.misplaced, words.impossible]
+          : [words.yes, words.impossible]}
+        counts={[results.isPossible ? [solved, misplaced, impossible] : [misplaced, impossible]]}
+        right={[results.isPossible ? 0 : 1]}
       />
     {/if}
   {/if}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { WorldsResults, WorldsTask } from '../../../../../../shared/teaching/exercises/worlds.ts';
+  import VoteChart from '../../../../ui/VoteChart.svelte';
   import Picture from '../../Picture.svelte';
-  import AnswerCounts from '../AnswerCounts.svelte';
   import Inputs from './Inputs.svelte';
   import { worldWords as words } from './words.ts';
   import Worlds from './Worlds.svelte';
@@ -17,12 +17,15 @@
 {:else}
   <div class="results">
     <Worlds values={task.values} outcome={results} />
-    <AnswerCounts
-      title={words.counts}
-      labels={task.choices}
-      counts={results.counts}
-      highlighted={results.choice}
-    />
+    {#if results.counts.reduce((sum, count) => sum + count, 0) > 1}
+      <VoteChart
+        layout="strip"
+        label={words.counts}
+        choices={task.choices}
+        counts={[results.counts]}
+        highlighted={results.choice === null ? [] : [results.choice]}
+      />
+    {/if}
   </div>
 {/if}
 

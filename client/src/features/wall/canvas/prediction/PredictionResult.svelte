@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import { predictionTexts } from '../../../canvas/prediction/texts.ts';
   import Fitted from '../../../slides/Fitted.svelte';
-  import type { QuestionView } from '../../../../text/questions.ts';
+  import { rightIndexes, type QuestionView } from '../../../../text/questions.ts';
   import { t } from '../messages.ts';
   import { sounds } from '../sound/sounds.svelte.ts';
   import VoteChart from '../../../../ui/VoteChart.svelte';
@@ -13,7 +13,7 @@
 
   const { choices, reason } = $derived(predictionTexts(question));
   const counts = $derived(question.counts?.at(-1) ?? []);
-  const right = $derived((question.right ?? []).flatMap((clusters, index) => (clusters > 0 ? index : [])));
+  const right = $derived(rightIndexes(question.right));
   const isLit = $derived(isAnswerShown && right.length > 0);
   const sum = (numbers: readonly number[]): number => numbers.reduce((total, count) => total + count, 0);
 

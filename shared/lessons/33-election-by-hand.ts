@@ -59,7 +59,8 @@ const demonstration = [
 const confirmed = (count: number): Fact => ({ ops: { kind: 'write', class: 'ok' }, count, run: 'double' });
 const splitBrain: Fact = { all: [confirmed(2), { held: 'colour', distinct: 2, run: 'double' }] };
 const oneLeader: Fact = { not: { mishap: 'two leaders' } };
-const without = (...hide: string[]): View => ({ kind: 'votes', messages: { hide } });
+const ballots: View = { kind: 'votes', logs: false };
+const without = (...hide: string[]): View => ({ ...ballots, messages: { hide } });
 const votesOnly = without('leader', 'ok', 'heartbeat', 'commit', 'write', 'no', 'vote?');
 /** The candidates of the bots' runs stand at the two ends, and the voter that they share in the middle. */
 const places: View['places'] = { n1: [14, 30], n2: [32, 78], n3: [50, 22], n4: [68, 78], n5: [86, 30] };
@@ -102,7 +103,7 @@ export const electionByHand: LessonFacts = {
       ],
     },
   },
-  view: { kind: 'votes', places },
+  view: { ...ballots, places },
   slides: [
     { kind: 'scene', id: 'practice', until: FIRST, view: votesOnly, focus: [] },
     { kind: 'scene', id: 'round-1', until: SECOND, hidden: true },
@@ -116,7 +117,7 @@ export const electionByHand: LessonFacts = {
       id: 'debrief-3',
       from: THIRD,
       damage: ['two leaders'],
-      view: { kind: 'votes', requests: 0 },
+      view: { ...ballots, requests: 0 },
       focus: [],
     },
     { kind: 'moment', id: 'moment-3', decision: 'claim', otherwise: 'decline', side: 'node' },
@@ -163,7 +164,7 @@ export const electionByHand: LessonFacts = {
     expected: 1,
     about: { run: 'restart', at: 1200 },
     preview: [1200],
-    view: { kind: 'votes', nodes: ['n1', 'n3'], places: {} },
+    view: { ...ballots, nodes: ['n1', 'n3'], places: {} },
     focus: ['n3'],
     answer: {
       id: 'remembered',

@@ -72,6 +72,8 @@ export const View = v.strictObject({
   ),
   /** Outlines the replicas that confirmed the latest write, and those that answered the latest read. */
   sets: v.optional(v.boolean()),
+  /** For `votes`: `false` leaves out the nodes' logs and values. */
+  logs: v.optional(v.boolean()),
   /** For `latency`: how long a client waits, in milliseconds. It fills the bar. */
   timeout: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(1))),
   /** For `latency`: a failure detector's wait for a node that stopped at script time `from`, and its `limit` in milliseconds. */

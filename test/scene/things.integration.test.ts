@@ -120,13 +120,14 @@ test('HBase’s write-ahead log is visible on the nodes that do not serve the ro
   expect(cards.filter((text) => text.includes('log entry red committed'))).toHaveLength(2);
 });
 
-test('an election shows numbered log entries beside the votes, if its view names keys', () => {
+test('an election shows numbered log entries beside the votes, unless its view leaves them out', () => {
   const steps: Step[] = [{ at: 100, do: 'timeout', node: 'n3' }, write(1000, 'n3', 'red')];
   const knobs = { byHand: true, preVote: false, electionMs: 20_000 };
   const cluster = run({ system: 'etcd', nodes: 3, groups: {}, knobs, steps, until: 3000 });
   const cardIn = (view) => card(cluster.at(3000, { view: { kind: 'votes', ...view } }), 'n1');
   expect(cardIn({ keys: ['colour'] })).toBe('n1: log entry 2: red committed, term 1, voted for n3');
-  expect(cardIn({})).toBe('n1: term 1, voted for n3');
+  expect(cardIn({})).toBe(cardIn({ keys: ['colour'] }));
+  expect(cardIn({ logs: false })).toBe('n1: term 1, voted for n3');
 });
 
 test('an item counts as resurrected once every cart has it again, and not if someone added it', () => {

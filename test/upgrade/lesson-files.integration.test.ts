@@ -1,6 +1,8 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { nodesIn } from '../support/scenes.ts';
+import { BUILT_IN, check } from '../lessons/support.ts';
 import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
 import { startApp } from '../support/app.ts';
 import { get, Instructor, openRoom } from './client.ts';
@@ -56,3 +58,27 @@ test.each(['0.3.2', '0.4.0', '0.5.0', '0.6.0'])(
     for (const file of downloadsOf(version)) expect(parseLesson(file)).toMatchObject(file);
   },
 );
+
+/** For each picture of the election lesson's `votes` views, whether it draws a log. */
+function logsInElection(file: unknown): boolean[] {
+  const { plan, rehearsal } = check(file);
+  return plan.slides.flatMap(({ picture: { view } }, i) =>
+    view?.kind === 'votes' && view.keys === undefined
+      ? [...rehearsal.stills[i].scenes.values()].map((scene) =>
+          nodesIn(scene).some(({ log }) => log?.length > 0),
+        )
+      : [],
+  );
+}
+
+test.each(['0.5.0', '0.6.0'])(
+  'a `votes` view without `keys`, in a file of version %s, draws the logs',
+  (version) => {
+    expect(logsInElection(readJson(fixturesOf(version), 'lessons/33-election-by-hand.json'))).toContain(true);
+  },
+);
+
+test('the built-in election leaves the logs out', () => {
+  const lesson = BUILT_IN.find(({ id }) => id === '33-election-by-hand');
+  expect(new Set(logsInElection(lesson))).toEqual(new Set([false]));
+});

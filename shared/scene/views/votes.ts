@@ -16,9 +16,9 @@ export function votes(subject: Subject): Overlay {
   const ballots = ballotsOf(subject);
   const moves = (subject.simulation.world.moves ?? []).map(known);
   const need = Math.floor(nodes.length / 2) + 1;
-  // Unless its view names keys, the picture is about the election alone.
-  const hasData =
-    subject.options.view?.keys !== undefined &&
+  const showsLogs = subject.options.view?.logs ?? true;
+  const showsValues =
+    showsLogs &&
     subject.keys.some((key) => [...subject.copies(key).values()].some(({ values }) => values.length > 0));
 
   const detailOf = (node: NodeId): NodeDetail => {
@@ -55,7 +55,8 @@ export function votes(subject: Subject): Overlay {
     return {
       ...(role === 'candidate' ? { role: words.candidate } : {}),
       ...(term === null ? {} : { term }),
-      ...(hasData ? logOf(subject, node) : { holdings: [] }),
+      ...(showsValues ? {} : { holdings: [] }),
+      ...(showsLogs ? logOf(subject, node) : {}),
       notes,
       meter: have === 0 ? null : meter,
     };

@@ -32,6 +32,8 @@ export const CanvasCue = v.strictObject({
     'vote-seats',
     'vote-drawing',
   ]),
+  /** For `merge`: each student gets at most one cell and waits for their rival. The rule decides the rest. */
+  pairsOnly: v.optional(v.boolean()),
 });
 export type CanvasCue = v.InferOutput<typeof CanvasCue>;
 

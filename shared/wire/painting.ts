@@ -48,7 +48,7 @@ export const PAINTING_EVENTS = {
       schema: v.strictObject({ picture: Count, cell: Count, keep: v.string() }),
       reply: Reply({}),
       limit: { perSecond: 2, burst: 10 },
-      text: "Stores the student's choice of a version for the cell that `painting` has handed to them and their rival. It can be changed until both have chosen. Equal choices settle the cell, and different ones are written concurrently.",
+      text: "Chooses a version of the cell in `painting.merge`. In a pair, the choice is stored, and can be changed until both have chosen. Equal choices settle the cell, and different ones are written concurrently. Without the cue's `pairsOnly`, a choice waits at most ten seconds for the rival, and anybody may merge any other open cell, which is written within a second.",
     },
     'switch-node': {
       roles: ['student'],

@@ -64,8 +64,9 @@ export class PaintingClass {
     return this.room.students.filter((student) => groupOf(student) === group);
   }
 
+  /** Sends the cue as the console does. */
   tryMove(move: string, picture = this.round.picture.number) {
-    return this.room.cue({ kind: 'canvas', move, picture });
+    return this.room.cue({ kind: 'canvas', move, picture, ...(move === 'merge' && { pairsOnly: true }) });
   }
 
   async move(move: string): Promise<void> {

@@ -73,7 +73,7 @@ export class StudentActions {
   mergeCell(seat: Seat, choice: ClientPayload<'merge-cell'>): Promise<RequestResult<object>> {
     return this.#publishAfter(
       seat,
-      this.#deps.canvas.merges.choose(seat.seated.cluster, seat.person, choice),
+      this.#deps.canvas.merges.choose({ ...seat, cluster: seat.seated.cluster }, choice),
     );
   }
 

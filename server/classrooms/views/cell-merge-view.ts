@@ -35,6 +35,7 @@ export function ownMergeView(
   const pair = pairOf(own, person);
   const step = canvas.merges.stepOf(round);
   const isDue = step === 'pairs' && pair?.stage === 'choosing' && rivalOf(pair, person)?.choice === undefined;
+  const furtherTask = round.phase === 'merge' && step === 'pairs' ? merge.tasks.taskOf(person) : null;
   return {
     merge: isDue
       ? {
@@ -42,7 +43,7 @@ export function ownMergeView(
           versions: pair.rivals.map(({ value }) => value).sort(),
           isRepeat: conflicts.some((conflict) => conflict.cell === pair.cell && isRepeatConflict(conflict)),
         }
-      : null,
+      : furtherTask,
     cellMerge: {
       step,
       ruling: canvas.merges.ruling,

@@ -18,6 +18,11 @@ export function hasAnyChoice({ rivals }: Dispute): boolean {
   return rivals.some(({ choice }) => choice !== undefined);
 }
 
+/** Whether a pair has made a choice whose outcome is not known yet. */
+export function isDeciding(dispute: Dispute): boolean {
+  return dispute.stage === 'writing' || (dispute.stage === 'choosing' && hasAnyChoice(dispute));
+}
+
 export function undecidedStudents({ rivals }: Dispute): Rival[] {
   return rivals.filter((rival) => !isBot(rival) && rival.choice === undefined);
 }

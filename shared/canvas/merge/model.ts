@@ -37,7 +37,7 @@ const Dispute = v.strictObject({
   rivals: v.array(Rival),
   /** The choices are final from `writing` on. Their writes leave the cell `settled`, or in `conflict` again. */
   stage: v.picklist(['unpaired', 'choosing', 'writing', 'settled', 'conflict']),
-  /** Once it is `settled`: the version that remained. */
+  /** Once students have merged it: the version that remained. */
   kept: v.optional(v.string()),
   /** When the outcome of the writes was known. Virtual milliseconds. */
   endedAt: v.optional(Whole),
@@ -50,6 +50,8 @@ export const CellMerge = v.strictObject({
   /** By cluster. A cluster is missing until its painters have been paired. */
   disputes: v.record(v.string(), v.array(Dispute)),
   ruling: v.optional(Ruling),
+  /** After the pairs, students are handed the remaining cells. */
+  handsOutAll: v.optional(v.boolean()),
 });
 export type CellMerge = v.InferOutput<typeof CellMerge>;
 

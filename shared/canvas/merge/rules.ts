@@ -1,7 +1,7 @@
 import { lookUp } from '../../base/table.ts';
 import type { World } from '../../engine/api.ts';
 import { authorOf, type Cells } from '../picture.ts';
-import { hasAnyChoice } from './choices.ts';
+import { isDeciding } from './choices.ts';
 import { MERGE_RULES, type Dispute, type MergeRule, type Rival, type Ruling } from './model.ts';
 
 /** A cell that the pairs left to the rule. `winner`: null until the cell has one version. */
@@ -33,8 +33,7 @@ export function winnerBy(rule: MergeRule, { rivals }: Dispute, groups: World['gr
 
 /** A pair in which somebody has chosen decides its own cell, even after the class has moved on. */
 export function isLeftToRule(dispute: Dispute): boolean {
-  const { stage } = dispute;
-  return stage === 'unpaired' || stage === 'conflict' || (stage === 'choosing' && !hasAnyChoice(dispute));
+  return dispute.stage !== 'settled' && dispute.kept === undefined && !isDeciding(dispute);
 }
 
 /** Who won is read from the picture, so it is what the nodes hold and not what the rule intended. */

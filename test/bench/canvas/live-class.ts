@@ -275,7 +275,7 @@ class Teacher {
   }
 
   move(move: CanvasCue['move']): Promise<void> {
-    return cue(this.socket, { kind: 'canvas', move, picture: this.canvas.picture.number });
+    return cue(this.socket, { kind: 'canvas', move, picture: this.canvas.picture.number, pairsOnly: true });
   }
 }
 

@@ -61,7 +61,7 @@ export class ClassCanvas {
   }
 
   /** Throws StoreError and OutcomeUnknown. */
-  async run({ move, picture }: CanvasCue, ref: string): Promise<RequestResult<object>> {
+  async run({ move, picture, pairsOnly }: CanvasCue, ref: string): Promise<RequestResult<object>> {
     const round = this.rounds.current;
     if (round === null) return NO_CANVAS;
     if (move === 'switch-bot-off' || move === 'switch-bot-on')
@@ -70,6 +70,8 @@ export class ClassCanvas {
     if (move === 'vote-drawing') return this.#askSystemChoice('drawing', round, picture);
     if (move === 'vote-rule') return this.merges.openVote(round, picture);
     if (move === 'compare') this.comparisons.allowRetry();
+    if (move === 'merge' && pairsOnly === true && picture === round.picture.number)
+      for (const cluster of this.#deps.act.clusters) await this.merges.beginPairsOnly(cluster, round);
     const result = await this.rounds.move(move, picture);
     await this.#logFailure(this.dropOut.finish());
     for (const cluster of this.#deps.act.clusters) {

@@ -53,3 +53,13 @@ export const JUST_SWITCHED = refusal(
   'just-switched',
 );
 export const NO_BOT_LEFT = refusal('refused', 'No bot is left to switch.', 'no-bot-left');
+export const NOT_MERGING = refusal('refused', 'The class is not merging that picture now.', 'not-merging');
+export const NOT_YOUR_CELL = refusal(
+  'refused',
+  'You have not been given that cell to merge.',
+  'not-your-cell',
+);
+export const NO_SUCH_VERSION = refusal('refused', 'Choose one of the cell’s versions.', 'unknown-version');
+export const CELL_DECIDED = refusal('refused', 'That cell has already been merged.', 'cell-decided');
+export const CHOOSING_OVER = refusal('refused', 'The time to choose is over.', 'choosing-over');
+export const MERGE_NOT_WRITTEN = refusal('refused', 'No node could write your choice. Try again.');

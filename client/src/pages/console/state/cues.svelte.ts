@@ -76,7 +76,12 @@ export class Cues extends ControlStatuses {
   }
 
   canvas(move: CanvasCue['move'], picture: number): Promise<boolean> {
-    return this.#send('canvas', { kind: 'canvas', move, picture });
+    return this.#send('canvas', {
+      kind: 'canvas',
+      move,
+      picture,
+      ...(move === 'merge' && { pairsOnly: true }),
+    });
   }
 
   merge(cue: MergeCue): Promise<boolean> {

@@ -3,7 +3,8 @@ import { rivalOf } from '../../../../../shared/canvas/merge/disputes.ts';
 import type { Dispute, MergeStep, Ruling } from '../../../../../shared/canvas/merge/model.ts';
 import { rulingOf } from '../../../../../shared/canvas/merge/rules.ts';
 import type { PictureResult } from '../../../../../shared/canvas/results.ts';
-import { isMerging, type CanvasRound } from '../../../../../shared/canvas/round.ts';
+import { isMerging, isRevealed, type CanvasRound } from '../../../../../shared/canvas/round.ts';
+import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import type { ClientPayload } from '../../../../../shared/wire/events.ts';
 import type { Refusal } from '../../../../../shared/wire/refusals.ts';
 import type { Clock } from '../../../../base/clock.ts';
@@ -11,6 +12,7 @@ import type { Cluster } from '../../../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../../../clusters/recording/request-result.ts';
 import type { PersonId } from '../../../../clusters/seats/connection.ts';
 import type { CanvasRoundDeps, CanvasRounds } from '../canvas-rounds.ts';
+import { CELL_DECIDED, CHOOSING_OVER, NO_SUCH_VERSION, NOT_MERGING, NOT_YOUR_CELL } from '../refusals.ts';
 import { ClusterMerge } from './cluster-merge.ts';
 import { MergeState } from './merge-state.ts';
 import { RuleVote } from './rule-vote.ts';
@@ -22,14 +24,12 @@ export interface CellMergeDeps extends Pick<CanvasRoundDeps, 'stored' | 'polls'>
 }
 
 type Choice = ClientPayload<'merge-cell'>;
+type Student = { readonly cluster: Cluster; readonly person: PersonId; readonly node: NodeId };
 
-const NOT_MERGING = refusal('refused', 'The class is not merging that picture now.', 'not-merging');
-const NOT_YOURS = refusal('refused', 'You have not been given that cell to merge.', 'not-your-cell');
-const NO_SUCH_VERSION = refusal('refused', 'Choose one of the cell’s versions.', 'unknown-version');
-const DECIDED = refusal('refused', 'That cell has already been merged.', 'cell-decided');
-const TOO_LATE = refusal('refused', 'The time to choose is over.', 'choosing-over');
-
-/** How a class merges a picture: rivals choose in pairs, the class votes on a rule, and the rule settles the rest. */
+/**
+ * How a class merges a picture: rivals choose in pairs, the class votes on a rule, and the rule settles the rest. Unless
+ * the cue asked for pairs only, students are handed the remaining cells for as long as no vote or rule has begun.
+ */
 export class CellMerges {
   readonly #deps: CellMergeDeps;
   readonly #state: MergeState;
@@ -59,11 +59,23 @@ export class CellMerges {
     return known?.picture.number === picture.number ? known : this.#createMerge(cluster, picture);
   }
 
+  /** Call it before the phase `merge` is stored, or a tick would begin a merge of all cells. Throws StoreError. */
+  async beginPairsOnly(cluster: Cluster, round: CanvasRound): Promise<void> {
+    if (isRevealed(round.phase) && this.mergeIn(cluster, round) === null)
+      await this.#createMerge(cluster, round.picture).findDisputes(
+        this.#deps.resultIn(cluster, round),
+        'pairs',
+      );
+  }
+
   /** Stores what the phase calls for: the pairs, or the result of the vote. Throws StoreError. */
   async prepare(cluster: Cluster, round: CanvasRound): Promise<void> {
     if (!isMerging(round.phase)) return;
     const merge = this.mergeIn(cluster, round) ?? this.#createMerge(cluster, round.picture);
-    await merge.findDisputes(this.#deps.resultIn(cluster, round), this.#takesChoices(round));
+    await merge.findDisputes(
+      this.#deps.resultIn(cluster, round),
+      this.#takesChoices(round) ? 'all-cells' : 'rule',
+    );
     if (round.phase === 'auto-merge' && this.ruling === null)
       await (this.#closingVote ??= this.#closeVote(round.picture.number).finally(
         () => (this.#closingVote = null),
@@ -89,19 +101,26 @@ export class CellMerges {
   }
 
   /** A choice can be changed until the pair's choices are final. Its retry is always acknowledged. Throws StoreError. */
-  async choose(cluster: Cluster, person: PersonId, choice: Choice): Promise<RequestResult<object>> {
+  async choose({ cluster, person, node }: Student, choice: Choice): Promise<RequestResult<object>> {
     const round = this.#deps.rounds.current;
     if (round?.picture.number !== choice.picture) return NOT_MERGING;
     // Just after a restart, no tick may have paired the painters yet.
     if (this.#state.disputesIn(cluster.id) === null) await this.prepare(cluster, round);
-    const before = this.#state.disputesIn(cluster.id);
-    if (before === null) return NOT_MERGING;
+    const merge = this.mergeIn(cluster, round);
+    if (merge === null) return NOT_MERGING;
+    if (this.#state.handsOutAll && this.#takesChoices(round) && !merge.isPairChoice(person, choice.cell)) {
+      const conflict = merge
+        .openConflicts(this.#deps.resultIn(cluster, round))
+        .find(({ cell }) => cell === choice.cell);
+      return conflict === undefined
+        ? CELL_DECIDED
+        : merge.tasks.choose(person, conflict, { keep: choice.keep, node });
+    }
     // A refusal costs no write. It is checked again in the queue, where the pair may have been closed since.
-    let refused = checkChoice(before, person, choice, this.#takesChoices(round));
+    let refused = checkChoice(merge.disputes, person, choice, this.#takesChoices(round));
     if (refused !== null) return refused;
     refused = NOT_MERGING;
-    await this.#state.changeDisputes(choice.picture, cluster.id, (stored, { ruling }) => {
-      const disputes = stored ?? [];
+    await this.#state.changeDisputes(choice.picture, cluster.id, (disputes, { ruling }) => {
       refused = checkChoice(disputes, person, choice, ruling === undefined);
       if (refused !== null) return disputes;
       return disputes.map((one) => (one.cell === choice.cell ? withChoice(one, person, choice.keep) : one));
@@ -132,9 +151,9 @@ function checkChoice(
   takesChoices: boolean,
 ): Refusal | null {
   const pair = pairOf(disputes, person);
-  if (pair?.cell !== cell) return NOT_YOURS;
+  if (pair?.cell !== cell) return NOT_YOUR_CELL;
   if (!pair.rivals.some(({ value }) => value === keep)) return NO_SUCH_VERSION;
   if (rivalOf(pair, person)?.choice === keep) return null;
-  if (pair.stage !== 'choosing') return DECIDED;
-  return takesChoices ? null : TOO_LATE;
+  if (pair.stage !== 'choosing') return CELL_DECIDED;
+  return takesChoices ? null : CHOOSING_OVER;
 }

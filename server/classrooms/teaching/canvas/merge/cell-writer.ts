@@ -43,9 +43,13 @@ export class CellWriter {
       .flatMap((value) => (value === null ? [] : String(value)));
   }
 
-  /** Keeps one version. Each earlier merge of the cell gives it a new request ID, so a failed one can be retried. */
-  settle(cell: number, write: CellWrite): Promise<boolean> {
-    return this.#write(cell, `${this.#mergesOf(cell).length}-keep`, [write]);
+  countMerges(cell: number): number {
+    return this.#mergesOf(cell).length;
+  }
+
+  /** Each earlier merge of the cell gives these writes new request IDs, so a failed one can be retried. */
+  settle(cell: number, ...writes: CellWrite[]): Promise<boolean> {
+    return this.#write(cell, `${this.countMerges(cell)}-keep`, writes);
   }
 
   /** Writes several versions at the same moment. The request IDs are fixed, so a cell gets these writes once. */

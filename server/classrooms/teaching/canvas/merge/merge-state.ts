@@ -18,6 +18,19 @@ export class MergeState {
     return mergeOf(this.#history.current).ruling ?? null;
   }
 
+  get handsOutAll(): boolean {
+    return mergeOf(this.#history.current).handsOutAll === true;
+  }
+
+  /** Stores a cluster's first disputes. The first cluster decides for the class whether all cells are handed out. */
+  begin(picture: number, cluster: string, disputes: Dispute[], handsOutAll: boolean): Promise<void> {
+    return this.#change(picture, (merge) => ({
+      ...merge,
+      ...(handsOutAll && Object.keys(merge.disputes).length === 0 && { handsOutAll }),
+      disputes: { ...merge.disputes, [cluster]: lookUp(merge.disputes, cluster) ?? disputes },
+    }));
+  }
+
   /** Null until the cluster's painters have been paired. */
   disputesIn(cluster: string): readonly Dispute[] | null {
     return lookUp(mergeOf(this.#history.current).disputes, cluster) ?? null;
@@ -26,10 +39,10 @@ export class MergeState {
   changeDisputes(
     picture: number,
     cluster: string,
-    change: (disputes: Dispute[] | null, merge: CellMerge) => Dispute[],
+    change: (disputes: Dispute[], merge: CellMerge) => Dispute[],
   ): Promise<void> {
     return this.#change(picture, (merge) => {
-      const disputes = change(lookUp(merge.disputes, cluster) ?? null, merge);
+      const disputes = change(lookUp(merge.disputes, cluster) ?? [], merge);
       return { ...merge, disputes: { ...merge.disputes, [cluster]: disputes } };
     });
   }

@@ -1,7 +1,9 @@
 import * as v from 'valibot';
 import { FATES } from '../analysis/fates/model.ts';
 import { disjointGroups } from '../analysis/sides.ts';
+import { findSides, isRunning } from '../analysis/situation.ts';
 import type { Simulation } from '../engine/api.ts';
+import { quorumCountOf } from './drop-out.ts';
 import { panelsOf } from './panels.ts';
 import { authorOf, type Cells, type Picture } from './picture.ts';
 import type { PictureResult } from './results.ts';
@@ -16,6 +18,14 @@ const RoundCut = v.strictObject({
   openWays: v.array(v.nullable(v.picklist(['left', 'right']))),
 });
 export type RoundCut = v.InferOutput<typeof RoundCut>;
+
+/** Who could vote, and who led before and during the partition. A side without a quorum has no leader. */
+const RoundQuorum = v.strictObject({
+  voters: v.array(v.string()),
+  firstLeader: v.nullable(v.string()),
+  sides: v.array(v.strictObject({ nodes: v.array(v.string()), leader: v.nullable(v.string()) })),
+});
+export type RoundQuorum = v.InferOutput<typeof RoundQuorum>;
 
 /** Cell, group, answer, fate, the wait in virtual milliseconds, and painter. Tuples keep a lecture hall's file small. */
 const RecordedStroke = v.strictTuple([
@@ -54,16 +64,68 @@ export const RoundRecord = v.strictObject({
   cluster: v.string(),
   picture: v.strictObject({ number: Whole, size: Whole }),
   cut: RoundCut,
+  /** Only on etcd. Release 0.6.0 did not store it. */
+  quorum: v.optional(RoundQuorum),
   /** Missing until the reveal. */
   result: v.optional(RoundResult),
   merge: v.optional(RoundMerge),
 });
 export type RoundRecord = v.InferOutput<typeof RoundRecord>;
 
+/** The step in which students switched their nodes off. `switchedOff`: every node that was off at some time. */
+export const DropOutRecord = v.strictObject({
+  cluster: v.string(),
+  total: Whole,
+  needed: Whole,
+  fewestOn: Whole,
+  switchedOff: v.array(v.string()),
+});
+export type DropOutRecord = v.InferOutput<typeof DropOutRecord>;
+
 /** Call it during the partition. Cut links that leave the nodes connected give no sides. */
 export function roundCutOf(simulation: Simulation, picture: Picture): RoundCut {
   const { panels, state, openWays } = panelsOf(simulation, picture, false);
   return { sides: state === 'cut' ? panels.map(({ name }) => name) : [], openWays: [...openWays] };
+}
+
+/** Call it when the partition begins, and again with the `earlier` result whenever its sides or its leader change. */
+export function roundQuorumOf(
+  { header, world }: Simulation,
+  earlier: RoundQuorum | undefined,
+): RoundQuorum | undefined {
+  if (header.system !== 'etcd') return undefined;
+  const sides = findSides(world);
+  const { leader } = world;
+  const witness = leader ?? sides[0]?.[0];
+  const voters = witness === undefined ? undefined : world.view(witness).members?.voters;
+  if (sides.length < 2 || voters === undefined) return undefined;
+  const isLed = (nodes: readonly string[]): boolean =>
+    nodes.includes(leader ?? '') &&
+    2 * voters.filter((voter) => nodes.includes(voter)).length > voters.length;
+  return {
+    voters: [...voters],
+    firstLeader: earlier === undefined ? leader : earlier.firstLeader,
+    sides: sides.map((nodes) => ({ nodes, leader: isLed(nodes) ? leader : null })),
+  };
+}
+
+/** Adds the nodes that are off now to the `earlier` record. Null if that changes nothing. */
+export function dropOutRecordOf(
+  simulation: Simulation,
+  earlier: DropOutRecord | undefined,
+): DropOutRecord | null {
+  const { header, world } = simulation;
+  const { on, needed, total } = quorumCountOf(simulation);
+  const { fewestOn = total, switchedOff = [] } = earlier ?? {};
+  const added = world.nodes.filter((node) => !isRunning(world, node) && !switchedOff.includes(node));
+  if (added.length === 0 && on >= fewestOn) return null;
+  return {
+    cluster: header.id,
+    total,
+    needed,
+    fewestOn: Math.min(on, fewestOn),
+    switchedOff: [...switchedOff, ...added],
+  };
 }
 
 export function roundResultOf(result: PictureResult, simulation: Simulation): RoundResult {

@@ -6,7 +6,7 @@ import type { Comparison, StrokeOutcome } from '../canvas/comparison.ts';
 import type { Ruling } from '../canvas/merge/model.ts';
 import type { RuleCost } from '../canvas/merge/rules.ts';
 import type { Picture } from '../canvas/picture.ts';
-import type { RoundCut, RoundResult } from '../canvas/round-record.ts';
+import type { DropOutRecord, RoundCut, RoundResult } from '../canvas/round-record.ts';
 import type { Answer } from '../canvas/strokes.ts';
 import type { SystemChoice } from '../canvas/votes.ts';
 import type { ReadySetup } from '../canvas/ready-setups.ts';
@@ -61,6 +61,8 @@ export type RoundChapter = ChapterBase & {
   readonly cluster: number | null;
   /** Null if it has no result, or no recording. */
   readonly round: Round | null;
+  /** In a cluster's last round, if students switched its nodes off. */
+  readonly dropOut?: Omit<DropOutRecord, 'cluster'>;
 };
 
 /** A hidden round has no colours, and all its strokes are in cell 0. */
@@ -148,6 +150,8 @@ export type OwnPart = {
   /** In a round. `index`: among the round's strokes. */
   readonly strokes?: readonly (OwnStroke & { readonly index: number })[];
   readonly merge?: OwnMerge;
+  /** In a round on etcd, unless release 0.6.0 or earlier stored it. */
+  readonly part?: NodePart;
   /** In a comparison: each stroke's outcome on each system. */
   readonly outcomes?: readonly {
     readonly cell: number;
@@ -156,6 +160,14 @@ export type OwnPart = {
   }[];
   /** In free play: their node's latest requests. */
   readonly requests?: readonly NodeRequest[];
+};
+
+/** A node during a partition. `leader`: of its side. `reached`: how many of the `voters` that side had. */
+export type NodePart = {
+  readonly role: 'leader' | 'former-leader' | 'elected' | 'follower' | 'leaderless' | 'cache';
+  readonly leader: NodeId | null;
+  readonly reached: number;
+  readonly voters: number;
 };
 
 /** `pair`: how their own pair ended; null if they had none, or it was left to the rule. */

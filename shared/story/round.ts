@@ -5,7 +5,9 @@ import { authorOf } from '../canvas/picture.ts';
 import type { RecordedStroke, RoundRecord, RoundResult } from '../canvas/round-record.ts';
 import { groupBy } from '../checker/history.ts';
 import { lookUp } from '../base/table.ts';
+import type { NodeId } from '../sim/operation.ts';
 import type { Merge, OwnPart, PublicStroke, Round } from './model.ts';
+import { nodePartsOf } from './node-parts.ts';
 
 /** A round that has a result, and what else its class stored about the picture. */
 export type RoundSource = {
@@ -37,9 +39,12 @@ export function publicRound(source: RoundSource): Round {
   };
 }
 
-/** Indexes a round by painter. The result says what became of one painter's strokes, at the reveal and in the merge. */
-export function indexRound(source: RoundSource): (painter: string) => Pick<OwnPart, 'strokes' | 'merge'> {
-  const { result, merge } = source.record;
+/** Indexes a round by painter. The result says what one painter's node did, and what became of their strokes. */
+export function indexRound(
+  source: RoundSource,
+): (painter: string, node: NodeId) => Pick<OwnPart, 'strokes' | 'merge' | 'part'> {
+  const { result, merge, quorum } = source.record;
+  const parts = quorum && nodePartsOf(quorum);
   const promises = promisesIn(result);
   const numbered = result.strokes.map((recorded, index) => ({ ...strokeOf(recorded), index }));
   const strokesBy = groupBy(numbered, ({ painter }) => painter);
@@ -50,13 +55,14 @@ export function indexRound(source: RoundSource): (painter: string) => Pick<OwnPa
   );
   const rivalriesBy = groupBy(rivalries, ({ painter }) => painter);
 
-  return (painter) => {
+  return (painter, node) => {
+    const part = parts?.get(node);
     const strokes = (strokesBy.get(painter) ?? []).map(({ index, cell, answer, fate, waitedMs }) => {
       const rivals = (promises.get(cell) ?? []).filter((other) => other.painter !== painter);
       const rival = (rivals.find((other) => other.fate === 'kept') ?? rivals[0])?.group ?? null;
       return { index, cell, answer, fate, waitedMs, rival, versions: [] };
     });
-    if (merge === undefined) return { strokes };
+    if (merge === undefined) return { strokes, ...(part && { part }) };
     const cost = { kept: 0, lost: 0, open: 0 };
     for (const { cell } of strokes.filter(({ fate }) => fate === 'conflicting')) {
       const winner = winners.get(cell);
@@ -69,7 +75,7 @@ export function indexRound(source: RoundSource): (painter: string) => Pick<OwnPa
     );
     const settled = authorOf(pair?.kept ?? '').painter === painter ? 'kept' : 'gave';
     const ending = pair?.stage === 'settled' ? settled : pair?.stage === 'conflict' ? 'conflict' : null;
-    return { strokes, merge: { ...cost, keptCells, pair: ending } };
+    return { strokes, ...(part && { part }), merge: { ...cost, keptCells, pair: ending } };
   };
 }
 

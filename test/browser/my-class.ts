@@ -57,6 +57,21 @@ export async function saveBeforeTheEnd({ phone, stage }: LiveClass): Promise<voi
   await expectNow(page.locator('.result > h3').allInnerTexts()).toEqual(OWN_RESULTS);
   await page.getByText('cannot be both consistent and available').waitFor();
   await expectNow(page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+  await expectNow(page.getByRole('main').innerText()).toMatch(
+    /Why\? Your side had.*Your prediction was right.*among those switched off.*answered from its own copy/s,
+  );
+
+  // Some mail viewers drop the style sheet.
+  const pictures = () =>
+    page
+      .locator('.cut svg[role=img], [data-partition]')
+      .evaluateAll((all) => all.map((svg) => svg.clientHeight));
+  const fills = () =>
+    page.locator('marker path').evaluateAll((all) => all.map((path) => getComputedStyle(path).fill));
+  const colours = await fills();
+  await page.locator('style').evaluate((style) => style.remove());
+  await expectNow(fills()).toEqual(colours);
+  expect(Math.max(...(await pictures()))).toBeLessThan(400);
 }
 
 /** Presses the large button to the end of a story, and returns each step's heading. */
@@ -83,13 +98,11 @@ export async function replayAfterClass({ phone, wall, opened }: LiveClass): Prom
   const own = await readStory(phone, async (step) => {
     if (step === 'cut' || step === 'result')
       await expect.poll(() => phone.locator('[data-own]').count()).toBe(2);
-    if (['result', 'answer', 'comparison'].includes(step) && !audited.has(step))
+    if (['question', 'result', 'comparison'].includes(step) && !audited.has(step))
       await expectAccessible(phone);
     audited.add(step);
   });
-  expect(own).toEqual(
-    expect.arrayContaining([...OWN_RESULTS, 'Your prediction was right.', 'The CAP theorem']),
-  );
+  expect(own).toEqual(expect.arrayContaining([...OWN_RESULTS, 'The CAP theorem']));
 
   await wall.getByRole('link', { name: 'Watch it again' }).click();
   const everybody = await readStory(wall, () => expectNow(wall.locator('[data-own], .mine').count()).toBe(0));

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { sideMarksOf } from '../../client/src/diagrams/canvas/side-marks.ts';
 import { verdictOn } from '../../client/src/features/canvas/own-result/result-text.ts';
 import { totalsOf } from '../../client/src/features/story/round-pictures.ts';
+import { sectionsOf } from '../../client/src/features/story/sections.ts';
 import { parseClassroomFile, serializeClassroomFile } from '../../server/classrooms/state/file-format.ts';
 import { panelsOf } from '../../shared/canvas/panels.ts';
 import { promisedTwice } from '../../shared/canvas/strokes.ts';
@@ -94,14 +95,24 @@ describe.each([
     const served = await ServedClass.of(room, edit);
     const { story, sections } = await served.read();
     expect(sections.map(({ title }) => title)).toEqual(TITLES);
-    expect(sections[2].steps.map(({ key }) => key)).toEqual(['question', 'cut', 'result', 'answer', 'merge']);
+    expect(sections[2].steps.map(({ key }) => key)).toEqual(['question', 'cut', 'result', 'merge']);
     for (const [i, { headline, totals }] of shown.entries()) {
       expect(sections[i].steps[2].heading).toBe(headline);
-      expect(totalsOf(story.chapters[i].round).map((side) => byKind(side.totals))).toEqual(totals);
+      const { round } = story.chapters[i];
+      for (const [side, { group, totals: figures }] of totalsOf(round).entries()) {
+        const { twice: _twice, ...onTheWall } = totals[side];
+        expect(byKind(figures)).toMatchObject(onTheWall);
+        expect(figures.reduce((sum, { count }) => sum + count, 0)).toBe(
+          round.strokes.filter((stroke) => stroke[1] === group).length,
+        );
+      }
       expect(story.chapters[i].questions[0].votes[0].counts).toEqual([2, 2, 2, 2]);
     }
     expect(shown.map(({ headline }) => headline).join()).toMatch(/turned away.*then lost.*owners/);
     expect(brokenPromises).toBeGreaterThan(0);
+    expect(
+      sections.flatMap(({ steps }) => steps).filter(({ figure }) => figure?.kind === 'votes'),
+    ).toHaveLength(3);
     expect(story.chapters[2].round.merge).toMatchObject({ cellsLeft: 0, brokenPromises });
 
     for (const [place, student] of room.students.entries()) {
@@ -110,7 +121,7 @@ describe.each([
         const strokes = results[place].map(({ versions: _versions, ...stroke }) => stroke);
         expect(own.parts[i].strokes).toMatchObject(strokes);
         if (strokes.length > 0) expect(personal[i].steps[2].heading).toBe(verdictOn(strokes).text);
-        else expect(textOf(personal[i].steps[1])).toContain('You did not paint');
+        else expect(textOf(personal[i].steps[1])).toContain('No strokes in this round');
         expect(personal[i].questions[0]).toMatchObject({ mine: [place % 4], isRight: place % 4 === i + 1 });
       }
     }
@@ -118,6 +129,15 @@ describe.each([
 });
 
 describe('a story', () => {
+  test('does not claim that the rule decided cells that are still disputed', async () => {
+    const { story } = await (await ServedClass.of((await theClass()).room)).read();
+    const mergeText = () => textOf(sectionsOf({ story, own: null })[2].steps.at(-1));
+    expect(mergeText()).toContain('One rule decided the rest');
+    story.chapters[2].round.merge.cellsLeft = 2;
+    expect(mergeText()).toMatch(/2 cells are still disputed.*did not reach every cell/);
+    expect(mergeText()).not.toContain('decided the rest');
+  });
+
   test('names nobody in public, and gives a student nothing of the others', async () => {
     const { room } = await theClass();
     const served = await ServedClass.of(room);

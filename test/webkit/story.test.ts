@@ -35,7 +35,6 @@ test('a student replays their class and saves it, and the file opens', async () 
   );
   await phone.press(/^Next: the heal$/);
   await phone.waitForText(RESULT);
-  await phone.press(/^Next: why/);
   await phone.press(/^Next$/);
   await phone.evaluate(KEEP_DOWNLOAD);
   await phone.press(/^Save my class$/);

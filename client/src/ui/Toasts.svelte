@@ -38,8 +38,7 @@
     display: grid;
     justify-items: center;
     gap: var(--space-2);
-    padding: var(--space-3);
-    padding-bottom: calc(var(--space-3) + env(safe-area-inset-bottom));
+    padding: var(--space-3) var(--space-3) calc(var(--space-3) + env(safe-area-inset-bottom));
     pointer-events: none;
   }
   /* On a phone the controls are at the bottom, and toasts must not cover them. */
@@ -54,8 +53,9 @@
     gap: var(--space-2);
     max-width: 34rem;
     padding: var(--space-1) var(--space-1) var(--space-1) var(--space-4);
-    border: 1px solid var(--line-strong);
-    border-left: 6px solid var(--line-strong);
+    border-width: 1px 1px 1px 6px;
+    border-style: solid;
+    border-color: var(--line-strong);
     border-radius: var(--radius-m);
     background: var(--surface);
     box-shadow: var(--shadow);

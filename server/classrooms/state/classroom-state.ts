@@ -1,6 +1,6 @@
 import type { Comparison, StrokeOutcomes } from '../../../shared/canvas/comparison.ts';
 import type { CellMerge } from '../../../shared/canvas/merge/model.ts';
-import type { RoundRecord } from '../../../shared/canvas/round-record.ts';
+import type { DropOutRecord, RoundRecord } from '../../../shared/canvas/round-record.ts';
 import type { CanvasRound } from '../../../shared/canvas/round.ts';
 import type { Round } from '../../../shared/challenges/class/round.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
@@ -71,6 +71,8 @@ export type Act = {
   readonly strokeOutcomes?: StrokeOutcomes | undefined;
   /** The rounds of its canvas. Missing if release 0.5.0 began the act. */
   readonly rounds?: readonly RoundRecord[] | undefined;
+  /** One for each cluster in which a node was switched off. */
+  readonly dropOuts?: readonly DropOutRecord[] | undefined;
   /** The latest merge of one of its pictures. */
   readonly cellMerge?: CellMerge | undefined;
   /** Its programming challenge, if it has had one; null once the teacher has ended it. */

@@ -74,6 +74,7 @@ function contentOf(state: ClassroomState): Version3 {
         comparison,
         strokeOutcomes,
         rounds,
+        dropOuts,
         cellMerge,
       }) => ({
         clusters: [...clusters],
@@ -85,6 +86,7 @@ function contentOf(state: ClassroomState): Version3 {
         ...(comparison === undefined ? {} : { comparison }),
         ...(strokeOutcomes === undefined ? {} : { strokeOutcomes }),
         ...(rounds === undefined ? {} : { rounds: [...rounds] }),
+        ...(dropOuts === undefined ? {} : { dropOuts: [...dropOuts] }),
         ...(cellMerge === undefined ? {} : { cellMerge }),
         ...(label === null ? {} : { lesson: { ...label, roles: [...label.roles] } }),
         ...(challenge === undefined ? {} : { challenge }),

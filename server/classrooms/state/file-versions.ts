@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { Comparison, StrokeOutcomes } from '../../../shared/canvas/comparison.ts';
 import { CellMerge } from '../../../shared/canvas/merge/model.ts';
-import { RoundRecord } from '../../../shared/canvas/round-record.ts';
+import { DropOutRecord, RoundRecord } from '../../../shared/canvas/round-record.ts';
 import { CanvasRound } from '../../../shared/canvas/round.ts';
 import { Round } from '../../../shared/challenges/class/round.ts';
 import { isName } from '../../../shared/base/table.ts';
@@ -95,6 +95,7 @@ const Version3 = v.strictObject({
         comparison: v.optional(Comparison),
         strokeOutcomes: v.optional(StrokeOutcomes),
         rounds: v.optional(v.array(RoundRecord)),
+        dropOuts: v.optional(v.array(DropOutRecord)),
         cellMerge: v.optional(CellMerge),
         challenge: v.nullish(Round),
       }),

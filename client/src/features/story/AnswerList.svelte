@@ -2,6 +2,7 @@
   import { decidingRequestText, happenedIn } from '../../text/questions.ts';
   import Icon from '../../ui/Icon.svelte';
   import { check, x } from '../../ui/icons.ts';
+  import VotesFigure from './figures/VotesFigure.svelte';
   import { t } from './messages.ts';
   import { ownAnswers } from './questions.ts';
   import Quotation from './Quotation.svelte';
@@ -22,17 +23,19 @@
 {#if questions.length > 0}
   <ol>
     {#each questions as question (question.number)}
-      {@const { isRight, choices, votes, lang } = question}
+      {@const { isRight, votes, lang } = question}
       {@const mark = isRight === null ? null : isRight ? 'right' : 'wrong'}
       {@const answers = ownAnswers(question)}
       {@const happened = happenedIn(question)}
-      {@const counts = isBrief ? [] : (votes?.at(-1)?.counts ?? [])}
+      {@const hasChart = !isBrief && question.choices.length > 0 && (votes?.length ?? 0) > 0}
       <li class={mark}>
         {#if mark !== null}
           <p class="mark"><Icon path={isRight ? check : x} size={18} />{t(`mark.${mark}`)}</p>
         {/if}
         <p class="text" dir="auto" {lang}>{question.text}</p>
-        {#if answers.length > 0}
+        {#if hasChart}
+          <VotesFigure {question} showsAnswer />
+        {:else if answers.length > 0}
           <p>
             <Quotation
               text={answers.join(' → ')}
@@ -43,7 +46,7 @@
         {:else if question.isOwn && question.kind !== 'goal'}
           <p>{t('question.missed')}</p>
         {/if}
-        {#if happened !== null}
+        {#if happened !== null && !(hasChart && question.kind === 'choice')}
           <p>
             <Quotation
               text={happened}
@@ -51,15 +54,10 @@
               sentence={(answer) => t.parts('question.answer', { answer })}
             />
           </p>
-        {:else if question.gradable}
+        {:else if happened === null && question.gradable}
           <p>{t('question.pending')}</p>
         {/if}
         {#if question.isSuperseded}<p>{t('question.superseded')}</p>{/if}
-        {#each counts as count, i (i)}
-          {#if count > 0}<p class="votes">
-              <bdi {lang}>{choices[i]}</bdi>: {t('question.votes', { count })}
-            </p>{/if}
-        {/each}
         {#if !isBrief}
           {@render reasons(question)}
         {:else if question.by !== null || question.why !== null}
@@ -100,9 +98,6 @@
   }
   .text {
     font-weight: 700;
-  }
-  .votes {
-    color: var(--ink-soft);
   }
   summary {
     line-height: 2.75rem;

@@ -4,7 +4,7 @@
   import CutFigure from './figures/CutFigure.svelte';
   import MomentFigure from './figures/MomentFigure.svelte';
   import RoundFigure from './figures/RoundFigure.svelte';
-  import VoteBars from './figures/VoteBars.svelte';
+  import VotesFigure from './figures/VotesFigure.svelte';
   import Notes from './Notes.svelte';
   import type { Step } from './step.ts';
 
@@ -29,8 +29,8 @@
 {/snippet}
 
 <div class={['step', figure?.kind, { isWide: isWide && figure !== undefined && hasText }]}>
-  {#if isTextFirst && !isWide}{@render text()}{/if}
   {#if step.label !== undefined}<p class="label">{step.label}</p>{/if}
+  {#if isTextFirst && !isWide}{@render text()}{/if}
   <svelte:element
     this={isStill ? 'h3' : 'h2'}
     class={['heading', step.tone]}
@@ -43,7 +43,7 @@
   {#if figure !== undefined}
     <div class="figure">
       {#if figure.kind === 'votes'}
-        <VoteBars question={figure.question} showsAnswer={figure.showsAnswer} />
+        <VotesFigure question={figure.question} showsAnswer={false} />
       {:else if figure.kind === 'moment'}
         <MomentFigure moment={figure.moment} {isStill} />
       {:else if figure.kind === 'comparison'}

@@ -5,7 +5,7 @@ export const t = defineMessages({
   myClass: 'My class',
   theClass: 'The class',
   'intro.canvas':
-    'The class painted one picture together. Every phone was a node: one computer of a database, with its own copy. The rule: the first to paint a cell keeps it. In each round, the teacher cut the network between the nodes, and then healed it.',
+    'Every painter was a node: one computer of a database, with its own copy of a picture. The first to paint a cell keeps it. In each round, the network between the nodes was cut, and then healed.',
 
   'title.attempt': '{title}, try {attempt}',
   'title.cluster': '{title}, cluster {cluster}',
@@ -14,11 +14,12 @@ export const t = defineMessages({
   'title.unknown': 'Part {number} of the class',
   'title.comparison': 'Three systems compared',
   'title.ending': 'What to remember',
+  system: 'System: {system}',
 
   'next.question': 'Next: the question',
   'next.cut': 'Next: the cut',
   'next.heal': 'Next: the heal',
-  'next.answer': 'Next: why?',
+  'next.dropOut': 'Next: switching off',
   'next.merge': 'Next: the merge',
   'next.result': 'Next: the result',
   'next.round': 'Next round',
@@ -36,10 +37,12 @@ export const t = defineMessages({
   'state.damaged': 'The recording of this part is damaged, so some or all of it is missing.',
   'state.gone': 'The recording of this part has expired or was deleted.',
 
-  'cut.heading': 'The network is cut, and the class paints.',
+  'cut.heading': 'The network is cut.',
   'cut.confirmed': 'The network is cut. Every side still says “yours”.',
   'cut.blocked': 'The network is cut. In {blocked}, no stroke is confirmed.',
   'cut.sides': 'The cut left these sides: {sides}.',
+  'cut.quorum':
+    'A <b>quorum</b> is a majority of the voting nodes. etcd needs one to elect a leader and to confirm a stroke, and only one side can have it.',
   'cut.side': 'Strokes sent in {side}',
   'cut.all': 'All strokes',
   'cut.you':
@@ -49,26 +52,52 @@ export const t = defineMessages({
   'cut.told.taken': '{count, number} answered “taken”: somebody else was first.',
   'cut.told.error': '{count, number} turned away with an error.',
   'cut.told.waiting': '{count, number} left waiting for an answer.',
-  idle: 'Your node was <name>{node}</name>. You did not paint in this round.',
-  absent: 'You were not in this part of the class.',
+  idle: '<b>Your node was <name>{node}</name>.</b> No strokes in this round since you joined.',
+  absent: 'This part was before you joined, or while you were away.',
   seat: 'You played node <name>{node}</name>.',
+  'role.leader': 'Your node was the leader: it decided who was first.',
+  'role.former-leader': 'Your node was the leader until the cut.',
+  'role.elected': 'Your node was elected leader during the cut, and decided who was first.',
+  'role.follower': 'Your node was a follower: the leader, <name>{leader}</name>, decided who was first.',
+  'role.leaderless': 'Your node was a follower, and the cut left it without a leader.',
+  'role.cache': 'Your node was a watch cache: it had no vote, and sent strokes to a voting member.',
+  'role.alone': 'Your node answered from its own copy, without asking anybody.',
+  'why.quorum':
+    '<b>Why?</b> Your side had {reached, number} of the {voters, number} {isCache, select, true {members} other {nodes}}. A quorum is {needed, number}, so it could confirm strokes once it had a leader.',
+  'why.noQuorum':
+    '<b>Why?</b> Your side had {reached, number} of the {voters, number} {isCache, select, true {members} other {nodes}}. A quorum is {needed, number}, so it could confirm nothing during the cut.',
+  'why.leader': '<b>Why?</b> Only a node that can reach a leader with a quorum gets a stroke confirmed.',
+  'why.split-brain':
+    '<b>Why?</b> Neither node had seen the other’s stroke. When the copies met, the later stroke won.',
+  'why.merge':
+    '<b>Why?</b> Neither node had seen the other’s stroke, so neither stroke could replace the other.',
+  'why.noRival':
+    '<b>Why?</b> Your node did not wait for the other side, and none of your cells was promised twice.',
+  'dropOut.label': 'Switching nodes off',
+  'dropOut.stopped': 'With {fewestOn, number} of {total, number} nodes on, painting stopped.',
+  'dropOut.continued': 'With {fewestOn, number} of {total, number} nodes on, there was still a quorum.',
+  'dropOut.off': 'Your node was among those switched off.',
+  'dropOut.on': 'Your node stayed on.',
+  'dropOut.why':
+    'etcd needs a quorum of {needed, number}. To the others, a node that is off looks like one that is cut off.',
 
   'result.label': 'After the heal',
   'result.picture': 'The picture after the heal',
   'result.legend.lost': 'A cross marks a lost stroke, in the colour of its side.',
   'result.legend.disputed': 'A split square has two owners.',
   'result.legend.errors': 'A slash marks a stroke that got an error.',
-  'result.class': '<b>The class:</b> {text}',
-  'result.side': 'Strokes in {side}',
+  'result.class': '<b>In all:</b> {text}',
+  'result.side': '{count, plural, one {# stroke} other {# strokes}} in {side}',
   'takeaway.availability':
-    '<b>This system gave up availability.</b> Rather than risk a wrong answer, it left requests unserved while the network was cut.',
+    '<b>This system gave up availability.</b> It left requests unserved rather than risk a wrong answer.',
   'takeaway.consistency':
-    '<b>This system gave up consistency.</b> It answered on each side of the cut, so its copies made promises that contradict each other.',
+    '<b>This system gave up consistency.</b> Its copies made promises that contradict each other.',
 
   'merge.picture': 'The picture after the merge',
   'merge.pairs':
-    'Painters who owned the same cell first chose in pairs who keeps it: {settled, plural, one {# cell was} other {# cells were}} settled, and {conflicting, number} conflicted again.',
-  'merge.rule': 'One rule decided the rest. {rule} {basis}',
+    'Rivals first chose in pairs: {settled, plural, one {# cell was} other {# cells were}} settled, and {conflicting, number} conflicted again.',
+  'merge.rule': 'One rule decided the rest. {rule}',
+  'merge.ruleUnfinished': 'A rule was chosen, but did not reach every cell. {rule}',
   'merge.own':
     'In the merge you kept {kept, number} of your disputed cells, and lost {lost, number}.{open, plural, =0 {} one { # is still disputed.} other { # are still disputed.}}',
   'merge.pair.kept': 'You and another painter settled a cell that you both owned, and you kept it.',
@@ -77,11 +106,8 @@ export const t = defineMessages({
 
   'comparison.heading': 'Your last round, replayed on three systems',
   'comparison.classHeading': 'The last round, replayed on three systems',
-  'comparison.class': 'Class: {cost}',
+  'comparison.class': 'In all: {cost}',
 
-  'question.mine': 'Your answer',
-  'question.happened': 'This happened',
-  'question.votes': '{count, plural, one {# vote} other {# votes}}',
   'question.changed': 'Before the discussion, you chose “{answer}”.',
   'question.yours': '<b>Your answer:</b> {answer}',
   'question.answer': '<b>Answer:</b> {answer}',
@@ -91,10 +117,9 @@ export const t = defineMessages({
   'mark.right': 'Right',
   'mark.wrong': 'Wrong',
   why: 'Why',
-  'prediction.right': 'Your prediction was right.',
-  'prediction.wrong': 'Not what you predicted.',
-  'prediction.class': '{right, number} of {voters, number} predicted it.',
-  'prediction.unmarked': 'The prediction',
+  'prediction.right': '<b>Your prediction was right.</b>',
+  'prediction.wrong': '<b>Not what you predicted.</b> The answer was “{answer}”.',
+  'prediction.answer': '<b>The answer was</b> “{answer}”.',
 
   'lesson.questions': 'More questions',
   'lesson.unfinished': 'The class did not reach this lesson’s result.',

@@ -2,8 +2,8 @@ import type { Fate } from '../../../../shared/analysis/fates/model.ts';
 import type { Cells } from '../../../../shared/canvas/picture.ts';
 import { hasError, hasWaited, type Answer } from '../../../../shared/canvas/strokes.ts';
 import type { OwnPart, Round } from '../../../../shared/story/model.ts';
-import { statusOf, type Mark, type Status } from '../../diagrams/canvas/marks.ts';
-import { countStrokes, HARM_MARKS, type Total } from '../../diagrams/canvas/side-marks.ts';
+import { byStatus, statusOf, type Mark, type Status } from '../../diagrams/canvas/marks.ts';
+import { HARM_MARKS } from '../../diagrams/canvas/side-marks.ts';
 
 type Stroke = {
   readonly cell: number;
@@ -18,6 +18,12 @@ export type GridContent = {
   readonly colours: Cells;
   readonly marks: readonly Mark[];
   readonly own: readonly Mark[];
+};
+
+type GroupTotals = {
+  readonly group: string;
+  readonly count: number;
+  readonly totals: readonly { readonly kind: Status; readonly count: number }[];
 };
 
 export const ANSWERS_DURING_CUT = ['yours', 'taken', 'error', 'waiting'] as const;
@@ -94,12 +100,13 @@ export function afterMerge(round: Round, own: OwnPart | null): GridContent {
   return { colours, marks: [], own: mine };
 }
 
-/** Each group's figures, as they stood beside the picture on the wall. */
-export function totalsOf(round: Round): { readonly group: string; readonly totals: readonly Total[] }[] {
+/** What became of each group's strokes. Every stroke is counted once, so the figures add up to `count`. */
+export function totalsOf(round: Round): GroupTotals[] {
   const strokes = strokesOf(round);
-  return round.groups.flatMap((group, i) => {
+  return round.groups.flatMap((group) => {
     const own = strokes.filter((stroke) => stroke.group === group);
-    return own.length === 0 ? [] : { group, totals: countStrokes(own, round.promisedTwice[i] ?? 0) };
+    const totals = byStatus(own).map(({ status, strokes: alike }) => ({ kind: status, count: alike.length }));
+    return own.length === 0 ? [] : { group, count: own.length, totals };
   });
 }
 

@@ -1,22 +1,27 @@
 import { hasError } from '../../../../shared/canvas/strokes.ts';
 import type { OwnPart, Round, RoundChapter } from '../../../../shared/story/model.ts';
 import { byStatus } from '../../diagrams/canvas/marks.ts';
+import { shortTitle } from '../../text/format.ts';
 import { formatList } from '../../text/lists.ts';
+import { happenedIn } from '../../text/questions.ts';
 import { headlineText } from '../canvas/headline-text.ts';
 import { t as mergeText } from '../canvas/merge/messages.ts';
 import { t as canvasText } from '../canvas/messages.ts';
 import { statusText, verdictOn } from '../canvas/own-result/result-text.ts';
 import { t } from './messages.ts';
+import { roleNotes, whyNotes } from './node-notes.ts';
 import { ANSWERS_DURING_CUT, answerDuringCut, sidesOf, strokesOf } from './round-pictures.ts';
 import { plain, type Note, type Question, type Section, type Step } from './step.ts';
 
-/** A round: the prediction, the painting during the cut, the result, and the merge if there was one. */
+/** A round: the prediction, the painting during the cut, the result, and any merge or switching off. */
 export function roundSteps(
-  { round }: RoundChapter,
+  chapter: RoundChapter,
   own: OwnPart | null,
   questions: readonly Question[],
 ): Pick<Section, 'steps' | 'outcome'> {
-  if (round === null) return { steps: [], outcome: [] };
+  const { round } = chapter;
+  if (round === null) return { steps: dropOutSteps(chapter, own, questions), outcome: [] };
+  const label = t('system', { system: shortTitle(chapter.system) });
   const prediction = questions.findLast((question) => question.prediction !== undefined);
   const mergeVotes = questions.filter(({ about }) => about === 'merge-rule');
   const others = questions.filter(
@@ -25,10 +30,11 @@ export function roundSteps(
   const { text, detail } = headlineText(round.verdict);
   return {
     steps: [
-      ...(prediction === undefined ? [] : [predictionStep(prediction)]),
-      cutStep(round, own),
-      ...resultSteps(round, own, prediction, others),
+      ...(prediction === undefined ? [] : [{ ...predictionStep(prediction), label }]),
+      { ...cutStep(chapter, round, own), ...(prediction === undefined && { label }) },
+      { ...resultStep(chapter, round, own, prediction), questions: others },
       ...mergeSteps(round, own, mergeVotes),
+      ...dropOutSteps(chapter, own, []),
     ],
     outcome: [
       ...(own?.strokes === undefined ? [] : [{ kind: 'own', text: verdictOn(own.strokes).text } as const]),
@@ -44,12 +50,12 @@ export function predictionStep(question: Question): Step {
     heading: question.text,
     isQuoted: question.rule.length === 0,
     lang: question.lang,
-    figure: { kind: 'votes', question, showsAnswer: false },
+    figure: { kind: 'votes', question },
     notes: question.rule.length === 0 ? [] : [plain(question.rule.join(' '))],
   };
 }
 
-function cutStep(round: Round, own: OwnPart | null): Step {
+function cutStep(chapter: RoundChapter, round: Round, own: OwnPart | null): Step {
   const { cut, paintedAt } = round;
   const sides = sidesOf(round);
   const strokes = strokesOf(round);
@@ -70,7 +76,8 @@ function cutStep(round: Round, own: OwnPart | null): Step {
         : t(isServed ? 'cut.confirmed' : 'cut.heading'),
     figure: { kind: 'cut', round, own },
     notes: [
-      ...ownCutNotes(round, own),
+      ...(own === null ? [] : ownCutNotes(round, own, roleNotes(chapter, own))),
+      ...(chapter.setup === 'quorum-loss' ? [plain(t.parts('cut.quorum'))] : []),
       ...(way === null ? [] : [plain(canvasText('oneWay', oneWay))]),
       ...(sides.length === 0 && cut.sides.length > 1
         ? [plain(t('cut.sides', { sides: formatList(cut.sides) }))]
@@ -80,11 +87,10 @@ function cutStep(round: Round, own: OwnPart | null): Step {
   };
 }
 
-function ownCutNotes(round: Round, own: OwnPart | null): Note[] {
-  if (own === null) return [];
+function ownCutNotes(round: Round, own: OwnPart, role: readonly Note[]): Note[] {
   const { node, strokes = [] } = own;
   const group = round.strokes[strokes[0]?.index ?? -1]?.[1];
-  if (group === undefined) return [{ kind: 'own', text: t.parts('idle', { node }) }];
+  if (group === undefined) return [{ kind: 'own', text: t.parts('idle', { node }) }, ...role];
   const told = ANSWERS_DURING_CUT.flatMap((answer): Note[] => {
     const count = strokes.filter((stroke) => answerDuringCut(stroke) === answer).length;
     return count === 0 ? [] : [{ kind: 'own', mark: answer, text: t(`cut.told.${answer}`, { count }) }];
@@ -92,20 +98,23 @@ function ownCutNotes(round: Round, own: OwnPart | null): Note[] {
   const text = round.isHidden
     ? t.parts('cut.youHidden', { group, node })
     : t.parts('cut.you', { group, node, count: strokes.length });
-  return [{ kind: 'own', text }, ...told];
+  return [{ kind: 'own', text }, ...role, ...told];
 }
 
-/** What became of the strokes, and then how the prediction fared. The takeaway ends whichever comes last. */
-function resultSteps(
+/** What became of the strokes and why, how the prediction fared, and what the system gave up. */
+function resultStep(
+  chapter: RoundChapter,
   round: Round,
   own: OwnPart | null,
   prediction: Question | undefined,
-  others: readonly Question[],
-): Step[] {
+): Step {
   const headline = headlineText(round.verdict);
   const strokes = own?.strokes ?? [];
   const verdict = strokes.length === 0 ? headline : verdictOn(strokes);
-  const result: Step = {
+  const statuses = byStatus(strokes);
+  const why = own === null ? [] : whyNotes(chapter, own);
+  const sacrifice = SACRIFICES[round.verdict.kind];
+  return {
     key: 'result',
     entrance: 'heal',
     label: t('result.label'),
@@ -113,25 +122,17 @@ function resultSteps(
     tone: verdict.tone,
     figure: { kind: 'result', round, own },
     notes: [
-      ...byStatus(strokes).map(({ status, strokes: alike }): Note => {
+      // The heading has said all that there is to say about a single status.
+      ...(statuses.length > 1 ? statuses : []).map(({ status, strokes: alike }): Note => {
         return { kind: 'own', mark: status, text: statusText(status, alike) };
       }),
-      plain(
-        strokes.length === 0
-          ? headline.detail
-          : t.parts('result.class', { text: `${headline.text} ${headline.detail}` }),
-      ),
+      ...why,
+      plain(strokes.length === 0 ? headline.detail : t.parts('result.class', { text: headline.text })),
+      ...(prediction === undefined ? [] : predictionNotes(prediction, why.length > 0)),
+      ...(sacrifice === null ? [] : [{ kind: 'takeaway', text: t.parts(`takeaway.${sacrifice}`) } as const]),
     ],
     at: round.revealedAt,
   };
-  const last = prediction === undefined ? result : { ...answerStep(prediction), at: round.revealedAt };
-  const sacrifice = SACRIFICES[round.verdict.kind];
-  const takeaway: Note[] =
-    sacrifice === null ? [] : [{ kind: 'takeaway', text: t.parts(`takeaway.${sacrifice}`) }];
-  return [
-    ...(last === result ? [] : [result]),
-    { ...last, notes: [...last.notes, ...takeaway], questions: others },
-  ];
 }
 
 /** As the wall's term names it. */
@@ -145,18 +146,37 @@ const SACRIFICES = {
   waited: 'availability',
 } as const satisfies Record<Round['verdict']['kind'], string | null>;
 
-function answerStep(question: Question): Step {
-  const { isRight, why, votes } = question;
-  const { right = 0, graded: voters = 0 } = votes?.at(-1) ?? {};
-  const classHeading = voters === 0 ? t('prediction.unmarked') : t('prediction.class', { right, voters });
-  return {
-    key: 'answer',
-    entrance: 'answer',
-    heading: isRight === null ? classHeading : t(isRight ? 'prediction.right' : 'prediction.wrong'),
-    tone: isRight === true ? 'ok' : 'plain',
-    figure: { kind: 'votes', question, showsAnswer: true },
-    notes: why === null ? [] : [plain(why)],
-  };
+/** `isExplained`: the reader has been told why, so the class's reason would repeat it. */
+function predictionNotes(question: Question, isExplained: boolean): Note[] {
+  const { isRight, why } = question;
+  const answer = happenedIn(question);
+  const reason = why === null || (isExplained && answer !== null) ? [] : [plain(why)];
+  if (answer === null) return reason;
+  const mark = isRight === null ? 'answer' : isRight ? 'right' : 'wrong';
+  return [plain(t.parts(`prediction.${mark}`, { answer })), ...reason];
+}
+
+function dropOutSteps(
+  { dropOut }: RoundChapter,
+  own: OwnPart | null,
+  questions: readonly Question[],
+): Step[] {
+  if (dropOut === undefined) return [];
+  const { total, needed, fewestOn, switchedOff } = dropOut;
+  const ownNotes: Note[] =
+    own === null
+      ? []
+      : [{ kind: 'own', text: t(switchedOff.includes(own.node) ? 'dropOut.off' : 'dropOut.on') }];
+  return [
+    {
+      key: 'drop-out',
+      entrance: 'dropOut',
+      label: t('dropOut.label'),
+      heading: t(fewestOn < needed ? 'dropOut.stopped' : 'dropOut.continued', { fewestOn, total }),
+      notes: [...ownNotes, plain(t('dropOut.why', { needed }))],
+      questions,
+    },
+  ];
 }
 
 function mergeSteps(round: Round, own: OwnPart | null, questions: readonly Question[]): Step[] {
@@ -171,11 +191,9 @@ function mergeSteps(round: Round, own: OwnPart | null, questions: readonly Quest
     pairs && plain(t('merge.pairs', pairs)),
     ruling &&
       plain(
-        t('merge.rule', {
-          rule: mergeText(`ruling.${ruling.rule}`),
-          basis: mergeText(`basis.${ruling.basis}`),
-        }),
+        t(cells === 0 ? 'merge.rule' : 'merge.ruleUnfinished', { rule: mergeText(`ruling.${ruling.rule}`) }),
       ),
+    ruling === null || ruling.basis === 'most-votes' ? null : plain(mergeText(`basis.${ruling.basis}`)),
     { kind: 'takeaway', text: mergeText('merged.why') },
   ];
   return [

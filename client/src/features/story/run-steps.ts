@@ -30,7 +30,8 @@ export function lessonSteps(
     notes: takeaways.flatMap((text): Note[] =>
       text === null ? [] : [{ kind: 'takeaway', text, lang: 'en' }],
     ),
-    questions: prediction === undefined ? questions : [prediction],
+    // The prediction's own step has shown its votes.
+    questions: prediction === undefined ? questions : [{ ...prediction, votes: null }],
     at: moments.at(-1)?.at,
   };
   const others = prediction === undefined ? [] : questions.filter((question) => question !== prediction);

@@ -1,7 +1,6 @@
 import { sacrificeOf } from '../../../../shared/canvas/comparison.ts';
 import type { Chapter, ComparisonChapter, OwnPart } from '../../../../shared/story/model.ts';
 import { shortTitle } from '../../text/format.ts';
-import { controlText } from '../canvas/comparison/comparison-text.ts';
 import { t as comparisonText } from '../canvas/comparison/messages.ts';
 import { roundTitle } from '../canvas/round-title/round-title.ts';
 import { t } from './messages.ts';
@@ -100,7 +99,7 @@ function comparisonSteps(
     entrance: 'step',
     heading: t((own?.outcomes?.length ?? 0) > 0 ? 'comparison.heading' : 'comparison.classHeading'),
     figure: { kind: 'comparison', chapter, own },
-    notes: [{ kind: 'takeaway', text: conclusion }, plain(controlText(comparison))],
+    notes: [{ kind: 'takeaway', text: conclusion }],
   };
   const votes = questions.flatMap((question): Step[] => {
     const use = choices.find((choice) => choice.use === question.about)?.use;
@@ -111,7 +110,7 @@ function comparisonSteps(
         key: use,
         entrance: 'step',
         heading: question.text,
-        figure: { kind: 'votes', question, showsAnswer: false },
+        figure: { kind: 'votes', question },
         notes,
       },
     ];

@@ -1,8 +1,11 @@
 import { hasCut, type PictureResult } from '../../../../shared/canvas/results.ts';
 import {
+  dropOutRecordOf,
   roundCutOf,
   roundMergeOf,
+  roundQuorumOf,
   roundResultOf,
+  type DropOutRecord,
   type RoundRecord,
 } from '../../../../shared/canvas/round-record.ts';
 import { isRevealed, type CanvasRound } from '../../../../shared/canvas/round.ts';
@@ -17,10 +20,10 @@ export interface RoundRecorderDeps {
 /** An act keeps this many rounds. A cluster's earlier ones leave its story. */
 const ROUNDS_MAX = 200;
 
-/** Stores each round with its act as the wall showed it, for the class's story. */
+/** Stores each round and the drop-out step with their act as the wall showed them, for the class's story. */
 export class RoundRecorder {
   readonly #deps: RoundRecorderDeps;
-  /** For each cluster, the picture and faults or the result that were looked at last. */
+  /** For each cluster, the partition, result or drop-out that was looked at last. */
   readonly #seen = new WeakMap<Cluster, string | PictureResult>();
 
   constructor(deps: RoundRecorderDeps) {
@@ -36,10 +39,12 @@ export class RoundRecorder {
     const isThis = (one: RoundRecord): boolean =>
       one.cluster === cluster.id && one.picture.number === round.picture.number;
     const record = this.#nextRecord(cluster, round, rounds?.find(isThis));
-    if (record === null && rounds !== undefined) return;
+    const isDropOutDue = round.phase === 'drop-out' && this.#hasNewDropOut(cluster);
+    if (record === null && !isDropOutDue && rounds !== undefined) return;
     try {
-      await history.changeCurrent(({ clusters, rounds: stored = [] }) => {
+      await history.changeCurrent(({ clusters, rounds: stored = [], dropOuts = [] }) => {
         if (!clusters.includes(cluster.id)) return {};
+        if (isDropOutDue) return { rounds: stored, dropOuts: withDropOut(dropOuts, cluster) };
         if (record === null) return { rounds: stored };
         const index = stored.findIndex(isThis);
         return { rounds: index === -1 ? [...stored, record].slice(-ROUNDS_MAX) : stored.with(index, record) };
@@ -55,12 +60,15 @@ export class RoundRecorder {
     const { simulation } = cluster.sequencer;
     const { phase, picture } = round;
     if (phase === 'paint' && hasCut(simulation.world)) {
-      const faults = `${picture.number}: ${simulation.world.faults.map(({ id }) => id).join()}`;
-      if (!this.#isNew(cluster, faults)) return null;
+      const faults = simulation.world.faults.map(({ id }) => id).join();
+      if (!this.#isNew(cluster, `${picture.number}: ${faults}: ${simulation.world.leaders.length}`))
+        return null;
       const cut = roundCutOf(simulation, picture);
       // A partition that is healed link by link keeps the sides that it had.
       const isLesser = stored !== undefined && cut.sides.length < stored.cut.sides.length;
-      return isLesser ? null : { cluster: cluster.id, picture, cut };
+      if (isLesser) return null;
+      const quorum = roundQuorumOf(simulation, stored?.quorum);
+      return { cluster: cluster.id, picture, cut, ...(quorum !== undefined && { quorum }) };
     }
     if (!isRevealed(phase) || stored === undefined) return null;
     const result = this.#deps.resultIn(cluster, round);
@@ -73,9 +81,26 @@ export class RoundRecorder {
       : { ...stored, merge };
   }
 
+  #hasNewDropOut(cluster: Cluster): boolean {
+    const stored = this.#deps.history.current.dropOuts?.find((one) => one.cluster === cluster.id);
+    const record = dropOutRecordOf(cluster.sequencer.simulation, stored);
+    return record !== null && this.#isNew(cluster, JSON.stringify(record));
+  }
+
   #isNew(cluster: Cluster, state: string | PictureResult): boolean {
     if (this.#seen.get(cluster) === state) return false;
     this.#seen.set(cluster, state);
     return true;
   }
+}
+
+function withDropOut(
+  records: readonly DropOutRecord[],
+  { id, sequencer }: Cluster,
+): readonly DropOutRecord[] {
+  const record = dropOutRecordOf(
+    sequencer.simulation,
+    records.find(({ cluster }) => cluster === id),
+  );
+  return record === null ? records : [...records.filter(({ cluster }) => cluster !== id), record];
 }

@@ -1,6 +1,11 @@
 import { closingVotesOf } from '../../../../shared/canvas/votes.ts';
 import { isPictureHidden, LOBBY } from '../../../../shared/canvas/round.ts';
-import type { Chapter, ComparisonChapter, LessonChapter } from '../../../../shared/story/model.ts';
+import type {
+  Chapter,
+  ComparisonChapter,
+  LessonChapter,
+  RoundChapter,
+} from '../../../../shared/story/model.ts';
 import {
   chapterBase,
   freePlayChapter,
@@ -13,7 +18,7 @@ import type { AskedQuestion } from '../../../../shared/teaching/questions/asked-
 import { headlineOf } from '../../../../shared/teaching/slide-text.ts';
 import type { LearnedLesson } from '../../../../shared/wire/ending.ts';
 import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
-import type { ActLesson } from '../../state/classroom-state.ts';
+import type { Act, ActLesson } from '../../state/classroom-state.ts';
 import { canvasVotes } from '../canvas-votes.ts';
 import { pastQuestions } from '../past-questions.ts';
 import { roundsIn, shownRecordings, type StorySources } from './sources.ts';
@@ -46,7 +51,7 @@ function actChapters(sources: StorySources, number: number, hasQuestions: boolea
     return isUntouched === true ? [] : [lessonChapter(sources, number, act.lesson, first)];
   }
   if (act.canvas !== undefined) {
-    const rounds = runs.flatMap((run) => roundChapters(run, roundsIn(sources, act, run), runs.length > 1));
+    const rounds = runs.flatMap((run) => clusterRounds(sources, act, run, runs.length > 1));
     const chapters = [...rounds, ...comparisonChapter(sources, number, first)];
     // A prediction or a poll may be all that has happened.
     return chapters.length === 0 && hasQuestions ? [unplayedRound(first, false)] : chapters;
@@ -61,6 +66,20 @@ function actChapters(sources: StorySources, number: number, hasQuestions: boolea
     };
     return freePlayChapter(run, totals ?? null);
   });
+}
+
+/** A cluster's rounds. The drop-out step is told with the last one, or by itself. */
+function clusterRounds(
+  sources: StorySources,
+  act: Act,
+  run: RunSource,
+  hasNeighbours: boolean,
+): RoundChapter[] {
+  const chapters = roundChapters(run, roundsIn(sources, act, run), hasNeighbours);
+  const record = act.dropOuts?.find(({ cluster }) => cluster === run.recording);
+  if (record === undefined || run.state === 'gone') return chapters;
+  const { cluster: _, ...dropOut } = record;
+  return [...chapters.slice(0, -1), { ...(chapters.at(-1) ?? unplayedRound(run, hasNeighbours)), dropOut }];
 }
 
 function lessonChapter(

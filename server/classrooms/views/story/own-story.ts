@@ -17,7 +17,7 @@ import { pastQuestions } from '../past-questions.ts';
 import { roundsIn, type StorySources } from './sources.ts';
 
 /** Looks up a student's strokes in one chapter. */
-type StrokeIndex = (person: PersonId) => Partial<OwnPart>;
+type StrokeIndex = (person: PersonId, node: Place['node']) => Partial<OwnPart>;
 
 /** `runs`: what is known about each of their `replayedPlaces`, by recording. */
 type Reader = {
@@ -68,7 +68,7 @@ export class OwnStories {
     }
     const place = places.findLast(({ cluster }) => cluster === chapter.recording);
     if (place === undefined) return chapter.kind === 'round' ? null : seatIn(chapter, last);
-    return { ...seatIn(chapter, place), ...this.#indexOf(chapter)(person) };
+    return { ...seatIn(chapter, place), ...this.#indexOf(chapter)(person, place.node) };
   }
 
   /** Free play that is over has a chapter for each system. Until then, its one chapter stands for all clusters. */

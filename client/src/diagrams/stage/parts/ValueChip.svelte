@@ -100,8 +100,9 @@
   .cart {
     margin: 0.1em 0 0.45em 0.3em;
     padding-inline: 0.2em;
-    border: 0.1em solid var(--ink-soft);
-    border-top: 0;
+    border-width: 0 0.1em 0.1em;
+    border-style: solid;
+    border-color: var(--ink-soft);
     border-radius: 0 0 0.6em 0.6em;
   }
   .cart::before,

@@ -37,9 +37,11 @@
   {/if}
   {#if kind === 'result'}
     <div class="totals">
-      {#each totalsOf(round) as { group, totals } (group)}
+      {#each totalsOf(round) as { group, count: strokes, totals } (group)}
         <div data-totals={group}>
-          <p class="side" data-group={groupStyle(group).hue}>{t('result.side', { side: group })}</p>
+          <p class="side" data-group={groupStyle(group).hue}>
+            {t('result.side', { side: group, count: strokes })}
+          </p>
           {#each totals as { kind: total, count } (total)}
             <p class={{ harmful: HARMFUL.includes(total) }} data-total={total}>
               <b class="tabular">{count}</b>

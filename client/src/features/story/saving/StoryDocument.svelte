@@ -9,8 +9,13 @@
 <div class="story">
   {#each sections as { id, title, lang, steps } (id)}
     <section data-chapter={id}>
-      <h2 dir="auto" {lang}>{title}</h2>
-      {#each steps as step (step.key)}<div class="sheet"><StepView {step} isStill /></div>{/each}
+      {#each steps as step, index (step.key)}
+        <div class="sheet">
+          <!-- Inside the first sheet, so that no page ends with a title. -->
+          {#if index === 0}<h2 dir="auto" {lang}>{title}</h2>{/if}
+          <StepView {step} isStill />
+        </div>
+      {/each}
     </section>
   {/each}
 </div>
@@ -31,7 +36,7 @@
     margin-top: 1em;
   }
   h2 {
-    margin: 0 0 -0.5em;
+    margin: 0 0 0.8em;
     padding: 0.45em 0.6em;
     border: 0;
     border-radius: var(--radius-m);

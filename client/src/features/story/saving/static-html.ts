@@ -1,6 +1,7 @@
 import { flushSync, mount, unmount } from 'svelte';
 import type { Section } from '../step.ts';
 import StoryDocument from './StoryDocument.svelte';
+import { inlineSvgAttributes } from './svg-attributes.ts';
 
 /** `chapters`: the markup of each section, by its ID. */
 export type StaticStory = { readonly chapters: ReadonlyMap<string, string>; readonly style: string };
@@ -16,6 +17,9 @@ const SCOPE = /svelte-[a-z0-9]+/g;
 export async function renderStatic(sections: readonly Section[]): Promise<StaticStory> {
   const host = document.createElement('div');
   host.style.cssText = `position: fixed; left: -200vw; top: 0; width: 400px; font: 16px ${FONT}; --font: ${FONT}; --gentle: 0s`;
+  host.style.color = 'var(--ink)';
+  // Files are light, whatever the page's theme.
+  host.dataset['theme'] = 'light';
   host.inert = true;
   document.body.append(host);
   const story = mount(StoryDocument, { target: host, props: { sections } });
@@ -24,6 +28,7 @@ export async function renderStatic(sections: readonly Section[]): Promise<Static
       flushSync();
       await new Promise((resolve) => setTimeout(resolve));
     }
+    inlineSvgAttributes(host);
     const chapters = [...host.querySelectorAll<HTMLElement>('[data-chapter]')].map(
       (section) => [section.dataset['chapter'] ?? '', section.outerHTML.replaceAll('<!---->', '')] as const,
     );

@@ -86,7 +86,8 @@
     align-items: center;
     gap: var(--space-1) var(--space-2);
     padding: var(--space-1) var(--space-1) var(--space-1) var(--space-3);
-    border: 1px solid var(--line);
+    border-block: 1px solid var(--line);
+    border-right: 1px solid var(--line);
     border-left: 4px solid var(--fail);
     border-radius: var(--radius-s);
     background: var(--surface);

@@ -1,0 +1,47 @@
+<script lang="ts">
+  import { rightIndexes } from '../../../text/questions.ts';
+  import VoteChart from '../../../ui/VoteChart.svelte';
+  import { t } from '../messages.ts';
+  import { ownAnswers } from '../questions.ts';
+  import Quotation from '../Quotation.svelte';
+  import type { Question } from '../step.ts';
+
+  /** How the class voted, and the reader among them. */
+  const { question, showsAnswer }: { readonly question: Question; readonly showsAnswer: boolean } = $props();
+
+  const { choices, lang } = $derived(question);
+  const counts = $derived(question.votes?.at(-1)?.counts ?? []);
+  const own = $derived(question.kind === 'choice' ? (question.mine?.at(-1) ?? null) : null);
+  /** The only voter needs no count. */
+  const hasCounts = $derived(counts.reduce((sum, count) => sum + count, 0) > (own === null ? 0 : 1));
+  const answers = $derived(ownAnswers(question));
+</script>
+
+<div class="v-stack contained gap-1">
+  <VoteChart
+    {choices}
+    counts={hasCounts ? [counts] : []}
+    right={showsAnswer ? rightIndexes(question.right) : []}
+    {own}
+    {lang}
+  />
+  {#if question.isOwn && answers.length === 0}
+    <p>{t('question.missed')}</p>
+  {:else if answers.length > 0 && own === null}
+    <p>
+      <Quotation
+        text={answers.join(' → ')}
+        {lang}
+        sentence={(answer) => t.parts('question.yours', { answer })}
+      />
+    </p>
+  {:else if answers.length > 1}
+    <p>
+      <Quotation
+        text={answers[0] ?? ''}
+        {lang}
+        sentence={(answer) => t.parts('question.changed', { answer })}
+      />
+    </p>
+  {/if}
+</div>

@@ -3,7 +3,7 @@ import { save, send, setTimer } from '../common/step-context.ts';
 import { Panic } from './panic.ts';
 import type { StepContext } from './step-context.ts';
 
-/** How long a member waits for its peers to say that they know it (ServerConfig.BootstrapTimeoutEffective), ms. */
+/** How long a starting member waits for its peers' replies, in ms (ServerConfig.BootstrapTimeoutEffective). */
 const BOOTSTRAP_TIMEOUT = 1000;
 
 /**
@@ -15,7 +15,9 @@ export function startBootstrap(ctx: StepContext): void {
   setTimer(ctx, 'bootstrap', BOOTSTRAP_TIMEOUT);
 }
 
-/** A machine that was removed and added again is a new member, and may start empty. */
+/**
+ * Tells the sender that it has run before, unless it was ever removed: a re-added member may start with no data.
+ */
 export function onBootstrapCheck(ctx: StepContext, from: NodeId): void {
   const { log, commit } = ctx.state;
   const wasRemoved = log.some(

@@ -1,3 +1,5 @@
+// Views and one-line descriptions of an etcd member and its messages, for traces and screens.
+
 import { unreachable } from '../../base/assert.ts';
 import { keysOf } from '../../base/table.ts';
 import { LOG_VIEW, type DataView, type LogView, type ReplicaView } from '../../sim/protocol.ts';
@@ -60,13 +62,12 @@ function leaseFacts({ store }: RaftState): (readonly [string, string])[] {
   return leases.length === 0 ? [] : [['leases', leases.join(', ')]];
 }
 
-/** One plain line, for traces, timelines and screens. */
 export function describeMessage(message: RaftMessage): string {
   switch (message.kind) {
     case 'pre-vote':
-      return `would you elect me for term ${message.term}? my log ends at ${place(message.lastIndex, message.lastTerm)}`;
+      return `would you elect me for term ${message.term}? my log ends at ${describePosition(message.lastIndex, message.lastTerm)}`;
     case 'vote':
-      return `elect me for term ${message.term}${message.transfer ? ', as the leader wants it' : ''}: my log ends at ${place(message.lastIndex, message.lastTerm)}`;
+      return `elect me for term ${message.term}${message.transfer ? ', as the leader wants it' : ''}: my log ends at ${describePosition(message.lastIndex, message.lastTerm)}`;
     case 'pre-vote-reply':
       return message.granted
         ? `I would elect you for term ${message.term}`
@@ -80,7 +81,7 @@ export function describeMessage(message: RaftMessage): string {
     case 'append': {
       const { term, prevIndex, prevTerm, entries, commit } = message;
       const what = describeEntries(entries);
-      return `term ${term}, after ${place(prevIndex, prevTerm)}: ${what}; committed up to ${commit}`;
+      return `term ${term}, after ${describePosition(prevIndex, prevTerm)}: ${what}; committed up to ${commit}`;
     }
     case 'append-reply':
       return message.index === 0
@@ -88,7 +89,7 @@ export function describeMessage(message: RaftMessage): string {
         : `term ${message.term}: my log agrees up to ${message.index}`;
     case 'append-reject': {
       const { term, index, hint, hintTerm } = message;
-      return `term ${term}: I do not match at ${index}, try ${place(hint, hintTerm)}`;
+      return `term ${term}: I do not match at ${index}, try ${describePosition(hint, hintTerm)}`;
     }
     case 'heartbeat': {
       const round = message.context === 0 ? '' : `, read round ${message.context}`;
@@ -137,7 +138,7 @@ function describeMembers({ membership, nodes, learners = [], quorum }: RaftState
   return `; members ${names.join(' ')}, a majority is ${quorum}`;
 }
 
-/** A log as Raft's figures draw it: the terms of its entries; of a long one, the last. */
+/** The terms of the last 16 log entries, as in the Raft paper's figures. */
 function describeTerms(log: readonly Entry[]): string {
   const shown = log.slice(-16).map((entry) => entry.term);
   return `${shown.length < log.length ? '… ' : ''}${shown.join(' ')}`;
@@ -147,15 +148,14 @@ function describeEntries(entries: readonly Entry[]): string {
   const [first, last] = [entries[0], entries.at(-1)];
   if (first === undefined || last === undefined) return 'nothing new';
   if (entries.length <= 3) return entries.map(describeEntry).join(', ');
-  return `${entries.length} entries, ${place(first.index, first.term)} to ${place(last.index, last.term)}`;
+  return `${entries.length} entries, ${describePosition(first.index, first.term)} to ${describePosition(last.index, last.term)}`;
 }
 
 function describeEntry(entry: Entry): string {
   const what = entry.proposal === null ? 'empty' : describeProposal(entry.proposal);
-  return `${place(entry.index, entry.term)} ${what}`;
+  return `${describePosition(entry.index, entry.term)} ${what}`;
 }
 
-/** A place in the log: index and term. */
-function place(index: number, term: number): string {
+function describePosition(index: number, term: number): string {
   return index === 0 ? 'the beginning' : `${index} (term ${term})`;
 }

@@ -1,3 +1,5 @@
+// How the etcd client sends a request, retries it and finishes the operation.
+
 import { below } from '../../base/random.ts';
 import { keysOf } from '../../base/table.ts';
 import type { DriverOutput } from '../../sim/driver.ts';
@@ -6,28 +8,32 @@ import type { EtcdDriver, EtcdDriverState, OpenOperation } from './driver-types.
 import { endSession } from './locks.ts';
 import type { Reply, Request } from './messages.ts';
 
-/** clientv3's defaultUnaryMaxRetries, and its 25 ms of backoff with a tenth of jitter. */
+/** clientv3's defaultUnaryMaxRetries, and its backoff of 25 ms with 10% jitter. */
 const ATTEMPTS_MAX = 100;
 const BACKOFF_MS = 25;
 
-/** gRPC's first and longest pause between attempts to connect (backoff.DefaultConfig). Milliseconds. */
-const DIAL_PAUSE = 1000;
-const DIAL_PAUSE_MAX = 120_000;
+/** gRPC's initial and maximum reconnect backoff, in ms (backoff.DefaultConfig). */
+const DIAL_BACKOFF_MS = 1000;
+const DIAL_BACKOFF_MAX_MS = 120_000;
 
-/** Requests that change nothing. */
-const HARMLESS: readonly Request['kind'][] = ['range', 'watch', 'watch-lock', 'status'];
+const READ_ONLY_KINDS: readonly Request['kind'][] = ['range', 'watch', 'watch-lock', 'status'];
 
-/** The end of a call whose connection broke. */
+/** The error of a call whose connection broke. */
 export const END_OF_FILE = 'rpc error: code = Unavailable desc = error reading from server: EOF';
 
 type Output = DriverOutput<EtcdDriver>;
 
-/** Asks the own member, or `to`. */
-export function ask(state: EtcdDriverState, open: OpenOperation, request: Request, to = state.self): Output {
+/** Sends a request to `to`, by default the member on the client's own node. */
+export function sendRequest(
+  state: EtcdDriverState,
+  open: OpenOperation,
+  request: Request,
+  to = state.self,
+): Output {
   open.asked = request;
   open.request = ++state.requests;
   open.attempts++;
-  open.harmless = HARMLESS.includes(request.kind);
+  open.harmless = READ_ONLY_KINDS.includes(request.kind);
   const metadata = open.operation.options?.['requireLeader'] === true ? { requireLeader: true as const } : {};
   return { kind: 'request', to, id: open.request, request: { ...request, until: open.until, ...metadata } };
 }
@@ -42,8 +48,8 @@ export function onError(
     case 'failed-precondition':
       return finish(state, open, { class: 'fail', error });
     case 'refused':
-      return [dialAgain(open, random)];
-    // A change that the server withdrew before proposing it is asked again, until the client's own deadline.
+      return [reconnect(open, random)];
+    // The server withdrew the write before proposing it, so it is safe to retry until the client's deadline.
     case 'deadline-exceeded':
       break;
     case 'unavailable':
@@ -54,8 +60,8 @@ export function onError(
 }
 
 /**
- * The own member's process is gone. A call that was under way there has lost its connection; one that finds nobody waits
- * until somebody listens again, or for its deadline (options.go, defaultWaitForReady).
+ * The local member's process is down. Calls in flight fail with EOF. A call whose connection was refused (request
+ * ID `refused`) keeps reconnecting until its deadline (options.go, defaultWaitForReady).
  */
 export function onDisconnected(
   state: EtcdDriverState,
@@ -64,26 +70,26 @@ export function onDisconnected(
 ): Output[] {
   return keysOf(state.open).flatMap((id) => {
     const open = state.open[id];
-    // A handover is asked of the leader, wherever that is.
+    // A move-leader request goes to the leader, not to the local member.
     if (open === undefined || open.request === 0 || open.asked?.kind === 'move-leader') return [];
     if (refused === undefined) {
       return onError(state, open, { code: 'unavailable', error: END_OF_FILE }, random);
     }
-    return open.request === refused ? [dialAgain(open, random)] : [];
+    return open.request === refused ? [reconnect(open, random)] : [];
   });
 }
 
-/** The connection is tried again. Nothing was sent, so this does not count among the attempts of the call. */
-function dialAgain(open: OpenOperation, random: number): Output {
+/** Schedules a reconnect. Nothing was sent, so this does not count as an attempt. */
+function reconnect(open: OpenOperation, random: number): Output {
   const dials = open.dials ?? 0;
   open.dials = dials + 1;
   open.attempts--;
   open.harmless = true;
-  let pause = DIAL_PAUSE;
-  for (let i = 0; i < dials; i++) pause = Math.min(Math.floor((pause * 8) / 5), DIAL_PAUSE_MAX);
-  // Each is 1.6 times the last, and a fifth more or less.
-  const fifth = dials === 0 ? 0 : Math.floor(pause / 5);
-  return retryAfter(open, pause - fifth + below(random, 2 * fifth + 1));
+  let pause = DIAL_BACKOFF_MS;
+  for (let i = 0; i < dials; i++) pause = Math.min(Math.floor((pause * 8) / 5), DIAL_BACKOFF_MAX_MS);
+  // The backoff grows by a factor of 1.6, with 20% jitter after the first.
+  const jitter = dials === 0 ? 0 : Math.floor(pause / 5);
+  return retryAfter(open, pause - jitter + below(random, 2 * jitter + 1));
 }
 
 function retryAfter(open: OpenOperation, after: number): Output {
@@ -94,7 +100,7 @@ function retryAfter(open: OpenOperation, after: number): Output {
 export function finish(state: EtcdDriverState, open: OpenOperation, outcome: Outcome): Output[] {
   const { id, kind } = open.operation;
   delete state.open[id];
-  // A lock that was not had is not kept alive.
+  // If the lock was not acquired, stop renewing its lease.
   const ended = kind === 'lock' && outcome.class !== 'ok' ? endSession(state, id) : [];
   return [
     ...ended,

@@ -11,41 +11,41 @@ export type EtcdDriver = {
 };
 
 export type EtcdDriverKnobs = {
-  /** How long the application lets an operation take: the deadline of its context. Milliseconds. */
+  /** The operation's timeout (the deadline of its Go context), in ms. */
   readonly deadlineMs: number;
-  /** The time to live of a lock's session: how long it outlives its client. Milliseconds. */
+  /** The TTL of a lock's session in ms: how long the lock outlives its client. */
   readonly lockTtlMs: number;
 };
 
 export type EtcdDriverState = {
   readonly self: NodeId;
   readonly deadlineMs: number;
-  /** Absent while it is what etcd's sessions have by default. */
+  /** Absent if it is etcd's default. */
   readonly lockTtlMs?: number;
   requests: number;
-  /** Sessions of locks by lease; absent when there never was one. */
+  /** Lock sessions by lease ID. Absent until the first lock. */
   sessions?: Table<LockSession>;
-  /** Operations under way, by id. */
+  /** Operations in progress, by ID. */
   readonly open: Table<OpenOperation>;
 };
 
 export type OpenOperation = {
   readonly operation: Operation;
-  /** When the client gives up, by its node's clock. */
+  /** The deadline, by the clock of the client's node. */
   readonly until: number;
-  /** True if nothing has been sent that could change the store. */
+  /** True if the latest request cannot have changed the store: it was read-only, or never sent. */
   harmless: boolean;
-  /** The last request, to be repeated after some errors. */
+  /** The latest request, kept for retries. */
   asked: Request | null;
-  /** The number of the request whose answer is awaited; answers to others come too late. */
+  /** The ID of the outstanding request, or 0 during a backoff. Replies to other IDs are ignored. */
   request: number;
   attempts: number;
-  /** How often nobody took the connection; absent while somebody does. */
+  /** The number of refused connection attempts. Absent if there were none. */
   dials?: number;
 };
 
 /**
- * A lock as the client keeps it, after etcd's concurrency.Mutex in a session of its own, as with `etcdctl lock`.
- * `token`: the revision at which it came into the line; `held` once it was found first in line.
+ * The client's state of a concurrency.Mutex with its own session, as in `etcdctl lock`. `token` is the revision at
+ * which it joined the lock's queue; `held` is set once it is first in the queue.
  */
 export type LockSession = { readonly lock: string; token: number; held: boolean };

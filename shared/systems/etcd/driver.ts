@@ -3,7 +3,7 @@ import { keysOf } from '../../base/table.ts';
 import type { Driver, DriverInput, DriverOutput } from '../../sim/driver.ts';
 import type { NodeId, Operation } from '../../sim/operation.ts';
 import type { StepEnvironment, Config } from '../../sim/protocol.ts';
-import { ask, END_OF_FILE, finish, onDisconnected, onError } from './driver-attempts.ts';
+import { sendRequest, END_OF_FILE, finish, onDisconnected, onError } from './driver-attempts.ts';
 import type { EtcdDriver, EtcdDriverKnobs, EtcdDriverState, OpenOperation } from './driver-types.ts';
 import {
   endSession,
@@ -24,10 +24,10 @@ import { describeReply, describeRequest } from './words.ts';
 type Output = DriverOutput<EtcdDriver>;
 
 /**
- * etcd's Go client, connected to the member of its own node. It retries reads that failed with Unavailable and
- * never a change that was sent: a second attempt could do it twice. There is no way to tell, so such a change
- * ends as `info`. Each operation has a connection of its own, like each run of `etcdctl`. The shopping cart is what every
- * etcd recipe is: read, then a transaction on the revision read.
+ * etcd's Go client, connected to the member on its own node. It retries reads that fail with Unavailable, but never
+ * a write that was sent, which could then be applied twice. Such a write ends as `info` (outcome unknown). Each
+ * operation has its own connection, like a run of `etcdctl`. Cart updates use etcd's usual recipe: a read, then a
+ * transaction conditional on the revision read.
  */
 export const etcdDriver: Driver<EtcdDriver> = {
   refused: () => CONNECTION_REFUSED,
@@ -79,7 +79,7 @@ function startOperation(state: EtcdDriverState, operation: Operation, now: numbe
   }
   return [
     { kind: 'set-timer', timer: `deadline-${operation.id}`, after: state.deadlineMs },
-    ask(state, open, firstRequest(state, operation)),
+    sendRequest(state, open, firstRequest(state, operation)),
   ];
 }
 
@@ -124,10 +124,10 @@ function onReply(state: EtcdDriverState, id: number, reply: Reply, random: numbe
       return finish(state, open, { class: 'ok', result: { revision: reply.revision } });
     case 'put-if':
       if (reply.succeeded) return finish(state, open, { class: 'ok', result: { revision: reply.revision } });
-      // Somebody else changed the cart in between: read it again.
-      return [ask(state, open, firstRequest(state, open.operation))];
+      // Another client changed the cart in between: read it again.
+      return [sendRequest(state, open, firstRequest(state, open.operation))];
     case 'watching':
-      // After a broken connection the watch goes on where it was (watch.go, nextRev).
+      // Remember the start revision, so that the watch resumes there after a reconnect (watch.go, nextRev).
       if (open.asked?.kind === 'watch') open.asked = { ...open.asked, start: reply.from };
       return [];
     case 'error':
@@ -148,12 +148,13 @@ function onRange(state: EtcdDriverState, open: OpenOperation, reply: Reply & { k
   }
   assert(kind === 'add' || kind === 'remove', `a ${kind} has asked for a range`);
   const items = changedCart(reply.value, kind, value ?? null);
-  return [ask(state, open, { kind: 'put-if', key, modified: reply.modified, value: items })];
+  return [sendRequest(state, open, { kind: 'put-if', key, modified: reply.modified, value: items })];
 }
 
-/** Only the leader can hand over, so `etcdctl move-leader` has to find it first (move_leader_command.go). */
+/** Only the leader can transfer leadership, so `etcdctl move-leader` finds it first (move_leader_command.go). */
 function onStatus(state: EtcdDriverState, open: OpenOperation, leader: NodeId | null): Output[] {
-  if (leader !== null) return [ask(state, open, { kind: 'move-leader', node: open.operation.key }, leader)];
+  if (leader !== null)
+    return [sendRequest(state, open, { kind: 'move-leader', node: open.operation.key }, leader)];
   return finish(state, open, { class: 'fail', error: 'no leader endpoint given at [127.0.0.1:2379]' });
 }
 
@@ -163,20 +164,20 @@ function onTimer(state: EtcdDriverState, timer: string): Output[] {
   if (kind === 'session' || kind === 'keepalive') return onSessionTimer(state, kind, name);
   const open = state.open[name];
   if (open === undefined) return [];
-  if (timer.startsWith('retry-')) return open.asked === null ? [] : [ask(state, open, open.asked)];
+  if (timer.startsWith('retry-')) return open.asked === null ? [] : [sendRequest(state, open, open.asked)];
   if (timer.startsWith('deadline-')) {
-    const isHarmless = open.harmless && open.operation.kind !== 'lock';
-    const outcome = { class: isHarmless ? 'fail' : 'info', error: 'context deadline exceeded' } as const;
-    return [...leaveLine(state, open), ...finish(state, open, outcome)];
+    const hadNoEffect = open.harmless && open.operation.kind !== 'lock';
+    const outcome = { class: hadNoEffect ? 'fail' : 'info', error: 'context deadline exceeded' } as const;
+    return [...leaveLockQueue(state, open), ...finish(state, open, outcome)];
   }
   return [];
 }
 
-/** A lock takes several requests; without a session any more there is nothing to ask for. */
+/** Sends the next request of a lock acquisition, or fails if the lease is gone. */
 function onLockStep(state: EtcdDriverState, open: OpenOperation, reply: Reply): Output[] {
   const { id } = open.operation;
   const next = nextLockRequest(state, id, reply);
-  if (next !== null) return [ask(state, open, next)];
+  if (next !== null) return [sendRequest(state, open, next)];
   const error = 'etcdserver: requested lease not found';
   return finish(state, open, { class: 'fail', error });
 }
@@ -195,8 +196,11 @@ function onLockChecked(
   return finish(state, open, { class: 'ok', result });
 }
 
-/** A client that gives up waiting for a lock takes its key out of the line; if that is lost, the lease ends it. */
-function leaveLine(state: EtcdDriverState, { operation: { kind, id } }: OpenOperation): Output[] {
+/**
+ * A client that times out waiting for a lock revokes its lease to leave the queue. If that is lost, the lease
+ * expires.
+ */
+function leaveLockQueue(state: EtcdDriverState, { operation: { kind, id } }: OpenOperation): Output[] {
   if (kind !== 'lock') return [];
   const request: Request = { kind: 'lease-revoke', lease: id };
   return [{ kind: 'request', to: state.self, id: ++state.requests, request }];

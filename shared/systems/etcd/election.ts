@@ -1,3 +1,5 @@
+// Raft leader election, with PreVote.
+
 import { freeze } from '../../base/json.ts';
 import { below } from '../../base/random.ts';
 import { unorderedKeysOf } from '../../base/table.ts';
@@ -14,7 +16,7 @@ import type { TermMessage } from './messages.ts';
 type VoteMessage = Extract<TermMessage, { kind: 'pre-vote' | 'vote' }>;
 type VoteReply = Extract<TermMessage, { kind: 'pre-vote-reply' | 'vote-reply' }>;
 
-/** A tick without leadership: when the randomized timeout has passed, this node stands for election. */
+/** One tick at a node that is not the leader. It campaigns once its randomized election timeout has passed. */
 export function tickElection(ctx: StepContext): void {
   const { state } = ctx;
   if (++state.elapsed >= state.timeout) timeOutElection(ctx);
@@ -24,13 +26,13 @@ export function timeOutElection(ctx: StepContext): void {
   const { state } = ctx;
   if (!isVoter(state, state.self) || !isMember(state)) return;
   state.elapsed = 0;
-  if (state.role === 'candidate' && claims(ctx, 'timeout')) becomeLeader(ctx);
+  if (state.role === 'candidate' && decideClaim(ctx, 'timeout')) becomeLeader(ctx);
   else campaign(ctx, state.preVote ? 'pre-candidate' : 'candidate');
 }
 
 /**
- * The leader hands over to this node. Nobody has to be asked first whether it could win: it has not been cut off
- * (raft.go, campaignTransfer).
+ * The leader is transferring leadership to this node. PreVote is skipped, because this node is evidently not
+ * partitioned (raft.go, campaignTransfer).
  */
 export function onTimeoutNow(ctx: StepContext): void {
   const { state } = ctx;
@@ -38,7 +40,7 @@ export function onTimeoutNow(ctx: StepContext): void {
   campaign(ctx, 'candidate', true);
 }
 
-/** True if this node has heard from a leader so recently that it must not help to unseat it (Ongaro 2014 §4.2.3). */
+/** True if this node heard from a leader so recently that it must ignore vote requests (Ongaro 2014 §4.2.3). */
 export function isInLease(state: RaftState): boolean {
   return state.checkQuorum && state.leader !== null && state.elapsed < state.electionTicks;
 }
@@ -53,16 +55,16 @@ export function becomeFollower(ctx: StepContext, term: number, leader: NodeId | 
   if (before !== 'follower') mark(ctx, 'role', `${state.self} ${change}: ${because}`);
 }
 
-/** Answers a request for a vote or a pre-vote of a term that is not behind ours. */
+/** Answers a vote or pre-vote request whose term is at least this node's. */
 export function onVoteRequest(ctx: StepContext, from: NodeId, message: VoteMessage): void {
   const { state } = ctx;
   const isPreVote = message.kind === 'pre-vote';
-  const isFree =
+  const canVote =
     state.vote === from ||
     (state.vote === null && state.leader === null) ||
     (isPreVote && message.term > state.term);
-  const isAllowed = isFree && isUpToDate(state, message.lastIndex, message.lastTerm);
-  const granted = isPreVote ? isAllowed : grants(ctx, from, message, isAllowed);
+  const isAllowed = canVote && isUpToDate(state, message.lastIndex, message.lastTerm);
+  const granted = isPreVote ? isAllowed : decideVote(ctx, from, message, isAllowed);
   if (granted && !isPreVote) {
     state.elapsed = 0;
     if (state.vote !== from) {
@@ -71,26 +73,28 @@ export function onVoteRequest(ctx: StepContext, from: NodeId, message: VoteMessa
     }
   }
   const kind = isPreVote ? 'pre-vote-reply' : 'vote-reply';
-  // A grant repeats the term asked for: in a pre-vote it is ahead of both nodes' terms, and an answer with
-  // the voter's own older term would be ignored.
+  // A grant echoes the requested term. In a pre-vote that term is ahead of both nodes' terms, and a reply with the
+  // voter's own older term would be ignored.
   send(ctx, from, { kind, term: granted ? message.term : state.term, granted });
 }
 
-/** Counts an answer to the campaign under way. */
+/** Records a reply to the current campaign. */
 export function onVoteReply(ctx: StepContext, from: NodeId, message: VoteReply): void {
   const { state } = ctx;
-  const asked = state.role === 'pre-candidate' ? 'pre-vote-reply' : 'vote-reply';
-  if (message.kind !== asked || (state.role !== 'pre-candidate' && state.role !== 'candidate')) return;
+  const expectedKind = state.role === 'pre-candidate' ? 'pre-vote-reply' : 'vote-reply';
+  if (message.kind !== expectedKind || (state.role !== 'pre-candidate' && state.role !== 'candidate')) return;
   state.votes[from] ??= message.granted;
   const replies = (replyBounds.get(state.votes) ?? unorderedKeysOf(state.votes).length) + 1;
   replyBounds.set(state.votes, replies);
   if (replies >= state.quorum || replies > countVoters(state) - state.quorum) tally(ctx);
 }
 
-/** An upper bound on a campaign's replies. It is not state: it only skips counts that cannot decide anything. */
+/**
+ * An upper bound on a campaign's replies. A cache outside the state, used to skip tallies that cannot be decisive.
+ */
 const replyBounds = new WeakMap<RaftState['votes'], number>();
 
-function grants(ctx: StepContext, candidate: NodeId, message: VoteMessage, isAllowed: boolean): boolean {
+function decideVote(ctx: StepContext, candidate: NodeId, message: VoteMessage, isAllowed: boolean): boolean {
   const option = choose(ctx, isAllowed ? 'grant' : 'deny', () => {
     const { state } = ctx;
     const { term } = message;
@@ -102,8 +106,11 @@ function grants(ctx: StepContext, candidate: NodeId, message: VoteMessage, isAll
   return option === 'grant';
 }
 
-/** By the rule a candidate leads as soon as it has a majority, and never when its election times out. */
-function claims(ctx: StepContext, occasion: 'majority' | 'timeout'): boolean {
+/**
+ * Whether the candidate claims leadership. Raft says yes on a majority and no on a timeout; a student may overrule
+ * it.
+ */
+function decideClaim(ctx: StepContext, occasion: 'majority' | 'timeout'): boolean {
   const option = choose(ctx, occasion === 'majority' ? 'lead' : 'decline', () => {
     const { state } = ctx;
     const voters = state.nodes.filter((node) => isVoter(state, node));
@@ -116,11 +123,11 @@ function claims(ctx: StepContext, occasion: 'majority' | 'timeout'): boolean {
   return option === 'lead';
 }
 
-/** A pre-candidate raises no term and records no vote: it only asks. */
+/** Starts a pre-vote or an election. A pre-candidate neither increments its term nor records a vote. */
 function campaign(ctx: StepContext, role: 'pre-candidate' | 'candidate', isTransfer = false): void {
   const { state } = ctx;
   const isPreVote = role === 'pre-candidate';
-  const isNews = !isPreVote || state.role !== role;
+  const shouldLog = !isPreVote || state.role !== role;
   if (isPreVote) {
     state.votes = {};
     state.leader = null;
@@ -134,7 +141,7 @@ function campaign(ctx: StepContext, role: 'pre-candidate' | 'candidate', isTrans
   const purpose = isPreVote
     ? `asks whether it could win term ${term}`
     : `stands for election in term ${term}`;
-  if (isNews) mark(ctx, 'role', `${state.self} ${purpose}`);
+  if (shouldLog) mark(ctx, 'role', `${state.self} ${purpose}`);
   state.votes[state.self] = true;
   if (state.quorum === 1 && tally(ctx)) return;
   const last = lastIndex(state);
@@ -148,7 +155,7 @@ function campaign(ctx: StepContext, role: 'pre-candidate' | 'candidate', isTrans
   for (const other of state.others) if (isVoter(state, other)) send(ctx, other, message);
 }
 
-/** Ends the campaign when a majority has answered alike. */
+/** Counts the votes, and ends the campaign if it is won or lost. Returns true if it is won. */
 function tally(ctx: StepContext): boolean {
   const { state } = ctx;
   let granted = 0;
@@ -160,19 +167,19 @@ function tally(ctx: StepContext): boolean {
   }
   if (granted >= state.quorum) {
     if (state.role === 'pre-candidate') campaign(ctx, 'candidate');
-    // The only voter has nobody's votes to weigh.
-    else if (state.quorum === 1 || claims(ctx, 'majority')) becomeLeader(ctx);
+    // A sole voter has no decision to make.
+    else if (state.quorum === 1 || decideClaim(ctx, 'majority')) becomeLeader(ctx);
     return true;
   }
-  // Lost only when no majority of grants is possible any more.
+  // The campaign is lost only once a majority has become impossible.
   if (refused > countVoters(state) - state.quorum)
     becomeFollower(ctx, state.term, null, 'a majority is against it');
   return false;
 }
 
 /**
- * The new leader begins its term with an empty entry: only once that is committed does it know which of its
- * older entries are, and only then may it answer reads (Ongaro 2014 §6.4). Without one both wait for a change.
+ * A new leader appends an empty (no-op) entry. Only when that commits does it know which older entries are
+ * committed, and only then may it serve reads (Ongaro 2014 §6.4). With `skipsNoOp`, both wait for the next write.
  */
 function becomeLeader(ctx: StepContext): void {
   const { state } = ctx;
@@ -180,7 +187,7 @@ function becomeLeader(ctx: StepContext): void {
   reset(ctx, state.term);
   state.role = 'leader' satisfies Role;
   state.leader = state.self;
-  // From here on silence means something: nobody speaks to a follower but its leader.
+  // Restart the connection timeouts: as a follower, this node expected messages only from its leader.
   updatePeers(state, (peer) => (peer.heardAt = ctx.now));
   if (!state.skipsNoOp) {
     state.log.push(freeze({ index: lastIndex(state) + 1, term: state.term, proposal: null }));

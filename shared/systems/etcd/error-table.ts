@@ -1,7 +1,7 @@
 import { etcdDriver } from './driver.ts';
 import type { ErrorEntry } from '../system.ts';
 
-/** Errors of etcd's client and `etcdctl`, word for word (etcdserver/errors, raft.go, clientv3). */
+/** The errors of etcd's client and `etcdctl`, verbatim (etcdserver/errors, raft.go, clientv3). */
 export const ETCD_ERRORS: readonly ErrorEntry[] = [
   {
     error: 'etcdserver: request timed out',

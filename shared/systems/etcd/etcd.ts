@@ -13,7 +13,18 @@ import {
   type RunnableSystem,
 } from '../system.ts';
 
-/** etcd: one log for all keys, kept by Raft. Facts and literal errors: etcd 3.5, its documentation and source. */
+/**
+ * etcd: a key-value store with one Raft log for all keys. Behaviour and error texts follow etcd 3.5's documentation
+ * and source.
+ *
+ * This file declares the settings and operations. Start reading at replica.ts, the member's state machine; its
+ * state is in types.ts and its messages in messages.ts.
+ * - Raft: receive, election, replication, log, heartbeat, read-index, transfer.
+ * - The server around it: server, propose, reads, store, leases, watches.
+ * - Membership: members, member-*, bootstrap.
+ * - The client: driver*, requests, locks.
+ * - caches/: non-members that follow the store through a watch, for large classes.
+ */
 export const etcd: RunnableSystem = {
   id: 'etcd',
   family: 'majority',
@@ -198,8 +209,8 @@ function judge(running: readonly SideMember[], nodes: readonly NodeId[], knobs: 
   const members = running.filter(({ node }) => voting.has(node));
   const majority = Math.floor(voters.length / 2) + 1;
   if (running.length === 0) return { state: 'down', leader: null, text: 'No node is running here.' };
-  const word = hasCaches(knobs) ? 'member' : voters.length < nodes.length ? 'voter' : 'node';
-  const count = `${members.length} of ${voters.length} ${voters.length === 1 ? word : `${word}s`}`;
+  const noun = hasCaches(knobs) ? 'member' : voters.length < nodes.length ? 'voter' : 'node';
+  const count = `${members.length} of ${voters.length} ${voters.length === 1 ? noun : `${noun}s`}`;
   if (members.length < majority) {
     const text =
       `${count}: no majority (${majority} needed). Writes wait and fail; only serializable reads work, ` +
@@ -214,7 +225,7 @@ function judge(running: readonly SideMember[], nodes: readonly NodeId[], knobs: 
   return { state: 'quorum', leader, text: `${count}: a majority. Writes are accepted; ${leader} leads.` };
 }
 
-/** Of those that say they lead, the one of the highest term: an older one has not yet heard that it was replaced. */
+/** The leader with the highest term. One with a lower term has not yet learned that it was replaced. */
 function findLeader(members: readonly SideMember[]): NodeId | null {
   let found: SideMember | null = null;
   for (const member of members) {

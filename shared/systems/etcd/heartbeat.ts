@@ -7,13 +7,16 @@ import type { TermMessage } from './messages.ts';
 
 export type HeartbeatMessage = Extract<TermMessage, { kind: 'heartbeat' }>;
 
-/** Followers with the whole log get the same message: heartbeats are most of a quiet cluster's traffic. */
+/**
+ * Followers that have every committed entry share one message object: heartbeats are most of an idle cluster's
+ * traffic.
+ */
 export function broadcastHeartbeat(ctx: StepContext, context: number): void {
   const { state } = ctx;
   const full: HeartbeatMessage = { kind: 'heartbeat', term: state.term, commit: state.commit, context };
   for (const other of state.others) {
     const match = peerOf(state, other)?.match ?? 0;
-    // A follower must not commit what it may not have.
+    // Never send a commit index beyond what the follower is known to have.
     send(ctx, other, match >= state.commit ? full : { ...full, commit: match });
   }
 }

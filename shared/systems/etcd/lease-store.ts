@@ -1,9 +1,9 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 
-/** A lease as the log grants it: a time to live in milliseconds, and the keys that go with it when it ends. */
+/** A granted lease: its TTL in ms, and the attached keys, which are deleted when it ends. */
 export type Lease = { readonly ttl: number; readonly keys: readonly string[] };
 
-/** A store as far as leases and locks go; etcd's other parts do not know of them. */
+/** The part of the store that leases and locks need. */
 type LeaseStore<K extends { readonly created: number }> = {
   readonly keys: Table<K>;
   leases?: Table<Lease>;
@@ -13,7 +13,7 @@ export function grant(store: LeaseStore<{ readonly created: number }>, lease: st
   (store.leases ??= {})[lease] = { ttl, keys: [] };
 }
 
-/** Binds a key to a lease. False: there is no such lease, perhaps not any more. */
+/** Attaches a key to a lease. Returns false if the lease does not exist. */
 export function attach(store: LeaseStore<{ readonly created: number }>, lease: string, key: string): boolean {
   const found = store.leases === undefined ? undefined : lookUp(store.leases, lease);
   if (found === undefined || store.leases === undefined) return false;
@@ -21,7 +21,7 @@ export function attach(store: LeaseStore<{ readonly created: number }>, lease: s
   return true;
 }
 
-/** Ends a lease, and returns the keys that end with it. Null: there is no such lease. */
+/** Revokes a lease and returns the keys to delete, or null if the lease does not exist. */
 export function revoke(
   store: LeaseStore<{ readonly created: number }>,
   lease: string,
@@ -32,12 +32,14 @@ export function revoke(
   return found.keys.filter((key) => lookUp(store.keys, key) !== undefined);
 }
 
-/** The key under which a session waits for a lock: whose is the oldest holds it (etcd's concurrency.Mutex). */
+/**
+ * The key with which a session queues for a lock. The oldest such key holds the lock (etcd's concurrency.Mutex).
+ */
 export function lockKey(lock: string, lease: string): string {
   return `${lock}/${lease}`;
 }
 
-/** True if nobody who came before still waits for a lock or holds it. */
+/** True if no older session holds the lock or waits for it. */
 export function isFirst<K extends { readonly created: number }>(
   store: LeaseStore<K>,
   lock: string,

@@ -8,9 +8,9 @@ import type { RaftState } from './types.ts';
 import type { RaftMessage } from './messages.ts';
 
 /**
- * The leader's work on leases, after etcd's lessor: only the leader counts their time, by its own clock. A new leader
- * gives every lease its whole time again, and an election's on top, since it does not know what its predecessor had
- * promised. Called with every tick.
+ * Proposes to revoke expired leases, like etcd's lessor. Runs on every tick of the leader, whose clock alone times
+ * leases. A new leader restarts each lease at its full TTL plus an election timeout, because it does not know when
+ * its predecessor last renewed it.
  */
 export function expireLeases(ctx: StepContext): void {
   const { state, now } = ctx;
@@ -22,7 +22,7 @@ export function expireLeases(ctx: StepContext): void {
     const ttl = leases[lease]?.ttl ?? 0;
     const end = (expiry[lease] ??= now + ttl + state.electionTicks * state.heartbeatMs);
     if (now < end) continue;
-    // If that comes to nothing it is proposed once more (etcdserver/server.go, ExpiredLeasesRetryInterval).
+    // Retry if the revocation is not applied in time (etcdserver/server.go, ExpiredLeasesRetryInterval).
     expiry[lease] = now + requestTimeout(state);
     mark(ctx, 'expire', `lease ${lease} has run out by the clock of ${state.self}`);
     const id = `${state.self}/${state.incarnation}/${++state.proposals}`;
@@ -38,12 +38,12 @@ export function startLease(ctx: StepContext, lease: string, ttl: number): void {
   mark(ctx, 'lease', `lease ${lease} is granted for ${ttl} ms by the clock of ${state.self}`);
 }
 
-/** Another leads: what this node has counted means nothing any more. */
+/** Discards the expiry times after a leader change. */
 export function forgetExpiry(state: RaftState): void {
   if (state.leaseExpiry !== undefined) delete state.leaseExpiry;
 }
 
-/** A client keeps its lease alive. That goes to the leader and not through the log; without a leader nobody answers. */
+/** A client's keep-alive is forwarded to the leader and bypasses the log. Without a leader it gets no reply. */
 export function onKeepAlive(ctx: StepContext, to: NodeId, request: number, lease: string): void {
   const { state } = ctx;
   if (state.role === 'leader')
@@ -51,7 +51,7 @@ export function onKeepAlive(ctx: StepContext, to: NodeId, request: number, lease
   else if (state.leader !== null) send(ctx, state.leader, { kind: 'renew', lease, to, request });
 }
 
-/** A member passes on what its client asked. */
+/** Handles a keep-alive that another member forwarded. */
 export function onRenew(
   ctx: StepContext,
   from: NodeId,

@@ -1,3 +1,5 @@
+// The client side of locks: etcd's concurrency.Session and concurrency.Mutex.
+
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { DriverOutput } from '../../sim/driver.ts';
 import type { EtcdDriver, EtcdDriverState, LockSession } from './driver-types.ts';
@@ -9,7 +11,7 @@ type Outputs = DriverOutput<EtcdDriver>[];
 /** concurrency.NewSession's default, 60 seconds. */
 export const LOCK_TTL_MS = 60_000;
 
-/** The session that holds a lock, as far as this client knows: its own clock says whether its lease goes on. */
+/** The lease with which this client believes it holds the lock, judging expiry by its own clock. Null if none. */
 export function heldSession(state: EtcdDriverState, lock: string): string | null {
   const sessions = state.sessions ?? {};
   return keysOf(sessions).find((lease) => sessions[lease]?.lock === lock && sessions[lease]?.held) ?? null;
@@ -19,13 +21,13 @@ export function tokenOf(state: EtcdDriverState, lease: string): number {
   return lookUp(state.sessions ?? {}, lease)?.token ?? 0;
 }
 
-/** Begins a session with a lease of its own. */
+/** Opens a session and returns the request for its lease. */
 export function openSession(state: EtcdDriverState, lease: string, lock: string): Request {
   (state.sessions ??= {})[lease] = { lock, token: 0, held: false };
   return { kind: 'lease-grant', lease, ttl: ttlOf(state) };
 }
 
-/** The lease is granted: from now on it is kept alive, every third of its time. */
+/** Starts the timers of a granted lease: its local expiry, and a keep-alive every third of the TTL. */
 export function keepAlive(state: EtcdDriverState, lease: string): Outputs {
   const ttl = ttlOf(state);
   return [
@@ -34,7 +36,10 @@ export function keepAlive(state: EtcdDriverState, lease: string): Outputs {
   ];
 }
 
-/** The next step of a lock: into the line, wait to be first, and make sure that the lease has not ended meanwhile. */
+/**
+ * The next request of a lock acquisition: join the queue, wait to be first, then check that the lease has not
+ * expired meanwhile. Null if the session or its lease is gone.
+ */
 export function nextLockRequest(state: EtcdDriverState, lease: string, reply: Reply): Request | null {
   const session = lookUp(state.sessions ?? {}, lease);
   if (session === undefined) return null;
@@ -53,7 +58,7 @@ export function nextLockRequest(state: EtcdDriverState, lease: string, reply: Re
   }
 }
 
-/** Takes the lock. False if the session's key is gone. */
+/** Marks the lock as held. Returns false if the session's key is gone. */
 export function takeLock(
   state: EtcdDriverState,
   lease: string,
@@ -65,7 +70,7 @@ export function takeLock(
   return true;
 }
 
-/** The leader says whether the lease goes on. */
+/** Restarts the local expiry timer, or ends the session if the leader no longer knows the lease. */
 export function onKeptAlive(
   state: EtcdDriverState,
   { lease, found }: Reply & { kind: 'kept-alive' },
@@ -75,7 +80,7 @@ export function onKeptAlive(
   return [{ kind: 'set-timer', timer: `session-${lease}`, after: ttlOf(state) }];
 }
 
-/** Time to keep a lease alive, or its time is up by the client's own clock. */
+/** Sends the next keep-alive, or ends a session whose TTL has passed by the client's clock. */
 export function onSessionTimer(state: EtcdDriverState, name: string, lease: string): Outputs {
   if (lookUp(state.sessions ?? {}, lease) === undefined) return [];
   if (name === 'session') return endSession(state, lease);
@@ -92,7 +97,7 @@ function ttlOf({ lockTtlMs }: EtcdDriverState): number {
   return lockTtlMs ?? LOCK_TTL_MS;
 }
 
-/** The client counts on the lease no longer. */
+/** Forgets the session and stops renewing its lease. */
 export function endSession(state: EtcdDriverState, lease: string): Outputs {
   const sessions: Table<LockSession> = state.sessions ?? {};
   if (lookUp(sessions, lease) === undefined) return [];

@@ -9,31 +9,33 @@ export function lastIndex(state: RaftState): number {
   return state.log.length;
 }
 
-/** The term of the entry at an index; 0 before the log, -1 beyond its end. */
+/** The term of the entry at `index`: 0 for index 0, and -1 beyond the end of the log. */
 export function termAt(state: RaftState, index: number): number {
   if (index === 0) return 0;
   return state.log[index - 1]?.term ?? -1;
 }
 
-/** True if a log that ends there holds at least as much as ours (Ongaro 2014 §3.6.1). */
+/** True if a log ending at this index and term is at least as up to date as ours (Ongaro 2014 §3.6.1). */
 export function isUpToDate(state: RaftState, index: number, term: number): boolean {
   const ownTerm = termAt(state, lastIndex(state));
   return term > ownTerm || (term === ownTerm && index >= lastIndex(state));
 }
 
-/** The last place not after `index` whose term is not above `term`: before it, another log may agree with ours. */
+/**
+ * The highest index up to `index` whose term is at most `term`: the last point at which another log can match ours.
+ */
 export function lastPossibleMatch(state: RaftState, index: number, term: number): number {
-  let place = Math.min(index, lastIndex(state));
-  while (place > 0 && termAt(state, place) > term) place--;
-  return place;
+  let candidate = Math.min(index, lastIndex(state));
+  while (candidate > 0 && termAt(state, candidate) > term) candidate--;
+  return candidate;
 }
 
 /**
- * Takes over entries that follow a matching place. From the first entry that conflicts on, our own suffix was
- * never committed and goes (Ongaro 2014 §3.5). Entries that are already there stay: a late append must not
- * cut off what a newer one has brought.
+ * Appends the leader's entries after a successful consistency check. Our log is truncated at the first conflicting
+ * entry, which cannot have been committed (Ongaro 2014 §3.5). Matching entries are kept, so that a delayed append
+ * does not truncate what a newer one added.
  */
-export function takeEntries(ctx: StepContext, entries: readonly Entry[]): void {
+export function appendEntries(ctx: StepContext, entries: readonly Entry[]): void {
   const { state } = ctx;
   const first = entries.findIndex((entry) => termAt(state, entry.index) !== entry.term);
   if (first < 0) return;
@@ -58,12 +60,11 @@ export function commitTo(ctx: StepContext, index: number): void {
 
 function describeTruncation(state: RaftState, dropped: readonly Entry[]): string {
   const first = dropped[0]?.index ?? 0;
-  const places =
-    dropped.length === 1 ? `entry ${first}` : `entries ${first} to ${first + dropped.length - 1}`;
+  const range = dropped.length === 1 ? `entry ${first}` : `entries ${first} to ${first + dropped.length - 1}`;
   const changes = dropped.flatMap((entry) =>
     entry.proposal === null ? [] : [describeProposal(entry.proposal)],
   );
   const what =
     changes.length === 0 ? '' : `: ${changes.slice(0, 5).join(', ')}${changes.length > 5 ? ' …' : ''}`;
-  return `${state.self} drops ${places}, never committed${what}`;
+  return `${state.self} drops ${range}, never committed${what}`;
 }

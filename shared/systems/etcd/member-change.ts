@@ -1,3 +1,5 @@
+// Validates and applies committed membership changes.
+
 import { unreachable } from '../../base/assert.ts';
 import { freeze } from '../../base/json.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -7,8 +9,8 @@ import type { Membership, RaftState } from './types.ts';
 import { countVoters, votersOf } from './voters.ts';
 
 /**
- * The error where no etcd listens: at a spare machine, and at a member that was removed and has stopped. Clients there
- * dial on until the call's deadline (options.go, defaultWaitForReady).
+ * The error from a node where etcd is not listening: a spare, or a removed member that has stopped. Clients there
+ * keep reconnecting until their deadline (options.go, defaultWaitForReady).
  */
 export const CONNECTION_REFUSED =
   'rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: ' +
@@ -22,9 +24,11 @@ export function isMemberChange(command: Command | { readonly kind: string }): co
   return command.kind.startsWith('member-');
 }
 
-/** Applies a change. Returns etcd's error where it cannot be (membership/cluster.go, ValidateConfigurationChange). */
+/**
+ * Applies a change, or returns etcd's error if it is invalid (membership/cluster.go, ValidateConfigurationChange).
+ */
 export function changeMembers(state: RaftState, index: number, change: MemberChange): string | null {
-  const refusal = refuse(state, change);
+  const refusal = validateChange(state, change);
   if (refusal !== null) return refusal;
   const { kind, node } = change;
   const membership = (state.membership ??= createMembership());
@@ -38,15 +42,15 @@ export function changeMembers(state: RaftState, index: number, change: MemberCha
       delete membership.removed[node];
       membership.unstarted = [...membership.unstarted, node];
       if (node !== state.self) state.peers[node] = createNewPeer(state.log.length + 1);
-      settle(state, [...others, node], change.learner ? [...learners, node] : learners);
+      setMembers(state, [...others, node], change.learner ? [...learners, node] : learners);
       return null;
     case 'member-promote':
-      settle(state, state.nodes, learners);
+      setMembers(state, state.nodes, learners);
       return null;
     case 'member-remove':
       membership.removed[node] = index;
       delete state.peers[node];
-      settle(state, others, learners);
+      setMembers(state, others, learners);
       return null;
     default:
       return unreachable(kind);
@@ -68,7 +72,7 @@ export function describeChange(change: MemberChange): string {
   }
 }
 
-function refuse({ nodes, learners = [] }: RaftState, change: MemberChange): string | null {
+function validateChange({ nodes, learners = [] }: RaftState, change: MemberChange): string | null {
   const { kind, node } = change;
   const isMember = nodes.includes(node);
   switch (kind) {
@@ -88,12 +92,12 @@ function refuse({ nodes, learners = [] }: RaftState, change: MemberChange): stri
   }
 }
 
-function settle(state: RaftState, nodes: readonly NodeId[], learners: readonly NodeId[]): void {
+function setMembers(state: RaftState, nodes: readonly NodeId[], learners: readonly NodeId[]): void {
   state.nodes = freeze(nodes);
   state.others = freeze(nodes.filter((node) => node !== state.self));
   if (learners.length === 0) delete state.learners;
   else state.learners = learners;
   state.quorum = Math.floor(countVoters(state) / 2) + 1;
-  // A member that does not vote cannot take over.
+  // Abort a leadership transfer whose target is no longer a voter.
   if (state.transferee !== undefined && !votersOf(state).includes(state.transferee)) delete state.transferee;
 }

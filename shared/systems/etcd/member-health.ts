@@ -1,3 +1,5 @@
+// The checks that a membership change must pass before it is proposed.
+
 import type { NodeId } from '../../sim/operation.ts';
 import { isMemberChange } from './member-change.ts';
 import type { StepContext } from './step-context.ts';
@@ -8,36 +10,37 @@ import { hasCommittedInTerm } from './read-index.ts';
 import { isVoter, votersOf } from './voters.ts';
 import type { MemberChange } from './messages.ts';
 
-/** etcd's HealthInterval: a connection must have stood that long. Milliseconds. */
+/** etcd's HealthInterval: how long a connection must have been up to count as healthy, in ms. */
 const HEALTH_MS = 5000;
 const UNHEALTHY = 'etcdserver: unhealthy cluster';
 const NOT_STARTED = 'etcdserver: re-configuration failed due to not enough started members';
 const NOT_IN_SYNC = 'etcdserver: can only promote a learner member which is in sync with leader';
 
 /**
- * The leader's answer to a change of members. One after the other: while an earlier one is not applied, etcd puts an
- * empty entry in the place of the next (etcd-io/raft raft.go, pendingConfIndex), so nobody ever answers its client. The
- * same holds before the leader's first commit of its term (Ongaro, "bug in single-server membership changes", 2015).
+ * Decides whether the leader accepts a membership change. Only one may be pending: etcd replaces a second with an
+ * empty entry (etcd-io/raft raft.go, pendingConfIndex), so its client never gets a reply. The same applies before
+ * the leader's first commit of its term (Ongaro, "bug in single-server membership changes", 2015).
  */
-export function judgeChange(
+export function admitChange(
   ctx: StepContext,
   change: MemberChange,
 ): 'take' | 'ignore' | { readonly error: string } {
   if (change.kind === 'member-publish') return 'take';
-  const error = refuseChange(ctx, change);
+  const error = checkChange(ctx, change);
   if (error !== null) return { error };
-  return isOneUnderWay(ctx.state) || !hasCommittedInTerm(ctx.state) ? 'ignore' : 'take';
+  return hasPendingChange(ctx.state) || !hasCommittedInTerm(ctx.state) ? 'ignore' : 'take';
 }
 
 /**
- * Why etcd does not even propose a change: etcd-server's mayAddMember, mayRemoveMember and mayPromoteMember with
- * --strict-reconfig-check. Every etcd knows its own connections; here only a leader hears everybody all the time, so it is the leader who looks, or
- * a member that has none.
+ * The error with which etcd rejects a change before proposing it, or null (etcdserver's mayAddMember,
+ * mayRemoveMember and mayPromoteMember, with --strict-reconfig-check). In etcd any member can check its own
+ * connections. Here only the leader hears from every member, so the check runs there, or at a member that has no
+ * leader.
  */
-export function refuseChange(ctx: StepContext, change: MemberChange): string | null {
+export function checkChange(ctx: StepContext, change: MemberChange): string | null {
   const { state } = ctx;
   if (change.kind === 'member-promote' && !isInSync(state, change.node)) return NOT_IN_SYNC;
-  // raft itself panics at a configuration without voters.
+  // etcd-io/raft would panic on a configuration without voters.
   if (change.kind === 'member-remove' && votersOf(state).every((voter) => voter === change.node))
     return NOT_STARTED;
   if (state.laxReconfig === true) return null;
@@ -48,7 +51,7 @@ export function refuseChange(ctx: StepContext, change: MemberChange): string | n
       return countConnected(ctx, voters) < voters.length ? UNHEALTHY : null;
     }
     case 'member-remove':
-      return refuseRemoval(ctx, change.node);
+      return checkRemoval(ctx, change.node);
     case 'member-promote': {
       const voters = votersOf(state);
       return countStarted(state, voters) + 1 < majorityOf(voters.length + 1) ? NOT_STARTED : null;
@@ -58,19 +61,21 @@ export function refuseChange(ctx: StepContext, change: MemberChange): string | n
   }
 }
 
-function refuseRemoval(ctx: StepContext, node: NodeId): string | null {
+function checkRemoval(ctx: StepContext, node: NodeId): string | null {
   const { state } = ctx;
   if (!isVoter(state, node)) return null;
   const voters = votersOf(state);
   const others = voters.filter((voter) => voter !== node);
   if (countStarted(state, others) < majorityOf(others.length)) return NOT_STARTED;
-  // A member that is down is no part of what holds the quorum now.
+  // Removing a member that is down cannot cost the current quorum.
   if (node !== state.self && !isConnectedSince(ctx, node, ctx.now)) return null;
   const left = countConnected(ctx, voters) - 1;
   return left < 1 + Math.floor((voters.length - 1) / 2) ? UNHEALTHY : null;
 }
 
-/** With one of two started, another may be added: so a cluster is restored (membership/cluster.go). */
+/**
+ * As an exception, a member may be added when one of two has started, to allow a restore (membership/cluster.go).
+ */
 function isReadyToAdd(state: RaftState, voters: readonly NodeId[]): boolean {
   const started = countStarted(state, voters);
   return (started === 1 && voters.length === 2) || started >= majorityOf(voters.length);
@@ -86,8 +91,8 @@ function countConnected(ctx: StepContext, voters: readonly NodeId[]): number {
 }
 
 /**
- * readyPercentThreshold: a learner has nine tenths of the leader's log. A member that does not know it has nothing to
- * refuse.
+ * A learner is in sync once it has 90% of the leader's log (readyPercentThreshold). Only the leader can tell, so
+ * the check passes elsewhere.
  */
 function isInSync(state: RaftState, node: NodeId): boolean {
   const peer = peerOf(state, node);
@@ -95,7 +100,7 @@ function isInSync(state: RaftState, node: NodeId): boolean {
   return 10 * peer.match >= 9 * state.log.length;
 }
 
-function isOneUnderWay({ log, applied }: RaftState): boolean {
+function hasPendingChange({ log, applied }: RaftState): boolean {
   return log.slice(applied).some(({ proposal }) => {
     return (
       proposal !== null && isMemberChange(proposal.command) && proposal.command.kind !== 'member-publish'

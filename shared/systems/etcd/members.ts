@@ -1,27 +1,27 @@
+// What a node does when it is added to the cluster or removed from it.
+
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { becomeFollower } from './election.ts';
 import { createMembership } from './member-change.ts';
 import { nextProposalId, propose, takePending } from './propose.ts';
 import { failReads } from './reads.ts';
-import { broadcastAppend, commitByCounting } from './replication.ts';
+import { broadcastAppend, maybeCommit } from './replication.ts';
 import { reply, send, setTimer } from '../common/step-context.ts';
 import { mark, type StepContext } from './step-context.ts';
 import { requestTimeout } from './timeout.ts';
 import type { MemberChange, RaftMessage } from './messages.ts';
 import { isMember } from './voters.ts';
 
-/**
- * The last words of a process that learns that it is no member any more (etcdserver: stopWithDelay, ErrMemberRemoved).
- */
+/** Logged by a member that stops because it was removed (etcdserver: stopWithDelay, ErrMemberRemoved). */
 const REMOVED = 'the member has been permanently removed from the cluster';
 /**
- * How long a leader that has removed itself goes on, ms: the others must hear that the entry is committed, or two members
- * are left of whom each waits for the other (etcdserver, applyAll: stopWithDelay of 10 × 100 ms).
+ * How long a leader keeps running after removing itself, in ms. The others must learn that the removal is
+ * committed, or two members could each wait for the other (etcdserver, applyAll: stopWithDelay of 10 × 100 ms).
  */
-const LAST_WORDS = 1000;
-/** Messages that only a member may send; a removed one is told in answer to them. */
-const FROM_MEMBERS: readonly RaftMessage['kind'][] = [
+const STOP_DELAY_MS = 1000;
+/** Messages that only members may send. A removed node that sends one is told of its removal. */
+const MEMBER_ONLY_KINDS: readonly RaftMessage['kind'][] = [
   'pre-vote',
   'vote',
   'timeout-now',
@@ -30,27 +30,27 @@ const FROM_MEMBERS: readonly RaftMessage['kind'][] = [
   'propose',
 ];
 
-/** A change was applied: what follows from it for this node. */
+/** Reacts to a membership change that this node has just applied. */
 export function afterChange(ctx: StepContext, { kind, node }: MemberChange): void {
   const { state } = ctx;
   if (state.role === 'leader' && kind !== 'member-publish') {
     const majority = `a majority of ${state.nodes.length - (state.learners?.length ?? 0)} is ${state.quorum}`;
     mark(ctx, 'members', `the members are ${state.nodes.join(', ')}; ${majority}`);
-    // A smaller majority may have what the larger one had not.
-    if (node !== state.self && commitByCounting(ctx)) broadcastAppend(ctx);
+    // With a smaller quorum, more entries may now be committed.
+    if (node !== state.self && maybeCommit(ctx)) broadcastAppend(ctx);
   }
   if (node !== state.self) return;
-  if (kind === 'member-remove' && state.role === 'leader') setTimer(ctx, 'stop', LAST_WORDS);
+  if (kind === 'member-remove' && state.role === 'leader') setTimer(ctx, 'stop', STOP_DELAY_MS);
   else if (kind === 'member-remove') stop(ctx);
   if (kind === 'member-add') publish(ctx);
 }
 
-/** A leader that has removed itself has told the others long enough, unless it was added again meanwhile. */
+/** Stops a leader that removed itself once the delay is over, unless it has been added again. */
 export function stopRemoved(ctx: StepContext): void {
   if (!isMember(ctx.state)) stop(ctx);
 }
 
-/** A new member tells that it runs, again and again until that is in the log. */
+/** A new member proposes that it has started, and retries until that is applied. */
 export function publish(ctx: StepContext): void {
   const { state } = ctx;
   if (state.membership?.unstarted.includes(state.self) !== true) return;
@@ -60,13 +60,13 @@ export function publish(ctx: StepContext): void {
 }
 
 /**
- * True if a message comes from a node that was removed: it is not considered, and the node is told (rafthttp). A
- * removed node answers whoever counts on it: it may have been added again, and not know yet.
+ * Rejects a message from a removed node and tells it so, as rafthttp does. Returns true if rejected. Replies from a
+ * removed node are accepted, because it may have been added again without this node knowing yet.
  */
-export function isGone(ctx: StepContext, from: NodeId, { kind }: RaftMessage): boolean {
+export function rejectIfRemoved(ctx: StepContext, from: NodeId, { kind }: RaftMessage): boolean {
   const { membership } = ctx.state;
   const index = membership === undefined ? undefined : lookUp(membership.removed, from);
-  if (index === undefined || !FROM_MEMBERS.includes(kind)) return false;
+  if (index === undefined || !MEMBER_ONLY_KINDS.includes(kind)) return false;
   send(ctx, from, { kind: 'gone', index });
   return true;
 }
@@ -95,7 +95,7 @@ export function onBack({ state }: StepContext, from: NodeId, index: number): voi
   if (membership !== undefined && removal !== undefined && removal < index) delete membership.removed[from];
 }
 
-/** The process ends. The disk of the machine stays as it is; whoever waits here is told. */
+/** Stops this member and fails its pending writes, watches and reads. The disk is left as it is. */
 function stop(ctx: StepContext): void {
   const { state } = ctx;
   const stopped = { kind: 'error', code: 'unavailable', error: 'etcdserver: server stopped' } as const;

@@ -1,8 +1,8 @@
 import type { NodeId, Stored, Value } from '../../sim/operation.ts';
 
 /**
- * The commands in the log. `put-if` is the transaction "if the key was last modified at …, then put", `put-if-value`
- * compares the value instead, with null for no such key. `lock` puts a session in the line for a lock.
+ * The commands in the log. `put-if` is a transaction that compares the key's mod revision. `put-if-value` compares
+ * its value, with null for an absent key. `lock` adds a session to a lock's queue.
  */
 export type Command =
   | { readonly kind: 'put'; readonly key: string; readonly value: Stored }
@@ -13,7 +13,7 @@ export type Command =
   | { readonly kind: 'lease-revoke'; readonly lease: string }
   | { readonly kind: 'lock'; readonly key: string; readonly lease: string };
 
-/** A change as a watch sees it; null: the key was deleted. */
+/** A change reported to a watch. A null value means that the key was deleted. */
 export type WatchEvent = { readonly revision: number; readonly value: Stored };
 
 /** The requests of a client to a member. `range` is etcd's read. */
@@ -21,7 +21,7 @@ export type Request =
   | Command
   | MemberChange
   | { readonly kind: 'range'; readonly key: string; readonly serializable: boolean }
-  /** Asks who leads, as this member has it. */
+  /** Asks this member who the leader is. */
   | { readonly kind: 'status' }
   | { readonly kind: 'move-leader'; readonly node: NodeId }
   | { readonly kind: 'keep-alive'; readonly lease: string }
@@ -29,13 +29,13 @@ export type Request =
   | { readonly kind: 'watch-lock'; readonly key: string; readonly lease: string };
 
 /**
- * A request with its client's deadline, which travels with it (gRPC's grpc-timeout, and the reset of its stream): after
- * `until`, by the clock of the client's node, no member starts it. With `requireLeader` (clientv3.WithRequireLeader), a
- * member that knows of no leader refuses it.
+ * A request with its client's deadline (gRPC's grpc-timeout and stream reset). No member starts it after `until`,
+ * which is on the clock of the client's node. With `requireLeader` (clientv3.WithRequireLeader), a member that
+ * knows of no leader rejects it.
  */
 export type TimedRequest = Request & { readonly until?: number; readonly requireLeader?: true };
 
-/** The answers of a member. `revision` is the store's, `modified` the key's (0 where there is none). */
+/** A member's replies. `revision` is the store's revision, and `modified` the key's mod revision (0 if absent). */
 export type Reply =
   | { readonly kind: 'range'; readonly value: Stored; readonly modified: number; readonly revision: number }
   | { readonly kind: 'put'; readonly revision: number }
@@ -49,36 +49,36 @@ export type Reply =
     }
   | { readonly kind: 'lease-grant'; readonly revision: number }
   | { readonly kind: 'lease-revoke'; readonly revision: number; readonly found: boolean }
-  /** `created`: the revision at which the session came into the line; null when its lease is gone. */
+  /** `created`: the revision at which the session joined the queue, or null if its lease is gone. */
   | { readonly kind: 'lock'; readonly revision: number; readonly created: number | null }
   | { readonly kind: 'kept-alive'; readonly lease: string; readonly found: boolean }
-  /** The watch stands, and tells of everything from that revision on. */
+  /** The watch is established, and reports every change from revision `from` on. */
   | { readonly kind: 'watching'; readonly from: number }
   | { readonly kind: 'watched'; readonly events: readonly WatchEvent[] }
   | { readonly kind: 'first' }
   | { readonly kind: 'status'; readonly leader: NodeId | null }
   | { readonly kind: 'moved'; readonly leader: NodeId }
-  /** The members after a change of them. */
+  /** The member list after a membership change. */
   | { readonly kind: 'members'; readonly nodes: readonly NodeId[] }
   | {
       readonly kind: 'error';
-      /** `refused`: no process listens there. */
+      /** A gRPC status code, or `refused` for a refused connection. */
       readonly code: 'unavailable' | 'deadline-exceeded' | 'failed-precondition' | 'refused';
       readonly error: string;
     };
 
 /**
- * Changes of members in the log: etcd's conf changes, and the name that a new member publishes once it runs. A change
- * counts from the moment at which a member applies it (etcd-io/raft, node.ApplyConfChange).
+ * Membership entries in the log: etcd's conf changes, and `member-publish`, which a new member proposes once it has
+ * started. A change takes effect at a member when that member applies it (etcd-io/raft, node.ApplyConfChange).
  */
 export type MemberChange =
   | { readonly kind: 'member-add'; readonly node: NodeId; readonly learner: boolean }
   | { readonly kind: 'member-promote' | 'member-remove' | 'member-publish'; readonly node: NodeId };
 
-/** A change on its way into the log. The id names member, incarnation and count, so it is never used twice. */
+/** A command proposed for the log. Its ID is unique: member, incarnation and a counter. */
 export type Proposal = { readonly id: string; readonly command: Command | MemberChange };
 
-/** A place in the log. Without a proposal it is the empty entry that begins a leader's term. Never changed. */
+/** An immutable log entry. A null proposal is the no-op entry that begins a leader's term. */
 export type Entry = { readonly index: number; readonly term: number; readonly proposal: Proposal | null };
 
 /** Messages that carry their sender's term. */
@@ -88,10 +88,10 @@ export type TermMessage =
       readonly term: number;
       readonly lastIndex: number;
       readonly lastTerm: number;
-      /** The leader itself wants it: voters need not have missed it. */
+      /** Part of a leadership transfer: voters answer even if they have heard from the leader recently. */
       readonly transfer?: true;
     }
-  /** To whom the leader hands over: stand for election. */
+  /** Tells the target of a leadership transfer to start an election at once. */
   | { readonly kind: 'timeout-now'; readonly term: number }
   | { readonly kind: 'pre-vote-reply' | 'vote-reply'; readonly term: number; readonly granted: boolean }
   | AppendMessage
@@ -99,13 +99,13 @@ export type TermMessage =
   | {
       readonly kind: 'append-reject';
       readonly term: number;
-      /** The place that did not match. */
+      /** The `prevIndex` of the rejected append. */
       readonly index: number;
-      /** The last place of the follower's log that may match, and its term. */
+      /** The highest index at which the follower's log may match. `hintTerm` is its term. */
       readonly hint: number;
       readonly hintTerm: number;
     }
-  /** `context` names the latest read round that waits, 0 for none. */
+  /** `context` identifies the latest pending ReadIndex request, or is 0 if there is none. */
   | { readonly kind: 'heartbeat'; readonly term: number; readonly commit: number; readonly context: number }
   | { readonly kind: 'heartbeat-reply'; readonly term: number; readonly context: number }
   | { readonly kind: 'read-index-reply'; readonly term: number; readonly id: number; readonly index: number };
@@ -119,21 +119,21 @@ export type AppendMessage = {
   readonly commit: number;
 };
 
-/** Forwarded requests belong to no term: whoever leads may take them. */
+/** All messages between members. Forwarded requests carry no term, so any leader may accept them. */
 export type RaftMessage =
   | TermMessage
   | { readonly kind: 'propose'; readonly proposal: Proposal; readonly serial: number }
-  /** A change of members that the leader does not take. */
+  /** The leader rejected a forwarded membership change. */
   | { readonly kind: 'refused'; readonly id: string; readonly error: string }
-  /** A member on an empty disk asks whether it has run before. Only a peer that knows it has answers. */
+  /** A member with an empty disk asks whether it has run before. Peers reply only if it has. */
   | { readonly kind: 'bootstrap-check' }
   | { readonly kind: 'bootstrapped' }
-  /** The receiver was removed by that entry: rafthttp answers 410 Gone. */
+  /** The receiver was removed by the entry at `index` (rafthttp's 410 Gone). */
   | { readonly kind: 'gone'; readonly index: number }
-  /** The answer of a node that was added again since: it is a member by the configuration of that entry. */
+  /** Reply to `gone`: the sender has been added again, and is in the configuration at `index`. */
   | { readonly kind: 'back'; readonly index: number }
   | { readonly kind: 'read-index'; readonly member: NodeId; readonly id: number }
-  /** A client keeps its lease alive, by way of its member. */
+  /** A client's lease keep-alive, forwarded to the leader. */
   | { readonly kind: 'renew'; readonly lease: string; readonly to: NodeId; readonly request: number }
   | {
       readonly kind: 'renewed';

@@ -1,12 +1,12 @@
 /**
- * The disk contradicts what the others know. Only a lost disk or a wrong move by hand brings that about, and etcd then exits
- * with these words: a member without its log has to be replaced, not restarted.
+ * Thrown when a member's disk contradicts its peers. Only a lost disk or a student's wrong decision can cause that.
+ * etcd exits with the same message: a member that lost its log must be replaced, not restarted.
  */
 export class Panic extends Error {
   override readonly name = 'Panic';
 }
 
-/** As etcd-io/raft does in log.go. */
+/** Panics in the format of etcd-io/raft's log.go. */
 export function panic(reason: string): never {
   throw new Panic(`panic: ${reason}`);
 }

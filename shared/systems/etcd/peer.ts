@@ -1,10 +1,12 @@
+// The progress and connection record that a node keeps for each other member.
+
 import type { NodeId } from '../../sim/operation.ts';
 import type { Peer, RaftState } from './types.ts';
 
-/** rafthttp's ConnReadTimeout: a connection silent for longer is taken for broken. */
+/** rafthttp's ConnReadTimeout: a connection that is silent for longer counts as broken. */
 export const CONNECTION_SILENCE_MS = 5000;
 
-/** What a node knows of another member from which it has not heard. `next`: the entry to send first. */
+/** The initial record of a peer. `next` is the first entry to send it. */
 export function createPeer(next: number): Peer {
   return {
     match: 0,
@@ -19,30 +21,30 @@ export function createPeer(next: number): Peer {
   };
 }
 
-/** The same of a member that has joined: no connection to it stands. */
+/** The record of a newly added member, which is not connected yet. */
 export function createNewPeer(next: number): Peer {
   return { ...createPeer(next), heardAt: -CONNECTION_SILENCE_MS - 1 };
 }
 
-/** What is known of another member. Undefined for whoever is none. */
+/** A peer's record, for reading: it may be the shared `silent` record. Undefined for a non-member. */
 export function peerOf({ peers, silent, others }: RaftState, node: NodeId): Readonly<Peer> | undefined {
   return peers[node] ?? (others.includes(node) ? silent : undefined);
 }
 
-/** The same to write in: a record of that member's own from now on. */
-export function ownPeer(state: RaftState, node: NodeId): Peer | undefined {
+/** A peer's record, for writing: it is copied from the shared `silent` record on first use. */
+export function mutablePeer(state: RaftState, node: NodeId): Peer | undefined {
   const own = state.peers[node];
   if (own !== undefined || !state.others.includes(node)) return own;
   return (state.peers[node] = { ...state.silent });
 }
 
-/** A peer's process has died, or closed the connection: it is not taken for connected until it is heard again. */
+/** Marks a peer as disconnected until its next message. */
 export function loseConnection(state: RaftState, node: NodeId): void {
-  const peer = ownPeer(state, node);
+  const peer = mutablePeer(state, node);
   if (peer !== undefined) peer.heardAt = -CONNECTION_SILENCE_MS - 1;
 }
 
-/** Changes what is known of all other members alike. */
+/** Applies `change` to the record of every peer. */
 export function updatePeers(state: RaftState, change: (peer: Peer) => void): void {
   for (const other of state.others) {
     const own = state.peers[other];

@@ -1,7 +1,7 @@
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { isMemberChange } from './member-change.ts';
-import { judgeChange } from './member-health.ts';
+import { admitChange } from './member-health.ts';
 import { appendProposal } from './replication.ts';
 import { reply, send } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
@@ -9,8 +9,8 @@ import type { PendingRequest, RaftState } from './types.ts';
 import type { Proposal } from './messages.ts';
 
 /**
- * The error that the leader's own clients get while it hands over (raft.go, ErrProposalDropped). Nobody tells other
- * members, nor whoever wants to change the members: etcd waits for raft's word on a proposal of its own alone.
+ * What the leader's own clients get during a leadership transfer (raft.go, ErrProposalDropped). Forwarded proposals
+ * and membership changes are dropped silently: etcd waits for Raft's result only on an ordinary local proposal.
  */
 const DROPPED = 'rpc error: code = Unknown desc = raft proposal dropped';
 
@@ -20,12 +20,12 @@ const DROPPED = 'rpc error: code = Unknown desc = raft proposal dropped';
  */
 export function propose(ctx: StepContext, from: NodeId, proposal: Proposal): void {
   const { state } = ctx;
-  if (state.role === 'leader') lead(ctx, from, proposal);
+  if (state.role === 'leader') proposeAsLeader(ctx, from, proposal);
   else if (state.leader === null) state.waiting.push(proposal);
-  else send(ctx, state.leader, { kind: 'propose', proposal, serial: serial(state) });
+  else send(ctx, state.leader, { kind: 'propose', proposal, serial: nextSerial(state) });
 }
 
-/** The leader does not take a change of members: its member tells the client. */
+/** Fails the client request whose proposal the leader rejected. */
 export function onRefused(
   ctx: StepContext,
   { id, error }: { readonly id: string; readonly error: string },
@@ -35,7 +35,7 @@ export function onRefused(
   reply(ctx, request.to, request.request, { kind: 'error', code: 'failed-precondition', error });
 }
 
-/** The client that waits for a proposal of this member, which is thereby answered. */
+/** Removes and returns the client request that is waiting for proposal `id`, if any. */
 export function takePending(state: RaftState, id: string): PendingRequest | null {
   const request = lookUp(state.pending, id) ?? null;
   if (request !== null) delete state.pending[id];
@@ -54,9 +54,9 @@ export function proposerOf(id: string): NodeId {
   return id.split('/').slice(0, -2).join('/');
 }
 
-function lead(ctx: StepContext, from: NodeId, proposal: Proposal): void {
+function proposeAsLeader(ctx: StepContext, from: NodeId, proposal: Proposal): void {
   const { id, command } = proposal;
-  const verdict = isMemberChange(command) ? judgeChange(ctx, command) : 'take';
+  const verdict = isMemberChange(command) ? admitChange(ctx, command) : 'take';
   if (verdict === 'ignore') return;
   if (verdict === 'take') {
     if (ctx.state.transferee === undefined) appendProposal(ctx, proposal);
@@ -68,7 +68,10 @@ function lead(ctx: StepContext, from: NodeId, proposal: Proposal): void {
   else send(ctx, from, refused);
 }
 
-/** Rises over restarts, so that a new process is not taken for an echo of the old. */
-function serial(state: RaftState): number {
+/**
+ * The sequence number of a forwarded proposal. It increases across restarts, so new proposals never look like
+ * duplicates.
+ */
+function nextSerial(state: RaftState): number {
   return state.incarnation * 1_000_000 + ++state.forwarded;
 }

@@ -8,27 +8,28 @@ import type { Peer, RaftState, ReadRequest } from './types.ts';
 import { isVoter } from './voters.ts';
 
 /**
- * The leader's part of a linearizable read (Ongaro 2014 §6.4): remember the commit index, make sure by a round
- * of heartbeats that nobody else has become leader meanwhile, and give the index to the member that asked.
+ * The leader's side of a linearizable read (ReadIndex, Ongaro 2014 §6.4): record the commit index, confirm
+ * leadership with a round of heartbeats, then return the index to the requesting member.
  */
 export function onReadIndex(ctx: StepContext, member: NodeId, id: number): void {
   const context = enqueue(ctx, member, id);
   if (context > 0) broadcastHeartbeat(ctx, context);
 }
 
-/** Returns the context of the round that must now be sent to everybody, or 0. */
+/** Queues a read. Returns the context to broadcast in a heartbeat, or 0 if no heartbeat is needed now. */
 function enqueue(ctx: StepContext, member: NodeId, id: number): number {
   const { state } = ctx;
   if (state.quorum === 1) {
     confirm(ctx, { member, id, index: state.commit, context: 0 });
     return 0;
   }
-  // Before a commit of its own term a leader may not know the newest committed entry.
+  // Until it commits an entry of its own term, a leader may not know the latest commit index.
   if (!hasCommittedInTerm(state)) {
     state.earlyReads.push({ member, id });
     return 0;
   }
-  // Voters elect nobody else while they hear this leader, or have heard it lately (raft.go, ReadOnlyLeaseBased).
+  // Lease read: voters elect no other leader while they have heard from this one recently (raft.go,
+  // ReadOnlyLeaseBased).
   if (state.leaseReads) {
     confirm(ctx, { member, id, index: state.commit, context: 0 });
     return 0;
@@ -37,12 +38,14 @@ function enqueue(ctx: StepContext, member: NodeId, id: number): number {
   return state.readContext;
 }
 
-/** The round that regular heartbeats carry, so that one lost heartbeat does not lose the read. */
+/** The context that regular heartbeats carry, so that a read survives a lost heartbeat. */
 export function latestReadContext(state: RaftState): number {
   return state.readQueue.at(-1)?.context ?? 0;
 }
 
-/** A follower has answered a heartbeat of that round, or a later one: for earlier reads that proves as much. */
+/**
+ * Records a heartbeat acknowledgement. Once a quorum has acknowledged `context`, all reads up to it are confirmed.
+ */
 export function onReadAck(ctx: StepContext, peer: Peer, context: number): void {
   const { state } = ctx;
   const before = peer.readAck;
@@ -64,10 +67,13 @@ export function onReadAck(ctx: StepContext, peer: Peer, context: number): void {
   for (const read of done) confirm(ctx, read);
 }
 
-/** How many followers have acknowledged a read, at most. It is not state: it only skips counts that must fail. */
+/**
+ * An upper bound on a read's acknowledgements. A cache outside the state, used to skip counts that cannot reach a
+ * quorum.
+ */
 const ackBounds = new WeakMap<ReadRequest, number>();
 
-/** To be called for each acknowledgement that covers the oldest read. `isFirst`: its sender's earlier ones did not. */
+/** Call for each acknowledgement that covers the oldest read. `isFirst`: it is its sender's first to do so. */
 function mayBeConfirmed(state: RaftState, oldest: ReadRequest, isFirst: boolean): boolean {
   const known = ackBounds.get(oldest);
   const bound =
@@ -78,7 +84,7 @@ function mayBeConfirmed(state: RaftState, oldest: ReadRequest, isFirst: boolean)
   return bound + 1 >= state.quorum;
 }
 
-/** The first commit of the term has come: reads that waited for it begin their round. */
+/** Starts the reads that were waiting for the leader's first commit of its term. */
 export function releaseEarlyReads(ctx: StepContext): void {
   const { state } = ctx;
   if (state.earlyReads.length === 0 || !hasCommittedInTerm(state)) return;

@@ -11,15 +11,15 @@ import type { Reply } from './messages.ts';
 const RETRY_MS = 500;
 
 /**
- * The member's part of linearizable reads, after etcd's linearizableReadLoop: one round at a time asks the
- * leader for a read index; reads that come meanwhile share the next round.
+ * The member's side of linearizable reads, like etcd's linearizableReadLoop. One round at a time asks the leader
+ * for a read index. Reads that arrive meanwhile are batched into the next round.
  */
 export function startRead(ctx: StepContext, waiter: ReadWaiter): void {
   ctx.state.nextReads.push(waiter);
   if (ctx.state.readRound === null) startRound(ctx);
 }
 
-/** Asks again: the request, its answer or the leader may have been lost. */
+/** Requests the read index again, in case a message was lost or the leader changed. */
 export function retryRead(ctx: StepContext): void {
   const { state } = ctx;
   if (state.readRound === null || state.readRound.index !== null) return;
@@ -31,12 +31,14 @@ export function timeOutReads(ctx: StepContext): void {
   failRound(ctx, 'etcdserver: request timed out');
 }
 
-/** Reads under way at a change of leader fail at once; the client library retries them. */
+/** A leader change fails the reads that have no read index yet. The client library retries them. */
 export function failReadsOfOldLeader(ctx: StepContext): void {
   if (ctx.state.readRound?.index === null) failRound(ctx, 'etcdserver: leader changed');
 }
 
-/** Takes the leader's answers, and answers the round when this member's store has caught up with its index. */
+/**
+ * Processes the leader's read-index replies, and serves a round's reads once the store has applied up to its index.
+ */
 export function advanceReads(ctx: StepContext): void {
   const { state } = ctx;
   if (state.confirmed.length > 0) {
@@ -59,7 +61,7 @@ function startRound(ctx: StepContext): void {
   setTimer(ctx, 'read-timeout', requestTimeout(state));
 }
 
-/** Without a leader the request goes nowhere, and the next retry asks again. */
+/** Returns the request's ID. Without a leader nothing is sent, and the retry timer tries again. */
 function requestReadIndex(ctx: StepContext): number {
   const { state } = ctx;
   const id = ++state.readIds;
@@ -76,7 +78,7 @@ function confirmRound(ctx: StepContext, id: number, index: number): void {
   cancelTimer(ctx, 'read-timeout');
 }
 
-/** Nobody here will answer any read any more. */
+/** Fails all pending reads, including those queued for the next round. */
 export function failReads(ctx: StepContext, error: string): void {
   const { nextReads } = ctx.state;
   ctx.state.nextReads = [];
@@ -99,7 +101,7 @@ function endRound(ctx: StepContext, round: ReadRound, answer: (waiter: ReadWaite
   if (ctx.state.nextReads.length > 0) startRound(ctx);
 }
 
-/** Hands a member's forwarded request on, or takes it if this node leads. */
+/** Handles another member's read-index request if this node is the leader, and otherwise forwards it. */
 export function onForwardedRead(ctx: StepContext, member: NodeId, id: number): void {
   const { state } = ctx;
   if (state.role === 'leader') onReadIndex(ctx, member, id);

@@ -4,8 +4,8 @@ import { onBootstrapCheck, onBootstrapped } from './bootstrap.ts';
 import { becomeFollower, isInLease, onTimeoutNow, onVoteReply, onVoteRequest } from './election.ts';
 import { onHeartbeat } from './heartbeat.ts';
 import { onRenew, onRenewed } from './leases.ts';
-import { isGone, onBack, onGone } from './members.ts';
-import { ownPeer } from './peer.ts';
+import { rejectIfRemoved, onBack, onGone } from './members.ts';
+import { mutablePeer } from './peer.ts';
 import { onRefused } from './propose.ts';
 import { onForwardedRead } from './reads.ts';
 import { onAppend, onAppendReject, onAppendReply, onHeartbeatReply } from './replication.ts';
@@ -15,13 +15,13 @@ import type { StepContext } from './step-context.ts';
 import { noteContact } from './timeout.ts';
 import type { RaftMessage, TermMessage } from './messages.ts';
 
-/** Takes what another member sent. */
+/** Handles a message from another member. */
 export function onMessage(ctx: StepContext, from: NodeId, message: RaftMessage): void {
   if (message.kind === 'bootstrapped') return onBootstrapped(ctx);
   if (message.kind === 'bootstrap-check') return onBootstrapCheck(ctx, from);
   if (ctx.state.isBootstrapping === true) return;
   noteContact(ctx, from);
-  if (isGone(ctx, from, message)) return;
+  if (rejectIfRemoved(ctx, from, message)) return;
   if (message.kind === 'propose') onPropose(ctx, from, message);
   else if (message.kind === 'read-index') onForwardedRead(ctx, message.member, message.id);
   else if (message.kind === 'renew') onRenew(ctx, from, message);
@@ -29,11 +29,14 @@ export function onMessage(ctx: StepContext, from: NodeId, message: RaftMessage):
   else if (message.kind === 'refused') onRefused(ctx, message);
   else if (message.kind === 'gone') onGone(ctx, from, message.index);
   else if (message.kind === 'back') onBack(ctx, from, message.index);
-  else if (meetTerms(ctx, from, message)) dispatch(ctx, from, message);
+  else if (checkTerm(ctx, from, message)) dispatch(ctx, from, message);
 }
 
-/** Settles the terms of sender and receiver (Ongaro 2014 §3.3). False: the message has nothing more to say. */
-function meetTerms(ctx: StepContext, from: NodeId, message: TermMessage): boolean {
+/**
+ * Compares the message's term with ours, and steps down if it is newer (Ongaro 2014 §3.3). Returns false if the
+ * message must be ignored.
+ */
+function checkTerm(ctx: StepContext, from: NodeId, message: TermMessage): boolean {
   const { state } = ctx;
   const { kind, term } = message;
   if (term > state.term) {
@@ -41,7 +44,7 @@ function meetTerms(ctx: StepContext, from: NodeId, message: TermMessage): boolea
       if (isInLease(state) && !('transfer' in message)) return false;
       if (kind === 'pre-vote') return true;
     }
-    // A granted pre-vote speaks of a term that nobody has entered.
+    // A granted pre-vote carries a future term, which no node has entered yet.
     if (kind === 'pre-vote-reply' && message.granted) return true;
     const isLeader = kind === 'append' || kind === 'heartbeat';
     becomeFollower(ctx, term, isLeader ? from : null, `${from} is in term ${term}`);
@@ -49,8 +52,8 @@ function meetTerms(ctx: StepContext, from: NodeId, message: TermMessage): boolea
   }
   if (term === state.term) return true;
   if (kind === 'append' || kind === 'heartbeat') {
-    // Voters in lease ignore this node's votes, so only this answer can tell the old leader of the newer
-    // term. Without it a node that once raised its term alone could never rejoin.
+    // Voters within their lease ignore this node's vote requests, so only this reply can tell the leader about the
+    // newer term. Without it, a node that incremented its term while partitioned could never rejoin.
     if (state.checkQuorum || state.preVote)
       send(ctx, from, { kind: 'append-reply', term: state.term, index: 0 });
   } else if (kind === 'pre-vote') {
@@ -59,7 +62,7 @@ function meetTerms(ctx: StepContext, from: NodeId, message: TermMessage): boolea
   return false;
 }
 
-/** A message of this node's own term, or about a pre-vote. */
+/** Dispatches a message of the current term, or a pre-vote message. */
 function dispatch(ctx: StepContext, from: NodeId, message: TermMessage): void {
   const { state } = ctx;
   switch (message.kind) {
@@ -75,10 +78,10 @@ function dispatch(ctx: StepContext, from: NodeId, message: TermMessage): void {
       onTimeoutNow(ctx);
       return;
     case 'append':
-      if (hearLeader(ctx, from)) onAppend(ctx, from, message);
+      if (acceptLeader(ctx, from)) onAppend(ctx, from, message);
       return;
     case 'heartbeat':
-      if (hearLeader(ctx, from)) onHeartbeat(ctx, from, message);
+      if (acceptLeader(ctx, from)) onHeartbeat(ctx, from, message);
       return;
     case 'read-index-reply':
       if (state.role === 'follower') state.confirmed.push({ id: message.id, index: message.index });
@@ -86,7 +89,7 @@ function dispatch(ctx: StepContext, from: NodeId, message: TermMessage): void {
     case 'append-reply':
     case 'append-reject':
     case 'heartbeat-reply': {
-      const peer = state.role === 'leader' ? ownPeer(state, from) : undefined;
+      const peer = state.role === 'leader' ? mutablePeer(state, from) : undefined;
       if (peer === undefined) return;
       if (message.kind === 'append-reply') onAppendReply(ctx, from, peer, message.index);
       else if (message.kind === 'append-reject') onAppendReject(ctx, from, peer, message);
@@ -98,8 +101,11 @@ function dispatch(ctx: StepContext, from: NodeId, message: TermMessage): void {
   }
 }
 
-/** False for a leader: two of one term are possible once a disk was lost, and etcd's ignore each other. */
-function hearLeader(ctx: StepContext, from: NodeId): boolean {
+/**
+ * Accepts the sender as leader. Returns false if this node is the leader too: a lost disk can produce two in one
+ * term, and in etcd they ignore each other.
+ */
+function acceptLeader(ctx: StepContext, from: NodeId): boolean {
   const { state } = ctx;
   switch (state.role) {
     case 'leader':

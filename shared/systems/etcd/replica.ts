@@ -12,33 +12,33 @@ import { retryRead, timeOutReads } from './reads.ts';
 import { onMessage } from './receive.ts';
 import { createMembership } from './member-change.ts';
 import { publish, stopRemoved } from './members.ts';
-import { createPeer, loseConnection, ownPeer, peerOf, updatePeers } from './peer.ts';
+import { createPeer, loseConnection, mutablePeer, peerOf, updatePeers } from './peer.ts';
 import { advanceServer, onRequest, onRequestTimeout, replay } from './server.ts';
 import { halt, setTimer, dispatchInput, type Handlers } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import { createStore } from './store.ts';
-import { giveUpTransfer, reportMoved } from './transfer.ts';
+import { abortTransfer, reportMoved } from './transfer.ts';
 import { countVoters, isVoter } from './voters.ts';
 import type { Raft, RaftDurable, RaftKnobs, RaftState, RaftTimer } from './types.ts';
 import type { Entry, RaftMessage } from './messages.ts';
 
 /**
- * Raft (Ongaro 2014) as etcd runs it, with etcd's server around it: PreVote, CheckQuorum with the voters'
- * lease, ReadIndex, and a key-value store with revisions. A majority decides, so at most one side of a
- * partition goes on, and what it has acknowledged is in the log of every later leader. That is the lesson.
+ * Raft (Ongaro 2014) as etcd runs it, with etcd's server around it: PreVote, CheckQuorum with the voters' lease,
+ * ReadIndex, and a key-value store with revisions. Every decision needs a majority, so at most one side of a
+ * partition makes progress, and every acknowledged write is in the log of every later leader.
  */
 export const raft: Protocol<Raft> = {
   name: 'raft',
   // rafthttp keeps TCP streams between members. Raft itself is safe under datagrams too.
   channel: 'stream',
   connections: true,
-  // A stream that is silent for long stays open: the read timeout of 5 s has no effect in etcd 3.5, since NewTransport
-  // has set `DialContext` and Go prefers that to the `Dial` of NewTimeoutTransport.
+  // A silent stream stays open. The read timeout of 5 s has no effect in etcd 3.5, because NewTransport sets
+  // `DialContext`, which Go prefers to the `Dial` of NewTimeoutTransport.
   streams: {
     lanes: 1,
     lane: () => 0,
     repeats,
-    // rafthttp's stream writers: a third of ConnReadTimeout, from when members have found each other.
+    // rafthttp's link heartbeats: every third of ConnReadTimeout, starting once the members have connected.
     beat: () => ({ first: 500, every: 1667 }),
     asks: ({ kind }) => kind === 'propose' || kind === 'read-index',
   },
@@ -108,7 +108,7 @@ function init(config: Config<RaftKnobs>, durable: RaftDurable | null): RaftState
     pending: {},
     waiting: [],
     forwarded: 0,
-    // Read-index requests of an earlier incarnation must not be taken for this one's.
+    // Keeps read-index request IDs unique across restarts.
     readIds: incarnation * 1_000_000,
     nextReads: [],
     readRound: null,
@@ -118,12 +118,12 @@ function init(config: Config<RaftKnobs>, durable: RaftDurable | null): RaftState
   return state;
 }
 
-/** Whoever has waited for a link needs the last heartbeat alone. */
+/** Of these messages, only the latest needs to be delivered when several are queued on a blocked link. */
 function repeats({ kind }: RaftMessage, earlier: RaftMessage): boolean {
   return kind === earlier.kind && (kind === 'heartbeat' || kind === 'heartbeat-reply' || kind === 'pre-vote');
 }
 
-/** Entries are frozen as they come, so whatever is not frozen yet is at the end. */
+/** Entries are frozen in order, so any unfrozen ones are at the end. */
 function freezeEntries(log: readonly Entry[]): void {
   for (let i = log.length - 1; i >= 0 && !Object.isFrozen(log[i]); i--) freeze(log[i]);
 }
@@ -159,7 +159,7 @@ function onStart(ctx: StepContext): void {
   const { state } = ctx;
   state.timeout = state.electionTicks + below(ctx.random, state.electionTicks);
   updatePeers(state, (peer) => (peer.heardAt = peer.connectedSince = ctx.now));
-  // Processes are not started in step with each other, so neither are their clocks' ticks.
+  // A random offset, because real processes do not tick in step.
   setTimer(ctx, 'tick', 1 + below(ctx.random >>> 8, state.heartbeatMs));
   if (state.isBootstrapping === true) startBootstrap(ctx);
   if (state.membership !== undefined) publish(ctx);
@@ -203,23 +203,26 @@ function tick(ctx: StepContext): void {
     if (++state.elapsed >= state.electionTicks) {
       state.elapsed = 0;
       if (state.checkQuorum) checkQuorum(ctx);
-      giveUpTransfer(ctx);
+      abortTransfer(ctx);
     }
-    // It may just have stepped down.
+    // checkQuorum may have made it step down.
     if (state.role !== 'leader') return;
     broadcastHeartbeat(ctx, latestReadContext(state));
     expireLeases(ctx);
   }
 }
 
-/** A leader that has not heard a majority for a whole election timeout may have been replaced: it steps down. */
+/**
+ * A leader that has not heard from a majority for an election timeout steps down, because it may have been
+ * replaced.
+ */
 function checkQuorum(ctx: StepContext): void {
   const { state } = ctx;
   let active = 1;
   for (const other of state.others) {
     if (peerOf(state, other)?.active !== true) continue;
     if (isVoter(state, other)) active++;
-    const peer = ownPeer(state, other);
+    const peer = mutablePeer(state, other);
     if (peer !== undefined) peer.active = false;
   }
   if (active >= state.quorum) return;

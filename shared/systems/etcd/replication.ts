@@ -1,9 +1,11 @@
+// Raft log replication: sending appends, tracking each follower's progress, and advancing the commit index.
+
 import { freeze } from '../../base/json.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { commitTo, lastIndex, lastPossibleMatch, takeEntries, termAt } from './log.ts';
+import { commitTo, lastIndex, lastPossibleMatch, appendEntries, termAt } from './log.ts';
 import { onReadAck, releaseEarlyReads } from './read-index.ts';
 import { panic } from './panic.ts';
-import { ownPeer, peerOf } from './peer.ts';
+import { mutablePeer, peerOf } from './peer.ts';
 import { save, send } from '../common/step-context.ts';
 import { mark, type StepContext } from './step-context.ts';
 import type { Peer, RaftState } from './types.ts';
@@ -11,13 +13,13 @@ import { isVoter, isMember } from './voters.ts';
 import { describeProposal } from './words.ts';
 import type { AppendMessage, Entry, Proposal, TermMessage } from './messages.ts';
 
-/** etcd bounds an append by bytes; entries here are small, so a count does. */
+/** etcd limits an append by bytes. Entries here are small, so a count is enough. */
 const ENTRIES_PER_APPEND = 64;
-/** Entries sent ahead of the last answer, at most. */
+/** The maximum number of unacknowledged entries per follower. */
 const ENTRIES_IN_FLIGHT = 4096;
 const NO_ENTRIES: readonly Entry[] = [];
 
-/** The leader takes a proposal into its log. */
+/** Appends a proposal to the leader's log and replicates it. */
 export function appendProposal(ctx: StepContext, proposal: Proposal): void {
   const { state } = ctx;
   state.log.push(freeze({ index: lastIndex(state) + 1, term: state.term, proposal }));
@@ -27,25 +29,28 @@ export function appendProposal(ctx: StepContext, proposal: Proposal): void {
 
 export function broadcastAppend(ctx: StepContext): void {
   const { state } = ctx;
-  // A leader alone is a majority.
-  if (state.quorum === 1) commitByCounting(ctx);
+  // A sole voter commits at once.
+  if (state.quorum === 1) maybeCommit(ctx);
   for (const other of state.others) {
-    const peer = ownPeer(state, other);
+    const peer = mutablePeer(state, other);
     if (peer !== undefined) sendAppend(ctx, other, peer, true);
   }
 }
 
-/** A follower's part: take over the leader's entries if the logs meet before them, else say where they may. */
+/**
+ * The follower's side: appends the entries if its log matches at `prevIndex`, and otherwise rejects with a hint.
+ */
 export function onAppend(ctx: StepContext, from: NodeId, message: AppendMessage): void {
   const { state } = ctx;
   const { prevIndex, prevTerm, entries } = message;
   if (prevIndex < state.commit) {
-    // An old append: everything up to the commit index agrees anyway.
+    // A stale append. The logs already match up to the commit index.
     send(ctx, from, { kind: 'append-reply', term: state.term, index: state.commit });
     return;
   }
   if (termAt(state, prevIndex) !== prevTerm) {
-    // After a wrong move by hand, committed logs can differ. Rejections and retries would then multiply without end.
+    // A student's wrong decision can make committed logs diverge. Rejections and retries would then multiply
+    // without end.
     if (ctx.choose !== undefined && prevIndex === state.commit) {
       panic(`entry ${prevIndex} conflict with committed entry [committed(${state.commit})]`);
     }
@@ -54,7 +59,7 @@ export function onAppend(ctx: StepContext, from: NodeId, message: AppendMessage)
     send(ctx, from, { kind: 'append-reject', term: state.term, index: prevIndex, hint, hintTerm });
     return;
   }
-  takeEntries(ctx, entries);
+  appendEntries(ctx, entries);
   const index = prevIndex + entries.length;
   commitTo(ctx, Math.min(message.commit, index));
   send(ctx, from, { kind: 'append-reply', term: state.term, index });
@@ -62,29 +67,32 @@ export function onAppend(ctx: StepContext, from: NodeId, message: AppendMessage)
 
 export function onAppendReply(ctx: StepContext, from: NodeId, peer: Peer, index: number): void {
   peer.active = true;
-  const isNews = index > peer.match || (index === peer.match && peer.mode === 'probe');
-  if (!isNews) return;
+  const hasAdvanced = index > peer.match || (index === peer.match && peer.mode === 'probe');
+  if (!hasAdvanced) return;
   peer.match = index;
   peer.next = peer.mode === 'probe' ? index + 1 : Math.max(peer.next, index + 1);
   peer.mode = 'replicate';
   peer.paused = false;
-  if (index > ctx.state.commit && mayCompleteMajority(ctx.state) && commitByCounting(ctx)) {
+  if (index > ctx.state.commit && mayCompleteMajority(ctx.state) && maybeCommit(ctx)) {
     releaseEarlyReads(ctx);
     broadcastAppend(ctx);
   }
   while (sendAppend(ctx, from, peer, false));
-  if (from === ctx.state.transferee) hurryTransferee(ctx, from);
+  if (from === ctx.state.transferee) sendTimeoutNow(ctx, from);
 }
 
-/** The node that is to lead next stands for election as soon as it has the whole log, and not before: it would lose. */
-export function hurryTransferee(ctx: StepContext, transferee: NodeId): boolean {
+/**
+ * Sends TimeoutNow to the target of a leadership transfer if its log is complete; any earlier, it would lose the
+ * election. Returns true if sent.
+ */
+export function sendTimeoutNow(ctx: StepContext, transferee: NodeId): boolean {
   const { log, term } = ctx.state;
   if (peerOf(ctx.state, transferee)?.match !== log.length) return false;
   send(ctx, transferee, { kind: 'timeout-now', term });
   return true;
 }
 
-/** Goes back to where the logs may meet: at most one probe for each term in the leader's log. */
+/** Backs up to where the logs may match. This takes at most one probe per term in the leader's log. */
 export function onAppendReject(
   ctx: StepContext,
   from: NodeId,
@@ -97,7 +105,7 @@ export function onAppendReject(
     peer.mode = 'probe';
     peer.next = peer.match + 1;
   } else {
-    // An answer to an earlier probe says nothing new.
+    // Ignore the rejection of an earlier probe.
     if (peer.next - 1 !== message.index) return;
     const hint = lastPossibleMatch(ctx.state, message.hint, message.hintTerm);
     peer.next = Math.max(Math.min(message.index, hint + 1), peer.match + 1);
@@ -106,7 +114,7 @@ export function onAppendReject(
   sendAppend(ctx, from, peer, true);
 }
 
-/** Every heartbeat's answer is a chance to send again what was lost. */
+/** A heartbeat reply unpauses the follower and triggers the retransmission of lost appends. */
 export function onHeartbeatReply(ctx: StepContext, from: NodeId, peer: Peer, context: number): void {
   peer.active = true;
   peer.paused = false;
@@ -114,7 +122,9 @@ export function onHeartbeatReply(ctx: StepContext, from: NodeId, peer: Peer, con
   if (context > 0) onReadAck(ctx, peer, context);
 }
 
-/** Sends what a follower lacks next. False when there is nothing to send or it must wait. */
+/**
+ * Sends the follower its next entries. Returns false if there is nothing to send or replication to it is paused.
+ */
 export function sendAppend(ctx: StepContext, to: NodeId, peer: Peer, evenIfEmpty: boolean): boolean {
   if (peer.paused) return false;
   const { state } = ctx;
@@ -133,13 +143,14 @@ export function sendAppend(ctx: StepContext, to: NodeId, peer: Peer, evenIfEmpty
 }
 
 /**
- * Commits what a majority has. Only an entry of the leader's own term may be counted; older ones are committed
- * with it. Otherwise a later leader could still overwrite what had been counted (Ongaro 2014 §3.6.2, Figure 3.7).
+ * Advances the commit index to the highest entry stored on a majority, and returns true if it moved. Only an entry
+ * of the current term is committed by counting replicas; older ones commit with it. Otherwise a later leader could
+ * overwrite a committed entry (Ongaro 2014 §3.6.2, Figure 3.7).
  */
-export function commitByCounting(ctx: StepContext): boolean {
+export function maybeCommit(ctx: StepContext): boolean {
   const { state } = ctx;
-  // A leader that has removed itself counts no more: it only tells what was committed before.
-  if (!isMember(state) || !isNewsToMajority(state)) return false;
+  // A leader that has removed itself commits nothing more. It only announces what is already committed.
+  if (!isMember(state) || !isMajorityAhead(state)) return false;
   const index = majorityMatch(state);
   if (index <= state.commit || termAt(state, index) !== state.term) return false;
   const from = state.commit + 1;
@@ -148,8 +159,8 @@ export function commitByCounting(ctx: StepContext): boolean {
   return true;
 }
 
-/** True if a majority's logs reach beyond the commit index. Most answers to an append come before that or after. */
-function isNewsToMajority(state: RaftState): boolean {
+/** True if a quorum of logs extends beyond the commit index. A cheap test that spares most replies the sort. */
+function isMajorityAhead(state: RaftState): boolean {
   let ahead = 0;
   for (const other of state.others) {
     if ((peerOf(state, other)?.match ?? 0) > state.commit) ahead++;
@@ -164,19 +175,19 @@ function isNewsToMajority(state: RaftState): boolean {
  */
 const followersAhead = new WeakMap<RaftState, number>();
 
-/** To be called for each reply that takes a follower beyond the commit index. */
+/** Call for each reply that takes a follower beyond the commit index. */
 function mayCompleteMajority(state: RaftState): boolean {
   const bound = (followersAhead.get(state) ?? state.others.length) + 1;
   followersAhead.set(state, bound);
   return bound + 1 >= state.quorum;
 }
 
-/** The highest index that a majority's logs, the leader's among them, are known to reach. */
+/** The highest index known to be stored on a majority of voters, including the leader. */
 function majorityMatch(state: RaftState): number {
   const matches = new Float64Array(state.nodes.length);
   matches[0] = state.log.length;
   state.others.forEach((other, i) => {
-    // Those that do not count are behind everybody who does.
+    // Learners sort below every voter.
     matches[i + 1] = isVoter(state, other) ? (peerOf(state, other)?.match ?? 0) : -1;
   });
   matches.sort();

@@ -4,7 +4,7 @@ import type { EtcdDriverState } from './driver-types.ts';
 import { heldSession, openSession } from './locks.ts';
 import type { Request } from './messages.ts';
 
-/** The first request of etcd's client for an operation; most need nothing more. */
+/** The first request that the client sends for an operation. Most operations need only this one. */
 export function firstRequest(state: EtcdDriverState, operation: Operation): Request {
   const { kind, key, value, expected, options } = operation;
   switch (kind) {
@@ -39,7 +39,10 @@ export function firstRequest(state: EtcdDriverState, operation: Operation): Requ
   }
 }
 
-/** A cart is a set in the order of its additions; a single value counts as a set of one. */
+/**
+ * The cart after adding or removing an item. A cart is a set in insertion order; a single value counts as a set of
+ * one.
+ */
 export function changedCart(stored: Stored, kind: 'add' | 'remove', value: Value): readonly Value[] {
   const items: readonly Value[] = isSet(stored) ? stored : stored === null ? [] : [stored];
   if (kind === 'remove') return items.filter((item) => item !== value);

@@ -1,9 +1,11 @@
+// etcd's server around the Raft node: it accepts client requests, applies committed entries and replies.
+
 import type { NodeId } from '../../sim/operation.ts';
 import { startLease, forgetExpiry, onKeepAlive } from './leases.ts';
 import { changeMembers, CONNECTION_REFUSED, isMemberChange } from './member-change.ts';
-import { refuseChange } from './member-health.ts';
+import { checkChange } from './member-health.ts';
 import { afterChange } from './members.ts';
-import { ownPeer } from './peer.ts';
+import { mutablePeer } from './peer.ts';
 import { nextProposalId, proposalId, propose, proposerOf, takePending } from './propose.ts';
 import { advanceReads, failReadsOfOldLeader, retryRead, startRead } from './reads.ts';
 import { cancelTimer, reply, setTimer } from '../common/step-context.ts';
@@ -25,17 +27,19 @@ import type {
   TimedRequest,
 } from './messages.ts';
 
-/** Unavailable on the wire, but refused before it is proposed (v3rpc/interceptor.go), so it certainly has no effect. */
+/**
+ * gRPC reports Unavailable, but the request is rejected before it is proposed (v3rpc/interceptor.go), so it has no
+ * effect.
+ */
 export const NO_LEADER: Reply = {
   kind: 'error',
   code: 'failed-precondition',
   error: 'etcdserver: no leader',
 };
 
-/** The work of etcd's server around its Raft node: clients' requests in, applied entries and answers out. */
 export function onRequest(ctx: StepContext, from: NodeId, id: number, timed: TimedRequest): void {
   const { until = Infinity, requireLeader, ...request } = timed;
-  // A process that was paused finds requests whose clients have given up.
+  // After a process pause, queued requests may be past their deadline.
   if (ctx.now >= until) return;
   if (!isMember(ctx.state)) {
     reply(ctx, from, id, { kind: 'error', code: 'refused', error: CONNECTION_REFUSED });
@@ -43,7 +47,7 @@ export function onRequest(ctx: StepContext, from: NodeId, id: number, timed: Tim
   }
   if (!isVoter(ctx.state, ctx.state.self) && !isForLearners(request)) {
     const error = 'etcdserver: rpc not supported for learner';
-    // Both are Unavailable on the wire; clientv3 asks again for reads alone, and a change has certainly not happened.
+    // gRPC reports Unavailable for both. clientv3 retries only reads, and a write has definitely failed.
     const code = request.kind === 'range' ? 'unavailable' : 'failed-precondition';
     reply(ctx, from, id, { kind: 'error', code, error });
     return;
@@ -83,10 +87,10 @@ function isForLearners(request: Request): boolean {
   return request.kind === 'status' || (request.kind === 'range' && request.serializable);
 }
 
-/** There is no limit of the server's own to how long a change of members may take: the client gives up. */
+/** The server sets no timeout on a membership change. Only the client's deadline applies. */
 function onMemberChange(ctx: StepContext, from: NodeId, id: number, change: MemberChange): void {
   const { state } = ctx;
-  const refusal = state.leader === null ? refuseChange(ctx, change) : null;
+  const refusal = state.leader === null ? checkChange(ctx, change) : null;
   if (refusal !== null) {
     reply(ctx, from, id, { kind: 'error', code: 'failed-precondition', error: refusal });
     return;
@@ -106,21 +110,23 @@ function onChange(ctx: StepContext, from: NodeId, id: number, request: Command, 
 }
 
 /**
- * A proposal from another member. Its connection would deliver it once; links here may duplicate, and what
- * is proposed twice would be applied twice, so what comes again or late is dropped.
+ * Handles a forwarded proposal. Simulated links may duplicate messages, unlike TCP, and a duplicate would be
+ * applied twice, so duplicate and out-of-order proposals are dropped.
  */
 export function onPropose(
   ctx: StepContext,
   from: NodeId,
   message: Extract<RaftMessage, { kind: 'propose' }>,
 ): void {
-  const peer = ownPeer(ctx.state, from);
+  const peer = mutablePeer(ctx.state, from);
   if (peer === undefined || message.serial <= peer.serial) return;
   peer.serial = message.serial;
   propose(ctx, from, message.proposal);
 }
 
-/** The request's time is up. A proposal that never entered Raft is withdrawn and certainly did not happen. */
+/**
+ * Fails a request that timed out. A proposal that never entered Raft is withdrawn, so it definitely has no effect.
+ */
 export function onRequestTimeout(ctx: StepContext, count: number): void {
   const { state } = ctx;
   const id = proposalId(state, count);
@@ -183,7 +189,7 @@ function applyNext(ctx: StepContext): void {
   if (isMemberChange(command)) {
     const error = changeMembers(state, entry.index, command);
     const request = takePending(state, id);
-    if (request !== null) reply(ctx, request.to, request.request, answerToChange(state, error));
+    if (request !== null) reply(ctx, request.to, request.request, memberChangeReply(state, error));
     if (error === null) afterChange(ctx, command);
     return;
   }
@@ -195,7 +201,7 @@ function applyNext(ctx: StepContext): void {
   reply(ctx, request.to, request.request, answer);
 }
 
-function answerToChange({ nodes }: RaftState, error: string | null): Reply {
+function memberChangeReply({ nodes }: RaftState, error: string | null): Reply {
   if (error === null) return { kind: 'members', nodes };
   return { kind: 'error', code: 'failed-precondition', error };
 }

@@ -2,7 +2,10 @@ import type { MarkName } from '../../sim/protocol.ts';
 import { mark as markOf, type StepContextOf } from '../common/step-context.ts';
 import type { Raft } from './types.ts';
 
-/** A step that changes the term, vote, commit index or log sets `save`: these are etcd's HardState and entries. */
+/**
+ * A step that changes the term, vote, commit index or log must write to disk: these are etcd's HardState and
+ * entries.
+ */
 export type StepContext = StepContextOf<Raft>;
 
 export function mark(ctx: StepContext, name: MarkName, text: string): void {

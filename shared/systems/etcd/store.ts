@@ -35,13 +35,13 @@ export function createStore(keepsHistory = false): Store {
   return { revision: FIRST_REVISION, keys: {}, ...(keepsHistory && { history: [] }) };
 }
 
-/** Applies a committed command. Deterministic, so every member's store goes through the same states. */
+/** Applies a committed command. It is deterministic, so every member's store goes through the same states. */
 export function applyCommand(store: Store, command: Command, via?: NodeId): Reply {
   switch (command.kind) {
     case 'put':
       return { kind: 'put', revision: put(store, command.key, command.value, via) };
     case 'delete': {
-      // Deleting what is not there is no change and takes no revision.
+      // Deleting an absent key does not create a revision.
       const deleted = lookUp(store.keys, command.key) === undefined ? 0 : 1;
       if (deleted === 1) {
         store.revision++;
@@ -76,7 +76,7 @@ export function applyCommand(store: Store, command: Command, via?: NodeId): Repl
   }
 }
 
-/** All keys of a lease go in one revision; without any there is no change. */
+/** Deletes all of the lease's keys in one revision. A lease without keys creates no revision. */
 function applyRevoke(store: Store, lease: string): Reply {
   const keys = revoke(store, lease);
   if (keys !== null && keys.length > 0) store.revision++;
@@ -84,7 +84,7 @@ function applyRevoke(store: Store, lease: string): Reply {
   return { kind: 'lease-revoke', revision: store.revision, found: keys !== null };
 }
 
-/** Reads a key from this member's store as it stands. */
+/** Reads a key from this member's local store. */
 export function range(store: Store, key: string): Reply {
   const found = lookUp(store.keys, key);
   return {

@@ -1,19 +1,19 @@
 import type { NodeId } from '../../sim/operation.ts';
-import { CONNECTION_SILENCE_MS, ownPeer, peerOf } from './peer.ts';
+import { CONNECTION_SILENCE_MS, mutablePeer, peerOf } from './peer.ts';
 import type { StepContext } from './step-context.ts';
 import type { PendingRequest, RaftState } from './types.ts';
 import { countVoters, isVoter } from './voters.ts';
 
-/** etcd's ReqTimeout: five seconds, and two elections, since one may come in between. */
+/** etcd's ReqTimeout in ms: five seconds plus two election timeouts, to allow for a leader election. */
 export function requestTimeout(state: RaftState): number {
   return 5000 + 2 * electionMs(state);
 }
 
-/** How etcd explains a change that was not applied in time: the rules of its parseProposeCtxErr, in their order. */
+/** The error for a write that timed out. It follows the rules of etcd's parseProposeCtxErr, in the same order. */
 export function explainTimeout(ctx: StepContext, { start }: PendingRequest): string {
   const { state } = ctx;
   const { electedAt } = state;
-  // Only the member that has become leader keeps the time of an election.
+  // `electedAt` is set only on a member that became leader itself.
   if (electedAt !== null && start > electedAt - 2 * electionMs(state) && start < electedAt) {
     return 'etcdserver: request timed out, possibly due to previous leader failure';
   }
@@ -22,10 +22,13 @@ export function explainTimeout(ctx: StepContext, { start }: PendingRequest): str
     : 'etcdserver: request timed out';
 }
 
-/** Keeps the time of a sign of life. A follower expects one only from its leader, a leader from everybody. */
+/**
+ * Records that a peer was heard from. A long silence counts as a reconnect only where messages are expected: at a
+ * follower from its leader, and at the leader from everyone.
+ */
 export function noteContact(ctx: StepContext, from: NodeId): void {
   const { state } = ctx;
-  const peer = ownPeer(state, from);
+  const peer = mutablePeer(state, from);
   if (peer === undefined) return;
   const isExpected = state.role === 'leader' || state.leader === from;
   if (isExpected && ctx.now - peer.heardAt > CONNECTION_SILENCE_MS) peer.connectedSince = ctx.now;

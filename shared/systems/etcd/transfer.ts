@@ -1,14 +1,14 @@
 import type { NodeId } from '../../sim/operation.ts';
-import { ownPeer } from './peer.ts';
-import { hurryTransferee, sendAppend } from './replication.ts';
+import { mutablePeer } from './peer.ts';
+import { sendTimeoutNow, sendAppend } from './replication.ts';
 import { reply } from '../common/step-context.ts';
 import { mark, type StepContext } from './step-context.ts';
 import { votersOf } from './voters.ts';
 
 /**
- * `etcdctl move-leader`, which only the leader takes (etcdserver: maintenance.go and server.go, MoveLeader). It has no
- * limit of its own to how long that may take: it waits as long as its client does, also after the transfer was given up,
- * and nobody is left to hear that "leader transfer took too long".
+ * Handles `etcdctl move-leader`, which only the leader accepts (etcdserver: maintenance.go and server.go,
+ * MoveLeader). The server sets no timeout. The request waits until its client gives up, even after the transfer is
+ * aborted, so no client ever sees "leader transfer took too long".
  */
 export function onMoveLeader(ctx: StepContext, to: NodeId, request: number, node: NodeId): void {
   const { state } = ctx;
@@ -34,8 +34,11 @@ export function reportMoved(ctx: StepContext): void {
   else state.moves = waiting;
 }
 
-/** An election timeout has passed, and this node leads still: it takes proposals again (raft.go, abortLeaderTransfer). */
-export function giveUpTransfer(ctx: StepContext): void {
+/**
+ * Aborts a transfer after an election timeout, so that the leader accepts proposals again (raft.go,
+ * abortLeaderTransfer).
+ */
+export function abortTransfer(ctx: StepContext): void {
   const { state } = ctx;
   if (state.transferee === undefined) return;
   mark(ctx, 'role', `${state.self} leads on: ${state.transferee} has not taken over in time`);
@@ -43,20 +46,21 @@ export function giveUpTransfer(ctx: StepContext): void {
 }
 
 /**
- * The leader hands over (Ongaro 2014 §3.10; raft.go, MsgTransferLeader): it takes no proposals any more, sends the other what
- * that lacks, and has it stand for election at once. Leadership itself is won by votes, as ever, so nothing is at risk.
+ * Starts a leadership transfer (Ongaro 2014 §3.10; raft.go, MsgTransferLeader). The leader stops accepting
+ * proposals, brings the target's log up to date, and tells it to campaign at once. The target must still win an
+ * ordinary election, so this is safe.
  */
 function startTransfer(ctx: StepContext, node: NodeId): void {
   const { state } = ctx;
   if (state.transferee === node) return;
   delete state.transferee;
-  const peer = ownPeer(state, node);
+  const peer = mutablePeer(state, node);
   if (peer === undefined) return;
   state.transferee = node;
-  // From now on it has a whole election timeout.
+  // Give the transfer a full election timeout.
   state.elapsed = 0;
   mark(ctx, 'role', `${state.self} hands over to ${node}`);
-  if (hurryTransferee(ctx, node)) return;
+  if (sendTimeoutNow(ctx, node)) return;
   peer.paused = false;
   sendAppend(ctx, node, peer, true);
 }

@@ -3,7 +3,7 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { Store } from './store.ts';
 import type { Entry, Proposal, RaftMessage, Reply, Request } from './messages.ts';
 
-/** Raft as etcd runs it: the types of the protocol, gathered. */
+/** The types that make up etcd's protocol. */
 export type Raft = {
   readonly knobs: RaftKnobs;
   readonly state: RaftState;
@@ -15,21 +15,21 @@ export type Raft = {
 };
 
 export type RaftKnobs = {
-  /** One tick of Raft's logical clock: etcd counts everything in heartbeats. Milliseconds. */
+  /** The heartbeat interval in ms, which is also one tick of Raft's logical clock. */
   readonly heartbeatMs: number;
-  /** Each node draws its own timeout from one to almost two of these. Milliseconds. */
+  /** The election timeout in ms. Each node picks a random timeout from one to just under two times this. */
   readonly electionMs: number;
-  /** Ask whether one could win before raising one's term (Ongaro 2014 §9.6). */
+  /** Check that an election can be won before incrementing the term (Ongaro 2014 §9.6). */
   readonly preVote: boolean;
   /** A leader that does not hear a majority steps down, and voters keep a lease (Ongaro 2014 §6.2, §4.2.3). */
   readonly checkQuorum: boolean;
-  /** How a leader makes sure that it still leads before it lets a read be answered (Ongaro 2014 §6.4). */
+  /** How a leader confirms its leadership before a linearizable read (Ongaro 2014 §6.4). */
   readonly readMode: 'read-index' | 'lease';
-  /** A new leader begins its term with an empty entry, so that it need not wait for a change (Ongaro 2014 §6.4). */
+  /** A new leader appends an empty entry, so that it can commit without waiting for a write (Ongaro 2014 §6.4). */
   readonly electionNoOp: boolean;
-  /** How many of the last members receive the log and neither vote nor count. */
+  /** How many members, counted from the end of the list, are learners. */
   readonly learners: number;
-  /** Refuse changes of members that could cost the quorum. */
+  /** Reject membership changes that could lose the quorum. */
   readonly strictReconfigCheck: boolean;
   /** If above 0, only this many nodes are members, and the others are caches that watch them. */
   readonly hubs?: number;
@@ -45,10 +45,10 @@ export type RaftTimer =
   | 'read-timeout'
   | `request-${number}`;
 
-/** `pre-candidate` asks whether it could win; `candidate` stands for election in a term of its own. */
+/** A `pre-candidate` runs a pre-vote. A `candidate` has incremented its term and runs the election. */
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
-/** etcd's HardState and log: what a crash leaves. */
+/** etcd's HardState and log: what survives a crash. */
 export type RaftDurable = {
   readonly term: number;
   readonly vote: NodeId | null;
@@ -59,29 +59,30 @@ export type RaftDurable = {
 };
 
 /**
- * The record that a node keeps of another. Everything up to `readAck` is the leader's and begins anew with each term.
+ * What a node knows about another member. The fields up to `readAck` are the leader's view of its progress, and are
+ * reset with each term.
  */
 export type Peer = {
-  /** The log is known to agree up to here. Invariant: `match < next`. */
+  /** The highest index known to be replicated on the peer. Invariant: `match < next`. */
   match: number;
   /** The next entry to send. */
   next: number;
-  /** `probe`: one append at a time until the logs are known to meet; `replicate`: a stream of them. */
+  /** `probe`: one append at a time until the logs match. `replicate`: appends are pipelined. */
   mode: 'probe' | 'replicate';
-  /** No append is sent before the next sign of life. */
+  /** Send no appends until the peer's next reply. */
   paused: boolean;
-  /** True if it has answered since the last look at the quorum. */
+  /** True if the peer has replied since the last quorum check. */
   active: boolean;
-  /** The latest read round that it has confirmed in this term. */
+  /** The latest ReadIndex context that the peer has acknowledged in this term. */
   readAck: number;
   heardAt: number;
-  /** Since when the connection stands, in the sense of rafthttp: no silence of more than five seconds. */
+  /** When the connection came up. As in rafthttp, more than five seconds of silence break it. */
   connectedSince: number;
-  /** The last forwarded proposal taken from it: what a link duplicates must not be proposed twice. */
+  /** The sequence number of the last proposal accepted from the peer, to drop duplicates. */
   serial: number;
 };
 
-/** A read-index request at the leader, until a majority has answered a heartbeat that was sent after it came. */
+/** A read-index request queued at the leader until a majority acknowledges a later heartbeat. */
 export type ReadRequest = {
   readonly member: NodeId;
   readonly id: number;
@@ -89,7 +90,7 @@ export type ReadRequest = {
   readonly context: number;
 };
 
-/** A client's linearizable read that waits at its member. */
+/** A client's linearizable read, waiting at its member. */
 export type ReadWaiter = { readonly to: NodeId; readonly request: number; readonly key: string };
 
 /** A client's change that is waiting at its member. `start`: the node's clock when it arrived. */
@@ -97,15 +98,15 @@ export type PendingRequest = { readonly to: NodeId; readonly request: number; re
 
 export type RaftState = {
   readonly self: NodeId;
-  /** The members of the configuration applied last; this node need not be one of them. */
+  /** The members in the last applied configuration, which need not include this node. */
   nodes: readonly NodeId[];
   /** The other members. */
   others: readonly NodeId[];
-  /** Members that receive the log and neither vote nor count; absent when there are none. */
+  /** Members that receive the log but do not vote or count towards a quorum. Absent if there are none. */
   learners?: readonly NodeId[];
-  /** Absent where no machine is spare and the members have never changed. */
+  /** Absent if there are no spare nodes and the membership has never changed. */
   membership?: Membership;
-  /** Absent unless changes of members are taken without a look at the quorum. */
+  /** Set if --strict-reconfig-check is off. */
   readonly laxReconfig?: true;
   /** Present while a member that lost its disk asks whether it may start. */
   isBootstrapping?: true;
@@ -114,9 +115,9 @@ export type RaftState = {
   readonly electionTicks: number;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
-  /** Absent unless reads trust in the voters' lease. */
+  /** Set if reads rely on the leader lease instead of a heartbeat round. */
   readonly leaseReads?: true;
-  /** Absent unless a new leader appends nothing by itself. */
+  /** Set if a new leader appends no empty entry. */
   readonly skipsNoOp?: true;
   /** A majority of all voters, reachable or not. */
   quorum: number;
@@ -131,25 +132,25 @@ export type RaftState = {
 
   role: Role;
   leader: NodeId | null;
-  /** Ticks since a leader was heard; at a leader, since it last looked at its quorum. */
+  /** Ticks since the leader was last heard from. At the leader, ticks since the last quorum check. */
   elapsed: number;
-  /** Ticks without a leader after which this node stands for election. */
+  /** The randomized election timeout, in ticks. */
   timeout: number;
   votes: Table<boolean>;
-  /** What is known of the other members that were heard. */
+  /** The peers that have a record of their own. */
   readonly peers: Table<Peer>;
-  /** The same of all the rest: of a thousand nodes each would keep a thousand records otherwise. */
+  /** One record shared by all other peers. Otherwise each of a thousand nodes would keep a thousand records. */
   readonly silent: Peer;
-  /** To whom this leader hands over; absent unless it does. */
+  /** The target of the leadership transfer in progress, if any. */
   transferee?: NodeId;
 
-  /** The leader's part of reads. */
+  /** The context of the latest ReadIndex request that this node queued as leader. */
   readContext: number;
   readQueue: ReadRequest[];
   /** Reads that came before this leader had committed anything in its term. */
   earlyReads: { readonly member: NodeId; readonly id: number }[];
 
-  /** The member's part: what etcd's server keeps around its Raft node. */
+  /** The key-value store. This field and those below belong to etcd's server, not to Raft. */
   readonly store: Store;
   /** The leader as the server layer knows it. Differs from `leader` only within a step. */
   seenLeader: NodeId | null;
@@ -159,23 +160,23 @@ export type RaftState = {
   pending: Table<PendingRequest>;
   /** Proposals that have not entered Raft because no leader is known. */
   waiting: Proposal[];
-  /** Forwarded proposals sent; numbers them. */
+  /** The number of proposals forwarded so far, used for their sequence numbers. */
   forwarded: number;
   readIds: number;
-  /** Reads that came since the round under way began. */
+  /** Reads that arrived during the current round, and wait for the next. */
   nextReads: ReadWaiter[];
   readRound: ReadRound | null;
-  /** When leases end by this leader's clock; absent where none was ever counted. */
+  /** Each lease's expiry time on the leader's clock. Absent until this node times a lease as leader. */
   leaseExpiry?: Table<number>;
-  /** Clients that watch at this member; absent when there are none. */
+  /** The watches at this member. Absent if there are none. */
   watchers?: Watcher[];
-  /** Clients that wait here until another leads; absent when there are none. */
+  /** Pending move-leader requests. Absent if there are none. */
   moves?: LeaderMove[];
-  /** Answers to this member's read-index requests, not yet looked at. */
+  /** Replies to this member's read-index requests that are not yet processed. */
   confirmed: { readonly id: number; readonly index: number }[];
 };
 
-/** The member's read-index round: all its reads share one. `index` is null until the leader has confirmed. */
+/** A batch of reads that share one read index. `index` is null until the leader has confirmed it. */
 export type ReadRound = {
   readonly waiters: readonly ReadWaiter[];
   readonly firstId: number;
@@ -184,18 +185,20 @@ export type ReadRound = {
 };
 
 export type Membership = {
-  /** The entry that made the configuration applied last; 0: the one of the beginning. */
+  /** The log index of the last applied configuration, or 0 for the initial one. */
   index: number;
-  /** Members that were added and have not published their name: nobody knows whether they run. */
+  /** Members that were added but have not yet published that they have started. */
   unstarted: readonly NodeId[];
-  /** The entries that removed nodes which are no members now. A node finds itself here once it knows. */
+  /**
+   * The log index at which each former member was removed. It includes this node, once it learns of its removal.
+   */
   readonly removed: Table<number>;
 };
 
-/** A client that waits at this member until another leads. */
+/** A move-leader request that waits until `node` is the leader. */
 export type LeaderMove = { readonly to: NodeId; readonly request: number; readonly node: NodeId };
 
-/** A client that watches at this member: a key, for its next changes; or a lock, until it is first in line. */
+/** A client watching a key for changes, or a lock until it is first in the queue. */
 export type Watcher = { readonly to: NodeId; readonly request: number } & (
   | { readonly kind: 'key'; readonly key: string; readonly from: number }
   | { readonly kind: 'lock'; readonly lock: string; readonly lease: string }

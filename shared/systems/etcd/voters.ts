@@ -2,13 +2,13 @@ import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { RaftState } from './types.ts';
 
-/** True if this node belongs to the cluster: a spare machine does not yet, and a removed one does not any more. */
+/** True if this node belongs to the cluster: it is neither a spare nor removed. */
 export function isMember({ self, nodes, membership }: RaftState): boolean {
   if (membership === undefined) return true;
   return nodes.includes(self) && lookUp(membership.removed, self) === undefined;
 }
 
-/** True if a member votes and counts; etcd's learners only receive the log (etcd, learning: learner). */
+/** True unless the node is a learner, which only receives the log (etcd documentation, learning: learner). */
 export function isVoter({ learners }: Pick<RaftState, 'learners'>, node: NodeId): boolean {
   return learners === undefined || !learners.includes(node);
 }

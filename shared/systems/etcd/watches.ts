@@ -9,8 +9,8 @@ import type { RaftState, Watcher } from './types.ts';
 import type { WatchEvent } from './messages.ts';
 
 /**
- * A watch looks at the store of the member that was asked: it misses nothing and sees all in order, but how late
- * depends on how far that member is behind. `start`: the revision to begin with, null for what comes next.
+ * Watches a key on this member's local store. Events arrive complete and in order, but late if the member lags.
+ * `start` is the first revision to report, or null for future changes only.
  */
 export function watchKey(
   ctx: StepContext,
@@ -29,7 +29,7 @@ export function watchLock(ctx: StepContext, to: NodeId, request: number, lock: s
   add(ctx, { kind: 'lock', to, request, lock, lease });
 }
 
-/** Entries were applied: tells those who waited for what they did. */
+/** Notifies the watchers whose events have just been applied. */
 export function advanceWatches(ctx: StepContext): void {
   const { state } = ctx;
   if (state.watchers === undefined) return;
@@ -50,7 +50,7 @@ function notify(ctx: StepContext, watcher: Watcher): boolean {
     reply(ctx, to, request, { kind: 'first' });
     return true;
   }
-  // Nothing at all has happened since: no need to look.
+  // No revision in the watched range exists yet.
   if (state.store.revision < watcher.from) return false;
   const events = eventsOf(state, watcher.key, watcher.from);
   if (events.length === 0) return false;
@@ -58,7 +58,7 @@ function notify(ctx: StepContext, watcher: Watcher): boolean {
   return true;
 }
 
-/** The events of a key from a revision on, in order: the applied log tells them all. */
+/** The events of a key from revision `from` on, found by replaying the applied log. */
 function eventsOf(state: RaftState, key: string, from: number): WatchEvent[] {
   const store = createStore();
   const events: WatchEvent[] = [];

@@ -1,9 +1,10 @@
+// One-line descriptions of commands, requests and replies, for traces and screens.
+
 import { unreachable } from '../../base/assert.ts';
 import { describeChange, isMemberChange } from './member-change.ts';
 import type { Command, Proposal, Reply, Request } from './messages.ts';
 import type { Stored } from '../../sim/operation.ts';
 
-/** How changes, requests and answers are put into words, wherever they are shown. */
 export function describeProposal(proposal: Proposal): string {
   const { command } = proposal;
   return isMemberChange(command) ? describeChange(command) : describeCommand(command);

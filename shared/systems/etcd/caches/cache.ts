@@ -153,7 +153,7 @@ function onRequest(ctx: Context, id: number, { until, ...request }: TimedRequest
     const { value = null, modified = 0 } = valueAt(disk.keys, request.key) ?? {};
     reply(ctx, self, id, { kind: 'range', value, modified, revision: disk.revision });
   } else if (!isAnswering(attachment)) {
-    // Nothing is sent, so a client that is willing to wait can safely try again.
+    // Nothing was sent, so the client can safely retry.
     reply(ctx, self, id, request.requireLeader === true ? NO_LEADER : NOT_CONNECTED);
   } else if (until === undefined) send(ctx, hub, { kind: 'forward', id, request });
   else if (until > ctx.now) {
@@ -169,7 +169,10 @@ function onAnswer(ctx: Context, { id, reply: answer }: Answer): void {
   reply(ctx, state.attachment.self, id, answer);
 }
 
-/** The connection to a member is gone. The client retries reads, and reports the outcome of a change as unknown. */
+/**
+ * Fails the requests forwarded over a lost connection. The client retries reads, and reports writes as
+ * indeterminate.
+ */
 function interruptRequests(ctx: Context, member: NodeId): void {
   const { state } = ctx;
   for (const request of state.forwarded) {

@@ -61,7 +61,7 @@ const handlers: Handlers<MemberShape, Context> = {
     else if (message.kind !== 'answer') stepRaft(ctx, { kind: 'message', from, message });
   },
   timer: (ctx, timer) => {
-    if (timer === FEED_TIMER) tickFeed(ctx, ctx.state.feed, eventsOf(ctx.state.raft));
+    if (timer === FEED_TIMER) tickFeed(ctx, ctx.state.feed, feedSourceOf(ctx.state.raft));
     else stepRaft(ctx, { kind: 'timer', timer });
   },
   request: onRequest,
@@ -82,7 +82,7 @@ export const member: NodeRole<MemberShape> = {
   step: (state, input, { now, random, choose }) => {
     const ctx: Context = { now, random, choose, state, outputs: [], saves: false };
     dispatchInput(ctx, input, handlers);
-    // A process that halts sends nothing first.
+    // If Raft panicked, drop the step's other outputs.
     const halt = ctx.outputs.find(({ kind }) => kind === 'halt');
     return halt === undefined ? ctx : { saves: ctx.saves, outputs: [halt] };
   },
@@ -101,7 +101,7 @@ function onForward(ctx: Context, from: NodeId, { id, request, timeoutMs }: Forwa
 }
 
 function onRequest(ctx: Context, from: NodeId, id: number, request: Request): void {
-  if (isMemberChange(request)) pass(ctx, { kind: 'reply', to: from, id, reply: PERMISSION_DENIED });
+  if (isMemberChange(request)) emitOutput(ctx, { kind: 'reply', to: from, id, reply: PERMISSION_DENIED });
   else stepRaft(ctx, { kind: 'request', from, id, request });
 }
 
@@ -110,12 +110,15 @@ function stepRaft(ctx: Context, input: Input<Raft>): void {
   const { leader } = state;
   const { saves, outputs } = raft.step(state, input, ctx);
   ctx.saves ||= saves;
-  for (const output of outputs) pass(ctx, output);
+  for (const output of outputs) emitOutput(ctx, output);
   if (state.leader !== leader) announceStatus(feed);
 }
 
-/** A reply to a client at a cache goes through that cache, which keeps track of unanswered requests. */
-function pass({ state, outputs }: Context, output: Output<Raft>): void {
+/**
+ * Emits one of Raft's outputs. A reply to a cache's client is routed through that cache, which tracks open
+ * requests.
+ */
+function emitOutput({ state, outputs }: Context, output: Output<Raft>): void {
   if (output.kind !== 'reply' || state.raft.nodes.includes(output.to)) outputs.push(output);
   else {
     const { to, id, reply } = output;
@@ -124,7 +127,7 @@ function pass({ state, outputs }: Context, output: Output<Raft>): void {
 }
 
 /** Positions in the feed are revisions, which all members share. So a cache resumes at any member. */
-function eventsOf({ store: { revision, history = [] }, leader }: RaftState): FeedSource {
+function feedSourceOf({ store: { revision, history = [] }, leader }: RaftState): FeedSource {
   return {
     head: revision,
     status: { leader },

@@ -1,17 +1,17 @@
 import { sendHeartbeat } from './heartbeat.ts';
-import { append, compare, knownPlace, lastOf } from './oplog.ts';
+import { append, compareOpTimes, knownOpTime, lastOpTime } from './oplog.ts';
 import { cancelTimer, setTimer } from '../common/step-context.ts';
 import { mark, type StepContext } from './step-context.ts';
-import { leaveSource } from './sync-source.ts';
+import { clearSource } from './sync-source.ts';
 
-/** periodicNoopIntervalSecs: a primary that has written nothing for so long writes a no-op, so that members know who is behind. */
+/** periodicNoopIntervalSecs: an idle primary writes a no-op this often, so that members can tell who is lagging. */
 const NOOP_MS = 10_000;
 
 /**
- * A new primary first fetches what a member has that it lacks. No majority needs to have that, so nothing
- * would be wrong without; but the fewer writes are rolled back the better. It waits for a heartbeat of every member, be it
- * answered or failed: one that is cut off, a primary say, costs up to ten seconds
- * (TopologyCoordinator::latestKnownOpTimeSinceHeartbeatRestart).
+ * Primary catch-up: before it accepts writes, a new primary fetches any entries that other members have and it
+ * lacks. This is not needed for safety, since no majority has them, but it reduces rollbacks. It waits until a
+ * heartbeat to every member has succeeded or failed, so an unreachable member, such as the old primary, costs up to
+ * ten seconds (TopologyCoordinator::latestKnownOpTimeSinceHeartbeatRestart).
  */
 export function startCatchUp(ctx: StepContext): void {
   const { state } = ctx;
@@ -26,24 +26,24 @@ export function startCatchUp(ctx: StepContext): void {
   }
 }
 
-/** Ends the catch-up once all that can be heard have said how far they are, and this primary is as far. */
+/** Ends catch-up once every heartbeat has succeeded or failed, and no reachable member is ahead of this primary. */
 export function checkCatchUp(ctx: StepContext): void {
   const { state } = ctx;
   if (state.role !== 'primary' || state.writable) return;
   const isDone = state.others.every((other) => {
     const peer = state.peers[other];
     if (peer?.updated === false) return false;
-    return peer?.up !== true || compare(knownPlace(state, other), lastOf(state)) <= 0;
+    return peer?.up !== true || compareOpTimes(knownOpTime(state, other), lastOpTime(state)) <= 0;
   });
-  if (isDone) takeWrites(ctx);
+  if (isDone) startAcceptingWrites(ctx);
 }
 
-/** Enough: its time is up, or what the others have does not fit its own oplog. */
+/** Aborts catch-up, because it timed out or the sync source's oplog has diverged. */
 export function endCatchUp(ctx: StepContext): void {
-  if (ctx.state.role === 'primary' && !ctx.state.writable) takeWrites(ctx);
+  if (ctx.state.role === 'primary' && !ctx.state.writable) startAcceptingWrites(ctx);
 }
 
-/** The no-op of a primary that has written nothing since it looked last (noop_writer.cpp). */
+/** Writes a no-op if the primary has written nothing since the last check (noop_writer.cpp). */
 export function onNoopTimer(ctx: StepContext): void {
   const { state } = ctx;
   if (!state.writable) return;
@@ -52,15 +52,15 @@ export function onNoopTimer(ctx: StepContext): void {
   setTimer(ctx, 'noop', NOOP_MS);
 }
 
-/** The first entry of its term says that the primary is new. */
-function takeWrites(ctx: StepContext): void {
+/** Makes the primary writable, and writes the first entry of its term: a no-op. */
+function startAcceptingWrites(ctx: StepContext): void {
   const { state } = ctx;
-  leaveSource(ctx);
+  clearSource(ctx);
   cancelTimer(ctx, 'catch-up');
   state.writable = true;
   mark(ctx, 'role', `${state.self} takes writes in term ${state.term}`);
   state.lastSeen = state.log.length;
   onNoopTimer(ctx);
-  // Its term makes a new configuration, and a new one begins all heartbeats anew.
+  // The new term gives the configuration a new term too, and a new configuration restarts all heartbeats.
   for (const other of state.others) sendHeartbeat(ctx, other);
 }

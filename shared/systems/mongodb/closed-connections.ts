@@ -1,31 +1,31 @@
 import type { NodeId } from '../../sim/operation.ts';
-import { COMMANDS, PULLING, REPORTING } from './connections.ts';
+import { COMMAND_LANE, FETCH_LANE, REPORT_LANE } from './connections.ts';
 import { requestVote } from './election.ts';
-import { onPullingClosed } from './fetch.ts';
-import { lose, onCommandsClosed } from './heartbeat.ts';
-import { onReported } from './positions.ts';
-import { leaveSource } from './sync-source.ts';
+import { onFetchClosed } from './fetch.ts';
+import { markDown, onCommandsClosed } from './heartbeat.ts';
+import { onReportDone } from './positions.ts';
+import { clearSource } from './sync-source.ts';
 import type { StepContext } from './step-context.ts';
 
-/** A member has closed a connection. */
+/** Another member closed one of its connections to this one. */
 export function onClosed(ctx: StepContext, from: NodeId, lane: number): void {
   switch (lane) {
-    case COMMANDS:
+    case COMMAND_LANE:
       onCommandsClosed(ctx, from);
       requestVote(ctx, from);
       return;
-    case PULLING:
-      onPullingClosed(ctx, from);
+    case FETCH_LANE:
+      onFetchClosed(ctx, from);
       return;
-    case REPORTING:
-      onReported(ctx, from);
+    case REPORT_LANE:
+      onReportDone(ctx, from);
       return;
   }
 }
 
-/** A member's process died. */
+/** Another member's process died. */
 export function onDisconnected(ctx: StepContext, from: NodeId): void {
-  if (ctx.state.source === from) leaveSource(ctx);
-  onReported(ctx, from);
-  lose(ctx, from, 'its connections were reset');
+  if (ctx.state.source === from) clearSource(ctx);
+  onReportDone(ctx, from);
+  markDown(ctx, from, 'its connections were reset');
 }

@@ -1,20 +1,20 @@
-import { apply, compare, holds, knownPlace } from './oplog.ts';
+import { apply, compareOpTimes, hasEntry, knownOpTime } from './oplog.ts';
 import { save } from '../common/step-context.ts';
 import { mark, type StepContext } from './step-context.ts';
 import type { OplogEntry, OpTime } from './entries.ts';
 
 /**
- * A primary counts how far a majority of the voters is. As with Raft, only entries of its own term may be
- * counted; older ones are committed with them.
+ * Advances the primary's majority commit point. As in Raft, only entries of the current term are committed by
+ * counting replicas; older ones commit with them.
  */
-export function recount(ctx: StepContext): void {
+export function advanceCommitPoint(ctx: StepContext): void {
   const { state } = ctx;
   if (!state.writable) return;
-  const places = state.set.voters
+  const opTimes = state.set.voters
     .filter((voter) => !state.set.arbiters.includes(voter))
-    .map((voter) => knownPlace(state, voter))
-    .sort((a, b) => compare(b, a));
-  const reached = places[state.set.writeMajority - 1];
+    .map((voter) => knownOpTime(state, voter))
+    .sort((a, b) => compareOpTimes(b, a));
+  const reached = opTimes[state.set.writeMajority - 1];
   if (reached === undefined || reached.term !== state.term || reached.index <= state.commit) return;
   const from = state.commit + 1;
   commitTo(ctx, reached.index);
@@ -22,13 +22,13 @@ export function recount(ctx: StepContext): void {
   mark(ctx, 'commit', `${what} on a majority: committed`);
 }
 
-/** A secondary hears of the commit point. It counts only if it is on the same branch of history. */
+/** A secondary adopts another member's commit point, but only if its own oplog contains that entry. */
 export function learnCommit(ctx: StepContext, commit: OpTime): void {
   const { state } = ctx;
-  if (state.role !== 'primary' && holds(state, commit)) commitTo(ctx, commit.index);
+  if (state.role !== 'primary' && hasEntry(state, commit)) commitTo(ctx, commit.index);
 }
 
-/** Moves the commit point, and with it what `majority` reads see. */
+/** Moves the commit point, and updates the snapshot that `majority` reads see. */
 function commitTo(ctx: StepContext, index: number): void {
   const { state } = ctx;
   if (index <= state.commit) return;

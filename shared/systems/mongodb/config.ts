@@ -6,33 +6,36 @@ import type { MongoKnobs } from './knobs.ts';
 export const MEMBERS_MAX = 50;
 export const VOTERS_MAX = 7;
 
-/** A configuration's place among all that there were: by the term of the primary that made it, then by version. */
-export type ConfigPlace = { readonly term: number; readonly version: number };
+/**
+ * Identifies a configuration. Configurations are ordered by the term of the primary that made them, then by
+ * version.
+ */
+export type ConfigVersion = { readonly term: number; readonly version: number };
 
-/** The members of a replica set and their parts: one version of its configuration. */
+/** One version of a replica set's configuration. */
 export type ReplicaSet = {
   readonly members: readonly NodeId[];
   readonly voters: readonly NodeId[];
-  /** They vote and hold no data. */
+  /** Members that vote but hold no data. */
   readonly arbiters: readonly NodeId[];
-  /** How many votes win an election. */
+  /** The number of votes needed to win an election. */
   readonly majority: number;
-  /** How many voters with data must have an entry before it counts as committed. */
+  /** How many data-bearing voters must have an entry for it to be committed. */
   readonly writeMajority: number;
-  /** The write concern of those who ask for none. */
+  /** The implicit default write concern. */
   readonly defaultW: 1 | 'majority';
-  /** Absent while the configuration is the first one, and all nodes were members from the beginning. */
-  readonly place?: ConfigPlace;
-  /** The member that may have another priority; unless given it is the first. */
+  /** The configuration's term and version. Absent in the initial configuration of a cluster without spare nodes. */
+  readonly place?: ConfigVersion;
+  /** The member to which the `priority` setting applies. Defaults to the first member. */
   readonly first?: NodeId;
-  /** Members that are to vote once they have copied everything; absent when there are none. */
+  /** New members that get their vote after initial sync (MongoDB's `newlyAdded`). Absent if there are none. */
   readonly newlyAdded?: readonly NodeId[];
 };
 
 /**
- * The set that a class of nodes makes. The first 50 are members; of these 7 vote, the arbiters among them, which
- * are the last members. Since 5.0 writes wait for a majority by default, unless arbiters leave no member with
- * data to spare: then w is 1 (MongoDB manual, "Implicit default write concern").
+ * The initial configuration. The first 50 nodes are members, and the last of those are the arbiters. At most 7
+ * members vote, including all arbiters. Since 5.0 the default write concern is majority, unless arbiters leave no
+ * data-bearing member to spare; then it is w: 1 (MongoDB manual, "Implicit default write concern").
  */
 export function createReplicaSet(
   nodes: readonly NodeId[],
@@ -45,10 +48,10 @@ export function createReplicaSet(
   return withMajorities(members, [...votersWithData, ...arbiters], arbiters);
 }
 
-/** The set with other members, voters and members that are to vote. */
+/** A successor of `set` with the given members, voters and newly added members. */
 export function changeSet(
   set: ReplicaSet,
-  place: ConfigPlace,
+  place: ConfigVersion,
   members: readonly NodeId[],
   voters: readonly NodeId[],
   newlyAdded: readonly NodeId[],
@@ -63,28 +66,29 @@ export function changeSet(
   };
 }
 
-/** The place of a member's configuration. The first primary of a term makes the first configuration one of that term. */
-export function placeOf({
+/**
+ * The term and version of a member's configuration. The initial one is version 1, in the term of the last oplog
+ * entry.
+ */
+export function configVersionOf({
   set,
   log,
 }: {
   readonly set: ReplicaSet;
   readonly log: readonly OplogEntry[];
-}): ConfigPlace {
+}): ConfigVersion {
   return set.place ?? { term: log.at(-1)?.term ?? 0, version: 1 };
 }
 
-export function comparePlaces(a: ConfigPlace, b: ConfigPlace): number {
+export function compareConfigs(a: ConfigVersion, b: ConfigVersion): number {
   return a.term === b.term ? a.version - b.version : a.term - b.term;
 }
 
-export function describeConfig({ term, version }: ConfigPlace): string {
+export function describeConfig({ term, version }: ConfigVersion): string {
   return `{version: ${version}, term: ${term}}`;
 }
 
-/**
- * The configuration, with the majorities that these voters make. Arbiters that are no members any more do not count.
- */
+/** Builds a configuration, computing its majorities and default write concern from its voters. */
 export function withMajorities(
   members: readonly NodeId[],
   voters: readonly NodeId[],
@@ -102,13 +106,13 @@ export function withMajorities(
   };
 }
 
-/** The priority with which a member becomes primary: 0 for never. */
+/** A member's election priority. With 0 it never becomes primary. */
 export function priorityOf(set: ReplicaSet, knobs: MongoKnobs, node: NodeId): number {
   if (!set.voters.includes(node) || set.arbiters.includes(node)) return 0;
   return node === (set.first ?? set.members[0]) ? knobs.priority : 1;
 }
 
-/** How many members hold data. */
+/** The number of data-bearing members. */
 export function countWithData(set: ReplicaSet): number {
   return set.members.length - set.arbiters.length;
 }

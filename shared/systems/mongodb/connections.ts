@@ -3,14 +3,14 @@ import type { Message } from './messages.ts';
 import type { MongoDb } from './types.ts';
 
 /**
- * Members ask each other over connections of a pool: heartbeats, and requests for votes. A command that is not answered in
- * time takes its connection with it. The oplog fetcher has a connection of its own, which ends when the source is left, and
- * so have the reports to the source (src/mongo/db/repl: topology_coordinator.cpp, vote_requester.cpp, oplog_fetcher.cpp,
- * sync_source_feedback.cpp).
+ * The three connections (lanes) between two members. Heartbeats and vote requests use pooled connections, and a
+ * command that times out closes its connection. The oplog fetcher has its own connection, which is closed when the
+ * sync source changes. Position reports to the sync source use a third (src/mongo/db/repl:
+ * topology_coordinator.cpp, vote_requester.cpp, oplog_fetcher.cpp, sync_source_feedback.cpp).
  */
-export const COMMANDS = 0;
-export const PULLING = 1;
-export const REPORTING = 2;
+export const COMMAND_LANE = 0;
+export const FETCH_LANE = 1;
+export const REPORT_LANE = 2;
 
 export const connections: StreamsOf<MongoDb> = { lanes: 3, lane, repeats };
 
@@ -20,16 +20,16 @@ function lane({ kind }: Message): number {
     case 'heartbeat-reply':
     case 'request-votes':
     case 'vote':
-      return COMMANDS;
+      return COMMAND_LANE;
     case 'positions':
     case 'positions-reply':
-      return REPORTING;
+      return REPORT_LANE;
     default:
-      return PULLING;
+      return FETCH_LANE;
   }
 }
 
-/** One command of a kind is under way at a time; the next one is written when that is answered, and says what is new. */
+/** Only one heartbeat is in flight at a time, so a newer heartbeat or reply supersedes a queued one. */
 function repeats({ kind }: Message, earlier: Message): boolean {
   return kind === earlier.kind && (kind === 'heartbeat' || kind === 'heartbeat-reply');
 }

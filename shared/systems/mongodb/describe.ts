@@ -1,14 +1,16 @@
+// Views and one-line descriptions of a replica set member and its messages, for traces and screens.
+
 import { unreachable } from '../../base/assert.ts';
 import { keysOf, selectKeys, type Table } from '../../base/table.ts';
 import { LOG_VIEW, type DataView, type LogView, type ReplicaView } from '../../sim/protocol.ts';
-import { describeConfig, placeOf, type ReplicaSet } from './config.ts';
+import { describeConfig, configVersionOf, type ReplicaSet } from './config.ts';
 import type { FetchMessage, Message } from './messages.ts';
-import { lastOf } from './oplog.ts';
+import { lastOpTime } from './oplog.ts';
 import type { MemberState } from './types.ts';
 import type { OplogEntry } from './entries.ts';
-import { describePlace, describeValue } from './words.ts';
+import { describeOpTime, describeValue } from './words.ts';
 
-/** Configurations are ordered by term, then version: as one number. */
+/** Packs a configuration's term and version into one ordered number. */
 const VERSIONS_PER_TERM = 1_000_000;
 
 export function view(state: MemberState, onlyKey?: string): ReplicaView {
@@ -19,10 +21,10 @@ export function view(state: MemberState, onlyKey?: string): ReplicaView {
     if (found === undefined) continue;
     const isUncommitted = found.at.index > state.commit;
     const majority = isUncommitted ? ', on no majority yet' : '';
-    const id = describePlace(found.at);
+    const id = describeOpTime(found.at);
     data[key] = { values: [found.value], version: `${id}${majority}`, versions: [{ id }], isUncommitted };
   }
-  const { version, term } = placeOf(state);
+  const { version, term } = configVersionOf(state);
   return {
     role: roleOf(state),
     ...(state.role === 'primary' ? { roleName: 'primary' } : {}),
@@ -35,7 +37,7 @@ export function view(state: MemberState, onlyKey?: string): ReplicaView {
   };
 }
 
-/** The latest writes, and after them what the last rollback removed. */
+/** The latest writes, followed by the last document that a rollback removed. */
 function logOf({ log, commit, rollbackFiles }: MemberState): LogView[] {
   const writes = log.slice(-LOG_VIEW.entries).flatMap(({ index, change }): LogView[] => {
     const state = index <= commit ? 'committed' : 'uncommitted';
@@ -47,17 +49,16 @@ function logOf({ log, commit, rollbackFiles }: MemberState): LogView[] {
   );
 }
 
-/** One plain line, for traces, timelines and screens. */
 export function describeMessage(message: Message): string {
   switch (message.kind) {
     case 'heartbeat':
       return `heartbeat of term ${message.term}: how are you?`;
     case 'heartbeat-reply':
-      return `${message.role} in term ${message.term}, oplog up to ${describePlace(message.last)}, committed up to ${message.commit.index}`;
+      return `${message.role} in term ${message.term}, oplog up to ${describeOpTime(message.last)}, committed up to ${message.commit.index}`;
     case 'request-votes': {
       const { dryRun, term, last } = message;
       const question = dryRun ? `would you elect me? I am in term ${term}` : `elect me for term ${term}`;
-      return `${question}; my oplog ends at ${describePlace(last)}`;
+      return `${question}; my oplog ends at ${describeOpTime(last)}`;
     }
     case 'vote': {
       const { dryRun, refusal, campaign } = message;
@@ -68,7 +69,7 @@ export function describeMessage(message: Message): string {
       return describeFetch(message);
     case 'batch': {
       const { entries, after, primary, commit } = message;
-      return `after ${describePlace(after)}: ${describeEntries(entries)}; primary is ${primary ?? 'nobody'}, committed up to ${commit}`;
+      return `after ${describeOpTime(after)}: ${describeEntries(entries)}; primary is ${primary ?? 'nobody'}, committed up to ${commit}`;
     }
     case 'no-source':
       return message.why === 'behind' ? 'I am behind you' : 'I cannot be read from now';
@@ -90,12 +91,12 @@ export function describeMessage(message: Message): string {
 export function describeState(state: MemberState): string {
   if (state.role === 'outside') return 'no member';
   const { role, writable, primary, source, log, commit } = state;
-  const standing = role === 'primary' && !writable ? 'primary, catching up' : role;
+  const status = role === 'primary' && !writable ? 'primary, catching up' : role;
   const of = primary === null || primary === state.self ? '' : ` of ${primary}`;
   const pulls = source === null ? '' : `, pulls from ${source}`;
   const shown = log.slice(-16).map((entry) => entry.term);
   const terms = `${shown.length < log.length ? '… ' : ''}${shown.join(' ')}`;
-  return `${standing}${of}, term ${state.term}${pulls}; oplog [${terms}], committed ${commit}${describeSet(state.set)}`;
+  return `${status}${of}, term ${state.term}${pulls}; oplog [${terms}], committed ${commit}${describeSet(state.set)}`;
 }
 
 function describeSet({ place, members, voters, majority }: ReplicaSet): string {
@@ -104,7 +105,7 @@ function describeSet({ place, members, voters, majority }: ReplicaSet): string {
   return `; config ${describeConfig(place)}: ${names.join(' ')}, a majority is ${majority}`;
 }
 
-/** The words that all systems' screens use, and MongoDB's own where there is no other. */
+/** Maps a member's state to the role names that all systems share, or to MongoDB's own where there is none. */
 function roleOf({ role, campaign }: MemberState): string {
   switch (role) {
     case 'primary':
@@ -139,7 +140,7 @@ function factsOf(state: MemberState): ReplicaView['facts'] {
       'votes',
       set.newlyAdded?.includes(self) === true ? 'none until it has copied everything' : 'none',
     ]);
-  facts.push(['oplog', describePlace(lastOf(state))], ['majority has', `${commit}`]);
+  facts.push(['oplog', describeOpTime(lastOpTime(state))], ['majority has', `${commit}`]);
   if (source !== null) facts.push(['pulls from', source]);
   const kept = rollbackFiles.flatMap(({ documents }) => documents);
   if (kept.length > 0) {
@@ -150,18 +151,18 @@ function factsOf(state: MemberState): ReplicaView['facts'] {
 }
 
 function describeFetch({ after, commit }: FetchMessage): string {
-  return `what follows ${describePlace(after)}? I know of commits up to ${commit}`;
+  return `what follows ${describeOpTime(after)}? I know of commits up to ${commit}`;
 }
 
 function describeEntries(entries: readonly OplogEntry[]): string {
   const [first, last] = [entries[0], entries.at(-1)];
   if (first === undefined || last === undefined) return 'nothing new';
   if (entries.length <= 3) return entries.map(describeEntry).join(', ');
-  return `${entries.length} entries, ${describePlace(first)} to ${describePlace(last)}`;
+  return `${entries.length} entries, ${describeOpTime(first)} to ${describeOpTime(last)}`;
 }
 
 function describeEntry({ term, index, change }: OplogEntry): string {
-  const place = describePlace({ term, index });
+  const place = describeOpTime({ term, index });
   if (change === null) return `${place} no-op`;
   const after = change.after === null ? 'deleted' : describeValue(change.after.value);
   return `${place} ${change.key}=${after}`;

@@ -14,7 +14,7 @@ const READ_PREFERENCES: readonly ReadPreference[] = [
   'nearest',
 ];
 
-/** An operation as a command of MongoDB, with whatever else the driver has to know of it. */
+/** Translates an operation into a MongoDB command, with the driver's bookkeeping for it. */
 export function openOperation(state: MongoDriverState, operation: Operation): OpenOperation {
   const { key, options = {} } = operation;
   const causal = options['session'] === 'causal';
@@ -29,13 +29,13 @@ export function openOperation(state: MongoDriverState, operation: Operation): Op
     silence: 0,
   };
   if (operation.kind === 'read') {
-    const preference = choose(READ_PREFERENCES, options['readPreference']) ?? 'primary';
+    const preference = findChoice(READ_PREFERENCES, options['readPreference']) ?? 'primary';
     return {
       ...common,
       command: {
         kind: 'find',
         key,
-        level: choose(READ_CONCERNS, options['readConcern']) ?? 'local',
+        level: findChoice(READ_CONCERNS, options['readConcern']) ?? 'local',
         secondaryOk: preference !== 'primary',
         maxTimeMS: Number(options['maxTimeMS'] ?? 0),
         ...(causal && state.operationTime.index > 0 ? { afterClusterTime: state.operationTime } : {}),
@@ -71,7 +71,7 @@ function changeOf({ kind, key, options }: Operation): MemberChange {
   return { kind: 'add', node: key, votes: options?.['votes'] === 0 ? 0 : 1 };
 }
 
-/** The answer of a write to the person who asked. */
+/** The operation's result, from the server's reply to a write. */
 export function resultOf({ operation: { kind } }: OpenOperation, { applied, value }: Written): Result {
   switch (kind) {
     case 'cas':
@@ -113,7 +113,7 @@ function concernOf(options: Options): WriteConcern {
   };
 }
 
-/** Sessions are used by one operation at a time: the first that none holds. */
+/** The lowest session number that is not in use. A session runs one operation at a time. */
 function freeSession({ open }: MongoDriverState): number {
   const held = keysOf(open).map((id) => open[id]?.session ?? null);
   let session = 0;
@@ -121,6 +121,6 @@ function freeSession({ open }: MongoDriverState): number {
   return session;
 }
 
-function choose<T>(choices: readonly T[], asked: unknown): T | undefined {
-  return choices.find((choice) => choice === asked);
+function findChoice<T>(choices: readonly T[], requested: unknown): T | undefined {
+  return choices.find((choice) => choice === requested);
 }

@@ -1,14 +1,16 @@
+// How the driver sends an operation to a server, retries it and finishes it.
+
 import { keysOf } from '../../base/table.ts';
 import type { Outcome } from '../../sim/operation.ts';
 import type { StepEnvironment } from '../../sim/protocol.ts';
-import { nextPause } from './driver-tcp.ts';
+import { nextRetransmitDelay } from './driver-tcp.ts';
 import type { DriverOutputs, MongoDriverState, OpenOperation } from './driver-types.ts';
-import { CONNECT_TIMEOUT_MS, hurry, selectServer } from './topology.ts';
+import { CONNECT_TIMEOUT_MS, requestImmediateCheck, selectServer } from './topology.ts';
 
-/** maxAdaptiveRetries of the Node.js driver: how often a connection that failed is tried again. */
+/** The Node.js driver's maxAdaptiveRetries: how many times a failed connection attempt is retried. */
 const ADAPTIVE_RETRIES = 2;
 
-/** Retries an operation if allowed: a read always, a write if it has a transaction number. */
+/** Retries an operation once if allowed: a read always, a write if retryWrites is on. */
 export function retry(
   state: MongoDriverState,
   open: OpenOperation,
@@ -27,23 +29,26 @@ export function waitForServer(
   open: OpenOperation,
   env: StepEnvironment,
 ): DriverOutputs {
-  const asked = serve(state, open, env);
-  if (asked.length > 0) return asked;
+  const outputs = trySend(state, open, env);
+  if (outputs.length > 0) return outputs;
   const after = state.knobs.serverSelectionTimeoutMS;
-  return [{ kind: 'set-timer', timer: `select-${open.operation.id}`, after }, ...hurry(state)];
+  return [
+    { kind: 'set-timer', timer: `select-${open.operation.id}`, after },
+    ...requestImmediateCheck(state),
+  ];
 }
 
-export function serveWaiting(state: MongoDriverState, env: StepEnvironment): DriverOutputs {
-  return openOf(state)
+export function sendWaiting(state: MongoDriverState, env: StepEnvironment): DriverOutputs {
+  return openOperations(state)
     .filter(({ server }) => server === null)
-    .flatMap((open) => serve(state, open, env));
+    .flatMap((open) => trySend(state, open, env));
 }
 
-/** Sends an operation to a server that suits it; nothing, while none is known. */
-function serve(state: MongoDriverState, open: OpenOperation, { random }: StepEnvironment): DriverOutputs {
+/** Sends an operation to a suitable server. Returns no outputs if none is known. */
+function trySend(state: MongoDriverState, open: OpenOperation, { random }: StepEnvironment): DriverOutputs {
   const server = selectServer(state, open.preference, random);
   if (server === null) return [];
-  const busy = openOf(state).filter((other) => other.server === server).length;
+  const busy = openOperations(state).filter((other) => other.server === server).length;
   open.server = server;
   open.opens = busy >= (state.servers[server]?.connections ?? 0);
   open.request = ++state.requests;
@@ -53,12 +58,12 @@ function serve(state: MongoDriverState, open: OpenOperation, { random }: StepEnv
 }
 
 /**
- * No answer yet: it or the request may have been lost. A connection that does not come about is given up, and tried again
- * as long as the server is not known to be gone.
+ * Retransmits an unanswered request, as TCP would. A connection attempt that times out is abandoned, and the
+ * operation goes back to server selection, up to ADAPTIVE_RETRIES times.
  */
 export function resend(state: MongoDriverState, open: OpenOperation, env: StepEnvironment): DriverOutputs {
-  open.silence += pauseOf(open);
-  // If only the answer was lost, an error that comes now says nothing of the first copy.
+  open.silence += retransmitDelay(open);
+  // If only the reply was lost, the request has already run, so a later error does not prove that it failed.
   open.doubtful = true;
   if (!open.opens || open.silence < CONNECT_TIMEOUT_MS) return send(state, open);
   if (open.attempts > ADAPTIVE_RETRIES) return fail(state, open, selectionError(state));
@@ -67,32 +72,32 @@ export function resend(state: MongoDriverState, open: OpenOperation, env: StepEn
   return waitForServer(state, open, env);
 }
 
-/** The words of the driver when no server suits an operation: the first error of a monitor, if there is one. */
+/** The driver's error when server selection times out: the first monitor error, if there is one. */
 export function selectionError({ servers, knobs }: MongoDriverState): string {
   const errors = keysOf(servers).flatMap((node) => servers[node]?.error ?? []);
   return errors[0] ?? `Server selection timed out after ${knobs.serverSelectionTimeoutMS} ms`;
 }
 
-/** Between driver and member of one machine nothing is lost. */
+/** Sends the request, with a retransmission timer unless the server is local: loopback loses nothing. */
 function send(state: MongoDriverState, open: OpenOperation): DriverOutputs {
   const { server, request: id, command: request, operation } = open;
   if (server === null) return [];
   const sent: DriverOutputs = [{ kind: 'request', to: server, id, request }];
   return server === state.self
     ? sent
-    : [...sent, { kind: 'set-timer', timer: `resend-${operation.id}`, after: pauseOf(open) }];
+    : [...sent, { kind: 'set-timer', timer: `resend-${operation.id}`, after: retransmitDelay(open) }];
 }
 
-/** How long until it is sent again, or its connection is given up. */
-function pauseOf({ silence, opens }: OpenOperation): number {
-  const pause = nextPause(silence, opens);
+/** The delay until the next retransmission, or until the connection attempt times out, in ms. */
+function retransmitDelay({ silence, opens }: OpenOperation): number {
+  const pause = nextRetransmitDelay(silence, opens);
   return opens ? Math.min(pause, CONNECT_TIMEOUT_MS - silence) : pause;
 }
 
-/** A read changes nothing, so it has certainly failed; a write only if no attempt can have been carried out. */
+/** Finishes with an error. A read has definitely failed; a write only if no attempt can have taken effect. */
 export function fail(state: MongoDriverState, open: OpenOperation, error: string): DriverOutputs {
-  const isDoubtful = open.doubtful && open.command.kind !== 'find';
-  return finish(state, open, { class: isDoubtful ? 'info' : 'fail', error });
+  const isIndeterminate = open.doubtful && open.command.kind !== 'find';
+  return finish(state, open, { class: isIndeterminate ? 'info' : 'fail', error });
 }
 
 export function finish(state: MongoDriverState, open: OpenOperation, outcome: Outcome): DriverOutputs {
@@ -105,6 +110,6 @@ export function finish(state: MongoDriverState, open: OpenOperation, outcome: Ou
   ];
 }
 
-export function openOf({ open }: MongoDriverState): OpenOperation[] {
+export function openOperations({ open }: MongoDriverState): OpenOperation[] {
   return keysOf(open).flatMap((id) => open[id] ?? []);
 }

@@ -15,9 +15,9 @@ export type MongoDriver = {
 export type DriverOutputs = DriverOutput<MongoDriver>[];
 
 export type MongoDriverKnobs = {
-  /** How long an operation may wait for a server that suits it. Milliseconds. */
+  /** How long an operation may wait for a suitable server, in ms. */
   readonly serverSelectionTimeoutMS: number;
-  /** True if a write is tried once more after an error that another primary may not have. */
+  /** Retry a write once after a retryable error. */
   readonly retryWrites: boolean;
   readonly arbiters: number;
 };
@@ -26,54 +26,54 @@ export type MongoDriverState = {
   readonly self: NodeId;
   readonly incarnation: number;
   readonly knobs: MongoDriverKnobs;
-  /** The driver's knowledge of each member. */
+  /** The driver's description of each member. */
   readonly servers: Table<Server>;
-  /** The newest election that a primary has told of: an older primary is not believed. */
+  /** The highest election ID that a primary has reported. A primary with a lower one is stale. */
   electionId: number;
   requests: number;
   /** The last transaction number of each session. */
   readonly sessions: number[];
   readonly open: Table<OpenOperation>;
-  /** The newest time that this client's causally consistent session has seen. */
+  /** The latest operation time that this client's causally consistent session has seen. */
   operationTime: OpTime;
 };
 
 /** A member as its monitor last saw it. */
 export type Server = {
   type: ServerType | 'unknown';
-  /** The topology version of its last answer; null where its next answer is wanted at once. */
+  /** The topologyVersion of its last reply. If null, the next `hello` asks for an immediate reply. */
   version: string | null;
-  /** The `hello` under way; 0 for none. */
+  /** The request ID of the outstanding `hello`, or 0. */
   request: number;
-  /** How long the answer to the `hello` is overdue, as far as it was sent again. Milliseconds. */
+  /** How long the reply to `hello` is overdue, in ms. Updated at each retransmission. */
   silence: number;
-  /** The connections for operations that stand. One more at a time than that must open another. */
+  /** The number of established connections in the pool. Any further concurrent operation must open a new one. */
   connections: number;
-  /** Why nothing is known of it: the error of its monitor. Null while it answers, and before it was asked. */
+  /** The monitor's last error. Null while the member replies, and before the first check. */
   error: string | null;
   askedAt: number;
-  /** Milliseconds to and fro; null before the first answer. */
+  /** The round-trip time in ms. Null before the first reply. */
   roundTrip: number | null;
 };
 
 export type ReadPreference = 'primary' | 'primaryPreferred' | 'secondary' | 'secondaryPreferred' | 'nearest';
 
-/** An operation under way. Without a server it waits for one that suits it. */
+/** An operation in progress. While `server` is null, it waits for server selection. */
 export type OpenOperation = {
   readonly operation: Operation;
   readonly command: Exclude<Request, { kind: 'hello' }>;
   readonly preference: ReadPreference;
   /** True if it belongs to the client's causally consistent session. */
   readonly causal: boolean;
-  /** The session that a write holds; null for a read. */
+  /** The session that a write uses. Null for other commands. */
   readonly session: number | null;
   server: NodeId | null;
   request: number;
   attempts: number;
-  /** True if an attempt may have been carried out, or may yet be. */
+  /** True if an attempt may have taken effect, or may still do so. */
   doubtful: boolean;
-  /** True if its connection is only being made. */
+  /** True if the operation must first open a new connection. */
   opens: boolean;
-  /** How long its server has not answered, as far as it was asked again. Milliseconds. */
+  /** How long the server has not replied, in ms. Updated at each retransmission. */
   silence: number;
 };

@@ -8,11 +8,11 @@ import { openOperation, resultOf } from './driver-commands.ts';
 import {
   fail,
   finish,
-  openOf,
+  openOperations,
   resend,
   retry,
   selectionError,
-  serveWaiting,
+  sendWaiting,
   waitForServer,
 } from './driver-operations.ts';
 import type {
@@ -23,17 +23,24 @@ import type {
   OpenOperation,
   Server,
 } from './driver-types.ts';
-import { BEGINNING, compare } from './oplog.ts';
+import { ZERO_OPTIME, compareOpTimes } from './oplog.ts';
 import type { Reply, ServerError } from './requests.ts';
-import { check, createServer, forget, hurry, onHello, onMonitorTimer } from './topology.ts';
+import {
+  checkServer,
+  createServer,
+  markUnknown,
+  requestImmediateCheck,
+  onHello,
+  onMonitorTimer,
+} from './topology.ts';
 import type { OpTime } from './entries.ts';
 import { describeReply, describeRequest } from './words.ts';
 
 /**
- * MongoDB's Node.js driver: it watches every member, sends writes to the primary and reads wherever their
- * preference allows, and tries once more what failed because the primary has changed. Retries carry the same
- * transaction number, so that a write is done once. (mongodb/specifications: server discovery and monitoring,
- * server selection, retryable writes and reads.)
+ * MongoDB's Node.js driver. It monitors every member, sends writes to the primary, routes reads by their read
+ * preference, and retries once after a failover. A retried write carries the same transaction number, so it is
+ * applied only once (mongodb/specifications: server discovery and monitoring, server selection, retryable writes
+ * and reads).
  */
 export const mongoDriver: Driver<MongoDriver> = {
   outlivesServer: true,
@@ -57,14 +64,14 @@ function init({ self, members, knobs, incarnation }: Config<MongoDriverKnobs>): 
     requests: 0,
     sessions: [],
     open: {},
-    operationTime: BEGINNING,
+    operationTime: ZERO_OPTIME,
   };
 }
 
 function step(state: MongoDriverState, input: DriverInput<MongoDriver>, env: StepEnvironment): DriverOutputs {
   switch (input.kind) {
     case 'start':
-      return keysOf(state.servers).flatMap((node) => check(state, node, env.now));
+      return keysOf(state.servers).flatMap((node) => checkServer(state, node, env.now));
     case 'operation': {
       const open = openOperation(state, input.operation);
       state.open[input.operation.id] = open;
@@ -75,7 +82,7 @@ function step(state: MongoDriverState, input: DriverInput<MongoDriver>, env: Ste
     case 'timer':
       return onTimer(state, input.timer, env);
     case 'disconnected':
-      return onDeath(state, input.from, env);
+      return onServerDown(state, input.from, env);
     default:
       return unreachable(input);
   }
@@ -88,16 +95,17 @@ function onReply(
 ): DriverOutputs {
   if (reply.kind === 'hello') {
     const outputs: DriverOutputs = [];
-    const isNews = onHello(state, from, { id, hello: reply, now: env.now }, outputs);
-    if (!isNews) return outputs;
-    outputs.push(...followHosts(state, reply, env));
-    return [...outputs, ...serveWaiting(state, env)];
+    const isCurrent = onHello(state, from, { id, hello: reply, now: env.now }, outputs);
+    if (!isCurrent) return outputs;
+    outputs.push(...updateHosts(state, reply, env));
+    return [...outputs, ...sendWaiting(state, env)];
   }
-  const open = openOf(state).find(({ request }) => request === id);
+  const open = openOperations(state).find(({ request }) => request === id);
   if (open === undefined) return [];
   const server = state.servers[from];
   if (open.opens && server !== undefined) server.connections++;
-  if (reply.kind === 'found' || reply.kind === 'written') remember(state, open, reply.operationTime);
+  if (reply.kind === 'found' || reply.kind === 'written')
+    advanceOperationTime(state, open, reply.operationTime);
   switch (reply.kind) {
     case 'found':
       return finish(state, open, { class: 'ok', result: { value: reply.value } });
@@ -111,7 +119,8 @@ function onReply(
       return finish(state, open, { class: 'ok', result: { value: reply.members } });
     case 'error':
       if (reply.error.doubtful === true) open.doubtful = true;
-      // The driver knew this state of the member already, and so keeps it (Node.js driver, isStaleError).
+      // The error's topologyVersion is already known, so the server's description stays (Node.js driver,
+      // isStaleError).
       if (reply.error.retryable && reply.version !== undefined && reply.version === server?.version) {
         return retry(state, open, reply.error.message, env);
       }
@@ -122,10 +131,10 @@ function onReply(
 }
 
 /**
- * The primary says who the members are: new ones are watched from now on, others no longer. Without a primary whoever
- * answers can only add to them (server discovery and monitoring, updateRSWithoutPrimary).
+ * Updates the set of monitored servers. The primary's host list is authoritative. While there is no primary, other
+ * members can only add hosts (server discovery and monitoring, updateRSWithoutPrimary).
  */
-function followHosts(
+function updateHosts(
   state: MongoDriverState,
   { type, electionId, hosts }: Extract<Reply, { kind: 'hello' }>,
   env: StepEnvironment,
@@ -136,7 +145,7 @@ function followHosts(
   const outputs: DriverOutputs = [];
   for (const host of hosts.filter((node) => state.servers[node] === undefined)) {
     state.servers[host] = createServer();
-    outputs.push(...check(state, host, env.now));
+    outputs.push(...checkServer(state, host, env.now));
   }
   if (type !== 'primary') return outputs;
   for (const gone of keysOf(state.servers).filter((node) => !hosts.includes(node))) {
@@ -147,12 +156,18 @@ function followHosts(
   return outputs;
 }
 
-/** Later operations of the session must have seen this as well. */
-function remember(state: MongoDriverState, { causal }: OpenOperation, operationTime: OpTime): void {
-  if (causal && compare(operationTime, state.operationTime) > 0) state.operationTime = operationTime;
+/** Advances the causal session's operation time, which its later reads must observe. */
+function advanceOperationTime(
+  state: MongoDriverState,
+  { causal }: OpenOperation,
+  operationTime: OpTime,
+): void {
+  if (causal && compareOpTimes(operationTime, state.operationTime) > 0) state.operationTime = operationTime;
 }
 
-/** The server is not, or no longer, what the driver took it for: it is asked who it is, and another may do better. */
+/**
+ * On a retryable error, marks the server unknown, checks it again and retries. Any other error fails the operation.
+ */
 function onError(
   state: MongoDriverState,
   open: OpenOperation,
@@ -160,20 +175,20 @@ function onError(
   env: StepEnvironment,
 ): DriverOutputs {
   if (!retryable || open.server === null) return fail(state, open, message);
-  const outputs = [...forget(state, open.server), ...check(state, open.server, env.now)];
+  const outputs = [...markUnknown(state, open.server), ...checkServer(state, open.server, env.now)];
   return [...outputs, ...retry(state, open, message, env)];
 }
 
 /**
- * A member's process died. Its connections close one after the other, the newest first, and with that one the driver
- * forgets them all: what was written over the others it then does not try again (Node.js driver, decorateCommandError).
+ * A member's process died. Its connections close one by one, newest first, and the first error clears the pool.
+ * Writes on the other connections are then not retried (Node.js driver, decorateCommandError).
  */
-function onDeath(state: MongoDriverState, node: NodeId, env: StepEnvironment): DriverOutputs {
+function onServerDown(state: MongoDriverState, node: NodeId, env: StepEnvironment): DriverOutputs {
   const error = `connection 1 to ${node}:27017 closed`;
-  const writes = openOf(state).filter(({ server, session }) => server === node && session !== null);
+  const writes = openOperations(state).filter(({ server, session }) => server === node && session !== null);
   const newest = Math.max(...writes.map(({ request }) => request));
   const server = state.servers[node];
-  // Its monitor is refused from now on.
+  // The monitor's connections are refused from now on.
   if (server !== undefined) server.error = `connect ECONNREFUSED ${node}:27017`;
   const outputs = writes.flatMap((open) => {
     if (open.request === newest) return [];
@@ -183,23 +198,26 @@ function onDeath(state: MongoDriverState, node: NodeId, env: StepEnvironment): D
   return [...outputs, ...onNetworkError(state, node, error, env)];
 }
 
-/** A member's process died, or its monitor has given up: whatever was under way there may or may not be done. */
+/**
+ * Marks a server unknown after a network error, and retries the affected operations, which may have taken effect.
+ */
 function onNetworkError(
   state: MongoDriverState,
   node: NodeId,
   error: string,
   env: StepEnvironment,
-  concerned = openOf(state),
+  affected = openOperations(state),
 ): DriverOutputs {
-  const outputs = forget(state, node);
+  const outputs = markUnknown(state, node);
   const server = state.servers[node];
   if (server !== undefined) server.connections = 0;
-  for (const open of concerned) {
+  for (const open of affected) {
     if (open.server !== node) continue;
     open.doubtful = true;
     outputs.push(...retry(state, open, error, env));
   }
-  if (openOf(state).some(({ server }) => server === null)) outputs.push(...hurry(state));
+  if (openOperations(state).some(({ server }) => server === null))
+    outputs.push(...requestImmediateCheck(state));
   return outputs;
 }
 
@@ -210,8 +228,8 @@ function onTimer(state: MongoDriverState, timer: string, env: StepEnvironment): 
     const outputs: DriverOutputs = [];
     if (!onMonitorTimer(state, name, env.now, outputs)) return outputs;
     const error = `Connection to ${name}:27017 interrupted due to server monitor timeout`;
-    const standing = openOf(state).filter(({ opens }) => !opens);
-    return [...outputs, ...onNetworkError(state, name, error, env, standing)];
+    const connected = openOperations(state).filter(({ opens }) => !opens);
+    return [...outputs, ...onNetworkError(state, name, error, env, connected)];
   }
   const open = state.open[name];
   if (open === undefined) return [];

@@ -3,7 +3,7 @@ import { priorityOf } from './config.ts';
 import { setTimer } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 
-/** replElectionTimeoutOffsetLimitFraction: up to 15 % more, so that not all stand at once. */
+/** replElectionTimeoutOffsetLimitFraction: up to 15% is added at random, so that members do not all run at once. */
 const JITTER_PERCENT = 15;
 
 /** Restarts the election timeout on contact with a primary. Unelectable members have no timeout. */
@@ -15,8 +15,8 @@ export function resetElectionTimer(ctx: StepContext): void {
   setTimer(ctx, 'election', timeout + below(ctx.random, offset + 1));
 }
 
-/** A primary of this term is heard of, from itself or by way of a source. */
-export function hearPrimary(ctx: StepContext, primary: string): void {
+/** Records contact with the current term's primary, either direct or through a sync source. */
+export function notePrimary(ctx: StepContext, primary: string): void {
   const { state } = ctx;
   state.primary = primary;
   state.campaign = null;

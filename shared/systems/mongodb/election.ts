@@ -1,14 +1,16 @@
+// Elections: the dry run, the real vote, and priority and catch-up takeovers.
+
 import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { comparePlaces, describeConfig, priorityOf } from './config.ts';
+import { compareConfigs, describeConfig, priorityOf } from './config.ts';
 import { resetElectionTimer } from './election-timer.ts';
 import type { Message } from './messages.ts';
-import { compare, knownPlace, lastOf } from './oplog.ts';
+import { compareOpTimes, knownOpTime, lastOpTime } from './oplog.ts';
 import { becomePrimary } from './primary.ts';
 import { setTimer, save } from '../common/step-context.ts';
 import { mark, send, type StepContext } from './step-context.ts';
 import type { MemberState } from './types.ts';
-import { describePlace } from './words.ts';
+import { describeOpTime } from './words.ts';
 
 /** settings.catchUpTakeoverDelayMillis. */
 const CATCH_UP_TAKEOVER_DELAY_MS = 30_000;
@@ -21,10 +23,10 @@ export function onElectionTimer(ctx: StepContext): void {
   campaign(ctx, 'it has no news of a primary');
 }
 
-/** Answers a request for a vote. Unlike in etcd, a voter that hears a primary grants it all the same. */
+/** Answers a vote request. Unlike in etcd, a secondary may grant its vote even while it hears from a primary. */
 export function onRequestVotes(ctx: StepContext, from: NodeId, message: VoteRequest): void {
   const { state } = ctx;
-  const refusal = refuse(state, from, message);
+  const refusal = voteRefusal(state, from, message);
   if (refusal === null && !message.dryRun) {
     state.vote = { term: message.term, candidate: from };
     save(ctx);
@@ -43,8 +45,8 @@ export function onVote(ctx: StepContext, from: NodeId, message: Extract<Message,
 }
 
 /**
- * Plans to take over from a primary of lower priority one election timeout from now, or later from one that has
- * not caught up with this member (TopologyCoordinator::_updatePrimaryFromHBDataV1).
+ * Schedules a priority takeover one election timeout from now, or a later catch-up takeover if the primary is still
+ * behind this member (TopologyCoordinator::_updatePrimaryFromHBDataV1).
  */
 export function considerTakeover(ctx: StepContext): void {
   const { state } = ctx;
@@ -52,28 +54,32 @@ export function considerTakeover(ctx: StepContext): void {
   const outranks = outranksPrimary(state);
   if (!outranks && !isAheadOfCatchUp(state)) return;
   state.takeover = true;
-  // The delay grows with the rank; but only the first member can have another priority than the rest.
+  // MongoDB scales the delay by priority rank. Here only the first member's priority can differ, so there is one
+  // rank.
   setTimer(ctx, 'takeover', outranks ? state.knobs.electionTimeoutMillis : CATCH_UP_TAKEOVER_DELAY_MS);
 }
 
-/** A takeover is for a member that is as far as any it knows of. */
+/** Starts the scheduled takeover, unless another member is known to be ahead of this one. */
 export function onTakeoverTimer(ctx: StepContext): void {
   const { state } = ctx;
   if (!state.takeover) return;
   state.takeover = false;
-  if (!state.others.every((other) => compare(knownPlace(state, other), lastOf(state)) <= 0)) return;
+  if (!state.others.every((other) => compareOpTimes(knownOpTime(state, other), lastOpTime(state)) <= 0))
+    return;
   if (outranksPrimary(state)) campaign(ctx, 'its priority is higher than the primary’s');
   else if (isAheadOfCatchUp(state)) campaign(ctx, 'the primary has not caught up with it');
 }
 
-/** Asks first whether it could win, and without a majority leaves it at that: no term is used up. */
+/** Starts a dry-run election if a majority of voters is reachable. A dry run does not increment the term. */
 function campaign(ctx: StepContext, because: string): void {
   const { state } = ctx;
   if (state.role !== 'secondary' || priorityOf(state.set, state.knobs, state.self) === 0) return;
-  // Votes that were asked for before are not waited for any longer (vote_requester.cpp: one election timeout).
+  // Abandon the previous round, which lasts one election timeout at most (vote_requester.cpp).
   state.campaign = null;
-  const inSight = state.set.voters.filter((voter) => voter === state.self || state.peers[voter]?.up === true);
-  if (inSight.length < state.set.majority) return;
+  const reachable = state.set.voters.filter(
+    (voter) => voter === state.self || state.peers[voter]?.up === true,
+  );
+  if (reachable.length < state.set.majority) return;
   state.campaign = { dryRun: true, term: state.term, votes: { [state.self]: true } };
   mark(ctx, 'role', `${state.self} asks whether it could win an election: ${because}`);
   requestVotes(ctx);
@@ -92,12 +98,12 @@ export function requestVote(ctx: StepContext, voter: NodeId): void {
   send(ctx, voter, {
     kind: 'request-votes',
     dryRun: campaign.dryRun,
-    last: lastOf(ctx.state),
+    last: lastOpTime(ctx.state),
     ...config,
   });
 }
 
-/** Ends the round when a majority has answered alike. */
+/** Counts the votes, and ends the round if it is won or lost. Returns true if it is won. */
 function tally(ctx: StepContext): boolean {
   const { state } = ctx;
   if (state.campaign === null) return false;
@@ -105,7 +111,7 @@ function tally(ctx: StepContext): boolean {
   const answers = keysOf(votes);
   const granted = answers.filter((voter) => votes[voter] === true);
   if (granted.length >= state.set.majority) {
-    if (dryRun) stand(ctx);
+    if (dryRun) startRealElection(ctx);
     else becomePrimary(ctx, granted);
     return true;
   }
@@ -113,7 +119,7 @@ function tally(ctx: StepContext): boolean {
   return false;
 }
 
-function stand(ctx: StepContext): void {
+function startRealElection(ctx: StepContext): void {
   const { state } = ctx;
   state.term++;
   state.primary = null;
@@ -124,21 +130,21 @@ function stand(ctx: StepContext): void {
   requestVotes(ctx);
 }
 
-/** Why a vote is refused, in the words of MongoDB's log; null where it is granted. */
-function refuse(
+/** The reason for refusing a vote, as MongoDB logs it, or null to grant it. */
+function voteRefusal(
   state: MemberState,
   candidate: NodeId,
   { term, dryRun, last, config = { term: 0, version: 1 } }: VoteRequest,
 ): string | null {
   if (term < state.term) return `candidate's term (${term}) is lower than mine (${state.term})`;
   const { place } = state.set;
-  if (place !== undefined && comparePlaces(config, place) < 0) {
+  if (place !== undefined && compareConfigs(config, place) < 0) {
     return `candidate's config with ${describeConfig(config)} is older than mine with ${describeConfig(place)}`;
   }
-  const own = lastOf(state);
-  if (compare(last, own) < 0) {
-    const places = `candidate's last applied OpTime: ${describePlace(last)}, my last applied OpTime: ${describePlace(own)}`;
-    return `candidate's data is staler than mine. ${places}`;
+  const own = lastOpTime(state);
+  if (compareOpTimes(last, own) < 0) {
+    const opTimes = `candidate's last applied OpTime: ${describeOpTime(last)}, my last applied OpTime: ${describeOpTime(own)}`;
+    return `candidate's data is staler than mine. ${opTimes}`;
   }
   if (!dryRun && state.vote !== null && state.vote.term >= term) {
     return `already voted for another candidate (${state.vote.candidate}) this term (${term})`;
@@ -147,20 +153,23 @@ function refuse(
   return better === null ? null : `can see a healthy primary (${better}) of equal or greater priority`;
 }
 
-/** The primary that an arbiter holds to, so that two members that cannot hear each other do not take turns. */
+/**
+ * A healthy primary whose priority is at least the candidate's. An arbiter then refuses its vote, so that two
+ * members that cannot reach each other do not keep deposing each other.
+ */
 function betterPrimary(state: MemberState, candidate: NodeId): NodeId | null {
   const { primary, set, knobs } = state;
   if (primary === null || primary === candidate || state.peers[primary]?.up !== true) return null;
   return priorityOf(set, knobs, primary) >= priorityOf(set, knobs, candidate) ? primary : null;
 }
 
-/** True if the primary still catches up, nothing being written in its term yet, and lacks what this member has. */
+/** True if the primary is still catching up (its term has no entries yet) and is behind this member. */
 function isAheadOfCatchUp(state: MemberState): boolean {
   const { role, primary, set, knobs, self, term } = state;
   if (role !== 'secondary' || primary === null || knobs.catchUpTimeoutMillis === 0) return false;
-  const own = lastOf(state);
+  const own = lastOpTime(state);
   const isElectable = priorityOf(set, knobs, self) > 0;
-  return isElectable && own.term < term && compare(knownPlace(state, primary), own) < 0;
+  return isElectable && own.term < term && compareOpTimes(knownOpTime(state, primary), own) < 0;
 }
 
 function outranksPrimary(state: MemberState): boolean {

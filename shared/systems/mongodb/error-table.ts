@@ -1,7 +1,7 @@
 import { mongoDriver } from './driver.ts';
 import type { ErrorEntry } from '../system.ts';
 
-/** Errors of MongoDB's server and its Node.js driver, word for word. */
+/** The errors of MongoDB's server and its Node.js driver, verbatim. */
 export const MONGODB_ERRORS: readonly ErrorEntry[] = [
   {
     error: 'Server selection timed out after 30000 ms',

@@ -1,22 +1,34 @@
+// Oplog replication. A secondary tails its sync source's oplog with long-polling fetches; both sides are here.
+
 import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { learnCommit } from './commit.ts';
-import { hearPrimary } from './election-timer.ts';
-import { PULLING } from './connections.ts';
+import { notePrimary } from './election-timer.ts';
+import { FETCH_LANE } from './connections.ts';
 import type { FetchMessage, Message } from './messages.ts';
-import { commonPlace, compare, holds, keep, lastOf, placeAt, runsOf } from './oplog.ts';
+import {
+  findCommonPoint,
+  compareOpTimes,
+  hasEntry,
+  storeEntry,
+  lastOpTime,
+  opTimeAt,
+  termEndsOf,
+} from './oplog.ts';
 import { cancelTimer, close, setTimer } from '../common/step-context.ts';
 import { mark, send, type StepContext } from './step-context.ts';
-import { avoidSource, bestSource, isOutgrown, leaveSource, pulls } from './sync-source.ts';
+import { avoidSource, bestSource, shouldChangeSource, clearSource, needsSource } from './sync-source.ts';
 import type { MemberState } from './types.ts';
 
-/** Entries in a batch, at most; the real limit is 16 MB. */
+/** The maximum number of entries in a batch. The real limit is 16 MB. */
 const BATCH_MAX = 64;
-/** BackgroundSync::_getRetrySleepMS. */
-const LOOK_MS = 1000;
-/** oplogNetworkTimeoutBufferSeconds: how much longer a reply may take than the source may wait for new entries. */
-const NETWORK_MS = 5000;
-/** A second to pause, and five for the connection (dbclient_connection.cpp). */
+/** How long to wait before looking for a sync source again (BackgroundSync::_getRetrySleepMS). */
+const SOURCE_RETRY_MS = 1000;
+/**
+ * oplogNetworkTimeoutBufferSeconds: a fetch times out this long after the source's own wait for new entries ends.
+ */
+const NETWORK_BUFFER_MS = 5000;
+/** A one-second pause plus a five-second connect timeout (dbclient_connection.cpp). */
 const RECONNECT_MS = 6000;
 
 /**
@@ -31,25 +43,27 @@ export function startInitialSync(ctx: StepContext): void {
   setTimer(ctx, 'look', INITIAL_SYNC_MS);
 }
 
-/** Tails the oplog of a source, if there is one to be had. Otherwise it looks again a second later. */
-export function keepPulling(ctx: StepContext): void {
+/**
+ * Chooses a sync source if this member needs one, and starts fetching. If there is none, it retries after a second.
+ */
+export function ensureSyncSource(ctx: StepContext): void {
   const { state } = ctx;
-  if (state.source !== null || state.looksLater || !pulls(state)) return;
+  if (state.source !== null || state.looksLater || !needsSource(state)) return;
   const source = bestSource(state);
   if (source === null) {
     state.looksLater = true;
-    setTimer(ctx, 'look', LOOK_MS);
+    setTimer(ctx, 'look', SOURCE_RETRY_MS);
     return;
   }
   state.source = source;
   ctx.moved = true;
-  // A new connection, whatever is left of an old one: the source may have pulled from this member over that.
-  close(ctx, source, PULLING);
+  // Start with a new connection, since the source may have used this lane to fetch from this member.
+  close(ctx, source, FETCH_LANE);
   fetch(ctx, source);
 }
 
-/** A member has closed the connection over which it pulled from this one, or this one from it. */
-export function onPullingClosed(ctx: StepContext, from: NodeId): void {
+/** The other member closed the fetch connection. Drop its cursor here, and fetch again if it is our sync source. */
+export function onFetchClosed(ctx: StepContext, from: NodeId): void {
   const { state } = ctx;
   if (state.awaiting[from] !== undefined) cancelTimer(ctx, `await-${from}`);
   delete state.awaiting[from];
@@ -65,29 +79,29 @@ export function onFetch(ctx: StepContext, from: NodeId, message: FetchMessage): 
   const { after, commit } = message;
   if (state.role !== 'primary' && state.role !== 'secondary') {
     send(ctx, from, { kind: 'no-source', why: 'not readable' });
-  } else if (holds(state, after)) {
+  } else if (hasEntry(state, after)) {
     state.awaiting[from] = { after, commit };
-    if (hasNews(state, from)) answer(ctx, from);
+    if (hasUpdatesFor(state, from)) sendBatch(ctx, from);
     else setTimer(ctx, `await-${from}`, awaitMs(state));
-  } else if (compare(lastOf(state), after) < 0) {
+  } else if (compareOpTimes(lastOpTime(state), after) < 0) {
     send(ctx, from, { kind: 'no-source', why: 'behind' });
   } else {
-    send(ctx, from, { kind: 'diverged', common: commonPlace(state, message.runs) });
+    send(ctx, from, { kind: 'diverged', common: findCommonPoint(state, message.runs) });
   }
 }
 
-/** Even an empty reply tells the secondary that there is a primary. */
+/** Ends a long poll. Even an empty batch tells the secondary that there is a primary. */
 export function onAwaitTimer(ctx: StepContext, from: NodeId): void {
-  answer(ctx, from);
+  sendBatch(ctx, from);
 }
 
 /** Answers the waiting fetches for which there is now something new. */
 export function answerAwaiting(ctx: StepContext): void {
   const { state } = ctx;
-  for (const other of keysOf(state.awaiting)) if (hasNews(state, other)) answer(ctx, other);
+  for (const other of keysOf(state.awaiting)) if (hasUpdatesFor(state, other)) sendBatch(ctx, other);
 }
 
-/** This oplog is about to lose its end: cursors on it are closed. */
+/** Closes the cursors on this member's oplog, before a rollback or on its removal from the set. */
 export function closeCursors(ctx: StepContext): void {
   const { state } = ctx;
   for (const other of keysOf(state.awaiting)) {
@@ -98,8 +112,9 @@ export function closeCursors(ctx: StepContext): void {
 }
 
 /**
- * No answer of the source, and nothing but this ends the wait for it: secondaries of a primary that was cut off follow the
- * next one late. A new connection is tried once (oplogFetcherSteadyStateMaxFetcherRestarts), then another source.
+ * The fetch timed out. Nothing else ends this wait, so the secondaries of a partitioned primary are slow to follow
+ * its successor. The fetcher reconnects once (oplogFetcherSteadyStateMaxFetcherRestarts), then tries another
+ * source.
  */
 export function onFetchTimer(ctx: StepContext): void {
   const { state } = ctx;
@@ -109,7 +124,7 @@ export function onFetchTimer(ctx: StepContext): void {
     avoidSource(ctx);
     return;
   }
-  close(ctx, source, PULLING);
+  close(ctx, source, FETCH_LANE);
   fetch(ctx, source);
   state.reconnects = true;
   setTimer(ctx, 'fetch', RECONNECT_MS);
@@ -122,30 +137,35 @@ export function onNoSource(ctx: StepContext, from: NodeId): void {
 export function onBatch(ctx: StepContext, from: NodeId, message: Extract<Message, { kind: 'batch' }>): void {
   const { state } = ctx;
   const { after, entries } = message;
-  // Otherwise it answers what was asked before a change of source, or before a rollback.
-  if (from !== state.source || compare(after, lastOf(state)) !== 0) return;
-  for (const entry of entries) keep(ctx, entry);
+  // Ignore the reply to a fetch from before a change of sync source or a rollback.
+  if (from !== state.source || compareOpTimes(after, lastOpTime(state)) !== 0) return;
+  for (const entry of entries) storeEntry(ctx, entry);
   if (entries.length > 0) ctx.moved = true;
-  learnCommit(ctx, placeAt(state, Math.min(message.commit, state.log.length)));
+  learnCommit(ctx, opTimeAt(state, Math.min(message.commit, state.log.length)));
   if (message.primary !== null && message.term === state.term && state.role !== 'primary') {
-    hearPrimary(ctx, message.primary);
+    notePrimary(ctx, message.primary);
   }
   if (state.role === 'rollback' || state.role === 'startup') {
     state.role = 'secondary';
     mark(ctx, 'role', `${state.self} can be read again`);
   }
-  if (isOutgrown(state, from, message)) leaveSource(ctx);
+  if (shouldChangeSource(state, from, message)) clearSource(ctx);
   else fetch(ctx, from);
 }
 
 function fetch(ctx: StepContext, source: NodeId): void {
   const { state } = ctx;
-  send(ctx, source, { kind: 'fetch', after: lastOf(state), commit: state.commit, runs: runsOf(state) });
+  send(ctx, source, {
+    kind: 'fetch',
+    after: lastOpTime(state),
+    commit: state.commit,
+    runs: termEndsOf(state),
+  });
   state.reconnects = false;
-  setTimer(ctx, 'fetch', awaitMs(state) + NETWORK_MS);
+  setTimer(ctx, 'fetch', awaitMs(state) + NETWORK_BUFFER_MS);
 }
 
-function answer(ctx: StepContext, to: NodeId): void {
+function sendBatch(ctx: StepContext, to: NodeId): void {
   const { state } = ctx;
   const awaiting = state.awaiting[to];
   if (awaiting === undefined) return;
@@ -154,10 +174,10 @@ function answer(ctx: StepContext, to: NodeId): void {
   const { after } = awaiting;
   const entries = state.log.slice(after.index, after.index + BATCH_MAX);
   const { commit, primary, source } = state;
-  send(ctx, to, { kind: 'batch', after, entries, commit, primary, last: lastOf(state), source });
+  send(ctx, to, { kind: 'batch', after, entries, commit, primary, last: lastOpTime(state), source });
 }
 
-function hasNews(state: MemberState, other: NodeId): boolean {
+function hasUpdatesFor(state: MemberState, other: NodeId): boolean {
   const awaiting = state.awaiting[other];
   if (awaiting === undefined) return false;
   return state.log.length > awaiting.after.index || state.commit > awaiting.commit;

@@ -1,11 +1,13 @@
+// Heartbeats between members. They detect failures, and spread terms, oplog positions and configurations.
+
 import { assert } from '../../base/assert.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { learnCommit } from './commit.ts';
-import { COMMANDS } from './connections.ts';
-import { comparePlaces, placeOf, type ConfigPlace, type ReplicaSet } from './config.ts';
-import { hearPrimary } from './election-timer.ts';
+import { COMMAND_LANE } from './connections.ts';
+import { compareConfigs, configVersionOf, type ConfigVersion, type ReplicaSet } from './config.ts';
+import { notePrimary } from './election-timer.ts';
 import type { Message } from './messages.ts';
-import { compare, knownPlace, lastOf, placeAt } from './oplog.ts';
+import { compareOpTimes, knownOpTime, lastOpTime, opTimeAt } from './oplog.ts';
 import { close, setTimer } from '../common/step-context.ts';
 import { mark, send, type StepContext } from './step-context.ts';
 import type { MemberState, Peer } from './types.ts';
@@ -17,8 +19,9 @@ type HeartbeatReply = Extract<Message, { kind: 'heartbeat-reply' }>;
 const INTERVAL_MS = 2000;
 const TIMEOUT_MS = 10_000;
 /**
- * After how long without an answer a new connection is tried. Real members have several in the making, and hear each other
- * within a second or so of a heal (test/measured/mongodb). The longest pause leaves room for the answer of a slow link.
+ * When to try a new connection to a member that is down, in ms since the unanswered heartbeat. Real members have
+ * several connection attempts pending, and reconnect within about a second of a heal (test/measured/mongodb). The
+ * longest gap leaves time for a reply over a slow link.
  */
 const RETRY_AT_MS = [1000, 2000, 3000, 4000, 8000];
 
@@ -34,8 +37,8 @@ export function sendHeartbeat(ctx: StepContext, to: NodeId): void {
 }
 
 /**
- * Time for the next heartbeat, unless the last one is still under way. It fails after ten seconds, and takes the connection
- * with it. True: whatever else waited for the connection has to be said again.
+ * Sends the next heartbeat, unless one is outstanding. An outstanding one fails after ten seconds and closes its
+ * connection. Returns true if the connection was closed, so that other commands on it must be sent again.
  */
 export function onHeartbeatTimer(ctx: StepContext, to: NodeId): boolean {
   const { state } = ctx;
@@ -50,8 +53,8 @@ export function onHeartbeatTimer(ctx: StepContext, to: NodeId): boolean {
   const before = peer.unanswered;
   peer.unanswered += interval;
   if (peer.unanswered >= TIMEOUT_MS) {
-    close(ctx, to, COMMANDS);
-    lose(ctx, to, 'it has not answered for 10 seconds');
+    close(ctx, to, COMMAND_LANE);
+    markDown(ctx, to, 'it has not answered for 10 seconds');
     setTimer(ctx, `heartbeat-${to}`, interval);
     return true;
   }
@@ -60,12 +63,15 @@ export function onHeartbeatTimer(ctx: StepContext, to: NodeId): boolean {
     setTimer(ctx, `heartbeat-${to}`, interval);
     return false;
   }
-  close(ctx, to, COMMANDS);
+  close(ctx, to, COMMAND_LANE);
   sendHeartbeat(ctx, to);
   return true;
 }
 
-/** The member has closed a connection. A heartbeat that was under way is sent again at once, within its ten seconds. */
+/**
+ * The other member closed the command connection. An outstanding heartbeat is resent at once, with its old
+ * deadline.
+ */
 export function onCommandsClosed(ctx: StepContext, from: NodeId): void {
   const { peers } = ctx.state;
   if (peers[from] !== undefined && peers[from].unanswered !== null) sendHeartbeat(ctx, from);
@@ -74,22 +80,26 @@ export function onCommandsClosed(ctx: StepContext, from: NodeId): void {
 export function onHeartbeat(ctx: StepContext, from: NodeId, message: Heartbeat): void {
   const { state } = ctx;
   const { primary } = message;
-  answer(ctx, from, message);
+  sendHeartbeatReply(ctx, from, message);
   if (message.config !== undefined) peerOf(state, from).config = message.config;
-  // It has a newer configuration: to be asked for.
+  // The sender has a newer configuration, which the reply to our heartbeat will carry.
   if (isNewer(message.config, state)) sendHeartbeat(ctx, from);
-  // It is back: no need to wait for the next heartbeat to know more.
-  if (!peerOf(state, from).up) askAtOnce(ctx, from);
-  // Nor to hear of another primary from itself, or that it has begun to write: there is something to pull.
-  if (primary !== null && (primary !== state.primary || isNewHere(state, primary))) askAtOnce(ctx, primary);
+  // The sender is reachable again: ask for its state now.
+  if (!peerOf(state, from).up) sendHeartbeatNow(ctx, from);
+  // Likewise ask a primary that is new to us, or whose first write we have not seen: it may have entries to fetch.
+  if (primary !== null && (primary !== state.primary || isUnseenInTerm(state, primary)))
+    sendHeartbeatNow(ctx, primary);
 }
 
-/** Somebody who is no member here asks, or answers: one of the two has a newer configuration, and the other gets it. */
-export function onStranger(ctx: StepContext, from: NodeId, message: Message): ReplicaSet | null {
+/**
+ * Handles a heartbeat or reply from a node outside this member's configuration. One of the two has an outdated
+ * configuration. Returns the other's configuration if the message carries it.
+ */
+export function onNonMemberMessage(ctx: StepContext, from: NodeId, message: Message): ReplicaSet | null {
   const { state } = ctx;
   if (message.kind === 'heartbeat-reply') return message.set ?? null;
   if (message.kind !== 'heartbeat') return null;
-  answer(ctx, from, message);
+  sendHeartbeatReply(ctx, from, message);
   if (isNewer(message.config, state))
     send(ctx, from, { kind: 'heartbeat', primary: null, ...configIn(state) });
   return null;
@@ -97,15 +107,15 @@ export function onStranger(ctx: StepContext, from: NodeId, message: Message): Re
 
 export function onHeartbeatReply(ctx: StepContext, from: NodeId, message: HeartbeatReply): void {
   const { state } = ctx;
-  takeNews(ctx, from, message);
+  updatePeer(ctx, from, message);
   setTimer(ctx, `heartbeat-${from}`, intervalOf(state));
-  if (message.role === 'primary' && message.term === state.term) hearPrimary(ctx, from);
+  if (message.role === 'primary' && message.term === state.term) notePrimary(ctx, from);
   else if (state.primary === from) state.primary = null;
   learnCommit(ctx, message.commit);
 }
 
-/** The member's process died, or it has not answered for too long. */
-export function lose(ctx: StepContext, node: NodeId, why: string): void {
+/** Marks a member as down, because its process died or a heartbeat timed out. */
+export function markDown(ctx: StepContext, node: NodeId, why: string): void {
   const { state } = ctx;
   const peer = state.peers[node];
   if (peer === undefined) return;
@@ -117,43 +127,44 @@ export function lose(ctx: StepContext, node: NodeId, why: string): void {
   mark(ctx, 'suspect', `${state.self} takes ${node} for down: ${why}`);
 }
 
-function answer(ctx: StepContext, to: NodeId, { config }: Heartbeat): void {
+function sendHeartbeatReply(ctx: StepContext, to: NodeId, { config }: Heartbeat): void {
   const { state } = ctx;
   const { set } = state;
-  // A member that tells of no configuration has the first one.
-  const lacks = set.place !== undefined && (config === undefined || comparePlaces(config, set.place) < 0);
+  // A heartbeat without `config` comes from a member with the initial configuration.
+  const isOutdated =
+    set.place !== undefined && (config === undefined || compareConfigs(config, set.place) < 0);
   send(ctx, to, {
     kind: 'heartbeat-reply',
     role: state.role,
-    last: lastOf(state),
-    commit: placeAt(state, state.commit),
+    last: lastOpTime(state),
+    commit: opTimeAt(state, state.commit),
     ...configIn(state),
-    ...(lacks ? { set } : {}),
+    ...(isOutdated ? { set } : {}),
   });
 }
 
-/** True if nothing is known yet that this primary has written in its term. */
-function isNewHere(state: MemberState, primary: NodeId): boolean {
-  return primary !== state.self && knownPlace(state, primary).term < state.term;
+/** True if this member knows of no entry that the primary has written in the current term. */
+function isUnseenInTerm(state: MemberState, primary: NodeId): boolean {
+  return primary !== state.self && knownOpTime(state, primary).term < state.term;
 }
 
-function configIn({ set }: MemberState): { config?: ConfigPlace } {
+function configIn({ set }: MemberState): { config?: ConfigVersion } {
   return set.place === undefined ? {} : { config: set.place };
 }
 
-function isNewer(config: ConfigPlace | undefined, state: MemberState): boolean {
-  return config !== undefined && comparePlaces(config, placeOf(state)) > 0;
+function isNewer(config: ConfigVersion | undefined, state: MemberState): boolean {
+  return config !== undefined && compareConfigs(config, configVersionOf(state)) > 0;
 }
 
-function askAtOnce(ctx: StepContext, node: NodeId): void {
+function sendHeartbeatNow(ctx: StepContext, node: NodeId): void {
   if (ctx.state.peers[node]?.unanswered === null) sendHeartbeat(ctx, node);
 }
 
-function takeNews(ctx: StepContext, from: NodeId, message: HeartbeatReply): void {
+function updatePeer(ctx: StepContext, from: NodeId, message: HeartbeatReply): void {
   const { state } = ctx;
   const peer = peerOf(state, from);
   if (peer.unanswered !== null) {
-    // The clock may have been set in between.
+    // The clock may have been set back in between.
     const roundTrip = Math.max(0, ctx.now - peer.askedAt);
     peer.ping = peer.ping === null ? roundTrip : Math.floor((4 * peer.ping + roundTrip) / 5);
   }
@@ -164,10 +175,10 @@ function takeNews(ctx: StepContext, from: NodeId, message: HeartbeatReply): void
   peer.silence = 0;
   peer.role = message.role;
   if (message.config !== undefined) peer.config = message.config;
-  // Entries that were rolled back are gone; otherwise this may be older than what came by way of others.
-  if (message.role === 'rollback' || compare(message.last, peer.at) > 0) {
+  // A position moves back only in a rollback. Otherwise a lower one is just older than a forwarded report.
+  if (message.role === 'rollback' || compareOpTimes(message.last, peer.at) > 0) {
     peer.at = message.last;
-    // It counts for a primary. Others report what they hear from those who pull through them.
+    // Only a primary acts on it. Secondaries forward positions when their downstream members report them.
     if (state.role === 'primary') ctx.moved = true;
   }
   delete state.avoided[from];

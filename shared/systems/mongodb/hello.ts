@@ -5,10 +5,13 @@ import { cancelTimer, reply, setTimer } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { MemberState } from './types.ts';
 
-/** maxAwaitTimeMS of a driver's `hello`: its heartbeatFrequencyMS. */
+/** The maxAwaitTimeMS of a driver's `hello`, which is its heartbeatFrequencyMS. */
 const AWAIT_MS = 10_000;
 
-/** A driver asks who this member is. One that knows the newest waits until that changes, or for ten seconds. */
+/**
+ * Handles a driver's `hello`. If the driver's topologyVersion is current, the reply waits for a change, or for ten
+ * seconds.
+ */
 export function onHello(ctx: StepContext, from: NodeId, id: number, known: string | null): void {
   const { state } = ctx;
   if (known !== versionOf(state)) {
@@ -20,27 +23,27 @@ export function onHello(ctx: StepContext, from: NodeId, id: number, known: strin
 }
 
 export function onHelloTimer(ctx: StepContext, from: NodeId): void {
-  answer(ctx, from);
+  replyToHello(ctx, from);
 }
 
 /** Notifies the waiting drivers if this step has changed the reply that they would get. */
-export function announce(ctx: StepContext, before: string): void {
+export function notifyTopologyChange(ctx: StepContext, before: string): void {
   const { state } = ctx;
-  if (standing(state) === before) return;
+  if (topologySummary(state) === before) return;
   state.version++;
   for (const from of keysOf(state.hellos)) {
     cancelTimer(ctx, `hello-${from}`);
-    answer(ctx, from);
+    replyToHello(ctx, from);
   }
 }
 
-/** The state of a member that drivers must hear of when it changes. */
-export function standing(state: MemberState): string {
+/** A summary of what `hello` reports, compared before and after a step to detect changes. */
+export function topologySummary(state: MemberState): string {
   const { version = '' } = state.set.place ?? {};
   return `${typeOf(state)} ${state.primary ?? ''} ${state.writable ? state.term : ''} ${version}`;
 }
 
-function answer(ctx: StepContext, to: NodeId): void {
+function replyToHello(ctx: StepContext, to: NodeId): void {
   const { state } = ctx;
   const waiter = state.hellos[to];
   if (waiter === undefined) return;
@@ -63,7 +66,7 @@ export function versionOf(state: MemberState): string {
   return `${state.incarnation}.${state.version}`;
 }
 
-/** A primary that has not caught up says that it is none. */
+/** A primary that is still catching up reports itself as a secondary. */
 function typeOf({ role, writable }: MemberState): ServerType {
   switch (role) {
     case 'primary':

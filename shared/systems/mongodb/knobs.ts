@@ -1,15 +1,15 @@
 export type MongoKnobs = {
   /**
-   * How long a secondary waits to hear from a primary before it stands for election, and how long a primary waits to
-   * hear from a majority.
+   * How long a secondary waits for a primary before calling an election, and a primary for a majority before
+   * stepping down.
    */
   readonly electionTimeoutMillis: number;
-  /** True if secondaries may pull from secondaries. */
+  /** Allow secondaries to sync from other secondaries. */
   readonly chaining: boolean;
-  /** How many of the last members vote and hold no data. */
+  /** How many members, counted from the end of the list, are arbiters. */
   readonly arbiters: number;
   /** The priority of the first member; the others have 1. */
   readonly priority: number;
-  /** How long a new primary tries to catch up before it takes writes; -1 for no limit. */
+  /** How long a new primary may catch up before it accepts writes, or -1 for no limit. */
   readonly catchUpTimeoutMillis: number;
 };

@@ -1,29 +1,29 @@
 import type { Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import type { ConfigPlace, ReplicaSet } from './config.ts';
+import type { ConfigVersion, ReplicaSet } from './config.ts';
 import type { OplogEntry, OpTime } from './entries.ts';
 
-/** Messages between members. All carry their sender's term, and a higher one ends any primary's time. */
+/** Messages between members. Each carries its sender's term, and a higher term makes a primary step down. */
 export type Message = { readonly term: number } &
-  /** `config`, here and below: the place of the sender's configuration; absent while it is the first one. */
+  /** `config`, here and below: the term and version of the sender's configuration. Absent for the initial one. */
   (
-    | { readonly kind: 'heartbeat'; readonly primary: NodeId | null; readonly config?: ConfigPlace }
+    | { readonly kind: 'heartbeat'; readonly primary: NodeId | null; readonly config?: ConfigVersion }
     | {
         readonly kind: 'heartbeat-reply';
         readonly role: Role;
         readonly last: OpTime;
         readonly commit: OpTime;
-        readonly config?: ConfigPlace;
-        /** The configuration itself, for a member that asked with an older one. */
+        readonly config?: ConfigVersion;
+        /** The full configuration, if the heartbeat came from a member with an older one. */
         readonly set?: ReplicaSet;
       }
     | {
         readonly kind: 'request-votes';
         readonly dryRun: boolean;
         readonly last: OpTime;
-        readonly config?: ConfigPlace;
+        readonly config?: ConfigVersion;
       }
-    /** `campaign`: the term that was asked for. `refusal` is null where the vote is granted. */
+    /** `campaign` is the term of the vote request. `refusal` is null if the vote is granted. */
     | {
         readonly kind: 'vote';
         readonly dryRun: boolean;
@@ -34,14 +34,20 @@ export type Message = { readonly term: number } &
     | BatchMessage
     /** The source cannot serve: its oplog is behind, or it is not readable. */
     | { readonly kind: 'no-source'; readonly why: 'behind' | 'not readable' }
-    /** The oplogs part after `common`. */
+    /** The two oplogs diverge after index `common`. */
     | { readonly kind: 'diverged'; readonly common: number }
-    /** How far members are known to be: this one, and those that pull through it. */
+    /**
+     * replSetUpdatePosition: the oplog positions of the sender and of the other members that it has heard of
+     * recently.
+     */
     | { readonly kind: 'positions'; readonly positions: Table<OpTime> }
     | { readonly kind: 'positions-reply' }
   );
 
-/** Asks for what follows `after`. `runs`: index and term wherever the term changes beyond the commit point. */
+/**
+ * Requests the entries after `after`. `runs` lists the last entry of each term since the commit point (see
+ * oplog.ts).
+ */
 export type FetchMessage = {
   readonly kind: 'fetch';
   readonly after: OpTime;
@@ -50,8 +56,8 @@ export type FetchMessage = {
 };
 
 /**
- * The entries that follow `after`, and what the source knows: `last` and `source` of its own, the primary, the commit
- * point.
+ * The entries after `after`, with the source's commit point, primary, last optime (`last`) and own sync source
+ * (`source`).
  */
 export type BatchMessage = {
   readonly kind: 'batch';
@@ -64,7 +70,7 @@ export type BatchMessage = {
 };
 
 /**
- * `outside`: beyond the 50th node, which is no member and only runs a client. `removed`: a mongod that the configuration
- * has no place for, not yet or not any more.
+ * A member's state. `startup` is initial sync (STARTUP2). `removed` is a mongod that is not in the configuration.
+ * `outside` is a node beyond the limit of 50 members, which only runs a client.
  */
 export type Role = 'primary' | 'secondary' | 'rollback' | 'startup' | 'arbiter' | 'outside' | 'removed';

@@ -15,7 +15,17 @@ const WRITES = ['write', 'delete', 'add', 'remove', 'cas', 'increment', 'append'
 const MANUAL = 'MongoDB manual, replica set configuration';
 const DRIVER = 'mongodb/specifications, server selection; Node.js driver';
 
-/** A MongoDB replica set. Facts and literal errors: MongoDB's manual and source, and its Node.js driver. */
+/**
+ * A MongoDB replica set. Behaviour and error texts follow MongoDB's manual and source, and its Node.js driver.
+ *
+ * This file declares the settings and operations. Start reading at replica.ts, the member's state machine; its
+ * state is in types.ts and its messages in messages.ts and requests.ts.
+ * - Elections: heartbeat, election, primary, catch-up.
+ * - Replication: oplog, fetch, sync-source, positions, commit, rollback.
+ * - Client commands: writes, update, write-concern, reads, hello.
+ * - Membership: config, reconfig, install.
+ * - The client: driver*, topology.
+ */
 export const mongodb: RunnableSystem = {
   id: 'mongodb',
   family: 'majority',
@@ -171,13 +181,13 @@ export const mongodb: RunnableSystem = {
 function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: Knobs): SideStatus {
   const first = createReplicaSet(nodes, { arbiters: Number(knobs['arbiters']) });
   const set = withMajorities(first.members, latestVoters(members, first.voters), first.arbiters);
-  const here = members.filter(({ view }) => view.role !== 'spare' && view.role !== 'client');
-  const data = here.filter(({ node }) => !set.arbiters.includes(node));
-  const voters = set.voters.filter((voter) => here.some(({ node }) => node === voter));
+  const running = members.filter(({ view }) => view.role !== 'spare' && view.role !== 'client');
+  const data = running.filter(({ node }) => !set.arbiters.includes(node));
+  const voters = set.voters.filter((voter) => running.some(({ node }) => node === voter));
   const votersWithData = voters.filter((voter) => !set.arbiters.includes(voter));
   const count = `${voters.length} of ${set.voters.length} ${set.voters.length === 1 ? 'voter' : 'voters'}`;
   if (data.length === 0) return { state: 'down', leader: null, text: 'No member with data is running here.' };
-  const leader = findPrimary(here);
+  const leader = findPrimary(running);
   if (voters.length < set.majority) {
     const text =
       leader === null
@@ -200,7 +210,7 @@ function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: 
   };
 }
 
-/** Of those that say they are primary, the one of the newest election. */
+/** Of the members that claim to be primary, the one with the highest term. */
 function findPrimary(members: readonly SideMember[]): NodeId | null {
   let found: SideMember | null = null;
   for (const member of members) {

@@ -5,48 +5,47 @@ import type { StepContext } from './step-context.ts';
 import type { Data, Document, MemberState } from './types.ts';
 import type { Change, OplogEntry, OpTime, Statement } from './entries.ts';
 
-export const BEGINNING: OpTime = { term: 0, index: 0 };
+export const ZERO_OPTIME: OpTime = { term: 0, index: 0 };
 
-/** Terms decide, then places: an entry of a later term is newer whatever its index. */
-export function compare(a: OpTime, b: OpTime): number {
+/** Orders optimes by term, then index: an entry of a later term is newer whatever its index. */
+export function compareOpTimes(a: OpTime, b: OpTime): number {
   return a.term === b.term ? a.index - b.index : a.term - b.term;
 }
 
-/** Where this member's oplog ends. */
-export function lastOf(state: MemberState): OpTime {
-  return placeAt(state, state.log.length);
+/** The optime of this member's last oplog entry. */
+export function lastOpTime(state: MemberState): OpTime {
+  return opTimeAt(state, state.log.length);
 }
 
-/** The place at an index of this member's oplog. */
-export function placeAt(state: MemberState, index: number): OpTime {
+/** The optime of the entry at `index`. */
+export function opTimeAt(state: MemberState, index: number): OpTime {
   const entry = state.log[index - 1];
-  return entry === undefined ? BEGINNING : { term: entry.term, index: entry.index };
+  return entry === undefined ? ZERO_OPTIME : { term: entry.term, index: entry.index };
 }
 
 /**
- * True if this oplog holds the entry of that place, and so, as all entries of a term come from one primary, all before
- * it.
+ * True if the oplog contains this entry. It then contains all earlier ones too, since each term has one primary.
  */
-export function holds(state: MemberState, { term, index }: OpTime): boolean {
+export function hasEntry(state: MemberState, { term, index }: OpTime): boolean {
   return index === 0 || state.log[index - 1]?.term === term;
 }
 
-/** How far the oplog of a member is known to reach. */
-export function knownPlace(state: MemberState, node: NodeId): OpTime {
-  if (node === state.self) return lastOf(state);
-  return state.peers[node]?.at ?? BEGINNING;
+/** The last optime that a member is known to have. */
+export function knownOpTime(state: MemberState, node: NodeId): OpTime {
+  if (node === state.self) return lastOpTime(state);
+  return state.peers[node]?.at ?? ZERO_OPTIME;
 }
 
-/** A primary writes an entry. */
+/** Writes a new entry on the primary. */
 export function append(ctx: StepContext, change: Change | null, statement: Statement | null): OpTime {
   const { state } = ctx;
   const entry = { term: state.term, index: state.log.length + 1, change, statement };
-  keep(ctx, entry);
+  storeEntry(ctx, entry);
   return entry;
 }
 
-/** Takes over what follows in a source's oplog. */
-export function keep(ctx: StepContext, entry: OplogEntry): void {
+/** Adds an entry, written here or fetched, to the oplog and applies it. */
+export function storeEntry(ctx: StepContext, entry: OplogEntry): void {
   const { state } = ctx;
   state.log.push(freeze(entry));
   apply(state.data, entry);
@@ -54,7 +53,7 @@ export function keep(ctx: StepContext, entry: OplogEntry): void {
   ctx.grown = true;
 }
 
-/** Carries out an entry. Deterministic, and the same when it comes again: it says what a document became. */
+/** Applies an entry. This is deterministic and idempotent, because an entry holds the document's new value. */
 export function apply(data: Data, entry: OplogEntry): void {
   const { change, statement, term, index } = entry;
   const at: OpTime = { term, index };
@@ -72,30 +71,30 @@ export function createData(): Data {
   return { documents: {}, sessions: {} };
 }
 
-/** The data that the first entries of an oplog amount to. */
+/** The data that results from applying the oplog up to `index`. */
 export function dataUpTo(log: readonly OplogEntry[], index: number): Data {
   const data = createData();
   for (let i = 0; i < index; i++) apply(data, log[i] as OplogEntry);
   return data;
 }
 
-/** The places after the commit point where the term changes, the last entry's included: enough to find where two oplogs part. */
-export function runsOf(state: MemberState): OpTime[] {
+/** The last entry of each term, from the commit point on. That is enough to find where two oplogs diverge. */
+export function termEndsOf(state: MemberState): OpTime[] {
   const runs: OpTime[] = [];
   for (let index = Math.max(state.commit, 1); index <= state.log.length; index++) {
-    const here = placeAt(state, index);
-    if (index === state.log.length || placeAt(state, index + 1).term !== here.term) runs.push(here);
+    const opTime = opTimeAt(state, index);
+    if (index === state.log.length || opTimeAt(state, index + 1).term !== opTime.term) runs.push(opTime);
   }
   return runs;
 }
 
-/** The last place that both oplogs have, given the runs of the other. */
-export function commonPlace(state: MemberState, runs: readonly OpTime[]): number {
+/** The index of the last entry that both oplogs contain, given the other's `termEndsOf`. */
+export function findCommonPoint(state: MemberState, runs: readonly OpTime[]): number {
   let start = 0;
   let common = 0;
   for (const { term, index } of runs) {
     for (let i = Math.min(index, state.log.length); i > start; i--) {
-      if (placeAt(state, i).term !== term) continue;
+      if (opTimeAt(state, i).term !== term) continue;
       common = i;
       break;
     }

@@ -1,20 +1,20 @@
 import { keysOf, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { REPORTING } from './connections.ts';
-import { compare, lastOf } from './oplog.ts';
+import { REPORT_LANE } from './connections.ts';
+import { compareOpTimes, lastOpTime } from './oplog.ts';
 import { close, setTimer } from '../common/step-context.ts';
 import { send, type StepContext } from './step-context.ts';
 import type { MemberState } from './types.ts';
 import type { OpTime } from './entries.ts';
 
-/** syncSourceFeedbackNetworkTimeoutSecs: how long a report may go unanswered. */
+/** syncSourceFeedbackNetworkTimeoutSecs: the timeout of a position report. */
 const TIMEOUT_MS = 30_000;
 
 /**
- * Reports to the sync source the positions of this member and of those it has heard of recently, so a primary learns
- * even of members that it cannot hear (replSetUpdatePosition). Repeated every half election timeout. Only one report is
- * in flight: while a cut-off source does not reply, the next source learns of this member by heartbeats alone
- * (sync_source_feedback.cpp).
+ * Sends the sync source the oplog positions of this member and of those it has heard of recently, so that a primary
+ * learns even of members that it cannot reach (replSetUpdatePosition). Repeated every half election timeout. Only
+ * one report is in flight: while an unreachable source does not reply, the next source learns of this member only
+ * through heartbeats (sync_source_feedback.cpp).
  */
 export function reportPositions(ctx: StepContext): void {
   const { state } = ctx;
@@ -24,7 +24,7 @@ export function reportPositions(ctx: StepContext): void {
     return;
   }
   if (source === null) return;
-  const positions: Table<OpTime> = { [state.self]: lastOf(state) };
+  const positions: Table<OpTime> = { [state.self]: lastOpTime(state) };
   for (const other of state.others) {
     const peer = state.peers[other];
     if (peer !== undefined && peer.at.index > 0 && !isStale(state, other)) positions[other] = peer.at;
@@ -34,8 +34,8 @@ export function reportPositions(ctx: StepContext): void {
   setTimer(ctx, 'report', TIMEOUT_MS);
 }
 
-/** The report has come, or never will: its connection has ended. */
-export function onReported(ctx: StepContext, from: NodeId): void {
+/** The outstanding report was acknowledged, or its connection closed. */
+export function onReportDone(ctx: StepContext, from: NodeId): void {
   const { state } = ctx;
   const { report } = state;
   if (report?.to !== from) return;
@@ -44,10 +44,10 @@ export function onReported(ctx: StepContext, from: NodeId): void {
   else setTimer(ctx, 'report', Math.floor(state.knobs.electionTimeoutMillis / 2));
 }
 
-/** Time to say it again, or to give up the report that is under way. */
+/** Sends the periodic report, first abandoning one that has timed out. */
 export function onReportTimer(ctx: StepContext): void {
   const { state } = ctx;
-  if (state.report !== null) close(ctx, state.report.to, REPORTING);
+  if (state.report !== null) close(ctx, state.report.to, REPORT_LANE);
   state.report = null;
   reportPositions(ctx);
 }
@@ -56,17 +56,17 @@ export function onPositions(ctx: StepContext, from: NodeId, positions: Readonly<
   const { state } = ctx;
   send(ctx, from, { kind: 'positions-reply' });
   for (const node of keysOf(positions)) {
-    const place = positions[node];
+    const opTime = positions[node];
     const peer = state.peers[node];
-    if (peer === undefined || place === undefined) continue;
+    if (peer === undefined || opTime === undefined) continue;
     peer.silence = 0;
-    if (compare(place, peer.at) <= 0) continue;
-    peer.at = place;
+    if (compareOpTimes(opTime, peer.at) <= 0) continue;
+    peer.at = opTime;
     ctx.moved = true;
   }
 }
 
-/** True if nothing has been heard of a member for so long that nobody counts on it. */
+/** True if nothing has been heard of a member, directly or indirectly, for an election timeout. */
 export function isStale(state: MemberState, node: NodeId): boolean {
   const peer = state.peers[node];
   return peer !== undefined && peer.silence >= state.knobs.electionTimeoutMillis;

@@ -4,11 +4,11 @@ import { resetElectionTimer } from './election-timer.ts';
 import { isStale } from './positions.ts';
 import { cancelTimer } from '../common/step-context.ts';
 import { mark, type StepContext } from './step-context.ts';
-import { leaveSource } from './sync-source.ts';
+import { clearSource } from './sync-source.ts';
 import { failReconfigs } from './reconfig.ts';
 import { failWaiters } from './write-concern.ts';
 
-/** An election is won. Writes wait until the new primary has caught up. */
+/** Becomes primary after winning an election. Writes are accepted only after catch-up. */
 export function becomePrimary(ctx: StepContext, voters: readonly NodeId[]): void {
   const { state } = ctx;
   state.role = 'primary';
@@ -17,13 +17,13 @@ export function becomePrimary(ctx: StepContext, voters: readonly NodeId[]): void
   state.takeover = false;
   cancelTimer(ctx, 'election');
   cancelTimer(ctx, 'takeover');
-  leaveSource(ctx);
+  clearSource(ctx);
   mark(ctx, 'leader', `${state.self} is primary of term ${state.term}, elected by ${voters.join(', ')}`);
   startCatchUp(ctx);
 }
 
-/** A higher term ends the time of whoever is primary or stands for election. */
-export function meetTerm(ctx: StepContext, from: NodeId, term: number): void {
+/** Adopts a higher term, which ends any campaign and makes a primary step down. */
+export function updateTerm(ctx: StepContext, from: NodeId, term: number): void {
   const { state } = ctx;
   if (term <= state.term) return;
   state.term = term;
@@ -34,7 +34,7 @@ export function meetTerm(ctx: StepContext, from: NodeId, term: number): void {
   if (state.role === 'primary') stepDown(ctx, `${from} is in term ${term}`);
 }
 
-/** A primary that has not heard from a majority, even indirectly, may have been replaced. */
+/** A primary that has not heard from a majority, even indirectly, steps down, because it may have been replaced. */
 export function checkMajority(ctx: StepContext): void {
   const { state } = ctx;
   if (state.role !== 'primary') return;
@@ -50,7 +50,7 @@ function stepDown(ctx: StepContext, because: string): void {
   state.primary = null;
   cancelTimer(ctx, 'noop');
   cancelTimer(ctx, 'catch-up');
-  leaveSource(ctx);
+  clearSource(ctx);
   mark(ctx, 'role', `${state.self} steps down: ${because}`);
   failWaiters(ctx);
   failReconfigs(ctx);

@@ -1,13 +1,13 @@
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { versionOf } from './hello.ts';
-import { append, compare, lastOf, placeAt } from './oplog.ts';
+import { append, compareOpTimes, lastOpTime, opTimeAt } from './oplog.ts';
 import { TIME_LIMIT, type FindRequest, type Reply, type ServerError } from './requests.ts';
 import { cancelTimer, reply, setTimer } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { MemberState } from './types.ts';
 import type { OpTime } from './entries.ts';
-import { answerWhenReached, isWaiting } from './write-concern.ts';
+import { awaitWriteConcern, isWaiting } from './write-concern.ts';
 
 const NOT_LINEARIZABLE: ServerError = {
   code: 10107,
@@ -32,20 +32,20 @@ const NOT_CAUSAL: ServerError = {
 };
 
 /**
- * A client's read. `local` and `available` see what this member has, be it rolled back later; `majority` what
- * cannot be; `linearizable` makes sure by a no-op on a majority that nobody else has become primary. A read of a
- * causally consistent session waits until this member has what the session has seen.
+ * Handles a client's read. `local` and `available` return this member's latest data, which may be rolled back.
+ * `majority` returns only committed data. `linearizable` also commits a no-op, to prove that this member is still
+ * the primary. A read in a causally consistent session waits until this member has reached `afterClusterTime`.
  */
 export function onFind(ctx: StepContext, from: NodeId, id: number, request: FindRequest): void {
   const { state } = ctx;
   if (isWaiting(state, from, id) || isReading(state, from, id)) return;
-  const error = refuse(state, request);
+  const error = readError(state, request);
   if (error !== null) reply(ctx, from, id, { kind: 'error', error, version: versionOf(state) });
   else if (request.level === 'linearizable') {
     const at = append(ctx, null, null);
     const waiter = { to: from, id, at, w: 'majority', answer: find(state, request) } as const;
-    answerWhenReached(ctx, waiter, request.maxTimeMS);
-  } else if (hasSeen(state, request)) reply(ctx, from, id, find(state, request));
+    awaitWriteConcern(ctx, waiter, request.maxTimeMS);
+  } else if (hasReachedClusterTime(state, request)) reply(ctx, from, id, find(state, request));
   else {
     const number = ++state.waits;
     state.readers.push({ to: from, id, number, find: request });
@@ -53,20 +53,20 @@ export function onFind(ctx: StepContext, from: NodeId, id: number, request: Find
   }
 }
 
-/** This member has more, or knows more to be committed: who waited for that reads now. */
+/** Serves the waiting causal reads whose `afterClusterTime` has been reached. */
 export function checkReaders(ctx: StepContext): void {
   const { state } = ctx;
   if (state.readers.length === 0) return;
-  const ready = state.readers.filter(({ find: request }) => hasSeen(state, request));
+  const ready = state.readers.filter(({ find: request }) => hasReachedClusterTime(state, request));
   state.readers = state.readers.filter((reader) => !ready.includes(reader));
   for (const { to, id, number, find: request } of ready) {
     cancelTimer(ctx, `wait-${number}`);
-    const error = refuse(state, request);
+    const error = readError(state, request);
     reply(ctx, to, id, error === null ? find(state, request) : { kind: 'error', error });
   }
 }
 
-/** The time of a read is up. */
+/** Fails a causal read whose maxTimeMS has expired. */
 export function onReadTimer(ctx: StepContext, number: number): void {
   const { state } = ctx;
   const reader = state.readers.find((candidate) => candidate.number === number);
@@ -75,7 +75,7 @@ export function onReadTimer(ctx: StepContext, number: number): void {
   reply(ctx, reader.to, reader.id, { kind: 'error', error: TIME_LIMIT });
 }
 
-function refuse(
+function readError(
   state: MemberState,
   { level, secondaryOk, afterClusterTime }: FindRequest,
 ): ServerError | null {
@@ -90,17 +90,17 @@ function isReading({ readers }: MemberState, to: NodeId, id: number): boolean {
   return readers.some((reader) => reader.to === to && reader.id === id);
 }
 
-function hasSeen(state: MemberState, { level, afterClusterTime }: FindRequest): boolean {
-  return afterClusterTime === undefined || compare(placeRead(state, level), afterClusterTime) >= 0;
+function hasReachedClusterTime(state: MemberState, { level, afterClusterTime }: FindRequest): boolean {
+  return afterClusterTime === undefined || compareOpTimes(readOpTime(state, level), afterClusterTime) >= 0;
 }
 
 function find(state: MemberState, { level, key }: FindRequest): Reply {
   const { documents } = level === 'majority' ? state.committed : state.data;
   const value = lookUp(documents, key)?.value ?? null;
-  return { kind: 'found', value, operationTime: placeRead(state, level) };
+  return { kind: 'found', value, operationTime: readOpTime(state, level) };
 }
 
-/** How far what is read reaches. */
-function placeRead(state: MemberState, level: FindRequest['level']): OpTime {
-  return level === 'majority' ? placeAt(state, state.commit) : lastOf(state);
+/** The optime of the snapshot that a read at this level sees. */
+function readOpTime(state: MemberState, level: FindRequest['level']): OpTime {
+  return level === 'majority' ? opTimeAt(state, state.commit) : lastOpTime(state);
 }

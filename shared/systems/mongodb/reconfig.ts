@@ -1,25 +1,26 @@
 import type { NodeId } from '../../sim/operation.ts';
 import {
   changeSet,
-  comparePlaces,
+  compareConfigs,
   describeConfig,
   MEMBERS_MAX,
-  placeOf,
+  configVersionOf,
   VOTERS_MAX,
   type ReplicaSet,
 } from './config.ts';
 import { install } from './install.ts';
-import { compare, knownPlace, placeAt } from './oplog.ts';
+import { compareOpTimes, knownOpTime, opTimeAt } from './oplog.ts';
 import type { MemberChange, Request, ServerError } from './requests.ts';
 import { reply } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { MemberState, ProposedSet } from './types.ts';
 
 /**
- * rs.add() and rs.remove(): replSetReconfig at the primary. It waits until the configuration before is on a majority, and
- * with it what was committed; then it installs the new one, and answers when a majority of its voters has installed that.
- * Safe since 4.4: one voter more or less at a time (src/mongo/db/repl, repl_set_commands.cpp and README.md, "Safe
- * Reconfig"; Schultz et al., "Design and Analysis of a Logless Dynamic Reconfiguration Protocol", 2021).
+ * Handles rs.add() and rs.remove(), which run replSetReconfig on the primary. It waits until a majority has the
+ * current configuration and everything committed so far, installs the new configuration, and replies once a
+ * majority of the new voters has installed it. This is safe since 4.4, because voters change one at a time
+ * (src/mongo/db/repl, repl_set_commands.cpp and README.md, "Safe Reconfig"; Schultz et al., "Design and Analysis of
+ * a Logless Dynamic Reconfiguration Protocol", 2021).
  */
 export function onReconfig(
   ctx: StepContext,
@@ -30,7 +31,7 @@ export function onReconfig(
   const { state } = ctx;
   const waiters = [...(state.reconfigs ?? []), ...(state.proposed ?? [])];
   if (waiters.some((waiter) => waiter.to === from && waiter.id === id)) return;
-  const error = refuseAtOnce(state, change);
+  const error = checkRequest(state, change);
   if (error === null) (state.proposed ??= []).push({ to: from, id, change, set: nextSet(state, change) });
   else reply(ctx, from, id, { kind: 'error', error: { ...error, retryable: false } });
 }
@@ -40,28 +41,28 @@ export function advanceReconfig(ctx: StepContext): void {
   const { state } = ctx;
   const { set } = state;
   if (state.role !== 'primary' || (set.place === undefined && state.proposed === undefined)) return;
-  // A new primary makes the configuration one of its own term: an older primary's is then older whatever its version.
+  // A new primary stamps the configuration with its term, so that it supersedes any version by an older primary.
   if (set.place !== undefined && set.place.term < state.term) {
     install(ctx, { ...set, place: { ...set.place, term: state.term } });
   }
-  if (!state.writable || !isCommitted(state)) return;
+  if (!state.writable || !isConfigCommitted(state)) return;
   for (const { to, id } of state.reconfigs ?? []) {
     reply(ctx, to, id, { kind: 'reconfigured', members: state.set.members });
   }
   delete state.reconfigs;
-  admit(ctx);
+  promoteNewlyAdded(ctx);
   const [next, ...others] = state.proposed ?? [];
-  if (next === undefined || !isCommitted(state)) return;
+  if (next === undefined || !isConfigCommitted(state)) return;
   if (others.length === 0) delete state.proposed;
   else state.proposed = others;
-  carryOut(ctx, next);
+  applyReconfig(ctx, next);
   advanceReconfig(ctx);
 }
 
-/** The configuration before is committed: the new one is examined, and installed. */
-function carryOut(ctx: StepContext, { to, id, change, set }: ProposedSet): void {
+/** Validates and installs a proposed configuration, once the previous one is committed. */
+function applyReconfig(ctx: StepContext, { to, id, change, set }: ProposedSet): void {
   const { state } = ctx;
-  const error = refuseSet(change, set) ?? refuseOld(state, set) ?? refuseQuorum(state, set);
+  const error = checkLimits(change, set) ?? checkVersion(state, set) ?? checkQuorum(state, set);
   if (error !== null) {
     reply(ctx, to, id, { kind: 'error', error: { ...error, retryable: false } });
     return;
@@ -71,11 +72,12 @@ function carryOut(ctx: StepContext, { to, id, change, set }: ProposedSet): void 
 }
 
 /**
- * This member is no longer primary: nobody can say what becomes of the configuration. Changes that waited are not done.
+ * Fails the pending reconfigurations on step-down. Those still queued have no effect; an installed one may yet
+ * spread.
  */
 export function failReconfigs(ctx: StepContext): void {
   const { state } = ctx;
-  const because = `Current config with ${describeConfig(placeOf(state))} has not yet propagated to a majority of nodes :: caused by :: Primary stepped down while waiting for replication`;
+  const because = `Current config with ${describeConfig(configVersionOf(state))} has not yet propagated to a majority of nodes :: caused by :: Primary stepped down while waiting for replication`;
   const rejected = `New config is rejected :: caused by :: ${because}`;
   for (const { to, id } of state.proposed ?? []) {
     reply(ctx, to, id, { kind: 'error', error: { code: 10107, message: rejected, retryable: false } });
@@ -88,20 +90,20 @@ export function failReconfigs(ctx: StepContext): void {
   delete state.reconfigs;
 }
 
-/** A member that has copied everything may vote: the primary takes the mark `newlyAdded` from it by itself. */
-function admit(ctx: StepContext): void {
+/** Gives a member its vote after its initial sync: the primary removes its `newlyAdded` flag automatically. */
+function promoteNewlyAdded(ctx: StepContext): void {
   const { set, peers, term } = ctx.state;
   const ready = set.newlyAdded?.find((node) => peers[node]?.role === 'secondary');
   if (ready === undefined) return;
   const newlyAdded = (set.newlyAdded ?? []).filter((node) => node !== ready);
-  const place = { term, version: placeOf(ctx.state).version + 1 };
+  const place = { term, version: configVersionOf(ctx.state).version + 1 };
   install(ctx, changeSet(set, place, set.members, [...set.voters, ready], newlyAdded));
 }
 
 function nextSet(state: MemberState, change: MemberChange): ReplicaSet {
   const { set, term } = state;
   const { node } = change;
-  const place = { term, version: placeOf(state).version + 1 };
+  const place = { term, version: configVersionOf(state).version + 1 };
   const newlyAdded = (set.newlyAdded ?? []).filter((other) => other !== node);
   if (change.kind === 'remove') {
     const without = (nodes: readonly NodeId[]) => nodes.filter((other) => other !== node);
@@ -113,12 +115,12 @@ function nextSet(state: MemberState, change: MemberChange): ReplicaSet {
 
 type Refusal = Pick<ServerError, 'code' | 'message'>;
 
-/** The error of a change that is refused before anything is waited for. */
-function refuseAtOnce({ set, role, writable }: MemberState, change: MemberChange): Refusal | null {
+/** The error for a change that is rejected before any waiting, or null. */
+function checkRequest({ set, role, writable }: MemberState, change: MemberChange): Refusal | null {
   if (change.kind === 'remove' && !set.members.includes(change.node)) {
-    // mongosh looks it up before it asks anybody. It shows more of each member than this (shell-api/src/replica-set.ts).
+    // mongosh checks this itself. Its real message shows more fields of each member (shell-api/src/replica-set.ts).
     const host = hostOf(change.node);
-    const known = JSON.stringify(set.members.map((node, place) => ({ _id: place, host: hostOf(node) })));
+    const known = JSON.stringify(set.members.map((node, index) => ({ _id: index, host: hostOf(node) })));
     return { code: 93, message: `Couldn't find ${host} in ${known}. Is ${host} a member of this replset?` };
   }
   if (writable) return null;
@@ -126,7 +128,7 @@ function refuseAtOnce({ set, role, writable }: MemberState, change: MemberChange
   return { code: 10107, message: `New config is rejected :: caused by :: ${because}` };
 }
 
-function refuseSet({ node }: MemberChange, next: ReplicaSet): Refusal | null {
+function checkLimits({ node }: MemberChange, next: ReplicaSet): Refusal | null {
   const [before, at] = [next.members.indexOf(node), next.members.lastIndexOf(node)];
   if (before !== at) {
     const hosts = `members.${before}.host == members.${at}.host == ${hostOf(node)}`;
@@ -142,20 +144,20 @@ function refuseSet({ node }: MemberChange, next: ReplicaSet): Refusal | null {
   return { code: 103, message };
 }
 
-/** Another configuration was installed while this one waited. */
-function refuseOld(state: MemberState, next: ReplicaSet): Refusal | null {
-  const [place, current] = [next.place ?? { term: 0, version: 0 }, placeOf(state)];
-  if (comparePlaces(place, current) > 0) return null;
+/** Rejects a configuration that was overtaken by another while it waited. */
+function checkVersion(state: MemberState, next: ReplicaSet): Refusal | null {
+  const [place, current] = [next.place ?? { term: 0, version: 0 }, configVersionOf(state)];
+  if (compareConfigs(place, current) > 0) return null;
   const comparison = `${describeConfig(place)} is not greater than ${describeConfig(current)}`;
   const message = `New replica set configuration version and term must be greater than old, but ${comparison} for replica set rs0`;
   return { code: 103, message };
 }
 
 /**
- * The new configuration must have a place for the primary itself, and a majority of its voters must answer. MongoDB goes on
- * to say what became of each of the others (check_quorum_for_config_change.cpp).
+ * The new configuration must include the primary, and a majority of its voters must be reachable. MongoDB's real
+ * message also lists each member that failed (check_quorum_for_config_change.cpp).
  */
-function refuseQuorum({ self, peers }: MemberState, next: ReplicaSet): Refusal | null {
+function checkQuorum({ self, peers }: MemberState, next: ReplicaSet): Refusal | null {
   if (!next.members.includes(self)) {
     const config = describeConfig(next.place ?? { term: 0, version: 0 });
     return {
@@ -169,19 +171,19 @@ function refuseQuorum({ self, peers }: MemberState, next: ReplicaSet): Refusal |
   return { code: 74, message: `Quorum check failed because not enough voting nodes responded; ${found}` };
 }
 
-/** A majority of the voters has this configuration, and with it what had been committed before; and this term has committed. */
-function isCommitted(state: MemberState): boolean {
+/** True if a majority has this configuration and the commit point, and the commit point is in the current term. */
+function isConfigCommitted(state: MemberState): boolean {
   const { set, self, peers, term } = state;
-  const commit = placeAt(state, state.commit);
+  const commit = opTimeAt(state, state.commit);
   if (commit.term !== term) return false;
   if (set.place === undefined) return true;
   const place = set.place;
   const installed = set.voters.filter((voter) => {
     const other = peers[voter]?.config;
-    return voter === self || (other !== undefined && comparePlaces(other, place) === 0);
+    return voter === self || (other !== undefined && compareConfigs(other, place) === 0);
   });
   const withData = set.voters.filter((voter) => !set.arbiters.includes(voter));
-  const reached = withData.filter((voter) => compare(knownPlace(state, voter), commit) >= 0);
+  const reached = withData.filter((voter) => compareOpTimes(knownOpTime(state, voter), commit) >= 0);
   return installed.length >= set.majority && reached.length >= set.writeMajority;
 }
 

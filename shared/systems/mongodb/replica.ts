@@ -3,7 +3,7 @@ import { freeze } from '../../base/json.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { StepEnvironment, Input, Effects, Protocol } from '../../sim/protocol.ts';
 import { checkCatchUp, endCatchUp, onNoopTimer } from './catch-up.ts';
-import { recount } from './commit.ts';
+import { advanceCommitPoint } from './commit.ts';
 import { priorityOf } from './config.ts';
 import { connections } from './connections.ts';
 import { onClosed, onDisconnected } from './closed-connections.ts';
@@ -20,19 +20,25 @@ import { resetElectionTimer } from './election-timer.ts';
 import {
   answerAwaiting,
   startInitialSync,
-  keepPulling,
+  ensureSyncSource,
   onAwaitTimer,
   onBatch,
   onFetch,
   onFetchTimer,
   onNoSource,
 } from './fetch.ts';
-import { sendHeartbeat, onHeartbeat, onHeartbeatReply, onHeartbeatTimer, onStranger } from './heartbeat.ts';
-import { announce, onHello, onHelloTimer, standing } from './hello.ts';
+import {
+  sendHeartbeat,
+  onHeartbeat,
+  onHeartbeatReply,
+  onHeartbeatTimer,
+  onNonMemberMessage,
+} from './heartbeat.ts';
+import { notifyTopologyChange, onHello, onHelloTimer, topologySummary } from './hello.ts';
 import { installNewer } from './install.ts';
 import type { Message } from './messages.ts';
-import { onPositions, onReported, onReportTimer, reportPositions } from './positions.ts';
-import { checkMajority, meetTerm } from './primary.ts';
+import { onPositions, onReportDone, onReportTimer, reportPositions } from './positions.ts';
+import { checkMajority, updateTerm } from './primary.ts';
 import { checkReaders, onFind, onReadTimer } from './reads.ts';
 import { advanceReconfig, onReconfig } from './reconfig.ts';
 import type { Request } from './requests.ts';
@@ -48,10 +54,10 @@ import { onWrite } from './writes.ts';
 const INITIATE_MS = 500;
 
 /**
- * A MongoDB replica set, protocol version 1 (src/mongo/db/repl/README.md of its source): Raft with a pulled log.
- * Secondaries tail the oplog of the primary or of each other; a primary applies a write before anybody else has
- * it. How much of that a client waits for is the client's choice, and that is the lesson: what was acknowledged
- * by the primary alone is rolled back when another primary has been elected meanwhile.
+ * A MongoDB replica set member, protocol version 1 (src/mongo/db/repl/README.md in its source): Raft with a
+ * pull-based log. Secondaries tail the oplog of the primary or of each other, and the primary applies a write
+ * before any other member has it. The client's write concern decides how much replication to wait for. A write that
+ * only the primary had acknowledged is rolled back if another primary is elected meanwhile.
  */
 export const replicaSet: Protocol<MongoDb> = {
   name: 'mongodb',
@@ -93,7 +99,7 @@ function step(state: MemberState, input: Input<MongoDb>, env: StepEnvironment): 
     moved: false,
   };
   if (state.role === 'outside') return ctx;
-  const before = standing(state);
+  const before = topologySummary(state);
   try {
     dispatchInput(ctx, input, handlers);
     advance(ctx);
@@ -101,7 +107,7 @@ function step(state: MemberState, input: Input<MongoDb>, env: StepEnvironment): 
     if (error instanceof Unrecoverable) return halt(ctx, error.message);
     throw error;
   }
-  announce(ctx, before);
+  notifyTopologyChange(ctx, before);
   return ctx;
 }
 
@@ -111,8 +117,8 @@ function advance(ctx: StepContext): void {
   checkMajority(ctx);
   checkCatchUp(ctx);
   considerTakeover(ctx);
-  if (ctx.moved || ctx.grown) recount(ctx);
-  keepPulling(ctx);
+  if (ctx.moved || ctx.grown) advanceCommitPoint(ctx);
+  ensureSyncSource(ctx);
   if (ctx.moved) reportPositions(ctx);
   if (ctx.grown) {
     answerAwaiting(ctx);
@@ -123,8 +129,8 @@ function advance(ctx: StepContext): void {
 }
 
 /**
- * A set of one elects itself at once; other members first wait to hear from a primary. A new set has no primary to wait
- * for, so its initiator stands for election as soon as it has heard from the others.
+ * A one-member set elects itself at once; other members first wait to hear from a primary. A new set has no primary
+ * to wait for, so its initiator calls an election after INITIATE_MS.
  */
 function onStart(ctx: StepContext): void {
   const { state } = ctx;
@@ -143,11 +149,11 @@ function isInitiator({ self, set, knobs, incarnation, others }: MemberState): bo
 
 function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   if (ctx.state.peers[from] === undefined) {
-    const set = onStranger(ctx, from, message);
+    const set = onNonMemberMessage(ctx, from, message);
     if (set !== null) installNewer(ctx, set);
     return;
   }
-  meetTerm(ctx, from, message.term);
+  updateTerm(ctx, from, message.term);
   switch (message.kind) {
     case 'heartbeat':
       onHeartbeat(ctx, from, message);
@@ -179,7 +185,7 @@ function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
       onPositions(ctx, from, message.positions);
       return;
     case 'positions-reply':
-      onReported(ctx, from);
+      onReportDone(ctx, from);
       return;
     default:
       unreachable(message);
@@ -215,7 +221,7 @@ function onTimer(ctx: StepContext, timer: MongoTimer): void {
   }
 }
 
-/** Timers of which there is one for each member, driver or waiting client. */
+/** Handles the timers that exist once per member, driver or waiting request. */
 function onNumberedTimer(ctx: StepContext, timer: string): void {
   const at = timer.indexOf('-');
   const name = timer.slice(at + 1);

@@ -3,7 +3,7 @@ import type { OpTime, Written } from './entries.ts';
 
 /** How many members must have a write before it is acknowledged. */
 export type WriteConcern = {
-  /** Absent: the default of the set. */
+  /** Null means the replica set's default. */
   readonly w: number | 'majority' | null;
   /** Milliseconds; 0 for no limit. */
   readonly wtimeout: number;
@@ -13,13 +13,13 @@ export type FindRequest = Extract<Request, { kind: 'find' }>;
 
 export type ReadConcern = 'local' | 'available' | 'majority' | 'linearizable';
 
-/** A write to the document whose `_id` is the key, in the words of MongoDB's update operators. */
+/** A write to the document whose `_id` is the key, named after MongoDB's update operators. */
 export type Update =
   | { readonly operator: '$set'; readonly value: Value }
   | { readonly operator: 'delete' }
   | { readonly operator: '$inc'; readonly value: number }
   | { readonly operator: '$addToSet' | '$pull' | '$push'; readonly value: Value }
-  /** findAndModify with the expected value in its filter; with null for "no such document" it inserts. */
+  /** findAndModify with the expected value in its filter. If `expected` is null, it inserts. */
   | { readonly operator: 'findAndModify'; readonly expected: Value; readonly value: Value };
 
 /** An administrator's change: rs.add() with the votes of the new member, or rs.remove(). */
@@ -30,7 +30,7 @@ export type MemberChange =
 /** The requests of a driver to a member. */
 export type Request =
   | { readonly kind: 'reconfig'; readonly change: MemberChange }
-  /** `known`: the topology version that the driver has heard of from this member; null asks for an answer at once. */
+  /** `known`: the topologyVersion that the driver last saw from this member. Null asks for an immediate reply. */
   | { readonly kind: 'hello'; readonly known: string | null }
   | {
       readonly kind: 'find';
@@ -39,7 +39,7 @@ export type Request =
       readonly secondaryOk: boolean;
       /** Milliseconds; 0 for no limit. */
       readonly maxTimeMS: number;
-      /** For a causally consistent session that has seen something: the member must be this far. */
+      /** In a causally consistent session: the optime that the member must reach before it reads. */
       readonly afterClusterTime?: OpTime;
     }
   | {
@@ -51,7 +51,7 @@ export type Request =
       readonly number: number;
     };
 
-/** A member as drivers see it. `other`: neither to be read nor written. */
+/** A member as drivers see it. An `other` member serves neither reads nor writes. */
 export type ServerType = 'primary' | 'secondary' | 'arbiter' | 'other';
 
 export type Reply =
@@ -60,23 +60,25 @@ export type Reply =
       readonly version: string;
       readonly type: ServerType;
       readonly primary: NodeId | null;
-      /** The term of a primary's election: drivers distrust a primary of an older one. */
+      /** The member's term. Drivers use it to recognise a stale primary. */
       readonly electionId: number;
-      /** The members, where they have changed or may. */
+      /** The members. Absent in the initial configuration of a cluster without spare nodes. */
       readonly hosts?: readonly NodeId[];
     }
   /** A majority has the new configuration. */
   | { readonly kind: 'reconfigured'; readonly members: readonly NodeId[] }
-  /** `operationTime`, here and below: how far this member was. A causally consistent session remembers it. */
+  /**
+   * `operationTime`, here and below: the optime of the read or write. A causally consistent session remembers it.
+   */
   | { readonly kind: 'found'; readonly value: Stored; readonly operationTime: OpTime }
-  /** `concern`: why the write concern was not met. The write stays all the same. */
+  /** `concern`: the write concern error, if any. The write is not undone. */
   | {
       readonly kind: 'written';
       readonly result: Written;
       readonly concern: ServerError | null;
       readonly operationTime: OpTime;
     }
-  /** `version`: the topology version, where the member refuses because of its role. */
+  /** `version`: the topologyVersion, sent when the member rejects a request because of its role. */
   | { readonly kind: 'error'; readonly error: ServerError; readonly version?: string };
 
 /** MaxTimeMSExpired. */
@@ -89,8 +91,8 @@ export const TIME_LIMIT: ServerError = {
 export type ServerError = {
   readonly code: number;
   readonly message: string;
-  /** True if the same may succeed with another primary: drivers try those once more. */
+  /** True if the request may succeed on another primary. Drivers retry such errors once. */
   readonly retryable: boolean;
-  /** Set if the request may have been carried out, or may yet be. */
+  /** Set if the request may have taken effect, or may still do so. */
   readonly doubtful?: true;
 };

@@ -5,25 +5,25 @@ import { closeCursors } from './fetch.ts';
 import { dataUpTo } from './oplog.ts';
 import { save } from '../common/step-context.ts';
 import { mark, type StepContext } from './step-context.ts';
-import { avoidSource, leaveSource } from './sync-source.ts';
+import { avoidSource, clearSource } from './sync-source.ts';
 import type { RollbackFile } from './types.ts';
 import type { OplogEntry } from './entries.ts';
 import { describeValue } from './words.ts';
 
-/** Thrown when a majority has decided otherwise than this member's disk says: only a lost disk brings that about. */
+/** Thrown when a rollback would undo committed entries. Only a lost disk can cause that. */
 export class Unrecoverable extends Error {
   override readonly name = 'Unrecoverable';
 }
 
 /**
- * The source has another history: what this member has beyond the common point no majority has, acknowledged or
- * not. It is taken back, and the documents go to a file for somebody to look at.
+ * Rolls back to the common point with the sync source. No majority has the entries after it, even if they were
+ * acknowledged. The affected documents are saved to a rollback file for an administrator.
  */
 export function onDiverged(ctx: StepContext, from: NodeId, common: number): void {
   const { state } = ctx;
   if (from !== state.source) return;
   if (state.role === 'primary') {
-    // Entries that a primary lacks it can do without; it does not roll back.
+    // A primary never rolls back. It ends its catch-up without the source's entries.
     endCatchUp(ctx);
     return;
   }
@@ -38,11 +38,11 @@ export function onDiverged(ctx: StepContext, from: NodeId, common: number): void
   }
   state.role = 'rollback';
   closeCursors(ctx);
-  takeBack(ctx, common);
-  leaveSource(ctx);
+  rollBack(ctx, common);
+  clearSource(ctx);
 }
 
-function takeBack(ctx: StepContext, common: number): void {
+function rollBack(ctx: StepContext, common: number): void {
   const { state } = ctx;
   const dropped = state.log.splice(common);
   const documents = documentsOf(state.data.documents, dropped);
@@ -69,8 +69,8 @@ function takeBack(ctx: StepContext, common: number): void {
 }
 
 /**
- * The documents that the entries changed, as they were before the rollback. Documents that had been deleted leave
- * nothing to keep.
+ * The documents that the dropped entries changed, as they were before the rollback. Deleted documents are not
+ * saved.
  */
 function documentsOf(
   documents: Readonly<Table<{ readonly value: Stored }>>,

@@ -2,12 +2,12 @@ import type { Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { Config } from '../../sim/protocol.ts';
 import { createReplicaSet, type ReplicaSet } from './config.ts';
-import { BEGINNING, dataUpTo } from './oplog.ts';
+import { ZERO_OPTIME, dataUpTo } from './oplog.ts';
 import type { MemberState, MongoDurable, Peer } from './types.ts';
 import type { MongoKnobs } from './knobs.ts';
 import type { Role } from './messages.ts';
 
-/** A member before its start. Its term is what it has voted in or written in, whichever is later. */
+/** A member's state at startup. Its term is the later of its last vote's and its last oplog entry's. */
 export function init(
   { self, nodes, members, knobs, incarnation }: Config<MongoKnobs>,
   durable: MongoDurable | null,
@@ -15,7 +15,7 @@ export function init(
   const first = createReplicaSet(members, knobs);
   const isFixed = members.length === nodes.length;
   const set = durable?.set ?? (isFixed ? first : { ...first, place: { term: 0, version: 1 } });
-  // A node beyond the 50th of the first members has no place in any configuration that was made here.
+  // A node that is left out only by the limit of 50 initial members is no spare: it just runs a client.
   const isSpare = !members.includes(self) || set.place !== undefined;
   const isMember = set.members.includes(self);
   const others = isMember ? set.members.filter((member) => member !== self) : [];
@@ -56,7 +56,7 @@ export function init(
   };
 }
 
-/** A member that comes back without its disk copies everything first. */
+/** A member that restarts without its disk begins with an initial sync. */
 function firstRole(
   set: ReplicaSet,
   self: NodeId,
@@ -76,7 +76,7 @@ export function createPeer(): Peer {
     askedAt: 0,
     ping: null,
     role: null,
-    at: BEGINNING,
+    at: ZERO_OPTIME,
     updated: true,
   };
 }

@@ -4,17 +4,17 @@ import { mark as markOf, send as sendOf, type StepContextOf } from '../common/st
 import type { Message } from './messages.ts';
 import type { MongoDb } from './types.ts';
 
-/** A step that changes the vote, the oplog, the commit point or the configuration sets `save`. */
+/** A step that changes the vote, the oplog, the commit point or the configuration must write to disk. */
 export interface StepContext extends StepContextOf<MongoDb> {
-  /** The oplog or the commit point has changed: those who wait for it must hear. */
+  /** Set when the oplog or the commit point has advanced, so that waiting fetches and clients are checked. */
   grown: boolean;
-  /** How far this or another member is has changed: primary and source must hear. */
+  /** Set when a member's oplog position has changed, so that it is counted or reported to the sync source. */
   moved: boolean;
 }
 
 type WithoutTerm<M> = M extends unknown ? Omit<M, 'term'> : never;
 
-/** Sends with this member's term. */
+/** Sends a message, stamped with this member's term. */
 export function send(ctx: StepContext, to: NodeId, message: WithoutTerm<Message>): void {
   sendOf(ctx, to, { ...message, term: ctx.state.term });
 }

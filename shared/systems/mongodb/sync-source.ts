@@ -1,14 +1,14 @@
 import type { NodeId } from '../../sim/operation.ts';
-import { PULLING } from './connections.ts';
+import { FETCH_LANE } from './connections.ts';
 import type { BatchMessage } from './messages.ts';
-import { compare, lastOf } from './oplog.ts';
+import { compareOpTimes, lastOpTime } from './oplog.ts';
 import { cancelTimer, close } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { MemberState } from './types.ts';
 
 /**
- * The member to pull from: of those that are up and ahead the nearest, be it a secondary; without chaining only the
- * primary will do (TopologyCoordinator::chooseNewSyncSource). Null when there is nobody.
+ * Chooses the nearest member that is up and ahead of this one, or null. It may be a secondary, unless chaining is
+ * off (TopologyCoordinator::chooseNewSyncSource).
  */
 export function bestSource(state: MemberState): NodeId | null {
   let best: NodeId | null = null;
@@ -19,35 +19,40 @@ export function bestSource(state: MemberState): NodeId | null {
   return best;
 }
 
-/** Stops pulling: cursor and connection are closed. */
-export function leaveSource(ctx: StepContext): void {
+/** Stops fetching, and closes the connection to the sync source. */
+export function clearSource(ctx: StepContext): void {
   const { state } = ctx;
   if (state.source === null) return;
-  close(ctx, state.source, PULLING);
+  close(ctx, state.source, FETCH_LANE);
   state.source = null;
   cancelTimer(ctx, 'fetch');
 }
 
-/** Stops pulling from a source that was of no use: it is not chosen again before its next heartbeat. */
+/** Drops the sync source, and does not choose it again until its next heartbeat reply. */
 export function avoidSource(ctx: StepContext): void {
   const { state } = ctx;
   if (state.source === null) return;
   state.avoided[state.source] = true;
-  leaveSource(ctx);
+  clearSource(ctx);
 }
 
-/** True if the words of a source show that another would be better. */
-export function isOutgrown(
+/**
+ * True if a batch shows that the source is unsuitable: it is a secondary and either chaining is off, or it has no
+ * source of its own and is not ahead of this member.
+ */
+export function shouldChangeSource(
   state: MemberState,
   from: NodeId,
   { primary, source, last }: BatchMessage,
 ): boolean {
   if (!state.knobs.chaining && primary !== null && primary !== from) return true;
-  return primary !== from && source === null && compare(last, lastOf(state)) <= 0;
+  return primary !== from && source === null && compareOpTimes(last, lastOpTime(state)) <= 0;
 }
 
-/** A primary pulls only until it has caught up; an arbiter never does. */
-export function pulls({ role, writable }: MemberState): boolean {
+/**
+ * True if this member replicates from a sync source. A primary does so only during catch-up, and an arbiter never.
+ */
+export function needsSource({ role, writable }: MemberState): boolean {
   return (
     role === 'secondary' || role === 'rollback' || role === 'startup' || (role === 'primary' && !writable)
   );
@@ -59,7 +64,7 @@ function isEligible(state: MemberState, node: NodeId): boolean {
   if (peer.role !== 'primary' && peer.role !== 'secondary') return false;
   const { voters } = state.set;
   if (voters.includes(state.self) && !voters.includes(node)) return false;
-  const lead = compare(peer.at, lastOf(state));
+  const lead = compareOpTimes(peer.at, lastOpTime(state));
   if (state.knobs.chaining || state.role === 'primary') return lead > 0;
   return node === state.primary && lead >= 0;
 }

@@ -1,7 +1,9 @@
+// The driver's server discovery and monitoring, and its server selection.
+
 import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { DriverOutputs, MongoDriverState, ReadPreference, Server } from './driver-types.ts';
-import { nextPause } from './driver-tcp.ts';
+import { nextRetransmitDelay } from './driver-tcp.ts';
 import type { Reply } from './requests.ts';
 
 type Hello = Extract<Reply, { kind: 'hello' }>;
@@ -12,7 +14,9 @@ const MIN_FREQUENCY_MS = 500;
 export const CONNECT_TIMEOUT_MS = 30_000;
 const LATENCY_WINDOW_MS = 15;
 
-/** A server as an application knows it that has been running: a connection stands. */
+/**
+ * The initial description of a server. It assumes an application that is already running, with one open connection.
+ */
 export function createServer(): Server {
   return {
     type: 'unknown',
@@ -26,17 +30,20 @@ export function createServer(): Server {
   };
 }
 
-/** Asks a member who it is. If it is known already, it answers when that changes, or after ten seconds. */
-export function check(state: MongoDriverState, node: NodeId, now: number): DriverOutputs {
+/**
+ * Sends a `hello`. If the driver's description is current, the member replies on the next change or after ten
+ * seconds.
+ */
+export function checkServer(state: MongoDriverState, node: NodeId, now: number): DriverOutputs {
   const server = state.servers[node];
   if (server === undefined) return [];
   server.request = ++state.requests;
   server.silence = 0;
   server.askedAt = now;
-  return sendRequest(node, server, timeoutOf(server) + pauseOf(server));
+  return sendRequest(node, server, maxAwaitMs(server) + retransmitDelay(server));
 }
 
-/** A monitor's time: for the next check, to ask again, or to give the member up. True: it is given up. */
+/** Starts the next check, retransmits the `hello`, or times out. Returns true if the monitor timed out. */
 export function onMonitorTimer(
   state: MongoDriverState,
   node: NodeId,
@@ -46,23 +53,23 @@ export function onMonitorTimer(
   const server = state.servers[node];
   if (server === undefined) return false;
   if (server.request === 0) {
-    outputs.push(...check(state, node, now));
+    outputs.push(...checkServer(state, node, now));
     return false;
   }
-  server.silence += pauseOf(server);
+  server.silence += retransmitDelay(server);
   if (server.silence < CONNECT_TIMEOUT_MS) {
-    outputs.push(...sendRequest(node, server, pauseOf(server)));
+    outputs.push(...sendRequest(node, server, retransmitDelay(server)));
     return false;
   }
   server.error =
     server.version === null
       ? `Socket 'connect' timed out after ${CONNECT_TIMEOUT_MS}ms (connectTimeoutMS: ${CONNECT_TIMEOUT_MS})`
       : `connection <monitor> to ${node}:27017 timed out`;
-  outputs.push(...forget(state, node));
+  outputs.push(...markUnknown(state, node));
   return true;
 }
 
-/** Records a member's description of itself, and waits for its next change. False if the reply is an echo. */
+/** Records a member's `hello` reply, and starts the next check. Returns false for a stale or duplicate reply. */
 export function onHello(
   state: MongoDriverState,
   node: NodeId,
@@ -71,32 +78,32 @@ export function onHello(
 ): boolean {
   const server = state.servers[node];
   if (server === undefined || server.request !== id) return false;
-  // The clock may have been set in between.
+  // The clock may have been set back in between.
   if (server.version === null) server.roundTrip = Math.max(0, now - server.askedAt);
   server.type = hello.type;
   server.error = null;
   server.version = hello.version;
-  if (hello.type === 'primary') meetPrimary(state, node, hello.electionId, now, outputs);
-  outputs.push(...check(state, node, now));
+  if (hello.type === 'primary') resolveStalePrimary(state, node, hello.electionId, now, outputs);
+  outputs.push(...checkServer(state, node, now));
   return true;
 }
 
-/** Nothing is known of a member any more. It is asked again at the pace of monitors. */
-export function forget(state: MongoDriverState, node: NodeId): DriverOutputs {
+/** Marks a server as unknown, and schedules its next check at the normal interval. */
+export function markUnknown(state: MongoDriverState, node: NodeId): DriverOutputs {
   const server = state.servers[node];
   if (server === undefined) return [];
   Object.assign(server, { type: 'unknown', version: null, request: 0 } satisfies Partial<Server>);
   return [{ kind: 'set-timer', timer: `monitor-${node}`, after: FREQUENCY_MS }];
 }
 
-/** Somebody waits for a server: members of which nothing is known are asked soon. */
-export function hurry(state: MongoDriverState): DriverOutputs {
+/** Checks the idle monitors soon, because an operation is waiting for a server. */
+export function requestImmediateCheck(state: MongoDriverState): DriverOutputs {
   return keysOf(state.servers)
     .filter((node) => state.servers[node]?.request === 0)
     .map((node) => ({ kind: 'set-timer', timer: `monitor-${node}`, after: MIN_FREQUENCY_MS }));
 }
 
-/** A server that suits a read preference; of several near ones any. Null when none is known. */
+/** Picks at random among the nearest servers that match the read preference. Null if there is none. */
 export function selectServer(
   state: MongoDriverState,
   preference: ReadPreference,
@@ -119,8 +126,8 @@ export function selectServer(
   }
 }
 
-/** When two members say that they are primary, the one of the newer election is. */
-function meetPrimary(
+/** If two members claim to be primary, the one with the older election ID is marked unknown. */
+function resolveStalePrimary(
   state: MongoDriverState,
   node: NodeId,
   electionId: number,
@@ -135,7 +142,7 @@ function meetPrimary(
     server.type = 'unknown';
     if (other === node) continue;
     server.version = null;
-    outputs.push(...check(state, other, now));
+    outputs.push(...checkServer(state, other, now));
   }
 }
 
@@ -146,13 +153,13 @@ function sendRequest(node: NodeId, { request, version }: Server, after: number):
   ];
 }
 
-/** How long until the `hello` is sent again, or given up. */
-function pauseOf({ silence, version }: Server): number {
-  return Math.min(nextPause(silence, version === null), CONNECT_TIMEOUT_MS - silence);
+/** The delay until the `hello` is retransmitted or times out, in ms. */
+function retransmitDelay({ silence, version }: Server): number {
+  return Math.min(nextRetransmitDelay(silence, version === null), CONNECT_TIMEOUT_MS - silence);
 }
 
-/** How long a member may let a `hello` wait. */
-function timeoutOf({ version }: Server): number {
+/** How long the member may hold a `hello` before replying, in ms. */
+function maxAwaitMs({ version }: Server): number {
   return version === null ? 0 : FREQUENCY_MS;
 }
 

@@ -1,13 +1,13 @@
 import type { Table } from '../../base/table.ts';
 import type { NodeId, Stored } from '../../sim/operation.ts';
-import type { ConfigPlace, ReplicaSet } from './config.ts';
+import type { ConfigVersion, ReplicaSet } from './config.ts';
 import type { Message } from './messages.ts';
 import type { FindRequest, MemberChange, Reply, Request, WriteConcern } from './requests.ts';
 import type { OpTime, Written, OplogEntry } from './entries.ts';
 import type { Role } from './messages.ts';
 import type { MongoKnobs } from './knobs.ts';
 
-/** A MongoDB replica set: the types of the protocol, gathered. */
+/** The types that make up the replica set protocol. */
 export type MongoDb = {
   readonly knobs: MongoKnobs;
   readonly state: MemberState;
@@ -33,57 +33,57 @@ export type MongoTimer =
 
 export type Document = { readonly value: Stored; readonly at: OpTime };
 
-/** The result of entries that are applied in order: documents, and the last retryable write of each session. */
+/** The result of applying oplog entries in order: the documents, and each session's last retryable write. */
 export type Data = {
   readonly documents: Table<Document>;
   readonly sessions: Table<{ readonly number: number; readonly result: Written }>;
 };
 
-/** Documents as they were before a rollback took back what they owed to writes that no majority had. */
+/** The documents that a rollback changed, as they were before it. */
 export type RollbackFile = {
   readonly name: string;
   readonly documents: readonly { readonly key: string; readonly value: Stored }[];
 };
 
 export type MongoDurable = {
-  /** The last vote given in a real election. */
+  /** The last vote cast in a real election, as opposed to a dry run. */
   readonly vote: Vote | null;
   readonly log: OplogEntry[];
   readonly commit: number;
   readonly rollbackFiles: readonly RollbackFile[];
-  /** Absent while it is the first one, with all nodes. */
+  /** The configuration. Absent while it is the initial one of a cluster without spare nodes. */
   readonly set?: ReplicaSet;
 };
 
 export type Vote = { readonly term: number; readonly candidate: NodeId };
 
-/** The record that a member keeps of another. */
+/** What a member knows about another member. */
 export type Peer = {
   /** True if its last heartbeat was answered. */
   up: boolean;
-  /** For how long heartbeats have gone unanswered, milliseconds; null when none is under way. */
+  /** How long the outstanding heartbeat has gone unanswered, in ms. Null if none is outstanding. */
   unanswered: number | null;
-  /** Since when nothing was heard of it, be it by way of others, counted in heartbeats. Milliseconds. */
+  /** The time since it was last heard of, directly or indirectly, in ms. Advances in heartbeat intervals. */
   silence: number;
   askedAt: number;
-  /** The mean time to and fro, milliseconds; null before the first answer. */
+  /** The moving average of the round-trip time, in ms. Null before the first reply. */
   ping: number | null;
   role: Role | null;
-  /** How far its oplog is known to reach. */
+  /** The last optime that it is known to have. */
   at: OpTime;
-  /** True if anything is known of it since this member was elected. */
+  /** True once a heartbeat to it has succeeded or failed since this member was elected. */
   updated: boolean;
-  /** Which configuration it said to have; absent while it is the first one. */
-  config?: ConfigPlace;
+  /** The term and version of its configuration. Absent for the initial one. */
+  config?: ConfigVersion;
 };
 
-/** A round of votes: first a dry run, which commits nobody to anything, then the election itself. */
+/** One round of voting: first a dry run, which binds no voter, then the real election. */
 export type Campaign = { readonly dryRun: boolean; readonly term: number; readonly votes: Table<boolean> };
 
-/** A secondary's cursor on this member's oplog that waits for something new. */
-export type Awaiting = { readonly after: OpTime; readonly commit: number };
+/** A secondary's tailing cursor on this member's oplog, waiting for new entries or a new commit point. */
+export type TailingCursor = { readonly after: OpTime; readonly commit: number };
 
-/** A client that waits until enough members have an entry. */
+/** A client request that is waiting for its write concern. */
 export type Waiter = {
   readonly to: NodeId;
   readonly id: number;
@@ -93,7 +93,7 @@ export type Waiter = {
   readonly answer: Reply;
 };
 
-/** The configuration that an administrator wants, made from the one of that moment. */
+/** A queued reconfiguration. `set` is derived from the configuration that was current when it arrived. */
 export type ProposedSet = {
   readonly to: NodeId;
   readonly id: number;
@@ -101,7 +101,7 @@ export type ProposedSet = {
   readonly set: ReplicaSet;
 };
 
-/** A client whose session has seen more than this member has. */
+/** A causal read that is waiting for this member to reach its `afterClusterTime`. */
 export type Reader = {
   readonly to: NodeId;
   readonly id: number;
@@ -109,7 +109,7 @@ export type Reader = {
   readonly find: FindRequest;
 };
 
-/** A driver's `hello` that waits until there is something new to say. */
+/** A driver's `hello` that is waiting for a topology change. */
 export type HelloWaiter = { readonly id: number };
 
 export type MemberState = {
@@ -127,41 +127,41 @@ export type MemberState = {
   /** The majority commit point. Invariant: `commit <= log.length`. */
   commit: number;
   rollbackFiles: RollbackFile[];
-  /** The data that the whole oplog amounts to: `local` reads. */
+  /** The data after applying the whole oplog, for `local` reads. */
   data: Data;
-  /** The data up to the commit point: `majority` reads, and where a rollback starts from. */
+  /** The data up to the commit point, for `majority` reads. */
   readonly committed: Data;
 
   role: Role;
-  /** True if this primary has caught up and takes writes. */
+  /** True if this primary has finished catch-up and accepts writes. */
   writable: boolean;
-  /** The length of the oplog when a primary last looked whether it has been idle. */
+  /** The oplog's length at the no-op writer's last check. */
   lastSeen: number;
   primary: NodeId | null;
   campaign: Campaign | null;
-  /** True if a takeover is planned, from a primary of lower priority or one that does not catch up. */
+  /** True if a priority or catch-up takeover is scheduled. */
   takeover: boolean;
 
-  /** The member that this one pulls from. */
+  /** The sync source. */
   source: NodeId | null;
-  /** True while there was no source to be found a moment ago. */
+  /** True while the search for a sync source is postponed until the `look` timer. */
   looksLater: boolean;
-  /** True while a new connection to it is tried, for it has not answered. */
+  /** True while reconnecting to the sync source after a timeout. */
   reconnects: boolean;
-  /** Sources that were of no use, until their next heartbeat. */
+  /** Sync sources that failed, and are avoided until their next heartbeat reply. */
   readonly avoided: Table<true>;
-  readonly awaiting: Table<Awaiting>;
-  /** The report that is under way, and whether there is more to tell since. */
+  readonly awaiting: Table<TailingCursor>;
+  /** The position report in flight. `isOld`: positions have changed since it was sent. */
   report: { readonly to: NodeId; isOld: boolean } | null;
 
   waiters: Waiter[];
-  /** Administrators who wait until a majority has the configuration; absent when there are none. */
+  /** Reconfig requests waiting for a majority to install the new configuration. Absent if there are none. */
   reconfigs?: { readonly to: NodeId; readonly id: number }[];
-  /** Configurations that wait until the one before is committed; absent when there are none. */
+  /** Reconfig requests waiting for the previous configuration to commit. Absent if there are none. */
   proposed?: ProposedSet[];
   readers: Reader[];
   waits: number;
-  /** Counts what drivers must hear of: topologyVersion. */
+  /** The counter of the topologyVersion, incremented on each change that drivers must see. */
   version: number;
   readonly hellos: Table<HelloWaiter>;
 };

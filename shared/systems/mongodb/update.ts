@@ -9,16 +9,16 @@ import type { Change, Written } from './entries.ts';
 const IN_FIND_AND_MODIFY = 'Plan executor error during findAndModify :: caused by :: ';
 const IN_UPDATE = 'Plan executor error during update :: caused by :: ';
 
-/** The effect of an update on a document. `after` is null where it is deleted. */
+/** The effect of an update on a document. `after` is null if it is deleted. */
 export type UpdateOutcome =
   | { readonly kind: 'changed'; readonly after: Change['after']; readonly result: Written }
   | { readonly kind: 'unchanged'; readonly result: Written }
   | { readonly kind: 'error'; readonly error: ServerError };
 
 /**
- * Carries out an update operator on the field `value` of the document whose `_id` is the key. Documents that are
- * not there are inserted. Error texts: MongoDB's update operators (src/mongo/db/update), in the words with which the
- * command passes them on.
+ * Evaluates an update operator on the `value` field of the document whose `_id` is the key. A missing document is
+ * upserted. The error texts are those of MongoDB's update operators (src/mongo/db/update), with the command's
+ * prefix.
  */
 export function evaluate(
   found: Document | undefined,
@@ -26,7 +26,7 @@ export function evaluate(
 ): UpdateOutcome {
   switch (update.operator) {
     case '$set':
-      return become(found, update.value, { applied: true });
+      return setValue(found, update.value, { applied: true });
     case 'delete':
       if (found === undefined) return { kind: 'unchanged', result: { applied: false } };
       return { kind: 'changed', after: null, result: { applied: true } };
@@ -56,7 +56,7 @@ function increment(found: Document | undefined, key: string, by: number): Update
       `${IN_FIND_AND_MODIFY}Failed to apply $inc operations to current value ((NumberLong)${before}) for document {_id: "${key}"}`,
     );
   }
-  return become(found, after, { applied: true, value: after });
+  return setValue(found, after, { applied: true, value: after });
 }
 
 function changeItems(
@@ -69,14 +69,14 @@ function changeItems(
   if (!isList(before)) return fail(2, IN_UPDATE + listError(operator, key, before));
   switch (operator) {
     case '$push':
-      return become(found, [...before, item], { applied: true });
+      return setValue(found, [...before, item], { applied: true });
     case '$addToSet':
       return before.includes(item) && found !== undefined
         ? { kind: 'unchanged', result: { applied: false } }
-        : become(found, before.includes(item) ? before : [...before, item], { applied: true });
+        : setValue(found, before.includes(item) ? before : [...before, item], { applied: true });
     case '$pull':
       return before.includes(item)
-        ? become(
+        ? setValue(
             found,
             before.filter((other) => other !== item),
             { applied: true },
@@ -87,7 +87,7 @@ function changeItems(
   }
 }
 
-/** With nothing expected it is an insert, and what is there already has the key. */
+/** If `expected` is null this is an insert, so an existing document causes a duplicate key error. */
 function findAndModify(
   found: Document | undefined,
   key: string,
@@ -99,12 +99,12 @@ function findAndModify(
     return fail(11000, `${duplicate} { _id: "${key}" }`);
   }
   if (expected === null || (found !== undefined && equal(found.value, expected))) {
-    return become(found, value, { applied: true });
+    return setValue(found, value, { applied: true });
   }
   return { kind: 'unchanged', result: { applied: false, value: found?.value ?? null } };
 }
 
-function become(found: Document | undefined, value: Stored, result: Written): UpdateOutcome {
+function setValue(found: Document | undefined, value: Stored, result: Written): UpdateOutcome {
   if (found !== undefined && equal(found.value, value)) return { kind: 'unchanged', result };
   return { kind: 'changed', after: { value }, result };
 }
@@ -123,7 +123,7 @@ function listError(operator: '$push' | '$addToSet' | '$pull', key: string, value
   }
 }
 
-/** BSON's names of types. */
+/** The BSON type name of a value. */
 function typeName(value: Stored): string {
   if (value === null) return 'null';
   if (isList(value)) return 'array';

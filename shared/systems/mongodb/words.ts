@@ -1,11 +1,12 @@
+// One-line descriptions of optimes, values, requests and replies, for traces and screens.
+
 import { unreachable } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
 import type { Stored } from '../../sim/operation.ts';
 import type { Reply, Request } from './requests.ts';
 import type { OpTime } from './entries.ts';
 
-/** How places, values, requests and answers are put into words, wherever they are shown. */
-export function describePlace({ term, index }: OpTime): string {
+export function describeOpTime({ term, index }: OpTime): string {
   return index === 0 ? 'the beginning' : `${index} (term ${term})`;
 }
 
@@ -20,16 +21,16 @@ export function describeRequest(request: Request): string {
     case 'find': {
       const limit = request.maxTimeMS === 0 ? '' : `, maxTimeMS ${request.maxTimeMS}`;
       const { afterClusterTime: after } = request;
-      const seen = after === undefined ? '' : `, afterClusterTime ${describePlace(after)}`;
+      const seen = after === undefined ? '' : `, afterClusterTime ${describeOpTime(after)}`;
       return `find ${request.key} (readConcern ${request.level}${seen}${limit})`;
     }
     case 'write': {
       const { key, update, concern } = request;
       const w = concern.w === null ? '' : `w: ${concern.w}`;
       const limit = concern.wtimeout === 0 ? '' : `wtimeout: ${concern.wtimeout}`;
-      const asked = [w, limit].filter((part) => part !== '').join(', ');
+      const options = [w, limit].filter((part) => part !== '').join(', ');
       const value = update.operator === 'delete' ? '' : ` ${describeValue(update.value)}`;
-      return `${update.operator} ${key}${value}${asked === '' ? '' : ` (${asked})`}`;
+      return `${update.operator} ${key}${value}${options === '' ? '' : ` (${options})`}`;
     }
     case 'reconfig': {
       const { change } = request;

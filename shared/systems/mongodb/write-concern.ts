@@ -1,5 +1,5 @@
 import { countWithData } from './config.ts';
-import { knownPlace } from './oplog.ts';
+import { knownOpTime } from './oplog.ts';
 import { TIME_LIMIT, type ServerError } from './requests.ts';
 import { cancelTimer, reply, setTimer } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
@@ -14,12 +14,12 @@ const STEPPED_DOWN: ServerError = {
   retryable: true,
 };
 
-/** Answers a client once enough members have an entry, or its time is up. `limit`: milliseconds, 0 for none. */
-export function answerWhenReached(ctx: StepContext, waiter: Omit<Waiter, 'number'>, limit: number): void {
+/** Replies once the write concern is satisfied, or after `limit` ms (0 for no limit). */
+export function awaitWriteConcern(ctx: StepContext, waiter: Omit<Waiter, 'number'>, limit: number): void {
   const { state } = ctx;
   if (typeof waiter.w === 'number' && waiter.w > countWithData(state.set)) {
     reply(ctx, waiter.to, waiter.id, withError(waiter.answer, UNSATISFIABLE));
-  } else if (isReached(state, waiter)) {
+  } else if (isSatisfied(state, waiter)) {
     reply(ctx, waiter.to, waiter.id, waiter.answer);
   } else {
     const number = ++state.waits;
@@ -28,18 +28,16 @@ export function answerWhenReached(ctx: StepContext, waiter: Omit<Waiter, 'number
   }
 }
 
-/**
- * True if this client's request waits already: a request that a link duplicates, or a driver repeats, changes nothing.
- */
+/** True if this request is already waiting, so that a duplicate or retransmission can be ignored. */
 export function isWaiting({ waiters }: MemberState, to: string, id: number): boolean {
   return waiters.some((waiter) => waiter.to === to && waiter.id === id);
 }
 
-/** Called when the members' positions have changed. */
+/** Replies to the requests whose write concern is now satisfied. */
 export function checkWaiters(ctx: StepContext): void {
   const { state } = ctx;
   if (state.waiters.length === 0) return;
-  const reached = state.waiters.filter((waiter) => isReached(state, waiter));
+  const reached = state.waiters.filter((waiter) => isSatisfied(state, waiter));
   if (reached.length === 0) return;
   state.waiters = state.waiters.filter((waiter) => !reached.includes(waiter));
   for (const waiter of reached) {
@@ -48,7 +46,7 @@ export function checkWaiters(ctx: StepContext): void {
   }
 }
 
-/** The time of a client is up. Its write stays, and may well be committed later. */
+/** Fails a request whose wtimeout or maxTimeMS has expired. The write is not undone, and may still commit. */
 export function onWaitTimer(ctx: StepContext, number: number): void {
   const { state } = ctx;
   const waiter = state.waiters.find((candidate) => candidate.number === number);
@@ -58,7 +56,7 @@ export function onWaitTimer(ctx: StepContext, number: number): void {
   reply(ctx, waiter.to, waiter.id, withError(waiter.answer, error));
 }
 
-/** This member is no longer primary: nobody can say what becomes of the writes. */
+/** Fails all waiting requests on step-down. Their writes may still commit, or be rolled back. */
 export function failWaiters(ctx: StepContext): void {
   const { state } = ctx;
   const { waiters } = state;
@@ -69,7 +67,7 @@ export function failWaiters(ctx: StepContext): void {
   }
 }
 
-function isReached(state: MemberState, { w, at }: Pick<Waiter, 'w' | 'at'>): boolean {
+function isSatisfied(state: MemberState, { w, at }: Pick<Waiter, 'w' | 'at'>): boolean {
   switch (w ?? state.set.defaultW) {
     case 1:
       return true;
@@ -83,10 +81,10 @@ function isReached(state: MemberState, { w, at }: Pick<Waiter, 'w' | 'at'>): boo
 function countReached(state: MemberState, at: OpTime): number {
   const { members, arbiters } = state.set;
   return members.filter((member) => {
-    const place = knownPlace(state, member);
-    // A member whose oplog ends in yet another term need not hold the entry.
-    const isOfBranch = place.term === at.term || place.term === state.term;
-    return isOfBranch && !arbiters.includes(member) && place.index >= at.index;
+    const opTime = knownOpTime(state, member);
+    // A member whose oplog ends in any other term may not have the entry.
+    const isSameBranch = opTime.term === at.term || opTime.term === state.term;
+    return isSameBranch && !arbiters.includes(member) && opTime.index >= at.index;
   }).length;
 }
 

@@ -2,22 +2,22 @@ import { unreachable } from '../../base/assert.ts';
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { versionOf } from './hello.ts';
-import { append, lastOf } from './oplog.ts';
+import { append, lastOpTime } from './oplog.ts';
 import type { Request, ServerError, WriteConcern } from './requests.ts';
 import { reply } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { Change, OpTime, Written } from './entries.ts';
 import { evaluate } from './update.ts';
-import { answerWhenReached, isWaiting } from './write-concern.ts';
+import { awaitWriteConcern, isWaiting } from './write-concern.ts';
 
 type WriteRequest = Extract<Request, { kind: 'write' }>;
 
 const NOT_PRIMARY: ServerError = { code: 10107, message: 'not primary', retryable: true };
 
 /**
- * A client's write. The primary carries it out at once and then waits for the write concern: not waiting is all
- * that w: 1 saves. A retry that carries the number of a write already done is told its result, and waits until as many
- * members have all that there is by now (ReplClientInfo::setLastOpToSystemLastOpTime).
+ * Handles a client's write. The primary applies it at once and then waits for the write concern; w: 1 only skips
+ * that wait. A retry of a write that was already applied gets the stored result, once the write concern is
+ * satisfied for the whole current oplog (ReplClientInfo::setLastOpToSystemLastOpTime).
  */
 export function onWrite(ctx: StepContext, from: NodeId, id: number, request: WriteRequest): void {
   const { state } = ctx;
@@ -28,9 +28,9 @@ export function onWrite(ctx: StepContext, from: NodeId, id: number, request: Wri
   }
   const done = lookUp(state.data.sessions, request.session);
   if (done !== undefined && done.number >= request.number) {
-    // An echo of an older write of the session reaches nobody who waits for it.
+    // A duplicate of an older write in the session gets no reply, because no client is waiting for it.
     if (done.number === request.number) {
-      acknowledge(ctx, from, id, lastOf(state), done.result, request.concern);
+      acknowledge(ctx, from, id, lastOpTime(state), done.result, request.concern);
     }
     return;
   }
@@ -40,8 +40,8 @@ export function onWrite(ctx: StepContext, from: NodeId, id: number, request: Wri
       reply(ctx, from, id, { kind: 'error', error: outcome.error });
       return;
     case 'unchanged':
-      // It may rest on what is not committed yet, so it waits for that.
-      acknowledge(ctx, from, id, lastOf(state), outcome.result, request.concern);
+      // The result may depend on uncommitted data, so wait for the write concern on the latest entry.
+      acknowledge(ctx, from, id, lastOpTime(state), outcome.result, request.concern);
       return;
     case 'changed':
       acknowledge(
@@ -72,5 +72,5 @@ function acknowledge(
   { w, wtimeout }: WriteConcern,
 ): void {
   const answer = { kind: 'written', result, concern: null, operationTime: at } as const;
-  answerWhenReached(ctx, { to, id, at, w, answer }, wtimeout);
+  awaitWriteConcern(ctx, { to, id, at, w, answer }, wtimeout);
 }

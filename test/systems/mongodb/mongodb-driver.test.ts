@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { nextPause } from '../../../shared/systems/mongodb/driver-tcp.ts';
+import { nextRetransmitDelay } from '../../../shared/systems/mongodb/driver-tcp.ts';
 import { MongoCluster } from './mongodb-cluster.ts';
 
 /** When a request is sent again that never gets an answer, in seconds after the first time. */
 function attempts(count: number, isOpening: boolean): number[] {
   let silence = 0;
   return Array.from({ length: count }, () => {
-    silence += nextPause(silence, isOpening);
+    silence += nextRetransmitDelay(silence, isOpening);
     return Math.round(silence / 100) / 10;
   });
 }

@@ -1,5 +1,5 @@
 import type { ReplicaSet } from '../../../shared/systems/mongodb/config.ts';
-import { holds } from '../../../shared/systems/mongodb/oplog.ts';
+import { hasEntry } from '../../../shared/systems/mongodb/oplog.ts';
 import type { MemberState, MongoDurable } from '../../../shared/systems/mongodb/types.ts';
 import type { OplogEntry } from '../../../shared/systems/mongodb/entries.ts';
 import { dataOperations, type NodeId, type OperationRecord } from '../../../shared/sim/operation.ts';
@@ -74,7 +74,7 @@ export class MongoInvariants implements Invariants {
     if (primary === state.self) return;
     this.#primaries.set(state.term, state.self);
     const missing = this.#committed.find(
-      (entry, i) => (this.#committedIn[i] ?? 0) < state.term && !holds(state, entry),
+      (entry, i) => (this.#committedIn[i] ?? 0) < state.term && !hasEntry(state, entry),
     );
     if (missing === undefined) return;
     const what = `${state.self} is primary of term ${state.term} without committed entry ${missing.index}`;

@@ -5,29 +5,30 @@ import { endLastResorts, forceRemovals, startAssassination } from './last-resort
 import type { MovementMessage } from './messages.ts';
 import { endMovement, onStreamed, startMovement } from './movement.ts';
 import { endRemoval, onRestored, onRowsOfRemoved, startRemoval } from './removal.ts';
-import { giveRows, takeRows } from './streams.ts';
+import { sendRows, receiveRows } from './streams.ts';
 import { statusOf } from './statuses.ts';
 import { answerTool } from './tool.ts';
 import { send, type StepContext } from './step-context.ts';
-import type { Tool, ToolRequest } from './membership.ts';
+import type { AdminCaller, AdminRequest } from './membership.ts';
 import type { Reply } from './requests.ts';
 
-/** An administrator starts a new node, decommissions one or has a dead one removed; or asks once more how it goes. */
-export function onToolRequest(ctx: StepContext, tool: Tool, request: ToolRequest): void {
+/** Starts an administrator's command (bootstrap, decommission or a removal), or answers a poll for its progress. */
+export function onToolRequest(ctx: StepContext, tool: AdminCaller, request: AdminRequest): void {
   const { movement, removal, lastResorts = [], moved } = ctx.state;
-  const isSame = (other: Tool | undefined): boolean => other?.node === tool.node && other.id === tool.id;
+  const isSame = (other: AdminCaller | undefined): boolean =>
+    other?.node === tool.node && other.id === tool.id;
   if (moved !== undefined && isSame(moved)) answerTool(ctx, tool, moved.reply);
   else if ([movement, removal, ...lastResorts].some((task) => isSame(task?.tool))) {
     answerTool(ctx, tool, { kind: 'moving' });
   } else if (request.again) {
-    // This node has crashed meanwhile, and the tool's connection with it.
+    // A poll for an unknown command: this node has restarted meanwhile, which broke the tool's connection.
     answerTool(ctx, tool, { kind: 'move-failed', class: 'info', error: BROKEN_PIPE });
-  } else startTool(ctx, tool, request);
+  } else startCommand(ctx, tool, request);
 }
 
 /**
- * A node that was removed although it runs hears of it and stops (service/StorageService.java, handleStateRemoving);
- * what tools have asked of it ends with it.
+ * Aborts this node's admin commands once it learns that it has been removed from the ring while still running
+ * (service/StorageService.java, handleStateRemoving).
  */
 export function stopIfRemoved(ctx: StepContext): void {
   const { state } = ctx;
@@ -40,14 +41,14 @@ export function stopIfRemoved(ctx: StepContext): void {
   endLastResorts(ctx, lost);
 }
 
-/** Rows on their way, and word of them. */
+/** Handles the streaming messages of a bootstrap, decommission or removal. */
 export function onMovementMessage(ctx: StepContext, from: NodeId, message: MovementMessage): void {
   switch (message.kind) {
     case 'stream-ask':
-      giveRows(ctx, from, message, true);
+      sendRows(ctx, from, message, true);
       return;
     case 'stream-rows':
-      takeRows(ctx, from, message);
+      receiveRows(ctx, from, message);
       if (!message.asked) send(ctx, from, { kind: 'stream-taken', id: message.id });
       else {
         onStreamed(ctx, from, message.id);
@@ -65,7 +66,7 @@ export function onMovementMessage(ctx: StepContext, from: NodeId, message: Movem
   }
 }
 
-function startTool(ctx: StepContext, tool: Tool, request: ToolRequest): void {
+function startCommand(ctx: StepContext, tool: AdminCaller, request: AdminRequest): void {
   switch (request.kind) {
     case 'join':
     case 'leave':

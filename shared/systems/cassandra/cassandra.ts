@@ -8,7 +8,17 @@ import { latestVoters, type RunnableSystem } from '../system.ts';
 const CONFIG = 'apache/cassandra config/Config.java';
 const LEVELS = CONSISTENCY_LEVELS.filter((level) => level !== 'SERIAL' && level !== 'LOCAL_SERIAL');
 
-/** Apache Cassandra 4, one data centre, a table with a row per key. */
+/**
+ * Apache Cassandra 4 with one data centre, and one table with a row per key.
+ *
+ * This file declares the settings and operations. Start reading at replica.ts, the node's state machine, and
+ * dispatch.ts. State is in types.ts and work.ts, and messages in messages.ts and requests.ts.
+ * - The coordinator: write, read, read-repair, counter, transaction (with paxos, the replica's side).
+ * - Storage and anti-entropy: columns, storage, hints, repair.
+ * - Failure detection: gossip, heartbeats.
+ * - Ring changes: administration, movement, removal, last-resorts, streams, statuses, refusals.
+ * - The client: driver, errors.
+ */
 export const cassandra: RunnableSystem = {
   id: 'cassandra',
   family: 'any',
@@ -169,17 +179,17 @@ export const cassandra: RunnableSystem = {
       ? `consistency: ${String(consistency)} needs ${required} replicas, replicationFactor is ${factor}`
       : null;
   },
-  /** Counted in key ranges: each has replicas of its own, and a level that enough of them here can fulfil. */
+  /** Counts the token ranges that have enough replicas on this side for the consistency level. */
   judge(members, nodes, knobs) {
     const here = new Set(members.map(({ node }) => node));
     const factor = Number(knobs['replicationFactor']);
     const ranges = rangesOf(latestVoters(members, nodes), factor).map(
       (owners) => owners.filter((owner) => here.has(owner)).length,
     );
-    const able = (level: unknown): number =>
+    const countServable = (level: unknown): number =>
       ranges.filter((owners) => owners >= requiredBy(level, factor)).length;
-    const byDefault = able(knobs['consistency']);
-    const text = `can serve ${able('QUORUM')} of ${ranges.length} key ranges at QUORUM, ${able('ONE')} at ONE`;
+    const byDefault = countServable(knobs['consistency']);
+    const text = `can serve ${countServable('QUORUM')} of ${ranges.length} key ranges at QUORUM, ${countServable('ONE')} at ONE`;
     const state = byDefault === ranges.length ? 'serving' : byDefault > 0 ? 'partly' : 'down';
     return { state, leader: null, text };
   },
@@ -189,7 +199,7 @@ export const cassandra: RunnableSystem = {
     const owners = placement(key, latestVoters(members, nodes), factor);
     const here = members.filter(({ node }) => owners.includes(node)).length;
     if (here >= requiredBy(knobs['consistency'], factor)) return 'read-write';
-    // A hint is enough for ANY, and cannot be read.
+    // At ANY a hint is enough for a write, but hints cannot be read.
     return knobs['consistency'] === 'ANY' && members.length > 0 ? 'write' : 'none';
   },
 };

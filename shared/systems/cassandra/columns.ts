@@ -6,9 +6,9 @@ import type { NodeId, Stored, Value } from '../../sim/operation.ts';
 import type { Change, Condition } from './requests.ts';
 
 /**
- * The table of the class: `key` with a column `value`, a `set<…> items`, a `list<…> list`, a counter, and
- * whatever further columns people name. Elements of collections are cells of their own with timestamps of their
- * own, so two sides that add to one set lose nothing.
+ * The table's schema: a key, a `value` column, a set `items`, a `list`, a counter, and any columns that clients
+ * name. Each element of a collection is a separate cell with its own timestamp, so concurrent additions to a set
+ * all survive. The constants below are cell names and name prefixes.
  */
 const VALUE = '/value';
 const ITEMS = '/items/';
@@ -16,14 +16,16 @@ const LIST = '/list/';
 const COUNT = '/count/';
 const ROW = '/';
 
-/** The cells of a change, written at `at` microseconds; `now` milliseconds is when its tombstones are made. */
+/**
+ * The cells that a change writes, with timestamp `at` (µs). Tombstones record `now` (ms) as their deletion time.
+ */
 export function cellsOf(change: Change, at: number, now: number, self: NodeId): Cells {
   const tombstone: Cell = { at, value: null, deleted: now };
   switch (change.kind) {
     case 'assign': {
       const cell: Cell = { at, value: change.value, deleted: null };
       if (change.column !== null) return { [columnName(change.column)]: cell };
-      // A plain value takes the place of a collection, so that a read returns what was written last.
+      // A plain value deletes the collections, so that a read returns what was written last.
       return { [VALUE]: cell, [ITEMS]: tombstone, [LIST]: tombstone };
     }
     case 'delete':
@@ -39,22 +41,24 @@ export function cellsOf(change: Change, at: number, now: number, self: NodeId): 
   }
 }
 
-/** The name of a disk's counter shard. */
+/** The cell name of a disk's counter shard. */
 export function shardName(disk: string): string {
   return `${COUNT}${disk}`;
 }
 
-/** The answer to a `SELECT`: the named column, or else the set, the list, the counter or the value. */
+/**
+ * The result of a `SELECT`: the named column, or else the set, the list, the counter or the value, in that order.
+ */
 export function read(cells: Cells, column: string | null): Stored {
   if (column !== null) return valueOf(cells, columnName(column));
   const live = liveNames(cells);
-  const below = (prefix: string): Value[] =>
+  const valuesUnder = (prefix: string): Value[] =>
     live.filter((name) => name.startsWith(prefix)).map((name) => valueOf(cells, name));
   for (const collection of [ITEMS, LIST]) {
-    const values = below(collection);
+    const values = valuesUnder(collection);
     if (values.length > 0) return values;
   }
-  const shards = below(COUNT);
+  const shards = valuesUnder(COUNT);
   if (shards.length > 0) return shards.reduce<number>((sum, shard) => sum + Number(shard), 0);
   return valueOf(cells, VALUE);
 }
@@ -69,7 +73,7 @@ export function selectCells(cells: Cells, column: string | null): Cells {
   return selected;
 }
 
-/** Columns that people named, with their values: `phone=12`. */
+/** The live columns that clients have named, with their values. */
 export function namedColumns(cells: Cells): Table<Value> {
   const columns: Table<Value> = {};
   for (const name of liveNames(cells)) {
@@ -78,8 +82,8 @@ export function namedColumns(cells: Cells): Table<Value> {
   return columns;
 }
 
-/** True if a condition holds for a row. */
-export function holds(cells: Cells, condition: Condition): boolean {
+/** Evaluates a lightweight transaction's condition on a row. */
+export function evaluateCondition(cells: Cells, condition: Condition): boolean {
   switch (condition.kind) {
     case 'exists':
       return liveNames(cells).length > 0;
@@ -106,7 +110,7 @@ function valueOf(cells: Cells, name: string): Value {
   return lookUp(cells, name)?.value ?? null;
 }
 
-/** List elements are ordered by the clock of whoever appended them. */
+/** Stands in for a timeuuid: list elements sort by their write timestamp. */
 function timeUuid(at: number, node: NodeId): string {
   return `${String(at).padStart(16, '0')} ${node}`;
 }

@@ -10,9 +10,10 @@ const REQUESTS = 1;
 const STREAMING = 2;
 
 /**
- * A node has connections of its own to each other node: one for gossip, which must not wait for data, one for requests and
- * answers, and one for rows that move (net/OutboundConnections.java). One without an acknowledgement for 30 s is given up, and
- * so is an attempt after 2 s (`internode_tcp_user_timeout`, `internode_tcp_connect_timeout`).
+ * A node has three outbound connections to each peer: one for gossip, which must not queue behind data, one for
+ * requests and responses, and one for streaming (net/OutboundConnections.java). A connection is dropped after 30 s
+ * without an acknowledgement, and a connection attempt after 2 s (`internode_tcp_user_timeout`,
+ * `internode_tcp_connect_timeout`).
  */
 export const connections: StreamsOf<CassandraShape> = {
   lanes: 3,
@@ -22,8 +23,8 @@ export const connections: StreamsOf<CassandraShape> = {
   rule: () => ({ oneWay: true, silentFor: 30_000, opensWithin: 2000 }),
 };
 
-/** A node that is taken for dead is connected to anew, if there is anything to say to it (StorageService.java, onDead). */
-export function interrupt(ctx: StepContext, node: NodeId): void {
+/** Closes the connections to a node that is marked down. They reopen on demand (StorageService.java, onDead). */
+export function closeConnections(ctx: StepContext, node: NodeId): void {
   for (const connection of [GOSSIP, REQUESTS, STREAMING]) close(ctx, node, connection);
 }
 
@@ -47,8 +48,8 @@ function lane({ kind }: Message): number {
 }
 
 /**
- * A replica drops a request whose coordinator has given it up (`internode_timeout`, net/InboundMessageHandler.java). The
- * real one compares two clocks for that, which have to agree.
+ * How long a message stays valid. A replica drops a request that has timed out at its coordinator
+ * (`internode_timeout`, net/InboundMessageHandler.java). Real Cassandra needs synchronised clocks for this.
  */
 function lifetime({ kind }: Message, { writeTimeout, counterTimeout, readTimeout }: CassandraKnobs): number {
   switch (kind) {
@@ -67,7 +68,7 @@ function lifetime({ kind }: Message, { writeTimeout, counterTimeout, readTimeout
   }
 }
 
-/** Rounds of gossip tell all anew, and so does a node that asks once more for rows or gives them. */
+/** True if `message` supersedes a queued one. Gossip rounds and stream retries carry the complete state. */
 function repeats(message: Message, earlier: Message): boolean {
   if (message.kind !== earlier.kind) return false;
   if (message.kind === 'stream-ask' || message.kind === 'stream-rows') {

@@ -1,4 +1,4 @@
-/** The consistency levels (db/ConsistencyLevel.java). The class is one data centre: LOCAL_ and EACH_ change nothing. */
+/** The consistency levels (db/ConsistencyLevel.java). With one data centre, LOCAL_ and EACH_ make no difference. */
 export const CONSISTENCY_LEVELS = [
   'ANY',
   'ONE',
@@ -41,7 +41,7 @@ export function quorumOf(replicationFactor: number): number {
   return Math.floor(replicationFactor / 2) + 1;
 }
 
-/** Levels of lightweight transactions and of reads that take part in their order. */
+/** True for the levels that use Paxos: those of lightweight transactions and serial reads. */
 export function isSerial(consistency: Consistency): boolean {
   return consistency === 'SERIAL' || consistency === 'LOCAL_SERIAL';
 }

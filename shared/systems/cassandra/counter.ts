@@ -19,9 +19,9 @@ import type { Requester, IncrementWork } from './work.ts';
 import { startWrite } from './write.ts';
 
 /**
- * Counters (db/CounterMutation.java): each replica counts in a shard of its own and the counter is their sum, so
- * increments on two sides add up. An increment is led by one replica, which reads its shard, adds, and has the
- * new shard replicated. Nothing tells two increments apart: one that timed out and is asked again counts twice.
+ * Coordinates a counter increment (db/CounterMutation.java). Each replica owns a shard, and the counter is their
+ * sum, so increments on both sides of a partition add up. One replica leads the increment: it reads its shard, adds
+ * to it and replicates it. Increments are not idempotent, so retrying one that timed out may count it twice.
  */
 export function startIncrement(
   ctx: StepContext,
@@ -52,7 +52,7 @@ export function startIncrement(
   send(ctx, leader, { kind: 'increment', id: work.id, key, by, consistency });
 }
 
-/** Adds to this replica's shard, which nobody else writes, and replicates it like any other cell. */
+/** Adds to this replica's shard, which no other node writes, and replicates it like any other cell. */
 export function leadIncrement(
   ctx: StepContext,
   requester: Requester,
@@ -78,7 +78,7 @@ export function onIncremented(ctx: StepContext, work: IncrementWork): void {
   endWork(ctx, work);
 }
 
-/** The leader may have counted all the same. */
+/** Reports a timeout. The leader may still have applied the increment. */
 export function onIncrementTimeout(ctx: StepContext, work: IncrementWork): void {
   const { consistency, required } = work;
   respond(ctx, work.asker, { kind: 'write-timeout', type: 'COUNTER', consistency, required, received: 0 });

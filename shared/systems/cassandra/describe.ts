@@ -1,3 +1,5 @@
+// One-line descriptions of Cassandra's messages, requests, replies and state, for traces and screens.
+
 import { unreachable } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
@@ -126,13 +128,13 @@ export function describeReply(reply: Reply): string {
   }
 }
 
-/** `x=1 (@2.000000 s)`, then hints and who is thought down. */
+/** The rows, as in `x=1 (@2.000000 s)`, followed by the hints and the nodes marked down. */
 export function describeState(state: CassandraState): string {
   const { rows, hints } = state.durable;
   const parts = keysOf(rows).map((key) => describeRow(key, rowOf(state, key)));
   for (const owner of keysOf(hints)) {
-    const shelf = lookUp(hints, owner) ?? {};
-    const kept = keysOf(shelf).map((key) => describeRow(key, lookUp(shelf, key)?.cells ?? {}));
+    const ownerHints = lookUp(hints, owner) ?? {};
+    const kept = keysOf(ownerHints).map((key) => describeRow(key, lookUp(ownerHints, key)?.cells ?? {}));
     parts.push(`hints for ${owner}: ${kept.join(', ')}`);
   }
   const down = keysOf(state.down);

@@ -7,20 +7,20 @@ import { onGossipMessage } from './gossip.ts';
 import { onHints, onHintsOk } from './hints.ts';
 import type { Message } from './messages.ts';
 import { accept, commit, promise } from './paxos.ts';
-import { answer, onData, onDigest } from './read.ts';
+import { completeRead, onData, onDigest } from './read.ts';
 import { onRepaired } from './read-repair.ts';
 import { onRepairAnswer, onRepairRequest } from './repair.ts';
-import { isTakingPart } from './statuses.ts';
+import { isActive } from './statuses.ts';
 import { apply, digestOf, rowOf } from './storage.ts';
 import { onPartEnded, onPromise, onProposed } from './transaction.ts';
 import { send, type StepContext } from './step-context.ts';
 import type { CassandraState } from './types.ts';
 import { onMutated } from './write.ts';
 
-/** Takes a message: what another node asks of this replica, or an answer to what this node coordinates. */
+/** Handles a request to this replica, or a response to something that this node coordinates. */
 export function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   const { state } = ctx;
-  if (!isHeard(state, message)) return;
+  if (!acceptsMessage(state, message)) return;
   switch (message.kind) {
     case 'syn':
     case 'ack':
@@ -96,8 +96,8 @@ export function onMessage(ctx: StepContext, from: NodeId, message: Message): voi
   }
 }
 
-/** Lets the node hear what it said to itself, until it is silent. */
-export function settle(ctx: StepContext): void {
+/** Processes the node's messages to itself and the finished parts of its transactions, until none is left. */
+export function drainLocalQueue(ctx: StepContext): void {
   const { local, ended, state } = ctx;
   for (;;) {
     const message = local.shift();
@@ -111,24 +111,24 @@ export function settle(ctx: StepContext): void {
 }
 
 /**
- * At a spare machine nothing runs, but that who looks for a cluster, or says that it has left one, gossips. A node that
- * has left hears one thing more: that hints have arrived, which the real one gives to a neighbour before it goes.
+ * A node outside the ring ignores messages, with two exceptions. It gossips while it is joining or announcing its
+ * departure. It also accepts hint acknowledgements; a real node streams its hints to a neighbour before it leaves.
  */
-function isHeard(state: CassandraState, { kind }: Message): boolean {
-  if (isTakingPart(state) || kind === 'hints-ok') return true;
+function acceptsMessage(state: CassandraState, { kind }: Message): boolean {
+  if (isActive(state) || kind === 'hints-ok') return true;
   return state.movement !== undefined && ['syn', 'ack', 'ack2', 'echo', 'echo-ok'].includes(kind);
 }
 
 type AnswerKind =
   'mutated' | 'incremented' | 'data' | 'digest' | 'promise' | 'proposed' | 'tree' | 'stream' | 'pushed';
 
-/** Answers to work that has ended, or that was begun before a crash, find nothing. */
+/** Routes a response to its request. It is ignored if that has finished, or began before a restart. */
 function onAnswer(ctx: StepContext, from: NodeId, message: Message & { kind: AnswerKind }): void {
   const work = lookUp(ctx.state.work, message.id);
   if (work === undefined) return;
   if (message.kind === 'mutated' && work.kind === 'write') onMutated(ctx, from, work);
   if (message.kind === 'mutated' && work.kind === 'read' && onRepaired(from, work))
-    answer(ctx, work, work.result);
+    completeRead(ctx, work, work.result);
   if (message.kind === 'incremented' && work.kind === 'increment') onIncremented(ctx, work);
   if (message.kind === 'data' && work.kind === 'read') onData(ctx, from, work, message.cells);
   if (message.kind === 'digest' && work.kind === 'read') onDigest(ctx, from, work, message.digest);

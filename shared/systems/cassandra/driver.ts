@@ -29,20 +29,20 @@ export interface CassandraDriverShape extends DriverShape {
 
 export type CassandraDriverState = {
   readonly self: NodeId;
-  /** The level of operations that name none. */
+  /** The default consistency level. */
   readonly consistency: Consistency;
-  /** Operations under way, by the number of their request. */
+  /** Operations in progress, by request ID. */
   readonly pending: Table<Operation>;
   requests: number;
-  /** Nodes that an administrator at this one has asked to join or to leave. */
+  /** The admin commands (join and leave) in progress, by operation ID. */
   errands?: AdminTasks;
 };
 
 type Output = DriverOutput<CassandraDriverShape>;
 
 /**
- * The Java driver with one contact point, the node the student sits at, as coordinator of everything. It tries
- * nothing again: by its default policy a timed-out write is the application's to think about.
+ * The Java driver with a single contact point: the student's own node, which coordinates every request. It never
+ * retries: under the default policy, a write timeout is left to the application.
  */
 export const cassandraDriver: Driver<CassandraDriverShape> = {
   init: ({ self, knobs }) => ({ self, consistency: knobs.consistency, pending: {}, requests: 0 }),
@@ -90,7 +90,10 @@ function step(
   }
 }
 
-/** The machine is started, or `nodetool decommission` is run at it, from here; or another command is run here. */
+/**
+ * Starts an admin command. Bootstrap and `nodetool decommission` run on the target node, and the removals on this
+ * one.
+ */
 function startAdminTask(state: CassandraDriverState, operation: Operation, now: number): Output[] {
   const request = ++state.requests;
   const to = removalOf(operation) === null ? operation.key : state.self;
@@ -108,7 +111,7 @@ function sendRequest({ operation, to, request: id, isHeard: again }: AdminTask):
   ];
 }
 
-/** The options that `nodetool` is run with here; null where something is run at the machine that it is about. */
+/** The request for a removal command, or null if the operation is a bootstrap or decommission. */
 function removalOf(operation: Operation) {
   const { key: node } = operation;
   switch (optionOf(operation, 'command')) {
@@ -151,22 +154,22 @@ function endAdminTask(
 function requestOf(operation: Operation, byDefault: Consistency): Request {
   const { kind, key } = operation;
   const value = operation.value ?? null;
-  const asked = levelOf(optionOf(operation, 'consistency')) ?? byDefault;
+  const level = levelOf(optionOf(operation, 'consistency')) ?? byDefault;
   const column = textOf(optionOf(operation, 'column'));
   switch (kind) {
     case 'read':
-      return { kind: 'read', key, consistency: asked, column };
+      return { kind: 'read', key, consistency: level, column };
     case 'write':
     case 'cas':
-      return statement(operation, asked, { kind: 'assign', column, value });
+      return writeRequest(operation, level, { kind: 'assign', column, value });
     case 'delete':
-      return statement(operation, asked, { kind: 'delete' });
+      return writeRequest(operation, level, { kind: 'delete' });
     case 'add':
     case 'remove':
     case 'append':
-      return statement(operation, asked, { kind, value });
+      return writeRequest(operation, level, { kind, value });
     case 'increment':
-      return { kind: 'increment', key, by: typeof value === 'number' ? value : 1, consistency: asked };
+      return { kind: 'increment', key, by: typeof value === 'number' ? value : 1, consistency: level };
     case 'sync':
       return { kind: 'repair' };
     default:
@@ -174,8 +177,10 @@ function requestOf(operation: Operation, byDefault: Consistency): Request {
   }
 }
 
-/** A conditional statement has two levels: asked for a serial one, it commits at a quorum. */
-function statement(operation: Operation, asked: Consistency, change: Change): Request {
+/**
+ * Builds a write request. A conditional write has two levels: if a serial one is requested, it commits at QUORUM.
+ */
+function writeRequest(operation: Operation, level: Consistency, change: Change): Request {
   const condition = conditionOf(operation);
   const isConditional = condition !== null;
   const timestamp = optionOf(operation, 'timestamp');
@@ -183,14 +188,14 @@ function statement(operation: Operation, asked: Consistency, change: Change): Re
     kind: 'write',
     key: operation.key,
     change,
-    consistency: isConditional && isSerial(asked) ? 'QUORUM' : asked,
-    serial: isSerial(asked) ? asked : 'SERIAL',
+    consistency: isConditional && isSerial(level) ? 'QUORUM' : level,
+    serial: isSerial(level) ? level : 'SERIAL',
     condition,
     timestamp: typeof timestamp === 'number' ? timestamp : null,
   };
 }
 
-/** `IF EXISTS`, `IF NOT EXISTS`, or `IF column = value`; null is what an absent column is equal to. */
+/** `IF EXISTS`, `IF NOT EXISTS` or `IF column = value`. An absent column equals null. */
 function conditionOf(operation: Operation): Condition | null {
   const column = textOf(optionOf(operation, 'column'));
   if (operation.kind === 'cas') return { kind: 'equals', column, value: operation.expected ?? null };

@@ -2,7 +2,7 @@ import { MOVEMENT_ERRORS, REMOVAL_ERRORS } from './movement-errors.ts';
 import { NO_REPLIES } from './errors.ts';
 import type { ErrorEntry } from '../system.ts';
 
-/** Texts of the DataStax Java driver, and of the server where the driver passes its text on. */
+/** The errors of the DataStax Java driver, and the server's own where the driver passes them through. */
 export const CASSANDRA_ERRORS: readonly ErrorEntry[] = [
   {
     error: 'Not enough replica available for query at consistency QUORUM (2 required but only 1 alive)',

@@ -6,15 +6,15 @@ export type Failure = Exclude<
   { kind: 'row' | 'written' | 'conditional' | 'repaired' | 'moving' | 'moved' }
 >;
 
-/** Nobody listens at the only node that the driver knows. */
+/** The error when the driver's only contact point is down. */
 export const NO_HOST = 'All host(s) tried for query failed (no host was tried)';
 
-/** The error of ActiveRepairService.java for a repair in which somebody does not answer. */
+/** The error for a repair in which a node does not reply (ActiveRepairService.java). */
 export const NO_REPLIES = 'Did not get replies from all endpoints.';
 
 /**
- * The errors of the DataStax Java driver 3 (exceptions/*.java), and for transactions whose outcome nobody knows the
- * server's own text, as cqlsh shows it (CasWriteUnknownResultException.java): it says how many have accepted.
+ * The error texts of the DataStax Java driver 3 (exceptions/*.java). A transaction with an unknown outcome uses the
+ * server's text as cqlsh shows it, which says how many replicas accepted (CasWriteUnknownResultException.java).
  */
 export function errorOf(failure: Failure): string {
   switch (failure.kind) {
@@ -41,7 +41,7 @@ export function errorOf(failure: Failure): string {
   }
 }
 
-/** A write that timed out may be anywhere; what was refused or only read is certainly not done. */
+/** A write that timed out may have taken effect (`info`). A rejected request or a read has definitely failed. */
 export function classOf(failure: Failure): 'fail' | 'info' {
   switch (failure.kind) {
     case 'write-timeout':

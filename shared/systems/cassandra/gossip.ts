@@ -4,45 +4,45 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import { arrive, firstArrival, isSuspicious } from '../../data/phi-accrual.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { stopIfRemoved } from './administration.ts';
-import { interrupt } from './connections.ts';
+import { closeConnections } from './connections.ts';
 import { generationOf } from './heartbeats.ts';
 import { dispatchHints } from './hints.ts';
-import type { GossipMessage, News } from './messages.ts';
+import type { GossipMessage, HeartbeatUpdates } from './messages.ts';
 import { onContact } from './movement.ts';
 import { restoreRanges } from './removal.ts';
-import { forgetSilentJoiners, isTakingPart, learnStatuses, peersOf, statusesOf } from './statuses.ts';
+import { forgetSilentJoiners, isActive, learnStatuses, peersOf, statusesOf } from './statuses.ts';
 import { mark, setTimer } from '../common/step-context.ts';
-import { chance, isAlive, send, type StepContext } from './step-context.ts';
+import { nextRandom, isAlive, send, type StepContext } from './step-context.ts';
 import type { CassandraState } from './types.ts';
 
 /**
- * Membership gossip (gms/Gossiper.java): once a second a node raises its heartbeat and compares what it has heard
- * of everybody with one node that is up, now and then with one that is down and with a seed. Heartbeats travel
- * through others, so a peer is up as long as *somebody* can tell of it. It is thought down when φ of its
- * silence exceeds the threshold, and up again only when it answers an echo. Nobody votes.
+ * One gossip round (gms/Gossiper.java). Every second a node increments its heartbeat and exchanges all known
+ * heartbeats with one live peer, and sometimes also with a down peer and a seed. Heartbeats spread indirectly, so a
+ * peer stays up as long as any path to it exists. It is marked down when its φ exceeds the threshold, and up again
+ * only once it answers an echo. Each node decides this alone.
  */
 export function onGossip(ctx: StepContext): void {
   const { state } = ctx;
-  if (!isTakingPart(state) && state.movement?.stage !== 'farewell') return;
-  setTimer(ctx, 'gossip', ROUND);
+  if (!isActive(state) && state.movement?.stage !== 'farewell') return;
+  setTimer(ctx, 'gossip', GOSSIP_INTERVAL_MS);
   state.round++;
   const own = state.nodes.indexOf(state.self);
   state.heartbeats[own] = (state.heartbeats[own] ?? 0) + 1;
   const peers = peersOf(state);
   const down = keysOf(state.down).filter((node) => peers.includes(node));
   const up = peers.filter((node) => node !== state.self && !down.includes(node));
-  const asked = up.length > 0 ? pick(ctx, up) : null;
-  if (asked !== null) sendSyn(ctx, asked);
-  if (below(chance(ctx), up.length + 1) < down.length) sendSyn(ctx, pick(ctx, down));
+  const target = up.length > 0 ? pick(ctx, up) : null;
+  if (target !== null) sendSyn(ctx, target);
+  if (below(nextRandom(ctx), up.length + 1) < down.length) sendSyn(ctx, pick(ctx, down));
   const seeds = seedsFor(state);
-  const isCovered = asked !== null && seeds.includes(asked);
-  if (!isCovered && seeds.length > 0 && below(chance(ctx), peers.length) < seeds.length) {
+  const isTargetSeed = target !== null && seeds.includes(target);
+  if (!isTargetSeed && seeds.length > 0 && below(nextRandom(ctx), peers.length) < seeds.length) {
     sendSyn(ctx, pick(ctx, seeds));
   }
-  convictTheSilent(ctx);
+  convictSilentPeers(ctx);
 }
 
-/** A node that starts asks the seeds at once who there is. */
+/** A starting node gossips with the seeds at once. */
 export function gossipToSeeds(ctx: StepContext): void {
   for (const seed of seedsFor(ctx.state)) sendSyn(ctx, seed);
 }
@@ -58,29 +58,29 @@ export function onGossipMessage(ctx: StepContext, from: NodeId, message: GossipM
       onSyn(ctx, from, message.heartbeats);
       return;
     case 'ack':
-      learn(ctx, message.news);
+      applyHeartbeats(ctx, message.news);
       send(ctx, from, {
         kind: 'ack2',
-        news: newsOf(ctx.state, message.wanted),
+        news: heartbeatsAt(ctx.state, message.wanted),
         ...statusesOf(ctx.state),
       });
       onContact(ctx);
       return;
     case 'ack2':
-      learn(ctx, message.news);
+      applyHeartbeats(ctx, message.news);
       return;
     case 'echo':
       send(ctx, from, { kind: 'echo-ok' });
       return;
     case 'echo-ok':
-      welcome(ctx, from);
+      markAlive(ctx, from);
   }
 }
 
-/** Milliseconds between rounds. */
-export const ROUND = 1000;
-/** The first nodes are everybody's seeds. */
-const SEEDS = 3;
+/** The gossip interval. */
+export const GOSSIP_INTERVAL_MS = 1000;
+/** The number of seeds, which are the first nodes. */
+const SEED_COUNT = 3;
 
 function sendSyn(ctx: StepContext, to: NodeId): void {
   send(ctx, to, { kind: 'syn', heartbeats: [...ctx.state.heartbeats], ...statusesOf(ctx.state) });
@@ -98,11 +98,11 @@ function onSyn(ctx: StepContext, from: NodeId, heartbeats: readonly number[]): v
   send(ctx, from, { kind: 'ack', news, wanted, ...statusesOf(ctx.state) });
 }
 
-function newsOf({ heartbeats }: CassandraState, wanted: readonly number[]): News {
+function heartbeatsAt({ heartbeats }: CassandraState, wanted: readonly number[]): HeartbeatUpdates {
   return wanted.map((index) => [index, heartbeats[index] ?? 0] as const);
 }
 
-function learn(ctx: StepContext, news: News): void {
+function applyHeartbeats(ctx: StepContext, news: HeartbeatUpdates): void {
   const { state, now } = ctx;
   for (const [index, heartbeat] of news) {
     const node = state.nodes[index];
@@ -117,7 +117,7 @@ function learn(ctx: StepContext, news: News): void {
   }
 }
 
-function welcome(ctx: StepContext, node: NodeId): void {
+function markAlive(ctx: StepContext, node: NodeId): void {
   const { state } = ctx;
   if (isAlive(state, node)) return;
   delete state.down[node];
@@ -126,14 +126,14 @@ function welcome(ctx: StepContext, node: NodeId): void {
   if (lookUp(state.durable.hints, node) !== undefined) dispatchHints(ctx);
 }
 
-function convictTheSilent(ctx: StepContext): void {
+function convictSilentPeers(ctx: StepContext): void {
   const { state, now } = ctx;
   const peers = peersOf(state);
   state.nodes.forEach((node, index) => {
     if (node === state.self || !isAlive(state, node) || !peers.includes(node)) return;
     if (!isSuspicious(state.arrivals, index, state.round, state.knobs.phiConvictThreshold)) return;
     state.down[node] = now;
-    interrupt(ctx, node);
+    closeConnections(ctx, node);
     mark(ctx, 'suspect', `${state.self}: ${node} is now DOWN`);
   });
   forgetSilentJoiners(ctx);
@@ -141,12 +141,12 @@ function convictTheSilent(ctx: StepContext): void {
 
 function seedsFor(state: CassandraState): NodeId[] {
   return peersOf(state)
-    .slice(0, SEEDS)
+    .slice(0, SEED_COUNT)
     .filter((node) => node !== state.self);
 }
 
 function pick(ctx: StepContext, nodes: readonly NodeId[]): NodeId {
-  const node = nodes[below(chance(ctx), nodes.length)];
+  const node = nodes[below(nextRandom(ctx), nodes.length)];
   assert(node !== undefined, 'there is somebody to gossip with');
   return node;
 }

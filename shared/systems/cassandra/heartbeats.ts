@@ -1,12 +1,14 @@
-/** The heartbeat with which a node starts for the `incarnation`-th time: later than any of the times before. */
+// A gossip heartbeat packs Cassandra's generation (the restart count) and version into one ordered number.
+
+/** The first heartbeat of an incarnation. It is higher than any of an earlier incarnation. */
 export function firstHeartbeat(incarnation: number): number {
-  return Math.max(0, incarnation - 1) * VERSIONS;
+  return Math.max(0, incarnation - 1) * VERSIONS_PER_GENERATION;
 }
 
-/** How often a node had started when it had this heartbeat: its generation, from 0 on. */
+/** The generation of a heartbeat, counted from 0. */
 export function generationOf(heartbeat: number): number {
-  return Math.floor(heartbeat / VERSIONS);
+  return Math.floor(heartbeat / VERSIONS_PER_GENERATION);
 }
 
-/** Heartbeats of one start: at one a second more than any class needs. */
-const VERSIONS = 10_000_000;
+/** At one heartbeat a second, this is more than any class needs. */
+const VERSIONS_PER_GENERATION = 10_000_000;

@@ -1,43 +1,45 @@
+// The two forced ways to take a node off the ring. Neither re-replicates its data.
+
 import type { NodeId } from '../../sim/operation.ts';
 import { generationOf } from './heartbeats.ts';
 import { REMOVAL_ERRORS } from './movement-errors.ts';
 import { endRemoval } from './removal.ts';
-import { declare, isServing, statusOf } from './statuses.ts';
-import { answerTool, endForTool, lookAgain, RING_DELAY } from './tool.ts';
+import { declareStatus, isServing, statusOf } from './statuses.ts';
+import { answerTool, finishCommand, schedulePoll, RING_DELAY } from './tool.ts';
 import { mark } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
-import type { LastResort, Tool } from './membership.ts';
+import type { ForcedRemoval, AdminCaller } from './membership.ts';
 import type { CassandraState } from './types.ts';
 import type { Reply } from './requests.ts';
 
 /**
- * `nodetool removenode force` (service/StorageService.java, forceRemoveCompletion): a removal that does not end, because
- * who was asked for it is dead itself, is given up. It takes no name: whoever is on the way out is off the ring at once,
- * and new owners have what they have fetched until then.
+ * `nodetool removenode force` (service/StorageService.java, forceRemoveCompletion) ends a removal that is stuck,
+ * for example because its coordinator died. It takes no node name: every node that is leaving or being removed is
+ * dropped from the ring at once, and the new owners keep only what they have streamed so far.
  */
-export function forceRemovals(ctx: StepContext, tool: Tool): void {
+export function forceRemovals(ctx: StepContext, tool: AdminCaller): void {
   const { state } = ctx;
-  if (isRefused(ctx, tool)) return;
+  if (rejectIfNotServing(ctx, tool)) return;
   const { removal, self } = state;
   const isLeaving = (node: NodeId): boolean =>
     ['LEAVING', 'REMOVING'].includes(statusOf(state, node) ?? '') || node === removal?.node;
   const leaving = state.nodes.filter((node) => node !== self && isLeaving(node));
-  for (const node of leaving) strikeOff(ctx, node);
+  for (const node of leaving) dropFromRing(ctx, node);
   if (removal?.stage === 'announce') {
     endRemoval(ctx, removal, failure(REMOVAL_ERRORS.changed(removal.node), 'info'));
   }
-  startLastResort(ctx, { tool, victim: null, until: ctx.now + leaving.length * FORCED });
+  startLastResort(ctx, { tool, victim: null, until: ctx.now + leaving.length * FORCE_WAIT_MS });
 }
 
 /**
- * `nodetool assassinate` (gms/Gossiper.java, assassinateEndpoint): a node that has been silent for half a minute is off
- * the ring, whatever it was, and nobody is given what it had. A node that nobody knows is not checked.
+ * `nodetool assassinate` (gms/Gossiper.java, assassinateEndpoint) drops a node from the ring, whatever its status,
+ * if it stays silent for 30 seconds. For an unknown node that check is skipped.
  */
-export function startAssassination(ctx: StepContext, tool: Tool, node: NodeId): void {
+export function startAssassination(ctx: StepContext, tool: AdminCaller, node: NodeId): void {
   const { state, now } = ctx;
-  if (isRefused(ctx, tool)) return;
+  if (rejectIfNotServing(ctx, tool)) return;
   if (!state.nodes.includes(node) || statusOf(state, node) === null) {
-    startLastResort(ctx, { tool, victim: null, until: now + ASSASSINATED });
+    startLastResort(ctx, { tool, victim: null, until: now + ASSASSINATE_WAIT_MS });
     return;
   }
   mark(ctx, 'role', `${state.self}: assassinates ${node}: waits whether it is heard of`);
@@ -47,54 +49,57 @@ export function startAssassination(ctx: StepContext, tool: Tool, node: NodeId): 
 
 export function onLastResortTimer(ctx: StepContext): void {
   const { state, now } = ctx;
-  for (const resort of state.lastResorts ?? []) if (now >= resort.until) proceed(ctx, resort);
-  if (state.lastResorts !== undefined) lookAgain(ctx, 'last-resort');
+  for (const resort of state.lastResorts ?? []) if (now >= resort.until) advanceCommand(ctx, resort);
+  if (state.lastResorts !== undefined) schedulePoll(ctx, 'last-resort');
 }
 
-/** This node has been removed itself: what it was asked ends with it. */
+/** Ends the running commands with `reply`, because this node has itself been removed. */
 export function endLastResorts(ctx: StepContext, reply: Reply): void {
-  for (const { tool } of ctx.state.lastResorts ?? []) endForTool(ctx, tool, reply);
+  for (const { tool } of ctx.state.lastResorts ?? []) finishCommand(ctx, tool, reply);
   delete ctx.state.lastResorts;
 }
 
-/** How long the tools wait for gossip to spread what they have done: two rounds for each node, and four. Milliseconds. */
-const FORCED = 2000;
-const ASSASSINATED = 4000;
+/**
+ * How long the commands wait for gossip to spread their result: two rounds per forced node, four after an
+ * assassination.
+ */
+const FORCE_WAIT_MS = 2000;
+const ASSASSINATE_WAIT_MS = 4000;
 
-function startLastResort(ctx: StepContext, resort: LastResort): void {
+function startLastResort(ctx: StepContext, resort: ForcedRemoval): void {
   ctx.state.lastResorts = [...(ctx.state.lastResorts ?? []), resort];
   answerTool(ctx, resort.tool, { kind: 'moving' });
-  lookAgain(ctx, 'last-resort');
+  schedulePoll(ctx, 'last-resort');
 }
 
-function proceed(ctx: StepContext, resort: LastResort): void {
+function advanceCommand(ctx: StepContext, resort: ForcedRemoval): void {
   const { victim, tool } = resort;
-  const error = victim === null ? null : signOfLife(ctx.state, victim);
+  const error = victim === null ? null : stillAliveError(ctx.state, victim);
   if (victim === null || error !== null) {
-    drop(ctx.state, resort);
-    endForTool(ctx, tool, error === null ? { kind: 'moved' } : failure(error, 'fail'));
+    removeCommand(ctx.state, resort);
+    finishCommand(ctx, tool, error === null ? { kind: 'moved' } : failure(error, 'fail'));
     return;
   }
-  strikeOff(ctx, victim.node);
-  drop(ctx.state, resort);
-  startLastResort(ctx, { tool, victim: null, until: ctx.now + ASSASSINATED });
+  dropFromRing(ctx, victim.node);
+  removeCommand(ctx.state, resort);
+  startLastResort(ctx, { tool, victim: null, until: ctx.now + ASSASSINATE_WAIT_MS });
 }
 
-function drop(state: CassandraState, resort: LastResort): void {
+function removeCommand(state: CassandraState, resort: ForcedRemoval): void {
   const others = (state.lastResorts ?? []).filter((other) => other !== resort);
   if (others.length > 0) state.lastResorts = others;
   else delete state.lastResorts;
 }
 
-function strikeOff(ctx: StepContext, node: NodeId): void {
-  declare(ctx, node, 'LEFT');
+function dropFromRing(ctx: StepContext, node: NodeId): void {
+  declareStatus(ctx, node, 'LEFT');
   mark(ctx, 'role', `${ctx.state.self}: ${node} is off the ring, and nobody is given its rows`);
 }
 
-/** The error that saves a node which has been heard of since; null: it has not. */
-function signOfLife(
+/** The error that aborts an assassination if the node's heartbeat has changed, or null. */
+function stillAliveError(
   state: CassandraState,
-  { node, heartbeat }: NonNullable<LastResort['victim']>,
+  { node, heartbeat }: NonNullable<ForcedRemoval['victim']>,
 ): string | null {
   const latest = heartbeatOf(state, node);
   if (generationOf(latest) !== generationOf(heartbeat)) return REMOVAL_ERRORS.restarted(node);
@@ -105,7 +110,7 @@ function heartbeatOf({ nodes, heartbeats }: CassandraState, node: NodeId): numbe
   return heartbeats[nodes.indexOf(node)] ?? 0;
 }
 
-function isRefused(ctx: StepContext, tool: Tool): boolean {
+function rejectIfNotServing(ctx: StepContext, tool: AdminCaller): boolean {
   if (isServing(ctx.state)) return false;
   answerTool(ctx, tool, failure(REMOVAL_ERRORS.noServer, 'fail'));
   return true;

@@ -1,80 +1,92 @@
+// The types of ring changes: node statuses, and the state of admin commands in progress.
+
 import type { NodeId } from '../../sim/operation.ts';
 
 /**
- * Where a node is in its life (the STATUS that gossip tells): spare machines are out. A node is JOINING or LEAVING for
- * as long as rows are on their way; one that is REMOVING is dead, and others see to its rows.
+ * A node's STATUS in gossip. A spare machine has none. A node is JOINING or LEAVING while rows are streamed to or
+ * from it. A REMOVING node is dead, and the other nodes re-replicate its rows.
  */
 export type Status = 'NORMAL' | 'JOINING' | 'LEAVING' | 'REMOVING' | 'LEFT';
 
-/** The latest status heard of a node. Each node numbers its own, and who removes it goes on counting. */
+/**
+ * The latest known status of a node. Each node versions its own status, and a node that removes it continues the
+ * count.
+ */
 export type StatusEntry = {
   readonly status: Status;
   readonly version: number;
-  /** The node that removes it. */
+  /** The node that coordinates its removal. */
   readonly by?: NodeId;
 };
 
-/** An administrator's tool, and the number of what it asks. */
-export type Tool = { readonly node: NodeId; readonly id: number };
+/** An admin command's caller: the node where the tool runs, and its request ID. */
+export type AdminCaller = { readonly node: NodeId; readonly id: number };
 
-/** A node that joins or leaves, at that node. */
+/** This node's bootstrap (`join`) or decommission (`leave`) in progress. */
 export type Movement = {
   readonly kind: 'join' | 'leave';
-  readonly tool: Tool;
-  /** Looks for the others; waits until all know; rows are on their way; has left, and says so for a while. */
+  readonly tool: AdminCaller;
+  /**
+   * `contact`: the shadow gossip round. `announce`: waiting for the new status to spread. `stream`: streaming rows.
+   * `farewell`: has left, and keeps gossiping that for a while.
+   */
   stage: 'contact' | 'announce' | 'stream' | 'farewell';
-  /** When the stage ends, or is given up. */
+  /** When the stage ends or times out. */
   until: number;
-  /** The rows on their way. */
-  readonly streams: Streams;
+  readonly streams: StreamSession;
 };
 
-/** Rows that go to new owners, or come from old ones, because one ring takes the place of another. */
-export type Streams = {
+/** A streaming session, which moves the rows whose owners differ between the rings `before` and `after`. */
+export type StreamSession = {
   readonly id: string;
   readonly before: readonly NodeId[];
   readonly after: readonly NodeId[];
-  /** Nodes that have not sent them, or taken them, yet. */
+  /** The peers that have not yet sent or acknowledged their rows. */
   readonly waiting: readonly NodeId[];
 };
 
-/** A dead node that is removed, at the node that was asked for it. */
+/** A `nodetool removenode` in progress, at the node that coordinates it. */
 export type Removal = {
   readonly node: NodeId;
-  readonly tool: Tool;
-  /** How often it had started when that began. */
+  readonly tool: AdminCaller;
+  /** The dead node's gossip generation when the removal began. */
   readonly generation: number;
-  /** Waits whether it starts again; new owners fetch its rows. */
+  /** `announce`: waiting to see whether the node restarts. `stream`: the new owners are fetching its rows. */
   stage: 'announce' | 'stream';
-  /** When the first stage ends. */
+  /** When the `announce` stage ends. */
   readonly until: number;
-  /** New owners that are not done. */
+  /** The new owners that have not finished streaming. */
   waiting: readonly NodeId[];
 };
 
-/** Rows of a removed node that this one fetches, and the node that it tells when it is done. */
+/**
+ * This node's re-replication of a removed node's rows. `by` is the removal's coordinator, which is told when it is
+ * done.
+ */
 export type Restoration = {
   readonly by: NodeId;
-  /** The version of the status that it follows from. */
+  /** The version of the REMOVING status that started it. */
   readonly version: number;
   readonly until: number;
-  streams: Streams;
+  streams: StreamSession;
 };
 
-/** A removal that cannot be done in good order, at the node where it was asked. */
-export type LastResort = {
-  readonly tool: Tool;
-  /** The node to be assassinated, and its heartbeat when that began; null once gossip only has to spread it. */
+/** A `removenode force` or `assassinate` in progress, at the node that runs it. */
+export type ForcedRemoval = {
+  readonly tool: AdminCaller;
+  /**
+   * The node to assassinate, and its heartbeat at the start. Null while only waiting for gossip to spread the
+   * result.
+   */
   readonly victim: { readonly node: NodeId; readonly heartbeat: number } | null;
   readonly until: number;
 };
 
 /**
- * The node is to join the ring, or to leave it (`nodetool decommission`), or to remove a dead one (`nodetool
- * removenode`, `removenode force`, `assassinate`). Asked again until it has ended; `again`: the node has said before that
- * it is about it.
+ * An admin command: bootstrap (`join`), `nodetool decommission` (`leave`), `removenode`, `removenode force` or
+ * `assassinate`. The tool repeats it until it ends, with `again` set once the node has acknowledged it.
  */
-export type ToolRequest = { readonly again: boolean } & (
+export type AdminRequest = { readonly again: boolean } & (
   | { readonly kind: 'join' | 'leave' | 'force' }
   | { readonly kind: 'remove' | 'assassinate'; readonly node: NodeId }
 );

@@ -4,16 +4,16 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { Consistency } from './consistency.ts';
 import type { StatusEntry } from './membership.ts';
 
-/** Heartbeats of some nodes, each with its place in the list of nodes. */
-export type News = readonly (readonly [index: number, heartbeat: number])[];
-/** The knowledge of nodes that have come or gone. */
+/** Heartbeats, each with its node's index in the node list. */
+export type HeartbeatUpdates = readonly (readonly [index: number, heartbeat: number])[];
+/** The gossip statuses of the nodes that have joined or left since the start. */
 export type Statuses = Readonly<Table<StatusEntry>>;
 export type Entries = readonly (readonly [key: string, cells: Cells])[];
 
-/** A proposal's number: a timestamp, and the proposer to tell equal ones apart. */
+/** A Paxos ballot: a timestamp, with the proposer as tie-breaker. */
 export type Ballot = { readonly at: number; readonly node: NodeId };
 
-/** A proposal. Empty cells: a read, or a condition that did not hold. */
+/** A Paxos proposal. Its cells are empty for a read, or if the condition failed. */
 export type Proposal = { readonly ballot: Ballot; readonly cells: Cells };
 
 export type PaxosState = {
@@ -24,24 +24,27 @@ export type PaxosState = {
 
 export type Message = GossipMessage | DataMessage | PaxosMessage | RepairMessage | MovementMessage;
 
-/** Three messages a round (gms/Gossiper.java): what I know; what you lack and I want; what you want. */
+/**
+ * A gossip exchange (gms/Gossiper.java). `syn` lists the sender's heartbeats. `ack` returns newer ones (`news`) and
+ * requests those that it lacks, which `ack2` supplies.
+ */
 export type GossipMessage =
   | { readonly kind: 'syn'; readonly heartbeats: readonly number[]; readonly statuses?: Statuses }
   | {
       readonly kind: 'ack';
-      readonly news: News;
+      readonly news: HeartbeatUpdates;
       readonly wanted: readonly number[];
       readonly statuses?: Statuses;
     }
-  | { readonly kind: 'ack2'; readonly news: News; readonly statuses?: Statuses }
-  /** Asks a node that seems to be back whether it can be reached from here. */
+  | { readonly kind: 'ack2'; readonly news: HeartbeatUpdates; readonly statuses?: Statuses }
+  /** Checks that a node is directly reachable before it is marked up. */
   | { readonly kind: 'echo' }
   | { readonly kind: 'echo-ok' };
 
 export type DataMessage =
   | { readonly kind: 'mutate'; readonly id: string; readonly key: string; readonly cells: Cells }
   | { readonly kind: 'mutated'; readonly id: string }
-  /** Lead this increment: add it to your shard and have the shard replicated. */
+  /** Asks a replica to lead an increment: to add it to its shard and replicate the shard. */
   | {
       readonly kind: 'increment';
       readonly id: string;
@@ -61,7 +64,7 @@ export type DataMessage =
 
 export type PaxosMessage =
   | { readonly kind: 'prepare'; readonly id: string; readonly key: string; readonly ballot: Ballot }
-  /** `promised`: the highest ballot promised, this one if the answer is yes. */
+  /** `paxos.promised` is the highest ballot promised. It equals the requested ballot if the promise is granted. */
   | { readonly kind: 'promise'; readonly id: string; readonly key: string; readonly paxos: PaxosState }
   | { readonly kind: 'propose'; readonly id: string; readonly key: string; readonly proposal: Proposal }
   | {
@@ -71,7 +74,7 @@ export type PaxosMessage =
       readonly ballot: Ballot;
       readonly accepted: boolean;
     }
-  /** `id` null: nobody waits for an answer. */
+  /** A null `id` means that no acknowledgement is wanted. */
   | {
       readonly kind: 'commit';
       readonly id: string | null;
@@ -79,7 +82,10 @@ export type PaxosMessage =
       readonly proposal: Proposal;
     };
 
-/** `nodetool repair`: trees, then what differs, then what is true after all. */
+/**
+ * `nodetool repair` in three round trips: compare Merkle trees, fetch the differing rows, push the merged rows
+ * back.
+ */
 export type RepairMessage =
   | { readonly kind: 'validate'; readonly id: string }
   | { readonly kind: 'tree'; readonly id: string; readonly leaves: readonly number[] }
@@ -88,16 +94,16 @@ export type RepairMessage =
   | { readonly kind: 'push'; readonly id: string; readonly entries: Entries }
   | { readonly kind: 'pushed'; readonly id: string };
 
-/** Rows on their way because a node joins, leaves or is removed. */
+/** Streaming, when a node joins, leaves or is removed. */
 export type MovementMessage =
-  /** From a new owner: what it is to have of what you have. */
+  /** From a new owner: requests the rows that it gains between the two rings. */
   | {
       readonly kind: 'stream-ask';
       readonly id: string;
       readonly before: readonly string[];
       readonly after: readonly string[];
     }
-  /** The answer; or, `asked` false, from one that leaves. */
+  /** The reply to `stream-ask`, or, with `asked` false, rows pushed by a leaving node. */
   | {
       readonly kind: 'stream-rows';
       readonly id: string;
@@ -106,5 +112,5 @@ export type MovementMessage =
       readonly paxos: Readonly<Table<PaxosState>>;
     }
   | { readonly kind: 'stream-taken'; readonly id: string }
-  /** To the node that removes a dead one: its rows have arrived here. */
+  /** To a removal's coordinator: the sender has finished streaming the dead node's rows. */
   | { readonly kind: 'restored'; readonly node: string };

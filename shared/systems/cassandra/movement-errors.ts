@@ -1,6 +1,7 @@
 /**
- * The literal errors of Cassandra 4: StorageService.java, Gossiper.java, RangeStreamer.java and CassandraDaemon.java, as
- * `nodetool` or the log of the new node shows them, with names for addresses. Texts of two lines are one here.
+ * Cassandra 4's errors, verbatim from StorageService.java, Gossiper.java, RangeStreamer.java and
+ * CassandraDaemon.java, as `nodetool` or the new node's log shows them. Node names replace addresses, and two-line
+ * texts are joined.
  */
 export const MOVEMENT_ERRORS = {
   noPeers: 'Unable to gossip with any peers',
@@ -23,7 +24,10 @@ export const MOVEMENT_ERRORS = {
   stream: 'error: Error while decommissioning node: Stream failed',
 } as const;
 
-/** Those of `nodetool removenode` and `assassinate`, and of `nodetool` anywhere where no server runs (NodeTool.java). */
+/**
+ * The errors of `nodetool removenode` and `assassinate`, and of `nodetool` where no server is running
+ * (NodeTool.java).
+ */
 export const REMOVAL_ERRORS = {
   noServer:
     "nodetool: Failed to connect to '127.0.0.1:7199' - ConnectException: 'Connection refused (Connection refused)'.",

@@ -2,55 +2,56 @@ import { unreachable } from '../../base/assert.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { MOVEMENT_ERRORS } from './movement-errors.ts';
-import { refuseJoin, refuseLeave, refuseStart } from './refusals.ts';
-import { enter, peersOf, statusesOf, statusOf } from './statuses.ts';
-import { requestRows, giveRows, streamsToJoin, streamsToLeave } from './streams.ts';
-import { answerTool, endForTool, lookAgain, RING_DELAY, STREAM_TIMEOUT } from './tool.ts';
+import { checkJoin, checkLeave, checkStart } from './refusals.ts';
+import { setOwnStatus, peersOf, statusesOf, statusOf } from './statuses.ts';
+import { requestRows, sendRows, streamsToJoin, streamsToLeave } from './streams.ts';
+import { answerTool, finishCommand, schedulePoll, RING_DELAY, STREAM_TIMEOUT } from './tool.ts';
 import { cancelTimer, mark, save, setTimer } from '../common/step-context.ts';
 import { isAlive, send, type StepContext } from './step-context.ts';
-import type { Movement, Tool } from './membership.ts';
+import type { Movement, AdminCaller } from './membership.ts';
 import type { CassandraState } from './types.ts';
 import type { Reply } from './requests.ts';
 
 /**
- * A new node bootstraps, or one is decommissioned (service/StorageService.java): it says so, waits until all know,
- * and has rows moved; all writes go to the owners of both rings meanwhile. One that has left may come back as a new one.
+ * Starts a bootstrap or decommission (service/StorageService.java). The node gossips its new status, waits for that
+ * to spread, and then streams rows. Meanwhile writes go to the owners in both the old and the new ring. A node that
+ * has left may bootstrap again as a new one.
  */
-export function startMovement(ctx: StepContext, tool: Tool, kind: 'join' | 'leave'): void {
+export function startMovement(ctx: StepContext, tool: AdminCaller, kind: 'join' | 'leave'): void {
   const { state, now } = ctx;
-  const refusal = kind === 'join' ? refuseStart(state) : refuseLeave(state);
+  const refusal = kind === 'join' ? checkStart(state) : checkLeave(state);
   if (refusal !== null) {
     answerTool(ctx, tool, { kind: 'move-failed', class: 'fail', error: refusal });
     return;
   }
   const movement = { kind, tool, streams: { id: '', before: [], after: [], waiting: [] } };
-  lookAgain(ctx, 'movement');
+  schedulePoll(ctx, 'movement');
   answerTool(ctx, tool, { kind: 'moving' });
   if (kind === 'leave') {
-    enter(ctx, 'LEAVING');
+    setOwnStatus(ctx, 'LEAVING');
     mark(ctx, 'role', `${state.self}: LEAVING: waits until all know`);
     state.movement = { ...movement, stage: 'announce', until: now + RING_DELAY };
   } else if (statusOf(state, state.self) === 'JOINING') {
     state.movement = { ...movement, stage: 'announce', until: now };
   } else {
-    restartMovement(ctx);
+    resetForBootstrap(ctx);
     state.movement = { ...movement, stage: 'contact', until: now + RING_DELAY };
-    askAround(ctx);
+    gossipToAll(ctx);
   }
 }
 
-/** Somebody has answered a node that looks for a cluster: it knows now who is there. */
+/** A peer has answered the shadow round, so this node knows the cluster and can announce that it is JOINING. */
 export function onContact(ctx: StepContext): void {
   const { state, now } = ctx;
   const { movement } = state;
   if (movement?.stage !== 'contact') return;
-  const refusal = refuseJoin(state);
+  const refusal = checkJoin(state);
   if (refusal !== null) {
     fail(ctx, movement, refusal, 'fail');
     return;
   }
-  enter(ctx, 'JOINING');
-  nameDisk(ctx);
+  setOwnStatus(ctx, 'JOINING');
+  renewShardId(ctx);
   mark(ctx, 'role', `${state.self}: JOINING: waits until all know`);
   setTimer(ctx, 'gossip', 1000);
   state.movement = { ...movement, stage: 'announce', until: now + RING_DELAY };
@@ -60,31 +61,32 @@ export function onMovementTimer(ctx: StepContext): void {
   const { state, now } = ctx;
   const { movement } = state;
   if (movement === undefined) return;
-  lookAgain(ctx, 'movement');
+  schedulePoll(ctx, 'movement');
   const isOver = now >= movement.until;
   switch (movement.stage) {
     case 'contact':
       if (isOver) fail(ctx, movement, MOVEMENT_ERRORS.noPeers, 'fail');
-      else askAround(ctx);
+      else gossipToAll(ctx);
       return;
     case 'announce':
       if (isOver) startStreams(ctx, movement);
       return;
     case 'stream':
-      if (isOver || isBroken(state, movement)) {
+      if (isOver || hasLostStreamPeer(state, movement)) {
         const isJoin = movement.kind === 'join';
         fail(ctx, movement, isJoin ? MOVEMENT_ERRORS.bootstrap : MOVEMENT_ERRORS.stream, 'info');
       } else stream(ctx, movement);
       return;
     case 'farewell':
-      if (isOver && (isHeard(state) || now >= movement.until + STREAM_TIMEOUT)) depart(ctx, movement);
+      if (isOver && (isDepartureKnown(state) || now >= movement.until + STREAM_TIMEOUT))
+        depart(ctx, movement);
       return;
     default:
       unreachable(movement.stage);
   }
 }
 
-/** Another node has sent all that this one is to have of it, or taken all that this one gives it. */
+/** A peer has finished streaming to or from this node. */
 export function onStreamed(ctx: StepContext, from: NodeId, id: string): void {
   const { movement } = ctx.state;
   if (movement?.streams.id !== id) return;
@@ -94,22 +96,24 @@ export function onStreamed(ctx: StepContext, from: NodeId, id: string): void {
   if (waiting.length === 0) complete(ctx, movement);
 }
 
-/** It is over, one way or the other. */
+/** Ends the bootstrap or decommission, and sends the tool its result. */
 export function endMovement(ctx: StepContext, { tool }: Movement, reply: Reply): void {
   delete ctx.state.movement;
   cancelTimer(ctx, 'movement');
-  endForTool(ctx, tool, reply);
+  finishCommand(ctx, tool, reply);
 }
 
-/** After a restart: who was on the way in begins anew when asked, who was on the way out stays. */
+/**
+ * After a restart, an interrupted bootstrap must be started again, and an interrupted decommission is cancelled.
+ */
 export function recoverMovement(ctx: StepContext): void {
   const status = statusOf(ctx.state, ctx.state.self);
-  if (status === 'JOINING') enter(ctx, 'LEFT');
-  if (status === 'LEAVING') enter(ctx, 'NORMAL');
+  if (status === 'JOINING') setOwnStatus(ctx, 'LEFT');
+  if (status === 'LEAVING') setOwnStatus(ctx, 'NORMAL');
 }
 
-/** A new node has nothing, and knows nobody to be up. */
-function restartMovement(ctx: StepContext): void {
+/** A bootstrapping node starts with no data, and with every peer marked down. */
+function resetForBootstrap(ctx: StepContext): void {
   const { self, nodes, durable, down } = ctx.state;
   for (const key of keysOf(durable.rows)) delete durable.rows[key];
   for (const key of keysOf(durable.paxos)) delete durable.paxos[key];
@@ -117,18 +121,15 @@ function restartMovement(ctx: StepContext): void {
   save(ctx);
 }
 
-/**
- * A node that has been here before may be given an old count of its own: it counts in a shard of a new name from now
- * on.
- */
-function nameDisk({ state }: StepContext): void {
+/** A returning node may be streamed its own old counter shard, so it uses a new shard ID from now on. */
+function renewShardId({ state }: StepContext): void {
   const { self, incarnation, durable } = state;
   const version = lookUp(durable.statuses ?? {}, self)?.version ?? 1;
   if (version > 1) durable.id = `${self}#${incarnation}.${version}`;
 }
 
-/** Says who this is to whoever may be there (a shadow round). */
-function askAround(ctx: StepContext): void {
+/** Gossips with every peer at once, for the shadow round or to announce a new status. */
+function gossipToAll(ctx: StepContext): void {
   const { state } = ctx;
   for (const node of peersOf(state)) {
     if (node !== state.self)
@@ -136,7 +137,7 @@ function askAround(ctx: StepContext): void {
   }
 }
 
-/** Rows move: to the node that joins, unless somebody who gives it some is down; or from the node that leaves. */
+/** Starts streaming to a joining node or from a leaving one. Fails if one of the peers involved is down. */
 function startStreams(ctx: StepContext, movement: Movement): void {
   const { state, now } = ctx;
   const isJoin = movement.kind === 'join';
@@ -155,33 +156,33 @@ function startStreams(ctx: StepContext, movement: Movement): void {
 }
 
 /**
- * True if a node that is waited for has left meanwhile (streaming/StreamSession.java, onRemove), or is being removed:
- * that may never end, and a node that is removed although it runs drains itself (StorageService.java,
+ * True if a peer that the stream is waiting for has left (streaming/StreamSession.java, onRemove) or is being
+ * removed. A removal may never finish, and a live node that is removed drains itself (StorageService.java,
  * handleStateRemoving).
  */
-function isBroken(state: CassandraState, { streams }: Movement): boolean {
+function hasLostStreamPeer(state: CassandraState, { streams }: Movement): boolean {
   const peers = peersOf(state);
   return streams.waiting.some((node) => !peers.includes(node) || statusOf(state, node) === 'REMOVING');
 }
 
-/** Also once more: the other node may have been started anew meanwhile. */
+/** Sends or requests the outstanding rows. It is repeated every second, because a peer may have restarted. */
 function stream(ctx: StepContext, { kind, streams }: Movement): void {
   if (kind === 'join') requestRows(ctx, streams);
-  else for (const node of streams.waiting) giveRows(ctx, node, streams, false);
+  else for (const node of streams.waiting) sendRows(ctx, node, streams, false);
 }
 
 function complete(ctx: StepContext, movement: Movement): void {
   const { state, now } = ctx;
   if (movement.kind === 'join') {
-    enter(ctx, 'NORMAL');
+    setOwnStatus(ctx, 'NORMAL');
     mark(ctx, 'role', `${state.self}: NORMAL: has joined the ring`);
-    askAround(ctx);
+    gossipToAll(ctx);
     endMovement(ctx, movement, { kind: 'moved' });
     return;
   }
-  enter(ctx, 'LEFT');
+  setOwnStatus(ctx, 'LEFT');
   mark(ctx, 'role', `${state.self}: LEFT: says so for half a minute`);
-  askAround(ctx);
+  gossipToAll(ctx);
   state.movement = { ...movement, stage: 'farewell', until: now + RING_DELAY };
 }
 
@@ -191,10 +192,10 @@ function depart(ctx: StepContext, movement: Movement): void {
 }
 
 /**
- * True if somebody has answered lately, who has heard of the departure then, or nobody is left to hear of it. The real
- * one goes in any case.
+ * True if a peer is still up, and so has heard of the departure, or if no peer is left. A real node leaves
+ * regardless.
  */
-function isHeard(state: CassandraState): boolean {
+function isDepartureKnown(state: CassandraState): boolean {
   const others = peersOf(state).filter((node) => node !== state.self);
   return others.length === 0 || others.some((node) => isAlive(state, node));
 }

@@ -6,33 +6,36 @@ import { apply } from './storage.ts';
 import type { CassandraState } from './types.ts';
 import type { Ballot, PaxosState, Proposal } from './messages.ts';
 
-/** A replica's part in the Paxos of a key (service/paxos/PaxosState.java). All of it is on disk before it is told. */
+/**
+ * A replica's Paxos state for a key (service/paxos/PaxosState.java). Every change is on disk before the reply is
+ * sent.
+ */
 export function paxosOf({ durable }: CassandraState, key: string): PaxosState {
   return lookUp(durable.paxos, key) ?? { promised: NO_BALLOT, accepted: null, committed: null };
 }
 
-/** Promises to take part in no lower ballot. The result tells whether it has: then `promised` is the ballot. */
+/** Promises to accept no lower ballot. The promise was granted if the result's `promised` equals `ballot`. */
 export function promise(ctx: StepContext, key: string, ballot: Ballot): PaxosState {
   const paxos = paxosOf(ctx.state, key);
   if (!isAfter(ballot, paxos.promised)) return paxos;
-  return keep(ctx, key, { ...paxos, promised: ballot });
+  return savePaxos(ctx, key, { ...paxos, promised: ballot });
 }
 
 /** Accepts a proposal, unless a higher ballot has been promised. */
 export function accept(ctx: StepContext, key: string, proposal: Proposal): boolean {
   const paxos = paxosOf(ctx.state, key);
   if (isAfter(paxos.promised, proposal.ballot)) return false;
-  keep(ctx, key, { ...paxos, promised: proposal.ballot, accepted: proposal });
+  savePaxos(ctx, key, { ...paxos, promised: proposal.ballot, accepted: proposal });
   return true;
 }
 
-/** A quorum has accepted the proposal: it becomes part of the row, with the ballot's timestamp. */
+/** Applies a proposal that a quorum has accepted to the row, with the ballot's timestamp. */
 export function commit(ctx: StepContext, key: string, proposal: Proposal): void {
   const { promised, accepted, committed } = paxosOf(ctx.state, key);
   apply(ctx, key, proposal.cells);
   if (committed !== null && !isAfter(proposal.ballot, committed.ballot)) return;
   const isDone = accepted !== null && !isAfter(accepted.ballot, proposal.ballot);
-  keep(ctx, key, { promised, accepted: isDone ? null : accepted, committed: proposal });
+  savePaxos(ctx, key, { promised, accepted: isDone ? null : accepted, committed: proposal });
 }
 
 export function isAfter(a: Ballot, b: Ballot): boolean {
@@ -52,19 +55,19 @@ export function newestOf(proposals: readonly (Proposal | null)[]): Proposal | nu
   );
 }
 
-/** Another's cells under a new ballot: they take its timestamp. */
-export function restamped(cells: Cells, { at }: Ballot): Cells {
-  const again: Table<Cell> = {};
+/** Copies an unfinished proposal's cells with the timestamp of a new ballot. */
+export function withBallotTimestamp(cells: Cells, { at }: Ballot): Cells {
+  const copy: Table<Cell> = {};
   for (const name of keysOf(cells)) {
     const cell = lookUp(cells, name);
-    if (cell !== undefined) again[name] = { ...cell, at };
+    if (cell !== undefined) copy[name] = { ...cell, at };
   }
-  return again;
+  return copy;
 }
 
 export const NO_BALLOT: Ballot = { at: 0, node: '' };
 
-function keep(ctx: StepContext, key: string, paxos: PaxosState): PaxosState {
+function savePaxos(ctx: StepContext, key: string, paxos: PaxosState): PaxosState {
   ctx.state.durable.paxos[key] = paxos;
   save(ctx);
   return paxos;

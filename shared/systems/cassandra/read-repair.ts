@@ -8,9 +8,9 @@ import { isAlive, send, type StepContext } from './step-context.ts';
 import type { ReadWork } from './work.ts';
 
 /**
- * Blocking read repair (service/reads/repair/BlockingReadRepair.java): before the reader is told of a value that
- * some of the contacted replicas lack, they get it. So a later read at a quorum never sees an older one. At level
- * ONE there is nothing to compare.
+ * Blocking read repair (service/reads/repair/BlockingReadRepair.java): contacted replicas that lack the merged
+ * value are updated before the client gets it, so a later quorum read never returns an older one. At level ONE
+ * there is nothing to compare.
  */
 export function startReadRepair(ctx: StepContext, work: ReadWork, result: Cells): void {
   const digest = digestOf(cellsToRepair(work, result));

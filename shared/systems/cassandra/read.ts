@@ -19,9 +19,9 @@ import {
 import type { ReadWork, Requester } from './work.ts';
 
 /**
- * Coordinates a read (service/reads/AbstractReadExecutor.java): asks as many replicas as the level demands, one
- * for the row and the others for a digest of it. If all agree that is the answer; if not, all send their rows,
- * and the newer cell of each wins. Whenever replicas are slow, the coordinator turns to others.
+ * Coordinates a read (service/reads/AbstractReadExecutor.java). It contacts as many replicas as the level requires:
+ * one for the row, and the others for a digest. If they match, that row is the result. On a mismatch all send their
+ * rows, and the newest version of each cell wins. If replicas are slow, it speculatively tries others.
  */
 export function startRead(
   ctx: StepContext,
@@ -59,19 +59,19 @@ export function startRead(
   replicas.slice(0, required).forEach((node, index) => sendRequest(ctx, work, node, index > 0));
 }
 
-export function onData(ctx: StepContext, from: NodeId, work: ReadWork, cells: Cells): void {
+export function onData(ctx: StepContext, responders: NodeId, work: ReadWork, cells: Cells): void {
   if (work.stage === 'repair') return;
-  work.rows[from] = cells;
-  proceed(ctx, work);
+  work.rows[responders] = cells;
+  advanceRead(ctx, work);
 }
 
-export function onDigest(ctx: StepContext, from: NodeId, work: ReadWork, digest: number): void {
+export function onDigest(ctx: StepContext, responders: NodeId, work: ReadWork, digest: number): void {
   if (work.stage !== 'digests') return;
-  work.digests[from] = digest;
-  proceed(ctx, work);
+  work.digests[responders] = digest;
+  advanceRead(ctx, work);
 }
 
-/** The current stage is slow: another replica may be quicker. */
+/** Speculative retry: the current stage is slow, so contact another replica. */
 export function onSpeculation(ctx: StepContext, work: ReadWork): void {
   if (work.stage === 'repair') sendAdditionalRepairs(ctx, work);
   else if (work.stage === 'digests' || speculatesAfterMismatch(ctx, work)) sendAdditionalRead(ctx, work);
@@ -96,14 +96,14 @@ function sendAdditionalRead(ctx: StepContext, work: ReadWork): void {
 
 export function onReadTimeout(ctx: StepContext, work: ReadWork): void {
   const { consistency, required, rows } = work;
-  const received = work.stage === 'digests' ? answersTo(work).length : keysOf(rows).length;
+  const received = work.stage === 'digests' ? respondersOf(work).length : keysOf(rows).length;
   const hasData = keysOf(rows).length > 0;
   respond(ctx, work.asker, { kind: 'read-timeout', consistency, required, received, hasData });
   end(ctx, work);
 }
 
-/** Answers with a row that is as it should be. */
-export function answer(ctx: StepContext, work: ReadWork, cells: Cells): void {
+/** Completes a read with the resolved row. */
+export function completeRead(ctx: StepContext, work: ReadWork, cells: Cells): void {
   const { asker: requester, column } = work;
   if (requester.kind === 'transaction')
     ctx.ended.push({ id: requester.id, outcome: { kind: 'cells', cells } });
@@ -116,19 +116,19 @@ function sendRequest(ctx: StepContext, work: ReadWork, node: NodeId, digest: boo
   send(ctx, node, { kind: 'read', id: work.id, key: work.key, digest });
 }
 
-function proceed(ctx: StepContext, work: ReadWork): void {
+function advanceRead(ctx: StepContext, work: ReadWork): void {
   if (work.stage === 'digests') compareDigests(ctx, work);
   else resolveRows(ctx, work);
 }
 
 function compareDigests(ctx: StepContext, work: ReadWork): void {
-  const from = answersTo(work);
+  const responders = respondersOf(work);
   const [first] = keysOf(work.rows);
-  if (from.length < work.required || first === undefined) return;
+  if (responders.length < work.required || first === undefined) return;
   const row = lookUp(work.rows, first) ?? {};
-  const digests = from.map((node) => digestAt(work, node));
+  const digests = responders.map((node) => digestAt(work, node));
   if (digests.every((digest) => digest === digestOf(row))) {
-    answer(ctx, work, row);
+    completeRead(ctx, work, row);
     return;
   }
   work.stage = 'rows';
@@ -153,10 +153,10 @@ function resolveRows(ctx: StepContext, work: ReadWork): void {
   );
   if (ctx.state.knobs.readRepair === 'BLOCKING') startReadRepair(ctx, work, result);
   if (work.stage === 'repair') restartSpeculationTimer(ctx, work);
-  else answer(ctx, work, result);
+  else completeRead(ctx, work, result);
 }
 
-function answersTo(work: ReadWork): NodeId[] {
+function respondersOf(work: ReadWork): NodeId[] {
   return work.replicas.filter(
     (node) => lookUp(work.rows, node) !== undefined || lookUp(work.digests, node) !== undefined,
   );

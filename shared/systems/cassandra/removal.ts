@@ -3,36 +3,36 @@ import type { NodeId } from '../../sim/operation.ts';
 import { movesOf } from '../common/ring.ts';
 import { generationOf } from './heartbeats.ts';
 import { REMOVAL_ERRORS } from './movement-errors.ts';
-import { refuseRemoval } from './refusals.ts';
-import { declare, peersOf, stayingOf, statusOf } from './statuses.ts';
+import { checkRemoval } from './refusals.ts';
+import { declareStatus, peersOf, normalNodesOf, statusOf } from './statuses.ts';
 import { requestRows, streamsToRestore } from './streams.ts';
-import { answerTool, endForTool, lookAgain, RING_DELAY, STREAM_TIMEOUT } from './tool.ts';
+import { answerTool, finishCommand, schedulePoll, RING_DELAY, STREAM_TIMEOUT } from './tool.ts';
 import { mark } from '../common/step-context.ts';
 import { isAlive, ringOf, send, type StepContext } from './step-context.ts';
-import type { Removal, Restoration, Tool } from './membership.ts';
+import type { Removal, Restoration, AdminCaller } from './membership.ts';
 import type { CassandraState } from './types.ts';
 import type { Reply } from './requests.ts';
 
 /**
- * `nodetool removenode` (service/StorageService.java, removeNode): a dead node cannot give its rows away, so whoever is
- * to have them fetches them from another owner that is up, one for each range. Rows that the other owner has missed are
- * missing there, too, until the next repair.
+ * Starts `nodetool removenode` (service/StorageService.java, removeNode). A dead node cannot stream its rows, so
+ * each new owner fetches each range from one other live replica. Rows which that replica has missed are then
+ * missing on the new owner too, until the next repair.
  */
-export function startRemoval(ctx: StepContext, tool: Tool, node: NodeId): void {
+export function startRemoval(ctx: StepContext, tool: AdminCaller, node: NodeId): void {
   const { state, now } = ctx;
-  const refusal = refuseRemoval(state, node);
+  const refusal = checkRemoval(state, node);
   if (refusal !== null) {
     answerTool(ctx, tool, { kind: 'move-failed', class: 'fail', error: refusal });
     return;
   }
-  const generation = generationHeard(state, node);
+  const generation = knownGeneration(state, node);
   state.removal = { node, tool, generation, stage: 'announce', until: now + RING_DELAY, waiting: [] };
   mark(ctx, 'role', `${state.self}: removes ${node}: waits whether it starts again`);
-  lookAgain(ctx, 'removal');
+  schedulePoll(ctx, 'removal');
   answerTool(ctx, tool, { kind: 'moving' });
 }
 
-/** This node hears that others are removed: it fetches what it is to have of theirs. */
+/** Starts streaming the ranges that this node gains from each node that is being removed. */
 export function restoreRanges(ctx: StepContext): void {
   const { state, now } = ctx;
   for (const node of keysOf(state.durable.statuses ?? {})) {
@@ -40,12 +40,12 @@ export function restoreRanges(ctx: StepContext): void {
     if (entry?.status !== 'REMOVING' || entry.by === undefined) continue;
     const { by, version } = entry;
     if (statusOf(state, state.self) !== 'NORMAL') continue;
-    const begun = lookUp(state.restorations ?? {}, node);
-    if (begun?.version === version && begun.by === by) continue;
+    const existing = lookUp(state.restorations ?? {}, node);
+    if (existing?.version === version && existing.by === by) continue;
     const restoration = { by, version, until: now + STREAM_TIMEOUT, streams: streamsToRestore(state, node) };
     (state.restorations ??= {})[node] = restoration;
-    proceed(ctx, node, restoration);
-    lookAgain(ctx, 'removal');
+    advanceRestoration(ctx, node, restoration);
+    schedulePoll(ctx, 'removal');
   }
 }
 
@@ -53,39 +53,43 @@ export function onRemovalTimer(ctx: StepContext): void {
   const { state } = ctx;
   for (const node of keysOf(state.restorations ?? {})) {
     const restoration = lookUp(state.restorations ?? {}, node);
-    if (restoration !== undefined) goOn(ctx, node, restoration);
+    if (restoration !== undefined) retryRestoration(ctx, node, restoration);
   }
-  if (state.removal !== undefined) goOnRemoving(ctx, state.removal);
-  if (state.removal !== undefined || keysOf(state.restorations ?? {}).length > 0) lookAgain(ctx, 'removal');
+  if (state.removal !== undefined) advanceRemoval(ctx, state.removal);
+  if (state.removal !== undefined || keysOf(state.restorations ?? {}).length > 0)
+    schedulePoll(ctx, 'removal');
 }
 
-/** Rows have come that were asked for. */
+/** Records that a source has sent its rows for a removed node's ranges. */
 export function onRowsOfRemoved(ctx: StepContext, from: NodeId, id: string): void {
   const { restorations = {} } = ctx.state;
   for (const node of keysOf(restorations)) {
     const restoration = lookUp(restorations, node);
     if (restoration?.streams.id !== id) continue;
-    leaveOut(restoration, (source) => source === from);
-    proceed(ctx, node, restoration);
+    dropSources(restoration, (source) => source === from);
+    advanceRestoration(ctx, node, restoration);
   }
 }
 
-/** A new owner has what it is to have of the node that this one removes. */
+/** A new owner reports that it has finished streaming for the removal that this node coordinates. */
 export function onRestored(ctx: StepContext, from: NodeId, node: NodeId): void {
   const { removal } = ctx.state;
   if (removal?.node !== node || removal.stage !== 'stream') return;
-  removal.waiting = removal.waiting.filter((taker) => taker !== from);
+  removal.waiting = removal.waiting.filter((owner) => owner !== from);
   if (removal.waiting.length === 0) complete(ctx, removal);
 }
 
-/** It is over, one way or the other. */
+/** Ends the removal, and sends the tool its result. */
 export function endRemoval(ctx: StepContext, { tool }: Removal, reply: Reply): void {
   delete ctx.state.removal;
-  endForTool(ctx, tool, reply);
+  finishCommand(ctx, tool, reply);
 }
 
-/** It is asked again for what has not come; from who is down or has left nothing comes. Then that is all there is. */
-function goOn(ctx: StepContext, node: NodeId, restoration: Restoration): void {
+/**
+ * Requests the outstanding rows again. Sources that are down or have left are given up, as are all after the
+ * timeout.
+ */
+function retryRestoration(ctx: StepContext, node: NodeId, restoration: Restoration): void {
   const { state } = ctx;
   if (statusOf(state, node) !== 'REMOVING') {
     delete state.restorations?.[node];
@@ -93,21 +97,21 @@ function goOn(ctx: StepContext, node: NodeId, restoration: Restoration): void {
   }
   const isOver = ctx.now >= restoration.until;
   const peers = peersOf(state);
-  leaveOut(restoration, (source) => isOver || !isAlive(state, source) || !peers.includes(source));
-  proceed(ctx, node, restoration);
+  dropSources(restoration, (source) => isOver || !isAlive(state, source) || !peers.includes(source));
+  advanceRestoration(ctx, node, restoration);
 }
 
-function proceed(ctx: StepContext, node: NodeId, { by, streams }: Restoration): void {
+function advanceRestoration(ctx: StepContext, node: NodeId, { by, streams }: Restoration): void {
   if (streams.waiting.length > 0) requestRows(ctx, streams);
   else send(ctx, by, { kind: 'restored', node });
 }
 
-function leaveOut(restoration: Restoration, isOut: (source: NodeId) => boolean): void {
+function dropSources(restoration: Restoration, isOut: (source: NodeId) => boolean): void {
   const { streams } = restoration;
   restoration.streams = { ...streams, waiting: streams.waiting.filter((source) => !isOut(source)) };
 }
 
-function goOnRemoving(ctx: StepContext, removal: Removal): void {
+function advanceRemoval(ctx: StepContext, removal: Removal): void {
   const { state, now } = ctx;
   const { node } = removal;
   if (removal.stage === 'announce') {
@@ -119,40 +123,40 @@ function goOnRemoving(ctx: StepContext, removal: Removal): void {
     endRemoval(ctx, removal, isGone ? { kind: 'moved' } : failure(REMOVAL_ERRORS.changed(node), 'info'));
     return;
   }
-  const members = stayingOf(state);
-  removal.waiting = removal.waiting.filter((taker) => members.includes(taker));
+  const members = normalNodesOf(state);
+  removal.waiting = removal.waiting.filter((owner) => members.includes(owner));
   if (removal.waiting.length === 0) complete(ctx, removal);
 }
 
-/** It has not started again: all are told, and those that are up and are to have its rows fetch them. */
+/** Unless the node has restarted, gossips it as REMOVING, which makes its live new owners fetch its rows. */
 function announce(ctx: StepContext, removal: Removal): void {
   const { state } = ctx;
   const { node } = removal;
-  // A node that has been removed meanwhile, by another's word, is not known any more: not even its generation.
-  if (statusOf(state, node) === 'LEFT' || generationHeard(state, node) !== removal.generation) {
+  // If another command has removed the node meanwhile, its generation is no longer known either.
+  if (statusOf(state, node) === 'LEFT' || knownGeneration(state, node) !== removal.generation) {
     endRemoval(ctx, removal, failure(REMOVAL_ERRORS.changed(node), 'fail'));
     return;
   }
-  declare(ctx, node, 'REMOVING');
+  declareStatus(ctx, node, 'REMOVING');
   mark(ctx, 'role', `${state.self}: ${node} is REMOVING: new owners fetch its rows`);
   removal.stage = 'stream';
-  removal.waiting = takersOf(state, node);
+  removal.waiting = newOwnersOf(state, node);
   restoreRanges(ctx);
 }
 
-/** The nodes that are to have what a dead node has. A single copy is gone with it, and nobody is waited for. */
-function takersOf(state: CassandraState, node: NodeId): readonly NodeId[] {
+/** The live nodes that gain a dead node's ranges. With replication factor 1 its data is lost, so there are none. */
+function newOwnersOf(state: CassandraState, node: NodeId): readonly NodeId[] {
   const { replicationFactor: factor } = state.knobs;
   if (factor === 1) return [];
-  const moves = movesOf(ringOf(state), stayingOf(state), factor).filter(({ before }) =>
+  const moves = movesOf(ringOf(state), normalNodesOf(state), factor).filter(({ before }) =>
     before.includes(node),
   );
-  const takers = moves.flatMap(({ before, after }) => after.filter((taker) => !before.includes(taker)));
-  return [...new Set(takers)].sort().filter((taker) => isAlive(state, taker));
+  const newOwners = moves.flatMap(({ before, after }) => after.filter((owner) => !before.includes(owner)));
+  return [...new Set(newOwners)].sort().filter((owner) => isAlive(state, owner));
 }
 
 function complete(ctx: StepContext, removal: Removal): void {
-  declare(ctx, removal.node, 'LEFT');
+  declareStatus(ctx, removal.node, 'LEFT');
   mark(ctx, 'role', `${ctx.state.self}: ${removal.node} is removed from the ring`);
   endRemoval(ctx, removal, { kind: 'moved' });
 }
@@ -161,6 +165,6 @@ function failure(error: string, outcome: 'fail' | 'info'): Reply {
   return { kind: 'move-failed', class: outcome, error };
 }
 
-function generationHeard({ nodes, heartbeats }: CassandraState, node: NodeId): number {
+function knownGeneration({ nodes, heartbeats }: CassandraState, node: NodeId): number {
   return generationOf(heartbeats[nodes.indexOf(node)] ?? 0);
 }

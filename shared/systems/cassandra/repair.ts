@@ -22,9 +22,9 @@ import type { CassandraState } from './types.ts';
 import type { Requester, RepairWork } from './work.ts';
 
 /**
- * `nodetool repair` at this node (repair/RepairJob.java): the only anti-entropy there is, and an operator has to
- * run it. Every neighbour that shares keys sends a Merkle tree of them; rows in the leaves that differ are fetched,
- * merged and sent back. Two round trips, and a neighbour that is down stops it before it begins.
+ * Starts `nodetool repair` on this node (repair/RepairJob.java). It is the only anti-entropy, and an operator must
+ * run it. Each neighbour sends a Merkle tree of the keys that it shares with this node. Rows in differing leaves
+ * are fetched, merged and pushed back. If a neighbour is marked down, the repair fails before it starts.
  */
 export function startRepair(ctx: StepContext, requester: Requester): void {
   const { state } = ctx;
@@ -45,10 +45,10 @@ export function startRepair(ctx: StepContext, requester: Requester): void {
   });
   setTimer(ctx, `wait-${work.id}`, REPAIR_TIMEOUT);
   for (const node of neighbours) send(ctx, node, { kind: 'validate', id: work.id });
-  proceed(ctx, work);
+  advanceRepair(ctx, work);
 }
 
-/** The answer to a neighbour's repair. */
+/** Answers a request from a neighbour that is running a repair. */
 export function onRepairRequest(
   ctx: StepContext,
   from: NodeId,
@@ -64,7 +64,7 @@ export function onRepairRequest(
       send(ctx, from, { kind: 'stream', id, entries: entriesIn(state, from, message.buckets) });
       return;
     case 'push':
-      take(ctx, from, message.entries);
+      applyEntries(ctx, from, message.entries);
       send(ctx, from, { kind: 'pushed', id });
   }
 }
@@ -79,9 +79,9 @@ export function onRepairAnswer(
     const own = leavesWith(ctx.state, from);
     const differing = own.flatMap((hash, bucket) => (hash === message.leaves[bucket] ? [] : [bucket]));
     if (differing.length > 0) work.differing[from] = differing;
-  } else if (message.kind === 'stream') take(ctx, from, message.entries);
+  } else if (message.kind === 'stream') applyEntries(ctx, from, message.entries);
   work.waiting = work.waiting.filter((node) => node !== from);
-  proceed(ctx, work);
+  advanceRepair(ctx, work);
 }
 
 export function onRepairTimeout(ctx: StepContext, work: RepairWork): void {
@@ -89,11 +89,11 @@ export function onRepairTimeout(ctx: StepContext, work: RepairWork): void {
   endWork(ctx, work);
 }
 
-/** Milliseconds a repair of a class's few keys may take at most. */
+/** The timeout of a repair, in ms. It is enough for a class's few keys. */
 const REPAIR_TIMEOUT = 10_000;
 
-/** All neighbours have done the stage: on to the next, with those that differ. */
-function proceed(ctx: StepContext, work: RepairWork): void {
+/** Moves to the next stage once every neighbour has answered the current one. */
+function advanceRepair(ctx: StepContext, work: RepairWork): void {
   while (work.waiting.length === 0) {
     if (work.stage === 'pushes') {
       respond(ctx, work.asker, { kind: 'repaired' });
@@ -126,13 +126,13 @@ function push(ctx: StepContext, work: RepairWork): void {
   }
 }
 
-function take(ctx: StepContext, from: NodeId, entries: Entries): void {
+function applyEntries(ctx: StepContext, from: NodeId, entries: Entries): void {
   for (const [key, cells] of entries) {
     if (applyLate(ctx, key, cells, from)) mark(ctx, 'repair', `${ctx.state.self} learns ${key} from ${from}`);
   }
 }
 
-/** Nodes that are replicas of a key of which this node is one, too: of any of the ring, whether written or not. */
+/** The nodes that share a token range with this node, whether or not it holds data. */
 function neighboursOf(state: CassandraState): NodeId[] {
   const { self, knobs } = state;
   const nodes = ringOf(state);
@@ -140,7 +140,7 @@ function neighboursOf(state: CassandraState): NodeId[] {
   return nodes.filter((node) => node !== self && shared.some((owners) => owners.includes(node)));
 }
 
-/** The hashes of the leaves of a Merkle tree over the keys that both own. */
+/** The leaf hashes of a Merkle tree over the keys that this node and `peer` both replicate. */
 function leavesWith(state: CassandraState, peer: NodeId): readonly number[] {
   const items = sharedWith(state, peer).map((key) => ({
     position: positionOf(key),

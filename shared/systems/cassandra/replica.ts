@@ -5,25 +5,25 @@ import { steadyArrivals } from '../../data/phi-accrual.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
 import { onToolRequest } from './administration.ts';
-import { onMessage, settle } from './dispatch.ts';
+import { onMessage, drainLocalQueue } from './dispatch.ts';
 import { connections } from './connections.ts';
 import { isSerial } from './consistency.ts';
 import { onIncrementTimeout, startIncrement } from './counter.ts';
 import { describeMessage, describeState } from './describe.ts';
-import { gossipToSeeds, onGossip, ROUND } from './gossip.ts';
+import { gossipToSeeds, onGossip, GOSSIP_INTERVAL_MS } from './gossip.ts';
 import { firstHeartbeat } from './heartbeats.ts';
-import { keepDispatching, onHintsTimer } from './hints.ts';
+import { scheduleHintDispatch, onHintsTimer } from './hints.ts';
 import { onLastResortTimer } from './last-resorts.ts';
 import { onMovementTimer, recoverMovement } from './movement.ts';
 import { onReadTimeout, onSpeculation, startRead } from './read.ts';
 import { onRemovalTimer, restoreRanges } from './removal.ts';
 import { onRepairTimeout, startRepair } from './repair.ts';
-import { awaitCompaction, compact } from './storage.ts';
+import { scheduleCompaction, compact } from './storage.ts';
 import { onTransactionTimer, startTransaction } from './transaction.ts';
-import { drawRing, isServing, isTakingPart } from './statuses.ts';
+import { computeRing, isServing, isActive } from './statuses.ts';
 import { setTimer, dispatchInput, type Handlers } from '../common/step-context.ts';
 import { respond, type StepContext } from './step-context.ts';
-import type { ToolRequest } from './membership.ts';
+import type { AdminRequest } from './membership.ts';
 import type { CassandraKnobs, CassandraShape, CassandraState, Durable, Timer } from './types.ts';
 import { view } from './view.ts';
 import type { Requester } from './work.ts';
@@ -31,11 +31,11 @@ import { onWriteTimeout, startPlainWrite } from './write.ts';
 import type { Request } from './requests.ts';
 
 /**
- * Apache Cassandra 4: a ring of equal nodes, RF replicas of each key, and a consistency level for every single
- * operation. Any node coordinates. Every cell has a timestamp and the higher one wins: no versions, no siblings.
+ * Apache Cassandra 4: a ring of equal nodes, RF replicas of each key, and a consistency level per request. Any node
+ * can coordinate. Every cell has a timestamp, and the last write wins; there are no siblings.
  *
- * The lesson: at ONE both sides of a partition go on and the later clock wins silently; at QUORUM a key works
- * where most of its replicas are. Which of the two it is, every statement says for itself.
+ * At ONE, both sides of a partition stay available, and the later timestamp silently wins. At QUORUM, a key is
+ * available only on the side that has a majority of its replicas.
  */
 export const cassandra: Protocol<CassandraShape> = {
   name: 'cassandra',
@@ -51,8 +51,8 @@ export const cassandra: Protocol<CassandraShape> = {
 };
 
 /**
- * A class begins with a cluster that has been running for a while: everybody is up, heartbeats come once a second.
- * A node that starts again knows the others from its disk and takes nobody to be up before having heard of them.
+ * A class starts with a cluster in its steady state: every node is up, and heartbeats arrive once a second. A
+ * restarted node knows its peers from disk, and treats them as down until it hears from them (see onStart).
  */
 function init(config: Config<CassandraKnobs>, durable: Durable | null): CassandraState {
   const { self, nodes, members, incarnation } = config;
@@ -73,11 +73,11 @@ function init(config: Config<CassandraKnobs>, durable: Durable | null): Cassandr
     dispatching: false,
     compacting: false,
   };
-  if (state.durable.statuses !== undefined) drawRing(state);
+  if (state.durable.statuses !== undefined) computeRing(state);
   return state;
 }
 
-/** A disk that was lost is replaced by one with an id of its own: its counter shard begins at nothing. */
+/** An empty disk. One that replaces a lost disk gets a new ID, so that its counter shard starts from zero. */
 function emptyDisk({ self, incarnation }: Config<CassandraKnobs>): Durable {
   const id = incarnation > 1 ? `${self}#${incarnation}` : self;
   return { id, rows: {}, paxos: {}, hints: {}, hinted: 0 };
@@ -106,26 +106,26 @@ function step(
     draws: 0,
   };
   dispatchInput(ctx, input, handlers);
-  settle(ctx);
+  drainLocalQueue(ctx);
   return ctx;
 }
 
 function onStart(ctx: StepContext): void {
   const { state, now } = ctx;
   recoverMovement(ctx);
-  if (!isTakingPart(state)) {
-    // Others may not have heard that it has left.
+  if (!isActive(state)) {
+    // The other nodes may not have heard that this one has left.
     if (lookUp(state.durable.statuses ?? {}, state.self) !== undefined) gossipToSeeds(ctx);
     return;
   }
   restoreRanges(ctx);
-  setTimer(ctx, 'gossip', 1 + below(ctx.random, ROUND));
+  setTimer(ctx, 'gossip', 1 + below(ctx.random, GOSSIP_INTERVAL_MS));
   if (state.incarnation > 1) {
     for (const node of state.nodes) if (node !== state.self) state.down[node] = now;
     gossipToSeeds(ctx);
   }
-  keepDispatching(ctx);
-  awaitCompaction(ctx);
+  scheduleHintDispatch(ctx);
+  scheduleCompaction(ctx);
 }
 
 function onRequest(ctx: StepContext, from: NodeId, id: number, request: Request): void {
@@ -135,7 +135,7 @@ function onRequest(ctx: StepContext, from: NodeId, id: number, request: Request)
   else respond(ctx, requester, { kind: 'not-serving' });
 }
 
-function onStatement(ctx: StepContext, requester: Requester, request: Exclude<Request, ToolRequest>): void {
+function onStatement(ctx: StepContext, requester: Requester, request: Exclude<Request, AdminRequest>): void {
   switch (request.kind) {
     case 'read': {
       const { key, column, consistency } = request;
@@ -172,16 +172,16 @@ function onTimer(ctx: StepContext, timer: Timer): void {
   else if (timer === 'movement') onMovementTimer(ctx);
   else if (timer === 'removal') onRemovalTimer(ctx);
   else if (timer === 'last-resort') onLastResortTimer(ctx);
-  else if (timer.startsWith('more-')) onMore(ctx, timer.slice('more-'.length));
-  else onWait(ctx, timer.slice('wait-'.length));
+  else if (timer.startsWith('more-')) onSpeculationTimer(ctx, timer.slice('more-'.length));
+  else onWaitTimer(ctx, timer.slice('wait-'.length));
 }
 
-function onMore(ctx: StepContext, id: string): void {
+function onSpeculationTimer(ctx: StepContext, id: string): void {
   const work = lookUp(ctx.state.work, id);
   if (work?.kind === 'read') onSpeculation(ctx, work);
 }
 
-function onWait(ctx: StepContext, id: NodeId): void {
+function onWaitTimer(ctx: StepContext, id: NodeId): void {
   const work = lookUp(ctx.state.work, id);
   if (work === undefined) return;
   switch (work.kind) {

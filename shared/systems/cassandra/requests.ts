@@ -1,14 +1,16 @@
 import type { Stored, Value } from '../../sim/operation.ts';
 import type { Consistency } from './consistency.ts';
-import type { ToolRequest } from './membership.ts';
+import type { AdminRequest } from './membership.ts';
 
-/** The change that a statement makes in a row. Timestamps come later, from the coordinator or the ballot. */
+/**
+ * The change that a statement makes to a row. Its timestamp is added later, by the coordinator or from the ballot.
+ */
 export type Change =
   | { readonly kind: 'assign'; readonly column: string | null; readonly value: Value }
   | { readonly kind: 'delete' }
   | { readonly kind: 'add' | 'remove' | 'append'; readonly value: Value };
 
-/** `IF …`: of a conditional statement. */
+/** The `IF` clause of a lightweight transaction. */
 export type Condition =
   | { readonly kind: 'equals'; readonly column: string | null; readonly value: Value }
   | { readonly kind: 'exists' }
@@ -25,7 +27,7 @@ export type Request =
       readonly kind: 'write';
       readonly key: string;
       readonly change: Change;
-      /** For a conditional write the level of its commit; `serial` is that of its Paxos rounds. */
+      /** In a conditional write this is the level of the commit, and `serial` that of the Paxos rounds. */
       readonly consistency: Consistency;
       readonly serial: Consistency;
       readonly condition: Condition | null;
@@ -39,18 +41,18 @@ export type Request =
       readonly consistency: Consistency;
     }
   | { readonly kind: 'repair' }
-  | ToolRequest;
+  | AdminRequest;
 
-/** `SIMPLE`, `COUNTER`, `CAS`: what a write timeout names. */
+/** The write type that a write timeout reports. */
 export type WriteType = 'SIMPLE' | 'COUNTER' | 'CAS';
 
 export type Reply =
   | { readonly kind: 'row'; readonly value: Stored; readonly timestamp: number }
   | { readonly kind: 'written'; readonly timestamp: number }
-  /** For a conditional write; `value` is what was found. */
+  /** The result of a conditional write. `value` is the value that the condition was checked against. */
   | { readonly kind: 'conditional'; readonly applied: boolean; readonly value: Stored }
   | { readonly kind: 'repaired' }
-  /** A node that joins or leaves is not done yet; it is done. */
+  /** An admin command is still running (`moving`) or has succeeded (`moved`). */
   | { readonly kind: 'moving' | 'moved' }
   | {
       readonly kind: 'unavailable';

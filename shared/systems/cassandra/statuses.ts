@@ -1,3 +1,5 @@
+// The gossip statuses of nodes, and the ring that follows from them.
+
 import { keysOf, lookUp } from '../../base/table.ts';
 import { firstArrival } from '../../data/phi-accrual.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -16,78 +18,79 @@ export function statusOf(
   return known?.status ?? ((members ?? nodes).includes(node) ? 'NORMAL' : null);
 }
 
-/** True if clients find a server at this node: not before it has joined, and not after it has left or was removed. */
+/** True if this node serves clients: it has finished joining, and has neither left nor been removed. */
 export function isServing(state: CassandraState): boolean {
   return ringOf(state).includes(state.self) && statusOf(state, state.self) !== 'REMOVING';
 }
 
-/** True if this node takes part: it is a member, or about to be one. */
-export function isTakingPart(state: CassandraState): boolean {
+/** True if this node is a member or is joining. */
+export function isActive(state: CassandraState): boolean {
   return ['NORMAL', 'JOINING', 'LEAVING'].includes(statusOf(state, state.self) ?? '');
 }
 
-/** The nodes that are on the ring and do not leave it. */
-export function stayingOf(state: CassandraState): readonly NodeId[] {
+/** The nodes that are on the ring and not leaving it. */
+export function normalNodesOf(state: CassandraState): readonly NodeId[] {
   return state.nodes.filter((node) => statusOf(state, node) === 'NORMAL');
 }
 
-/** The nodes that gossip: members, and who is about to be one. */
+/** The nodes that gossip: those on the ring, and those joining it. */
 export function peersOf(state: CassandraState): readonly NodeId[] {
   if (state.members === undefined && state.durable.statuses === undefined) return state.nodes;
   return state.nodes.filter((node) => !['LEFT', null].includes(statusOf(state, node)));
 }
 
-/** The statuses that gossip carries; nothing while nobody has come or gone. */
+/** The statuses to include in gossip. There are none until a node has joined or left. */
 export function statusesOf({ durable }: CassandraState): { readonly statuses?: Statuses } {
   return durable.statuses === undefined ? {} : { statuses: { ...durable.statuses } };
 }
 
-/** This node's own status changes: a later one of it than any that others know. */
-export function enter(ctx: StepContext, status: Status): void {
+/** Changes this node's own status, with a new version. */
+export function setOwnStatus(ctx: StepContext, status: Status): void {
   const { self } = ctx.state;
-  set(ctx, self, { status, version: nextVersion(ctx, self) });
+  setStatus(ctx, self, { status, version: nextVersion(ctx, self) });
 }
 
-/** The status of a dead node changes: this one speaks for it, as if that had done so itself. */
-export function declare(ctx: StepContext, node: NodeId, status: 'REMOVING' | 'LEFT'): void {
-  set(ctx, node, { status, version: nextVersion(ctx, node), by: ctx.state.self });
+/** Changes a dead node's status on its behalf. */
+export function declareStatus(ctx: StepContext, node: NodeId, status: 'REMOVING' | 'LEFT'): void {
+  setStatus(ctx, node, { status, version: nextVersion(ctx, node), by: ctx.state.self });
 }
 
-/** The later status of each node counts. */
+/** Merges gossiped statuses. For each node, the later one wins. */
 export function learnStatuses(ctx: StepContext, statuses: Statuses): void {
   const { state } = ctx;
   for (const node of keysOf(statuses)) {
-    const told = lookUp(statuses, node);
+    const incoming = lookUp(statuses, node);
     const known = lookUp(state.durable.statuses ?? {}, node);
-    if (told === undefined) continue;
-    if (node === state.self && known !== undefined && isForgotten(told, known)) enter(ctx, known.status);
-    if (!isLater(told, known)) continue;
+    if (incoming === undefined) continue;
+    if (node === state.self && known !== undefined && isForgotten(incoming, known))
+      setOwnStatus(ctx, known.status);
+    if (!isLater(incoming, known)) continue;
     const isNew = !peersOf(state).includes(node);
-    set(ctx, node, told);
+    setStatus(ctx, node, incoming);
     if (!isNew || node === state.self) continue;
     delete state.down[node];
     firstArrival(state.arrivals, state.nodes.indexOf(node), state.round);
   }
 }
 
-/** A node that began to join and has been silent for half a minute is forgotten (a "fat client" that timed out). */
+/** Forgets a joining node that has been down for 30 seconds (a "fat client" timeout). */
 export function forgetSilentJoiners(ctx: StepContext): void {
   const { state, now } = ctx;
   for (const node of keysOf(state.durable.statuses ?? {})) {
     const known = lookUp(state.durable.statuses ?? {}, node);
     const since = lookUp(state.down, node) ?? now;
     if (known?.status === 'JOINING' && now - since > JOINER_TIMEOUT) {
-      set(ctx, node, { ...known, status: 'LEFT' });
+      setStatus(ctx, node, { ...known, status: 'LEFT' });
     }
   }
 }
 
-/** Works out the ring, and the ring that is to be. */
-export function drawRing(state: CassandraState): void {
+/** Recomputes the current ring, and the pending rings that result from joins and departures. */
+export function computeRing(state: CassandraState): void {
   const withStatus = (...wanted: Status[]) =>
     state.nodes.filter((node) => wanted.some((status) => status === statusOf(state, node)));
   const ring = withStatus('NORMAL', 'LEAVING', 'REMOVING');
-  const staying = stayingOf(state);
+  const staying = normalNodesOf(state);
   const joining = withStatus('JOINING');
   const futures = [staying, ...joining.map((one) => inOrder(state, [...staying, one]))];
   const changed = futures.filter((future) => future.join() !== ring.join());
@@ -96,36 +99,42 @@ export function drawRing(state: CassandraState): void {
   else state.futures = changed;
 }
 
-/** Some of the nodes, as all lists of them are ordered. */
-export function inOrder({ nodes }: CassandraState, some: readonly NodeId[]): readonly NodeId[] {
-  return nodes.filter((node) => some.includes(node));
+/** Sorts nodes into the order of the cluster's node list. */
+export function inOrder({ nodes }: CassandraState, subset: readonly NodeId[]): readonly NodeId[] {
+  return nodes.filter((node) => subset.includes(node));
 }
 
 const JOINER_TIMEOUT = 30_000;
 
-/** The later status counts; of two that others have declared of a dead node at once, the same one for all. */
-function isLater(told: StatusEntry, known: StatusEntry | undefined): boolean {
-  if (told.version !== known?.version) return told.version > (known?.version ?? 0);
-  if (told.by === undefined || known.by === undefined) return false;
-  return told.status === known.status ? told.by < known.by : told.status === 'LEFT';
+/**
+ * True if `incoming` is the later status. Concurrent declarations about a dead node are ordered alike on every
+ * node.
+ */
+function isLater(incoming: StatusEntry, known: StatusEntry | undefined): boolean {
+  if (incoming.version !== known?.version) return incoming.version > (known?.version ?? 0);
+  if (incoming.by === undefined || known.by === undefined) return false;
+  return incoming.status === known.status ? incoming.by < known.by : incoming.status === 'LEFT';
 }
 
-/** True if somebody has given up this node, which is still on its way: it says so once more, with a later version. */
-function isForgotten(told: StatusEntry, own: StatusEntry): boolean {
-  return told.version === own.version && told.status !== own.status;
+/**
+ * True if a peer has forgotten this node while it is still joining. It must then gossip its status with a new
+ * version.
+ */
+function isForgotten(incoming: StatusEntry, own: StatusEntry): boolean {
+  return incoming.version === own.version && incoming.status !== own.status;
 }
 
 function nextVersion({ state }: StepContext, node: NodeId): number {
   return (lookUp(state.durable.statuses ?? {}, node)?.version ?? 0) + 1;
 }
 
-function set(ctx: StepContext, node: NodeId, entry: StatusEntry): void {
+function setStatus(ctx: StepContext, node: NodeId, entry: StatusEntry): void {
   const { state } = ctx;
   (state.durable.statuses ??= {})[node] = entry;
   if (entry.status === 'LEFT') {
     delete state.durable.hints[node];
     delete state.down[node];
   }
-  drawRing(state);
+  computeRing(state);
   save(ctx);
 }

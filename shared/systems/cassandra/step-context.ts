@@ -13,42 +13,45 @@ import type { Reply } from './requests.ts';
 export type StepContext = StepContextOf<CassandraShape> & {
   readonly local: Message[];
   /** Finished work that this node's transactions were waiting for. They continue in the same step. */
-  readonly ended: { readonly id: string; readonly outcome: Outcome }[];
+  readonly ended: { readonly id: string; readonly outcome: PartOutcome }[];
   draws: number;
 };
 
-/** How a part of a lightweight transaction ended: a read with the row itself, everything else with a reply. */
-export type Outcome = Reply | { readonly kind: 'cells'; readonly cells: Cells };
+/** The result of one part of a lightweight transaction: the row for a read, and otherwise a reply. */
+export type PartOutcome = Reply | { readonly kind: 'cells'; readonly cells: Cells };
 
 export function send(ctx: StepContext, to: NodeId, message: Message): void {
   if (to === ctx.state.self) ctx.local.push(message);
   else sendTo(ctx, to, message);
 }
 
-export function chance(ctx: StepContext): number {
+/** The step's next random number. */
+export function nextRandom(ctx: StepContext): number {
   return ctx.draws === 0 ? (ctx.draws++, ctx.random) : draw(ctx.random, ctx.draws++);
 }
 
-/** An id for new work. It carries the incarnation, so that answers to work before a crash fit nothing. */
+/** A new request ID. It includes the incarnation, so that responses from before a restart match nothing. */
 export function nextId(state: CassandraState): string {
   state.started++;
   return `${state.incarnation}.${state.started}`;
 }
 
-/** The timestamp of a write that brings none: the clock in microseconds, but always later than the one before. */
+/** The coordinator's write timestamp: its clock in microseconds, made strictly increasing. */
 export function nextTimestamp(ctx: StepContext): number {
   const { state } = ctx;
   state.timestamp = Math.max(ctx.now * 1000, state.timestamp + 1);
   return state.timestamp;
 }
 
-/** The replicas of a key, down or not, this node first if it is one: proximity as a snitch would sort it. */
+/**
+ * The replicas of a key, up or down. This node comes first if it is one, as a snitch would sort them by proximity.
+ */
 export function replicasOf(state: CassandraState, key: string): NodeId[] {
   return nearestFirst(state, placement(key, ringOf(state), state.knobs.replicationFactor));
 }
 
-/** Nodes that a key is on its way to: they are not asked for it yet, but must take every write. */
-export function pendingOf(state: CassandraState, key: string): NodeId[] {
+/** A key's pending replicas: its future owners, which receive every write but serve no reads yet. */
+export function pendingReplicasOf(state: CassandraState, key: string): NodeId[] {
   const { futures = [], knobs } = state;
   if (futures.length === 0) return [];
   const owners = replicasOf(state, key);
@@ -56,7 +59,6 @@ export function pendingOf(state: CassandraState, key: string): NodeId[] {
   return [...new Set(future)].filter((node) => !owners.includes(node));
 }
 
-/** The nodes on the ring. */
 export function ringOf({ ring, members, nodes }: CassandraState): readonly NodeId[] {
   return ring ?? members ?? nodes;
 }

@@ -7,12 +7,12 @@ import { mark, save, setTimer } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { CassandraKnobs, CassandraState } from './types.ts';
 
-/** The row of a key at this replica; empty where it has none. */
+/** This replica's row for a key, or an empty row. */
 export function rowOf(state: CassandraState, key: string): Cells {
   return lookUp(state.durable.rows, key) ?? EMPTY_ROW;
 }
 
-/** Writes cells: of each the newer version stays. True when something was new. */
+/** Merges cells into a row, keeping the newer version of each. Returns true if the row changed. */
 export function apply(ctx: StepContext, key: string, cells: Cells): boolean {
   const { state } = ctx;
   const before = rowOf(state, key);
@@ -20,11 +20,13 @@ export function apply(ctx: StepContext, key: string, cells: Cells): boolean {
   if (after === before) return false;
   state.durable.rows[key] = after;
   save(ctx);
-  awaitCompaction(ctx);
+  scheduleCompaction(ctx);
   return true;
 }
 
-/** The same for what comes late, in a hint or a repair: says so when an earlier write is dropped for a later one. */
+/**
+ * Like `apply`, for cells from a hint, repair or stream. It also logs each value that loses to a later timestamp.
+ */
 export function applyLate(ctx: StepContext, key: string, cells: Cells, from: NodeId): boolean {
   const { self } = ctx.state;
   const before = rowOf(ctx.state, key);
@@ -40,12 +42,14 @@ export function applyLate(ctx: StepContext, key: string, cells: Cells, from: Nod
   return isNew;
 }
 
-/** A number that differs when rows differ. */
+/** A hash of a row, for digest reads. */
 export function digestOf(cells: Cells): number {
   return streamSeed(0, canonical(cells));
 }
 
-/** Compaction drops tombstones older than gc_grace: whoever has not heard of the delete by then never will. */
+/**
+ * Purges tombstones older than gc_grace. A replica that has missed the delete until then will never learn of it.
+ */
 export function compact(ctx: StepContext): void {
   const { state } = ctx;
   const { rows } = state.durable;
@@ -59,11 +63,11 @@ export function compact(ctx: StepContext): void {
     else delete rows[key];
     save(ctx);
   }
-  awaitCompaction(ctx);
+  scheduleCompaction(ctx);
 }
 
-/** Sets the timer for the oldest tombstone, if there is one and the timer does not run. */
-export function awaitCompaction(ctx: StepContext): void {
+/** Schedules a compaction for when the oldest tombstone expires, unless one is already scheduled. */
+export function scheduleCompaction(ctx: StepContext): void {
   const { state } = ctx;
   if (state.compacting) return;
   let oldest: number | null = null;
@@ -76,7 +80,7 @@ export function awaitCompaction(ctx: StepContext): void {
   }
   if (oldest === null) return;
   state.compacting = true;
-  setTimer(ctx, 'compaction', Math.max(COMPACTION, oldest + graceOf(state.knobs) - ctx.now));
+  setTimer(ctx, 'compaction', Math.max(COMPACTION_MIN_DELAY_MS, oldest + graceOf(state.knobs) - ctx.now));
 }
 
 /** gc_grace in milliseconds. */
@@ -86,8 +90,8 @@ export function graceOf({ gcGrace }: CassandraKnobs): number {
 
 const EMPTY_ROW: Cells = {};
 
-/** Compactions are not closer together than this, milliseconds. The real ones come when files pile up. */
-const COMPACTION = 1000;
+/** The minimum delay of a compaction. Real compactions are triggered by the number of SSTables. */
+const COMPACTION_MIN_DELAY_MS = 1000;
 
 function isValue(cell: Cell | undefined): cell is Cell {
   return cell !== undefined && cell.deleted === null;

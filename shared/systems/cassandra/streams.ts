@@ -1,19 +1,21 @@
+// Streaming for ring changes: which nodes exchange which rows.
+
 import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { type Move, movesOf, placement } from '../common/ring.ts';
 import type { Entries, MovementMessage } from './messages.ts';
-import { inOrder, stayingOf } from './statuses.ts';
+import { inOrder, normalNodesOf } from './statuses.ts';
 import { applyLate, rowOf } from './storage.ts';
 import { mark, save } from '../common/step-context.ts';
 import { isAlive, nextId, ringOf, send, type StepContext } from './step-context.ts';
-import type { Streams } from './membership.ts';
+import type { StreamSession } from './membership.ts';
 import type { CassandraState } from './types.ts';
 
 /**
- * The ranges that a new node is to be given (dht/RangeStreamer.java): each by the node that loses it, so that it sees
- * what that one has seen. Where nobody loses one, because there were too few nodes, all owners give it.
+ * Plans a bootstrap's streams (dht/RangeStreamer.java). For consistency, each range comes from the replica that
+ * loses it. If none does, because there were fewer nodes than the replication factor, all of its replicas send it.
  */
-export function streamsToJoin(state: CassandraState): Streams {
+export function streamsToJoin(state: CassandraState): StreamSession {
   const before = ringOf(state);
   const after = inOrder(state, [...before, state.self]);
   const sources = gainsOf(state, before, after).flatMap((move) => {
@@ -23,23 +25,23 @@ export function streamsToJoin(state: CassandraState): Streams {
   return streamsOf(state, before, after, sources);
 }
 
-/** The nodes that are to have what this node, which leaves, has: those that own it when all who leave have left. */
-export function streamsToLeave(state: CassandraState): Streams {
+/** Plans a decommission's streams, to the nodes that gain this node's ranges once all leaving nodes have left. */
+export function streamsToLeave(state: CassandraState): StreamSession {
   const before = ringOf(state);
-  const after = stayingOf(state);
+  const after = normalNodesOf(state);
   const moves = movesOf(before, after, state.knobs.replicationFactor).filter((move) =>
     move.before.includes(state.self),
   );
-  const takers = moves.flatMap((move) => move.after.filter((node) => !move.before.includes(node)));
-  return streamsOf(state, before, after, takers);
+  const newOwners = moves.flatMap((move) => move.after.filter((node) => !move.before.includes(node)));
+  return streamsOf(state, before, after, newOwners);
 }
 
 /**
- * The ranges that this node is to have of a dead one, from one other owner of each that is up: not from all of them.
+ * Plans the streams for the ranges that this node gains from a dead node. Each comes from just one live replica.
  */
-export function streamsToRestore(state: CassandraState, dead: NodeId): Streams {
+export function streamsToRestore(state: CassandraState, dead: NodeId): StreamSession {
   const before = ringOf(state);
-  const after = stayingOf(state);
+  const after = normalNodesOf(state);
   const gains = gainsOf(state, before, after).filter((move) => move.before.includes(dead));
   const sources = gains.flatMap((move) => {
     const source = move.before.find((node) => node !== dead && isAlive(state, node));
@@ -49,15 +51,18 @@ export function streamsToRestore(state: CassandraState, dead: NodeId): Streams {
 }
 
 /** Requests rows from every node that has sent none. Safe to repeat, since a node may have restarted meanwhile. */
-export function requestRows(ctx: StepContext, { id, waiting, before, after }: Streams): void {
+export function requestRows(ctx: StepContext, { id, waiting, before, after }: StreamSession): void {
   for (const node of waiting) send(ctx, node, { kind: 'stream-ask', id, before, after });
 }
 
-/** The answer; or, `asked` false, what a node that leaves gives by itself. */
-export function giveRows(
+/**
+ * Sends a node the rows that it gains: in reply to its request or, with `asked` false, because this node is
+ * leaving.
+ */
+export function sendRows(
   ctx: StepContext,
   to: NodeId,
-  streams: Omit<Streams, 'waiting'>,
+  streams: Omit<StreamSession, 'waiting'>,
   asked: boolean,
 ): void {
   const { state } = ctx;
@@ -65,8 +70,8 @@ export function giveRows(
   send(ctx, to, { kind: 'stream-rows', id: streams.id, asked, entries, paxos: paxosOf(state, entries) });
 }
 
-/** Takes rows that are this node's from now on. */
-export function takeRows(
+/** Applies streamed rows, and their Paxos state where this node has none. */
+export function receiveRows(
   ctx: StepContext,
   from: NodeId,
   { entries, paxos }: MovementMessage & { readonly kind: 'stream-rows' },
@@ -83,7 +88,7 @@ export function takeRows(
   }
 }
 
-/** The ranges that are this node's afterwards and were not before. */
+/** The ranges that this node owns in `after` but not in `before`. */
 function gainsOf(
   { self, knobs }: CassandraState,
   before: readonly NodeId[],
@@ -99,29 +104,29 @@ function streamsOf(
   before: readonly NodeId[],
   after: readonly NodeId[],
   others: readonly NodeId[],
-): Streams {
+): StreamSession {
   return { id: nextId(state), before, after, waiting: [...new Set(others)].sort() };
 }
 
-/** The rows that another node is to have and did not have, of those that are this node's to give. */
+/** The rows that this node owns and that `node` gains. */
 function entriesFor(
   state: CassandraState,
   node: NodeId,
-  { before, after }: Omit<Streams, 'id' | 'waiting'>,
+  { before, after }: Omit<StreamSession, 'id' | 'waiting'>,
 ): Entries {
   const { replicationFactor: factor } = state.knobs;
-  const isGiven = (key: string): boolean => {
+  const isStreamed = (key: string): boolean => {
     const owners = placement(key, before, factor);
     return (
       owners.includes(state.self) && !owners.includes(node) && placement(key, after, factor).includes(node)
     );
   };
   return keysOf(state.durable.rows)
-    .filter(isGiven)
+    .filter(isStreamed)
     .map((key) => [key, rowOf(state, key)] as const);
 }
 
-/** The Paxos state that this replica has of those rows. */
+/** This replica's Paxos state for those rows. */
 function paxosOf(state: CassandraState, entries: Entries): CassandraState['durable']['paxos'] {
   const { paxos } = state.durable;
   const found = entries.flatMap(([key]) => {

@@ -2,20 +2,20 @@ import { below } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import { type Cells, newestTimestamp } from '../../data/cells.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { cellsOf, holds, read } from './columns.ts';
+import { cellsOf, evaluateCondition, read } from './columns.ts';
 import { type Consistency, quorumOf } from './consistency.ts';
-import { isAfter, isSame, newestOf, NO_BALLOT, restamped } from './paxos.ts';
+import { isAfter, isSame, newestOf, NO_BALLOT, withBallotTimestamp } from './paxos.ts';
 import { startRead } from './read.ts';
 import { cancelTimer, setTimer } from '../common/step-context.ts';
 import {
   startWork,
-  chance,
+  nextRandom,
   endWork,
   isAlive,
   nextId,
   nextTimestamp,
-  type Outcome,
-  pendingOf,
+  type PartOutcome,
+  pendingReplicasOf,
   replicasOf,
   send,
   respond,
@@ -27,10 +27,14 @@ import { startCommit } from './write.ts';
 import type { Ballot, PaxosState } from './messages.ts';
 
 /**
- * Lightweight transactions and serial reads (service/StorageProxy.java, Paxos v1): one instance of Paxos after the
- * other on the key. Prepare a ballot at a quorum, finish what another proposer has left half done, read the row at a
- * quorum, propose the write if its condition holds (nothing if not, and for reads), commit. A client that meets a
- * higher ballot waits up to a tenth of a second and begins again, until the contention timeout.
+ * Starts a lightweight transaction or serial read (service/StorageProxy.java, Paxos v1), as one Paxos instance on
+ * the key:
+ * 1. Prepare a ballot at a quorum, and first complete any unfinished proposal.
+ * 2. Read the row at a quorum.
+ * 3. Propose the write if its condition holds. Otherwise, and for a read, propose an empty update.
+ * 4. Commit.
+ *
+ * On meeting a higher ballot, it backs off for up to 100 ms and starts again, until the contention timeout.
  */
 export function startTransaction(
   ctx: StepContext,
@@ -44,7 +48,7 @@ export function startTransaction(
   },
 ): void {
   const { state, now } = ctx;
-  const pending = pendingOf(state, statement.key);
+  const pending = pendingReplicasOf(state, statement.key);
   if (pending.length > 1) {
     const error = `Cannot perform LWT operation as there is more than one (${pending.length}) pending range movement`;
     respond(ctx, requester, { kind: 'invalid', error });
@@ -86,7 +90,7 @@ export function onPromise(ctx: StepContext, from: NodeId, work: TransactionWork,
   if (work.stage !== 'prepare') return;
   if (isAfter(paxos.promised, work.ballot)) {
     work.highest = Math.max(work.highest, paxos.promised.at);
-    contend(ctx, work);
+    backOff(ctx, work);
     return;
   }
   if (!isSame(paxos.promised, work.ballot)) return;
@@ -104,17 +108,17 @@ export function onProposed(
   work.answers[from] = { yes: answer.accepted, accepted: null, committed: null };
   const answered = keysOf(work.answers);
   const accepts = answered.filter((node) => lookUp(work.answers, node)?.yes === true).length;
-  const open = work.replicas.length - answered.length;
+  const outstanding = work.replicas.length - answered.length;
   if (accepts >= quorumFor(ctx, work)) {
     onAccepted(ctx, work);
-  } else if (isHarmless(work) ? accepts + open < quorumFor(ctx, work) : open === 0) {
-    if (accepts === 0 || isHarmless(work)) contend(ctx, work);
+  } else if (isSafeToRetry(work) ? accepts + outstanding < quorumFor(ctx, work) : outstanding === 0) {
+    if (accepts === 0 || isSafeToRetry(work)) backOff(ctx, work);
     else fail(ctx, work, { kind: 'cas-unknown', accepted: accepts });
   }
 }
 
-/** Something that the transaction waited for has ended: its read, or the commit of another's proposal. */
-export function onPartEnded(ctx: StepContext, work: TransactionWork, outcome: Outcome): void {
+/** Resumes a transaction after its read, or after the commit of another proposer's unfinished proposal. */
+export function onPartEnded(ctx: StepContext, work: TransactionWork, outcome: PartOutcome): void {
   if (outcome.kind === 'cells') onRow(ctx, work, outcome.cells);
   else if (outcome.kind === 'written') prepare(ctx, work);
   else if (outcome.kind === 'write-timeout') fail(ctx, work, { ...outcome, type: 'CAS' });
@@ -126,36 +130,37 @@ export function onTransactionTimer(ctx: StepContext, work: TransactionWork): voi
     prepare(ctx, work);
     return;
   }
-  // A proposal that may not be half accepted waits for all replicas, and its timeout says so.
+  // If partial acceptance would matter, the proposal waits for all live replicas, and its timeout reports that
+  // number.
   const required =
-    work.stage === 'propose' && !isHarmless(work) ? work.replicas.length : quorumFor(ctx, work);
-  failOnTime(ctx, work, required, keysOf(work.answers).length);
+    work.stage === 'propose' && !isSafeToRetry(work) ? work.replicas.length : quorumFor(ctx, work);
+  failWithTimeout(ctx, work, required, keysOf(work.answers).length);
 }
 
-/** How long two proposers that have met wait at most, milliseconds. */
-const CONTENTION = 100;
+/** The maximum backoff after contention. */
+const BACKOFF_MAX_MS = 100;
 
 function prepare(ctx: StepContext, work: TransactionWork): void {
   if (ctx.now >= work.deadline) {
-    failOnTime(ctx, work, quorumFor(ctx, work), 0);
+    failWithTimeout(ctx, work, quorumFor(ctx, work), 0);
     return;
   }
   const at = Math.max(nextTimestamp(ctx), work.highest + 1);
   ctx.state.timestamp = at;
   work.ballot = { at, node: ctx.state.self };
-  enter(ctx, work, 'prepare');
+  enterStage(ctx, work, 'prepare');
   const { id, key, ballot } = work;
   for (const node of work.replicas) send(ctx, node, { kind: 'prepare', id, key, ballot });
 }
 
-/** A quorum has promised. A proposal that any of them has accepted and nobody committed comes first. */
+/** A quorum has promised. A proposal that was accepted but not committed must be completed first. */
 function onPromises(ctx: StepContext, work: TransactionWork): void {
   const answers = keysOf(work.answers).map((node) => ({ node, ...lookUp(work.answers, node) }));
   const accepted = newestOf(answers.map((answer) => answer.accepted ?? null));
   const committed = newestOf(answers.map((answer) => answer.committed ?? null));
-  const isOpen = accepted !== null && isAfter(accepted.ballot, committed?.ballot ?? NO_BALLOT);
-  if (isOpen && keysOf(accepted.cells).length > 0) {
-    propose(ctx, work, restamped(accepted.cells, work.ballot), true);
+  const isUnfinished = accepted !== null && isAfter(accepted.ballot, committed?.ballot ?? NO_BALLOT);
+  if (isUnfinished && keysOf(accepted.cells).length > 0) {
+    propose(ctx, work, withBallotTimestamp(accepted.cells, work.ballot), true);
     return;
   }
   const behind = answers.filter(
@@ -179,7 +184,7 @@ function onPromises(ctx: StepContext, work: TransactionWork): void {
 function onRow(ctx: StepContext, work: TransactionWork, cells: Cells): void {
   const { write, ballot } = work;
   work.found = cells;
-  work.applies = write !== null && holds(cells, write.condition);
+  work.applies = write !== null && evaluateCondition(cells, write.condition);
   const proposed =
     write !== null && work.applies ? cellsOf(write.change, ballot.at, ctx.now, ctx.state.self) : {};
   propose(ctx, work, proposed, false);
@@ -189,11 +194,11 @@ function propose(ctx: StepContext, work: TransactionWork, cells: Cells, finishin
   const { id, key, ballot } = work;
   work.proposal = { ballot, cells };
   work.finishing = finishing;
-  enter(ctx, work, 'propose');
+  enterStage(ctx, work, 'propose');
   for (const node of work.replicas) send(ctx, node, { kind: 'propose', id, key, proposal: work.proposal });
 }
 
-/** A quorum has accepted: it is decided, and becomes visible when replicas hear of the commit. */
+/** A quorum has accepted, so the proposal is decided. It becomes visible as replicas receive the commit. */
 function onAccepted(ctx: StepContext, work: TransactionWork): void {
   const { asker: requester, found, proposal } = work;
   if (work.finishing && proposal !== null) {
@@ -211,19 +216,19 @@ function onAccepted(ctx: StepContext, work: TransactionWork): void {
   } else respond(ctx, requester, { kind: 'conditional', applied: false, value });
 }
 
-/** Somebody else has a higher ballot: give them time to finish. */
-function contend(ctx: StepContext, work: TransactionWork): void {
+/** Another proposer has a higher ballot: back off, so that it can finish. */
+function backOff(ctx: StepContext, work: TransactionWork): void {
   work.stage = 'pause';
-  setTimer(ctx, `wait-${work.id}`, 1 + below(chance(ctx), CONTENTION));
+  setTimer(ctx, `wait-${work.id}`, 1 + below(nextRandom(ctx), BACKOFF_MAX_MS));
 }
 
-function enter(ctx: StepContext, work: TransactionWork, stage: 'prepare' | 'propose'): void {
+function enterStage(ctx: StepContext, work: TransactionWork, stage: 'prepare' | 'propose'): void {
   work.stage = stage;
   work.answers = {};
   setTimer(ctx, `wait-${work.id}`, ctx.state.knobs.writeTimeout);
 }
 
-function failOnTime(ctx: StepContext, work: TransactionWork, required: number, received: number): void {
+function failWithTimeout(ctx: StepContext, work: TransactionWork, required: number, received: number): void {
   const consistency = work.serial;
   if (work.write === null)
     fail(ctx, work, { kind: 'read-timeout', consistency, required, received, hasData: false });
@@ -235,12 +240,14 @@ function fail(ctx: StepContext, work: TransactionWork, reply: Reply): void {
   endWork(ctx, work);
 }
 
-/** True if it does no harm that some replicas have accepted the proposal: another's, or one that changes nothing. */
-function isHarmless({ finishing, proposal }: TransactionWork): boolean {
+/**
+ * True if partial acceptance does not affect the client's outcome: the proposal is another proposer's, or empty.
+ */
+function isSafeToRetry({ finishing, proposal }: TransactionWork): boolean {
   return finishing || proposal === null || keysOf(proposal.cells).length === 0;
 }
 
-/** A majority of the replicas, and of who is to become one besides. */
+/** A majority of the replicas, including any pending replica. */
 function quorumFor({ state }: StepContext, { participants }: TransactionWork): number {
   return quorumOf(participants ?? state.knobs.replicationFactor);
 }

@@ -4,7 +4,14 @@ import type { Arrivals } from '../../data/phi-accrual.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { Shape } from '../../sim/protocol.ts';
 import type { Consistency } from './consistency.ts';
-import type { LastResort, Movement, Removal, Restoration, StatusEntry, Tool } from './membership.ts';
+import type {
+  ForcedRemoval,
+  Movement,
+  Removal,
+  Restoration,
+  StatusEntry,
+  AdminCaller,
+} from './membership.ts';
 import type { Message, PaxosState } from './messages.ts';
 import type { Work } from './work.ts';
 import type { Reply, Request } from './requests.ts';
@@ -19,15 +26,15 @@ export interface CassandraShape extends Shape {
   readonly reply: Reply;
 }
 
-/** Times in milliseconds, but for `gcGrace`: seconds, as in `gc_grace_seconds`. */
+/** Times are in milliseconds, except `gcGrace`, which is in seconds like `gc_grace_seconds`. */
 export type CassandraKnobs = {
   readonly replicationFactor: number;
-  /** The level of operations that name none. */
+  /** The default consistency level. */
   readonly consistency: Consistency;
   readonly phiConvictThreshold: number;
   readonly maxHintWindow: number;
   readonly readRepair: 'BLOCKING' | 'NONE';
-  /** After how long each stage of a read turns to other replicas; 0: never. */
+  /** How long each stage of a read waits before trying other replicas, or 0 for never. */
   readonly speculativeRetry: number;
   readonly gcGrace: number;
   readonly writeTimeout: number;
@@ -37,64 +44,73 @@ export type CassandraKnobs = {
 };
 
 /**
- * Members that are about nodes that come and go are there only where nodes do, so that other runs keep the states they
- * had before that.
+ * A node's state. The fields about ring changes are absent until needed, so that runs without any keep their state
+ * digests.
  */
 export type CassandraState = {
   readonly self: NodeId;
-  /** The members at the beginning, where not all nodes are. */
+  /** The initial members. Absent if there are no spare nodes. */
   readonly members?: readonly NodeId[];
-  /** The nodes on the ring, and the rings as they may be when all that leave have left: with each that joins, too. */
+  /**
+   * The nodes on the ring. `futures` are the pending rings: without the leaving nodes, and also with each joining
+   * node.
+   */
   ring?: readonly NodeId[];
   futures?: readonly (readonly NodeId[])[];
   movement?: Movement;
   removal?: Removal;
-  /** By the node that is removed. */
+  /** Re-replications in progress, by removed node. */
   restorations?: Table<Restoration>;
-  lastResorts?: readonly LastResort[];
-  /** How the last movement or removal ended, for who asks again because the answer was lost. */
-  moved?: Tool & { readonly reply: Reply };
+  lastResorts?: readonly ForcedRemoval[];
+  /** The result of the last admin command, in case the reply was lost and the tool polls again. */
+  moved?: AdminCaller & { readonly reply: Reply };
   readonly nodes: readonly NodeId[];
   readonly knobs: CassandraKnobs;
   readonly durable: Durable;
-  /** The rounds of gossip that this process has begun. */
+  /** The number of gossip rounds since this process started. */
   round: number;
-  /** The latest heartbeat known of every node, in the order of `nodes`: generation and version in one number. */
+  /** The latest known heartbeat of every node, in the order of `nodes` (see heartbeats.ts). */
   readonly heartbeats: number[];
-  /** When they came, in the same order. */
+  /** The failure detector's heartbeat arrival statistics, in the same order. */
   readonly arrivals: Arrivals;
-  /** Nodes that this one takes to be down, and since when, milliseconds. */
+  /** The nodes that are marked down, with the time at which they were, in ms. */
   readonly down: Table<number>;
-  /** Work that this node coordinates, by id. */
+  /** The requests that this node is coordinating, by ID. */
   readonly work: Table<Work>;
   readonly incarnation: number;
   started: number;
-  /** The last timestamp given to a write, microseconds: the next one is higher whatever the clock does. */
+  /** The last write timestamp issued, in µs. The next is higher even if the clock goes back. */
   timestamp: number;
-  /** True while the timers run that hand out hints and purge tombstones: only while there are any. */
+  /**
+   * True while the hint dispatch timer runs. `compacting` is the same for compaction. Neither runs without work to
+   * do.
+   */
   dispatching: boolean;
   compacting: boolean;
 };
 
 export type Durable = {
-  /** Names this disk: counter shards are counted under it, and an empty disk must not go on with an old one. */
+  /** Identifies this disk's counter shard. A replacement disk must not continue the old shard. */
   id: string;
   readonly rows: Table<Cells>;
   /** The ballots that this replica has promised and accepted in the Paxos of each key. */
   readonly paxos: Table<PaxosState>;
-  /** Writes kept for nodes that did not take them, by node and key. */
+  /** Hints, by target node and key. */
   readonly hints: Table<Table<Hint>>;
-  /** Numbers the hints. */
+  /** The ID of the latest hint. */
   hinted: number;
-  /** By node: what has changed since the beginning. */
+  /** The gossip statuses that have changed since the start, by node. */
   statuses?: Table<StatusEntry>;
 };
 
 export type Hint = {
-  /** Changes whenever something is added, so that an answer about less does not delete it. */
+  /**
+   * Changes whenever a write is merged in, so that the acknowledgement of an earlier version does not delete the
+   * hint.
+   */
   readonly id: number;
   readonly cells: Cells;
-  /** When the first write in it was kept, milliseconds. */
+  /** When its first write was stored, in ms. */
   readonly since: number;
 };
 

@@ -5,10 +5,10 @@ import { namedColumns, read } from './columns.ts';
 import { describeTime, describeValue } from './describe.ts';
 import { isServing, statusOf } from './statuses.ts';
 import { rowOf } from './storage.ts';
-import { pendingOf, replicasOf, ringOf } from './step-context.ts';
+import { pendingReplicasOf, replicasOf, ringOf } from './step-context.ts';
 import type { CassandraState } from './types.ts';
 
-/** A node as it looks from outside: its rows as data, hints, suspects and tombstones as facts. */
+/** A node as screens show it: its rows as data, and its hints, tombstones and down peers as facts. */
 export function view(state: CassandraState, onlyKey?: string): ReplicaView {
   const { rows, hints } = state.durable;
   const data: Table<DataView> = {};
@@ -50,21 +50,21 @@ export function view(state: CassandraState, onlyKey?: string): ReplicaView {
 
 function hintsOf({ durable: { hints } }: CassandraState): HintView[] {
   return keysOf(hints).flatMap((owner) => {
-    const shelf = lookUp(hints, owner) ?? {};
-    return keysOf(shelf).map((key) => {
-      const cells = lookUp(shelf, key)?.cells ?? {};
+    const ownerHints = lookUp(hints, owner) ?? {};
+    return keysOf(ownerHints).map((key) => {
+      const cells = lookUp(ownerHints, key)?.cells ?? {};
       return { key, owner, values: liveNames(cells).length === 0 ? [] : valuesOf(cells) };
     });
   });
 }
 
-/** A row that moved to others stays here, and nobody asks for it. */
+/** True for a row that this node no longer owns. It stays on disk, but is never read. */
 function isForeign(state: CassandraState, key: string): boolean {
   if (state.ring === undefined || !isServing(state)) return false;
-  return ![...replicasOf(state, key), ...pendingOf(state, key)].includes(state.self);
+  return ![...replicasOf(state, key), ...pendingReplicasOf(state, key)].includes(state.self);
 }
 
-/** A row as people see it: its value, and the columns that they named. */
+/** A row's value for display, or its named columns if it has no value. */
 function valuesOf(row: Cells): DataView['values'] {
   const columns = namedColumns(row);
   const named = keysOf(columns).map((name) => `${name}=${describeValue(lookUp(columns, name) ?? null)}`);

@@ -5,15 +5,15 @@ import type { Consistency } from './consistency.ts';
 import type { Change, Condition, Reply, WriteType } from './requests.ts';
 import type { Ballot, Proposal } from './messages.ts';
 
-/** The recipient of a piece of work's outcome. */
+/** Who receives the outcome of a coordinated request. */
 export type Requester =
   | { readonly kind: 'driver'; readonly id: number }
-  /** The coordinator of an increment that this replica leads: it is told of success only. */
+  /** The coordinator of an increment that this replica leads. It is told only of success. */
   | { readonly kind: 'coordinator'; readonly node: NodeId; readonly id: string }
-  /** The lightweight transaction that reads the row. */
+  /** A lightweight transaction on this node, waiting for its read or commit. */
   | { readonly kind: 'transaction'; readonly id: string };
 
-/** Work that a coordinator has under way. */
+/** A request that this node is coordinating. Its `asker` receives the outcome. */
 export type Work = WriteWork | IncrementWork | ReadWork | TransactionWork | RepairWork;
 
 export type WriteWork = {
@@ -22,7 +22,7 @@ export type WriteWork = {
   readonly asker: Requester;
   readonly key: string;
   readonly cells: Cells;
-  /** For a lightweight transaction that was decided: replicas are told of the commit. */
+  /** For the commit of a lightweight transaction: the decided proposal. Otherwise null. */
   readonly proposal: Proposal | null;
   readonly type: WriteType;
   readonly consistency: Consistency;
@@ -32,10 +32,11 @@ export type WriteWork = {
   /** Replicas that have not answered yet. */
   waiting: NodeId[];
   received: number;
+  /** True once the requester has been told of success. */
   told: boolean;
 };
 
-/** An increment handed to the replica that leads it. */
+/** An increment that was forwarded to the replica that leads it. */
 export type IncrementWork = {
   readonly kind: 'increment';
   readonly id: string;
@@ -54,14 +55,17 @@ export type ReadWork = {
   readonly readsWholeRow: boolean;
   readonly consistency: Consistency;
   readonly required: number;
-  /** Live replicas, the nearest first; those from `contacted` on have not been asked. */
+  /** The live replicas, nearest first. The first `contacted` of them have been sent a request. */
   readonly replicas: readonly NodeId[];
   contacted: number;
-  /** `digests`: one row and digests of the others. `rows`: they differed, all rows. `repair`: waits for repairs. */
+  /**
+   * `digests`: waiting for one row and the digests. `rows`: for all rows, after a mismatch. `repair`: for read
+   * repair.
+   */
   stage: 'digests' | 'rows' | 'repair';
   readonly rows: Table<Cells>;
   readonly digests: Table<number>;
-  /** For a read that repairs: the merged row, and the replicas known to have the columns that were read. */
+  /** During read repair: the merged row, and the replicas known to have the columns that were read. */
   result: Cells;
   upToDate: NodeId[];
 };
@@ -72,24 +76,24 @@ export type TransactionWork = {
   readonly id: string;
   readonly asker: Requester;
   readonly key: string;
-  /** Null: a serial read. */
+  /** Null for a serial read. */
   readonly write: { readonly change: Change; readonly condition: Condition } | null;
   readonly column: string | null;
   readonly serial: Consistency;
   readonly commit: Consistency;
   readonly replicas: readonly NodeId[];
-  /** Where somebody is to become a replica: how many take part, with those that are down. */
+  /** The number of replicas, including pending ones and those that are down. Absent if none is pending. */
   readonly participants?: number;
-  /** When it gives up because of contention, milliseconds. */
+  /** The contention deadline, in ms. */
   readonly deadline: number;
   stage: 'prepare' | 'read' | 'propose' | 'commit' | 'pause';
   ballot: Ballot;
-  /** The highest ballot heard of: the next own one is above it. */
+  /** The highest ballot timestamp seen. The next ballot must exceed it. */
   highest: number;
-  /** The proposal under way, and whether it is another's that had been left unfinished. */
+  /** The current proposal. `finishing` is true if it completes another proposer's unfinished one. */
   proposal: Proposal | null;
   finishing: boolean;
-  /** The row as it was when the condition was checked; whether it held. */
+  /** The row that the condition was checked against. `applies` is true if it held. */
   found: Cells;
   applies: boolean;
   answers: Table<Answer>;
@@ -108,7 +112,7 @@ export type RepairWork = {
   readonly asker: Requester;
   readonly neighbours: readonly NodeId[];
   stage: 'trees' | 'streams' | 'pushes';
-  /** Buckets in which a neighbour's rows differ from this node's. */
+  /** The Merkle tree leaves in which each neighbour differs from this node. */
   readonly differing: Table<readonly number[]>;
   waiting: NodeId[];
 };

@@ -2,7 +2,7 @@ import type { Cells } from '../../data/cells.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { blockFor, type Consistency, isSerial } from './consistency.ts';
 import { cellsOf } from './columns.ts';
-import { keepHint } from './hints.ts';
+import { storeHint } from './hints.ts';
 import { setTimer } from '../common/step-context.ts';
 import {
   startWork,
@@ -10,7 +10,7 @@ import {
   isAlive,
   nextId,
   nextTimestamp,
-  pendingOf,
+  pendingReplicasOf,
   replicasOf,
   send,
   respond,
@@ -21,7 +21,7 @@ import type { Requester, WriteWork } from './work.ts';
 import type { Proposal } from './messages.ts';
 import type { Reply, Request, WriteType } from './requests.ts';
 
-/** A plain write: the coordinator gives it its timestamp, unless the statement does. */
+/** Starts an unconditional write. The coordinator assigns its timestamp, unless the statement has one. */
 export function startPlainWrite(
   ctx: StepContext,
   requester: Requester,
@@ -46,9 +46,9 @@ export function startPlainWrite(
 }
 
 /**
- * Coordinates a write (service/StorageProxy.java): to *all* replicas that are up, a hint for each that is not,
- * and success once as many have answered as the level asks for. If too few are up it refuses before it sends
- * anything. A write that times out is not taken back: where it has arrived it stays.
+ * Coordinates a write (service/StorageProxy.java). It goes to every live replica, with a hint for each down one,
+ * and succeeds once the level's number of replicas has acknowledged it. If too few are up, it fails before anything
+ * is sent. A write that times out is not undone on the replicas that received it.
  */
 export function startWrite(ctx: StepContext, requester: Requester, write: Write): void {
   const { state } = ctx;
@@ -62,7 +62,7 @@ export function startWrite(ctx: StepContext, requester: Requester, write: Write)
   sendWrite(ctx, requester, { ...write, proposal: null });
 }
 
-/** Has a decided proposal of a lightweight transaction written: too late to refuse, whoever is up. */
+/** Commits a decided Paxos proposal. There is no availability check, because it is too late to reject it. */
 export function startCommit(
   ctx: StepContext,
   requester: Requester,
@@ -116,38 +116,38 @@ function sendWrite(
     );
   }
   for (const node of replicas) {
-    if (!up.includes(node) && keepHint(ctx, node, key, cells) && consistency === 'ANY') work.received++;
+    if (!up.includes(node) && storeHint(ctx, node, key, cells) && consistency === 'ANY') work.received++;
   }
-  proceed(ctx, work);
+  advanceWrite(ctx, work);
 }
 
 export function onMutated(ctx: StepContext, from: NodeId, work: WriteWork): void {
   if (!work.waiting.includes(from)) return;
   work.waiting = work.waiting.filter((node) => node !== from);
   work.received++;
-  proceed(ctx, work);
+  advanceWrite(ctx, work);
 }
 
-/** Time is up: whoever has not answered gets a hint, even if the write was a success. */
+/** Stores a hint for each replica that has not acknowledged, even if the write has already succeeded. */
 export function onWriteTimeout(ctx: StepContext, work: WriteWork): void {
   const { asker: requester, type, consistency, required, received } = work;
-  for (const node of work.waiting) keepHint(ctx, node, work.key, work.cells);
+  for (const node of work.waiting) storeHint(ctx, node, work.key, work.cells);
   if (!work.told) respond(ctx, requester, { kind: 'write-timeout', type, consistency, required, received });
   endWork(ctx, work);
 }
 
-/** The nodes that a write goes to: the replicas, and those that are to become one. */
+/** The nodes that receive a write: the key's replicas and pending replicas. */
 function targetsOf(state: CassandraState, key: string): NodeId[] {
-  return [...replicasOf(state, key), ...pendingOf(state, key)];
+  return [...replicasOf(state, key), ...pendingReplicasOf(state, key)];
 }
 
-/** Every node that the key is on its way to must confirm besides (ConsistencyLevel.blockForWrite). */
+/** The number of acknowledgements needed. Each pending replica adds one (ConsistencyLevel.blockForWrite). */
 function requiredFor(state: CassandraState, key: string, consistency: Consistency): number {
   const required = blockFor(consistency, state.knobs.replicationFactor);
-  return consistency === 'ANY' ? required : required + pendingOf(state, key).length;
+  return consistency === 'ANY' ? required : required + pendingReplicasOf(state, key).length;
 }
 
-function proceed(ctx: StepContext, work: WriteWork): void {
+function advanceWrite(ctx: StepContext, work: WriteWork): void {
   if (!work.told && work.received >= work.required) {
     work.told = true;
     respond(ctx, work.asker, work.success);

@@ -3,10 +3,10 @@ import { canonical } from '../../base/json.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { valueOf } from '../common/store.ts';
-import { startMeeting } from './detector.ts';
-import { becomeMember, forget, leave } from './members.ts';
+import { startHandshake } from './detector.ts';
+import { becomeMember, forgetNode, resetCluster } from './members.ts';
 import { keysIn, rangesIn, spansOf, spanText } from './owners.ts';
-import { follow } from './replication.ts';
+import { becomeReplicaOf } from './replication.ts';
 import type { ClusterNodes, ClusterRequest, Reply } from './requests.ts';
 import { deleteSlots, setSlot, takeSlots } from './setslot.ts';
 import {
@@ -15,11 +15,11 @@ import {
   knows,
   memberOf,
   rangesOwnedBy,
-  reconfigured,
+  markConfigChanged,
   type StepContext,
 } from './step-context.ts';
 
-/** The CLUSTER commands by which administrators' tools change a cluster (redis cluster_legacy.c). */
+/** Handles the CLUSTER commands with which admin tools inspect and change a cluster (redis cluster_legacy.c). */
 export function onClusterRequest(
   ctx: StepContext,
   request: Exclude<ClusterRequest, { kind: 'migrate' }>,
@@ -40,30 +40,30 @@ export function onClusterRequest(
       return { kind: 'values', values };
     }
     case 'setslot':
-      return answer(setSlot(ctx, request));
+      return replyFor(setSlot(ctx, request));
     case 'take':
-      // With slots it is a cluster, if only of one: that is what a fix makes of a node that was reset meanwhile.
+      // A node with slots is a cluster, even of one. A fix can do this to a node that was reset meanwhile.
       becomeMember(ctx);
       takeSlots(ctx, request.range);
       return { kind: 'ok' };
     case 'delslots':
-      return answer(deleteSlots(ctx, request.range));
+      return replyFor(deleteSlots(ctx, request.range));
     case 'meet':
       becomeMember(ctx);
-      if (!knows(state, request.node)) startMeeting(ctx, request.node);
+      if (!knows(state, request.node)) startHandshake(ctx, request.node);
       return { kind: 'ok' };
     case 'forget':
-      return answer(forget(ctx, request.node));
+      return replyFor(forgetNode(ctx, request.node));
     case 'replicate':
-      return answer(replicate(ctx, request.node));
+      return replyFor(replicate(ctx, request.node));
     case 'reset':
-      return answer(leave(ctx));
+      return replyFor(resetCluster(ctx));
     default:
       return unreachable(request);
   }
 }
 
-function answer(error: string | null): Reply {
+function replyFor(error: string | null): Reply {
   return error === null ? { kind: 'ok' } : { kind: 'error', error };
 }
 
@@ -94,7 +94,7 @@ function replicate(ctx: StepContext, master: NodeId): string | null {
   if (isMaster(state, self) && (rangesOwnedBy(state, self).length > 0 || keysOf(state.data).length > 0)) {
     return 'ERR To set a master the node must be empty and without assigned slots.';
   }
-  follow(ctx, master);
-  reconfigured(ctx);
+  becomeReplicaOf(ctx, master);
+  markConfigChanged(ctx);
   return null;
 }

@@ -1,46 +1,55 @@
+// Builds and sends the messages of the cluster bus.
+
 import { below, draw } from '../../base/random.ts';
 import { keysOf, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { apartIn } from './owners.ts';
+import { splitSlotsOf } from './owners.ts';
 import { send } from '../common/step-context.ts';
-import { hasAddress, masterOf, memberOf, pongOf, rangesOwnedBy, type StepContext } from './step-context.ts';
+import {
+  hasAddress,
+  masterOf,
+  memberOf,
+  lastPongOf,
+  rangesOwnedBy,
+  type StepContext,
+} from './step-context.ts';
 import type { BusBody, BusMessage, Claim, Gossip, RedisState } from './types.ts';
 
 export function sendOnBus(ctx: StepContext, to: NodeId, body: BusBody): void {
-  send(ctx, to, { kind: 'bus', head: headOf(ctx.state), body });
+  send(ctx, to, { kind: 'bus', head: headerOf(ctx.state), body });
 }
 
-/** Tells everybody the same. */
+/** Sends one message to every known node. */
 export function broadcast(ctx: StepContext, body: BusBody): void {
-  const message: BusMessage = { kind: 'bus', head: headOf(ctx.state), body };
+  const message: BusMessage = { kind: 'bus', head: headerOf(ctx.state), body };
   for (const node of ctx.state.nodes) if (node !== ctx.state.self) send(ctx, node, message);
 }
 
-/** The knowledge of others that pings and pongs carry. */
-export function news(ctx: StepContext): { gossip: Gossip[]; forgotten?: Table<number> } {
+/** The gossip section of a ping or pong, and the blacklist with each entry's remaining time. */
+export function gossipSection(ctx: StepContext): { gossip: Gossip[]; forgotten?: Table<number> } {
   const { forgotten } = ctx.state;
   const gossip = gossipOf(ctx);
   if (forgotten === undefined) return { gossip };
-  const left = keysOf(forgotten).map((node) => [node, (forgotten[node] ?? 0) - ctx.now] as const);
-  return { gossip, forgotten: Object.fromEntries(left.filter(([, time]) => time > 0)) };
+  const remaining = keysOf(forgotten).map((node) => [node, (forgotten[node] ?? 0) - ctx.now] as const);
+  return { gossip, forgotten: Object.fromEntries(remaining.filter(([, time]) => time > 0)) };
 }
 
-/** A pong that nobody asked for: the quickest way to tell of a new configuration. */
+/** Broadcasts an unsolicited pong, the quickest way to spread a new configuration. */
 export function broadcastPong(ctx: StepContext): void {
-  broadcast(ctx, { kind: 'pong', ...news(ctx) });
+  broadcast(ctx, { kind: 'pong', ...gossipSection(ctx) });
 }
 
-/** Asks a node whether it is there, or tells one that may not know this one to meet it. */
+/** Sends a PING, or a MEET to a node that may not know this one yet. */
 export function ping(ctx: StepContext, to: NodeId, kind: 'ping' | 'meet'): void {
-  sendOnBus(ctx, to, { kind, ...news(ctx) });
+  sendOnBus(ctx, to, { kind, ...gossipSection(ctx) });
 }
 
 export function claimOf(state: RedisState, master: NodeId): Claim {
   const claim = { configEpoch: memberOf(state, master).configEpoch, ranges: rangesOwnedBy(state, master) };
-  return state.durable.apart === undefined ? claim : { ...claim, apart: apartIn(state.durable) };
+  return state.durable.apart === undefined ? claim : { ...claim, apart: splitSlotsOf(state.durable) };
 }
 
-function headOf(state: RedisState): BusMessage['head'] {
+function headerOf(state: RedisState): BusMessage['head'] {
   const { self, durable, replication } = state;
   return {
     currentEpoch: durable.currentEpoch,
@@ -51,8 +60,8 @@ function headOf(state: RedisState): BusMessage['head'] {
 }
 
 /**
- * The other nodes that a ping or pong tells of: a tenth of them by chance, three at least, and everyone this node
- * suspects (redis cluster_legacy.c, clusterSendPing).
+ * Picks the nodes to gossip about: a random tenth (at least three), plus every node in PFAIL (redis
+ * cluster_legacy.c, clusterSendPing).
  */
 function gossipOf({ state, random }: StepContext): Gossip[] {
   const { nodes, self } = state;
@@ -67,6 +76,6 @@ function gossipOf({ state, random }: StepContext): Gossip[] {
     .filter((node) => hasAddress(state, node))
     .map((node) => {
       const isFailing = node in state.suspects || memberOf(state, node).failed;
-      return { node, isFailing, pongReceived: pongOf(state, node) };
+      return { node, isFailing, pongReceived: lastPongOf(state, node) };
     });
 }

@@ -3,13 +3,15 @@ import { ownersIn } from './owners.ts';
 import { isMaster, mark, memberOf, quorumOf, votersOf, type StepContext } from './step-context.ts';
 import type { RedisState } from './types.ts';
 
-/** A master that was started serves nothing for so long: CLUSTER_WRITABLE_DELAY. */
+/** How long a restarted master waits before serving, in ms (CLUSTER_WRITABLE_DELAY). */
 const WRITABLE_DELAY = 2000;
-/** Bounds of how long a master waits that comes back from a minority: CLUSTER_MIN_REJOIN_DELAY and MAX. */
+/** Bounds on how long a master waits after being in a minority, in ms (CLUSTER_MIN_REJOIN_DELAY and its MAX). */
 const REJOIN_DELAY_MIN = 500;
 const REJOIN_DELAY_MAX = 5000;
 
-/** Works out whether this node may serve at all (redis cluster_legacy.c, clusterUpdateState). */
+/**
+ * Recomputes whether the cluster is up from this node's point of view (redis cluster_legacy.c, clusterUpdateState).
+ */
 export function updateClusterState(ctx: StepContext): void {
   const { state, now } = ctx;
   const amMaster = isMaster(state, state.self);
@@ -18,7 +20,7 @@ export function updateClusterState(ctx: StepContext): void {
   const isMinority = reachable < quorumOf(state);
   if (isMinority) state.minorityAt = now;
   const isOk =
-    !isMinority && (!state.knobs.requireFullCoverage || ownersIn(state.durable).every(works(state)));
+    !isMinority && (!state.knobs.requireFullCoverage || ownersIn(state.durable).every(isWorkingOwner(state)));
   if (isOk === state.isClusterOk) return;
   const delay = Math.min(REJOIN_DELAY_MAX, Math.max(REJOIN_DELAY_MIN, state.knobs.nodeTimeout));
   if (isOk && amMaster && state.minorityAt !== null && now - state.minorityAt < delay) return;
@@ -33,14 +35,14 @@ export function updateClusterState(ctx: StepContext): void {
   } else mark(ctx, 'suspect', 'finds the cluster down: slots are without a working owner');
 }
 
-/** The masters with slots that this node does not suspect, itself included. */
+/** The masters with slots that are in neither PFAIL nor FAIL, including this node if it is one. */
 export function reachableVoters(state: RedisState): NodeId[] {
   return votersOf(state).filter(
     (node) => node === state.self || (!memberOf(state, node).failed && !(node in state.suspects)),
   );
 }
 
-/** Only FAIL counts here. A suspicion alone stops nothing while a majority can be reached. */
-function works(state: RedisState): (owner: NodeId | null) => boolean {
+/** Only FAIL leaves a slot uncovered. PFAIL does not take the cluster down while a majority is reachable. */
+function isWorkingOwner(state: RedisState): (owner: NodeId | null) => boolean {
   return (owner) => owner !== null && !memberOf(state, owner).failed;
 }

@@ -1,3 +1,5 @@
+// One-line descriptions of Redis's messages, requests, replies and state, for traces and screens.
+
 import { unreachable } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
@@ -8,7 +10,6 @@ import { describeRanges } from './owners.ts';
 import { isMaster, masterOf, memberOf, rangesOwnedBy } from './step-context.ts';
 import type { BusBody, Claim, Gossip, Message, RedisState } from './types.ts';
 
-/** One line about a message between nodes. */
 export function describeMessage(message: Message): string {
   switch (message.kind) {
     case 'bus':
@@ -32,7 +33,6 @@ export function describeMessage(message: Message): string {
   }
 }
 
-/** One line about a node. */
 export function describeState(state: RedisState): string {
   const { self, durable, replication, isClusterOk, migration } = state;
   if (!durable.isMember) return `in no cluster: ${describeData(state.data)}`;
@@ -49,7 +49,6 @@ export function describeState(state: RedisState): string {
   return `${role}, epoch ${durable.currentEpoch}, cluster ${health}, ${moves.join('')}offset ${replication.offset}: ${describeData(state.data)}`;
 }
 
-/** One line about what a client asks. */
 export function describeRequest(request: Request): string {
   switch (request.kind) {
     case 'slots':
@@ -89,7 +88,6 @@ export function describeRequest(request: Request): string {
   }
 }
 
-/** One line about what it is told. */
 export function describeReply(reply: Reply): string {
   switch (reply.kind) {
     case 'slots':

@@ -1,3 +1,6 @@
+// Failure detection on the cluster bus: pings, PFAIL (one node's suspicion) and FAIL (agreed by a majority of
+// masters).
+
 import { below, draw } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -11,63 +14,65 @@ import {
   knows,
   mark,
   memberOf,
-  pongOf,
+  lastPongOf,
   quorumOf,
   rangesOwnedBy,
-  reconfigured,
+  markConfigChanged,
   setPong,
   votersOf,
   type StepContext,
 } from './step-context.ts';
 import type { Gossip, Ping, RedisState } from './types.ts';
 
-/** A node is pinged at random once in so many ticks of the cron. */
+/** A random node is pinged once in this many cron ticks. */
 const RANDOM_PING_TICKS = 10;
-/** The number of nodes drawn, of which the one not heard of for longest is pinged. */
+/** How many nodes are sampled for the random ping. The one with the oldest pong is pinged. */
 const RANDOM_PING_DRAWS = 5;
 /**
- * A node whose process has died refuses connections, and is tried again after so long. Redis tries ten times a second,
- * which would hide everything else. Milliseconds.
+ * The delay before reconnecting to a node that refused the connection, in ms. Redis retries ten times a second,
+ * which would flood the trace.
  */
-const RECONNECT = 1000;
-/** Reports of a failure, and a failure that nobody mends, are forgotten after so many node timeouts. */
+const RECONNECT_DELAY_MS = 1000;
+/**
+ * Failure reports expire after this many node timeouts. A master with slots keeps its FAIL flag at least as long.
+ */
 const REPORT_TIMEOUTS = 2;
-/** A pong told by others may lie so far in the future: clocks differ. Milliseconds. */
+/** How far in the future a gossiped pong time may be, to allow for clock skew, in ms. */
 const CLOCK_TOLERANCE = 500;
 
-/** Pings whoever is due and suspects whoever does not answer (redis cluster_legacy.c, clusterCron). */
+/** Sends the pings that are due, and flags unresponsive nodes as PFAIL (redis cluster_legacy.c, clusterCron). */
 export function watchPeers(ctx: StepContext): void {
   const { state, now } = ctx;
-  if (++state.ticks % RANDOM_PING_TICKS === 0) pingSomebody(ctx);
-  const strangers: NodeId[] = [];
-  for (const [place, node] of state.nodes.entries()) {
+  if (++state.ticks % RANDOM_PING_TICKS === 0) pingRandomNode(ctx);
+  const failedHandshakes: NodeId[] = [];
+  for (const [index, node] of state.nodes.entries()) {
     if (node === state.self || !hasAddress(state, node)) continue;
-    const waiting = state.pings[node];
-    if (waiting === undefined) {
-      const age = now - (state.pongs[place] ?? 0);
+    const pendingPing = state.pings[node];
+    if (pendingPing === undefined) {
+      const age = now - (state.pongs[index] ?? 0);
       if (age > Math.floor(state.knobs.nodeTimeout / 2)) startPing(ctx, node);
       continue;
     }
-    const silence = now - Math.max(waiting.sentAt, waiting.heardAt);
-    if (waiting.reconnectAt !== null) {
-      if (now >= waiting.reconnectAt) reconnect(ctx, node, waiting);
+    const silence = now - Math.max(pendingPing.sentAt, pendingPing.heardAt);
+    if (pendingPing.reconnectAt !== null) {
+      if (now >= pendingPing.reconnectAt) reconnect(ctx, node, pendingPing);
     } else if (isStuck(state, node, silence, now)) {
       close(ctx, node, BUS);
-      reconnect(ctx, node, waiting);
+      reconnect(ctx, node, pendingPing);
     }
     if (silence <= state.knobs.nodeTimeout) continue;
-    if (waiting.isMeeting === true) strangers.push(node);
+    if (pendingPing.isMeeting === true) failedHandshakes.push(node);
     else suspect(ctx, node);
   }
-  for (const node of strangers) removeNode(ctx, node);
+  for (const node of failedHandshakes) removeNode(ctx, node);
 }
 
-/** Something came from a node. If a connection to it had been refused, it runs again: the next try is due. */
+/** Records traffic from a node. If it had refused a connection, it is running again, so reconnect now. */
 export function heardFrom({ state, now }: StepContext, node: NodeId): void {
-  const waiting = state.pings[node];
-  if (waiting === undefined) return;
-  waiting.heardAt = now;
-  if (waiting.reconnectAt !== null) waiting.reconnectAt = now;
+  const pendingPing = state.pings[node];
+  if (pendingPing === undefined) return;
+  pendingPing.heardAt = now;
+  if (pendingPing.reconnectAt !== null) pendingPing.reconnectAt = now;
 }
 
 /**
@@ -84,36 +89,42 @@ export function loseAddress(ctx: StepContext, node: NodeId): void {
   mark(ctx, 'suspect', `finds a new node at the address of ${node} and stops pinging it`);
 }
 
-/** The node has joined again. Redis would list it beside its old ID; here a machine has one entry. */
+/**
+ * Clears NOADDR when the node has joined again. Redis would list it beside its old ID; here a machine has one
+ * entry.
+ */
 export function regainAddress(ctx: StepContext, node: NodeId): void {
   if (hasAddress(ctx.state, node)) return;
   delete memberOf(ctx.state, node).hasNoAddress;
   save(ctx);
 }
 
-/** The connection to a node has ended, and with it a ping that waits for an answer: the next one begins with another. */
+/** The bus connection to a node has closed. If a ping is outstanding, schedule a reconnect. */
 export function loseConnection({ state, now }: StepContext, node: NodeId, isRefused: boolean): void {
-  const waiting = state.pings[node];
-  if (waiting !== undefined) waiting.reconnectAt = isRefused ? now + RECONNECT : now;
+  const pendingPing = state.pings[node];
+  if (pendingPing !== undefined) pendingPing.reconnectAt = isRefused ? now + RECONNECT_DELAY_MS : now;
 }
 
-/** Asks a node whether it is there, and begins to wait for its answer. */
+/** Pings a node and starts waiting for its pong. */
 export function startPing(ctx: StepContext, node: NodeId): void {
   const { state, now } = ctx;
   state.pings[node] = { sentAt: now, reconnectAt: null, heardAt: now };
   ping(ctx, node, 'ping');
 }
 
-/** Takes a node in that this one was told to meet, and begins to make itself known to it (a handshake). */
-export function startMeeting(ctx: StepContext, node: NodeId): void {
+/** Adds a node for CLUSTER MEET, and starts the handshake with it. */
+export function startHandshake(ctx: StepContext, node: NodeId): void {
   const { state, now } = ctx;
   addNode(ctx, node);
   state.pings[node] = { sentAt: now, reconnectAt: null, heardAt: now, isMeeting: true };
   ping(ctx, node, 'meet');
 }
 
-/** A node has answered: the suspicion ends. That it failed is taken back only if nobody takes its slots. */
-export function onAnswer(ctx: StepContext, node: NodeId): void {
+/**
+ * Handles a pong, which clears PFAIL. It clears FAIL too, but for a master with slots only after two node timeouts
+ * without a failover.
+ */
+export function onPong(ctx: StepContext, node: NodeId): void {
   const { state, now } = ctx;
   setPong(state, node, now);
   delete state.pings[node];
@@ -128,7 +139,7 @@ export function onAnswer(ctx: StepContext, node: NodeId): void {
   if (ownsSlots && age <= REPORT_TIMEOUTS * state.knobs.nodeTimeout) return;
   member.failed = false;
   delete state.failures[node];
-  reconfigured(ctx);
+  markConfigChanged(ctx);
   mark(ctx, 'trust', `finds that ${node} has not failed after all`);
 }
 
@@ -142,7 +153,8 @@ export function onGossip(ctx: StepContext, from: NodeId, gossip: readonly Gossip
   for (const { node, isFailing, pongReceived } of gossip) {
     if (node === state.self) continue;
     if (!knows(state, node)) {
-      // Its name is trusted at once: only an administrator has nodes meet (clusterProcessGossipSection).
+      // A gossiped node is trusted at once, since only an administrator can introduce one
+      // (clusterProcessGossipSection).
       if (!isForgotten(ctx, node)) {
         addNode(ctx, node);
         startPing(ctx, node);
@@ -154,31 +166,31 @@ export function onGossip(ctx: StepContext, from: NodeId, gossip: readonly Gossip
       failIfAgreed(ctx, node);
     } else if (fromMaster) dropReport(state, node, from);
     const isQuiet = !(node in state.pings) && !(node in state.reports);
-    const isNews = pongReceived > pongOf(state, node) && pongReceived <= now + CLOCK_TOLERANCE;
-    if (!isFailing && isQuiet && isNews) setPong(state, node, pongReceived);
+    const isNewer = pongReceived > lastPongOf(state, node) && pongReceived <= now + CLOCK_TOLERANCE;
+    if (!isFailing && isQuiet && isNewer) setPong(state, node, pongReceived);
   }
 }
 
-/** Somebody found that a majority of masters cannot reach a node. */
+/** Handles a FAIL message: a majority of the masters cannot reach `node`. */
 export function onFail(ctx: StepContext, node: NodeId): void {
   if (node === ctx.state.self || !knows(ctx.state, node) || memberOf(ctx.state, node).failed) return;
   setFailed(ctx, node);
 }
 
-function pingSomebody(ctx: StepContext): void {
+function pingRandomNode(ctx: StepContext): void {
   const { state, random } = ctx;
   let oldest: NodeId | null = null;
   for (let i = 0; i < RANDOM_PING_DRAWS; i++) {
     const node = state.nodes[below(draw(random, i), state.nodes.length)] ?? state.self;
     if (node === state.self || node in state.pings || !hasAddress(state, node)) continue;
-    if (oldest === null || pongOf(state, node) < pongOf(state, oldest)) oldest = node;
+    if (oldest === null || lastPongOf(state, node) < lastPongOf(state, oldest)) oldest = node;
   }
   if (oldest !== null) startPing(ctx, oldest);
 }
 
 /**
- * True if a ping has waited and nothing was heard for half a node timeout: perhaps only the connection is broken. One
- * that was made anew gets a whole node timeout.
+ * True if nothing has arrived for half a node timeout since a ping, so the connection may be broken. A new
+ * connection gets a full node timeout.
  */
 function isStuck({ knobs, connectedAt }: RedisState, node: NodeId, silence: number, now: number): boolean {
   if (silence <= Math.floor(knobs.nodeTimeout / 2)) return false;
@@ -186,22 +198,25 @@ function isStuck({ knobs, connectedAt }: RedisState, node: NodeId, silence: numb
   return connected === undefined || now - connected > knobs.nodeTimeout;
 }
 
-/** A new connection begins with a ping. The silence goes on counting from the first one. */
-function reconnect(ctx: StepContext, node: NodeId, waiting: Ping): void {
-  waiting.reconnectAt = null;
+/** Reconnects and pings again. The timeout still counts from the first ping. */
+function reconnect(ctx: StepContext, node: NodeId, pendingPing: Ping): void {
+  pendingPing.reconnectAt = null;
   ctx.state.connectedAt[node] = ctx.now;
-  ping(ctx, node, waiting.isMeeting === true ? 'meet' : 'ping');
+  ping(ctx, node, pendingPing.isMeeting === true ? 'meet' : 'ping');
 }
 
 function suspect(ctx: StepContext, node: NodeId): void {
   if (node in ctx.state.suspects || memberOf(ctx.state, node).failed) return;
   ctx.state.suspects[node] = true;
   ctx.isUnsettled = true;
-  // The only master needs nobody's agreement.
+  // A sole master needs no other reports.
   if (votersOf(ctx.state).length === 1) failIfAgreed(ctx, node);
 }
 
-/** PFAIL becomes FAIL when a majority of the masters has reported it lately, this one included if it is one. */
+/**
+ * Promotes PFAIL to FAIL once a majority of the masters has reported it recently, counting this node if it is a
+ * master.
+ */
 function failIfAgreed(ctx: StepContext, node: NodeId): void {
   const { state, now } = ctx;
   if (!(node in state.suspects)) return;
@@ -222,7 +237,7 @@ function setFailed(ctx: StepContext, node: NodeId): void {
   delete ctx.state.suspects[node];
   ctx.state.failures[node] = ctx.now;
   memberOf(ctx.state, node).failed = true;
-  reconfigured(ctx);
+  markConfigChanged(ctx);
 }
 
 function dropReport(state: RedisState, node: NodeId, reporter: NodeId): void {
@@ -232,7 +247,7 @@ function dropReport(state: RedisState, node: NodeId, reporter: NodeId): void {
   if (keysOf(reports).length === 0) delete state.reports[node];
 }
 
-/** Everyone this node alone cannot reach, and everyone that a majority found unreachable. */
+/** The peers in PFAIL (`suspected`) and in FAIL (`failed`). */
 export function unreachablePeers(state: RedisState): { suspected: NodeId[]; failed: NodeId[] } {
   const others = state.nodes.filter((node) => node !== state.self);
   return {

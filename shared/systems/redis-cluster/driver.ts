@@ -8,12 +8,11 @@ import type { JedisDriverShape, JedisDriverState, JedisOutput } from './jedis-ty
 import { startTool, onToolDisconnected, onToolReply, onToolTimer, ownsRequest } from './redis-cli.ts';
 
 /**
- * Jedis 5's cluster client, configured with the node it sits at (ClusterCommandExecutor). It knows which master
- * has a key's slot and asks that one, wherever it is; after MOVED, and after two broken connections in a row, it
- * gets a new slot cache. It tries any command again whose connection broke, also one that may have been carried
- * out: an increment may then count twice.
+ * Jedis 5's cluster client (ClusterCommandExecutor), seeded with the student's own node. It sends each command to
+ * the master of the key's slot, and refreshes its slot cache after a MOVED or two consecutive connection failures.
+ * It retries any command whose connection broke, even one that may have run, so an increment can count twice.
  *
- * Operations of administrators are carried out with `redis-cli --cluster` at the same node.
+ * Admin operations run as `redis-cli --cluster` on the same node.
  */
 export const jedisDriver: Driver<JedisDriverShape> = {
   init: ({ self, nodes, members }) => ({

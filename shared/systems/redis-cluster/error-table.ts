@@ -9,7 +9,7 @@ import { UNBLOCKED } from './replication.ts';
 import { REFUSALS } from './serve.ts';
 import type { ErrorEntry } from '../system.ts';
 
-/** The literal errors of Redis, of Jedis, and of redis-cli's cluster manager; `…` stands for names and numbers. */
+/** The errors of Redis, Jedis and redis-cli's cluster manager, verbatim. `…` stands for names and numbers. */
 export const REDIS_ERRORS: readonly ErrorEntry[] = [
   {
     error: REFUSALS.down,

@@ -1,10 +1,10 @@
 import { below } from '../../base/random.ts';
 import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { broadcast, broadcastPong, news, sendOnBus } from './bus.ts';
+import { broadcast, broadcastPong, gossipSection, sendOnBus } from './bus.ts';
 import { rangesOfClaim } from './claims.ts';
 import { ownerOf, setOwner } from './owners.ts';
-import { lead, REPLICA_PING } from './replication.ts';
+import { startNewStream, REPLICA_PING } from './replication.ts';
 import { close, save } from '../common/step-context.ts';
 import { REPLICATION } from './streams.ts';
 import {
@@ -13,21 +13,26 @@ import {
   memberOf,
   quorumOf,
   rangesOwnedBy,
-  reconfigured,
+  markConfigChanged,
   votersOf,
   type StepContext,
 } from './step-context.ts';
-import type { Head, RedisState } from './types.ts';
+import type { BusHeader, RedisState } from './types.ts';
 
-/** Every replica waits before it stands, so that FAIL is known everywhere, and longer by rank. Milliseconds. */
+/**
+ * A replica delays its election so that FAIL can spread: a fixed time, random jitter, and more for each rank. In
+ * ms.
+ */
 const ELECTION_DELAY = 500;
 const ELECTION_JITTER = 500;
 const RANK_DELAY = 1000;
-/** Votes count for two node timeouts, two seconds at least; an attempt is repeated after twice that. */
+/** An election times out after two node timeouts, but at least two seconds. It is retried after twice that time. */
 const VOTE_TIMEOUTS = 2;
 const VOTE_TIME_MIN = 2000;
 
-/** A replica of a failed master stands for election (redis cluster_legacy.c, clusterHandleSlaveFailover). */
+/**
+ * Advances the election of a replica whose master has failed (redis cluster_legacy.c, clusterHandleSlaveFailover).
+ */
 export function considerFailover(ctx: StepContext): void {
   const { state, now } = ctx;
   const master = failedMaster(state);
@@ -35,7 +40,7 @@ export function considerFailover(ctx: StepContext): void {
   const timeoutMs = Math.max(VOTE_TIME_MIN, VOTE_TIMEOUTS * state.knobs.nodeTimeout);
   const { election } = state;
   if (election === null || now - election.startAt > 2 * timeoutMs) {
-    schedule(ctx, master);
+    scheduleElection(ctx, master);
     return;
   }
   if (election.epoch === null) {
@@ -46,12 +51,12 @@ export function considerFailover(ctx: StepContext): void {
     }
   }
   if (now < election.startAt || now - election.startAt > timeoutMs) return;
-  if (election.epoch === null) stand(ctx, election);
+  if (election.epoch === null) requestVotes(ctx, election);
   else if (keysOf(election.votes).length >= quorumOf(state)) replaceMaster(ctx, master);
 }
 
-/** A replica asks for this master's vote: one an epoch, and one failed master's replicas once in two timeouts. */
-export function onVoteRequest(ctx: StepContext, from: NodeId, head: Head): void {
+/** A master grants at most one vote per epoch, and one per two node timeouts to the replicas of the same master. */
+export function onVoteRequest(ctx: StepContext, from: NodeId, head: BusHeader): void {
   const { state, now } = ctx;
   const { durable, knobs, self } = state;
   if (!isMaster(state, self) || rangesOwnedBy(state, self).length === 0) return;
@@ -71,7 +76,7 @@ export function onVoteRequest(ctx: StepContext, from: NodeId, head: Head): void 
   sendOnBus(ctx, from, { kind: 'vote' });
 }
 
-export function onVote(ctx: StepContext, from: NodeId, head: Head): void {
+export function onVote(ctx: StepContext, from: NodeId, head: BusHeader): void {
   const { state } = ctx;
   const { election } = state;
   if (election === null || election.epoch === null || head.currentEpoch < election.epoch) return;
@@ -87,7 +92,10 @@ function failedMaster(state: RedisState): NodeId | null {
   return rangesOwnedBy(state, master).length > 0 ? master : null;
 }
 
-/** True if the data is recent enough (cluster-replica-validity-factor). A node timeout of age is the least there is. */
+/**
+ * True if the replica's data is recent enough (cluster-replica-validity-factor). One node timeout is deducted from
+ * its age, since detecting the failure takes that long.
+ */
 function isFresh({ knobs, replication }: RedisState, now: number): boolean {
   if (knobs.replicaValidityFactor === 0) return true;
   if (replication.heardAt === null) return false;
@@ -96,7 +104,7 @@ function isFresh({ knobs, replication }: RedisState, now: number): boolean {
   return beyond <= REPLICA_PING + knobs.nodeTimeout * knobs.replicaValidityFactor;
 }
 
-/** How many other replicas of the same master have more of its data. */
+/** The replica's rank: the number of its master's other replicas with a higher replication offset. */
 function rankOf(state: RedisState, master: NodeId): number {
   return siblingsOf(state, master).filter((node) => (state.offsets[node] ?? 0) > state.replication.offset)
     .length;
@@ -106,20 +114,20 @@ function siblingsOf(state: RedisState, master: NodeId): NodeId[] {
   return state.nodes.filter((node) => node !== state.self && memberOf(state, node).master === master);
 }
 
-function schedule(ctx: StepContext, master: NodeId): void {
+function scheduleElection(ctx: StepContext, master: NodeId): void {
   const { state, now, random } = ctx;
   const rank = rankOf(state, master);
   const startAt = now + ELECTION_DELAY + below(random, ELECTION_JITTER) + rank * RANK_DELAY;
   state.election = { startAt, rank, epoch: null, votes: {} };
-  // The others learn how far this one's data is, and give way if theirs is behind.
-  const told = news(ctx);
-  for (const node of siblingsOf(state, master)) sendOnBus(ctx, node, { kind: 'pong', ...told });
+  // Tell the other replicas our offset, so that those which are behind delay their elections.
+  const gossip = gossipSection(ctx);
+  for (const node of siblingsOf(state, master)) sendOnBus(ctx, node, { kind: 'pong', ...gossip });
 }
 
-function stand(ctx: StepContext, election: NonNullable<RedisState['election']>): void {
+function requestVotes(ctx: StepContext, election: NonNullable<RedisState['election']>): void {
   const { durable } = ctx.state;
   election.epoch = ++durable.currentEpoch;
-  reconfigured(ctx);
+  markConfigChanged(ctx);
   mark(ctx, 'role', `asks the masters for their votes in epoch ${election.epoch}`);
   broadcast(ctx, { kind: 'vote-request' });
 }
@@ -133,8 +141,8 @@ function replaceMaster(ctx: StepContext, master: NodeId): void {
   state.election = null;
   close(ctx, master, REPLICATION);
   for (const range of ranges) setOwner(state.durable, range, state.self);
-  lead(state);
-  reconfigured(ctx);
+  startNewStream(state);
+  markConfigChanged(ctx);
   mark(ctx, 'failover', `takes over the slots of ${master}`);
   broadcastPong(ctx);
 }

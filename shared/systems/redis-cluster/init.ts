@@ -5,7 +5,9 @@ import { newReplication, streamId } from './replication.ts';
 import { layoutOf, type Layout } from './slots.ts';
 import type { Durable, Member, RedisKnobs, RedisState } from './types.ts';
 
-/** A cluster that was made before the class came: everybody knows everybody, and replicas are attached. */
+/**
+ * A node's initial state. The cluster starts fully formed: all nodes know each other, and replicas are attached.
+ */
 export function init(config: Config<RedisKnobs>, durable: Durable | null): RedisState {
   const { self, incarnation } = config;
   const { migrationBarrier, allowReplicaMigration, ...knobs } = config.knobs;
@@ -47,9 +49,8 @@ export function init(config: Config<RedisKnobs>, durable: Durable | null): Redis
 }
 
 /**
- * As `redis-cli --cluster create` leaves a cluster: every node has its own epoch, in order. A spare machine knows
- * nobody but itself. A disk that is empty at a later start has lost the node's name, so it is no member of the
- * cluster any more and knows no slots.
+ * The disk as `redis-cli --cluster create` leaves it, with consecutive config epochs. A spare machine knows only
+ * itself. A node that restarts with an empty disk has lost its ID, so it is no longer a member and knows no slots.
  */
 function emptyDisk({ self, members, incarnation }: Config<RedisKnobs>, layout: Layout): Durable {
   const isMember = incarnation <= 1 && members.includes(self);

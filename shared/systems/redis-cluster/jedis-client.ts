@@ -1,3 +1,5 @@
+// Jedis's retry loop for one command: routing by slot, redirections, timeouts and slot cache refreshes.
+
 import { impossible } from '../../base/assert.ts';
 import { below } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
@@ -9,12 +11,15 @@ import type { JedisDriverState, JedisOutput, OpenOperation } from './jedis-types
 import { NO_ADDRESS, type Reply, type Request, type ServiceMap } from './requests.ts';
 import { rangeOf, slotOf } from './slots.ts';
 
-/** Jedis's defaults: Protocol.DEFAULT_TIMEOUT, JedisCluster.DEFAULT_MAX_ATTEMPTS, and one times the other in all. */
+/**
+ * Jedis's defaults: Protocol.DEFAULT_TIMEOUT, JedisCluster.DEFAULT_MAX_ATTEMPTS, and their product as the overall
+ * limit.
+ */
 const SOCKET_TIMEOUT = 2000;
 const ATTEMPTS_MAX = 5;
 const RETRIES_DURATION = SOCKET_TIMEOUT * ATTEMPTS_MAX;
 
-/** The literal errors of the client library. */
+/** The client library's errors, verbatim. */
 export const JEDIS_ERRORS = {
   noAttempts: 'No more cluster attempts left.',
   deadline: 'Cluster retry deadline exceeded.',
@@ -52,20 +57,23 @@ function attempt(state: JedisDriverState, open: OpenOperation, env: StepEnvironm
   const to = open.redirect ?? chooseNode(state, command.key, readonly, env.random);
   if (to === NO_ADDRESS) return onFailedAttempt(state, open, env);
   const asking = open.redirect !== null && open.isAsked === true ? { asking: true as const } : {};
-  return ask(state, open, to, { kind: 'command', command, readonly, ...asking }, SOCKET_TIMEOUT);
+  return sendRequest(state, open, to, { kind: 'command', command, readonly, ...asking }, SOCKET_TIMEOUT);
 }
 
-/** The master of the key's slot; with READONLY one of its replicas, the own node first. Nobody known: the own node. */
+/**
+ * The master of the key's slot or, with READONLY, one of its replicas, preferably the local node. If the slot cache
+ * has no entry, the local node.
+ */
 function chooseNode(state: JedisDriverState, key: string, readonly: boolean, random: number): NodeId {
-  const alone = lookUp(state.apart ?? {}, String(slotOf(key)));
-  const service = alone ?? state.services[rangeOf(key, Math.max(1, state.services.length))];
+  const splitSlot = lookUp(state.apart ?? {}, String(slotOf(key)));
+  const service = splitSlot ?? state.services[rangeOf(key, Math.max(1, state.services.length))];
   const replicas = service?.replicas ?? [];
   if (readonly && replicas.includes(state.self)) return state.self;
   const replica = readonly && replicas.length > 0 ? replicas[below(random, replicas.length)] : undefined;
   return replica ?? service?.master ?? state.self;
 }
 
-function ask(
+function sendRequest(
   state: JedisDriverState,
   open: OpenOperation,
   to: NodeId,
@@ -80,7 +88,7 @@ function ask(
   ];
 }
 
-/** An answer to one of the operations' requests, or to none of them. */
+/** Handles a reply. A complete slot map updates the cache even if no operation is waiting for it. */
 export function onReply(
   state: JedisDriverState,
   from: NodeId,
@@ -126,12 +134,12 @@ function onDone(
   }
   const [replicas, timeout] = [Number(wait['replicas']), Number(wait['timeout'])];
   open.stage = 'wait';
-  // A client that lets WAIT take long gives the socket as much more time.
+  // The socket timeout is extended by WAIT's own timeout.
   const request: Request = { kind: 'wait', offset: reply.offset, replicas, timeout };
-  return ask(state, open, from, request, SOCKET_TIMEOUT + timeout);
+  return sendRequest(state, open, from, request, SOCKET_TIMEOUT + timeout);
 }
 
-/** The node that redirects knows more: the slot cache is taken from it, and the command goes where it says. */
+/** MOVED: refresh the slot cache from the redirecting node, then send the command to the new owner. */
 function onMoved(
   state: JedisDriverState,
   open: OpenOperation,
@@ -143,10 +151,10 @@ function onMoved(
   open.redirect = to;
   delete open.isAsked;
   open.attemptsLeft--;
-  return goOn(state, open, from, env);
+  return retry(state, open, from, env);
 }
 
-/** The slot is being moved: the command goes to the other node this once, and the slot cache stays as it is. */
+/** ASK: the slot is migrating. Redirect this command only, and leave the slot cache as it is. */
 function onAsk(
   state: JedisDriverState,
   open: OpenOperation,
@@ -157,24 +165,24 @@ function onAsk(
   open.redirect = to;
   open.isAsked = true;
   open.attemptsLeft--;
-  return goOn(state, open, null, env);
+  return retry(state, open, null, env);
 }
 
-/** One of an operation's two timers has run out. */
+/** Handles an operation's socket timeout, or the end of its backoff. */
 export function onTimer(state: JedisDriverState, timer: string, env: StepEnvironment): JedisOutput[] {
   const open = lookUp(state.open, timer.slice(timer.indexOf('-') + 1));
   if (open === undefined) return [];
-  if (timer.startsWith('sleep-')) return open.stage === 'sleep' ? goOn(state, open, state.self, env) : [];
+  if (timer.startsWith('sleep-')) return open.stage === 'sleep' ? retry(state, open, state.self, env) : [];
   if (!timer.startsWith('socket-') || open.stage === 'sleep') return [];
   return onBrokenConnection(state, open, env, JEDIS_ERRORS.readTimeout);
 }
 
-/** A node's process died: the connections to it are broken. */
+/** A node's process died, which breaks the connections to it. */
 export function onDisconnected(state: JedisDriverState, from: NodeId, env: StepEnvironment): JedisOutput[] {
   return keysOf(state.open).flatMap((id) => {
     const open = state.open[id];
-    const isHit = open !== undefined && open.stage !== 'sleep' && open.asked === from;
-    return isHit ? onBrokenConnection(state, open, env, JEDIS_ERRORS.endOfStream) : [];
+    const isAffected = open !== undefined && open.stage !== 'sleep' && open.asked === from;
+    return isAffected ? onBrokenConnection(state, open, env, JEDIS_ERRORS.endOfStream) : [];
   });
 }
 
@@ -190,11 +198,11 @@ function onBrokenConnection(
   return onFailedAttempt(state, open, env);
 }
 
-/** Once may be chance. After the second time in a row it pauses, and asks who serves the slot now. */
+/** Retries at once after the first failure. After a second in a row, it backs off and refreshes the slot cache. */
 function onFailedAttempt(state: JedisDriverState, open: OpenOperation, env: StepEnvironment): JedisOutput[] {
   open.failures++;
   open.attemptsLeft--;
-  if (open.failures < 2) return goOn(state, open, null, env);
+  if (open.failures < 2) return retry(state, open, null, env);
   open.failures = 0;
   open.redirect = null;
   open.request = 0;
@@ -209,8 +217,8 @@ function onFailedAttempt(state: JedisDriverState, open: OpenOperation, env: Step
   ];
 }
 
-/** The next attempt, with a slot cache from `source` if there is one to ask. */
-function goOn(
+/** Starts the next attempt, first refreshing the slot cache from `source` unless that is null. */
+function retry(
   state: JedisDriverState,
   open: OpenOperation,
   source: NodeId | null,
@@ -228,12 +236,12 @@ function goOn(
   return askNextSource(state, open, env);
 }
 
-/** Where a node cannot supply the slot cache, the next is asked (JedisClusterInfoCache.renewClusterSlots). */
+/** Requests the slot map from the next candidate node (JedisClusterInfoCache.renewClusterSlots). */
 function askNextSource(state: JedisDriverState, open: OpenOperation, env: StepEnvironment): JedisOutput[] {
   if (env.now > open.deadline) return giveUp(state, open, JEDIS_ERRORS.deadline);
   const source = open.sources.shift();
   if (source === undefined) return attempt(state, open, env);
-  return ask(state, open, source, { kind: 'slots' }, SOCKET_TIMEOUT);
+  return sendRequest(state, open, source, { kind: 'slots' }, SOCKET_TIMEOUT);
 }
 
 /** Jedis rejects a slot map with holes, such as that of a node which lost its disk. */

@@ -18,37 +18,39 @@ export type JedisOutput = DriverOutput<JedisDriverShape>;
 export type JedisDriverState = {
   readonly self: NodeId;
   requests: number;
-  /** The slot cache: by range, who serves it, and by slot for those that were moved by themselves. */
+  /**
+   * The slot cache: the nodes that serve each initial range. `apart` has the slots that were split off, by slot.
+   */
   services: readonly Service[];
   apart?: Readonly<Table<Service>>;
-  /** Operations under way, by id. */
+  /** Operations in progress, by ID. */
   readonly open: Table<OpenOperation>;
-  /** The work of administrators' tools at this node, where one is at work. */
+  /** The running redis-cli commands, by operation ID. Absent if there are none. */
   tools?: Table<ToolState>;
-  /** Where some machines are spare: those that are not. */
+  /** The initial members. Absent if there are no spare nodes. */
   readonly contacts?: readonly NodeId[];
 };
 
 export type OpenOperation = {
   readonly operation: Operation;
   readonly command: Command;
-  /** No more attempts after this, by the node's clock. */
+  /** The time after which no attempt is started, by the node's clock. */
   readonly deadline: number;
   attemptsLeft: number;
   /** Connection failures in a row. */
   failures: number;
   redirect: NodeId | null;
-  /** The redirection was ASK: it is followed by ASKING, and says nothing of where the slot is. */
+  /** Set if `redirect` came from an ASK, so that the command must be preceded by ASKING. */
   isAsked?: true;
-  /** The thing that is awaited: an answer to the command, a new slot cache, the end of a pause, or replicas. */
+  /** What the operation is waiting for: the command's reply, a slot map, the end of a backoff, or WAIT. */
   stage: 'command' | 'renew' | 'sleep' | 'wait';
-  /** While the slot cache is renewed: the nodes that are still to be asked for it. */
+  /** During a slot cache refresh: the nodes that have not been tried yet. */
   sources: NodeId[];
-  /** The request whose answer is awaited, and of whom. Answers to others come over connections that were closed. */
+  /** The outstanding request's ID; `asked` is its target. Replies to other IDs belong to closed connections. */
   request: number;
   asked: NodeId;
-  /** The result of the command, while WAIT goes on. */
+  /** The command's result, kept during WAIT. */
   result: Result;
-  /** True if an attempt without an answer may have changed something. */
+  /** True if an unanswered write attempt may have taken effect. */
   isDoubtful: boolean;
 };

@@ -1,34 +1,36 @@
+// Adding nodes to this node's view of the cluster, and removing them.
+
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { closeAll, closeFor, rangesOwnedIn, setOwner } from './owners.ts';
-import { dropReplica, lead } from './replication.ts';
+import { clearOpenSlots, clearOpenSlotsWith, rangesOwnedIn, setOwner } from './owners.ts';
+import { dropReplica, startNewStream } from './replication.ts';
 import { cancelTimer, close, setTimer, save } from '../common/step-context.ts';
 import { REPLICATION } from './streams.ts';
 import {
-  CRON,
+  CRON_MS,
   isMaster,
   knows,
   mark,
   memberOf,
-  reconfigured,
-  REPLICATION_CRON,
+  markConfigChanged,
+  REPLICATION_CRON_MS,
   type StepContext,
 } from './step-context.ts';
 
-/** A node that was removed is not taken in again for so long because others tell of it: CLUSTER_BLACKLIST_TTL. */
-const FORGOTTEN_FOR = 60_000;
+/** How long gossip cannot re-add a forgotten node, in ms (CLUSTER_BLACKLIST_TTL). */
+const BLACKLIST_TTL_MS = 60_000;
 
-/** Takes a node in: a master without slots until it says otherwise. */
+/** Adds a node, as a master without slots until it says otherwise. */
 export function addNode(ctx: StepContext, node: NodeId): void {
   const { state } = ctx;
   state.founders ??= [...state.nodes];
   state.durable.members[node] = { configEpoch: 0, master: null, failed: false };
   state.nodes.push(node);
   state.pongs.push(ctx.now);
-  reconfigured(ctx);
+  markConfigChanged(ctx);
 }
 
-/** A node that was told to meet another, or was met, has its part in a cluster from then on. */
+/** Makes a standalone node part of a cluster, when it sends or receives a MEET, or is given slots. */
 export function becomeMember(ctx: StepContext): void {
   const { state, now } = ctx;
   const { durable } = state;
@@ -36,15 +38,15 @@ export function becomeMember(ctx: StepContext): void {
   durable.isMember = true;
   delete durable.hasNewId;
   state.startedAt = now;
-  setTimer(ctx, 'cron', CRON);
-  setTimer(ctx, 'replication', REPLICATION_CRON);
-  lead(state);
+  setTimer(ctx, 'cron', CRON_MS);
+  setTimer(ctx, 'replication', REPLICATION_CRON_MS);
+  startNewStream(state);
   mark(ctx, 'role', 'belongs to a cluster now');
-  reconfigured(ctx);
+  markConfigChanged(ctx);
 }
 
-/** CLUSTER RESET SOFT: the node belongs to no cluster any more, and keeps nothing. Returns the error, or null. */
-export function leave(ctx: StepContext): string | null {
+/** CLUSTER RESET SOFT: the node leaves its cluster and drops its data. Returns the error, or null. */
+export function resetCluster(ctx: StepContext): string | null {
   const { state } = ctx;
   const { durable, self } = state;
   const { master } = memberOf(state, self);
@@ -56,9 +58,9 @@ export function leave(ctx: StepContext): string | null {
   for (const range of rangesOwnedIn(durable, self)) setOwner(durable, range, null);
   state.data = {};
   durable.isMember = false;
-  closeAll(durable);
+  clearOpenSlots(durable);
   for (const node of keysOf(state.replication.replicas)) dropReplica(ctx, node);
-  lead(state);
+  startNewStream(state);
   state.election = null;
   state.isClusterOk = false;
   cancelTimer(ctx, 'cron');
@@ -68,16 +70,19 @@ export function leave(ctx: StepContext): string | null {
   return null;
 }
 
-/** Forgets a node, and all that was known of it. Its slots are nobody's then. A replica stays attached: that is a connection of its own. */
+/**
+ * Removes everything known about a node, and unassigns its slots. Its replication link, if any, is separate and
+ * stays.
+ */
 export function removeNode(ctx: StepContext, node: NodeId): void {
   const { state } = ctx;
   const { durable } = state;
   state.founders ??= [...state.nodes];
-  const place = state.nodes.indexOf(node);
-  state.nodes.splice(place, 1);
-  state.pongs.splice(place, 1);
+  const index = state.nodes.indexOf(node);
+  state.nodes.splice(index, 1);
+  state.pongs.splice(index, 1);
   for (const range of rangesOwnedIn(durable, node)) setOwner(durable, range, null);
-  closeFor(durable, node);
+  clearOpenSlotsWith(durable, node);
   const tables: Table<unknown>[] = [
     durable.members,
     state.pings,
@@ -95,26 +100,26 @@ export function removeNode(ctx: StepContext, node: NodeId): void {
     const member = memberOf(state, other);
     if (member.master === node) member.master = null;
   }
-  reconfigured(ctx);
+  markConfigChanged(ctx);
 }
 
 /** CLUSTER FORGET. Returns the error, or null. */
-export function forget(ctx: StepContext, node: NodeId): string | null {
+export function forgetNode(ctx: StepContext, node: NodeId): string | null {
   const { state } = ctx;
   if (node === state.self) return "ERR I tried hard but I can't forget myself...";
   if (!knows(state, node)) return isForgotten(ctx, node) ? null : `ERR Unknown node ${node}`;
   if (memberOf(state, state.self).master === node) return "ERR Can't forget my master!";
-  remember(ctx, node, FORGOTTEN_FOR);
+  blacklist(ctx, node, BLACKLIST_TTL_MS);
   removeNode(ctx, node);
   return null;
 }
 
-/** Others tell whom they were told to forget, so that no node has to be told by itself. */
-export function forgetToo(ctx: StepContext, forgotten: Readonly<Table<number>>): void {
+/** Applies a gossiped blacklist, so that CLUSTER FORGET need not be sent to every node. */
+export function applyBlacklist(ctx: StepContext, forgotten: Readonly<Table<number>>): void {
   const { state } = ctx;
   for (const node of keysOf(forgotten)) {
     if (node === state.self || !knows(state, node) || memberOf(state, state.self).master === node) continue;
-    remember(ctx, node, forgotten[node] ?? 0);
+    blacklist(ctx, node, forgotten[node] ?? 0);
     removeNode(ctx, node);
   }
 }
@@ -123,11 +128,11 @@ export function isForgotten({ state, now }: StepContext, node: NodeId): boolean 
   return (lookUp(state.forgotten ?? {}, node) ?? now) > now;
 }
 
-/** The other members that this node takes for replicas of a master. */
+/** The known replicas of a master. */
 export function replicasOf({ state }: StepContext, master: NodeId): NodeId[] {
   return state.nodes.filter((node) => !isMaster(state, node) && memberOf(state, node).master === master);
 }
 
-function remember({ state, now }: StepContext, node: NodeId, time: number): void {
+function blacklist({ state, now }: StepContext, node: NodeId, time: number): void {
   (state.forgotten ??= {})[node] = now + time;
 }

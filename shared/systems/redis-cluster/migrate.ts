@@ -2,7 +2,7 @@ import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { Input } from '../../sim/protocol.ts';
 import { ownerOf, rangeAt } from './owners.ts';
-import { change, READ_ONLY } from './replication.ts';
+import { applyAndReplicate, READ_ONLY } from './replication.ts';
 import type { Reply, Request } from './requests.ts';
 import { slotOf } from './slots.ts';
 import { MIGRATION } from './streams.ts';
@@ -10,28 +10,28 @@ import { cancelTimer, close, reply, send, setTimer } from '../common/step-contex
 import { isMaster, mark, type StepContext } from './step-context.ts';
 import type { Migration, RedisShape, RestoredMessage, RestoreMessage } from './types.ts';
 
-/** The error of a source whose target died or did not answer in time. */
+/** The source's error when the target died or did not reply in time. */
 export const IO_ERROR = 'IOERR error or timeout reading to target instance';
 
 /**
- * MIGRATE: sends keys to another node and deletes them when that one has them. The whole node waits for the answer
- * and does nothing else: Redis has one thread (redis cluster.c, migrateCommand).
+ * MIGRATE: sends keys to another node, and deletes them once it has them. Redis is single-threaded, so the whole
+ * node blocks until the reply (redis cluster.c, migrateCommand).
  */
 export function migrate(
   ctx: StepContext,
   client: NodeId,
   request: number,
-  asked: Request & { kind: 'migrate' },
+  command: Request & { kind: 'migrate' },
 ): void {
   const { state } = ctx;
   const { self, incarnation } = state;
-  const entries = asked.keys.flatMap((key) => {
+  const entries = command.keys.flatMap((key) => {
     const entry = lookUp(state.data, key);
     return entry === undefined ? [] : [[key, entry] as const];
   });
-  const stranger = asked.keys.find((key) => !isMovable(ctx, key));
-  if (stranger !== undefined) {
-    reply(ctx, client, request, moved(ctx, stranger));
+  const foreignKey = command.keys.find((key) => !isMovable(ctx, key));
+  if (foreignKey !== undefined) {
+    reply(ctx, client, request, redirectError(ctx, foreignKey));
     return;
   }
   if (!isMaster(state, self)) {
@@ -39,21 +39,21 @@ export function migrate(
     return;
   }
   if (entries.length === 0) {
-    // +NOKEY: there is nothing to do any more.
+    // +NOKEY: none of the keys exists any more.
     reply(ctx, client, request, { kind: 'ok' });
     return;
   }
   state.migrations = (state.migrations ?? 0) + 1;
   const id = `${self}/${incarnation}/${state.migrations}`;
-  const restore: RestoreMessage = { kind: 'restore', id, replace: asked.replace, entries };
+  const restore: RestoreMessage = { kind: 'restore', id, replace: command.replace, entries };
   const keys = entries.map(([key]) => key);
-  state.migration = { id, client, request, target: asked.to, keys, backlog: [] };
-  send(ctx, asked.to, restore);
-  setTimer(ctx, 'migrate', asked.timeout);
+  state.migration = { id, client, request, target: command.to, keys, backlog: [] };
+  send(ctx, command.to, restore);
+  setTimer(ctx, 'migrate', command.timeout);
 }
 
-/** True if an input is what a node under MIGRATE waits for. Everything else has to wait. */
-export function endsWaiting({ id, target }: Migration, input: Input<RedisShape>): boolean {
+/** True if this input ends a blocking MIGRATE. All other inputs are queued. */
+export function unblocksMigration({ id, target }: Migration, input: Input<RedisShape>): boolean {
   switch (input.kind) {
     case 'timer':
       return input.timer === 'migrate';
@@ -68,14 +68,16 @@ export function endsWaiting({ id, target }: Migration, input: Input<RedisShape>)
   }
 }
 
-/** True for a request that is there already, and was sent again only because nobody answered yet. */
-export function isRepeated({ client, request, backlog }: Migration, input: Input<RedisShape>): boolean {
+/** True for a retransmission of the running request, or of one that is already queued. */
+export function isRetransmission({ client, request, backlog }: Migration, input: Input<RedisShape>): boolean {
   if (input.kind !== 'request') return false;
   if (input.from === client && input.id === request) return true;
-  return backlog.some((kept) => kept.kind === 'request' && kept.from === input.from && kept.id === input.id);
+  return backlog.some(
+    (queued) => queued.kind === 'request' && queued.from === input.from && queued.id === input.id,
+  );
 }
 
-/** MIGRATE's time is over without an answer. Nobody knows whether the keys have arrived. */
+/** MIGRATE timed out. The keys may or may not have arrived. */
 export function onMigrateTimer(ctx: StepContext): void {
   const { migration } = ctx.state;
   if (migration === undefined) return;
@@ -83,56 +85,56 @@ export function onMigrateTimer(ctx: StepContext): void {
   failMigration(ctx);
 }
 
-/** The target's process died, or did not answer in time. */
+/** Fails MIGRATE because the target died or did not reply in time. */
 export function failMigration(ctx: StepContext): void {
-  end(ctx, { kind: 'error', error: IO_ERROR });
+  finishMigration(ctx, { kind: 'error', error: IO_ERROR });
 }
 
 export function onRestored(ctx: StepContext, from: NodeId, { id, keys, error }: RestoredMessage): void {
   const { migration } = ctx.state;
   if (migration === undefined || migration.id !== id || migration.target !== from) return;
-  for (const key of keys) change(ctx, key, null);
+  for (const key of keys) applyAndReplicate(ctx, key, null);
   if (keys.length > 0) mark(ctx, 'handoff', `has moved ${keys.join(', ')} to ${from}`);
-  if (error === null) end(ctx, { kind: 'ok' });
-  else end(ctx, { kind: 'error', error: `ERR Target instance replied with error: ${error}` });
+  if (error === null) finishMigration(ctx, { kind: 'ok' });
+  else finishMigration(ctx, { kind: 'error', error: `ERR Target instance replied with error: ${error}` });
 }
 
-/** RESTORE-ASKING: keeps keys that another node moves here. */
+/** RESTORE-ASKING: stores the keys that another node migrates here. */
 export function onRestore(ctx: StepContext, from: NodeId, { id, replace, entries }: RestoreMessage): void {
-  const taken: string[] = [];
+  const restored: string[] = [];
   let error: string | null = null;
   for (const [key, entry] of entries) {
-    const refusal = refuseKey(ctx, key, replace);
+    const refusal = restoreError(ctx, key, replace);
     if (refusal === null) {
-      change(ctx, key, entry);
-      taken.push(key);
+      applyAndReplicate(ctx, key, entry);
+      restored.push(key);
     } else error ??= refusal;
   }
-  send(ctx, from, { kind: 'restored', id, keys: taken, error });
+  send(ctx, from, { kind: 'restored', id, keys: restored, error });
 }
 
-function refuseKey(ctx: StepContext, key: string, replace: boolean): string | null {
+function restoreError(ctx: StepContext, key: string, replace: boolean): string | null {
   const { state } = ctx;
   if (!state.isClusterOk) return 'CLUSTERDOWN The cluster is down';
-  if (!isMovable(ctx, key)) return moved(ctx, key).error;
+  if (!isMovable(ctx, key)) return redirectError(ctx, key).error;
   if (!isMaster(state, state.self)) return READ_ONLY;
-  const isTaken = lookUp(state.data, key) !== undefined;
-  return isTaken && !replace ? 'BUSYKEY Target key name already exists.' : null;
+  const exists = lookUp(state.data, key) !== undefined;
+  return exists && !replace ? 'BUSYKEY Target key name already exists.' : null;
 }
 
-/** Keys may be moved from and to the owner of their slot and whoever imports it. */
+/** True if this node owns or is importing the key's slot, as both ends of a MIGRATE must. */
 function isMovable({ state }: StepContext, key: string): boolean {
   const range = rangeAt(state.durable, slotOf(key));
   return ownerOf(state.durable, range) === state.self || String(range) in (state.durable.importing ?? {});
 }
 
-function moved({ state }: StepContext, key: string): Reply & { kind: 'error' } {
+function redirectError({ state }: StepContext, key: string): Reply & { kind: 'error' } {
   const owner = ownerOf(state.durable, rangeAt(state.durable, slotOf(key)));
   const error = owner === null ? 'CLUSTERDOWN Hash slot not served' : `MOVED ${slotOf(key)} ${owner}:6379`;
   return { kind: 'error', error };
 }
 
-function end(ctx: StepContext, answer: Reply): void {
+function finishMigration(ctx: StepContext, answer: Reply): void {
   const { migration } = ctx.state;
   if (migration === undefined) return;
   cancelTimer(ctx, 'migrate');

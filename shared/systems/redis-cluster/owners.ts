@@ -4,30 +4,31 @@ import { rangesOf, slotOf, type SlotRange } from './slots.ts';
 import type { Durable, RedisState } from './types.ts';
 
 /**
- * Slots belong to masters by ranges. Those that the cluster was made with are numbered from 0; a slot that was moved
- * by itself is a range of its own from then on, whose number is the slot and this: there are 300 masters at most.
+ * Slot ownership is tracked by range. The initial ranges, one per master, are numbered from 0. A slot that is moved
+ * on its own is split off as a one-slot range, numbered SINGLE_SLOT_BASE + slot. With at most 300 masters, the
+ * numbers cannot collide.
  */
-const SINGLE = 1000;
+const SINGLE_SLOT_BASE = 1000;
 
-/** The number that a slot has once it is a range of its own. */
-export function singleOf(slot: number): number {
-  return SINGLE + slot;
+/** The range number of a split-off slot. */
+export function rangeOfSlot(slot: number): number {
+  return SINGLE_SLOT_BASE + slot;
 }
 
-/** The slot that is a range of its own; null for the ranges that the cluster was made with. */
-export function slotAlone(range: number): number | null {
-  return range >= SINGLE ? range - SINGLE : null;
+/** The slot of a one-slot range, or null for an initial range. */
+export function slotOfRange(range: number): number | null {
+  return range >= SINGLE_SLOT_BASE ? range - SINGLE_SLOT_BASE : null;
 }
 
-/** The slot by which messages name a range: its first. */
+/** A range's first slot, by which messages refer to it. */
 export function firstSlotOf(durable: Durable, range: number): number {
-  return slotAlone(range) ?? rangesOf(durable.owners.length)[range]?.first ?? 0;
+  return slotOfRange(range) ?? rangesOf(durable.owners.length)[range]?.first ?? 0;
 }
 
-/** The numbers of ranges as people read them. */
+/** Formats range numbers for display. */
 export function describeRanges(ranges: readonly number[]): string {
   const texts = ranges.map((range) => {
-    const slot = slotAlone(range);
+    const slot = slotOfRange(range);
     return slot === null ? String(range) : `slot ${slot}`;
   });
   return texts.join() || 'none';
@@ -35,37 +36,37 @@ export function describeRanges(ranges: readonly number[]): string {
 
 /** The range that a slot is in. */
 export function rangeAt(durable: Durable, slot: number): number {
-  if (durable.apart !== undefined && String(slot) in durable.apart) return singleOf(slot);
+  if (durable.apart !== undefined && String(slot) in durable.apart) return rangeOfSlot(slot);
   return rangesOf(durable.owners.length).findIndex(({ first, last }) => first <= slot && slot <= last);
 }
 
 export function ownerOf(durable: Durable, range: number): NodeId | null {
-  const slot = slotAlone(range);
+  const slot = slotOfRange(range);
   return (slot === null ? durable.owners[range] : lookUp(durable.apart ?? {}, String(slot))) ?? null;
 }
 
 export function setOwner(durable: Durable, range: number, owner: NodeId | null): void {
-  const slot = slotAlone(range);
+  const slot = slotOfRange(range);
   if (slot === null) durable.owners[range] = owner;
   else (durable.apart ??= {})[String(slot)] = owner;
 }
 
-/** Makes a slot a range of its own, with the owner it has. False where it is one already. */
-export function takeApart(durable: Durable, slot: number): boolean {
+/** Splits a slot off as its own range, with the same owner. Returns false if it already is one. */
+export function splitOffSlot(durable: Durable, slot: number): boolean {
   const range = rangeAt(durable, slot);
-  if (range === singleOf(slot)) return false;
-  setOwner(durable, singleOf(slot), ownerOf(durable, range));
+  if (range === rangeOfSlot(slot)) return false;
+  setOwner(durable, rangeOfSlot(slot), ownerOf(durable, range));
   return true;
 }
 
-/** Nothing is moved from or to a node any more that is a replica now, or belongs to no cluster. */
-export function closeAll(durable: Durable): void {
+/** Clears all migrating and importing states, when this node becomes a replica or is reset. */
+export function clearOpenSlots(durable: Durable): void {
   delete durable.migrating;
   delete durable.importing;
 }
 
-/** Nothing is moved from or to a node any more that was removed. */
-export function closeFor(durable: Durable, node: NodeId): void {
+/** Clears the migrating and importing states that involve a removed node. */
+export function clearOpenSlotsWith(durable: Durable, node: NodeId): void {
   for (const moves of ['migrating', 'importing'] as const) {
     const table = durable[moves];
     if (table === undefined) continue;
@@ -74,49 +75,49 @@ export function closeFor(durable: Durable, node: NodeId): void {
   }
 }
 
-/** The slots that are ranges of their own, in order. */
-export function apartIn({ apart }: Durable): number[] {
+/** The split-off slots, in ascending order. */
+export function splitSlotsOf({ apart }: Durable): number[] {
   return apart === undefined ? [] : keysOf(apart).map(Number).sort(ascending);
 }
 
-/** The owners of the ranges, each range once, in the order of their numbers. */
+/** The owner of each range, in the order of their numbers. */
 export function ownersIn(durable: Durable): (NodeId | null)[] {
   if (durable.apart === undefined) return durable.owners;
-  return [...durable.owners, ...apartIn(durable).map((slot) => ownerOf(durable, singleOf(slot)))];
+  return [...durable.owners, ...splitSlotsOf(durable).map((slot) => ownerOf(durable, rangeOfSlot(slot)))];
 }
 
 /** The numbers of the ranges that a node owns, in order. */
 export function rangesOwnedIn(durable: Durable, node: NodeId): number[] {
   const ranges: number[] = [];
   for (const [range, owner] of durable.owners.entries()) if (owner === node) ranges.push(range);
-  for (const slot of apartIn(durable))
-    if (ownerOf(durable, singleOf(slot)) === node) ranges.push(singleOf(slot));
+  for (const slot of splitSlotsOf(durable))
+    if (ownerOf(durable, rangeOfSlot(slot)) === node) ranges.push(rangeOfSlot(slot));
   return ranges;
 }
 
 /** The numbers of all ranges, in order. */
 export function rangesIn(durable: Durable): number[] {
-  return [...durable.owners.keys(), ...apartIn(durable).map(singleOf)];
+  return [...durable.owners.keys(), ...splitSlotsOf(durable).map(rangeOfSlot)];
 }
 
-/** The keys here that are in a range, also in a slot that only others know as one. */
+/** This node's keys in a range. The range may be a slot that only other nodes have split off. */
 export function keysIn({ durable, data }: RedisState, range: number): string[] {
-  const alone = slotAlone(range);
+  const singleSlot = slotOfRange(range);
   return keysOf(data).filter((key) => {
     const slot = slotOf(key);
-    return alone === null ? rangeAt(durable, slot) === range : slot === alone;
+    return singleSlot === null ? rangeAt(durable, slot) === range : slot === singleSlot;
   });
 }
 
-/** The slots of a node as CLUSTER NODES tells them: spans, both ends included, in order. */
+/** A node's slots as CLUSTER NODES lists them: sorted, inclusive spans. */
 export function spansOf(durable: Durable, node: NodeId): SlotRange[] {
   const all = rangesOf(durable.owners.length);
   const spans = rangesOwnedIn(durable, node).flatMap((range) => {
-    const slot = slotAlone(range);
+    const slot = slotOfRange(range);
     if (slot !== null) return [{ first: slot, last: slot }];
-    return all.slice(range, range + 1).flatMap((span) => without(span, apartIn(durable)));
+    return all.slice(range, range + 1).flatMap((span) => without(span, splitSlotsOf(durable)));
   });
-  return joined(spans.sort((a, b) => a.first - b.first));
+  return mergeAdjacent(spans.sort((a, b) => a.first - b.first));
 }
 
 export function spanText({ first, last }: SlotRange): string {
@@ -132,7 +133,7 @@ function without({ first, last }: SlotRange, slots: readonly number[]): SlotRang
     .filter((span) => span.first <= span.last);
 }
 
-function joined(spans: readonly SlotRange[]): SlotRange[] {
+function mergeAdjacent(spans: readonly SlotRange[]): SlotRange[] {
   const found: { first: number; last: number }[] = [];
   for (const span of spans) {
     const before = found.at(-1);

@@ -2,14 +2,16 @@ import { save } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { Durable, RedisState } from './types.ts';
 
-/** The default of `save` in redis.conf: a snapshot is due after so many milliseconds and changes. */
+/** The default `save` points of redis.conf: a snapshot is due after this many milliseconds and changes. */
 const SAVE_POINTS = [
   { after: 3_600_000, changes: 1 },
   { after: 300_000, changes: 100 },
   { after: 60_000, changes: 10_000 },
 ];
 
-/** What a crash leaves. The append-only file has every write: `appendfsync` only matters if the kernel dies, too. */
+/**
+ * What survives a crash. The append-only file has every write: `appendfsync` matters only if the kernel dies too.
+ */
 export function diskOf({ durable, data, knobs }: RedisState): Durable {
   return knobs.appendOnly ? { ...durable, snapshot: data } : durable;
 }

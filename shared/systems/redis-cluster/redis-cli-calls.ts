@@ -1,3 +1,5 @@
+// How redis-cli sends its calls, one at a time, with TCP's retransmissions and timeouts.
+
 import { assert } from '../../base/assert.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { Outcome } from '../../sim/operation.ts';
@@ -5,10 +7,10 @@ import type { StepEnvironment } from '../../sim/protocol.ts';
 import type { JedisDriverState, JedisOutput } from './jedis-types.ts';
 import type { ToolState } from './redis-cli-types.ts';
 
-/** The time until a message without an answer is sent again, as TCP does: at first, and at last every two minutes. */
+/** The initial and maximum retransmission delay, in ms. */
 const RESEND = 1000;
 const RESEND_MAX = 120_000;
-/** Linux gives up a connection that nobody answers after its retries (tcp_syn_retries 6, tcp_retries2 15). */
+/** How long Linux retries before giving up a connection, in ms (tcp_syn_retries 6, tcp_retries2 15). */
 const CONNECT_TIMEOUT = 127_000;
 const ANSWER_TIMEOUT = 924_600;
 
@@ -42,7 +44,7 @@ function send(tool: ToolState, { now }: StepEnvironment): JedisOutput[] {
   ];
 }
 
-/** The tool is done. */
+/** Ends the command with `outcome`. */
 export function finish(state: JedisDriverState, tool: ToolState, outcome: Outcome): JedisOutput[] {
   const { id } = tool.operation;
   delete state.tools?.[id];
@@ -53,7 +55,7 @@ export function finish(state: JedisDriverState, tool: ToolState, outcome: Outcom
   ];
 }
 
-export function toolAsking({ tools = {} }: JedisDriverState, request: number): ToolState | undefined {
+export function findToolByRequest({ tools = {} }: JedisDriverState, request: number): ToolState | undefined {
   return keysOf(tools)
     .map((id) => lookUp(tools, id))
     .find((tool) => tool?.request === request);

@@ -2,10 +2,10 @@ import { below, draw } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { brokenRanges, mastersIn, openRanges, ownersOf } from './redis-cli-check.ts';
-import { moveKeys, moveRange, type Call, type Known } from './redis-cli-moves.ts';
+import { moveKeys, moveRange, type Call, type PlanInput } from './redis-cli-moves.ts';
 import type { ClusterRequest } from './requests.ts';
 
-/** The literal errors of a fix (redis src/redis-cli.c), node names in place of addresses. */
+/** The errors of a fix, verbatim (redis src/redis-cli.c), with node names in place of addresses. */
 export const FIX_ERRORS = {
   cannotFix: (migrating: string, importing: string, owner: string) =>
     `[ERR] Sorry, redis-cli can't fix this slot yet (work in progress). Slot is set as migrating in ${migrating}, as importing in ${importing}, owner is ${owner}:6379`,
@@ -13,8 +13,10 @@ export const FIX_ERRORS = {
     `*** Fixing slots coverage with ${masters} unreachable masters is dangerous: redis-cli will assume that slots about masters that are not reachable are not covered, and will try to reassign them to the reachable nodes. This can cause data loss and is rarely what you want to do. If you really want to proceed use the --cluster-fix-with-unreachable-masters option.`,
 } as const;
 
-/** A range that is to be fixed: the masters that have it or keys of it, and those that say they move or take it. */
-type Broken = {
+/**
+ * A range to be fixed. `owners` are the masters that claim it or hold keys in it, and `owner` is the one chosen.
+ */
+type BrokenRange = {
   readonly range: number;
   readonly keys: (node: NodeId) => number;
   readonly masters: readonly NodeId[];
@@ -24,8 +26,11 @@ type Broken = {
   importing: NodeId[];
 };
 
-/** redis-cli --cluster fix: closes slots that were left open, then gives those that are nobody's to somebody. */
-export function planFix(known: Known, random: number): readonly Call[] | string {
+/**
+ * Plans `redis-cli --cluster fix`: it closes open slots, then assigns uncovered ones. Returns the calls, or an
+ * error.
+ */
+export function planFix(known: PlanInput, random: number): readonly Call[] | string {
   const { seen } = known;
   const open = openRanges(seen);
   const uncovered = brokenRanges(seen).filter((range) => !open.includes(range));
@@ -37,17 +42,17 @@ export function planFix(known: Known, random: number): readonly Call[] | string 
     if (typeof fixed === 'string') return fixed;
     calls.push(...fixed);
   }
-  return [...calls, ...uncovered.flatMap((range, place) => cover(known, range, draw(random, place)))];
+  return [...calls, ...uncovered.flatMap((range, index) => coverRange(known, range, draw(random, index)))];
 }
 
-function unreachableMasters({ entry, seen }: Known): number {
+function unreachableMasters({ entry, seen }: PlanInput): number {
   const lines = lookUp(seen, entry)?.lines ?? [];
   return lines.filter(({ node, master }) => master === null && !(node in seen)).length;
 }
 
-/** clusterManagerFixOpenSlot. */
-function fixOpen(known: Known, range: number): readonly Call[] | string {
-  const broken = look(known, range);
+/** Plans the fix of one open range (clusterManagerFixOpenSlot). */
+function fixOpen(known: PlanInput, range: number): readonly Call[] | string {
+  const broken = inspectRange(known, range);
   const calls = settleOwner(broken);
   const { migrating, importing, owner, keys } = broken;
   const [source, target] = [migrating[0], importing[0]];
@@ -79,28 +84,31 @@ function addresses(nodes: readonly string[]): string {
   return nodes.map((node) => `${node}:6379`).join(',');
 }
 
-/** Puts together what is known of a range. A node that has keys of it counts as importing it. */
-function look({ seen, counts }: Known, range: number): Broken {
+/**
+ * Collects what is known about a range. A node that holds keys in it without being its sole owner counts as
+ * importing.
+ */
+function inspectRange({ seen, counts }: PlanInput, range: number): BrokenRange {
   const masters = mastersIn(seen);
-  const place = brokenRanges(seen).indexOf(range);
-  const keys = (node: NodeId): number => lookUp(counts, node)?.[place] ?? 0;
+  const index = brokenRanges(seen).indexOf(range);
+  const keys = (node: NodeId): number => lookUp(counts, node)?.[index] ?? 0;
   const claimed = ownersOf(range, seen);
   const owners = masters.filter((node) => claimed.includes(node) || keys(node) > 0);
-  const says = (node: NodeId, what: 'migrating' | 'importing'): boolean =>
+  const isInState = (node: NodeId, what: 'migrating' | 'importing'): boolean =>
     keysOf(lookUp(seen, node)?.[what] ?? {}).includes(String(range));
-  const migrating = masters.filter((node) => says(node, 'migrating'));
+  const migrating = masters.filter((node) => isInState(node, 'migrating'));
   const [only] = owners;
-  const owner = owners.length === 1 && only !== undefined ? only : richest(masters, keys);
+  const owner = owners.length === 1 && only !== undefined ? only : nodeWithMostKeys(masters, keys);
   const importing = masters.filter(
     (node) =>
       !migrating.includes(node) &&
-      (says(node, 'importing') || (keys(node) > 0 && (owners.length !== 1 || node !== owner))),
+      (isInState(node, 'importing') || (keys(node) > 0 && (owners.length !== 1 || node !== owner))),
   );
   return { range, keys, masters, owners, owner, migrating, importing };
 }
 
-/** Where not exactly one node has the range or keys of it, the one with most keys becomes its owner, for all. */
-function settleOwner(broken: Broken): Call[] {
+/** Unless exactly one master claims the range or has keys in it, makes the one with the most keys its owner. */
+function settleOwner(broken: BrokenRange): Call[] {
   const { range, owner, owners } = broken;
   if (owners.length === 1) return [];
   const others = owners.filter((node) => node !== owner);
@@ -120,10 +128,13 @@ function settleOwner(broken: Broken): Call[] {
   ];
 }
 
-/** Several say that they take it, and have nothing of it: the one that its owner means gets it. */
-function chooseTarget({ seen }: Known, { range, importing }: Broken, source: NodeId): Call[] {
-  const meant = lookUp(seen, source)?.migrating[String(range)];
-  const target = importing.find((node) => node === meant);
+/**
+ * Several nodes are importing the range, and none has keys: move it to the one that the source names, and close the
+ * rest.
+ */
+function chooseTarget({ seen }: PlanInput, { range, importing }: BrokenRange, source: NodeId): Call[] {
+  const intended = lookUp(seen, source)?.migrating[String(range)];
+  const target = importing.find((node) => node === intended);
   const closed = [...(target === undefined ? [source] : []), ...importing].filter((node) => node !== target);
   return [
     ...(target === undefined ? [] : moveRange(range, source, target, seen)),
@@ -131,11 +142,17 @@ function chooseTarget({ seen }: Known, { range, importing }: Broken, source: Nod
   ];
 }
 
-/** clusterManagerFixSlotsCoverage: who has keys of it gets it, a random master where nobody has any. */
-function cover(known: Known, range: number, random: number): Call[] {
-  const { masters, keys } = look(known, range);
+/**
+ * Assigns an uncovered range to the master with the most keys in it, or to a random one
+ * (clusterManagerFixSlotsCoverage).
+ */
+function coverRange(known: PlanInput, range: number, random: number): Call[] {
+  const { masters, keys } = inspectRange(known, range);
   const holders = masters.filter((node) => keys(node) > 0);
-  const target = richest(holders.length > 0 ? holders : [masters[below(random, masters.length)] ?? ''], keys);
+  const target = nodeWithMostKeys(
+    holders.length > 0 ? holders : [masters[below(random, masters.length)] ?? ''],
+    keys,
+  );
   return [
     take(range, target),
     ...holders
@@ -149,7 +166,7 @@ function cover(known: Known, range: number, random: number): Call[] {
   ];
 }
 
-function richest(nodes: readonly NodeId[], keys: (node: NodeId) => number): NodeId {
+function nodeWithMostKeys(nodes: readonly NodeId[], keys: (node: NodeId) => number): NodeId {
   return nodes.reduce((best, node) => (keys(node) > keys(best) ? node : best), nodes[0] ?? '');
 }
 

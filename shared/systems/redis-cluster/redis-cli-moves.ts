@@ -1,37 +1,40 @@
 import type { Table } from '../../base/table.ts';
 import type { NodeId, Operation } from '../../sim/operation.ts';
-import { linesOf, type Seen } from './redis-cli-check.ts';
+import { ownLinesOf, type NodeReports } from './redis-cli-check.ts';
 import type { Request } from './requests.ts';
 
-/** One thing that the tool asks of one node, and how it goes on from the answer. */
+/** One command that redis-cli sends to one node, and how it handles the reply. */
 export type Call = {
   readonly to: NodeId;
   readonly request: Request;
-  /** The keys that are answered go to that node, and the call is repeated. */
+  /** Migrate the returned keys to this node, then repeat the call. */
   readonly then?: { readonly to: NodeId };
-  /** An error that does not matter. */
+  /** The prefix of an error to ignore. */
   readonly accepts?: string;
-  /** An error after which the same is asked again. */
+  /** The prefix of an error after which the call is retried. */
   readonly repeatsOn?: string;
 };
 
-/** The tool's knowledge when it makes its plan. */
-export type Known = {
+/** What redis-cli knows when it makes its plan. */
+export type PlanInput = {
   readonly operation: Operation;
   readonly entry: NodeId;
-  readonly seen: Seen;
+  readonly seen: NodeReports;
   readonly counts: Readonly<Table<readonly number[]>>;
 };
 
 const KEYS_AT_A_TIME = 10;
 
-/** clusterManagerMoveSlot: the target is told first, so that nobody is sent to a node that would send it back. */
-export function moveRange(range: number, source: NodeId, target: NodeId, seen: Seen): Call[] {
+/**
+ * The calls that move a range (clusterManagerMoveSlot). The target is told first, so that it never redirects a
+ * client back to the source.
+ */
+export function moveRange(range: number, source: NodeId, target: NodeId, seen: NodeReports): Call[] {
   const set = (at: NodeId, to: 'importing' | 'migrating' | 'node', node: NodeId): Call => ({
     to: at,
     request: { kind: 'setslot', range, to, node },
   });
-  const others = linesOf(seen).filter(({ node, master }) => {
+  const others = ownLinesOf(seen).filter(({ node, master }) => {
     return master === null && node !== source && node !== target && node in seen;
   });
   return [
@@ -39,13 +42,13 @@ export function moveRange(range: number, source: NodeId, target: NodeId, seen: S
     set(source, 'migrating', target),
     moveKeys(range, source, target),
     set(target, 'node', target),
-    // A source that has given its last slot away is a replica already.
+    // A source that has given away its last slot is already a replica.
     { ...set(source, 'node', target), accepts: 'ERR Please use SETSLOT only with masters.' },
     ...others.map(({ node }) => set(node, 'node', target)),
   ];
 }
 
-/** Ten keys at a time until there are none. */
+/** Migrates a range's keys in batches until none is left. */
 export function moveKeys(range: number, source: NodeId, target: NodeId): Call {
   return { to: source, request: { kind: 'keys', range, count: KEYS_AT_A_TIME }, then: { to: target } };
 }

@@ -3,22 +3,25 @@ import type { NodeId, Operation } from '../../sim/operation.ts';
 import type { Call } from './redis-cli-moves.ts';
 import type { ClusterNodes } from './requests.ts';
 
-/** The state of a tool that is at work. It asks one thing after the other, of whichever node. */
+/** A running redis-cli command. It makes one call at a time. */
 export type ToolState = {
   readonly operation: Operation;
-  /** It finds out how the cluster is, then where the keys of broken slots are, before it does anything about them. */
+  /**
+   * `look`: loading each node's configuration. `count`: counting the keys in broken ranges. `act`: running the
+   * plan.
+   */
   stage: 'look' | 'count' | 'act';
-  /** The node that it asked first. */
+  /** The node that redis-cli contacts first. */
   readonly entry: NodeId;
   readonly seen: Table<ClusterNodes>;
-  /** By master: how many keys of the broken ranges it has. */
+  /** Each master's number of keys in each broken range. */
   readonly counts: Table<readonly number[]>;
-  /** Calls that are still to be made, the first of them now. */
+  /** The remaining calls. The first is in progress. */
   calls: Call[];
   request: number;
-  /** Since when the first call waits, and after how long without an answer it is sent again. */
+  /** When the current call was first sent. `resendAfter` is its retransmission delay. */
   since: number;
   resendAfter: number;
-  /** The values of the source's keys, while they are compared with the target's. */
+  /** The source's key values, while the target's are fetched for comparison. */
   compared: readonly string[] | null;
 };

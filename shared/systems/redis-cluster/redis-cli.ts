@@ -2,19 +2,19 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId, Operation } from '../../sim/operation.ts';
 import type { StepEnvironment } from '../../sim/protocol.ts';
 import type { JedisDriverState, JedisOutput } from './jedis-types.ts';
-import { sendRequest, resendRequest, finish, timeoutOf, toolAsking } from './redis-cli-calls.ts';
+import { sendRequest, resendRequest, finish, timeoutOf, findToolByRequest } from './redis-cli-calls.ts';
 import type { ToolState } from './redis-cli-types.ts';
 import { brokenRanges, mastersIn } from './redis-cli-check.ts';
 import type { Call } from './redis-cli-moves.ts';
 import { isFix, planOf } from './redis-cli-plan.ts';
 import { NO_ADDRESS, type ClusterNodes, type Reply } from './requests.ts';
 
-/** A node that does not know another yet is asked again after so long (clusterManagerWaitForClusterJoin). */
+/** The delay before retrying a node that does not know another yet, in ms (clusterManagerWaitForClusterJoin). */
 const JOIN_PAUSE = 1000;
 
 /**
- * The literal errors of the tool itself (redis src/redis-cli.c, clusterManagerNodeConnect). When a connection breaks or
- * stays silent `--cluster` ends without a word: the last two are what redis-cli says of other commands.
+ * redis-cli's own errors, verbatim (redis src/redis-cli.c, clusterManagerNodeConnect). The real `--cluster` exits
+ * silently on a broken or silent connection, so the last two are what redis-cli prints for other commands.
  */
 export const TOOL_ERRORS = {
   refused: (node: string) => `Could not connect to Redis at ${node}:6379: Connection refused`,
@@ -39,7 +39,7 @@ export function startTool(
     entry,
     seen: {},
     counts: {},
-    calls: [lookAt(entry)],
+    calls: [clusterNodesCall(entry)],
     request: 0,
     since: env.now,
     resendAfter: 0,
@@ -50,22 +50,22 @@ export function startTool(
 }
 
 export function ownsRequest(state: JedisDriverState, request: number): boolean {
-  return toolAsking(state, request) !== undefined;
+  return findToolByRequest(state, request) !== undefined;
 }
 
-/** An answer to what a tool has asked. */
+/** Handles the reply to one of redis-cli's calls. */
 export function onToolReply(
   state: JedisDriverState,
   request: number,
   reply: Reply,
   env: StepEnvironment,
 ): JedisOutput[] {
-  const tool = toolAsking(state, request);
+  const tool = findToolByRequest(state, request);
   const call = tool?.calls[0];
   if (tool === undefined || call === undefined) return [];
   switch (reply.kind) {
     case 'nodes':
-      return onLooked(state, tool, call.to, reply, env);
+      return onClusterNodes(state, tool, call.to, reply, env);
     case 'keys':
       if (reply.keys.length > 0 && call.then !== undefined) {
         const { to } = call.then;
@@ -74,20 +74,20 @@ export function onToolReply(
         tool.calls.unshift({ to: call.to, request: migrate });
         return sendRequest(state, tool, env);
       }
-      return next(state, tool, env);
+      return nextCall(state, tool, env);
     case 'counts':
       tool.counts[call.to] = reply.counts;
-      return next(state, tool, env);
+      return nextCall(state, tool, env);
     case 'values':
       return onValues(state, tool, reply.values, env);
     case 'error':
       return onError(state, tool, call, reply.error, env);
     default:
-      return next(state, tool, env);
+      return nextCall(state, tool, env);
   }
 }
 
-/** No answer yet: the call is sent again, or given up. */
+/** Retransmits the current call, or gives up after its timeout. */
 export function onToolTimer(state: JedisDriverState, timer: string, env: StepEnvironment): JedisOutput[] {
   const tool = lookUp(state.tools ?? {}, timer.slice('tool-'.length));
   if (tool === undefined) return [];
@@ -98,7 +98,7 @@ export function onToolTimer(state: JedisDriverState, timer: string, env: StepEnv
   return resendRequest(tool, env);
 }
 
-/** The process that was asked died. */
+/** Gives up the calls to a node whose process has died. */
 export function onToolDisconnected(
   state: JedisDriverState,
   from: NodeId,
@@ -113,7 +113,7 @@ export function onToolDisconnected(
 }
 
 /**
- * The node that the tool is pointed at: the own one if that is in the cluster, and never the one that is to join it.
+ * The node to contact first: the local one if it is an initial member, but preferably not the operation's subject.
  */
 function entryOf({ self, contacts, services }: JedisDriverState, { key }: Operation): NodeId {
   const masters = services.flatMap(({ master }) =>
@@ -123,12 +123,14 @@ function entryOf({ self, contacts, services }: JedisDriverState, { key }: Operat
   return candidates.find((node) => node !== key) ?? self;
 }
 
-function lookAt(node: NodeId): Call {
+function clusterNodesCall(node: NodeId): Call {
   return { to: node, request: { kind: 'nodes' } };
 }
 
-/** The first node tells which others to look at; those that it takes for failed are left out. */
-function onLooked(
+/**
+ * Records a CLUSTER NODES reply. The first one lists the other nodes to query, leaving out those that have failed.
+ */
+function onClusterNodes(
   state: JedisDriverState,
   tool: ToolState,
   node: NodeId,
@@ -141,12 +143,14 @@ function onLooked(
     const { kind, key } = tool.operation;
     const others = lines.filter((line) => line.node !== node && !line.failed).map((line) => line.node);
     if (kind === 'join' && !others.includes(key)) others.push(key);
-    tool.calls.push(...others.map(lookAt));
+    tool.calls.push(...others.map(clusterNodesCall));
   }
-  return next(state, tool, env);
+  return nextCall(state, tool, env);
 }
 
-/** A target that has a key already has it from an attempt before, if it has the same under it. */
+/**
+ * After BUSYKEY, compares the source's and the target's values. If they match, an earlier attempt copied the keys.
+ */
 function onValues(
   state: JedisDriverState,
   tool: ToolState,
@@ -155,10 +159,10 @@ function onValues(
 ): JedisOutput[] {
   const { compared } = tool;
   tool.compared = compared === null ? values : null;
-  if (compared === null) return next(state, tool, env);
-  // Keys that the source has not any more are moved already.
-  const differing = compared.filter((value, place) => value !== 'null' && value !== values[place]);
-  if (differing.length === 0) return next(state, tool, env);
+  if (compared === null) return nextCall(state, tool, env);
+  // Keys that the source no longer has are already moved.
+  const differing = compared.filter((value, index) => value !== 'null' && value !== values[index]);
+  if (differing.length === 0) return nextCall(state, tool, env);
   const error = `*** Found ${differing.length} key(s) in both source node and target node having different values.`;
   return finish(state, tool, { class: 'info', error });
 }
@@ -170,7 +174,7 @@ function onError(
   error: string,
   env: StepEnvironment,
 ): JedisOutput[] {
-  if (accepts !== undefined && error.startsWith(accepts)) return next(state, tool, env);
+  if (accepts !== undefined && error.startsWith(accepts)) return nextCall(state, tool, env);
   if (repeatsOn !== undefined && error.startsWith(repeatsOn)) {
     return [{ kind: 'set-timer', timer: `tool-${tool.operation.id}`, after: JOIN_PAUSE }];
   }
@@ -185,7 +189,10 @@ function onError(
   return finish(state, tool, { class: 'info', error: text });
 }
 
-/** A node that does not answer while the tool looks around is left out; later that is the end. */
+/**
+ * Skips an unreachable node during inspection, unless it is the entry node or the joining one. Otherwise the
+ * command fails.
+ */
 function giveUp(
   state: JedisDriverState,
   tool: ToolState,
@@ -194,13 +201,16 @@ function giveUp(
 ): JedisOutput[] {
   const isEntry = keysOf(tool.seen).length === 0;
   const isNew = tool.operation.kind === 'join' && tool.calls[0]?.to === tool.operation.key;
-  if (tool.stage === 'look' && !isEntry && !isNew) return next(state, tool, env);
+  if (tool.stage === 'look' && !isEntry && !isNew) return nextCall(state, tool, env);
   const text = tool.stage === 'look' && isNew ? `${error} ${TOOL_ERRORS.newNode(tool.operation.key)}` : error;
   return finish(state, tool, { class: tool.stage === 'act' ? 'info' : 'fail', error: text });
 }
 
-/** The first call is done. When all is seen it is decided what to do; when all is done the tool ends. */
-function next(state: JedisDriverState, tool: ToolState, env: StepEnvironment): JedisOutput[] {
+/**
+ * Finishes the current call and sends the next, moving from inspection to counting to the plan. Ends when none is
+ * left.
+ */
+function nextCall(state: JedisDriverState, tool: ToolState, env: StepEnvironment): JedisOutput[] {
   tool.calls.shift();
   if (tool.calls.length === 0 && tool.stage === 'look') {
     tool.stage = 'count';
@@ -216,7 +226,7 @@ function next(state: JedisDriverState, tool: ToolState, env: StepEnvironment): J
   return sendRequest(state, tool, env);
 }
 
-/** The questions of a fix to the masters before it begins. */
+/** The key counts that a fix requests from each master. */
 function countsFor({ operation, seen }: ToolState): Call[] {
   const ranges = isFix(operation) ? brokenRanges(seen) : [];
   if (ranges.length === 0) return [];

@@ -9,7 +9,17 @@ import type { Knobs, SideMember, SideStatus, RunnableSystem } from '../system.ts
 
 const WRITES = ['write', 'delete', 'add', 'remove', 'cas', 'increment', 'append'] as const;
 
-/** Redis Cluster. Facts and literal errors: redis 7.4, its configuration file, specification and source; Jedis 5. */
+/**
+ * Redis Cluster. Behaviour and error texts follow Redis 7.4's source, redis.conf and cluster specification, and
+ * Jedis 5.
+ *
+ * This file declares the operations, and knobs.ts the settings. Start reading at replica.ts, the node's state
+ * machine; its state and messages are in types.ts, and client commands in requests.ts.
+ * - Serving keys: serve, slots, owners, replication, persistence.
+ * - The cluster bus: bus, detector, claims, failover, cluster-state, replica-migration.
+ * - Admin commands at the server: administer, members, setslot, migrate.
+ * - The clients: driver, jedis-* (applications), redis-cli* (administrators).
+ */
 export const redisCluster: RunnableSystem = {
   id: 'redis-cluster',
   family: 'owner',
@@ -84,7 +94,7 @@ export const redisCluster: RunnableSystem = {
   },
 };
 
-/** The master of the key's slot and its replicas, as the cluster was made: failovers change places. */
+/** The master of the key's slot and its replicas in the initial layout. Failovers are not reflected. */
 function placement(key: string, nodes: readonly NodeId[], knobs: Knobs): readonly NodeId[] {
   const { masters, masterOf } = layoutOf(nodes, {
     masters: Number(knobs['masters']),
@@ -94,7 +104,9 @@ function placement(key: string, nodes: readonly NodeId[], knobs: Knobs): readonl
   return nodes.filter((node) => node === master || masterOf.get(node) === master);
 }
 
-/** Availability is by slot: a range is served where its master is, and where that one finds the cluster up. */
+/**
+ * Availability is per slot range: a range is served on its master's side, if that master considers the cluster up.
+ */
 function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: Knobs): SideStatus {
   if (members.length === 0) return { state: 'down', leader: null, text: 'No node is running here.' };
   const slots = firstSlotsOf(members, rangesOf(Math.min(Number(knobs['masters']), nodes.length)));
@@ -116,7 +128,7 @@ function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: 
   return { state: 'down', leader: null, text: here === 0 ? `None ${count} has its master here.` : text };
 }
 
-/** A slot of every range: of those that the cluster was made with, and of those that were moved since. */
+/** The first slot of every initial range, and of every span that a master claims now. */
 function firstSlotsOf(
   members: readonly SideMember[],
   ranges: readonly { readonly first: number }[],
@@ -125,7 +137,7 @@ function firstSlotsOf(
   return [...new Set([...ranges.map(({ first }) => first), ...claimed])];
 }
 
-/** Of the masters that claim a slot the one with the greatest epoch: the older has not heard yet. */
+/** Of the masters that claim a slot, the one with the highest config epoch. The others' claims are stale. */
 function ownerOf(slot: number, members: readonly SideMember[]): SideMember | undefined {
   let found: SideMember | undefined;
   for (const member of members) {

@@ -2,18 +2,28 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { broadcastPong } from './bus.ts';
 import { replicasOf } from './members.ts';
-import { follow } from './replication.ts';
+import { becomeReplicaOf } from './replication.ts';
 import { layoutOf } from './slots.ts';
-import { isMaster, mark, memberOf, rangesOwnedBy, reconfigured, type StepContext } from './step-context.ts';
+import {
+  isMaster,
+  mark,
+  memberOf,
+  rangesOwnedBy,
+  markConfigChanged,
+  type StepContext,
+} from './step-context.ts';
 
-/** So long must a master have been without replicas: those of a failover make themselves known in that time. */
+/**
+ * How long a master must be orphaned first, in ms. After a failover, its replicas need this time to announce
+ * themselves.
+ */
 const MIGRATION_DELAY = 5000;
-/** cluster-migration-barrier, unless set otherwise. */
+/** The default of cluster-migration-barrier. */
 export const MIGRATION_BARRIER = 1;
 
 /**
- * A replica of the master that has most goes to a master that has lost all of its own, so that this one's failure
- * loses no slots either (redis cluster_legacy.c, clusterCron and clusterHandleSlaveMigration).
+ * Replica migration: a replica of the master with the most replicas moves to an orphaned master, so that this one
+ * can fail over too (redis cluster_legacy.c, clusterCron and clusterHandleSlaveMigration).
  */
 export function considerMigration(ctx: StepContext): void {
   const { state, now } = ctx;
@@ -28,12 +38,12 @@ export function considerMigration(ctx: StepContext): void {
   noteOrphans(ctx, orphans);
   if (!state.isClusterOk || mine.filter((node) => !(node in state.suspects)).length <= barrier) return;
   const target = orphans[0];
-  const richest = [...working.values()].filter(({ length }) => length === most).flat();
-  if (target === undefined || richest.some((node) => node < state.self)) return;
+  const candidates = [...working.values()].filter(({ length }) => length === most).flat();
+  if (target === undefined || candidates.some((node) => node < state.self)) return;
   if (now - (lookUp(state.orphans ?? {}, target) ?? now) <= MIGRATION_DELAY) return;
   mark(ctx, 'role', `leaves ${master} for ${target}, which has no replica any more`);
-  follow(ctx, target);
-  reconfigured(ctx);
+  becomeReplicaOf(ctx, target);
+  markConfigChanged(ctx);
   broadcastPong(ctx);
 }
 
@@ -42,14 +52,14 @@ function workingReplicas(ctx: StepContext, node: NodeId): NodeId[] {
   return replicasOf(ctx, node).filter((replica) => !memberOf(ctx.state, replica).failed);
 }
 
-/** A working master with slots that had replicas once, or was one itself, and has none that works. */
+/** True for a working master with slots that has no working replica, but once had one or was one. */
 function isOrphaned(ctx: StepContext, node: NodeId, replicas: readonly NodeId[]): boolean {
   const { state } = ctx;
   if (!isMaster(state, node) || memberOf(state, node).failed || replicas.length > 0) return false;
   return rangesOwnedBy(state, node).length > 0 && hadReplicas(ctx, node);
 }
 
-/** A master that nobody was ever meant to replicate is left alone: one that was made without replicas, or added. */
+/** A master that was created or added without replicas is never a migration target. */
 function hadReplicas(ctx: StepContext, node: NodeId): boolean {
   const { state } = ctx;
   if (replicasOf(ctx, node).length > 0) return true;

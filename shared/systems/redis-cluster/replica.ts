@@ -3,15 +3,15 @@ import { below, draw } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { StepEnvironment, Input, Effects, Protocol } from '../../sim/protocol.ts';
-import { news, sendOnBus } from './bus.ts';
-import { adoptEpochs, adoptRole, compareClaims, onUpdate, settleCollision } from './claims.ts';
+import { gossipSection, sendOnBus } from './bus.ts';
+import { adoptEpochs, adoptRole, compareClaims, onUpdate, resolveEpochCollision } from './claims.ts';
 import { updateClusterState } from './cluster-state.ts';
 import { describeMessage, describeState } from './describe.ts';
 import {
   heardFrom,
   loseAddress,
   loseConnection,
-  onAnswer,
+  onPong,
   onFail,
   onGossip,
   regainAddress,
@@ -20,22 +20,29 @@ import {
 } from './detector.ts';
 import { considerFailover, onVote, onVoteRequest } from './failover.ts';
 import { init } from './init.ts';
-import { addNode, becomeMember, forgetToo } from './members.ts';
-import { endsWaiting, failMigration, isRepeated, onMigrateTimer, onRestore, onRestored } from './migrate.ts';
+import { addNode, becomeMember, applyBlacklist } from './members.ts';
+import {
+  unblocksMigration,
+  failMigration,
+  isRetransmission,
+  onMigrateTimer,
+  onRestore,
+  onRestored,
+} from './migrate.ts';
 import { diskOf, snapshotIfDue } from './persistence.ts';
 import { considerMigration } from './replica-migration.ts';
-import { leadAfterRestart, onLink, onReplicationTimer, onWaitTimer } from './replication.ts';
+import { startStreamAfterRestart, onLinkMessage, onReplicationTimer, onWaitTimer } from './replication.ts';
 import { onRequest } from './serve.ts';
-import { openWhatIsHeld } from './setslot.ts';
+import { verifyConfigWithData } from './setslot.ts';
 import { BUS, redisStreams, REPLICATION } from './streams.ts';
 import { dispatchInput, type Handlers, setTimer, save } from '../common/step-context.ts';
 import {
-  CRON,
+  CRON_MS,
   hasAddress,
   isMaster,
   knows,
   memberOf,
-  REPLICATION_CRON,
+  REPLICATION_CRON_MS,
   setPong,
   type StepContext,
 } from './step-context.ts';
@@ -43,12 +50,12 @@ import type { BusMessage, Message, RedisShape, RedisState, Timer } from './types
 import { view } from './view.ts';
 
 /**
- * Redis Cluster, after its specification and redis 7.4, src/cluster_legacy.c: each slot has one master, which
- * acknowledges before its replicas have anything. A majority of the masters decides who has failed and which
- * replica takes over; whoever claims slots with the greater epoch owns them.
+ * A Redis Cluster node, following the specification and Redis 7.4's src/cluster_legacy.c. Each slot has one master,
+ * which acknowledges a write before replicating it. A majority of the masters decides that a node has failed and
+ * which replica takes over. The claim with the highest config epoch owns a slot.
  *
- * The lesson: a master that is cut off goes on acknowledging until it notices, and everything it took in that
- * time is dropped when it comes back. Neither consistent nor available: quick.
+ * A partitioned master keeps acknowledging writes until it notices, and they are all lost when it rejoins as a
+ * replica. The design trades both consistency and availability for latency.
  */
 export const redis: Protocol<RedisShape> = {
   name: 'redis',
@@ -81,33 +88,36 @@ function step(state: RedisState, input: Input<RedisShape>, env: StepEnvironment)
     saves: false,
     isUnsettled: false,
   };
-  takeOrKeep(ctx, input);
+  handleOrQueue(ctx, input);
   if (ctx.isUnsettled) updateClusterState(ctx);
   return ctx;
 }
 
-/** Takes an input, or keeps it for when MIGRATE has ended; then what was kept comes first. */
-function takeOrKeep(ctx: StepContext, input: Input<RedisShape>): void {
+/** Handles an input, or queues it while MIGRATE blocks the node. The queue is processed as soon as MIGRATE ends. */
+function handleOrQueue(ctx: StepContext, input: Input<RedisShape>): void {
   const { migration } = ctx.state;
   if (migration === undefined) {
     dispatchInput(ctx, input, handlers);
     return;
   }
-  if (!endsWaiting(migration, input)) {
-    if (!isRepeated(migration, input) && !isStray(ctx, input)) migration.backlog.push(input);
+  if (!unblocksMigration(migration, input)) {
+    if (!isRetransmission(migration, input) && !isStaleTimer(ctx, input)) migration.backlog.push(input);
     return;
   }
   dispatchInput(ctx, input, handlers);
-  if (ctx.state.migration === undefined) for (const kept of migration.backlog) takeOrKeep(ctx, kept);
+  if (ctx.state.migration === undefined) for (const queued of migration.backlog) handleOrQueue(ctx, queued);
 }
 
-/** A timer that nobody has set. */
-function isStray({ state }: StepContext, input: Input<RedisShape>): boolean {
+/** True for a WAIT timer whose client is no longer waiting. */
+function isStaleTimer({ state }: StepContext, input: Input<RedisShape>): boolean {
   if (input.kind !== 'timer' || input.timer === 'cron' || input.timer === 'replication') return false;
   return lookUp(state.replication.waits, input.timer.slice('wait-'.length)) === undefined;
 }
 
-/** A process that died proves nothing on the bus; a replica that is gone is counted no more. */
+/**
+ * A dead process only breaks connections; failure detection still takes its timeout. Its replication link is
+ * dropped.
+ */
 function onDisconnected(ctx: StepContext, from: NodeId): void {
   loseConnection(ctx, from, true);
   delete ctx.state.replication.replicas[from];
@@ -130,15 +140,15 @@ function start(ctx: StepContext): void {
   const half = Math.max(1, Math.floor(state.knobs.nodeTimeout / 2));
   const others = nodes.filter((node) => node !== self);
   nodes.forEach((node, index) => {
-    // Some pongs of a running cluster are newer and some older: so not all are due at once.
+    // Stagger the last pong times, as in a running cluster, so that the pings are not all due at once.
     setPong(state, node, isFirst ? now - below(draw(random, index + 2), half) : now);
   });
   if (!durable.isMember) {
-    if (durable.hasNewId === true) leadAfterRestart(ctx);
+    if (durable.hasNewId === true) startStreamAfterRestart(ctx);
     return;
   }
-  setTimer(ctx, 'cron', 1 + below(random, CRON));
-  setTimer(ctx, 'replication', 1 + below(draw(random, 1), REPLICATION_CRON));
+  setTimer(ctx, 'cron', 1 + below(random, CRON_MS));
+  setTimer(ctx, 'replication', 1 + below(draw(random, 1), REPLICATION_CRON_MS));
   replication.openedAt = now;
   if (isFirst) {
     replication.heardAt = now;
@@ -150,8 +160,8 @@ function start(ctx: StepContext): void {
     return;
   }
   if (isMaster(state, self)) {
-    leadAfterRestart(ctx);
-    openWhatIsHeld(ctx);
+    startStreamAfterRestart(ctx);
+    verifyConfigWithData(ctx);
   }
   for (const node of others) {
     if (hasAddress(state, node)) startPing(ctx, node);
@@ -163,7 +173,7 @@ function start(ctx: StepContext): void {
 function onTimer(ctx: StepContext, timer: Timer): void {
   if (timer === 'cron') onCron(ctx);
   else if (timer === 'replication') {
-    setTimer(ctx, 'replication', REPLICATION_CRON);
+    setTimer(ctx, 'replication', REPLICATION_CRON_MS);
     onReplicationTimer(ctx);
     snapshotIfDue(ctx);
   } else if (timer === 'migrate') onMigrateTimer(ctx);
@@ -171,7 +181,7 @@ function onTimer(ctx: StepContext, timer: Timer): void {
 }
 
 function onCron(ctx: StepContext): void {
-  setTimer(ctx, 'cron', CRON);
+  setTimer(ctx, 'cron', CRON_MS);
   watchPeers(ctx);
   considerFailover(ctx);
   considerMigration(ctx);
@@ -186,28 +196,30 @@ function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   }
   if (!state.durable.isMember) {
     if (state.durable.hasNewId === true) answerUnderNewId(ctx, from, message);
-    else if (message.kind === 'bus') onStranger(ctx, from, message);
+    else if (message.kind === 'bus') onUnknownNode(ctx, from, message);
     return;
   }
   if (message.kind === 'restore') onRestore(ctx, from, message);
   else if (message.kind === 'restored') onRestored(ctx, from, message);
-  else if (message.kind !== 'bus') onLink(ctx, from, message);
+  else if (message.kind !== 'bus') onLinkMessage(ctx, from, message);
   else if (knows(state, from)) onBus(ctx, from, message);
-  else onStranger(ctx, from, message);
+  else onUnknownNode(ctx, from, message);
 }
 
-/** Replication goes by address and not by ID: the replicas of a master that lost its disk copy its empty data set. */
+/**
+ * Replication goes by address and not by ID: the replicas of a master that lost its disk copy its empty data set.
+ */
 function answerUnderNewId(ctx: StepContext, from: NodeId, message: Message): void {
-  if (message.kind === 'ack') onLink(ctx, from, message);
+  if (message.kind === 'ack') onLinkMessage(ctx, from, message);
   else if (message.kind === 'bus' && message.body.kind === 'ping') sendOnBus(ctx, from, { kind: 'new-id' });
 }
 
-/** A node that this one does not know, or was told to forget, is told that somebody is here, and no more. */
-function onStranger(ctx: StepContext, from: NodeId, { body }: BusMessage): void {
-  if (body.kind === 'ping') sendOnBus(ctx, from, { kind: 'pong', ...news(ctx) });
+/** An unknown or forgotten node gets a pong for its ping, and is otherwise ignored. */
+function onUnknownNode(ctx: StepContext, from: NodeId, { body }: BusMessage): void {
+  if (body.kind === 'ping') sendOnBus(ctx, from, { kind: 'pong', ...gossipSection(ctx) });
 }
 
-/** A message on the cluster bus: first what it tells of its sender, then what it says (clusterProcessPacket). */
+/** Handles a cluster bus message: first its header, then its body (clusterProcessPacket). */
 function onBus(ctx: StepContext, from: NodeId, { head, body }: BusMessage): void {
   const { state } = ctx;
   if (body.kind === 'new-id') {
@@ -223,13 +235,13 @@ function onBus(ctx: StepContext, from: NodeId, { head, body }: BusMessage): void
     case 'ping':
     case 'pong':
     case 'meet':
-      if (body.kind === 'pong') onAnswer(ctx, from);
-      else sendOnBus(ctx, from, { kind: 'pong', ...news(ctx) });
+      if (body.kind === 'pong') onPong(ctx, from);
+      else sendOnBus(ctx, from, { kind: 'pong', ...gossipSection(ctx) });
       adoptRole(ctx, from, head);
       compareClaims(ctx, from, head);
-      settleCollision(ctx, from, head.claim);
+      resolveEpochCollision(ctx, from, head.claim);
       onGossip(ctx, from, body.gossip);
-      if (body.forgotten !== undefined) forgetToo(ctx, body.forgotten);
+      if (body.forgotten !== undefined) applyBlacklist(ctx, body.forgotten);
       return;
     case 'fail':
       onFail(ctx, body.node);

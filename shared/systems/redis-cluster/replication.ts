@@ -1,29 +1,31 @@
+// Asynchronous replication from a master to its replicas, and WAIT.
+
 import { canonical } from '../../base/json.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { Entry } from '../common/store.ts';
-import { closeAll } from './owners.ts';
+import { clearOpenSlots } from './owners.ts';
 import { recordChange, takeSnapshot } from './persistence.ts';
 import { close, reply, send, setTimer } from '../common/step-context.ts';
 import { REPLICATION } from './streams.ts';
 import { mark, memberOf, type StepContext } from './step-context.ts';
 import type { LinkMessage, RedisState, Replication } from './types.ts';
 
-/** A master shows its replicas that it is there: repl-ping-replica-period. */
+/** How often a master pings its replicas, in ms (repl-ping-replica-period). */
 export const REPLICA_PING = 10_000;
-/** Master and replica close their connection after so long a silence: repl-timeout. */
-const SILENCE_MAX = 60_000;
+/** Either end closes a replication link that has been silent for this long, in ms (repl-timeout). */
+const REPL_TIMEOUT_MS = 60_000;
 /** A master waits for more replicas before a full synchronization: repl-diskless-sync-delay. */
 const SYNC_DELAY = 5000;
 
-/** The error for a client that waits when its master becomes a replica (redis blocked.c). */
+/** The error for a client in WAIT whose master becomes a replica (redis blocked.c). */
 export const UNBLOCKED =
   'UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)';
 
-/** The error of a replica that owns a slot and is to write to it (redis server.c, processCommand). */
+/** The error for a write to a replica that owns the slot (redis server.c, processCommand). */
 export const READ_ONLY = "READONLY You can't write against a read only replica.";
 
-/** A node's part in replication before anything has happened. `id` empty: nothing is known of a stream. */
+/** The initial replication state. An empty `id` means that no replication stream is known. */
 export function newReplication(id: string, replicas: readonly NodeId[], now: number): Replication {
   const attached = replicas.map((node) => [node, { acked: 0, ackedAt: now }] as const);
   return {
@@ -39,13 +41,16 @@ export function newReplication(id: string, replicas: readonly NodeId[], now: num
   };
 }
 
-/** Once a second: a replica acknowledges what it has; a master pings its replicas now and then. */
+/**
+ * Runs once a second. A replica acknowledges its offset; a master drops silent replicas and pings the others when
+ * due.
+ */
 export function onReplicationTimer(ctx: StepContext): void {
   const { state, now } = ctx;
   const { replication } = state;
   const { master } = memberOf(state, state.self);
   if (master !== null) {
-    if (now - Math.max(replication.openedAt, replication.heardAt ?? 0) > SILENCE_MAX) {
+    if (now - Math.max(replication.openedAt, replication.heardAt ?? 0) > REPL_TIMEOUT_MS) {
       close(ctx, master, REPLICATION);
       replication.openedAt = now;
     }
@@ -53,7 +58,7 @@ export function onReplicationTimer(ctx: StepContext): void {
     return;
   }
   for (const node of keysOf(replication.replicas)) {
-    if (now - (replication.replicas[node]?.ackedAt ?? 0) > SILENCE_MAX) dropReplica(ctx, node);
+    if (now - (replication.replicas[node]?.ackedAt ?? 0) > REPL_TIMEOUT_MS) dropReplica(ctx, node);
   }
   if (now - replication.pingedAt < REPLICA_PING) return;
   replication.pingedAt = now;
@@ -61,8 +66,8 @@ export function onReplicationTimer(ctx: StepContext): void {
   for (const node of keysOf(replication.replicas)) send(ctx, node, { kind: 'alive', id, offset });
 }
 
-/** Puts a change into the data and sends it to the replicas. Nobody waits for them. */
-export function change(ctx: StepContext, key: string, entry: Entry | null): void {
+/** Applies a change and streams it to the replicas, without waiting for them. */
+export function applyAndReplicate(ctx: StepContext, key: string, entry: Entry | null): void {
   const { replication } = ctx.state;
   put(ctx, key, entry);
   const { id, offset } = replication;
@@ -70,8 +75,8 @@ export function change(ctx: StepContext, key: string, entry: Entry | null): void
     send(ctx, node, { kind: 'stream', id, offset, key, entry });
 }
 
-/** Master and replica on their own link. Messages of a former master are of no interest any more. */
-export function onLink(ctx: StepContext, from: NodeId, message: LinkMessage): void {
+/** Handles a message on a replication link. Messages from a former master are ignored. */
+export function onLinkMessage(ctx: StepContext, from: NodeId, message: LinkMessage): void {
   const { state } = ctx;
   const { master } = memberOf(state, state.self);
   if (message.kind === 'ack') {
@@ -80,12 +85,12 @@ export function onLink(ctx: StepContext, from: NodeId, message: LinkMessage): vo
   }
   if (from !== master) return;
   if (message.kind === 'stream') onStream(ctx, message);
-  else if (message.kind === 'alive') goOn(ctx, message.id, message.offset);
+  else if (message.kind === 'alive') checkContinuity(ctx, message.id, message.offset);
   else if (message.kind === 'sync') onSync(ctx, from, message);
   else acknowledge(ctx, from);
 }
 
-/** Waits until so many replicas have a client's writes (WAIT). They are asked at once how far they are. */
+/** WAIT: blocks a client until enough replicas have its writes, and asks them for their offsets at once. */
 export function wait(
   ctx: StepContext,
   to: NodeId,
@@ -115,7 +120,7 @@ export function onWaitTimer(ctx: StepContext, number: string): void {
 }
 
 /** Becomes the replica of another node. Keys that only this node has will be overwritten by the master's data. */
-export function follow(ctx: StepContext, master: NodeId): void {
+export function becomeReplicaOf(ctx: StepContext, master: NodeId): void {
   const { state } = ctx;
   const { replication } = state;
   const self = memberOf(state, state.self);
@@ -126,7 +131,7 @@ export function follow(ctx: StepContext, master: NodeId): void {
   if (self.master !== null) close(ctx, self.master, REPLICATION);
   for (const node of keysOf(replication.replicas)) dropReplica(ctx, node);
   self.master = master;
-  closeAll(state.durable);
+  clearOpenSlots(state.durable);
   replication.id = '';
   replication.heardAt = null;
   replication.openedAt = ctx.now;
@@ -140,8 +145,8 @@ export function follow(ctx: StepContext, master: NodeId): void {
   acknowledge(ctx, master);
 }
 
-/** Begins a stream of its own: its replicas will ask for the whole data set. */
-export function lead(state: RedisState): void {
+/** Starts a new replication stream as master. Its replicas will need a resynchronization. */
+export function startNewStream(state: RedisState): void {
   const { replication, self, incarnation } = state;
   replication.id = streamId(self, incarnation, memberOf(state, self).configEpoch);
   replication.heardAt = null;
@@ -153,8 +158,8 @@ export function lead(state: RedisState): void {
  * A restarted master shares no history with its replicas, so they keep their data until the delayed full
  * synchronization. Elsewhere `sync` is immediate, because it also stands for Redis's partial resynchronization.
  */
-export function leadAfterRestart({ state, now }: StepContext): void {
-  lead(state);
+export function startStreamAfterRestart({ state, now }: StepContext): void {
+  startNewStream(state);
   state.replication.syncsFrom = now + SYNC_DELAY;
 }
 
@@ -162,8 +167,8 @@ export function streamId(master: NodeId, incarnation: number, epoch: number): st
   return `${master}/${incarnation}/${epoch}`;
 }
 
-/** How many replicas were heard from within the lag, seconds (min-replicas-max-lag). */
-export function countGood({ replication }: RedisState, now: number, lag: number): number {
+/** The number of replicas heard from within `lag` seconds (min-replicas-max-lag). */
+export function countGoodReplicas({ replication }: RedisState, now: number, lag: number): number {
   return keysOf(replication.replicas).filter(
     (node) => now - (replication.replicas[node]?.ackedAt ?? 0) <= lag * 1000,
   ).length;
@@ -177,14 +182,14 @@ function onAck(ctx: StepContext, from: NodeId, id: string, offset: number): void
     if (now >= (replication.syncsFrom ?? now)) sync(ctx, from);
     return;
   }
-  // In a new connection a replica says first what it has: the commands that it lacks were lost with the one before.
+  // A reconnecting replica that is behind has lost commands with its old connection, so resynchronize it.
   const isNew = lookUp(replication.replicas, from) === undefined;
   if (isNew && offset < replication.offset) sync(ctx, from);
   replication.replicas[from] = { acked: offset, ackedAt: now };
-  for (const number of keysOf(replication.waits)) settle(ctx, number);
+  for (const number of keysOf(replication.waits)) replyIfAcked(ctx, number);
 }
 
-function settle(ctx: StepContext, number: string): void {
+function replyIfAcked(ctx: StepContext, number: string): void {
   const { replication } = ctx.state;
   const waiting = lookUp(replication.waits, number);
   if (waiting === undefined || countAcked(replication, waiting.offset) < waiting.replicas) return;
@@ -199,15 +204,15 @@ function sync(ctx: StepContext, to: NodeId): void {
 }
 
 function onStream(ctx: StepContext, { id, offset, key, entry }: LinkMessage & { kind: 'stream' }): void {
-  const isNext = goOn(ctx, id, offset - 1);
+  const isNext = checkContinuity(ctx, id, offset - 1);
   if (isNext && offset === ctx.state.replication.offset + 1) put(ctx, key, entry);
 }
 
 /**
- * True if this replica has all of the stream up to there. If so, its data is of now; if not, a broken connection has
- * cost it something: hearing the master alone makes it no candidate, and it asks for the whole data set.
+ * True if this replica has the stream up to `offset`, which also marks its data as fresh. If there is a gap, it
+ * requests a resynchronization instead: merely hearing the master must not make it eligible for failover.
  */
-function goOn(ctx: StepContext, id: string, offset: number): boolean {
+function checkContinuity(ctx: StepContext, id: string, offset: number): boolean {
   const { replication, self } = ctx.state;
   if (id !== replication.id) return false;
   if (offset <= replication.offset) {
@@ -219,7 +224,7 @@ function goOn(ctx: StepContext, id: string, offset: number): boolean {
   return false;
 }
 
-/** A full resynchronization: the master's data takes the place of what is here, acknowledged or not. */
+/** A full resynchronization: the master's data replaces this node's, including any acknowledged writes. */
 function onSync(ctx: StepContext, from: NodeId, { id, offset, data }: LinkMessage & { kind: 'sync' }): void {
   const { state } = ctx;
   const { replication } = state;
@@ -251,7 +256,7 @@ function put(ctx: StepContext, key: string, entry: Entry | null): void {
   recordChange(ctx);
 }
 
-/** Closes the connection of a replica: what it has not been sent, it will not get. */
+/** Closes a replica's link. Commands still queued for it are lost. */
 export function dropReplica(ctx: StepContext, node: NodeId): void {
   delete ctx.state.replication.replicas[node];
   close(ctx, node, REPLICATION);

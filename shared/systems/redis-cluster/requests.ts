@@ -6,11 +6,11 @@ import type { Command } from '../common/store.ts';
 export const NO_ADDRESS = ':0';
 
 export type Request =
-  /** CLUSTER SLOTS: who serves what. */
+  /** CLUSTER SLOTS: which nodes serve which slots. */
   | { readonly kind: 'slots' }
   /**
-   * `readonly`: the connection has said READONLY, so a replica may answer. `asking`: it has said ASKING, as whoever
-   * was told to ASK here does.
+   * `readonly`: the connection has sent READONLY, so a replica may answer. `asking`: it has sent ASKING, after an
+   * ASK redirection.
    */
   | {
       readonly kind: 'command';
@@ -18,13 +18,13 @@ export type Request =
       readonly readonly: boolean;
       readonly asking?: true;
     }
-  /** WAIT, for what this client wrote up to `offset`. Timeout in milliseconds, 0 for none. */
+  /** WAIT for this client's writes up to `offset`. The timeout is in ms, with 0 for none. */
   | { readonly kind: 'wait'; readonly offset: number; readonly replicas: number; readonly timeout: number }
   | ClusterRequest;
 
-/** The requests of administrators' tools: CLUSTER commands, and MIGRATE. Ranges by their numbers (owners.ts). */
+/** The requests of admin tools: CLUSTER commands and MIGRATE. Ranges are given by number (see owners.ts). */
 export type ClusterRequest =
-  /** CLUSTER NODES, and how many keys there are. */
+  /** CLUSTER NODES, and whether the node is empty. */
   | { readonly kind: 'nodes' }
   | {
       readonly kind: 'setslot';
@@ -34,11 +34,11 @@ export type ClusterRequest =
     }
   /** `take`: CLUSTER DELSLOTS, ADDSLOTS and BUMPEPOCH in one transaction (MULTI). */
   | { readonly kind: 'take' | 'delslots'; readonly range: number }
-  /** CLUSTER COUNTKEYSINSLOT, of several ranges at once. */
+  /** CLUSTER COUNTKEYSINSLOT, for several ranges at once. */
   | { readonly kind: 'count'; readonly ranges: readonly number[] }
   /** CLUSTER GETKEYSINSLOT. */
   | { readonly kind: 'keys'; readonly range: number; readonly count: number }
-  /** MIGRATE of keys in a range; timeout in milliseconds. */
+  /** MIGRATE. The timeout is in ms. */
   | {
       readonly kind: 'migrate';
       readonly keys: readonly string[];
@@ -46,7 +46,7 @@ export type ClusterRequest =
       readonly replace: boolean;
       readonly timeout: number;
     }
-  /** DEBUG DIGEST-VALUE: by which a tool compares keys. */
+  /** DEBUG DIGEST-VALUE, with which redis-cli compares keys. */
   | { readonly kind: 'values'; readonly keys: readonly string[] }
   | { readonly kind: 'meet' | 'forget' | 'replicate'; readonly node: NodeId }
   /** CLUSTER RESET SOFT. */
@@ -55,25 +55,25 @@ export type ClusterRequest =
 /** One range of CLUSTER SLOTS. */
 export type Service = { readonly master: NodeId | null; readonly replicas: readonly NodeId[] };
 
-/** CLUSTER SLOTS. `apart`: by slot, those that were moved by themselves. */
+/** The reply to CLUSTER SLOTS. `apart` has the slots that were split off, by slot. */
 export type ServiceMap = {
   readonly services: readonly Service[];
   readonly apart?: Readonly<Table<Service>>;
 };
 
-/** A line of CLUSTER NODES. `slots` as it prints them; `ranges` are the same by number. */
+/** A line of CLUSTER NODES. `slots` is the printed text, and `ranges` the same slots as range numbers. */
 export type NodeLine = {
   readonly node: NodeId;
   readonly master: NodeId | null;
-  /** `fail` or `noaddr`: redis-cli does not ask such a node. */
+  /** Flagged `fail` or `noaddr`. redis-cli does not contact such a node. */
   readonly failed: boolean;
   readonly ranges: readonly number[];
   readonly slots: string;
 };
 
 /**
- * The cluster as one node tells it, and by the numbers of ranges what it says that it moves and takes. `ranges`: all
- * that it knows.
+ * One node's view of the cluster. `ranges` lists every range that it knows; `migrating` and `importing` are by
+ * range.
  */
 export type ClusterNodes = {
   readonly lines: readonly NodeLine[];
@@ -87,7 +87,7 @@ export type Reply =
   | ({ readonly kind: 'slots' } & ServiceMap)
   | { readonly kind: 'done'; readonly value: Stored; readonly applied: boolean; readonly offset: number }
   | { readonly kind: 'waited'; readonly replicas: number }
-  /** `ask`: this once only; the slot is still this node's. */
+  /** An ASK redirection applies to this command only: the slot still belongs to this node. */
   | { readonly kind: 'moved' | 'ask'; readonly slot: number; readonly to: NodeId }
   | { readonly kind: 'error'; readonly error: string }
   | ({ readonly kind: 'nodes' } & ClusterNodes)

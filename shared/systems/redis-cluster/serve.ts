@@ -3,15 +3,15 @@ import type { NodeId } from '../../sim/operation.ts';
 import { execute, isWrite } from '../common/store.ts';
 import { onClusterRequest } from './administer.ts';
 import { migrate } from './migrate.ts';
-import { apartIn, ownerOf, rangeAt, singleOf } from './owners.ts';
-import { change, countGood, READ_ONLY, wait } from './replication.ts';
+import { splitSlotsOf, ownerOf, rangeAt, rangeOfSlot } from './owners.ts';
+import { applyAndReplicate, countGoodReplicas, READ_ONLY, wait } from './replication.ts';
 import { NO_ADDRESS, type Reply, type Request, type Service, type ServiceMap } from './requests.ts';
 import { slotOf } from './slots.ts';
 import { reply } from '../common/step-context.ts';
 import { hasAddress, isMaster, masterOf, memberOf, type StepContext } from './step-context.ts';
 import type { RedisState } from './types.ts';
 
-/** The literal errors of a node that refuses a command: redis src/cluster.c and server.c. */
+/** The errors with which a node rejects a command, verbatim (redis src/cluster.c and server.c). */
 export const REFUSALS = {
   down: 'CLUSTERDOWN The cluster is down',
   readsOnly: 'CLUSTERDOWN The cluster is down and only accepts read commands',
@@ -22,14 +22,14 @@ export const REFUSALS = {
   replica: READ_ONLY,
 } as const;
 
-/** A client asks this node. */
+/** Handles a client's request. */
 export function onRequest(ctx: StepContext, from: NodeId, id: number, request: Request): void {
   switch (request.kind) {
     case 'slots':
       reply(ctx, from, id, { kind: 'slots', ...serviceMapOf(ctx.state) });
       return;
     case 'command':
-      reply(ctx, from, id, carryOut(ctx, request));
+      reply(ctx, from, id, runCommand(ctx, request));
       return;
     case 'wait':
       // WAIT needs no slot, only a master.
@@ -43,28 +43,25 @@ export function onRequest(ctx: StepContext, from: NodeId, id: number, request: R
   }
 }
 
-function carryOut(ctx: StepContext, request: Request & { kind: 'command' }): Reply {
+function runCommand(ctx: StepContext, request: Request & { kind: 'command' }): Reply {
   const { state } = ctx;
   const { command } = request;
   const refusal = redirect(state, request);
   if (refusal !== null) return refusal;
   const { minReplicasToWrite, minReplicasMaxLag } = state.knobs;
-  // A replica owns slots that a fix gave it: Redis does not refuse that.
+  // A fix can assign slots to a replica, which Redis does not prevent.
   if (isWrite(command) && !isMaster(state, state.self)) return { kind: 'error', error: REFUSALS.replica };
-  if (isWrite(command) && minReplicasToWrite > countGood(state, ctx.now, minReplicasMaxLag)) {
+  if (isWrite(command) && minReplicasToWrite > countGoodReplicas(state, ctx.now, minReplicasMaxLag)) {
     return { kind: 'error', error: REFUSALS.fewReplicas };
   }
   const effect = execute(state.data, command);
   if (effect.kind === 'error') return { kind: 'error', error: REFUSALS[effect.reason] };
-  if (effect.entry !== undefined) change(ctx, command.key, effect.entry);
+  if (effect.entry !== undefined) applyAndReplicate(ctx, command.key, effect.entry);
   const { value, applied } = effect;
   return { kind: 'done', value, applied, offset: state.replication.offset };
 }
 
-/**
- * The answer that sends a client elsewhere (redis src/cluster.c, getNodeByQuery); null when this node is the one to
- * ask.
- */
+/** The redirection or error for a command (redis src/cluster.c, getNodeByQuery), or null if this node serves it. */
 function redirect(
   state: RedisState,
   { command, readonly, asking }: Request & { kind: 'command' },
@@ -78,10 +75,10 @@ function redirect(
     if (!knobs.allowReadsWhenDown) return { kind: 'error', error: REFUSALS.down };
     if (isWrite(command)) return { kind: 'error', error: REFUSALS.readsOnly };
   }
-  const taker = owner === self ? lookUp(durable.migrating ?? {}, String(range)) : undefined;
-  // A key that is not here may have been moved already, or be a new one: the taker knows.
-  if (taker !== undefined && lookUp(state.data, key) === undefined) {
-    return { kind: 'ask', slot: slotOf(key), to: taker };
+  const migrationTarget = owner === self ? lookUp(durable.migrating ?? {}, String(range)) : undefined;
+  // A missing key may already have been migrated, or be new. Either way, the migration's target handles it.
+  if (migrationTarget !== undefined && lookUp(state.data, key) === undefined) {
+    return { kind: 'ask', slot: slotOf(key), to: migrationTarget };
   }
   if (owner === self || (asking === true && String(range) in (durable.importing ?? {}))) return null;
   if (readonly && !isWrite(command) && masterOf(state, self) === owner) return null;
@@ -104,6 +101,8 @@ function serviceMapOf(state: RedisState): ServiceMap {
   });
   const services = durable.owners.map(serviceOf);
   if (durable.apart === undefined) return { services };
-  const apart = apartIn(durable).map((slot) => [slot, serviceOf(ownerOf(durable, singleOf(slot)))] as const);
+  const apart = splitSlotsOf(durable).map(
+    (slot) => [slot, serviceOf(ownerOf(durable, rangeOfSlot(slot)))] as const,
+  );
   return { services, apart: Object.fromEntries(apart) };
 }

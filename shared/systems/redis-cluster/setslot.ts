@@ -1,8 +1,17 @@
 import { unreachable } from '../../base/assert.ts';
 import { keysOf } from '../../base/table.ts';
 import { broadcastPong } from './bus.ts';
-import { firstSlotOf, keysIn, ownerOf, rangeAt, setOwner, singleOf, slotAlone, takeApart } from './owners.ts';
-import { follow } from './replication.ts';
+import {
+  firstSlotOf,
+  keysIn,
+  ownerOf,
+  rangeAt,
+  setOwner,
+  rangeOfSlot,
+  slotOfRange,
+  splitOffSlot,
+} from './owners.ts';
+import { becomeReplicaOf } from './replication.ts';
 import type { ClusterRequest } from './requests.ts';
 import { slotOf } from './slots.ts';
 import {
@@ -11,7 +20,7 @@ import {
   mark,
   memberOf,
   rangesOwnedBy,
-  reconfigured,
+  markConfigChanged,
   type StepContext,
 } from './step-context.ts';
 import type { Durable } from './types.ts';
@@ -27,9 +36,9 @@ export function setSlot(ctx: StepContext, request: SetSlot): string | null {
   if (!knows(state, node))
     return to === 'node' ? `ERR Unknown node ${node}` : `ERR I don't know about node ${node}`;
   if (to !== 'stable' && !isMaster(state, node)) return 'ERR Target node is not a master';
-  const single = slotAlone(range);
-  if (single !== null) takeApart(durable, single);
-  reconfigured(ctx);
+  const single = slotOfRange(range);
+  if (single !== null) splitOffSlot(durable, single);
+  markConfigChanged(ctx);
   const slot = firstSlotOf(durable, range);
   const isMine = ownerOf(durable, range) === self;
   switch (to) {
@@ -52,65 +61,64 @@ export function setSlot(ctx: StepContext, request: SetSlot): string | null {
 }
 
 /**
- * A master that starts with keys of slots that are not its own takes those that are nobody's and opens the others, so
- * that a fix finds them (verifyClusterConfigWithData).
+ * Runs when a master restarts with keys in slots that it does not own. It claims the unassigned slots, and marks
+ * the others as importing so that a fix finds them (verifyClusterConfigWithData).
  */
-export function openWhatIsHeld(ctx: StepContext): void {
+export function verifyConfigWithData(ctx: StepContext): void {
   const { durable, self } = ctx.state;
   for (const key of keysOf(ctx.state.data)) {
     const slot = slotOf(key);
     const owner = ownerOf(durable, rangeAt(durable, slot));
     if (owner === self || String(rangeAt(durable, slot)) in (durable.importing ?? {})) continue;
-    takeApart(durable, slot);
-    if (owner === null) setOwner(durable, singleOf(slot), self);
-    else (durable.importing ??= {})[String(singleOf(slot))] = owner;
-    reconfigured(ctx);
+    splitOffSlot(durable, slot);
+    if (owner === null) setOwner(durable, rangeOfSlot(slot), self);
+    else (durable.importing ??= {})[String(rangeOfSlot(slot))] = owner;
+    markConfigChanged(ctx);
   }
 }
 
 /**
- * CLUSTER DELSLOTS, ADDSLOTS and BUMPEPOCH in one transaction: in between, the claim of an owner with a greater epoch
- * would take the slots away again (redis-cli.c, clusterManagerSetSlotOwner).
+ * CLUSTER DELSLOTS, ADDSLOTS and BUMPEPOCH in one transaction. If they ran separately, a claim with a higher epoch
+ * could take the slots back in between (redis-cli.c, clusterManagerSetSlotOwner).
  */
 export function takeSlots(ctx: StepContext, range: number): void {
   const { durable, self } = ctx.state;
   deleteSlots(ctx, range);
   setOwner(durable, range, self);
   delete durable.importing?.[String(range)];
-  tidy(durable);
+  dropEmptyTables(durable);
   bumpEpoch(ctx);
-  reconfigured(ctx);
+  markConfigChanged(ctx);
   mark(ctx, 'failover', `owns ${describeSlots(durable, range)} now`);
 }
 
-/** CLUSTER DELSLOTS: for this node the slots are nobody's. Returns the error, or null. */
+/** CLUSTER DELSLOTS: marks the slots as unassigned on this node. Returns the error, or null. */
 export function deleteSlots(ctx: StepContext, range: number): string | null {
   const { durable } = ctx.state;
-  const single = slotAlone(range);
-  if (single !== null) takeApart(durable, single);
+  const single = slotOfRange(range);
+  if (single !== null) splitOffSlot(durable, single);
   if (ownerOf(durable, range) === null)
     return `ERR Slot ${firstSlotOf(durable, range)} is already unassigned`;
   setOwner(durable, range, null);
-  reconfigured(ctx);
+  markConfigChanged(ctx);
   return null;
 }
 
 /**
- * SETSLOT NODE. The node that imported the slot takes an epoch greater than all, without asking for votes: so that its
- * claim wins over the former owner's.
+ * SETSLOT NODE. The importing node takes the highest epoch without a vote, so that its claim beats the old owner's.
  */
 function assign(ctx: StepContext, { range, node }: SetSlot): string | null {
   const { state } = ctx;
   const { durable, self } = state;
   const wasMine = ownerOf(durable, range) === self;
-  const isHeld = keysIn(ctx.state, range).length > 0;
-  if (wasMine && node !== self && isHeld) {
+  const hasKeys = keysIn(ctx.state, range).length > 0;
+  if (wasMine && node !== self && hasKeys) {
     return `ERR Can't assign hashslot ${firstSlotOf(durable, range)} to a different node while I still hold keys for this hash slot.`;
   }
-  if (!isHeld) delete durable.migrating?.[String(range)];
-  const isTaken = node === self && String(range) in (durable.importing ?? {});
+  if (!hasKeys) delete durable.migrating?.[String(range)];
+  const wasImporting = node === self && String(range) in (durable.importing ?? {});
   setOwner(durable, range, node);
-  if (isTaken) {
+  if (wasImporting) {
     delete durable.importing?.[String(range)];
     bumpEpoch(ctx);
     mark(ctx, 'failover', `owns ${describeSlots(durable, range)} now`);
@@ -121,15 +129,15 @@ function assign(ctx: StepContext, { range, node }: SetSlot): string | null {
     rangesOwnedBy(state, self).length === 0 &&
     state.migrationBarrier !== null
   ) {
-    follow(ctx, node);
-    // Its last slot was given away with all that was in it: nothing is here that others do not have.
+    becomeReplicaOf(ctx, node);
+    // Its last slot was migrated with all its keys, so becoming a replica loses no data.
     state.replication.wasMaster = false;
   }
-  tidy(durable);
+  dropEmptyTables(durable);
   return null;
 }
 
-/** Takes the greatest epoch of all, unless it has that (clusterBumpConfigEpochWithoutConsensus). */
+/** Takes a new highest config epoch, unless it already has the highest (clusterBumpConfigEpochWithoutConsensus). */
 function bumpEpoch(ctx: StepContext): void {
   const { state } = ctx;
   const { durable } = state;
@@ -140,22 +148,22 @@ function bumpEpoch(ctx: StepContext): void {
   const self = memberOf(state, state.self);
   if (self.configEpoch !== 0 && self.configEpoch === greatest) return;
   self.configEpoch = ++durable.currentEpoch;
-  reconfigured(ctx);
+  markConfigChanged(ctx);
 }
 
 function describeSlots(durable: Durable, range: number): string {
-  const slot = slotAlone(range);
+  const slot = slotOfRange(range);
   return slot === null ? `the slots from ${firstSlotOf(durable, range)}` : `slot ${slot}`;
 }
 
 function closeRange(durable: Durable, range: number): void {
   delete durable.migrating?.[String(range)];
   delete durable.importing?.[String(range)];
-  tidy(durable);
+  dropEmptyTables(durable);
 }
 
-/** Empty members are left out. */
-function tidy(durable: Durable): void {
+/** Deletes the `migrating` and `importing` tables when they are empty. */
+function dropEmptyTables(durable: Durable): void {
   if (keysOf(durable.migrating ?? {}).length === 0) delete durable.migrating;
   if (keysOf(durable.importing ?? {}).length === 0) delete durable.importing;
 }

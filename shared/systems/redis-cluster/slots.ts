@@ -4,7 +4,7 @@ import type { NodeId } from '../../sim/operation.ts';
 /** How many hash slots there are (redis src/cluster.h, CLUSTER_SLOTS). */
 export const SLOTS = 16_384;
 
-/** The slot of a key: of the part between the first `{` and the `}` after it, if there is one, else of all of it. */
+/** A key's hash slot. If the key has a non-empty hash tag (`{…}`), only the tag is hashed. */
 export function slotOf(key: string): number {
   const open = key.indexOf('{');
   const close = open < 0 ? -1 : key.indexOf('}', open + 1);
@@ -12,7 +12,7 @@ export function slotOf(key: string): number {
   return crc16(hashed) % SLOTS;
 }
 
-/** The slots that a master is given when the cluster is made, both ends included. They only ever move together. */
+/** An inclusive span of slots. */
 export type SlotRange = { readonly first: number; readonly last: number };
 
 /** The slots split evenly, as `redis-cli --cluster create` does: each end is rounded to the nearest slot. */
@@ -27,18 +27,17 @@ export function rangeOf(key: string, masters: number): number {
   return rangesOf(masters).findIndex(({ first, last }) => first <= slot && slot <= last);
 }
 
-/** The parts that nodes play when the cluster is made. */
+/** The nodes' roles when the cluster is created. */
 export type Layout = {
   /** In the order of their slot ranges. */
   readonly masters: readonly NodeId[];
-  /** By node: whom it replicates; null for masters and for those that have neither slots nor a master. */
+  /** Each node's master. Null for masters, including those without slots. */
   readonly masterOf: ReadonlyMap<NodeId, NodeId | null>;
 };
 
 /**
- * The first nodes are masters, as many as asked for or as there are; the following ones become their replicas in
- * turn, until every master has its number. Nodes left over belong to the cluster with neither slots nor a master,
- * as after `redis-cli --cluster add-node`.
+ * The first nodes are masters. The following ones become their replicas, round-robin, up to `replicasPerMaster`
+ * each. Any left over are members with neither slots nor a master, as after `redis-cli --cluster add-node`.
  */
 export function layoutOf(
   nodes: readonly NodeId[],
@@ -47,9 +46,9 @@ export function layoutOf(
   const masters = nodes.slice(0, knobs.masters);
   const masterOf = new Map<NodeId, NodeId | null>();
   nodes.forEach((node, index) => {
-    const ctx = index - masters.length;
-    const isReplica = ctx >= 0 && ctx < masters.length * knobs.replicasPerMaster;
-    masterOf.set(node, isReplica ? (masters[ctx % masters.length] ?? null) : null);
+    const replicaIndex = index - masters.length;
+    const isReplica = replicaIndex >= 0 && replicaIndex < masters.length * knobs.replicasPerMaster;
+    masterOf.set(node, isReplica ? (masters[replicaIndex % masters.length] ?? null) : null);
   });
   return { masters, masterOf };
 }

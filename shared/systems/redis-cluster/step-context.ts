@@ -6,11 +6,11 @@ import { ownersIn, rangesOwnedIn } from './owners.ts';
 import type { Member, RedisShape, RedisState } from './types.ts';
 
 /** clusterCron runs ten times a second, replicationCron once. Milliseconds. */
-export const CRON = 100;
-export const REPLICATION_CRON = 1000;
+export const CRON_MS = 100;
+export const REPLICATION_CRON_MS = 1000;
 
 export interface StepContext extends StepContextOf<RedisShape> {
-  /** True if the cluster's state has to be looked at again. */
+  /** Set when the cluster state must be recomputed at the end of the step. */
   isUnsettled: boolean;
 }
 
@@ -19,8 +19,8 @@ export function mark(ctx: StepContext, name: MarkName, text: string): void {
   markOf(ctx, name, `${self} ${text}`, durable.currentEpoch);
 }
 
-/** The configuration changed: it goes to disk, and the cluster may be able to serve more, or less. */
-export function reconfigured(ctx: StepContext): void {
+/** Records a configuration change: it is saved to disk, and the cluster state is recomputed. */
+export function markConfigChanged(ctx: StepContext): void {
   save(ctx);
   ctx.isUnsettled = true;
 }
@@ -31,7 +31,6 @@ export function memberOf(state: RedisState, node: NodeId): Member {
   return member;
 }
 
-/** True if this node knows of another. */
 export function knows(state: RedisState, node: NodeId): boolean {
   return node in state.durable.members;
 }
@@ -40,8 +39,8 @@ export function hasAddress(state: RedisState, node: NodeId): boolean {
   return memberOf(state, node).hasNoAddress !== true;
 }
 
-/** When a node last answered, as far as this one saw or was told. */
-export function pongOf(state: RedisState, node: NodeId): number {
+/** The time of a node's last pong, received directly or learned through gossip. */
+export function lastPongOf(state: RedisState, node: NodeId): number {
   return state.pongs[state.nodes.indexOf(node)] ?? 0;
 }
 
@@ -63,7 +62,7 @@ export function rangesOwnedBy(state: RedisState, node: NodeId): number[] {
   return rangesOwnedIn(state.durable, node);
 }
 
-/** The masters with slots: those whose votes and reports count. */
+/** The masters with slots, which form the quorum for failovers and failure reports. */
 export function votersOf(state: RedisState): NodeId[] {
   const owners = new Set(ownersIn(state.durable));
   return [...owners].filter((owner): owner is NodeId => owner !== null && isMaster(state, owner));

@@ -1,7 +1,7 @@
 import type { StreamsOf } from '../../sim/protocol.ts';
 import type { RedisShape } from './types.ts';
 
-/** The connections between two nodes: the cluster bus, the link between master and replica, and that of MIGRATE. */
+/** The three connections (lanes) between two nodes: the cluster bus, the replication link, and MIGRATE's. */
 export const BUS = 0;
 export const REPLICATION = 1;
 export const MIGRATION = 2;

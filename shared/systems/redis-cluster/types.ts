@@ -15,20 +15,20 @@ export interface RedisShape extends Shape {
 }
 
 export type RedisKnobs = {
-  /** How many nodes are given slots, and at most how many replicas each of them. */
+  /** The number of masters with slots, and the maximum number of replicas of each. */
   readonly masters: number;
   readonly replicasPerMaster: number;
-  /** Milliseconds without an answer after which a node is thought to fail. */
+  /** cluster-node-timeout: how long a node may be silent before it is flagged PFAIL, in ms. */
   readonly nodeTimeout: number;
-  /** A master with fewer replicas than this, heard from within the lag (seconds), refuses writes. */
+  /** A master rejects writes unless this many replicas were heard from within `minReplicasMaxLag` seconds. */
   readonly minReplicasToWrite: number;
   readonly minReplicasMaxLag: number;
   /** True if a node serves nothing while any slot has no working owner. */
   readonly requireFullCoverage: boolean;
   readonly allowReadsWhenDown: boolean;
-  /** How many node timeouts old a replica's data may be for it to stand for election; 0: any age. */
+  /** The maximum age of a replica's data for a failover, in node timeouts, or 0 for no limit. */
   readonly replicaValidityFactor: number;
-  /** A master keeps so many replicas before one of them goes to a master that has lost all of its own. */
+  /** How many replicas a master keeps before one may migrate to an orphaned master. */
   readonly migrationBarrier: number;
   readonly allowReplicaMigration: boolean;
   /** True if every write is on disk before it is acknowledged. */
@@ -38,10 +38,10 @@ export type RedisKnobs = {
 /** `cron`: ten times a second, as `clusterCron`; `replication`: once a second, as `replicationCron`. */
 export type Timer = 'cron' | 'replication' | 'migrate' | `wait-${number}`;
 
-/** The knowledge of a member that a node keeps for good: a line of nodes.conf. */
+/** A node's line in nodes.conf. */
 export type Member = {
   configEpoch: number;
-  /** The node that it replicates; null: it is a master itself. */
+  /** The node that it replicates, or null for a master. */
   master: NodeId | null;
   /** FAIL: a majority of masters could not reach it. */
   failed: boolean;
@@ -51,7 +51,7 @@ export type Member = {
 
 /** nodes.conf and dump.rdb. */
 export type Durable = {
-  /** False at a node that no cluster knows: a spare one, or one that lost its disk and with it its name. */
+  /** False for a node outside any cluster: a spare, or one that was reset or lost its disk and with it its ID. */
   isMember: boolean;
   /** From the loss of the disk until the node joins again: the others know its machine under another ID. */
   hasNewId?: true;
@@ -60,23 +60,23 @@ export type Durable = {
   readonly members: Table<Member>;
   /** The owner of each range of slots, as far as this node knows. */
   readonly owners: (NodeId | null)[];
-  /** By slot: who owns those that were moved by themselves. */
+  /** The owners of the slots that were split off from their range, by slot. */
   apart?: Table<NodeId | null>;
-  /** By the number of a range that is being moved: to whom from here, and from whom to here. */
+  /** The target of each migrating range, by range number. `importing` has the source of each importing one. */
   migrating?: Table<NodeId>;
   importing?: Table<NodeId>;
   /** The keys that a restart loads. */
   snapshot: Readonly<Table<Entry>>;
 };
 
-/** A ping that has not been answered. Times by the node's own clock. */
+/** An unanswered ping. Times are on this node's clock. */
 export type Ping = {
   readonly sentAt: number;
-  /** Nothing has come from there yet: until then it is told to meet, and given up after a node timeout. */
+  /** Set during a handshake, which sends MEET instead of PING and is abandoned after a node timeout. */
   readonly isMeeting?: true;
-  /** When a connection that broke is made anew; null while none is known to be broken. */
+  /** When to reconnect. Null unless the connection is known to be broken. */
   reconnectAt: number | null;
-  /** When anything last came from there: incoming data counts as life. */
+  /** When anything last arrived from the node. Any traffic counts as a sign of life. */
   heardAt: number;
 };
 
@@ -86,7 +86,7 @@ export type Replica = {
   ackedAt: number;
 };
 
-/** A client that waits for replicas. */
+/** A client blocked in WAIT. */
 export type Wait = {
   readonly to: NodeId;
   readonly request: number;
@@ -95,21 +95,21 @@ export type Wait = {
 };
 
 export type Replication = {
-  /** Names one master's stream of changes. Empty: this replica has yet to be sent the whole data set. */
+  /** The replication ID of the master's stream. Empty while this replica needs a full resynchronization. */
   id: string;
-  /** How many changes of the stream are in the data. */
+  /** The replication offset, counted in changes. */
   offset: number;
-  /** When a replica last heard its master on their link; null: never since it replicates it. */
+  /** When this replica last heard from its master on the link. Null if it never has. */
   heardAt: number | null;
   /** When a replica last opened the connection to its master. */
   openedAt: number;
-  /** True if data is here that the new master may not have: this was a master. */
+  /** True if this node was a master, and so may have writes that its new master lacks. */
   wasMaster: boolean;
   readonly replicas: Table<Replica>;
   readonly waits: Table<Wait>;
   waitCount: number;
   pingedAt: number;
-  /** At a master that was restarted: when it begins to send its data set to replicas. */
+  /** On a restarted master: the time from which it serves full resynchronizations. */
   syncsFrom?: number;
 };
 
@@ -117,12 +117,12 @@ export type Replication = {
 export type Election = {
   startAt: number;
   rank: number;
-  /** Null until votes have been asked for. */
+  /** Null until votes have been requested. */
   epoch: number | null;
   readonly votes: Table<true>;
 };
 
-/** A MIGRATE under way: until it ends the node does nothing else, whatever it is told. */
+/** A MIGRATE in progress. The node is blocked until it ends, and queues other inputs in `backlog`. */
 export type Migration = {
   readonly id: string;
   readonly client: NodeId;
@@ -133,17 +133,17 @@ export type Migration = {
 };
 
 /**
- * Unusual members are there only where they are needed, so that other runs keep the states they had before nodes and
- * slots could move.
+ * A node's state. Optional fields are absent until needed, so that runs without membership changes or resharding
+ * keep their state digests.
  */
 export type RedisState = {
   readonly self: NodeId;
-  /** The nodes that this one knows of, itself among them. */
+  /** The known nodes, including this one. */
   readonly nodes: NodeId[];
-  /** Those that the cluster was made of, where they are others than it has now. */
+  /** The initial members. Absent until the known nodes differ from them. */
   founders?: readonly NodeId[];
   readonly knobs: Omit<RedisKnobs, 'migrationBarrier' | 'allowReplicaMigration'>;
-  /** Replica migration where it is not as by default: null where it is not allowed. */
+  /** The migration barrier, or null if replica migration is off. Absent for the default. */
   readonly migrationBarrier?: number | null;
   readonly incarnation: number;
   readonly durable: Durable;
@@ -152,20 +152,20 @@ export type RedisState = {
   /** When the last snapshot was taken or loaded, and how many changes it lacks. */
   savedAt: number;
   unsavedChanges: number;
-  /** When each node last answered, as far as this one saw or was told; in the order of `nodes`. */
+  /** The time of each node's last pong, received directly or through gossip, in the order of `nodes`. */
   readonly pongs: number[];
   readonly pings: Table<Ping>;
-  /** When the connection to a node was made anew; absent: before the run. */
+  /** When each bus connection was last reopened. Absent if it predates the run. */
   readonly connectedAt: Table<number>;
-  /** PFAIL: those that this node alone cannot reach. */
+  /** The nodes in PFAIL: this node cannot reach them, but no majority has confirmed that. */
   readonly suspects: Table<true>;
-  /** Since when those marked as failed are. */
+  /** When each node was flagged FAIL. */
   readonly failures: Table<number>;
-  /** By node: which masters reported it unreachable, and when. */
+  /** Failure reports, by node: which masters reported it, and when. */
   readonly reports: Table<Table<number>>;
   /** By failed master: when this node last voted for a replica of it. */
   readonly votes: Table<number>;
-  /** How far each node's data is; absent: not begun. */
+  /** The replication offset of each node. Absent for 0. */
   readonly offsets: Table<number>;
   readonly replication: Replication;
   election: Election | null;
@@ -176,23 +176,25 @@ export type RedisState = {
   ticks: number;
   migration?: Migration;
   migrations?: number;
-  /** Until when a node that was removed is not taken in again because others tell of it. */
+  /** The blacklist: until when gossip may not re-add each forgotten node. */
   forgotten?: Table<number>;
-  /** By the number of a range: the owner that does not claim it any more, so that whoever does gets it. */
+  /** Ranges that their owner has stopped claiming, with that owner. Any other claim wins them. */
   unclaimed?: Table<NodeId>;
-  /** By master without working replicas: since when. */
+  /** Since when each orphaned master has had no working replica. */
   orphans?: Table<number>;
 };
 
-/** The ranges that a master claims, and with which epoch. `apart`: the slots that the sender knows as ranges. */
+/**
+ * The ranges that a master claims, with its config epoch. `apart` lists the slots that the sender has split off.
+ */
 export type Claim = {
   readonly configEpoch: number;
   readonly ranges: readonly number[];
   readonly apart?: readonly number[];
 };
 
-/** The part of every message on the cluster bus that is about its sender. A replica tells its master's claim. */
-export type Head = {
+/** The header of a cluster bus message, which describes its sender. A replica sends its master's claim. */
+export type BusHeader = {
   readonly currentEpoch: number;
   readonly claim: Claim;
   readonly master: NodeId | null;
@@ -202,7 +204,7 @@ export type Head = {
 export type Gossip = { readonly node: NodeId; readonly isFailing: boolean; readonly pongReceived: number };
 
 export type BusBody =
-  /** `forgotten`: nodes that were removed lately, and for how long they are not to come back (milliseconds). */
+  /** `forgotten`: the sender's blacklist, with each node's remaining time in ms. */
   | {
       readonly kind: 'ping' | 'pong' | 'meet';
       readonly gossip: readonly Gossip[];
@@ -215,9 +217,9 @@ export type BusBody =
   | { readonly kind: 'vote-request' }
   | { readonly kind: 'vote' };
 
-export type BusMessage = { readonly kind: 'bus'; readonly head: Head; readonly body: BusBody };
+export type BusMessage = { readonly kind: 'bus'; readonly head: BusHeader; readonly body: BusBody };
 
-/** The messages between master and replica on their own link. */
+/** The messages on a replication link. */
 export type LinkMessage =
   | {
       readonly kind: 'stream';
@@ -232,13 +234,13 @@ export type LinkMessage =
       readonly offset: number;
       readonly data: Readonly<Table<Entry>>;
     }
-  /** A PING, which is part of the stream: whoever hears it knows whether it has all that came before. */
+  /** The master's PING. It is part of the stream, so a replica can tell from it whether it has missed anything. */
   | { readonly kind: 'alive'; readonly id: string; readonly offset: number }
   | { readonly kind: 'get-ack' }
-  /** Sent to the master. With another id than its stream's it asks for the whole data set. */
+  /** A replica's acknowledgement. With an `id` other than the master's, it requests a full resynchronization. */
   | { readonly kind: 'ack'; readonly id: string; readonly offset: number };
 
-/** The keys that MIGRATE sends, to be kept under the same names (RESTORE-ASKING), all of them or none by itself. */
+/** The keys that MIGRATE sends (RESTORE-ASKING). Each is restored or rejected separately. */
 export type RestoreMessage = {
   readonly kind: 'restore';
   readonly id: string;
@@ -246,7 +248,7 @@ export type RestoreMessage = {
   readonly entries: readonly (readonly [key: string, entry: Entry])[];
 };
 
-/** Its answer: which keys were taken, and what became of the first that was not. */
+/** The reply to `restore`: the restored keys, and the error of the first that was rejected. */
 export type RestoredMessage = {
   readonly kind: 'restored';
   readonly id: string;

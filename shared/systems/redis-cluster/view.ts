@@ -11,7 +11,7 @@ export const SLOTS_FACT = 'slots';
 export const STATE_FACT = 'cluster state';
 export const EPOCH_FACT = 'config epoch';
 
-/** A node as it looks from outside. */
+/** A node as screens show it. */
 export function view(state: RedisState, onlyKey?: string): ReplicaView {
   const { self, durable, replication } = state;
   const data: Table<DataView> = {};

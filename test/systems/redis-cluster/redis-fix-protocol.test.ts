@@ -1,12 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { FIX_ERRORS, planFix } from '../../../shared/systems/redis-cluster/redis-cli-fix.ts';
-import type { Known } from '../../../shared/systems/redis-cluster/redis-cli-moves.ts';
+import type { PlanInput } from '../../../shared/systems/redis-cluster/redis-cli-moves.ts';
 import type { ClusterNodes } from '../../../shared/systems/redis-cluster/requests.ts';
 
 type Told = Partial<Pick<ClusterNodes, 'migrating' | 'importing'>> & { readonly has: readonly number[] };
 
 /** What masters tell that know the ranges 0 to 2, and how many keys they have of those that are broken. */
-function known(told: Readonly<Record<string, Told>>, counts: Known['counts'], failed: string[] = []): Known {
+function known(
+  told: Readonly<Record<string, Told>>,
+  counts: PlanInput['counts'],
+  failed: string[] = [],
+): PlanInput {
   const lines = Object.entries(told).map(([node, { has }]) => ({
     node,
     master: null,

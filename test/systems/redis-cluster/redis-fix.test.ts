@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Head } from '../../../shared/systems/redis-cluster/types.ts';
+import type { BusHeader } from '../../../shared/systems/redis-cluster/types.ts';
 import { redisCluster } from '../../../shared/systems/redis-cluster/redis-cluster.ts';
 import { RedisCluster } from './redis-cluster.ts';
 
@@ -78,7 +78,7 @@ test('whatever else a master had that follows this one now is its owner’s, tho
   cluster.pass(1000);
   const state = structuredClone(cluster.state('n1'));
   Object.assign(state.durable.members['n1'] ?? {}, { configEpoch: 12 });
-  const hear = (from: string, head: Omit<Head, 'currentEpoch' | 'offset'>) => {
+  const hear = (from: string, head: Omit<BusHeader, 'currentEpoch' | 'offset'>) => {
     const body = { kind: 'pong', gossip: [] } as const;
     const message = { kind: 'bus', head: { ...head, currentEpoch: 12, offset: 0 }, body } as const;
     redisCluster.protocol.step(

@@ -1,11 +1,11 @@
 import { keysOf, lookUp, type Table } from '../../../shared/base/table.ts';
 import {
-  apartIn,
+  splitSlotsOf,
   keysIn,
   ownerOf,
   ownersIn,
   rangeAt,
-  singleOf,
+  rangeOfSlot,
 } from '../../../shared/systems/redis-cluster/owners.ts';
 import { slotOf } from '../../../shared/systems/redis-cluster/slots.ts';
 import { rangesOwnedBy } from '../../../shared/systems/redis-cluster/step-context.ts';
@@ -195,8 +195,8 @@ function importsFromNobody(state: RedisState): boolean {
 function checkOwners(states: readonly RedisState[]): void {
   // A node that imports a slot believes nobody about it until the tool has ended that.
   const open = new Set(states.flatMap(({ durable }) => keysOf(durable.importing ?? {}).map(Number)));
-  const all = new Set(states.flatMap(({ durable }) => apartIn(durable)));
-  const apart = [...all].filter((slot) => !open.has(singleOf(slot)));
+  const all = new Set(states.flatMap(({ durable }) => splitSlotsOf(durable)));
+  const apart = [...all].filter((slot) => !open.has(rangeOfSlot(slot)));
   const ownersBy = states.map(({ durable }) => [
     ...durable.owners,
     ...apart.map((slot) => ownerOf(durable, rangeAt(durable, slot))),

@@ -1,9 +1,9 @@
 import type { NodeId } from '../../sim/operation.ts';
 
 /**
- * The words that `riak-admin cluster` prints (riak_kv_console.erl, riak_core_console.erl; of basho/node_package,
- * `nodetool` for `RPC to` and `env.sh` where Riak does not run; before its version 3 that was `Node is not running!`).
- * Texts of two lines are one here.
+ * The errors that `riak-admin cluster` prints, verbatim (riak_kv_console.erl, riak_core_console.erl). `RPC to`
+ * comes from basho/node_package's `nodetool`, and the text for a stopped node from its `env.sh` (before version 3:
+ * `Node is not running!`). Two-line texts are joined.
  */
 export const ADMIN_ERRORS = {
   notRunning: 'Node did not respond to ping!',

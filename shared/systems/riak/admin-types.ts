@@ -2,8 +2,8 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { Ring } from './ring-state.ts';
 
 /**
- * `riak admin cluster` at this node: `join` to the cluster of another, or what the claimant is asked for; and the two
- * steps of `riak admin down`.
+ * An admin command at this node: `riak admin cluster join`, a request for the claimant, or one of the two steps of
+ * `riak admin down` (`ping`, then `down`).
  */
 export type AdminRequest =
   | { readonly kind: 'join'; readonly to: NodeId }
@@ -11,19 +11,14 @@ export type AdminRequest =
   | { readonly kind: 'ping'; readonly node: NodeId }
   | { readonly kind: 'down'; readonly node: NodeId };
 
-/**
- * The requests of one node to another by name: to any whether it is there, and for its ring; the rest to the claimant.
- */
+/** An RPC between nodes. Any node answers `ping` and `ring`; the others are for the claimant. */
 export type Call = { readonly kind: 'ping' } | { readonly kind: 'ring' } | ClaimantCall;
 export type ClaimantCall =
   | { readonly kind: 'leave' | 'remove'; readonly node: NodeId }
   | { readonly kind: 'plan' }
   | { readonly kind: 'commit' };
 
-/**
- * The nodes that are to leave or to be removed by force, and the ring that was shown to whoever asked for the plan
- * last.
- */
+/** The staged leaves and force-removals, and the planned ring that was last shown. */
 export type Staged = {
   readonly leaving: readonly NodeId[];
   readonly removing?: readonly NodeId[];

@@ -2,14 +2,14 @@ import { unreachable as closed } from '../../base/assert.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { mark, send } from '../common/step-context.ts';
 import { ADMIN_ERRORS, nameOf } from './admin-errors.ts';
-import { callNode, endCall, lost, unreachable } from './calls.ts';
+import { callNode, endCall, nodeDownError, notReachableError } from './calls.ts';
 import { isSamePlan, plannedRing } from './claimant.ts';
-import { accept } from './gossip.ts';
+import { acceptRing } from './gossip.ts';
 import { isUp } from './liveness.ts';
 import { ringOf } from './membership.ts';
 import {
   allMembers,
-  changedBy,
+  recordChange,
   isReady,
   membersWith,
   type Ring,
@@ -20,16 +20,17 @@ import { respond, type StepContext } from './step-context.ts';
 import type { AdminRequest, Call, ClaimantCall, Staged } from './admin-types.ts';
 import type { Requester, CallWork, Message, Reply } from './types.ts';
 
-/** The commands that an administrator runs at this node: `riak admin cluster` or `riak admin down`. */
+/** Runs an administrator's command at this node: `riak admin cluster` or `riak admin down`. */
 export function onAdminRequest(ctx: StepContext, requester: Requester, request: AdminRequest): void {
   const { state } = ctx;
   const ring = ringOf(state);
   if (request.kind === 'join') startJoin(ctx, requester, request.to);
-  else if (ring === null) respond(ctx, requester, certain(ADMIN_ERRORS.notRunning));
+  else if (ring === null) respond(ctx, requester, definiteError(ADMIN_ERRORS.notRunning));
   else if (request.kind === 'ping') ping(ctx, requester, request.node);
   else if (request.kind === 'down') respond(ctx, requester, markAsDown(ctx, ring, request.node));
-  else if (ring.claimant === state.self) respond(ctx, requester, claim(ctx, ring, request.call));
-  else if (!isUp(state, ring.claimant)) respond(ctx, requester, lost(ctx, ring.claimant, request.call));
+  else if (ring.claimant === state.self) respond(ctx, requester, handleClaimantCall(ctx, ring, request.call));
+  else if (!isUp(state, ring.claimant))
+    respond(ctx, requester, nodeDownError(ctx, ring.claimant, request.call));
   else callNode(ctx, requester, ring.claimant, request.call);
 }
 
@@ -37,9 +38,9 @@ export function onCall(ctx: StepContext, from: NodeId, id: string, call: Call): 
   const ring = ringOf(ctx.state);
   const answer = (reply: (Message & { kind: 'called' })['reply']): void =>
     send(ctx, from, { kind: 'called', id, reply });
-  if (ring === null) answer(unreachable(ctx.state.self));
+  if (ring === null) answer(notReachableError(ctx.state.self));
   else if (call.kind === 'ping') answer({ kind: 'done' });
-  else answer(call.kind === 'ring' ? { kind: 'ring', ring } : claim(ctx, ring, call));
+  else answer(call.kind === 'ring' ? { kind: 'ring', ring } : handleClaimantCall(ctx, ring, call));
 }
 
 export function onCalled(
@@ -51,46 +52,52 @@ export function onCalled(
 }
 
 /**
- * Riak is started at a spare machine, and joins the cluster of another node. It stays `joining` until a plan is
- * committed; to ask again goes on from there.
+ * Starts Riak on a spare machine and joins the cluster of node `to`. The node stays `joining` until a plan is
+ * committed, and repeating the command meanwhile succeeds.
  */
 function startJoin(ctx: StepContext, requester: Requester, to: NodeId): void {
   const { state } = ctx;
   const ring = ringOf(state);
-  if (to === state.self) respond(ctx, requester, certain(ADMIN_ERRORS.selfJoin));
+  if (to === state.self) respond(ctx, requester, definiteError(ADMIN_ERRORS.selfJoin));
   else if (ring === null) callNode(ctx, requester, to, { kind: 'ring' });
   else if (statusOf(ring, state.self) === 'joining') respond(ctx, requester, { kind: 'done' });
-  else respond(ctx, requester, certain(ADMIN_ERRORS.alreadyMember));
+  else respond(ctx, requester, definiteError(ADMIN_ERRORS.alreadyMember));
 }
 
-/** The new node adds itself to the other's ring, and gossip tells everybody (riak_core.erl, `standard_join`). */
+/** The new node adds itself to the other node's ring, and gossip spreads it (riak_core.erl, `standard_join`). */
 function join(ctx: StepContext, ring: Ring): Reply {
   const { self } = ctx.state;
   if (ringOf(ctx.state) !== null) return { kind: 'done' };
   mark(ctx, 'members', `${self} is joining`);
-  accept(ctx, changedBy(withStatus(ring, self, 'joining'), self));
+  acceptRing(ctx, recordChange(withStatus(ring, self, 'joining'), self));
   return { kind: 'done' };
 }
 
-/** `net_adm:ping`: a node that this one has not given up yet is waited for. */
+/** `net_adm:ping`. It waits for a node that is silent but not yet marked as disconnected. */
 function ping(ctx: StepContext, requester: Requester, node: NodeId): void {
   const { self, nodes } = ctx.state;
   if (node === self) respond(ctx, requester, { kind: 'done' });
   else if (nodes.includes(node)) callNode(ctx, requester, node, { kind: 'ping' });
-  else respond(ctx, requester, unreachable(node));
+  else respond(ctx, requester, notReachableError(node));
 }
 
-/** Nothing waits any more for a member that is marked as down (riak_core.erl, `down`). It keeps its partitions. */
+/**
+ * Marks a member as down, so that ring convergence no longer waits for it (riak_core.erl, `down`). It keeps its
+ * partitions.
+ */
 function markAsDown(ctx: StepContext, ring: Ring, node: NodeId): Reply {
   const { self } = ctx.state;
-  if (!allMembers(ring).includes(node)) return certain(ADMIN_ERRORS.notMember(`"${nameOf(node)}"`));
+  if (!allMembers(ring).includes(node)) return definiteError(ADMIN_ERRORS.notMember(`"${nameOf(node)}"`));
   mark(ctx, 'members', `${self} marks ${node} as down`);
-  accept(ctx, changedBy(withStatus(ring, node, 'down'), self));
+  acceptRing(ctx, recordChange(withStatus(ring, node, 'down'), self));
   return { kind: 'done' };
 }
 
-/** A node that is taken for the claimant and is it no more notes what is asked, and commits nothing. */
-function claim(ctx: StepContext, ring: Ring, call: ClaimantCall): Reply {
+/**
+ * Handles a request for the claimant. A node that is no longer the claimant still stages changes, but cannot commit
+ * them.
+ */
+function handleClaimantCall(ctx: StepContext, ring: Ring, call: ClaimantCall): Reply {
   switch (call.kind) {
     case 'leave':
       return stageLeave(ctx, ring, call.node);
@@ -108,26 +115,26 @@ function claim(ctx: StepContext, ring: Ring, call: ClaimantCall): Reply {
 function stageLeave(ctx: StepContext, ring: Ring, node: NodeId): Reply {
   const status = statusOf(ring, node) ?? 'invalid';
   const name = nameOf(node);
-  if (status === 'invalid') return certain(ADMIN_ERRORS.notMember(name));
-  if (allMembers(ring).length === 1) return certain(ADMIN_ERRORS.onlyMember(name));
-  if (status !== 'valid' && status !== 'joining') return certain(ADMIN_ERRORS.alreadyLeaving(name));
-  const { leaving, removing, plan: shown } = stagedAt(ctx);
-  ctx.state.staged = staged([...leaving, node], without(removing, node), shown);
+  if (status === 'invalid') return definiteError(ADMIN_ERRORS.notMember(name));
+  if (allMembers(ring).length === 1) return definiteError(ADMIN_ERRORS.onlyMember(name));
+  if (status !== 'valid' && status !== 'joining') return definiteError(ADMIN_ERRORS.alreadyLeaving(name));
+  const { leaving, removing, plan: shown } = currentStaged(ctx);
+  ctx.state.staged = createStaged([...leaving, node], without(removing, node), shown);
   return { kind: 'done' };
 }
 
-/** `force-remove`: the claimant never removes itself, so somebody else must have taken its place. */
+/** Stages a `force-remove`. The claimant cannot remove itself, so another node must take over that role first. */
 function stageRemoval(ctx: StepContext, ring: Ring, node: NodeId): Reply {
   const name = nameOf(node);
-  if (node === ring.claimant) return certain(ADMIN_ERRORS.isClaimant(name));
-  if (!allMembers(ring).includes(node)) return certain(ADMIN_ERRORS.notMember(name));
-  const { leaving, removing = [], plan: shown } = stagedAt(ctx);
-  ctx.state.staged = staged(without(leaving, node), [...removing, node], shown);
+  if (node === ring.claimant) return definiteError(ADMIN_ERRORS.isClaimant(name));
+  if (!allMembers(ring).includes(node)) return definiteError(ADMIN_ERRORS.notMember(name));
+  const { leaving, removing = [], plan: shown } = currentStaged(ctx);
+  ctx.state.staged = createStaged(without(leaving, node), [...removing, node], shown);
   return { kind: 'done' };
 }
 
 function plan(ctx: StepContext, ring: Ring): Reply {
-  if (!isReady(ring)) return uncertain(ADMIN_ERRORS.cannotPlan);
+  if (!isReady(ring)) return indeterminateError(ADMIN_ERRORS.cannotPlan);
   const { leaving, removing = [] } = stillStaged(ctx, ring);
   const changes = [
     ...membersWith(ring, 'joining').map((node) => `join ${nameOf(node)}`),
@@ -135,41 +142,45 @@ function plan(ctx: StepContext, ring: Ring): Reply {
     ...removing.map((node) => `force-remove ${nameOf(node)}`),
   ];
   if (changes.length > 0) {
-    ctx.state.staged = staged(leaving, removing, plannedRing(ring, ctx.state.self, { leaving, removing }));
+    ctx.state.staged = createStaged(
+      leaving,
+      removing,
+      plannedRing(ring, ctx.state.self, { leaving, removing }),
+    );
   }
   return { kind: 'planned', changes };
 }
 
 function commit(ctx: StepContext, ring: Ring): Reply {
   const { self } = ctx.state;
-  const { plan: shown } = stagedAt(ctx);
-  if (shown === null) return uncertain(ADMIN_ERRORS.nothingPlanned);
-  if (!isReady(ring)) return uncertain(ADMIN_ERRORS.cannotCommit);
+  const { plan: shown } = currentStaged(ctx);
+  if (shown === null) return indeterminateError(ADMIN_ERRORS.nothingPlanned);
+  if (!isReady(ring)) return indeterminateError(ADMIN_ERRORS.cannotCommit);
   const changes = stillStaged(ctx, ring);
   const next = plannedRing(ring, self, changes);
-  if (ring.claimant !== self) return uncertain(ADMIN_ERRORS.unableToCommit);
-  if (!isSamePlan(shown, next)) return uncertain(ADMIN_ERRORS.planChanged);
+  if (ring.claimant !== self) return indeterminateError(ADMIN_ERRORS.unableToCommit);
+  if (!isSamePlan(shown, next)) return indeterminateError(ADMIN_ERRORS.planChanged);
   delete ctx.state.staged;
   mark(ctx, 'members', `${self} commits: ${next.pending.length} partitions are to change hands`);
   for (const node of changes.removing ?? []) {
     const owned = ring.owners.filter((owner) => owner === node).length;
     mark(ctx, 'members', `${node} is removed by force: its ${owned} partitions begin empty elsewhere`);
   }
-  accept(ctx, changedBy(next, self));
+  acceptRing(ctx, recordChange(next, self));
   return { kind: 'done' };
 }
 
-function stagedAt({ state }: StepContext): Staged {
+function currentStaged({ state }: StepContext): Staged {
   return state.staged ?? { leaving: [], plan: null };
 }
 
 function stillStaged(ctx: StepContext, ring: Ring): Staged {
-  const { leaving, removing = [], plan: shown } = stagedAt(ctx);
+  const { leaving, removing = [], plan: shown } = currentStaged(ctx);
   const isMember = (node: NodeId): boolean => allMembers(ring).includes(node);
-  return staged(leaving.filter(isMember), removing.filter(isMember), shown);
+  return createStaged(leaving.filter(isMember), removing.filter(isMember), shown);
 }
 
-function staged(leaving: readonly NodeId[], removing: readonly NodeId[], shown: Ring | null): Staged {
+function createStaged(leaving: readonly NodeId[], removing: readonly NodeId[], shown: Ring | null): Staged {
   const inOrder = (nodes: readonly NodeId[]) => [...new Set(nodes)].sort();
   return {
     leaving: inOrder(leaving),
@@ -182,11 +193,11 @@ function without(nodes: readonly NodeId[] = [], node: NodeId): readonly NodeId[]
   return nodes.filter((other) => other !== node);
 }
 
-function certain(error: string): Reply {
+function definiteError(error: string): Reply {
   return { kind: 'refused', class: 'fail', error };
 }
 
-/** Staged changes stay staged, for whoever commits next. */
-function uncertain(error: string): Reply {
+/** An error with an unknown outcome: the change stays staged, and a later commit may apply it. */
+function indeterminateError(error: string): Reply {
   return { kind: 'refused', class: 'info', error };
 }

@@ -24,25 +24,24 @@ interface AdministratorShape extends DriverShape {
   readonly reply: Reply;
 }
 
-/** A change of the members on its way: staged at a node, then planned and committed from here. */
+/** A membership change in progress. It is staged at some node, then planned and committed from this one. */
 type Change = AdminTask & {
   readonly stage: 'stage' | 'plan' | 'commit';
-  /** How long the administrator tries, by the clock of this node. */
+  /** When the administrator stops retrying, by this node's clock. */
   readonly until: number;
-  /** The last refusal of a plan or a commit. */
+  /** The error of the last plan or commit, while a retry is pending. */
   readonly refusal: string | null;
 };
 
 type Output = DriverOutput<AdministratorShape>;
 
-/** For how long an administrator asks again for a plan while the ring has not converged. Milliseconds. */
+/** How long an administrator retries the plan while the ring has not converged. */
 const TIMEOUT_MS = 60_000;
 
 /**
- * An administrator at this node, who does in one go what Riak's documentation says is to be done step by step:
- * `riak admin cluster join` at the new machine or `leave` from here, then `plan` and `commit`. Partitions move after
- * that, and the administrator does not wait for them. While the ring has not converged there is no plan; it is asked
- * for again for a minute.
+ * Runs the steps of a membership change from Riak's documentation as one operation: `riak admin cluster join` on
+ * the new machine or `leave` on this one, then `plan` and `commit`. It does not wait for the partition transfers
+ * that follow. Planning fails until the ring has converged, and is retried for a minute.
  */
 export function startChange(state: AdministratorState, operation: Operation, now: number): Output[] {
   const { self } = state;
@@ -60,7 +59,9 @@ export function startChange(state: AdministratorState, operation: Operation, now
   });
 }
 
-/** Undefined where this answers no change. */
+/**
+ * Handles the reply to a membership change's request. Returns undefined if the reply belongs to another operation.
+ */
 export function onChangeReply(
   state: AdministratorState,
   request: number,
@@ -82,7 +83,7 @@ export function onChangeReply(
       });
     case 'plan':
       if (reply.kind !== 'planned') return retry(state, change, reply);
-      return isIn(change.operation, reply.changes)
+      return isInPlan(change.operation, reply.changes)
         ? sendRequest(state, { ...next, stage: 'commit', request: ++state.requests })
         : retry(state, change, NOTHING_STAGED);
     case 'commit':
@@ -92,7 +93,7 @@ export function onChangeReply(
   }
 }
 
-/** `riak admin down`: only a member that does not answer is marked, and nothing is to be planned. */
+/** `riak admin down` marks a member only if it fails the ping. It needs no plan or commit. */
 function onDownReply(state: AdministratorState, change: Change, reply: Reply): Output[] {
   const name = nameOf(change.operation.key);
   const isMarked = change.stage === 'commit';
@@ -117,7 +118,7 @@ export function onChangeTimer(state: AdministratorState, timer: string, now: num
   return hasTimedOut(change, now) ? end(state, change, timeoutOutcome(change)) : sendRequest(state, change);
 }
 
-/** Where the machine was asked more than once it may refuse what it has done before. */
+/** If a join request was sent more than once, the error may be due to the first attempt having succeeded. */
 function refusalOf(
   change: Change,
   { class: kind, error }: Reply & { kind: 'refused' },
@@ -129,10 +130,10 @@ function refusalOf(
 
 const NOTHING_STAGED: Reply = { kind: 'refused', class: 'info', error: ADMIN_ERRORS.nothingStaged };
 
-/** Looked at once more a moment later; only what the claimant says of the ring can change by itself. */
+/** Plans again after a delay if the error is transient. Any other error ends the change. */
 function retry(state: AdministratorState, change: Change, reply: Reply): Output[] {
   if (reply.kind !== 'refused') return [];
-  const isPassing = [
+  const isTransient = [
     // The claimant may not have heard of the new node.
     ADMIN_ERRORS.nothingStaged,
     ADMIN_ERRORS.cannotPlan,
@@ -141,13 +142,13 @@ function retry(state: AdministratorState, change: Change, reply: Reply): Output[
     ADMIN_ERRORS.unableToCommit,
     ADMIN_ERRORS.nothingPlanned,
   ].some((text) => text === reply.error);
-  if (!isPassing) return end(state, change, { class: 'info', error: reply.error });
-  note(state, { ...change, refusal: reply.error });
+  if (!isTransient) return end(state, change, { class: 'info', error: reply.error });
+  saveChange(state, { ...change, refusal: reply.error });
   return [{ kind: 'set-timer', timer: timerOf(change), after: ADMIN_POLL_MS }];
 }
 
 function sendRequest(state: AdministratorState, change: Change): Output[] {
-  note(state, change);
+  saveChange(state, change);
   return [
     { kind: 'set-timer', timer: timerOf(change), after: ADMIN_POLL_MS },
     { kind: 'request', to: change.to, id: change.request, request: requestOf(state, change) },
@@ -169,12 +170,15 @@ function commandOf({ kind, options = {} }: Operation): 'join' | 'leave' | 'force
   return command === 'force-remove' || command === 'down' ? command : 'leave';
 }
 
-/** Somebody else's commit may have taken the change along, or the claimant may have been lost with it. */
-function isIn(operation: Operation, changes: readonly string[]): boolean {
+/**
+ * True if the plan includes this change. Another commit may have applied it, or it was lost when the claimant
+ * restarted.
+ */
+function isInPlan(operation: Operation, changes: readonly string[]): boolean {
   return changes.includes(`${commandOf(operation)} ${nameOf(operation.key)}`);
 }
 
-function note(state: AdministratorState, change: Change): void {
+function saveChange(state: AdministratorState, change: Change): void {
   (state.errands ??= {})[change.operation.id] = change;
 }
 

@@ -1,8 +1,10 @@
+// Maps a client's operation to an operation on one of Riak's data types.
+
 import { lookUp } from '../../base/table.ts';
 import type { OperationRequest, Value } from '../../sim/operation.ts';
 import { type Change, TYPE_NAMES, type TypeName } from './data-types.ts';
 
-/** Which data type an operation is about: the one it names, or the one it goes without saying for; null for plain objects. */
+/** The operation's data type: the one that it names, or else the default for its kind. Null for a plain object. */
 export function typeOf({ kind, options = {} }: OperationRequest): TypeName | null {
   const named = TYPE_NAMES.find((name) => name === lookUp(options, 'type'));
   if (named !== undefined) return named;
@@ -10,7 +12,7 @@ export function typeOf({ kind, options = {} }: OperationRequest): TypeName | nul
   return kind === 'increment' ? 'counter' : null;
 }
 
-/** The change that an operation means for a type; null where the type has no such operation. */
+/** The data type operation for a request, or null if the type does not support it. */
 export function changeOf(type: TypeName, { kind, value = null }: OperationRequest): Change | null {
   switch (type) {
     case 'register':
@@ -26,7 +28,7 @@ export function changeOf(type: TypeName, { kind, value = null }: OperationReques
   }
 }
 
-/** True if the value must be seen before: only what was seen can be taken away. */
+/** True if the change needs a context from an earlier fetch: only observed elements can be removed. */
 export function needsFetch(change: Change): boolean {
   if (change.type === 'flag') return !change.on;
   return (change.type === 'set' || change.type === 'map') && change.action === 'remove';
@@ -37,7 +39,7 @@ function countBy(value: Value): Change | null {
   return typeof by === 'number' ? { type: 'counter', by } : null;
 }
 
-/** A field is written as `field=value`; without a value it is empty. */
+/** A map field is written as `field=value`. Without `=`, its value is empty. */
 function mapChange(kind: OperationRequest['kind'], value: Value): Change | null {
   const [field = '', ...rest] = String(value).split('=');
   if (field === '') return null;

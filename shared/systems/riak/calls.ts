@@ -7,47 +7,50 @@ import { startWork, endWork, nextId, respond, type StepContext } from './step-co
 import type { Call } from './admin-types.ts';
 import type { Requester, CallWork, Reply } from './types.ts';
 
-/** Asks another node for what an administrator's command needs of it; Erlang connects the two if it must. */
+/** Makes an RPC to another node for an admin command. Erlang connects the two nodes if necessary. */
 export function callNode(ctx: StepContext, requester: Requester, to: NodeId, call: Call): void {
   const work: CallWork = { kind: 'call', id: nextId(ctx.state), asker: requester, to, call };
-  startWork(ctx, work, isSetUp(ctx, work) ? REQUEST_TIMEOUT : SETUP_TIME);
+  startWork(ctx, work, awaitsReply(ctx, work) ? REQUEST_TIMEOUT : SETUP_TIME);
   send(ctx, to, { kind: 'call', id: work.id, call });
 }
 
-/** `net_adm:ping` gives up soon, `nodetool rpc` after a minute. A request to the claimant may have been carried out. */
+/**
+ * A connection attempt times out after `net_setuptime`, and `nodetool rpc` after a minute. An RPC may still have
+ * run.
+ */
 export function onCallTimeout(ctx: StepContext, work: CallWork): void {
   const { self } = ctx.state;
-  if (!isSetUp(ctx, work)) endCall(ctx, work, unreachable(work.to));
-  else endCall(ctx, work, doubtful(ADMIN_ERRORS.timeout(nameOf(self))));
+  if (!awaitsReply(ctx, work)) endCall(ctx, work, notReachableError(work.to));
+  else endCall(ctx, work, indeterminateError(ADMIN_ERRORS.timeout(nameOf(self))));
 }
 
-/** True if an answer is waited for, and not only a connection. */
-function isSetUp({ state }: StepContext, { call, to }: CallWork): boolean {
+/** True if the call is waiting for a reply, and not merely for a connection. */
+function awaitsReply({ state }: StepContext, { call, to }: CallWork): boolean {
   return call.kind === 'ping' ? lookUp(state.down, to) === undefined : call.kind !== 'ring';
 }
 
-/** The connection to a node is lost: so are the calls that wait for it. */
+/** Fails the calls to a peer whose connection was lost. */
 export function endCallsTo(ctx: StepContext, peer: NodeId): void {
   const { work } = ctx.state;
   for (const id of keysOf(work)) {
     const call = lookUp(work, id);
-    if (call?.kind === 'call' && call.to === peer) endCall(ctx, call, lost(ctx, call.to, call.call));
+    if (call?.kind === 'call' && call.to === peer) endCall(ctx, call, nodeDownError(ctx, call.to, call.call));
   }
 }
 
-/** The end of a call whose node is not connected. */
-export function lost(ctx: StepContext, to: NodeId, call: Call): Reply {
+/** The error for a call to a disconnected node. */
+export function nodeDownError(ctx: StepContext, to: NodeId, call: Call): Reply {
   switch (call.kind) {
     case 'ping':
     case 'ring':
-      return unreachable(to);
+      return notReachableError(to);
     case 'leave':
-      return doubtful(ADMIN_ERRORS.leaveFailed);
+      return indeterminateError(ADMIN_ERRORS.leaveFailed);
     case 'remove':
-      return doubtful(ADMIN_ERRORS.removeFailed);
+      return indeterminateError(ADMIN_ERRORS.removeFailed);
     case 'plan':
     case 'commit':
-      return doubtful(ADMIN_ERRORS.claimantLost(nameOf(ctx.state.self), nameOf(to), call.kind));
+      return indeterminateError(ADMIN_ERRORS.claimantLost(nameOf(ctx.state.self), nameOf(to), call.kind));
   }
 }
 
@@ -56,10 +59,10 @@ export function endCall(ctx: StepContext, work: CallWork, reply: Reply): void {
   respond(ctx, work.asker, reply);
 }
 
-export function unreachable(to: NodeId): Reply {
+export function notReachableError(to: NodeId): Reply {
   return { kind: 'refused', class: 'fail', error: ADMIN_ERRORS.notReachable(nameOf(to)) };
 }
 
-function doubtful(error: string): Reply {
+function indeterminateError(error: string): Reply {
   return { kind: 'refused', class: 'info', error };
 }

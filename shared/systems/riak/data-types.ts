@@ -25,8 +25,8 @@ import { mergeObserved, NOTHING } from '../../data/crdt/observed-remove.ts';
 import type { Stored, Value } from '../../sim/operation.ts';
 
 /**
- * Riak's data types (basho_docs riak/kv/2.2.3, "Data Types"): they merge by themselves, so they have no
- * siblings. Real registers and flags live in maps only; here a key may hold one alone.
+ * Riak's data types (basho_docs riak/kv/2.2.3, "Data Types") are CRDTs: they merge automatically, and have no
+ * siblings. In Riak, registers and flags exist only inside maps; here a key may hold one directly.
  */
 export type DataType =
   | { readonly type: 'register'; readonly content: LwwRegister<Value> }
@@ -39,7 +39,7 @@ export type TypeName = DataType['type'];
 
 export const TYPE_NAMES: readonly TypeName[] = ['counter', 'flag', 'map', 'register', 'set'];
 
-/** The changes that a client asks of a data type: operations, not new values. */
+/** An operation on a data type. Clients send operations instead of new values. */
 export type Change =
   | { readonly type: 'register'; readonly value: Value }
   | { readonly type: 'counter'; readonly by: number }
@@ -54,7 +54,7 @@ export function isRemoval(change: Change): change is Removal {
   return (change.type === 'set' || change.type === 'map') && change.action === 'remove';
 }
 
-/** Whether the item or field that is to be removed is there. */
+/** True if the item or field to be removed is present. */
 export function has(held: DataType | undefined, removal: Removal): boolean {
   if (held?.type === 'set' && removal.type === 'set') return itemsOf(held.content).includes(removal.item);
   return (
@@ -64,8 +64,8 @@ export function has(held: DataType | undefined, removal: Removal): boolean {
   );
 }
 
-/** The actor's name is one that nobody else uses for this key, now or later; `at` is its clock. */
-export function changed(held: DataType | undefined, change: Change, actor: string, at: number): DataType {
+/** Applies an operation. `actor` must be an ID that no other writer ever uses for this key; `at` is its clock. */
+export function applyChange(held: DataType | undefined, change: Change, actor: string, at: number): DataType {
   switch (change.type) {
     case 'register': {
       const written = { value: change.value, at, writer: actor };
@@ -99,16 +99,13 @@ export function changed(held: DataType | undefined, change: Change, actor: strin
   }
 }
 
-/**
- * The data type after a delete: nothing is left of what was seen here. Items that are added elsewhere meanwhile
- * survive.
- */
-export function cleared(held: DataType, actor: string, at: number): DataType {
+/** Deletes everything that `held` contains. Items added concurrently elsewhere survive. */
+export function clearValue(held: DataType, actor: string, at: number): DataType {
   switch (held.type) {
     case 'register':
-      return changed(held, { type: 'register', value: null }, actor, at);
+      return applyChange(held, { type: 'register', value: null }, actor, at);
     case 'counter':
-      return changed(held, { type: 'counter', by: -valueOfCounter(held.content) }, actor, at);
+      return applyChange(held, { type: 'counter', by: -valueOfCounter(held.content) }, actor, at);
     case 'set':
       return { type: 'set', content: emptied(held.content) };
     case 'map':
@@ -139,7 +136,7 @@ export function mergeTypes(a: DataType, b: DataType): DataType {
   return impossible(`a ${a.type} and a ${b.type} lie in different buckets`);
 }
 
-/** The value that a reader sees; null where there is none. A map is shown as `field=value` texts. */
+/** The value that a reader sees, or null. A map is shown as a list of `field=value` strings. */
 export function valueOf(held: DataType): Stored {
   switch (held.type) {
     case 'register':
@@ -157,7 +154,7 @@ export function valueOf(held: DataType): Stored {
   }
 }
 
-/** True if a key that has only this counts as not found. */
+/** True if this value reads as not found. */
 export function isEmpty(held: DataType): boolean {
   const value = valueOf(held);
   return value === null || (Array.isArray(value) && value.length === 0);

@@ -1,23 +1,25 @@
-import { lookUp } from '../../base/table.ts';
-import type { ContactedPlace, Needs, Wanted } from './types.ts';
+// Quorum arithmetic: turns r, pr, w, dw, pw and node_confirms into the responses that a request needs.
 
-/** The answers that a read needs; null when it wants more than there are copies. */
-export function readNeeds(wanted: Wanted, n: number): Needs | null {
-  return checked({ vnodes: countOf(wanted, 'r', n), primaries: countOf(wanted, 'pr', n), nodes: 0 }, n);
+import { lookUp } from '../../base/table.ts';
+import type { ContactedVnode, Quorum, QuorumOptions } from './types.ts';
+
+/** The responses that a read needs, or null if an option exceeds n_val. */
+export function readQuorum(options: QuorumOptions, n: number): Quorum | null {
+  return withinNVal({ vnodes: countOf(options, 'r', n), primaries: countOf(options, 'pr', n), nodes: 0 }, n);
 }
 
 /**
- * The answers that a write needs; null when it wants more than there are copies. Here a write that has arrived is on
- * disk, so dw adds to w.
+ * The responses that a write needs, or null if an option exceeds n_val. Here every received write is on disk, so
+ * the larger of w and dw applies.
  */
-export function writeNeeds(wanted: Wanted, n: number): Needs | null {
-  const vnodes = Math.max(countOf(wanted, 'w', n), countOf(wanted, 'dw', n));
-  const nodes = countOf(wanted, 'nodeConfirms', n);
-  return checked({ vnodes, primaries: countOf(wanted, 'pw', n), nodes }, n);
+export function writeQuorum(options: QuorumOptions, n: number): Quorum | null {
+  const vnodes = Math.max(countOf(options, 'w', n), countOf(options, 'dw', n));
+  const nodes = countOf(options, 'nodeConfirms', n);
+  return withinNVal({ vnodes, primaries: countOf(options, 'pw', n), nodes }, n);
 }
 
 /** How many vnodes, primaries and nodes have answered so far. */
-export function countAnswers(places: readonly ContactedPlace[]): Needs {
+export function countAnswers(places: readonly ContactedVnode[]): Quorum {
   const answered = places.filter((place) => place.answered);
   return {
     vnodes: answered.length,
@@ -26,18 +28,18 @@ export function countAnswers(places: readonly ContactedPlace[]): Needs {
   };
 }
 
-export function isEnough(have: Needs, needs: Needs): boolean {
+export function isEnough(have: Quorum, needs: Quorum): boolean {
   return have.vnodes >= needs.vnodes && have.primaries >= needs.primaries && have.nodes >= needs.nodes;
 }
 
-/** r, w and dw are a quorum unless said otherwise; pr, pw and node_confirms demand nothing (riak_core_bucket_type). */
-function countOf(wanted: Wanted, name: string, n: number): number {
-  const value = lookUp(wanted, name) ?? (['r', 'w', 'dw'].includes(name) ? 'quorum' : 0);
+/** r, w and dw default to a quorum; pr, pw and node_confirms to 0 (riak_core_bucket_type). */
+function countOf(options: QuorumOptions, name: string, n: number): number {
+  const value = lookUp(options, name) ?? (['r', 'w', 'dw'].includes(name) ? 'quorum' : 0);
   if (typeof value === 'number') return value;
   if (value === 'one') return 1;
   return value === 'all' ? n : Math.floor(n / 2) + 1;
 }
 
-function checked(needs: Needs, n: number): Needs | null {
+function withinNVal(needs: Quorum, n: number): Quorum | null {
   return Math.max(needs.vnodes, needs.primaries, needs.nodes) > n ? null : needs;
 }

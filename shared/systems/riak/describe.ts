@@ -1,3 +1,5 @@
+// One-line descriptions of Riak's messages, requests, replies and state, for traces and screens.
+
 import { unreachable } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
@@ -94,16 +96,16 @@ export function describeReply(reply: Reply): string {
   }
 }
 
-/** `order=tea (n1:1) for n2`: what each vnode has, then who is thought down. */
+/** Each vnode's data, as in `order=tea (n1:1) for n2`, followed by the ring and the peers that are down. */
 export function describeState(state: RiakState): string {
   const { vnodes } = state.durable;
   const owners = ownersOf(state);
   const parts = keysOf(vnodes).flatMap((partition) => {
-    const shelf = lookUp(vnodes, partition) ?? {};
+    const vnodeData = lookUp(vnodes, partition) ?? {};
     const owner = owners[Number(partition)] ?? 'nobody';
     const whose = owner === state.self ? '' : ` for ${owner}`;
-    return keysOf(shelf).map((key) => {
-      const held = lookUp(shelf, key);
+    return keysOf(vnodeData).map((key) => {
+      const held = lookUp(vnodeData, key);
       return `${partition}: ${held === undefined ? key : describeEntry(key, held.entry)}${whose}`;
     });
   });
@@ -113,7 +115,7 @@ export function describeState(state: RiakState): string {
   return parts.join('; ') || 'empty';
 }
 
-/** `n1:2 n4:1, n4 joining, 3 of 5 partitions to move, not ready`: nothing of what goes without saying. */
+/** For example `n1:2 n4:1, n4 joining, 3 of 5 partitions to move, not ready`. Valid members are not listed. */
 function describeRing(ring: Ring): string {
   const [left, all] = [ring.pending.filter(({ done }) => !done).length, ring.pending.length];
   const changing = membersWith(ring, 'joining', 'leaving', 'exiting', 'down', 'invalid');

@@ -12,7 +12,7 @@ import { describeReply, describeRequest } from './describe.ts';
 import { liveValues, mergeAllTypes, type Entry, type Update } from './entry.ts';
 import { CONNECTION_CLOSED, CONNECTION_REFUSED, invalidOperation } from './errors.ts';
 import { readResult, writeResult } from './results.ts';
-import type { Reply, Request, RiakKnobs, Wanted } from './types.ts';
+import type { Reply, Request, RiakKnobs, QuorumOptions } from './types.ts';
 import { mergedValue } from '../common/cart.ts';
 
 export interface RiakDriverShape extends DriverShape {
@@ -24,24 +24,23 @@ export interface RiakDriverShape extends DriverShape {
 }
 
 export type RiakDriverState = AdministratorState & {
-  /** For each key, the clock that came with the last read or write of the person at this node. */
+  /** For each key, the vector clock from this client's last read or write. */
   readonly contexts: Table<VectorClock>;
-  /** For each key, the data types as the person at this node has been shown them: contexts, so that these can be taken away. */
+  /** For each key, the data type values that this client has seen. They are the context for its removals. */
   readonly shown: Table<Entry['types']>;
-  /** Operations under way, by the number of the request that is out for them. */
+  /** Operations in progress, by the ID of their outstanding request. */
   readonly pending: Table<Pending>;
 };
 
-/** `fetch`: what comes back is needed for the write that follows. */
+/** In the `fetch` stage, the reply provides the context for the write that follows. */
 type Pending = { readonly operation: Operation; readonly stage: 'fetch' | 'last' };
 
 type Output = DriverOutput<RiakDriverShape>;
 
 /**
- * A Riak client over HTTP, at one node. It stores with `returnbody=true`, so it learns the new clock, and sends the
- * clock of what the person has seen with the next write (`X-Riak-Vclock`). A person who has seen nothing writes
- * without: that makes a sibling. Deletes and removals fetch first, so that they concern only what is there, or what the
- * person has been shown before: that much is gone wherever it arrives later.
+ * An HTTP client connected to its own node. It writes with `returnbody=true` to learn the new vector clock, and
+ * sends the last clock that it saw with its next write (`X-Riak-Vclock`). A write without that context creates a
+ * sibling. Deletes and removals fetch first, and affect only what the client has seen, now or earlier.
  */
 export const riakDriver: Driver<RiakDriverShape> = {
   init: ({ self }) => ({ self, contexts: {}, shown: {}, pending: {}, requests: 0 }),
@@ -91,12 +90,12 @@ function startOperation(state: RiakDriverState, operation: Operation): Output[] 
     return finish(operation, { class: 'fail', error });
   }
   if (needsFetch(change)) return fetch(state, operation);
-  return ask(state, operation, 'last', {
+  return sendRequest(state, operation, 'last', {
     kind: 'put',
     key,
     update: { kind: 'change', change, seen: null },
     context: {},
-    wanted: wantedBy(operation),
+    wanted: quorumOptionsOf(operation),
   });
 }
 
@@ -107,10 +106,10 @@ function onReply(state: RiakDriverState, id: number, reply: Reply): Output[] {
   const { operation } = pending;
   switch (reply.kind) {
     case 'found':
-      note(state, operation, reply.entry);
+      rememberContext(state, operation, reply.entry);
       return onFound(state, operation, reply.entry);
     case 'stored':
-      note(state, operation, reply.entry);
+      rememberContext(state, operation, reply.entry);
       return finish(operation, { class: 'ok', result: writeResult(operation, reply.entry) });
     case 'refused':
       return finish(operation, { class: reply.class, error: reply.error });
@@ -145,26 +144,32 @@ function typesIn(types: Entry['types'], type: TypeName | null): Entry['types'] {
   return held === undefined ? {} : { [type]: held };
 }
 
-function note(state: RiakDriverState, { key }: Operation, { object, types }: Entry): void {
+function rememberContext(state: RiakDriverState, { key }: Operation, { object, types }: Entry): void {
   if (keysOf(object.seen).length > 0) state.contexts[key] = object.seen;
   if (keysOf(types).length > 0) state.shown[key] = mergeAllTypes(lookUp(state.shown, key) ?? {}, types);
 }
 
 function fetch(state: RiakDriverState, operation: Operation): Output[] {
   const { kind, key } = operation;
-  const wanted = kind === 'read' ? wantedBy(operation) : {};
-  return ask(state, operation, kind === 'read' ? 'last' : 'fetch', { kind: 'get', key, wanted });
+  const wanted = kind === 'read' ? quorumOptionsOf(operation) : {};
+  return sendRequest(state, operation, kind === 'read' ? 'last' : 'fetch', { kind: 'get', key, wanted });
 }
 
-/** A delete of one data type leaves the object under the same key alone: it is in another bucket. */
+/** Deleting one data type leaves the plain object under the same key alone, because that is in another bucket. */
 function put(state: RiakDriverState, operation: Operation, update: Update): Output[] {
   const { key, kind } = operation;
   const touchesObject = update.kind === 'store' || (kind === 'delete' && typeOf(operation) === null);
   const context = touchesObject ? (lookUp(state.contexts, key) ?? {}) : {};
-  return ask(state, operation, 'last', { kind: 'put', key, update, context, wanted: wantedBy(operation) });
+  return sendRequest(state, operation, 'last', {
+    kind: 'put',
+    key,
+    update,
+    context,
+    wanted: quorumOptionsOf(operation),
+  });
 }
 
-function ask(
+function sendRequest(
   state: RiakDriverState,
   operation: Operation,
   stage: Pending['stage'],
@@ -175,8 +180,8 @@ function ask(
   return [{ kind: 'request', to: state.self, id, request }];
 }
 
-function wantedBy({ options = {} }: Operation): Wanted {
-  const wanted: Table<Wanted[string]> = {};
+function quorumOptionsOf({ options = {} }: Operation): QuorumOptions {
+  const wanted: Table<QuorumOptions[string]> = {};
   for (const name of keysOf(options)) {
     const value = lookUp(options, name);
     if (name !== 'type' && value !== undefined) wanted[name] = value;

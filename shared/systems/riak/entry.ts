@@ -15,8 +15,8 @@ import type { VectorClock } from '../../data/vector-clock.ts';
 import type { Stored } from '../../sim/operation.ts';
 import {
   type Change,
-  changed,
-  cleared,
+  applyChange,
+  clearValue,
   type DataType,
   has,
   isRemoval,
@@ -25,8 +25,8 @@ import {
 } from './data-types.ts';
 
 /**
- * The data that a vnode has of a key: the plain object, and one value of each data type, which real Riak keeps in
- * buckets of their own.
+ * What a vnode stores for a key: the plain object, and one value of each data type. Real Riak keeps these in
+ * separate buckets.
  */
 export type Entry = {
   readonly object: Siblings<Content>;
@@ -35,9 +35,9 @@ export type Entry = {
 
 export type Content = {
   readonly value: Stored;
-  /** A tombstone. Real Riak reaps it three seconds later once all primaries have it; here it stays. */
+  /** A tombstone. Real Riak reaps it three seconds after all primaries have it; here it stays. */
   readonly deleted: boolean;
-  /** `X-Riak-Last-Modified`: the clock of the node that took the request. */
+  /** `X-Riak-Last-Modified`: the coordinator's clock. */
   readonly at: number;
 };
 
@@ -47,18 +47,18 @@ export type EntryRules = {
   readonly dvv: boolean;
 };
 
-/** The change that is to be written. */
+/** A client's write. */
 export type Update =
   | { readonly kind: 'store'; readonly value: Stored }
-  /** Delete what the client has found: the object by its context, data types by what was seen of them. */
+  /** Deletes what the client has seen: the object by its vector clock, and the data types by `seen`. */
   | { readonly kind: 'clear'; readonly seen: Readonly<Table<DataType>> }
-  /** `seen`: what the client has fetched before, so that it can remove that much. */
+  /** `seen`: the value that the client fetched earlier, as the context for a removal. */
   | { readonly kind: 'change'; readonly change: Change; readonly seen: DataType | null };
 
 export const EMPTY: Entry = { object: NO_SIBLINGS, types: {} };
 
-/** The entry after a write that this vnode coordinates under the name `actor`. */
-export function updated(
+/** Applies a write at the coordinating vnode, whose actor ID is `actor`. */
+export function applyUpdate(
   rules: EntryRules,
   held: Entry,
   update: Update,
@@ -66,7 +66,7 @@ export function updated(
   actor: string,
   at: number,
 ): Entry {
-  const store = (content: Content) => stored(rules, held.object, content, context, actor);
+  const store = (content: Content) => putValue(rules, held.object, content, context, actor);
   switch (update.kind) {
     case 'store':
       return { ...held, object: store({ value: update.value, deleted: false, at }) };
@@ -74,7 +74,7 @@ export function updated(
       const types: Table<DataType> = { ...held.types };
       for (const name of keysOf(update.seen)) {
         const known = withSeen(lookUp(held.types, name), lookUp(update.seen, name) ?? null);
-        if (known !== undefined) types[name] = cleared(known, actor, at);
+        if (known !== undefined) types[name] = clearValue(known, actor, at);
       }
       if (keysOf(context).length === 0) return { ...held, types };
       return { object: store({ value: null, deleted: true, at }), types };
@@ -82,17 +82,17 @@ export function updated(
     case 'change': {
       const { type } = update.change;
       const known = withSeen(lookUp(held.types, type), update.seen);
-      return { ...held, types: { ...held.types, [type]: changed(known, update.change, actor, at) } };
+      return { ...held, types: { ...held.types, [type]: applyChange(known, update.change, actor, at) } };
     }
     default:
       return unreachable(update);
   }
 }
 
-/** How two copies meet. When `b` tells nothing new the result is `a` itself. */
+/** Merges two replicas of a key. Returns `a` itself if `b` adds nothing. */
 export function mergeEntries(rules: EntryRules, a: Entry, b: Entry): Entry {
   if (a === b) return a;
-  const object = resolved(rules, siblingRules(rules).merge(a.object, b.object));
+  const object = resolveSiblings(rules, siblingRules(rules).merge(a.object, b.object));
   const merged = { object, types: mergeAllTypes(a.types, b.types) };
   return equal(merged, a) ? a : merged;
 }
@@ -106,44 +106,46 @@ export function mergeAllTypes(a: Entry['types'], b: Entry['types']): Entry['type
   return types;
 }
 
-/** A removal of something that is not here, by a client without a context of it; null for any other change. */
-export function missing({ types }: Entry, update: Update): Removal | null {
+/** The update's removal if it has no context and its element is absent, which Riak rejects. Otherwise null. */
+export function absentRemoval({ types }: Entry, update: Update): Removal | null {
   if (update.kind !== 'change' || update.seen !== null) return null;
   const { change } = update;
   return isRemoval(change) && !has(lookUp(types, change.type), change) ? change : null;
 }
 
 /**
- * The effect of another coordinator's write on a copy: with `last_write_wins` Riak does not even look at what is there.
+ * Applies a write replicated from its coordinator. With `last_write_wins` it replaces the local value unchecked.
  */
-export function overwritten(rules: EntryRules, held: Entry, arrived: Entry): Entry {
+export function applyReplicatedPut(rules: EntryRules, held: Entry, arrived: Entry): Entry {
   const merged = mergeEntries(rules, held, arrived);
   if (!rules.lastWriteWins || arrived.object.values.length === 0) return merged;
   return { ...merged, object: { seen: merged.object.seen, values: arrived.object.values } };
 }
 
-/** How many values disagree when two copies meet, before `allow_mult` or the last write decides. */
+/** The number of siblings after a merge, before `allow_mult` or last-write-wins resolves them. */
 export function concurrentValues(rules: EntryRules, a: Entry, b: Entry): number {
   return siblingRules(rules).merge(a.object, b.object).values.length;
 }
 
-/** Names a content: copies with equal labels hold the same. */
-export function labelOf(entry: Entry): string {
+/** A digest of an entry, for comparing replicas. */
+export function digestOf(entry: Entry): string {
   return digest(freeze(entry));
 }
 
-/** The values that a reader sees, deleted ones not among them. */
+/** The object's values, without tombstones. */
 export function liveValues({ values }: Siblings<Content>): Stored[] {
   return values.filter(({ value }) => !value.deleted).map(({ value }) => value.value);
 }
 
-/** Without `allow_mult`, of concurrent values the one modified last (riak_object:reconcile): the others are lost. */
-function resolved(rules: EntryRules, object: Siblings<Content>): Siblings<Content> {
+/**
+ * Without `allow_mult`, keeps only the sibling that was modified last (riak_object:reconcile). The others are lost.
+ */
+function resolveSiblings(rules: EntryRules, object: Siblings<Content>): Siblings<Content> {
   if ((rules.allowMult && !rules.lastWriteWins) || object.values.length < 2) return object;
   return { seen: object.seen, values: [object.values.reduce(laterModified)] };
 }
 
-function stored(
+function putValue(
   rules: EntryRules,
   object: Siblings<Content>,
   content: Content,
@@ -151,12 +153,12 @@ function stored(
   actor: string,
 ): Siblings<Content> {
   const after = siblingRules(rules).put(object, context, content, actor);
-  if (!rules.lastWriteWins) return resolved(rules, after);
+  if (!rules.lastWriteWins) return resolveSiblings(rules, after);
   const written = after.values.filter(({ dot }) => dot.actor === actor).reduce(laterDot);
   return { seen: after.seen, values: [written] };
 }
 
-/** With `last_write_wins` clocks decide nothing, so dots would only lose values. */
+/** With `last_write_wins`, clocks decide nothing, so dots would only lose values. */
 function siblingRules({ dvv, lastWriteWins }: EntryRules): SiblingRules {
   return dvv && !lastWriteWins ? dotted : undotted;
 }

@@ -2,7 +2,10 @@ import { ADMIN_ERRORS } from './admin-errors.ts';
 import { riakDriver } from './driver.ts';
 import type { ErrorEntry } from '../system.ts';
 
-/** Bodies of Riak KV's HTTP answers (riak_kv_wm_object.erl, riak_kv_wm_crdt.erl), or the reason where it dumps that. */
+/**
+ * The bodies of Riak KV's HTTP errors (riak_kv_wm_object.erl, riak_kv_wm_crdt.erl). Where Riak dumps an Erlang
+ * term, that term.
+ */
 export const riakErrors: readonly ErrorEntry[] = [
   {
     error: 'PR-value unsatisfied: 1/2',

@@ -12,42 +12,46 @@ import type { NodeId } from '../../sim/operation.ts';
 import { mark, send, setTimer } from '../common/step-context.ts';
 import { positionOf } from '../common/ring.ts';
 import { EXCHANGE } from './constants.ts';
-import { type Entry, labelOf } from './entry.ts';
+import { type Entry, digestOf } from './entry.ts';
 import { isUp } from './liveness.ts';
 import { ownersOf } from './membership.ts';
 import { primariesOf } from './ring.ts';
 import type { StepContext } from './step-context.ts';
 import type { RiakState } from './types.ts';
-import { absorb, isOwn } from './vnode.ts';
+import { mergeIntoVnode, isOwn } from './vnode.ts';
 
 /**
- * Active anti-entropy (riak_kv_entropy_manager.erl, riak_kv_exchange_fsm.erl): all the time two primaries
- * compare hash trees of the keys that both keep, and repair what differs. It finds what neither a read nor a
- * handoff has repaired. Nobody remembers anything between messages, so a lost one costs a round.
+ * Active anti-entropy (riak_kv_entropy_manager.erl, riak_kv_exchange_fsm.erl): two primaries periodically compare
+ * hash trees of their shared keys, and repair the differences. It fixes what read repair and handoff have missed.
+ * The exchange is stateless, so a lost message only costs a round. `mine` and `yours` are the local and the remote
+ * partition.
  */
 export function onExchange(ctx: StepContext): void {
   const { state } = ctx;
   setTimer(ctx, 'exchange', EXCHANGE);
-  const pairs = exchanges(state);
+  const pairs = exchangePairs(state);
   const pair = pairs[below(ctx.random, Math.max(1, pairs.length))];
   if (pair === undefined) return;
   const [mine, yours] = pair;
   if (isOwn(state, yours)) {
-    compareHere(ctx, mine, yours);
+    exchangeLocally(ctx, mine, yours);
     return;
   }
   const hashes = rootOf(treeOf(state, mine, yours));
   send(ctx, ownersOf(state)[yours] ?? '', { kind: 'tree', mine, yours, level: 0, hashes });
 }
 
-/** Both vnodes are at this node. */
-function compareHere(ctx: StepContext, mine: number, yours: number): void {
-  const [here, there] = [common(ctx.state, mine, yours), common(ctx.state, yours, mine)];
-  for (const [key, entry] of here) absorb(ctx, yours, key, entry);
-  for (const [key, entry] of there) absorb(ctx, mine, key, entry);
+/** Merges two vnodes that are both on this node. */
+function exchangeLocally(ctx: StepContext, mine: number, yours: number): void {
+  const [here, there] = [sharedEntries(ctx.state, mine, yours), sharedEntries(ctx.state, yours, mine)];
+  for (const [key, entry] of here) mergeIntoVnode(ctx, yours, key, entry);
+  for (const [key, entry] of there) mergeIntoVnode(ctx, mine, key, entry);
 }
 
-/** The other vnode shows a level of its tree: show the children of what differs, or at the leaves the keys. */
+/**
+ * Compares one level of the other vnode's tree. Replies with the children of differing hashes, or at the leaves
+ * with entries.
+ */
 export function onTree(
   ctx: StepContext,
   from: NodeId,
@@ -68,7 +72,7 @@ export function onTree(
   send(ctx, from, { kind: 'leaves', mine, yours, buckets, entries, answer: false });
 }
 
-/** The other vnode's keys in the buckets that differ: merge them, and give it the result in return. */
+/** Merges the other vnode's entries from the differing buckets, and sends back the result. */
 export function onLeaves(
   ctx: StepContext,
   from: NodeId,
@@ -81,7 +85,8 @@ export function onLeaves(
   const { state } = ctx;
   if (!isOwn(state, mine)) return;
   for (const [key, entry] of entries) {
-    if (absorb(ctx, mine, key, entry)) mark(ctx, 'repair', `${state.self} learns ${key} from ${from}`);
+    if (mergeIntoVnode(ctx, mine, key, entry))
+      mark(ctx, 'repair', `${state.self} learns ${key} from ${from}`);
   }
   if (isAnswer) return;
   const answer = entriesIn(state, mine, yours, buckets);
@@ -89,10 +94,10 @@ export function onLeaves(
 }
 
 /**
- * Pairs of vnodes, one of them here and one at another node that is up, which have a key in common. Where members
- * come and go several copies of a key may come to lie at one node: those are compared as well.
+ * The pairs of primaries that share a key: one on this node, and one on a node that is up. After a membership
+ * change, two replicas of a key may both be on this node; those are paired too.
  */
-function exchanges(state: RiakState): [mine: number, yours: number][] {
+function exchangePairs(state: RiakState): [mine: number, yours: number][] {
   const { vnodes } = state.durable;
   const owners = ownersOf(state);
   const pairs = new Map<string, [number, number]>();
@@ -102,8 +107,8 @@ function exchanges(state: RiakState): [mine: number, yours: number][] {
     for (const key of keysOf(lookUp(vnodes, partition) ?? {})) {
       for (const yours of primariesOf(key, owners, state.knobs.n)) {
         const owner = owners[yours] ?? '';
-        const isFar = owner !== state.self;
-        if (isFar ? isUp(state, owner) : state.durable.ring && mine !== yours)
+        const isRemote = owner !== state.self;
+        if (isRemote ? isUp(state, owner) : state.durable.ring && mine !== yours)
           pairs.set(`${mine}-${yours}`, [mine, yours]);
       }
     }
@@ -113,9 +118,9 @@ function exchanges(state: RiakState): [mine: number, yours: number][] {
 
 function treeOf(state: RiakState, mine: number, yours: number): MerkleTree {
   return merkleTree(
-    common(state, mine, yours).map(([key, entry]) => ({
+    sharedEntries(state, mine, yours).map(([key, entry]) => ({
       position: positionOf(key),
-      label: `${key} ${labelOf(entry)}`,
+      label: `${key} ${digestOf(entry)}`,
     })),
   );
 }
@@ -126,16 +131,16 @@ function entriesIn(
   yours: number,
   buckets: readonly number[],
 ): [string, Entry][] {
-  return common(state, mine, yours).filter(([key]) => buckets.includes(bucketOf(positionOf(key))));
+  return sharedEntries(state, mine, yours).filter(([key]) => buckets.includes(bucketOf(positionOf(key))));
 }
 
-/** The entries of this vnode under the keys that both keep. */
-function common(state: RiakState, mine: number, yours: number): [string, Entry][] {
-  const shelf = lookUp(state.durable.vnodes, String(mine)) ?? {};
+/** This vnode's entries for the keys that both partitions replicate. */
+function sharedEntries(state: RiakState, mine: number, yours: number): [string, Entry][] {
+  const vnodeData = lookUp(state.durable.vnodes, String(mine)) ?? {};
   const owners = ownersOf(state);
-  return keysOf(shelf).flatMap((key): [string, Entry][] => {
+  return keysOf(vnodeData).flatMap((key): [string, Entry][] => {
     const primaries = primariesOf(key, owners, state.knobs.n);
-    const held = lookUp(shelf, key);
+    const held = lookUp(vnodeData, key);
     return held !== undefined && primaries.includes(mine) && primaries.includes(yours)
       ? [[key, held.entry]]
       : [];

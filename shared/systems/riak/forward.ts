@@ -11,9 +11,9 @@ import { startWork, endWork, nextId, respond, type StepContext } from './step-co
 import type { Requester, ForwardWork, PutRequest, Reply } from './types.ts';
 
 /**
- * Finds the coordinator of a write (riak_kv_put_fsm.erl): this node if it has a vnode of the key, else any node
- * of the preference list, drawn by chance. One that does not take the write within three seconds may have done
- * it all the same; another is asked.
+ * Finds a write's coordinator (riak_kv_put_fsm.erl): this node if it is in the key's preference list, and otherwise
+ * a random node that is. If that does not acknowledge within three seconds, another is tried, although the first
+ * may still apply the write.
  */
 export function routePut(ctx: StepContext, requester: Requester & { kind: 'driver' }, put: PutRequest): void {
   const candidates = coordinators(ctx, put.key, []);
@@ -30,10 +30,10 @@ export function routePut(ctx: StepContext, requester: Requester & { kind: 'drive
     taken: false,
   };
   startWork(ctx, work, COORDINATOR_TIMEOUT);
-  hand(ctx, work, candidates);
+  forwardToRandom(ctx, work, candidates);
 }
 
-/** Another node asks this one to coordinate. */
+/** Coordinates a write that another node has forwarded. */
 export function onForward(ctx: StepContext, from: NodeId, id: string, put: PutRequest): void {
   startPut(ctx, { kind: 'node', node: from, id }, put);
   send(ctx, from, { kind: 'taken', id });
@@ -46,7 +46,7 @@ export function onTaken(ctx: StepContext, from: NodeId, work: ForwardWork): void
 }
 
 export function onOutcome(ctx: StepContext, from: NodeId, work: ForwardWork, reply: Reply): void {
-  // A coordinator given up on tells of success only: that counts, whoever it comes from.
+  // From a coordinator that was given up on, accept success but ignore errors.
   if (from !== work.asked.at(-1) && reply.kind === 'refused') return;
   respond(ctx, { ...work.asker, doubtful: work.asked.length > 1 }, reply);
   endWork(ctx, work);
@@ -60,16 +60,16 @@ export function onForwardTimeout(ctx: StepContext, work: ForwardWork): void {
     return;
   }
   setTimer(ctx, `wait-${work.id}`, COORDINATOR_TIMEOUT);
-  hand(ctx, work, candidates);
+  forwardToRandom(ctx, work, candidates);
 }
 
-function coordinators({ state }: StepContext, key: string, besides: readonly NodeId[]): NodeId[] {
+function coordinators({ state }: StepContext, key: string, excluded: readonly NodeId[]): NodeId[] {
   return preferenceList(key, ownersOf(state), state.knobs.n, (node) => isUp(state, node))
     .map(({ node }) => node)
-    .filter((node) => !besides.includes(node));
+    .filter((node) => !excluded.includes(node));
 }
 
-function hand(ctx: StepContext, work: ForwardWork, candidates: readonly NodeId[]): void {
+function forwardToRandom(ctx: StepContext, work: ForwardWork, candidates: readonly NodeId[]): void {
   const chosen = candidates[below(ctx.random, candidates.length)] ?? '';
   work.asked.push(chosen);
   send(ctx, chosen, { kind: 'forward', id: work.id, put: work.put });

@@ -2,34 +2,33 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { mark, save, send } from '../common/step-context.ts';
 import { HANDOFF_BATCH, HANDOFF_CHECK, HANDOFF_IDLE } from './constants.ts';
-import { type Entry, labelOf } from './entry.ts';
+import { type Entry, digestOf } from './entry.ts';
 import { isUp } from './liveness.ts';
 import { isMoving, ownersOf } from './membership.ts';
 import { isReady } from './ring-state.ts';
 import { hasTransfers, onTransferCheck, onTransferred } from './transfer.ts';
 import type { StepContext } from './step-context.ts';
-import { absorb, fallbacks, heldAt, watchFallbacks } from './vnode.ts';
+import { mergeIntoVnode, fallbacks, storedEntryAt, scheduleHandoffCheck } from './vnode.ts';
 
 const CHECKS_TO_WAIT = Math.floor(HANDOFF_IDLE / HANDOFF_CHECK);
 
 /**
- * Hinted handoff (riak_core_vnode_manager.erl): a fallback vnode that has been idle for a minute gives
- * everything to the owner of its partition, if that is up. Neither this nor a move to another owner begins before
- * all members have seen the ring.
+ * Hinted handoff (riak_core_vnode_manager.erl): a fallback vnode that has been idle for a minute sends its data to
+ * the partition's owner, if that is up. Neither this nor an ownership transfer starts until the ring has converged.
  */
 export function onHandoffCheck(ctx: StepContext): void {
   const { state } = ctx;
   state.handingOff = false;
   onTransferCheck(ctx);
   const { ring } = state.durable;
-  const isPlanned = !ring || isReady(ring);
+  const isConverged = !ring || isReady(ring);
   for (const partition of fallbacks(state)) {
     const checks = (lookUp(state.idle, String(partition)) ?? 0) + 1;
     state.idle[String(partition)] = checks;
-    if (checks < CHECKS_TO_WAIT || !isPlanned || isMoving(state, partition)) continue;
+    if (checks < CHECKS_TO_WAIT || !isConverged || isMoving(state, partition)) continue;
     if (isUp(state, ownersOf(state)[partition] ?? '')) handOff(ctx, partition);
   }
-  if (fallbacks(state).length > 0 || hasTransfers(state)) watchFallbacks(ctx);
+  if (fallbacks(state).length > 0 || hasTransfers(state)) scheduleHandoffCheck(ctx);
 }
 
 export function onHandoff(
@@ -39,14 +38,17 @@ export function onHandoff(
   entries: readonly (readonly [key: string, entry: Entry])[],
 ): void {
   for (const [key, entry] of entries) {
-    if (!absorb(ctx, partition, key, entry)) continue;
+    if (!mergeIntoVnode(ctx, partition, key, entry)) continue;
     mark(ctx, 'handoff', `${ctx.state.self} gets ${key} from ${from}`);
   }
-  const labels = entries.map(([key, entry]): [string, string] => [key, labelOf(entry)]);
+  const labels = entries.map(([key, entry]): [string, string] => [key, digestOf(entry)]);
   send(ctx, from, { kind: 'handoff-ok', partition, labels });
 }
 
-/** The owner, present or next, has these: the fallback vnode forgets them, unless they have changed meanwhile, and goes on with the rest. */
+/**
+ * The receiver has acknowledged these keys. The fallback vnode deletes those that are unchanged, and sends the next
+ * batch.
+ */
 export function onHandoffOk(
   ctx: StepContext,
   from: NodeId,
@@ -54,15 +56,15 @@ export function onHandoffOk(
   labels: readonly (readonly [key: string, label: string])[],
 ): void {
   if (onTransferred(ctx, from, partition, labels)) return;
-  const shelf = lookUp(ctx.state.durable.vnodes, String(partition));
-  if (shelf === undefined || !fallbacks(ctx.state).includes(partition)) return;
-  const gone = labels.filter(([key, label]) => {
-    const held = heldAt(ctx.state, partition, key);
-    return held !== null && labelOf(held.entry) === label;
+  const vnodeData = lookUp(ctx.state.durable.vnodes, String(partition));
+  if (vnodeData === undefined || !fallbacks(ctx.state).includes(partition)) return;
+  const gone = labels.filter(([key, digest]) => {
+    const held = storedEntryAt(ctx.state, partition, key);
+    return held !== null && digestOf(held.entry) === digest;
   });
   if (gone.length === 0) return;
-  for (const [key] of gone) delete shelf[key];
-  if (keysOf(shelf).length === 0) {
+  for (const [key] of gone) delete vnodeData[key];
+  if (keysOf(vnodeData).length === 0) {
     delete ctx.state.durable.vnodes[String(partition)];
     delete ctx.state.idle[String(partition)];
   }
@@ -72,11 +74,11 @@ export function onHandoffOk(
 
 function handOff(ctx: StepContext, partition: number): void {
   const { state } = ctx;
-  const shelf = lookUp(state.durable.vnodes, String(partition)) ?? {};
-  const entries = keysOf(shelf)
+  const vnodeData = lookUp(state.durable.vnodes, String(partition)) ?? {};
+  const entries = keysOf(vnodeData)
     .slice(0, HANDOFF_BATCH)
     .flatMap((key): [string, Entry][] => {
-      const held = lookUp(shelf, key);
+      const held = lookUp(vnodeData, key);
       return held === undefined ? [] : [[key, held.entry]];
     });
   if (entries.length === 0) return;

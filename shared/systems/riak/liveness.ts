@@ -6,23 +6,24 @@ import { RECONNECT, SILENT_TICKS, TICK } from './constants.ts';
 import { endCallsTo } from './calls.ts';
 import { peersOf } from './membership.ts';
 import { isRemovedByForce } from './ring-state.ts';
-import { called, isCalled } from './roll.ts';
+import { withBit, hasBit } from './roll.ts';
 import type { StepContext } from './step-context.ts';
 import type { Message, RiakState } from './types.ts';
 
-/** Since when a peer is not connected that never was. */
-const STRANGER = -1;
+/** The `down` time of a peer that has never been connected. */
+const NEVER_CONNECTED = -1;
 
 /**
- * Erlang's distribution tells who is up (kernel documentation, `net_ticktime`): all nodes are connected with each
- * other, and a connection on which nothing has come for four ticks is closed, 45 to 75 seconds after the last word. A
- * process that dies closes its connections at once. Until a silent node is given up, requests go on to wait for it.
+ * Failure detection by Erlang distribution (kernel documentation, `net_ticktime`). All nodes are connected to each
+ * other, and a connection that is silent for four ticks is closed, 45 to 75 seconds after its last message. A
+ * process that dies closes its connections at once. Until a silent node is disconnected, requests keep waiting for
+ * it.
  */
 export function startLiveness(ctx: StepContext): void {
   const { state } = ctx;
   setTimer(ctx, 'tick', 1 + below(ctx.random, TICK));
   setTimer(ctx, 'reconnect', 1 + below(ctx.random >>> 8, RECONNECT));
-  for (const peer of keysOf(state.down)) greet(ctx, peer);
+  for (const peer of keysOf(state.down)) sendHello(ctx, peer);
 }
 
 export function isUp(state: RiakState, node: NodeId): boolean {
@@ -37,14 +38,12 @@ export function onTick(ctx: StepContext): void {
   for (const peer of peersOf(state)) {
     if (!isUp(state, peer)) continue;
     const silent =
-      heard === null || isCalled(heard, state.nodes.indexOf(peer))
-        ? 0
-        : (lookUp(state.silent, peer) ?? 0) + 1;
+      heard === null || hasBit(heard, state.nodes.indexOf(peer)) ? 0 : (lookUp(state.silent, peer) ?? 0) + 1;
     if (silent === 0) delete state.silent[peer];
     else state.silent[peer] = silent;
     if (silent < SILENT_TICKS) send(ctx, peer, { kind: 'tick' });
     else {
-      lose(ctx, peer);
+      markDisconnected(ctx, peer);
       close(ctx, peer);
     }
   }
@@ -52,11 +51,11 @@ export function onTick(ctx: StepContext): void {
 
 export function onReconnect(ctx: StepContext): void {
   setTimer(ctx, 'reconnect', RECONNECT);
-  for (const peer of keysOf(ctx.state.down)) greet(ctx, peer);
+  for (const peer of keysOf(ctx.state.down)) sendHello(ctx, peer);
 }
 
-/** The connection to a peer is gone. */
-export function lose(ctx: StepContext, peer: NodeId): void {
+/** Marks a peer as disconnected, and fails the calls to it. */
+export function markDisconnected(ctx: StepContext, peer: NodeId): void {
   const { state } = ctx;
   if (!isUp(state, peer)) return;
   state.down[peer] = ctx.now;
@@ -65,33 +64,33 @@ export function lose(ctx: StepContext, peer: NodeId): void {
   endCallsTo(ctx, peer);
 }
 
-/** Somebody is a member whom this node has not known: it connects. */
-export function meet(ctx: StepContext, peer: NodeId): void {
-  ctx.state.down[peer] = STRANGER;
-  greet(ctx, peer);
+/** Connects to a new member. */
+export function addPeer(ctx: StepContext, peer: NodeId): void {
+  ctx.state.down[peer] = NEVER_CONNECTED;
+  sendHello(ctx, peer);
 }
 
-function greet(ctx: StepContext, peer: NodeId): void {
-  const isFirst = lookUp(ctx.state.down, peer) === STRANGER;
+function sendHello(ctx: StepContext, peer: NodeId): void {
+  const isFirst = lookUp(ctx.state.down, peer) === NEVER_CONNECTED;
   send(ctx, peer, isFirst ? { kind: 'hello', first: true } : { kind: 'hello' });
 }
 
-/** Somebody is no member any more. */
-export function forget({ state }: StepContext, peer: NodeId): void {
+/** Forgets a former member. */
+export function removePeer({ state }: StepContext, peer: NodeId): void {
   delete state.down[peer];
   delete state.silent[peer];
 }
 
 /**
- * Notes that a peer was heard, and says whether its message is to be taken. To connect takes a word in both
- * directions. A `hello` shows that the peer has lost the connection, so it is gone here, too; and what comes
- * without a connection is not heard, but a new one is tried.
+ * Handles the connection handshake, and records that a peer is alive. Returns true if the message should be
+ * processed. A connection needs a message in each direction. A `hello` means that the peer has lost the connection,
+ * so it is closed here too. A message without a connection is dropped, and triggers a new handshake.
  */
-export function hear(ctx: StepContext, peer: NodeId, message: Message): boolean {
+export function admitMessage(ctx: StepContext, peer: NodeId, message: Message): boolean {
   const { state } = ctx;
   switch (message.kind) {
     case 'hello':
-      if (message.first !== true) lose(ctx, peer);
+      if (message.first !== true) markDisconnected(ctx, peer);
       send(ctx, peer, { kind: 'hello-ok' });
       notifyIfRemoved(ctx, peer);
       return false;
@@ -109,16 +108,16 @@ export function hear(ctx: StepContext, peer: NodeId, message: Message): boolean 
       break;
   }
   if (!isUp(state, peer)) {
-    greet(ctx, peer);
+    sendHello(ctx, peer);
     return false;
   }
-  if (state.heard !== null) state.heard = called(state.heard, state.nodes.indexOf(peer));
+  if (state.heard !== null) state.heard = withBit(state.heard, state.nodes.indexOf(peer));
   return true;
 }
 
 /**
- * A node that was removed by force takes itself for a member until it hears of it. Real ones gossip from the first
- * moment on and hear it then; here who has never heard of a change does not, and only keeps its connections.
+ * Tells a force-removed node of its removal. Real nodes always gossip, and would learn it that way. Here a node
+ * whose ring has never changed only sends ticks.
  */
 function notifyIfRemoved(ctx: StepContext, peer: NodeId): void {
   const { ring } = ctx.state.durable;
@@ -130,5 +129,5 @@ function connect(ctx: StepContext, peer: NodeId): void {
   const since = lookUp(state.down, peer);
   if (since === undefined) return;
   delete state.down[peer];
-  if (since !== STRANGER) mark(ctx, 'trust', `${state.self} is connected to ${peer} again`);
+  if (since !== NEVER_CONNECTED) mark(ctx, 'trust', `${state.self} is connected to ${peer} again`);
 }

@@ -1,14 +1,17 @@
+// What a node knows about the cluster. Until the ring first changes, none is stored: it follows from the founding
+// members.
+
 import type { NodeId } from '../../sim/operation.ts';
 import { foundingOwners } from './ring.ts';
-import { allMembers, founded, type Ring, serversOf } from './ring-state.ts';
+import { allMembers, initialRing, type Ring, serversOf } from './ring-state.ts';
 import type { RiakState } from './types.ts';
 
-/** The ring as this node has it; null where it belongs to no cluster. */
+/** This node's ring, or null if it is in no cluster. */
 export function ringOf(state: RiakState): Ring | null {
   const { ring } = state.durable;
   if (ring !== undefined) return ring;
   const founders = foundersOf(state);
-  return founders.includes(state.self) ? founded(founders) : null;
+  return founders.includes(state.self) ? initialRing(founders) : null;
 }
 
 /** True if this node belongs to no cluster. */
@@ -17,14 +20,14 @@ export function isSpare(state: RiakState): boolean {
   return ring === undefined ? !foundersOf(state).includes(state.self) : ring === null;
 }
 
-/** The server of each partition, as far as this node knows; nobody where it belongs to no cluster. */
+/** The node that serves each partition, as far as this node knows. Empty if it is in no cluster. */
 export function ownersOf(state: RiakState): readonly NodeId[] {
   const { ring } = state.durable;
   if (ring !== undefined) return ring === null ? [] : serversOf(ring);
   return isSpare(state) ? [] : foundingOwners(foundersOf(state));
 }
 
-/** Everybody in the cluster of this node; nobody where it belongs to none. */
+/** The members of this node's cluster. Empty if it is in none. */
 export function membersOf(state: RiakState): readonly NodeId[] {
   const { ring } = state.durable;
   if (ring !== undefined) return ring === null ? [] : allMembers(ring);
@@ -37,25 +40,22 @@ export function peersOf(state: RiakState): readonly NodeId[] {
   return state.nodes.filter((node) => node !== state.self && members.has(node));
 }
 
-/** True if a partition has been planned to change hands and not all have seen that it has. */
+/** True if the partition has a pending ownership transfer. */
 export function isMoving({ durable }: RiakState, partition: number): boolean {
   return durable.ring?.pending.some((move) => move.partition === partition) ?? false;
 }
 
-/**
- * The node that a partition has been handed off to from here, until all know its new owner; undefined where it was not.
- */
+/** The node to which this one has handed a partition off, while that transfer is still pending in the ring. */
 export function nextOwnerOf({ self, durable }: RiakState, partition: number): NodeId | undefined {
   return durable.ring?.pending.find((move) => move.partition === partition && move.from === self && move.done)
     ?.to;
 }
 
-/** True if a partition is to be this node's once it has been handed off (`future_primary`). */
-export function isToBeOwn({ self, durable }: RiakState, partition: number): boolean {
+/** True if a partition is being transferred to this node (`future_primary`). */
+export function isFuturePrimary({ self, durable }: RiakState, partition: number): boolean {
   return durable.ring?.pending.some((move) => move.partition === partition && move.to === self) ?? false;
 }
 
-/** The members at the beginning. */
 function foundersOf({ members, nodes }: RiakState): readonly NodeId[] {
   return members ?? nodes;
 }

@@ -1,7 +1,7 @@
 import { save, send } from '../common/step-context.ts';
 import { SIBLINGS_MAX } from './constants.ts';
-import { countAnswers, isEnough, writeNeeds } from './demands.ts';
-import { EMPTY, missing, updated } from './entry.ts';
+import { countAnswers, isEnough, writeQuorum } from './demands.ts';
+import { EMPTY, absentRemoval, applyUpdate } from './entry.ts';
 import {
   insufficientVnodes,
   notPresent,
@@ -14,40 +14,39 @@ import { isUp } from './liveness.ts';
 import { ownersOf } from './membership.ts';
 import { preferenceList } from './ring.ts';
 import { startWork, endWork, nextId, respond, type StepContext } from './step-context.ts';
-import type { Requester, ContactedPlace, Needs, PutRequest, PutWork, Reply } from './types.ts';
-import { actorFor, heldAt, keep, replicate } from './vnode.ts';
+import type { Requester, ContactedVnode, Quorum, PutRequest, PutWork, Reply } from './types.ts';
+import { actorFor, storedEntryAt, storeEntry, replicate } from './vnode.ts';
 
 /**
- * Coordinates a write (riak_kv_put_fsm.erl): a vnode of the key at this node makes the new object and stores it,
- * then the others get it. Nothing is ever taken back: a write that misses what was demanded stays wherever it
- * has arrived.
+ * Coordinates a write (riak_kv_put_fsm.erl). A local vnode computes and stores the new object, and then sends it to
+ * the others. There is no rollback: a write that misses its quorum stays wherever it has arrived.
  */
 export function startPut(ctx: StepContext, requester: Requester, put: PutRequest): void {
   const { state } = ctx;
   const list = preferenceList(put.key, ownersOf(state), state.knobs.n, (node) => isUp(state, node));
-  const places = list.map((place): ContactedPlace => ({ ...place, answered: false }));
-  const needs = writeNeeds(put.wanted, state.knobs.n);
-  const refusal = needs === null ? valuesInvalid(state.knobs.n) : refuse(places, needs);
+  const places = list.map((place): ContactedVnode => ({ ...place, answered: false }));
+  const needs = writeQuorum(put.wanted, state.knobs.n);
+  const refusal = needs === null ? valuesInvalid(state.knobs.n) : checkAvailability(places, needs);
   const own = places.find(({ node }) => node === state.self);
   if (needs === null || refusal !== null || own === undefined) {
     respond(ctx, requester, refusal ?? insufficientVnodes(0, 1));
     return;
   }
-  const held = heldAt(state, own.partition, put.key);
-  const absent = missing(held?.entry ?? EMPTY, put.update);
+  const held = storedEntryAt(state, own.partition, put.key);
+  const absent = absentRemoval(held?.entry ?? EMPTY, put.update);
   if (absent !== null) {
     respond(ctx, requester, notPresent(absent));
     return;
   }
   const actor = actorFor(ctx, put.key, held);
-  const entry = updated(state.knobs, held?.entry ?? EMPTY, put.update, put.context, actor, ctx.now);
+  const entry = applyUpdate(state.knobs, held?.entry ?? EMPTY, put.update, put.context, actor, ctx.now);
   const siblings = entry.object.values.length;
   if (siblings > SIBLINGS_MAX) {
     save(ctx);
     respond(ctx, requester, tooManySiblings(siblings));
     return;
   }
-  keep(ctx, own.partition, put.key, { entry, actor });
+  storeEntry(ctx, own.partition, put.key, { entry, actor });
   own.answered = true;
   const work: PutWork = {
     kind: 'put',
@@ -59,15 +58,15 @@ export function startPut(ctx: StepContext, requester: Requester, put: PutRequest
     needs,
   };
   startWork(ctx, work);
-  askOthers(ctx, work);
-  proceed(ctx, work);
+  replicateToOthers(ctx, work);
+  advancePut(ctx, work);
 }
 
 export function onPutOk(ctx: StepContext, partition: number, work: PutWork): void {
   const place = work.places.find((other) => other.partition === partition);
   if (place === undefined || place.answered) return;
   place.answered = true;
-  proceed(ctx, work);
+  advancePut(ctx, work);
 }
 
 export function onPutTimeout(ctx: StepContext, work: PutWork): void {
@@ -75,16 +74,19 @@ export function onPutTimeout(ctx: StepContext, work: PutWork): void {
   endWork(ctx, work);
 }
 
-/** Refused before anything is written: certainly not done. */
-function refuse(places: readonly ContactedPlace[], needs: Needs): Reply | null {
+/**
+ * The error if too few vnodes or primaries are up, or null. Nothing has been written yet, so the failure is
+ * definite.
+ */
+function checkAvailability(places: readonly ContactedVnode[], needs: Quorum): Reply | null {
   const primaries = places.filter(({ isPrimary }) => isPrimary).length;
   if (needs.primaries > primaries) return unsatisfied('PW', primaries, needs.primaries, 'fail');
   const least = Math.max(1, needs.vnodes, needs.primaries);
   return places.length < least ? insufficientVnodes(places.length, least) : null;
 }
 
-/** This node's other vnodes first, so that one write to disk goes before all messages. */
-function askOthers(ctx: StepContext, { id, key, entry, places }: PutWork): void {
+/** Replicates to this node's other vnodes first, so that a single disk write precedes all messages. */
+function replicateToOthers(ctx: StepContext, { id, key, entry, places }: PutWork): void {
   const { self } = ctx.state;
   for (const place of places) {
     if (place.node !== self || place.answered) continue;
@@ -96,7 +98,7 @@ function askOthers(ctx: StepContext, { id, key, entry, places }: PutWork): void 
   }
 }
 
-function proceed(ctx: StepContext, work: PutWork): void {
+function advancePut(ctx: StepContext, work: PutWork): void {
   const have = countAnswers(work.places);
   if (isEnough(have, work.needs)) respond(ctx, work.asker, { kind: 'stored', entry: work.entry });
   else if (have.vnodes < work.places.length) return;

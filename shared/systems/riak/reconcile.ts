@@ -1,25 +1,26 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { compareClocks, joinClocks } from '../../data/vector-clock.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { activeMembers, type Member, type MemberStatus, type Ring, seenWith } from './ring-state.ts';
+import { activeMembers, type Member, type MemberStatus, type Ring, mergeSeen } from './ring-state.ts';
 
 /**
- * The ring that a node makes of its own and one that has arrived (riak_core_ring.erl, `internal_reconcile`): the later
- * one, or where neither has seen the other a merge of both. A merge is the same wherever it is made, so it is no change
- * of its own; real Riak counts it, and ignores the clocks of rings that are equal otherwise. Its own ring itself where
- * nothing is new.
+ * Reconciles this node's ring with a gossiped one (riak_core_ring.erl, `internal_reconcile`): the later one wins,
+ * and concurrent ones are merged. Returns `mine` itself if nothing is new. A merge gives the same result on every
+ * node, so it does not advance the clock. Real Riak does advance it, and ignores the clocks of otherwise equal
+ * rings.
  */
-export function reconciled(mine: Ring, arrived: Ring, self: NodeId): Ring {
+export function reconcileRings(mine: Ring, arrived: Ring, self: NodeId): Ring {
   const order = compareClocks(mine.clock, arrived.clock);
-  const base = order === 'before' ? arrived : order === 'concurrent' ? merged(mine, arrived) : mine;
-  return seenWith(base, base.seen === mine.seen ? arrived.seen : mine.seen, self);
+  const base = order === 'before' ? arrived : order === 'concurrent' ? mergeRings(mine, arrived) : mine;
+  return mergeSeen(base, base.seen === mine.seen ? arrived.seen : mine.seen, self);
 }
 
 /**
- * Another ring in place of one's own: what was changed in that is lost, and counted, so that whoever has heard of it
- * takes this for the later one. Only who has joined there stays.
+ * Replaces this node's ring with another, for a rejoin. Its own changes are dropped, except for members that only
+ * it knows. Clock and member versions are advanced past them, so that nodes which saw those changes prefer the
+ * result.
  */
-export function adopted(mine: Ring, theirs: Ring): Ring {
+export function adoptRing(mine: Ring, theirs: Ring): Ring {
   const members: Table<Member> = { ...theirs.members };
   for (const node of keysOf(mine.members)) {
     const [lost, kept] = [lookUp(mine.members, node), lookUp(theirs.members, node)];
@@ -29,18 +30,18 @@ export function adopted(mine: Ring, theirs: Ring): Ring {
   return { ...theirs, clock: joinClocks(mine.clock, theirs.clock), members };
 }
 
-/** The status of a member as both rings together have it; undefined where neither knows it. */
+/** A member's status after merging both rings. Undefined if neither has it. */
 export function agreedStatus(a: Ring, b: Ring, node: NodeId): MemberStatus | undefined {
   return laterOf(lookUp(a.members, node), lookUp(b.members, node))?.status;
 }
 
-/** The first of these stays when a status was changed concurrently (`merge_status`). */
+/** Of two concurrent statuses, the one listed first wins (`merge_status`). */
 const PRECEDENCE: readonly MemberStatus[] = ['invalid', 'down', 'joining', 'valid', 'exiting', 'leaving'];
 
-function merged(a: Ring, b: Ring): Ring {
+function mergeRings(a: Ring, b: Ring): Ring {
   const clock = joinClocks(a.clock, b.clock);
   const members = mergedMembers(a, b);
-  const [base, other] = isLed(a, b, members) ? [a, b] : [b, a];
+  const [base, other] = hasNewerOwnership(a, b, members) ? [a, b] : [b, a];
   const pending = base.pending.map((move) => ({
     ...move,
     done:
@@ -54,16 +55,16 @@ function merged(a: Ring, b: Ring): Ring {
 }
 
 /**
- * True if owners and transfers are as the first ring has them: claimants count their changes. Two claimants at once
- * there are only when one of them is leaving; then the other counts.
+ * True if ring `a` provides the merged owners and transfers, because it has the later ring version. Concurrent
+ * versions come from two claimants; then the one that is still active wins, or else the first by name.
  */
-function isLed(a: Ring, b: Ring, members: Ring['members']): boolean {
+function hasNewerOwnership(a: Ring, b: Ring, members: Ring['members']): boolean {
   const order = compareClocks(a.version, b.version);
   if (order === 'after') return true;
   if (order === 'before') return false;
   const active = activeMembers({ ...a, members });
-  const [isMineIn, isYoursIn] = [active.includes(a.claimant), active.includes(b.claimant)];
-  return isMineIn === isYoursIn ? a.claimant <= b.claimant : isMineIn;
+  const [isAActive, isBActive] = [active.includes(a.claimant), active.includes(b.claimant)];
+  return isAActive === isBActive ? a.claimant <= b.claimant : isAActive;
 }
 
 function mergedMembers(a: Ring, b: Ring): Table<Member> {

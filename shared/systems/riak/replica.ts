@@ -15,7 +15,7 @@ import { onForward, onForwardTimeout, onOutcome, onTaken, routePut } from './for
 import { onGetTimeout, onGot, startGet } from './get.ts';
 import { onGossip, onRing, startGossip } from './gossip.ts';
 import { onHandoff, onHandoffCheck, onHandoffOk } from './handoff.ts';
-import { hear, isUp, lose, onReconnect, onTick, startLiveness } from './liveness.ts';
+import { admitMessage, isUp, markDisconnected, onReconnect, onTick, startLiveness } from './liveness.ts';
 import { isSpare, nextOwnerOf, peersOf } from './membership.ts';
 import { onPutOk, onPutTimeout } from './put.ts';
 import { hasTransfers } from './transfer.ts';
@@ -32,13 +32,14 @@ import type {
   Timer,
 } from './types.ts';
 import { view } from './view.ts';
-import { absorb, carryOut, fallbacks, watchFallbacks } from './vnode.ts';
+import { mergeIntoVnode, runVnodeCommand, fallbacks, scheduleHandoffCheck } from './vnode.ts';
 
 /**
- * Riak KV: Dynamo's ideas with virtual nodes. Facts: basho/riak_kv and riak_core source, basho_docs 2.2.3.
+ * A Riak KV node: Dynamo's design with virtual nodes (vnodes). Behaviour follows the source of basho/riak_kv and
+ * riak_core, and basho_docs 2.2.3.
  *
- * The lesson: quorums count vnodes, not machines, so every side of a partition goes on, down to a single node;
- * what becomes of the conflict is the bucket's setting: siblings, the later clock, or a data type that merges.
+ * Quorums count vnodes and not machines, so every side of a partition stays available, even a single node. The
+ * bucket decides what happens to conflicts: siblings, last write wins, or a data type that merges.
  */
 export const riakReplica: Protocol<RiakShape> = {
   name: 'riak',
@@ -53,10 +54,10 @@ export const riakReplica: Protocol<RiakShape> = {
   describeState,
 };
 
-/** More than a node begins between two crashes. */
+/** The request IDs reserved for each incarnation: more than a node uses between two crashes. */
 const WORK_PER_START = 1_000_000;
 
-/** A cluster that is founded is connected; a node that comes back first has to connect. */
+/** A new cluster starts out connected. A restarted node must connect to its peers first. */
 function init(config: Config<RiakKnobs>, durable: Durable | null): RiakState {
   const { self, nodes, members, incarnation } = config;
   const { antiEntropy, ...knobs } = config.knobs;
@@ -79,18 +80,21 @@ function init(config: Config<RiakKnobs>, durable: Durable | null): RiakState {
   return state;
 }
 
-/** A disk that was lost counts under a name of its own, `n1#2`: what the old one had numbered is known to others. */
+/**
+ * An empty disk. One that replaces a lost disk gets a new actor ID (`n1#2`), because peers remember the old one's
+ * counters.
+ */
 function emptyDisk({ self, incarnation }: Config<RiakKnobs>): Durable {
   return { writer: incarnation > 1 ? `${self}#${incarnation}` : self, epochs: {}, vnodes: {} };
 }
 
 const handlers: Handlers<RiakShape, StepContext> = {
   start: onStart,
-  message: hearOut,
+  message: receiveMessage,
   timer: onTimer,
   request: onRequest,
-  disconnected: lose,
-  closed: lose,
+  disconnected: markDisconnected,
+  closed: markDisconnected,
 };
 
 function step(state: RiakState, input: Input<RiakShape>, env: StepEnvironment): Effects<RiakShape> {
@@ -103,7 +107,7 @@ function onStart(ctx: StepContext): void {
   const { state, random } = ctx;
   startLiveness(ctx);
   if (!state.isPassive) setTimer(ctx, 'exchange', 1 + below(random >>> 4, EXCHANGE));
-  if (fallbacks(state).length > 0 || hasTransfers(state)) watchFallbacks(ctx);
+  if (fallbacks(state).length > 0 || hasTransfers(state)) scheduleHandoffCheck(ctx);
   startGossip(ctx);
 }
 
@@ -159,16 +163,16 @@ function onTimeout(ctx: StepContext, id: string): void {
 }
 
 /**
- * Rings and what administrators call for are heard from anybody, because Erlang connects two nodes for a message;
- * a machine where Riak does not run hears nothing else.
+ * Filters messages by connection state. Rings and RPCs are accepted from any node, because Erlang connects on
+ * demand. A spare machine accepts nothing else.
  */
-function hearOut(ctx: StepContext, from: NodeId, message: Message): void {
-  const isOpen = message.kind === 'ring' || message.kind === 'call' || message.kind === 'called';
+function receiveMessage(ctx: StepContext, from: NodeId, message: Message): void {
+  const needsNoConnection = message.kind === 'ring' || message.kind === 'call' || message.kind === 'called';
   const wasUp = isUp(ctx.state, from);
-  if (isOpen) onMessage(ctx, from, message);
-  const hasMet = wasUp && !isUp(ctx.state, from);
-  if (hasMet || isSpare(ctx.state)) return;
-  if (hear(ctx, from, message) && !isOpen) onMessage(ctx, from, message);
+  if (needsNoConnection) onMessage(ctx, from, message);
+  const isNewPeer = wasUp && !isUp(ctx.state, from);
+  if (isNewPeer || isSpare(ctx.state)) return;
+  if (admitMessage(ctx, from, message) && !needsNoConnection) onMessage(ctx, from, message);
 }
 
 function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
@@ -184,7 +188,7 @@ function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
       onCommand(ctx, message.asker, message.message);
       return;
     case 'repair':
-      absorb(ctx, message.partition, message.key, message.entry);
+      mergeIntoVnode(ctx, message.partition, message.key, message.entry);
       return;
     case 'forward':
       onForward(ctx, from, message.id, message.put);
@@ -224,16 +228,19 @@ function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   }
 }
 
-/** A vnode of this node is asked to store or to read; whoever asked may be this node, when it was passed on. */
+/**
+ * Runs a get or put on a local vnode. The requester may be this node itself, if a former owner forwarded the
+ * request.
+ */
 function onCommand(ctx: StepContext, requester: NodeId, message: PutMessage | GetMessage): void {
-  const answer = carryOut(ctx, message);
+  const answer = runVnodeCommand(ctx, message);
   if (requester === ctx.state.self) onAnswer(ctx, requester, answer);
   else send(ctx, requester, answer);
 }
 
 type Answer = Extract<Message, { kind: 'put-ok' | 'got' | 'taken' | 'outcome' | 'called' }>;
 
-/** Answers to work that has ended, or that was begun before a crash, find nothing. */
+/** Routes a response to its request. It is ignored if that has finished, or began before a restart. */
 function onAnswer(ctx: StepContext, from: NodeId, answer: Answer): void {
   const work = lookUp(ctx.state.work, answer.id);
   if (answer.kind === 'put-ok' && work?.kind === 'put') onPutOk(ctx, answer.partition, work);

@@ -6,7 +6,7 @@ import { isEmpty, valueOf } from './data-types.ts';
 import { type Entry, liveValues } from './entry.ts';
 import { visibleValues } from './view.ts';
 
-/** HTTP: 200 with the value, 300 Multiple Choices with siblings, 404 when there is nothing. */
+/** A read's HTTP result: 200 with the value, 300 Multiple Choices with siblings, or 404. */
 export function readResult(operation: Operation, entry: Entry): Result {
   const type = typeOf(operation);
   const held = type === null ? undefined : lookUp(entry.types, type);
@@ -14,7 +14,7 @@ export function readResult(operation: Operation, entry: Entry): Result {
   return withValues(type === null ? visibleValues(entry) : ofType, entry);
 }
 
-/** HTTP with `returnbody`: 200, or 300 when siblings came back. Deletes answer 204 No Content. */
+/** A write's HTTP result with `returnbody`: 200, or 300 with siblings. A delete returns 204 No Content. */
 export function writeResult(operation: Operation, entry: Entry): Result {
   if (operation.kind === 'delete') return { status: 204 };
   const type = typeOf(operation);

@@ -10,7 +10,17 @@ const SCHEMA = 'riak_core_bucket_type.erl, riak_kv.schema';
 const QUORUMS = ['one', 'quorum', 'all', 0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
 const WRITES = ['write', 'delete', 'add', 'remove', 'increment'] as const;
 
-/** Riak KV 2.2 and later. Facts and literal errors: its source and documentation. */
+/**
+ * Riak KV 2.2 and later. Behaviour and error texts follow its source and documentation.
+ *
+ * This file declares the settings and operations. Start reading at replica.ts, the node's state machine; its state
+ * and messages are in types.ts.
+ * - Requests: ring (preference lists), forward, put, get, demands (quorums).
+ * - Storage: vnode, entry, data-types.
+ * - Repair and failure detection: handoff, exchange, liveness.
+ * - Membership: ring-state, gossip, reconcile, claimant, claim, transfer, administration.
+ * - The clients: driver (applications), administrator (`riak admin`).
+ */
 export const riak: RunnableSystem = {
   id: 'riak',
   family: 'any',
@@ -107,23 +117,23 @@ function quorum(name: string, kinds: OperationOption['kinds'], text: string): Op
   return { kind: 'choice', name, kinds, text, choices: QUORUMS, default: null };
 }
 
-/** Fallback vnodes make every side, even one node, whole, once it has noticed who is missing. */
+/** Fallback vnodes let any side, even a single node, serve every key once it has detected the missing nodes. */
 function judge(members: readonly SideMember[], nodes: readonly NodeId[]): SideStatus {
   const running = members.filter(isRunning);
   if (running.length === 0) return { state: 'down', leader: null, text: 'No node is running here.' };
   const here = new Set(running.map(({ node }) => node));
   const missing = latestVoters(members, nodes).filter((node) => !here.has(node));
-  const believed = running.some(({ view }) => {
+  const isUndetected = running.some(({ view }) => {
     const fact = view.facts.find(([label]) => label === 'thought down')?.[1] ?? '';
     return missing.some((node) => !fact.split(', ').includes(node));
   });
-  const text = believed
+  const text = isUndetected
     ? 'takes reads and writes; until it notices missing nodes, 45 to 75 s after a cut, some keys wait for them'
     : 'takes reads and writes of every key: fallback vnodes stand in for missing nodes';
-  return { state: believed ? 'partly' : 'serving', leader: null, text };
+  return { state: isUndetected ? 'partly' : 'serving', leader: null, text };
 }
 
-/** At a machine that belongs to no cluster Riak does not run. */
+/** Riak does not run on a spare machine. */
 function isRunning({ view }: SideMember): boolean {
   return view.role !== 'spare';
 }

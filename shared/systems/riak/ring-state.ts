@@ -5,21 +5,21 @@ import { foundingOwners } from './ring.ts';
 import { joinSeen, type Seen } from './seen.ts';
 
 /**
- * The state of a cluster that its nodes gossip (riak_core_ring.erl, `chstate`). It is never changed in place: each
- * change makes a new one and counts in its clock, and two of them are reconciled by their clocks.
+ * The cluster state that nodes gossip (riak_core_ring.erl, `chstate`). It is immutable: each change creates a new
+ * ring and increments its vector clock, by which two rings are reconciled.
  */
 export type Ring = {
   readonly clock: VectorClock;
-  /** `rvsn`: counts what claimants have changed of owners and transfers. */
+  /** `rvsn`: the ring version, which counts the claimants' changes to owners and transfers. */
   readonly version: VectorClock;
   /** The one node that may change owners and transfers. */
   readonly claimant: NodeId;
-  /** Everybody who ever was a member. */
+  /** Every node that has ever been a member. */
   readonly members: Readonly<Table<Member>>;
   /** The owner of each partition. */
   readonly owners: readonly NodeId[];
-  /** `next`: partitions that are on their way to another owner. */
-  readonly pending: readonly Pending[];
+  /** `next`: the pending ownership transfers. */
+  readonly pending: readonly PendingTransfer[];
   readonly seen: Seen;
 };
 
@@ -27,25 +27,25 @@ export type MemberStatus = 'joining' | 'valid' | 'leaving' | 'exiting' | 'down' 
 
 export type Member = {
   readonly status: MemberStatus;
-  /** Counts the changes of the status. */
+  /** Incremented on each status change. */
   readonly version: number;
   /**
-   * A node that was marked as down and joins again is let in without a plan (`$autojoin`); one that was removed by
-   * force may not have heard of it.
+   * Why the status changed. `rejoin`: a down node is returning, and is admitted without a plan (`$autojoin`).
+   * `force`: it was force-removed, and may not know.
    */
   readonly by?: 'rejoin' | 'force';
 };
 
-/** A partition that changes hands; `done` once everything in it has been handed off. */
-export type Pending = {
+/** An ownership transfer. `done` is set once the partition's data has been handed off. */
+export type PendingTransfer = {
   readonly partition: number;
   readonly from: NodeId;
   readonly to: NodeId;
   readonly done: boolean;
 };
 
-/** The ring of a cluster in which nothing has changed since it was founded: everybody has seen it. */
-export function founded(founders: readonly NodeId[]): Ring {
+/** The ring of a cluster that has not changed since it was created. It counts as converged. */
+export function initialRing(founders: readonly NodeId[]): Ring {
   return {
     clock: {},
     version: {},
@@ -61,62 +61,65 @@ export function statusOf({ members }: Ring, node: NodeId): MemberStatus | undefi
   return lookUp(members, node)?.status;
 }
 
-/** The members of these statuses, by name. */
+/** The members with one of these statuses, sorted by name. */
 export function membersWith(ring: Ring, ...statuses: readonly MemberStatus[]): NodeId[] {
   return keysOf(ring.members).filter((node) => statuses.includes(statusOf(ring, node) ?? 'invalid'));
 }
 
 type Members = { readonly all: readonly NodeId[]; readonly active: readonly NodeId[] };
 
-/** Worked out once for each table of members, as most rings that arrive differ only in who has seen them. */
-const lists = new WeakMap<Ring['members'], Members>();
+/** Cached per member table, because most gossiped rings differ only in `seen`. */
+const memberListCache = new WeakMap<Ring['members'], Members>();
 
-/** Everybody who is not gone, also who is marked as down. */
+/** All members that have not been removed, including those marked as down. */
 export function allMembers(ring: Ring): readonly NodeId[] {
   return listsOf(ring).all;
 }
 
-/** Those who gossip, and whom everything waits for. */
+/** The members that gossip, and that ring convergence waits for. */
 export function activeMembers(ring: Ring): readonly NodeId[] {
   return listsOf(ring).active;
 }
 
 function listsOf(ring: Ring): Members {
-  const known = lists.get(ring.members);
+  const known = memberListCache.get(ring.members);
   if (known !== undefined) return known;
   const active = membersWith(ring, 'joining', 'valid', 'leaving', 'exiting');
   const all = membersWith(ring, 'joining', 'valid', 'leaving', 'exiting', 'down');
   const members = { all, active };
-  lists.set(ring.members, members);
+  memberListCache.set(ring.members, members);
   return members;
 }
 
-/** `ring_ready`: whether all members are known to have this very ring. Nothing goes on before that. */
+/**
+ * `ring_ready`: true if every active member, except those joining, is known to have this version. Ring changes wait
+ * for that.
+ */
 export function isReady(ring: Ring): boolean {
-  const latest = ageOf(ring);
+  const latest = changeCountOf(ring);
   return activeMembers(ring).every(
     (node) => (lookUp(ring.seen, node) ?? 0) === latest || statusOf(ring, node) === 'joining',
   );
 }
 
-/** How many changes a ring has seen. */
-export function ageOf({ clock }: Ring): number {
+/** The total number of changes in a ring's vector clock. */
+export function changeCountOf({ clock }: Ring): number {
   return unorderedKeysOf(clock).reduce((sum, node) => sum + countOf(clock, node), 0);
 }
 
-/** Counts a change that a node has made. */
-export function changedBy(ring: Ring, node: NodeId): Ring {
-  return seenBy({ ...ring, clock: incremented(ring.clock, node) }, node);
+/** Increments the ring's clock for a change made by `node`. */
+export function recordChange(ring: Ring, node: NodeId): Ring {
+  return markSeen({ ...ring, clock: incremented(ring.clock, node) }, node);
 }
 
-/** Notes that a node has this ring. The ring itself where that has been noted. */
-export function seenBy(ring: Ring, node: NodeId): Ring {
-  return seenWith(ring, ring.seen, node);
+/** Records that `node` has seen this ring. Returns the same object if that is already recorded. */
+export function markSeen(ring: Ring, node: NodeId): Ring {
+  return mergeSeen(ring, ring.seen, node);
 }
 
-/** The same, and what else is known of who has which ring. */
-export function seenWith(ring: Ring, others: Seen, node: NodeId): Ring {
-  const seen = joinSeen(ring, others, node, ageOf(ring));
+/** Like `markSeen`, but also merges in another `seen` table. */
+export function mergeSeen(ring: Ring, others: Seen, node: NodeId): Ring {
+  const seen = joinSeen(ring, others, node, changeCountOf(ring));
   return seen === ring.seen ? ring : { ...ring, seen };
 }
 
@@ -126,23 +129,23 @@ export function withStatus(ring: Ring, node: NodeId, status: MemberStatus, by?: 
   return { ...ring, members: { ...ring.members, [node]: member } };
 }
 
-/** True if a node was removed by force, and may come back without knowing. */
+/** True if a node was force-removed. It may come back without knowing that. */
 export function isRemovedByForce(ring: Ring, node: NodeId): boolean {
   return lookUp(ring.members, node)?.by === 'force';
 }
 
-/** Worked out once for each ring: replicas keep the ring only. */
-const serving = new WeakMap<Ring, readonly NodeId[]>();
+/** A cache outside the state. */
+const serverCache = new WeakMap<Ring, readonly NodeId[]>();
 
 /**
- * The server of each partition: its owner, or the next one from when the owner has handed it off. A node that has not
- * heard of that asks the owner, which passes requests on.
+ * The node that serves each partition: its owner, or the next owner once the handoff is done. A node with an older
+ * ring asks the old owner, which forwards the request.
  */
 export function serversOf(ring: Ring): readonly NodeId[] {
-  const known = serving.get(ring);
+  const known = serverCache.get(ring);
   if (known !== undefined) return known;
   const servers = [...ring.owners];
   for (const { partition, to, done } of ring.pending) if (done) servers[partition] = to;
-  serving.set(ring, servers);
+  serverCache.set(ring, servers);
   return servers;
 }

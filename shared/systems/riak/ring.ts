@@ -1,8 +1,8 @@
 import type { NodeId } from '../../sim/operation.ts';
 import { positionOf } from '../common/ring.ts';
 
-/** One vnode of a key's preference list: a partition, and the node that serves it now. */
-export type Place = {
+/** An entry of a key's preference list: a partition, and the node that currently serves it. */
+export type PreflistEntry = {
   readonly partition: number;
   readonly node: NodeId;
   /** True if the node owns the partition; otherwise it is a fallback. */
@@ -10,38 +10,37 @@ export type Place = {
 };
 
 /**
- * Riak's ring: a power of two of equal partitions, each owned by a node (riak_core, Riak KV documentation,
- * "Clusters"). A key's primaries are the N partitions after its hash. A partition whose owner is down is served
- * by a fallback vnode at the next node up of the walk: one for each partition, so the same node may come twice
- * or more, and a node alone serves all N by itself (riak_core_apl.erl). That is why W=3 does not mean three
- * machines.
+ * A key's preference list. The ring has a power of two of equal partitions, each owned by a node (riak_core; Riak
+ * KV documentation, "Clusters"), and a key's primaries are the N partitions after its hash. If an owner is down,
+ * the next live node around the ring runs a fallback vnode for it. The same node may appear several times, and a
+ * lone node serves all N (riak_core_apl.erl). So W=3 does not mean three machines.
  */
 export function preferenceList(
   key: string,
   owners: readonly NodeId[],
   n: number,
   isUp: (node: NodeId) => boolean,
-): Place[] {
+): PreflistEntry[] {
   const first = firstPartition(key, owners.length);
   const at = (step: number) => (first + step) % owners.length;
-  const places: Place[] = [];
-  const lost: number[] = [];
+  const places: PreflistEntry[] = [];
+  const unavailable: number[] = [];
   for (let step = 0; step < n; step++) {
     const [partition, node] = [at(step), owners[at(step)] ?? ''];
     if (isUp(node)) places.push({ partition, node, isPrimary: true });
-    else lost.push(partition);
+    else unavailable.push(partition);
   }
-  for (let step = n; step < owners.length && lost.length > 0; step++) {
+  for (let step = n; step < owners.length && unavailable.length > 0; step++) {
     const node = owners[at(step)] ?? '';
-    const partition = lost[0];
+    const partition = unavailable[0];
     if (partition === undefined || !isUp(node)) continue;
-    lost.shift();
+    unavailable.shift();
     places.push({ partition, node, isPrimary: false });
   }
   return places;
 }
 
-/** The N partitions of a key, in the order of the ring. */
+/** A key's N primary partitions, in ring order. */
 export function primariesOf(key: string, owners: readonly NodeId[], n: number): number[] {
   return preferenceList(key, owners, n, () => true).map(({ partition }) => partition);
 }
@@ -50,7 +49,7 @@ export function primariesOf(key: string, owners: readonly NodeId[], n: number): 
 const PARTITIONS_MIN = 64;
 const PARTITIONS_PER_NODE = 4;
 
-/** Neighbours that should lie on different nodes (`target_n_val`). */
+/** `target_n_val`: this many consecutive partitions should be on different nodes. */
 export const TARGET_N = 4;
 
 function firstPartition(key: string, count: number): number {
@@ -58,26 +57,26 @@ function firstPartition(key: string, count: number): number {
   return (Math.floor(positionOf(key) / width) + 1) % count;
 }
 
-/** A pure function of the nodes, worked out once: replicas keep the list of nodes only. */
-const rings = new WeakMap<readonly NodeId[], readonly NodeId[]>();
+/** A cache outside the state, which holds only the list of nodes. */
+const ownerCache = new WeakMap<readonly NodeId[], readonly NodeId[]>();
 let latest: { readonly names: string; readonly owners: readonly NodeId[] } = { names: '', owners: [] };
 
-/** The owner of each partition in a cluster that these nodes have founded. Later it keeps its number of partitions. */
+/** The initial owner of each partition. The number of partitions never changes afterwards. */
 export function foundingOwners(founders: readonly NodeId[]): readonly NodeId[] {
-  const known = rings.get(founders);
+  const known = ownerCache.get(founders);
   if (known !== undefined) return known;
   const names = founders.join('\n');
-  if (latest.names !== names) latest = { names, owners: claim(founders) };
-  rings.set(founders, latest.owners);
+  if (latest.names !== names) latest = { names, owners: assignRoundRobin(founders) };
+  ownerCache.set(founders, latest.owners);
   return latest.owners;
 }
 
 /**
- * Gives the partitions out in turn. Towards the end of the ring nodes that own one of the first partitions are
- * passed over, so that neighbours lie on different nodes there, too; with fewer than four nodes, or where the
- * numbers do not fit, some keys still have two primaries on one node, as in the real ring.
+ * Assigns partitions round-robin. Near the end of the ring, the owners of the first partitions are skipped, so that
+ * neighbours differ across the wrap-around too. With fewer than four nodes, or if the counts do not fit, some keys
+ * still have two primaries on one node, as in real Riak.
  */
-function claim(nodes: readonly NodeId[]): NodeId[] {
+function assignRoundRobin(nodes: readonly NodeId[]): NodeId[] {
   let count = PARTITIONS_MIN;
   while (count < nodes.length * PARTITIONS_PER_NODE) count *= 2;
   const owners: NodeId[] = [];

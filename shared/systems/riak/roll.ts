@@ -1,30 +1,30 @@
 /**
- * The members of a numbered class that were heard: one bit each, six in a letter, because every node keeps one about
- * all others and a browser is sent it. The empty text is nobody.
+ * A set of node indexes, as a bitset with six bits per character. It is compact because every node keeps one about
+ * all others, and states are sent to browsers. The empty string is the empty set.
  */
-export type Roll = string;
+export type NodeBitset = string;
 
-export function isCalled(roll: Roll, index: number): boolean {
-  return (bitsAt(roll, placeOf(index)) & bitOf(index)) !== 0;
+export function hasBit(bitset: NodeBitset, index: number): boolean {
+  return (bitsAt(bitset, charIndexOf(index)) & bitOf(index)) !== 0;
 }
 
-/** The roll with this one on it. */
-export function called(roll: Roll, index: number): Roll {
-  if (isCalled(roll, index)) return roll;
-  const place = placeOf(index);
-  const padded = roll.padEnd(place + 1, LETTERS.charAt(0));
-  const letter = LETTERS.charAt(bitsAt(padded, place) | bitOf(index));
-  return padded.slice(0, place) + letter + padded.slice(place + 1);
+/** The set with `index` added. */
+export function withBit(bitset: NodeBitset, index: number): NodeBitset {
+  if (hasBit(bitset, index)) return bitset;
+  const position = charIndexOf(index);
+  const padded = bitset.padEnd(position + 1, LETTERS.charAt(0));
+  const letter = LETTERS.charAt(bitsAt(padded, position) | bitOf(index));
+  return padded.slice(0, position) + letter + padded.slice(position + 1);
 }
 
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+-';
 const BITS = 6;
 
-function bitsAt(roll: Roll, place: number): number {
-  return Math.max(0, LETTERS.indexOf(roll.charAt(place) || LETTERS.charAt(0)));
+function bitsAt(bitset: NodeBitset, position: number): number {
+  return Math.max(0, LETTERS.indexOf(bitset.charAt(position) || LETTERS.charAt(0)));
 }
 
-function placeOf(index: number): number {
+function charIndexOf(index: number): number {
   return Math.floor(index / BITS);
 }
 

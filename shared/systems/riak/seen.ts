@@ -4,19 +4,18 @@ import { keysOf, lookUp, type Table, unorderedKeysOf } from '../../base/table.ts
 import type { NodeId } from '../../sim/operation.ts';
 
 /**
- * The latest ring that each node is known to have. Real Riak keeps whole clocks; nobody's is ahead of the ring's own,
- * so here the sum of the counts says the same.
+ * The latest ring that each node is known to have. Real Riak stores whole vector clocks. None is ahead of the
+ * ring's own, so the sum of the counts is equivalent here.
  */
 export type Seen = Readonly<Table<number>>;
 
-/** Everybody who ever was a member, and whatever is known of them. */
+/** The ring's member table. Only its keys are used. */
 type Members = Readonly<Table<unknown>>;
 
 /**
- * The knowledge of both tables of the rings that members have, and that a member has one of this age: a table itself
- * where nothing of it is new. Rings come by the thousand where hundreds gossip, and to find a name in a large table is
- * slow: tables are compared by their counts in the order of the members, worked out once for each, and as little as can
- * be is written.
+ * Merges two `seen` tables, and records that `node` has seen the ring with `age` changes. Returns one of the inputs
+ * if it is already complete. This is a hot path in a large cluster, where name lookups are slow, so the tables are
+ * compared as cached arrays in member order, and as few entries as possible are written.
  */
 export function joinSeen(
   { members, seen }: { readonly members: Members; readonly seen: Seen },
@@ -26,49 +25,50 @@ export function joinSeen(
 ): Seen {
   const names = namesOf(members);
   const [here, there] = [countsOf(seen, names), countsOf(other, names)];
-  const [lacking, ahead] = [placesBehind(here, there), placesBehind(there, here)];
-  const [base, places, from] = lacking.length <= ahead.length ? [seen, lacking, there] : [other, ahead, here];
-  if (places.length === 0 && lookUp(base, node) === age) return base;
+  const [lacking, ahead] = [indexesBehind(here, there), indexesBehind(there, here)];
+  const [base, indexes, from] =
+    lacking.length <= ahead.length ? [seen, lacking, there] : [other, ahead, here];
+  if (indexes.length === 0 && lookUp(base, node) === age) return base;
   const joined: Table<number> = { ...base };
   const counts = [...countsOf(base, names)];
-  for (const place of places) joined[names[place] ?? ''] = counts[place] = from[place] ?? NEVER;
+  for (const index of indexes) joined[names[index] ?? ''] = counts[index] = from[index] ?? NEVER;
   joined[node] = counts[names.indexOf(node)] = age;
-  counted.set(joined, { names, counts });
+  countCache.set(joined, { names, counts });
   return joined;
 }
 
-function placesBehind(counts: readonly number[], others: readonly number[]): number[] {
-  const places: number[] = [];
-  for (let place = 0; place < counts.length; place++) {
-    if ((counts[place] ?? NEVER) < (others[place] ?? NEVER)) places.push(place);
+function indexesBehind(counts: readonly number[], others: readonly number[]): number[] {
+  const indexes: number[] = [];
+  for (let index = 0; index < counts.length; index++) {
+    if ((counts[index] ?? NEVER) < (others[index] ?? NEVER)) indexes.push(index);
   }
-  return places;
+  return indexes;
 }
 
 type Counts = { readonly names: readonly NodeId[]; readonly counts: readonly number[] };
 
 const NEVER = -1;
-const counted = new WeakMap<Seen, Counts>();
+const countCache = new WeakMap<Seen, Counts>();
 
 function countsOf(seen: Seen, names: readonly NodeId[]): readonly number[] {
-  const known = counted.get(seen);
+  const known = countCache.get(seen);
   if (known?.names === names) return known.counts;
   const counts = names.map((name) => lookUp(seen, name) ?? NEVER);
   const readers = counts.filter((count) => count !== NEVER).length;
   assert(unorderedKeysOf(seen).length === readers, 'only members have a ring');
-  counted.set(seen, { names, counts });
+  countCache.set(seen, { names, counts });
   return counts;
 }
 
-/** The same list for all tables with the same names: most changes are of a status alone. */
-const named = new WeakMap<Members, readonly NodeId[]>();
+/** Member tables with the same names share one list, because most ring changes only alter a status. */
+const nameCache = new WeakMap<Members, readonly NodeId[]>();
 let latest: readonly NodeId[] = [];
 
 function namesOf(members: Members): readonly NodeId[] {
-  const known = named.get(members);
+  const known = nameCache.get(members);
   if (known !== undefined) return known;
   const names = keysOf(members);
   if (!equal(names, latest)) latest = names;
-  named.set(members, latest);
+  nameCache.set(members, latest);
   return latest;
 }

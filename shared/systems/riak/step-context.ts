@@ -5,7 +5,7 @@ import type { Requester, Reply, RiakShape, RiakState, Work } from './types.ts';
 
 export type StepContext = StepContextOf<RiakShape>;
 
-/** Registers new work and its time limit. */
+/** Registers a request in progress, and starts its timeout. */
 export function startWork(ctx: StepContext, work: Work, limit = REQUEST_TIMEOUT): void {
   ctx.state.work[work.id] = work;
   setTimer(ctx, `wait-${work.id}`, limit);
@@ -21,7 +21,10 @@ export function nextId(state: RiakState): string {
   return String(state.started);
 }
 
-/** Sends the outcome to the requester. If doubt remains, a definite failure becomes "unknown". */
+/**
+ * Sends the outcome to the requester. If another coordinator may have applied the write, a failure becomes a
+ * timeout.
+ */
 export function respond(ctx: StepContext, requester: Requester, answer: Reply): void {
   if (requester.kind === 'node') {
     send(ctx, requester.node, { kind: 'outcome', id: requester.id, reply: answer });

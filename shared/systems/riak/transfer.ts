@@ -2,16 +2,16 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { mark, save, send } from '../common/step-context.ts';
 import { FORCED_TRANSFERS, HANDOFF_BATCH, TRANSFER_LIMIT } from './constants.ts';
-import { type Entry, labelOf } from './entry.ts';
+import { type Entry, digestOf } from './entry.ts';
 import { isUp } from './liveness.ts';
-import { changedBy, isReady, type Ring } from './ring-state.ts';
+import { recordChange, isReady, type Ring } from './ring-state.ts';
 import type { StepContext } from './step-context.ts';
 import type { RiakState, Transfer } from './types.ts';
 
 /**
- * Ownership handoff (riak_core_vnode_manager.erl, `trigger_ownership_handoff`): of the first eight transfers of the
- * ring those that go out from here begin, two at a time, once everybody has seen the ring and the next owner is up.
- * An empty partition takes no time. Until it is done the partition is served here as before.
+ * Ownership handoff (riak_core_vnode_manager.erl, `trigger_ownership_handoff`). Of the ring's first eight pending
+ * transfers, this node starts its own, two at a time, once the ring has converged and the next owner is up. An
+ * empty partition completes at once. A partition is served here until its transfer is done.
  */
 export function onTransferCheck(ctx: StepContext): void {
   const { state } = ctx;
@@ -24,7 +24,7 @@ export function onTransferCheck(ctx: StepContext): void {
   const mine = ring.pending
     .slice(0, FORCED_TRANSFERS)
     .filter(({ from, done }) => from === state.self && !done);
-  // Empty partitions are noted on disk before anything is sent.
+  // Complete the empty partitions first, so that the disk write precedes all messages.
   for (const { partition, to } of mine) {
     if (isEmpty(state, partition) && isUp(state, to)) finish(ctx, partition);
   }
@@ -33,17 +33,17 @@ export function onTransferCheck(ctx: StepContext): void {
     const name = String(partition);
     if (!isUp(state, to)) delete transfers[name];
     else if (name in transfers || keysOf(transfers).length < TRANSFER_LIMIT) {
-      goOn(ctx, partition, (transfers[name] ??= { to, taken: {} }));
+      sendNextBatch(ctx, partition, (transfers[name] ??= { to, taken: {} }));
     }
   }
 }
 
-/** True if a partition is to go from here to another owner. */
+/** True if this node has an unfinished outbound transfer. */
 export function hasTransfers({ self, durable }: RiakState): boolean {
   return durable.ring?.pending.some(({ from, done }) => from === self && !done) ?? false;
 }
 
-/** The next owner has these. False where this is no answer to an ownership handoff. */
+/** Records the next owner's acknowledgement and continues. Returns false if it belongs to no ownership transfer. */
 export function onTransferred(
   ctx: StepContext,
   from: NodeId,
@@ -52,12 +52,14 @@ export function onTransferred(
 ): boolean {
   const transfer = lookUp(ctx.state.transfers ?? {}, String(partition));
   if (transfer === undefined || transfer.to !== from) return false;
-  for (const [key, label] of labels) transfer.taken[key] = label;
-  goOn(ctx, partition, transfer);
+  for (const [key, digest] of labels) transfer.taken[key] = digest;
+  sendNextBatch(ctx, partition, transfer);
   return true;
 }
 
-/** The next owner may have been marked as down, or removed by force, and another have taken its place. */
+/**
+ * True if the ring still has this transfer. Its target may have been marked as down or force-removed, and replaced.
+ */
 function isPlanned({ pending }: Ring, self: NodeId, name: string, transfer: Transfer | undefined): boolean {
   return pending.some(
     ({ partition, from, to }) => String(partition) === name && from === self && to === transfer?.to,
@@ -68,13 +70,13 @@ function isEmpty({ durable }: RiakState, partition: number): boolean {
   return keysOf(lookUp(durable.vnodes, String(partition)) ?? {}).length === 0;
 }
 
-/** Keys that the next owner lacks are sent, a batch at a time; with nothing left the partition is handed off. */
-function goOn(ctx: StepContext, partition: number, transfer: Transfer): void {
-  const shelf = lookUp(ctx.state.durable.vnodes, String(partition)) ?? {};
-  const entries = keysOf(shelf)
+/** Sends the next batch of keys that the new owner lacks, or completes the transfer if there are none. */
+function sendNextBatch(ctx: StepContext, partition: number, transfer: Transfer): void {
+  const vnodeData = lookUp(ctx.state.durable.vnodes, String(partition)) ?? {};
+  const entries = keysOf(vnodeData)
     .flatMap((key): [string, Entry][] => {
-      const held = lookUp(shelf, key);
-      return held === undefined || lookUp(transfer.taken, key) === labelOf(held.entry)
+      const held = lookUp(vnodeData, key);
+      return held === undefined || lookUp(transfer.taken, key) === digestOf(held.entry)
         ? []
         : [[key, held.entry]];
     })
@@ -84,8 +86,8 @@ function goOn(ctx: StepContext, partition: number, transfer: Transfer): void {
 }
 
 /**
- * From here on requests are passed on. The ring is not gossiped for this alone, so that several partitions make
- * one change (riak_core_vnode.erl, `mark_handoff_complete`).
+ * Completes a transfer, after which requests are forwarded. The ring is not gossiped at once, so that several
+ * partitions spread as one change (riak_core_vnode.erl, `mark_handoff_complete`).
  */
 function finish(ctx: StepContext, partition: number): void {
   const { state } = ctx;
@@ -97,7 +99,7 @@ function finish(ctx: StepContext, partition: number): void {
   if (!ring || move === undefined) return;
   const pending = ring.pending.map((other) => (other === move ? { ...move, done: true } : other));
   delete durable.vnodes[String(partition)];
-  durable.ring = changedBy({ ...ring, pending }, self);
+  durable.ring = recordChange({ ...ring, pending }, self);
   save(ctx);
   if (keys.length > 0) {
     mark(ctx, 'handoff', `${self} has handed partition ${partition} over to ${move.to}: ${keys.join(', ')}`);

@@ -5,9 +5,9 @@ import type { NodeId, OptionValue } from '../../sim/operation.ts';
 import type { Shape } from '../../sim/protocol.ts';
 import type { AdminRequest, Call, Staged } from './admin-types.ts';
 import type { Entry, Update } from './entry.ts';
-import type { Place } from './ring.ts';
+import type { PreflistEntry } from './ring.ts';
 import type { Ring } from './ring-state.ts';
-import type { Roll } from './roll.ts';
+import type { NodeBitset } from './roll.ts';
 
 export interface RiakShape extends Shape {
   readonly knobs: RiakKnobs;
@@ -20,13 +20,13 @@ export interface RiakShape extends Shape {
 }
 
 export type RiakKnobs = BucketRules & {
-  /** `passive`: replicas are repaired by reads alone. */
+  /** `passive` turns active anti-entropy off, leaving read repair and handoff. */
   readonly antiEntropy: 'active' | 'passive';
 };
 
 /** The settings of a bucket. */
 export type BucketRules = {
-  /** `n_val`: how many partitions keep a key. */
+  /** `n_val`: the number of replicas of each key. */
   readonly n: number;
   readonly allowMult: boolean;
   readonly lastWriteWins: boolean;
@@ -36,64 +36,66 @@ export type BucketRules = {
 export type RiakState = {
   readonly self: NodeId;
   readonly nodes: readonly NodeId[];
-  /** The founders, where not all nodes are. */
+  /** The initial members. Absent if there are no spare nodes. */
   readonly members?: readonly NodeId[];
   readonly knobs: BucketRules;
   /** Absent unless anti-entropy is passive. */
   readonly isPassive?: true;
   readonly durable: Durable;
-  /** Work that this node coordinates or has handed to a coordinator, by id. */
+  /** The requests that this node is coordinating or has forwarded, by ID. */
   readonly work: Table<Work>;
-  /** Numbers the work, other numbers after every start: answers to work before a crash fit nothing. */
+  /**
+   * The last request ID. Each incarnation has its own range, so that responses from before a crash match nothing.
+   */
   started: number;
-  /** Peers without a connection, and since when by this node's clock. */
+  /** The disconnected peers, with the time of disconnection on this node's clock. */
   readonly down: Table<number>;
-  /** Which peers were heard since the last tick, by their place among the nodes; null before the first one. */
-  heard: Roll | null;
-  /** Ticks that passed without a word of a peer; absent where the last one brought something. */
+  /** The peers heard from since the last tick, by their index in `nodes`. Null before the first tick. */
+  heard: NodeBitset | null;
+  /** The number of consecutive silent ticks of each peer. Absent for 0. */
   readonly silent: Table<number>;
-  /** For each fallback vnode with data, how often it was looked at since it was last used. */
+  /** For each fallback vnode with data, the number of handoff checks since its last write. */
   readonly idle: Table<number>;
-  /** True while the timer for handoff runs: only while there is something to hand off. */
+  /** True while the handoff timer runs, which is only while there is something to hand off. */
   handingOff: boolean;
-  /** Partitions on their way from here to their next owner. */
+  /** The outbound ownership transfers in progress, by partition. */
   transfers?: Table<Transfer>;
-  /** At the claimant: changes that wait for a commit. */
+  /** At the claimant: the changes that are waiting for a commit. */
   staged?: Staged;
-  /** How many more rings may be sent before the next round of gossip. */
+  /** Gossip tokens: how many more rings may be sent in this interval. */
   tokens?: number;
 };
 
-/** `taken`: what the next owner has of each key, as labels. */
+/** `taken`: the digest of each entry that the next owner has acknowledged. */
 export type Transfer = { readonly to: NodeId; readonly taken: Table<string> };
 
 export type Durable = {
-  /** The name under which this disk counts its writes. */
+  /** The actor ID that this disk uses in vector clocks. */
   readonly writer: string;
-  /** How many names this node has used for each key: a vnode that has lost a key counts anew, under a new name. */
+  /** Each key's actor epoch. A vnode that has lost a key starts counting again under a new actor ID. */
   readonly epochs: Table<number>;
-  /** The data that each vnode keeps, by partition and key: of partitions this node owns, and of others as fallback. */
-  readonly vnodes: Table<Table<Held>>;
-  /** Absent while the members are those of the beginning; null once this node has left. */
+  /** Each vnode's data, by partition and key. It covers both primary and fallback vnodes. */
+  readonly vnodes: Table<Table<StoredEntry>>;
+  /** Absent until the membership first changes, and null once this node has left. */
   ring?: Ring | null;
 };
 
-export type Held = {
+export type StoredEntry = {
   readonly entry: Entry;
-  /** The name under which this vnode has coordinated writes of the key; null when it has not. */
+  /** The actor ID under which this vnode has coordinated writes of the key, or null if it has not. */
   readonly actor: string | null;
 };
 
-/** The quorum options of a request as they were given: numbers, or `one`, `quorum`, `all`. */
-export type Wanted = Readonly<Table<OptionValue>>;
+/** A request's quorum options as given: numbers, or `one`, `quorum` or `all`. */
+export type QuorumOptions = Readonly<Table<OptionValue>>;
 
 export type Requester =
-  /** `doubtful`: another coordinator may have carried the write out already. */
+  /** `doubtful`: another coordinator may already have applied the write. */
   | { readonly kind: 'driver'; readonly node: NodeId; readonly id: number; readonly doubtful: boolean }
   | { readonly kind: 'node'; readonly node: NodeId; readonly id: string };
 
-/** The answers that a request needs before it succeeds. */
-export type Needs = {
+/** The responses that a request needs in order to succeed. */
+export type Quorum = {
   /** Vnodes of any kind: r, or the larger of w and dw. */
   readonly vnodes: number;
   /** Primaries: pr, pw. */
@@ -102,7 +104,7 @@ export type Needs = {
   readonly nodes: number;
 };
 
-export type ContactedPlace = Place & { answered: boolean };
+export type ContactedVnode = PreflistEntry & { answered: boolean };
 
 export type Work = PutWork | GetWork | ForwardWork | CallWork;
 export type PutWork = {
@@ -111,18 +113,19 @@ export type PutWork = {
   readonly asker: Requester;
   readonly key: string;
   readonly entry: Entry;
-  readonly places: ContactedPlace[];
-  readonly needs: Needs;
+  readonly places: ContactedVnode[];
+  readonly needs: Quorum;
 };
 export type GetWork = {
   readonly kind: 'get';
   readonly id: string;
   readonly asker: Requester;
   readonly key: string;
-  readonly places: ContactedPlace[];
-  readonly needs: Needs;
-  /** The entry that each vnode that has answered holds, by partition; null where it has none. */
+  readonly places: ContactedVnode[];
+  readonly needs: Quorum;
+  /** Each responding vnode's entry, by partition. Null means not found. */
   readonly found: Table<Entry | null>;
+  /** True once the requester has been sent the result. */
   told: boolean;
 };
 export type ForwardWork = {
@@ -130,12 +133,12 @@ export type ForwardWork = {
   readonly id: string;
   readonly asker: Requester & { readonly kind: 'driver' };
   readonly put: PutRequest;
-  /** Everybody asked to coordinate so far; the last one is being waited for. */
+  /** The nodes asked to coordinate so far. The last is the current one. */
   readonly asked: NodeId[];
   taken: boolean;
 };
 
-/** A call to another node that an administrator's command waits for. */
+/** An RPC that an admin command is waiting for. */
 export type CallWork = {
   readonly kind: 'call';
   readonly id: string;
@@ -144,21 +147,21 @@ export type CallWork = {
   readonly call: Call;
 };
 
-export type GetRequest = { readonly kind: 'get'; readonly key: string; readonly wanted: Wanted };
+export type GetRequest = { readonly kind: 'get'; readonly key: string; readonly wanted: QuorumOptions };
 export type PutRequest = {
   readonly kind: 'put';
   readonly key: string;
   readonly update: Update;
   /** `X-Riak-Vclock`: what the writer has seen of the key. */
   readonly context: VectorClock;
-  readonly wanted: Wanted;
+  readonly wanted: QuorumOptions;
 };
 export type Request = GetRequest | PutRequest | AdminRequest;
 
 export type Reply =
   | { readonly kind: 'found'; readonly entry: Entry }
   | { readonly kind: 'stored'; readonly entry: Entry }
-  /** A change is staged, or all that are staged are committed. */
+  /** An admin command succeeded. */
   | { readonly kind: 'done' }
   /** The staged changes, such as `join n4`. */
   | { readonly kind: 'planned'; readonly changes: readonly string[] }
@@ -182,16 +185,23 @@ export type Message =
   | PutMessage
   | { readonly kind: 'put-ok'; readonly id: string; readonly partition: number }
   | GetMessage
-  /** Asked of a vnode that has handed its partition off: its next owner answers whoever asked. */
+  /**
+   * A request forwarded by a vnode that has handed its partition off. The next owner replies directly to `asker`.
+   */
   | { readonly kind: 'passed'; readonly asker: NodeId; readonly message: PutMessage | GetMessage }
   | { readonly kind: 'got'; readonly id: string; readonly partition: number; readonly entry: Entry | null }
-  /** Read repair: a read has shown that this vnode lacks something. */
+  /** Read repair of a stale vnode. */
   | { readonly kind: 'repair'; readonly partition: number; readonly key: string; readonly entry: Entry }
-  /** Coordinate this write: no vnode of its key is at my node. */
+  /**
+   * Asks the receiver to coordinate a write, because the sender is not in its preference list. `taken` acknowledges
+   * it.
+   */
   | { readonly kind: 'forward'; readonly id: string; readonly put: PutRequest }
   | { readonly kind: 'taken'; readonly id: string }
   | { readonly kind: 'outcome'; readonly id: string; readonly reply: Reply }
-  /** A vnode gives its keys to the owner of the partition, present or next. */
+  /**
+   * A batch of a vnode's entries, for the partition's current or next owner. `handoff-ok` returns their digests.
+   */
   | {
       readonly kind: 'handoff';
       readonly partition: number;
@@ -202,9 +212,11 @@ export type Message =
       readonly partition: number;
       readonly labels: readonly (readonly [key: string, label: string])[];
     }
-  /** A connection's sign of life; and how two nodes connect again. */
+  /** Erlang's keep-alive. */
   | { readonly kind: 'tick' }
-  /** `first`: the two have never been connected. */
+  /**
+   * Starts the connection handshake: `hello`, `hello-ok`, `connected`. `first`: the two have never been connected.
+   */
   | { readonly kind: 'hello'; readonly first?: true }
   | { readonly kind: 'hello-ok' }
   | { readonly kind: 'connected' }
@@ -212,7 +224,10 @@ export type Message =
   | { readonly kind: 'ring'; readonly ring: Ring }
   | { readonly kind: 'call'; readonly id: string; readonly call: Call }
   | { readonly kind: 'called'; readonly id: string; readonly reply: Reply | { kind: 'ring'; ring: Ring } }
-  /** Active anti-entropy between two vnodes: hashes of one level of the tree over the keys that both keep. */
+  /**
+   * Active anti-entropy: one level of the hash tree over the keys of the sender's (`mine`) and receiver's (`yours`)
+   * partitions.
+   */
   | {
       readonly kind: 'tree';
       readonly mine: number;
@@ -226,7 +241,7 @@ export type Message =
       readonly yours: number;
       readonly buckets: readonly number[];
       readonly entries: readonly (readonly [key: string, entry: Entry])[];
-      /** True if this answers the other's leaves: then nothing more is to be said. */
+      /** True if this replies to the other side's `leaves`, which ends the exchange. */
       readonly answer: boolean;
     };
 

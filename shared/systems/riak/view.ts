@@ -5,21 +5,21 @@ import type { DataView, HintView, ReplicaView } from '../../sim/protocol.ts';
 import { isEmpty, valueOf } from './data-types.ts';
 import { EMPTY, type Entry, liveValues, mergeEntries } from './entry.ts';
 import { isSpare, membersOf, ownersOf, peersOf } from './membership.ts';
-import { ageOf, isReady, membersWith, type Ring } from './ring-state.ts';
+import { changeCountOf, isReady, membersWith, type Ring } from './ring-state.ts';
 import type { RiakState } from './types.ts';
 import { fallbacks } from './vnode.ts';
 
 /**
- * A node as it looks from outside: what all its vnodes together have, and whose fallback it is. A machine that belongs
- * to no cluster knows less of it than anybody.
+ * A node as screens show it: the merged data of its vnodes, and the hints in its fallbacks. A spare machine has
+ * membership version -1, below that of any member.
  */
 export function view(state: RiakState, onlyKey?: string): ReplicaView {
   const { vnodes } = state.durable;
   const merged: Table<Entry> = {};
   for (const partition of keysOf(vnodes)) {
-    const shelf = lookUp(vnodes, partition) ?? {};
-    for (const key of selectKeys(shelf, onlyKey)) {
-      const entry = lookUp(shelf, key)?.entry ?? EMPTY;
+    const vnodeData = lookUp(vnodes, partition) ?? {};
+    for (const key of selectKeys(vnodeData, onlyKey)) {
+      const entry = lookUp(vnodeData, key)?.entry ?? EMPTY;
       merged[key] = mergeEntries(state.knobs, lookUp(merged, key) ?? EMPTY, entry);
     }
   }
@@ -30,16 +30,13 @@ export function view(state: RiakState, onlyKey?: string): ReplicaView {
     if (values.length > 0) data[key] = { values, version: describeClock(entry.object.seen) };
   }
   const role = isSpare(state) ? 'spare' : 'replica';
-  const version = isSpare(state) ? -1 : state.durable.ring ? ageOf(state.durable.ring) : 0;
+  const version = isSpare(state) ? -1 : state.durable.ring ? changeCountOf(state.durable.ring) : 0;
   const members = { version, voters: membersOf(state) };
   const hints = hintsOf(state);
   return { role, term: null, leader: null, data, facts: factsOf(state, hints), members, hints };
 }
 
-/**
- * The values that a reader who names no type finds: those of the object, or else the first data type that has
- * something.
- */
+/** The values for a read that names no type: the object's, or else that of the first non-empty data type. */
 export function visibleValues({ object, types }: Entry): Stored[] {
   const values = liveValues(object);
   if (values.length > 0) return values;
@@ -53,11 +50,11 @@ export function visibleValues({ object, types }: Entry): Stored[] {
 function hintsOf(state: RiakState): HintView[] {
   return fallbacks(state).flatMap((partition) => {
     const owner = ownersOf(state)[partition] ?? 'nobody';
-    const shelf = lookUp(state.durable.vnodes, String(partition)) ?? {};
-    return keysOf(shelf).map((key) => ({
+    const vnodeData = lookUp(state.durable.vnodes, String(partition)) ?? {};
+    return keysOf(vnodeData).map((key) => ({
       key,
       owner,
-      values: visibleValues(lookUp(shelf, key)?.entry ?? EMPTY),
+      values: visibleValues(lookUp(vnodeData, key)?.entry ?? EMPTY),
     }));
   });
 }

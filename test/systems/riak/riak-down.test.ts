@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { keysOf } from '../../../shared/base/table.ts';
-import { ageOf } from '../../../shared/systems/riak/ring-state.ts';
+import { changeCountOf } from '../../../shared/systems/riak/ring-state.ts';
 import type { RiakState } from '../../../shared/systems/riak/types.ts';
 import type { OperationRecord } from '../../../shared/sim/operation.ts';
 import { riak } from '../../../shared/systems/riak/riak.ts';
@@ -104,7 +104,7 @@ describe('riak admin cluster force-remove', () => {
     if (!ring) throw new Error('the ring has not changed');
     const pending = ring.pending.map((move) => (move.from === 'n2' ? { ...move, to: 'n3' } : move));
     // Everybody has heard of it.
-    const seen = Object.fromEntries(FIVE.map((node) => [node, ageOf(ring)]));
+    const seen = Object.fromEntries(FIVE.map((node) => [node, changeCountOf(ring)]));
     state.durable.ring = { ...ring, pending, seen };
     const now = cluster.world.now;
     const { outputs } = riak.protocol.step(state, { kind: 'timer', timer: 'handoff' }, { now, random: 1 });

@@ -1,11 +1,15 @@
+// The client protocol: the requests, replies and watch events that a client and its server exchange.
+
 import type { NodeId, Stored } from '../../sim/operation.ts';
 
-/** The record kept with a znode (ZooKeeper's Stat). `owner`: the session that an ephemeral znode ends with. */
+/**
+ * A znode's data and metadata (ZooKeeper's Stat). `owner` is the session of an ephemeral znode, and otherwise null.
+ */
 export type Znode = {
   readonly value: Stored;
   /** Counts the changes of its data, from 0. */
   readonly version: number;
-  /** The transactions that created and last changed it. */
+  /** The zxid that created it (czxid). `modified` is the zxid of its last change (mzxid). */
   readonly created: number;
   readonly modified: number;
   readonly owner: string | null;
@@ -30,14 +34,14 @@ export type ClientBody =
       readonly xid: number;
       readonly session: string | null;
       readonly timeout: number;
-      /** The latest zxid the client has seen: it must not go back. */
+      /** The latest zxid that the client has seen. A server that is behind it rejects the connection. */
       readonly zxid: number;
-      /** True if a server without a leader will do. */
+      /** True if the client accepts a read-only server. */
       readonly readOnly: boolean;
     }
   | (ClientRequest & { readonly xid: number });
 
-/** ZooKeeper's API, as far as it is used here. Watches are left by `get`, `exists` and `children`. */
+/** The supported part of ZooKeeper's API. `get`, `exists` and `children` can set a watch. */
 export type ClientRequest =
   | { readonly kind: 'get'; readonly path: string; readonly watch: boolean }
   | { readonly kind: 'exists'; readonly path: string; readonly watch: boolean }
@@ -52,14 +56,14 @@ export type ClientRequest =
     }
   | { readonly kind: 'set'; readonly path: string; readonly value: Stored; readonly version: number }
   | { readonly kind: 'delete'; readonly path: string; readonly version: number }
-  /** One server more among those that vote, or one less (`reconfig -add`, `reconfig -remove`). */
+  /** Adds or removes a voting server (`reconfig -add`, `reconfig -remove`). */
   | { readonly kind: 'reconfig'; readonly node: NodeId; readonly joins: boolean };
 
 /** The messages of a server to a client. `zxid`: the last transaction that the server had applied. */
 export type ServerBody =
   | {
       readonly kind: 'connected';
-      /** Null: none was asked for again, and a read-only server opens none. */
+      /** Null if a client without a session connects to a read-only server, which cannot open one. */
       readonly session: string | null;
       readonly timeout: number;
       readonly readOnly: boolean;
@@ -70,10 +74,10 @@ export type ServerBody =
 
 export type Answer =
   | { readonly kind: 'error'; readonly error: ErrorCode }
-  /** `znode` null: there is none (of `exists`), or it was deleted. */
+  /** `znode` is null if `exists` found none, or after a delete. */
   | { readonly kind: 'znode'; readonly path: string; readonly znode: Znode | null }
   | { readonly kind: 'children'; readonly names: readonly string[] }
   | { readonly kind: 'synced' };
 
-/** A watch fires once: `znode` when that path changes, `children` when a child comes or goes. */
+/** A one-shot watch: `znode` fires when that path changes, and `children` when a child is created or deleted. */
 export type Watch = { readonly kind: 'znode' | 'children'; readonly path: string };

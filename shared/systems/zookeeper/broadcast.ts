@@ -1,15 +1,17 @@
+// Zab's broadcast phase at the leader: propose, collect acknowledgements, commit.
+
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { applyUpTo, completeRequest } from './clients.ts';
 import { currentVoters, haveQuorum, isVoter, prepareReconfig } from './configuration.ts';
-import { isSynced, sendToLearner, sendToAll } from './learners.ts';
+import { isSynced, sendToLearner, sendToForwarding } from './learners.ts';
 import { append, lastZxid } from './log.ts';
 import { mark, type StepContext } from './step-context.ts';
 import type { Leading, Learner, Transaction } from './types.ts';
 import { describeChange } from './words.ts';
 import { makeZxid, showZxid } from './zxid.ts';
 
-/** Gives a change its place in the order and proposes it; it is committed once a quorum has it on disk. */
+/** Assigns a change the next zxid and proposes it. It commits once a quorum has it on disk. */
 export function propose(
   ctx: StepContext,
   origin: Transaction['origin'],
@@ -20,11 +22,14 @@ export function propose(
   const prepared = change.kind === 'reconfig' ? prepareReconfig(ctx.state, role, change) : change;
   const transaction: Transaction = { zxid: makeZxid(role.epoch, ++role.counter), origin, change: prepared };
   append(ctx, transaction);
-  sendToAll(ctx, role, { kind: 'proposal', transaction });
+  sendToForwarding(ctx, role, { kind: 'proposal', transaction });
   commit(ctx, role);
 }
 
-/** A sync is answered once everything proposed before it is committed (Leader.processSync): no quorum is asked. */
+/**
+ * A sync is answered once everything proposed before it is committed (Leader.processSync). It needs no quorum
+ * itself.
+ */
 export function sync(ctx: StepContext, to: NodeId | null, connection: string, xid: number): void {
   const { role } = ctx.state;
   if (role.kind !== 'leading') return;
@@ -40,17 +45,17 @@ export function commit(ctx: StepContext, role: Leading): void {
     const next = state.log[state.applied];
     if (next === undefined) break;
     const { zxid } = next;
-    const holds = (learner: Learner) => isSynced(learner) && learner.acknowledged >= zxid;
-    if (!haveQuorum(state, role, holds)) break;
+    const hasAcked = (learner: Learner) => isSynced(learner) && learner.acknowledged >= zxid;
+    if (!haveQuorum(state, role, hasAcked)) break;
     mark(ctx, 'commit', `${showZxid(zxid)} (${describeChange(next.change)}) is on a quorum: committed`);
-    sendToAll(ctx, role, { kind: 'commit', zxid });
+    sendToForwarding(ctx, role, { kind: 'commit', zxid });
     applyUpTo(ctx, zxid);
     if (next.change.kind === 'reconfig') onReconfigured(ctx);
   }
   answerSyncs(ctx, role);
 }
 
-/** A leader that the new configuration has no place for gives up; the others elect another. */
+/** Logs a newly committed configuration. A leader that is not in it steps down, and the others elect a new one. */
 export function onReconfigured(ctx: StepContext): void {
   const { state } = ctx;
   const { voters } = currentVoters(state);

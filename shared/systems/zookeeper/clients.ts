@@ -1,19 +1,21 @@
+// Applies committed transactions, and sends the resulting replies and watch events to this server's clients.
+
 import { assert } from '../../base/assert.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
-import { closed, push } from './connection.ts';
+import { closeFrame, dataFrame } from './connection.ts';
 import type { Answer, ServerBody, Watch } from './api.ts';
-import { appliedZxid, enforceConfiguration } from './log.ts';
+import { appliedZxid, activateConfiguration } from './log.ts';
 import { touchSession } from './sessions.ts';
 import { reply } from '../common/step-context.ts';
 import { mark, type StepContext } from './step-context.ts';
-import { applyChange, type Applied } from './tree.ts';
+import { applyChange, type TransactionResult } from './tree.ts';
 import type { ClientConnection, Transaction } from './types.ts';
 
-/** Applies transactions up to a zxid; this server's own clients are answered, and watches fire. */
+/** Applies transactions up to `zxid`, replying to this server's own clients and firing watches. */
 export function applyUpTo(ctx: StepContext, zxid: number): void {
   const { state } = ctx;
   while ((state.log[state.applied]?.zxid ?? Infinity) <= zxid) applyNext(ctx);
-  enforceConfiguration(ctx, zxid);
+  activateConfiguration(ctx, zxid);
 }
 
 /**
@@ -27,8 +29,11 @@ export function completeRequest(ctx: StepContext, connection: string, xid: numbe
   ctx.released.push(connection);
 }
 
-/** The session of a connection is there, or has ended. */
-export function admit(ctx: StepContext, connection: string, session: string, valid: boolean): void {
+/**
+ * Completes a client's handshake once its session is created or revalidated, or tells it that the session has
+ * expired.
+ */
+export function finishHandshake(ctx: StepContext, connection: string, session: string, valid: boolean): void {
   const { state } = ctx;
   const client = lookUp(state.clients, connection);
   if (client === undefined) return;
@@ -49,7 +54,7 @@ export function sendAnswer(ctx: StepContext, client: ClientConnection, xid: numb
 }
 
 export function sendToClient(ctx: StepContext, client: ClientConnection, body: ServerBody): void {
-  reply(ctx, client.node, client.id, push(client.end, body));
+  reply(ctx, client.node, client.id, dataFrame(client.end, body));
 }
 
 export function closeClient(ctx: StepContext, connection: string): void {
@@ -57,10 +62,10 @@ export function closeClient(ctx: StepContext, connection: string): void {
   const client = lookUp(clients, connection);
   if (client === undefined) return;
   delete clients[connection];
-  reply(ctx, client.node, client.id, closed(client.end.connection));
+  reply(ctx, client.node, client.id, closeFrame(client.end.connection));
 }
 
-/** A server that neither leads nor follows serves nobody. */
+/** Closes every client connection, when the server's role changes. */
 export function closeClients(ctx: StepContext): void {
   for (const connection of keysOf(ctx.state.clients)) closeClient(ctx, connection);
 }
@@ -74,18 +79,22 @@ function applyNext(ctx: StepContext): void {
   fireWatches(ctx, applied, change.kind !== 'set');
   if (change.kind === 'create-session') {
     touchSession(state, change.session);
-    if (origin?.server === state.self) admit(ctx, origin.connection, change.session, true);
+    if (origin?.server === state.self) finishHandshake(ctx, origin.connection, change.session, true);
   } else if (change.kind === 'close-session') endSession(ctx, change.session, applied);
   else answerOrigin(ctx, transaction, applied);
 }
 
-function answerOrigin(ctx: StepContext, { origin }: Transaction, { error, path, znode }: Applied): void {
+function answerOrigin(
+  ctx: StepContext,
+  { origin }: Transaction,
+  { error, path, znode }: TransactionResult,
+): void {
   if (origin?.server !== ctx.state.self) return;
   const answer: Answer = error === null ? { kind: 'znode', path, znode } : { kind: 'error', error };
   completeRequest(ctx, origin.connection, origin.xid, answer);
 }
 
-function endSession(ctx: StepContext, session: string, { touched }: Applied): void {
+function endSession(ctx: StepContext, session: string, { touched }: TransactionResult): void {
   const { state } = ctx;
   if (state.role.kind === 'leading') {
     const ephemerals = touched.length === 0 ? '' : `; with it go ${touched.join(', ')}`;
@@ -96,15 +105,15 @@ function endSession(ctx: StepContext, session: string, { touched }: Applied): vo
   }
 }
 
-/** Watches fire once, before the client sees anything newer. */
-function fireWatches(ctx: StepContext, { touched }: Applied, comesOrGoes: boolean): void {
+/** Fires the matching watches, once each, before their clients can see any newer data. */
+function fireWatches(ctx: StepContext, { touched }: TransactionResult, isCreateOrDelete: boolean): void {
   if (touched.length === 0) return;
   const { clients } = ctx.state;
   for (const name of keysOf(clients)) {
     const client = clients[name];
     if (client === undefined || client.watches.length === 0) continue;
     const fired = client.watches.filter((watch) =>
-      touched.some((path) => isWatched(watch, path, comesOrGoes)),
+      touched.some((path) => isWatched(watch, path, isCreateOrDelete)),
     );
     if (fired.length === 0) continue;
     client.watches = client.watches.filter((watch) => !fired.includes(watch));
@@ -112,7 +121,7 @@ function fireWatches(ctx: StepContext, { touched }: Applied, comesOrGoes: boolea
   }
 }
 
-function isWatched(watch: Watch, path: string, comesOrGoes: boolean): boolean {
+function isWatched(watch: Watch, path: string, isCreateOrDelete: boolean): boolean {
   if (watch.kind === 'znode') return watch.path === path;
-  return comesOrGoes && path.startsWith(`${watch.path}/`) && !path.includes('/', watch.path.length + 1);
+  return isCreateOrDelete && path.startsWith(`${watch.path}/`) && !path.includes('/', watch.path.length + 1);
 }

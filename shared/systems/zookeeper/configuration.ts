@@ -1,3 +1,5 @@
+// Quorums and dynamic reconfiguration: which servers vote.
+
 import type { NodeId } from '../../sim/operation.ts';
 import type { ErrorCode } from './api.ts';
 import type { Change } from './tree.ts';
@@ -5,9 +7,8 @@ import { isSynced } from './learners.ts';
 import type { Configuration, Leading, Learner, ZabState } from './types.ts';
 
 /**
- * True if this leader and its learners that count are a quorum: of all servers; or, where the configuration may change,
- * of those that vote. While a new configuration is not committed it takes a quorum of both (Leader's
- * SyncedLearnerTracker).
+ * True if this leader and the learners that satisfy `counts` are a quorum. While a new configuration is
+ * uncommitted, that takes a majority of both the old and the new voters (Leader's SyncedLearnerTracker).
  */
 export function haveQuorum(state: ZabState, role: Leading, counts: (learner: Learner) => boolean): boolean {
   return isQuorum(state, (node) => {
@@ -18,33 +19,36 @@ export function haveQuorum(state: ZabState, role: Leading, counts: (learner: Lea
 
 export function isQuorum(state: ZabState, counts: (node: NodeId) => boolean): boolean {
   if (isFixed(state)) return countIn(state.nodes, counts) >= state.quorum;
-  return votersOf(state).every((voters) => isMajority(voters, counts));
+  return voterSetsOf(state).every((voters) => isMajority(voters, counts));
 }
 
-/** True if a server votes; others are non-voting: they follow the leader and serve clients all the same. */
+/** True if a server votes. A non-voting server still follows the leader and serves clients. */
 export function isVoter(state: ZabState, node: NodeId): boolean {
-  return isFixed(state) || votersOf(state).some((voters) => voters.includes(node));
+  return isFixed(state) || voterSetsOf(state).some((voters) => voters.includes(node));
 }
 
-/** True if a server may be elected: one that is to vote next may not yet (FastLeaderElection.getInitId). */
+/**
+ * True if a server may be elected. One that only the uncommitted configuration includes may not
+ * (FastLeaderElection.getInitId).
+ */
 export function mayLead(state: ZabState, node: NodeId): boolean {
   return currentVoters(state).voters.includes(node);
 }
 
 /**
- * The configuration in force. One that is only logged is not in force, though it is in the tree of a server that looks
- * for a leader.
+ * The committed configuration. One that is merely logged does not count, even though a looking server applies its
+ * whole log.
  */
 export function currentVoters({ configurations, inForce, nodes }: ZabState): Configuration {
   return inForce ?? configurations?.[0] ?? { zxid: 0, voters: nodes };
 }
 
-/** True if all servers vote, as they did from the beginning. */
+/** True if all servers vote and the configuration has never changed. */
 export function isFixed({ configurations, inForce }: ZabState): boolean {
   return configurations === undefined && inForce === undefined;
 }
 
-/** The leader's answer to a request to change the configuration: the new one, or why not (PrepRequestProcessor). */
+/** The leader turns a reconfig request into the new configuration, or into an error (PrepRequestProcessor). */
 export function prepareReconfig(
   state: ZabState,
   role: Leading,
@@ -54,14 +58,14 @@ export function prepareReconfig(
   const { voters } = currentVoters(state);
   const others = voters.filter((voter) => voter !== node);
   const next = joins ? [...others, node] : others;
-  const error = refuse(state, role, next);
+  const error = reconfigError(state, role, next);
   return error === null ? { ...change, voters: next } : { kind: 'error', session, error };
 }
 
-function refuse(state: ZabState, role: Leading, next: readonly NodeId[]): ErrorCode | null {
+function reconfigError(state: ZabState, role: Leading, next: readonly NodeId[]): ErrorCode | null {
   if (state.knobs.reconfigEnabled !== true) return 'Reconfig is disabled';
-  if (votersOf(state).length > 1) return 'ReconfigInProgress';
-  // standaloneEnabled: a single server would be another kind of ensemble.
+  if (voterSetsOf(state).length > 1) return 'ReconfigInProgress';
+  // With standaloneEnabled, an ensemble cannot shrink to a single server.
   if (next.length < 2) return 'BadArguments';
   const isConnected = (node: NodeId) => {
     const learner = role.learners[node];
@@ -70,8 +74,8 @@ function refuse(state: ZabState, role: Leading, next: readonly NodeId[]): ErrorC
   return isMajority(next, isConnected) ? null : 'NewConfigNoQuorum';
 }
 
-/** The servers that vote; and, while that is not committed, those that are to vote next. */
-function votersOf(state: ZabState): (readonly NodeId[])[] {
+/** The current voters and, while a reconfiguration is uncommitted, the next ones. */
+function voterSetsOf(state: ZabState): (readonly NodeId[])[] {
   const current = currentVoters(state);
   const latest = state.configurations?.at(-1);
   return latest === undefined || latest.zxid <= current.zxid

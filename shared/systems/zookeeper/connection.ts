@@ -1,22 +1,23 @@
 import { unreachable } from '../../base/assert.ts';
 
 /**
- * One end of a client's connection to a server. It delivers in order and without gaps, as ZooKeeper asks of TCP, while a
- * link may lose what clients and servers say to each other: that is sent again. Bodies are numbered from 1; a gap shows with the next body or ping, and what is missing
- * is asked for. Nothing is sent for its own sake, so a quiet connection costs its pings alone.
+ * One end of a client's connection to a server. ZooKeeper relies on TCP's ordered, gapless delivery, but simulated
+ * links may drop client messages, so this adds retransmission. Bodies are numbered from 1. The next body or ping
+ * reveals a gap, and the receiver then requests a resend. There are no separate acknowledgements, so an idle
+ * connection sends only pings.
  */
-export type End<Body> = {
-  /** Chosen by whoever opened it; rises, so that frames of an older connection fit nothing. */
+export type Endpoint<Body> = {
+  /** The connection's ID, chosen by the client. IDs increase, so frames of an older connection are ignored. */
   readonly connection: number;
-  /** How many bodies were sent, and those that the other end is not known to have. */
+  /** The number of bodies sent. `unacknowledged` holds those that the other end is not known to have. */
   sent: number;
   unacknowledged: Body[];
   received: number;
-  /** True if the missing messages were asked for already. */
+  /** True if a resend has already been requested for the current gap. */
   asked: boolean;
 };
 
-/** The messages between two ends. `received` acknowledges the bodies up to there. */
+/** The messages between two ends. `received` is a cumulative acknowledgement. */
 export type Frame<Body> =
   | {
       readonly kind: 'data';
@@ -29,28 +30,28 @@ export type Frame<Body> =
   | { readonly kind: 'resend'; readonly connection: number; readonly received: number }
   | { readonly kind: 'closed'; readonly connection: number };
 
-export function openEnd<Body>(connection: number): End<Body> {
+export function openEndpoint<Body>(connection: number): Endpoint<Body> {
   return { connection, sent: 0, unacknowledged: [], received: 0, asked: false };
 }
 
-/** The frame that carries the next body. */
-export function push<Body>(end: End<Body>, body: Body): Frame<Body> {
+/** Records a body as sent, and returns the frame that carries it. */
+export function dataFrame<Body>(end: Endpoint<Body>, body: Body): Frame<Body> {
   end.unacknowledged.push(body);
   return frameOf(end, body, ++end.sent);
 }
 
-/** A sign of life, which also shows the other end what it may have missed. */
-export function ping<Body>({ connection, sent, received }: End<Body>): Frame<Body> {
+/** A keep-alive. Its `sent` count lets the other end detect lost bodies. */
+export function pingFrame<Body>({ connection, sent, received }: Endpoint<Body>): Frame<Body> {
   return { kind: 'ping', connection, sent, received };
 }
 
-export function closed(connection: number): Frame<never> {
+export function closeFrame(connection: number): Frame<never> {
   return { kind: 'closed', connection };
 }
 
-/** Takes a frame of this connection: the body that is next in order, if it brings one, and what to send back. */
-export function accept<Sent, Taken>(
-  end: End<Sent>,
+/** Processes a frame. Returns its body if that is the next in order, and the frames to send back. */
+export function receiveFrame<Sent, Taken>(
+  end: Endpoint<Sent>,
   frame: Exclude<Frame<Taken>, { kind: 'closed' }>,
 ): { body: Taken | null; answers: Frame<Sent>[] } {
   const outstanding = end.sent - frame.received;
@@ -76,11 +77,11 @@ export function accept<Sent, Taken>(
   }
 }
 
-function resendRequest<Body>(end: End<Body>): Frame<Body> {
+function resendRequest<Body>(end: Endpoint<Body>): Frame<Body> {
   end.asked = true;
   return { kind: 'resend', connection: end.connection, received: end.received };
 }
 
-function frameOf<Body>({ connection, received }: End<Body>, body: Body, serial: number): Frame<Body> {
+function frameOf<Body>({ connection, received }: Endpoint<Body>, body: Body, serial: number): Frame<Body> {
   return { kind: 'data', connection, serial, received, body };
 }

@@ -1,3 +1,5 @@
+// Views and one-line descriptions of a ZooKeeper server and its messages, for traces and screens.
+
 import { unreachable } from '../../base/assert.ts';
 import { keysOf, selectKeys, type Table } from '../../base/table.ts';
 import { LOG_VIEW, type DataView, type LogView, type ReplicaView } from '../../sim/protocol.ts';
@@ -24,7 +26,7 @@ export function view(state: ZabState, onlyKey?: string): ReplicaView {
     leader: leaderOf(state),
     data,
     facts: [
-      ['serves', serves(state)],
+      ['serves', describeService(state)],
       ['logged', showZxid(lastZxid(state))],
       ['applied', showZxid(appliedZxid(state))],
       ['sessions', keysOf(tree.sessions).join(' ') || 'none'],
@@ -53,7 +55,6 @@ function roleOf(state: ZabState): string {
   return { looking: 'looking', following: 'follower', leading: 'leader' }[kind];
 }
 
-/** One plain line, for traces, timelines and screens. */
 export function describeMessage(message: ZabMessage): string {
   switch (message.kind) {
     case 'notification': {
@@ -74,7 +75,7 @@ export function describeState(state: ZabState): string {
   const { role, currentEpoch, acceptedEpoch } = state;
   const epochs = `epoch ${currentEpoch}${acceptedEpoch === currentEpoch ? '' : `, accepted ${acceptedEpoch}`}`;
   const whom = role.kind === 'following' ? ` ${role.leader}` : '';
-  return `${role.kind}${whom}, ${serves(state)}, ${epochs}; logged ${showZxid(lastZxid(state))}, applied ${showZxid(appliedZxid(state))}${describeVoters(state)}`;
+  return `${role.kind}${whom}, ${describeService(state)}, ${epochs}; logged ${showZxid(lastZxid(state))}, applied ${showZxid(appliedZxid(state))}${describeVoters(state)}`;
 }
 
 function describeVoters(state: ZabState): string {
@@ -92,7 +93,7 @@ function leaderOf({ self, role }: ZabState): string | null {
   return role.kind === 'leading' ? self : null;
 }
 
-function serves({ role }: ZabState): string {
+function describeService({ role }: ZabState): string {
   if (role.kind === 'looking') return role.readOnly ? 'reads only' : 'nobody';
   return role.phase === 'serve' ? 'clients' : 'nobody yet';
 }
@@ -125,9 +126,9 @@ function describeLeaderBody(body: LeaderBody): string {
     case 'leader-info':
       return `LEADERINFO epoch ${body.epoch}`;
     case 'new-leader': {
-      const place =
+      const position =
         body.mode === 'snap' ? '' : ` ${body.mode === 'trunc' ? 'to' : 'after'} ${showZxid(body.after)}`;
-      return `${body.mode.toUpperCase()}${place}: ${describeTransactions(body.transactions)}; NEWLEADER epoch ${body.epoch}`;
+      return `${body.mode.toUpperCase()}${position}: ${describeTransactions(body.transactions)}; NEWLEADER epoch ${body.epoch}`;
     }
     case 'up-to-date':
       return 'UPTODATE';

@@ -1,9 +1,19 @@
+// A new leader's discovery and synchronization phases (Zab): agree on an epoch, then bring the followers' logs in
+// line.
+
 import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { onReconfigured } from './broadcast.ts';
 import { haveQuorum, mayLead } from './configuration.ts';
-import { halfTick, hear, isSynced, syncedWith, sendToLearner, sendToEach } from './learners.ts';
-import { enforceConfiguration, historyFor, lastZxid } from './log.ts';
+import {
+  halfTick,
+  extendDeadline,
+  isSynced,
+  syncedWith,
+  sendToLearner,
+  sendToAllLearners,
+} from './learners.ts';
+import { activateConfiguration, historyFor, lastZxid } from './log.ts';
 import { touchAll } from './sessions.ts';
 import { cancelTimer, save, setTimer } from '../common/step-context.ts';
 import { mark, type StepContext } from './step-context.ts';
@@ -11,21 +21,21 @@ import type { Leading, Learner, LearnerBody, Transaction } from './types.ts';
 import { showZxid } from './zxid.ts';
 
 /**
- * The time that servers need beside what they tell each other, from one leader to the next: each ends its chain of request
- * processors and starts another, and forces each new epoch to its disk. With ZooKeeper 3.8, 0.9 to 1.2 s passed from the
- * loss of a leader to the first client, 0.3 s of it with votes. Milliseconds.
+ * The local work of a leader change, apart from messages: each server restarts its request processors and syncs the
+ * new epoch to disk. With ZooKeeper 3.8, 0.9 to 1.2 s passed from the loss of a leader to the first client, 0.3 s
+ * of it voting.
  */
-const STARTUP = 600;
+const STARTUP_MS = 600;
 
-/** Goes on to the next phase when a quorum is ready for it; this server counts in each. */
-export function advance(ctx: StepContext, role: Leading): void {
+/** Moves to the next phase once a quorum, including this server, has completed the current one. */
+export function advancePhase(ctx: StepContext, role: Leading): void {
   const { state } = ctx;
   if (role.phase === 'discovery' && haveQuorum(state, role, () => true)) {
     const known = keysOf(role.learners).map((name) => role.learners[name]?.acceptedEpoch ?? 0);
     role.epoch = state.acceptedEpoch = Math.max(state.acceptedEpoch, ...known) + 1;
     role.phase = 'epoch';
     save(ctx);
-    sendToEach(ctx, role, { kind: 'leader-info', epoch: role.epoch });
+    sendToAllLearners(ctx, role, { kind: 'leader-info', epoch: role.epoch });
   }
   if (role.phase === 'epoch' && haveQuorum(state, role, (learner) => learner.counts)) {
     state.currentEpoch = role.epoch;
@@ -38,38 +48,38 @@ export function advance(ctx: StepContext, role: Leading): void {
   }
   if (role.phase === 'sync' && haveQuorum(state, role, isSynced)) {
     role.phase = 'start';
-    setTimer(ctx, 'open', STARTUP);
+    setTimer(ctx, 'open', STARTUP_MS);
   }
 }
 
-/** The server has started. A learner may have gone meanwhile. */
+/** The startup delay is over. Check the quorum again, because a learner may have left meanwhile. */
 export function onOpenTimer(ctx: StepContext): void {
   const { state } = ctx;
   const { role } = state;
   if (role.kind !== 'leading' || role.phase !== 'start') return;
-  if (haveQuorum(state, role, isSynced)) open(ctx, role);
+  if (haveQuorum(state, role, isSynced)) startServing(ctx, role);
   else role.phase = 'sync';
 }
 
-/** NEWLEADER is on a quorum's disks: the history is committed, and clients may come. */
-function open(ctx: StepContext, role: Leading): void {
+/** A quorum has acknowledged NEWLEADER, so the history is committed and the leader starts serving. */
+function startServing(ctx: StepContext, role: Leading): void {
   const { state } = ctx;
   role.phase = 'serve';
   state.vote = { ...state.vote, epoch: role.epoch };
   cancelTimer(ctx, 'init');
   setTimer(ctx, 'tick', halfTick(ctx));
-  if (enforceConfiguration(ctx, lastZxid(state))) onReconfigured(ctx);
+  if (activateConfiguration(ctx, lastZxid(state))) onReconfigured(ctx);
   touchAll(state);
   for (const name of keysOf(role.learners)) {
     const learner = role.learners[name];
     if (learner === undefined) continue;
-    hear(ctx, role, learner);
+    extendDeadline(ctx, role, learner);
     if (learner.phase === 'synced') sendToLearner(ctx, name, learner, { kind: 'up-to-date' });
   }
   mark(ctx, 'leader', `${state.self} leads epoch ${role.epoch}, synced with ${syncedWith(ctx, role)}`);
 }
 
-/** Brings a learner's log to ours, and lets it hear of everything that follows. */
+/** Sends a learner the history that it lacks, followed by the outstanding proposals. */
 function synchronise(ctx: StepContext, role: Leading, from: NodeId, learner: Learner): void {
   const { state } = ctx;
   const length = role.phase === 'serve' ? state.applied : role.history;
@@ -96,6 +106,6 @@ export function onAckEpoch(
       mayLead(state, from) &&
       (currentEpoch > state.currentEpoch || (currentEpoch === state.currentEpoch && zxid > lastZxid(state)));
     if (isNewer) ctx.quit = `${from} has a newer history: ${showZxid(zxid)} of epoch ${currentEpoch}`;
-    else advance(ctx, role);
+    else advancePhase(ctx, role);
   } else if (role.phase !== 'epoch') synchronise(ctx, role, from, learner);
 }

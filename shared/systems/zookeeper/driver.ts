@@ -17,9 +17,9 @@ import {
 } from './handle.ts';
 import type { ClientTimer } from './link.ts';
 import type { Frame } from './connection.ts';
-import { lookAtLine } from './lock.ts';
+import { listContenders } from './lock.ts';
 import { errorText, fail, firstRequest, onAnswer } from './operations.ts';
-import type { Next, OpenOperation } from './open-operation.ts';
+import type { NextStep, OpenOperation } from './open-operation.ts';
 import { describeClientFrame, describeServerFrame } from './words.ts';
 
 export type ZooKeeperDriver = {
@@ -31,30 +31,31 @@ export type ZooKeeperDriver = {
 };
 
 export type ZooKeeperDriverKnobs = {
-  /** The session timeout that clients ask for. Milliseconds. */
+  /** The session timeout that clients request, in ms. */
   readonly sessionTimeout: number;
-  /** True if clients are content with a server that has no leader. */
+  /** True if clients accept a read-only server, which has no leader. */
   readonly readOnlyMode: boolean;
 };
 
 export type ZooKeeperDriverState = {
   readonly client: ClientState;
-  /** Operations under way, by id. */
+  /** Operations in progress, by ID. */
   readonly open: Table<OpenOperation>;
   /** The znodes of locks that this client believes it holds, by key. */
   locks: Table<string>;
 };
 
-/** Requests that change something: when their answer is lost, nobody can say whether they did. */
-const CHANGES: readonly ClientRequest['kind'][] = ['set', 'create', 'delete', 'reconfig'];
+/** The requests that write. If their reply is lost, the outcome is unknown. */
+const WRITE_KINDS: readonly ClientRequest['kind'][] = ['set', 'create', 'delete', 'reconfig'];
 
 /** How many servers a connect string names. */
 const SERVERS_MAX = 5;
 
 /**
- * ZooKeeper's Java client with Curator's lock. The handle is opened with the first operation. It tries the server of
- * its own node first and goes on to others when that one has no leader. When a change was under way as the connection
- * broke, nobody can say what became of it. That the session has expired it learns only when it reaches a server again.
+ * ZooKeeper's Java client, with Curator's lock recipe. The handle is opened by the first operation. It tries the
+ * local server first, and moves on to others if that has no leader. A write that is in flight when the connection
+ * breaks has an unknown outcome. The client learns that its session has expired only when it reaches a server
+ * again.
  */
 export const zooKeeperDriver: Driver<ZooKeeperDriver> = {
   refused: () => 'java.net.ConnectException: Connection refused',
@@ -74,10 +75,10 @@ function init({ self, nodes, knobs }: Config<ZooKeeperDriverKnobs>): ZooKeeperDr
   };
 }
 
-/** The own server and those that follow in the list of nodes. */
+/** The local server, followed by the next ones in the node list. */
 function connectString(self: NodeId, nodes: readonly NodeId[]): NodeId[] {
-  const place = nodes.indexOf(self);
-  return [...nodes.slice(place), ...nodes.slice(0, place)].slice(0, SERVERS_MAX);
+  const index = nodes.indexOf(self);
+  return [...nodes.slice(index), ...nodes.slice(0, index)].slice(0, SERVERS_MAX);
 }
 
 type Output = DriverOutput<ZooKeeperDriver>;
@@ -93,12 +94,12 @@ function step(
   { random }: StepEnvironment,
 ): Output[] {
   const step: Step = { state, client: createClientStep(state.client, random), finished: [] };
-  take(step, input);
+  handleInput(step, input);
   for (const event of step.client.events) onEvent(step, event);
   return [...step.client.outputs, ...step.finished];
 }
 
-function take(step: Step, input: DriverInput<ZooKeeperDriver>): void {
+function handleInput(step: Step, input: DriverInput<ZooKeeperDriver>): void {
   switch (input.kind) {
     case 'start':
       return;
@@ -130,15 +131,15 @@ function startOperation(step: Step, operation: Operation): void {
     token: null,
   };
   step.state.open[operation.id] = open;
-  goOn(step, open, firstRequest(open, lookUp(step.state.locks, operation.key)));
+  advanceOperation(step, open, firstRequest(open, lookUp(step.state.locks, operation.key)));
 }
 
-function goOn(step: Step, open: OpenOperation, next: Next): void {
+function advanceOperation(step: Step, open: OpenOperation, next: NextStep): void {
   switch (next.kind) {
     case 'ask': {
       const { kind } = next.request;
       open.asked = next.request;
-      if (CHANGES.includes(kind)) open.hasChanged = true;
+      if (WRITE_KINDS.includes(kind)) open.hasChanged = true;
       open.xid = submitRequest(step.client, next.request);
       return;
     }
@@ -158,12 +159,12 @@ function onEvent(step: Step, event: ClientEvent): void {
   switch (event.kind) {
     case 'answer': {
       const open = waitingFor(step, event.xid);
-      if (open !== undefined) goOn(step, open, onAnswer(open, event.answer));
+      if (open !== undefined) advanceOperation(step, open, onAnswer(open, event.answer));
       return;
     }
     case 'lost': {
       const open = waitingFor(step, event.xid);
-      if (open !== undefined) onLost(step, open);
+      if (open !== undefined) onConnectionLoss(step, open);
       return;
     }
     case 'changed':
@@ -180,43 +181,47 @@ function onEvent(step: Step, event: ClientEvent): void {
   }
 }
 
-/** Locks and watches outlive a connection; everything else has failed. */
-function onLost(step: Step, open: OpenOperation): void {
+/**
+ * On a connection loss, locks and established watches wait for the next connection. Other operations end with an
+ * error.
+ */
+function onConnectionLoss(step: Step, open: OpenOperation): void {
   const { kind } = open.operation;
   if (kind === 'lock' || (kind === 'watch' && open.seen !== null)) {
-    goOn(step, open, { kind: 'wait' });
+    advanceOperation(step, open, { kind: 'wait' });
     return;
   }
   const error = errorText('ConnectionLoss', open.operation);
   finish(step, open, { class: open.hasChanged ? 'info' : 'fail', error });
 }
 
-/** A watch has fired. An operation that waits for it looks again. */
+/** A watch has fired: the operations waiting for it check again. */
 function onChanged(step: Step, path: string): void {
-  for (const open of waiting(step)) {
+  for (const open of waitingOperations(step)) {
     const { kind, key } = open.operation;
     if (kind === 'lock' && path.startsWith(`${key}/`)) {
-      goOn(step, open, { kind: 'ask', request: lookAtLine(open) });
-    } else if (kind === 'watch' && path === key) goOn(step, open, firstRequest(open, undefined));
+      advanceOperation(step, open, { kind: 'ask', request: listContenders(open) });
+    } else if (kind === 'watch' && path === key) advanceOperation(step, open, firstRequest(open, undefined));
   }
 }
 
-/** The server of the new connection knows nothing of the watches left at another. */
+/** Watches do not carry over to a new connection, so the waiting operations set them again. */
 function onConnected(step: Step): void {
-  for (const open of waiting(step)) {
-    if (open.operation.kind === 'lock') goOn(step, open, { kind: 'ask', request: lookAtLine(open) });
-    else goOn(step, open, firstRequest(open, undefined));
+  for (const open of waitingOperations(step)) {
+    if (open.operation.kind === 'lock')
+      advanceOperation(step, open, { kind: 'ask', request: listContenders(open) });
+    else advanceOperation(step, open, firstRequest(open, undefined));
   }
 }
 
-/** Locks and watches end with their session; what had not been sent yet certainly was not done. */
+/** Session expiry ends all locks and watches. Requests that were still queued have definitely failed. */
 function onExpired(step: Step, xids: readonly number[]): void {
   const { state } = step;
   state.locks = {};
   for (const id of keysOf(state.open)) {
     const open = state.open[id];
     if (open === undefined || !(open.asked === null || xids.includes(open.xid))) continue;
-    goOn(step, open, fail(errorText('Session expired', open.operation)));
+    advanceOperation(step, open, fail(errorText('Session expired', open.operation)));
   }
 }
 
@@ -234,8 +239,8 @@ function waitingFor({ state }: Step, xid: number): OpenOperation | undefined {
   return id === undefined ? undefined : state.open[id];
 }
 
-/** Operations that wait for a watch, or for a connection. */
-function waiting({ state }: Step): OpenOperation[] {
+/** The operations that are waiting for a watch or a connection. */
+function waitingOperations({ state }: Step): OpenOperation[] {
   return keysOf(state.open).flatMap((id) => {
     const open = state.open[id];
     return open?.asked === null ? [open] : [];

@@ -1,3 +1,5 @@
+// Leader election (FastLeaderElection). The server with the most recent history wins.
+
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { currentVoters, isFixed, isQuorum, isVoter, mayLead } from './configuration.ts';
@@ -6,20 +8,25 @@ import type { StepContext } from './step-context.ts';
 import { lastZxid } from './log.ts';
 import type { Looking, Notification, ReceivedVote, Vote, ZabState } from './types.ts';
 
-/** zookeeper.fastleader.minNotificationInterval, which is also the wait for a better vote, and the maximum. */
+/**
+ * zookeeper.fastleader.minNotificationInterval, which is also the wait for a better vote, and its maximum. In ms.
+ */
 const WAIT_MIN = 200;
 const WAIT_MAX = 60_000;
 
-/** A peer's send queue holds one vote, and a newer one takes its place (QuorumCnxManager): votes of a moment are told once. */
-const HAND_OVER = 1;
+/**
+ * A changed vote is sent after this delay, so that several changes go out as one. In ZooKeeper a peer's send queue
+ * holds one vote, which a newer one replaces (QuorumCnxManager).
+ */
+const ANNOUNCE_DELAY_MS = 1;
 
-/** How long a server is without a leader before it serves reads alone: a tick, but two seconds at least. */
+/** A server without a leader turns read-only after one tick, but no sooner than this many ms. */
 const READ_ONLY_AFTER_MIN = 2000;
 
-/** Begins an election: the server votes for itself and tells everybody (FastLeaderElection.lookForLeader). */
+/** Starts an election: the server votes for itself and notifies all voters (FastLeaderElection.lookForLeader). */
 export function startElection(ctx: StepContext): void {
   const { state } = ctx;
-  const own = voteFor(state);
+  const own = initialVote(state);
   state.round++;
   state.role = {
     kind: 'looking',
@@ -36,18 +43,18 @@ export function startElection(ctx: StepContext): void {
   if (readOnlyMode) setTimer(ctx, 'read-only', Math.max(READ_ONLY_AFTER_MIN, tickTime));
   setTimer(ctx, 'notify', WAIT_MIN);
   notifyAll(ctx, state.role);
-  weigh(ctx, state.role);
+  checkQuorum(ctx, state.role);
 }
 
-/** The first vote of a server: for itself. */
-function voteFor(state: ZabState): Vote {
+/** A server's initial vote, for itself. */
+function initialVote(state: ZabState): Vote {
   const { self, nodes, currentEpoch } = state;
-  // Any vote is better.
+  // A server that may not lead casts a vote that loses to any other.
   if (!mayLead(state, self)) return { leader: self, sid: -1, zxid: -1, epoch: -1 };
   return { leader: self, sid: nodes.indexOf(self) + 1, zxid: lastZxid(state), epoch: currentEpoch };
 }
 
-/** Nobody has said anything for a while: the vote is told again, and the next wait is twice as long. */
+/** No notification has arrived for a while: resend the vote, and double the wait. */
 export function onNotifyTimer(ctx: StepContext): void {
   const { role } = ctx.state;
   if (role.kind !== 'looking') return;
@@ -56,20 +63,23 @@ export function onNotifyTimer(ctx: StepContext): void {
   notifyAll(ctx, role);
 }
 
-/** The sender gets to a changed vote. Only the latest vote is announced. */
+/** Broadcasts a changed vote. Only the latest one is sent. */
 export function onAnnounceTimer(ctx: StepContext): void {
   const { role } = ctx.state;
   if (role.kind === 'looking') notifyAll(ctx, role);
 }
 
-/** No better vote came while a quorum agreed: the leader that was elected; null where that is no longer so. */
+/** Ends the election if no better vote has arrived since a quorum agreed. Returns the leader, or null. */
 export function onFinalizeTimer(ctx: StepContext): NodeId | null {
   const { role } = ctx.state;
   if (role.kind !== 'looking' || !role.finalizing) return null;
-  return conclude(ctx, role.vote);
+  return endElection(ctx, role.vote);
 }
 
-/** Takes a vote. Returns the leader that is thereby found: one whom a quorum follows already. */
+/**
+ * Handles a vote notification. Returns the leader if it shows that a quorum already follows one, and otherwise
+ * null.
+ */
 export function onNotification(ctx: StepContext, from: NodeId, message: Notification): NodeId | null {
   const { state } = ctx;
   const { role } = state;
@@ -79,14 +89,14 @@ export function onNotification(ctx: StepContext, from: NodeId, message: Notifica
   }
   const { configuration } = message;
   if (configuration !== undefined && configuration.zxid > currentVoters(state).zxid) {
-    // Others vote now than this server knows: its election begins anew (FastLeaderElection.WorkerReceiver).
+    // The sender has a newer configuration: adopt it and restart the election (FastLeaderElection.WorkerReceiver).
     state.inForce = configuration;
     save(ctx);
     startElection(ctx);
     return null;
   }
   if (!isVoter(state, from)) {
-    // Its vote does not count; that it looks for a leader does.
+    // A non-voter's vote is ignored, but it gets a reply if it is looking for a leader.
     if (message.state === 'looking') answerLooking(ctx, role, from, message);
     return null;
   }
@@ -95,7 +105,7 @@ export function onNotification(ctx: StepContext, from: NodeId, message: Notifica
     answerLooking(ctx, role, from, message);
     return null;
   }
-  // The sender knows a later configuration; what it has logged alone binds nobody.
+  // The vote is for a server that is a voter only in a configuration which the sender has logged but not committed.
   if (!isVoter(state, message.vote.leader)) return null;
   if (message.state !== 'looking') return onSettledVote(ctx, role, from, message);
   onLookingVote(ctx, role, from, message);
@@ -109,23 +119,23 @@ function onLookingVote(ctx: StepContext, role: Looking, from: NodeId, message: N
     state.round = message.round;
     for (const name of keysOf(role.received)) delete role.received[name];
   }
-  const standard = isNewRound ? role.own : role.vote;
-  const vote = isBetter(message.vote, standard) ? message.vote : standard;
-  const isNews = isNewRound || vote !== role.vote;
-  if (isNews) {
+  const baseline = isNewRound ? role.own : role.vote;
+  const vote = isBetter(message.vote, baseline) ? message.vote : baseline;
+  const hasChanged = isNewRound || vote !== role.vote;
+  if (hasChanged) {
     role.vote = vote;
     role.finalizing = false;
     cancelTimer(ctx, 'finalize');
-    if (!role.telling) setTimer(ctx, 'tell', HAND_OVER);
+    if (!role.telling) setTimer(ctx, 'tell', ANNOUNCE_DELAY_MS);
     role.telling = true;
   }
   role.received[from] = { vote: message.vote, round: message.round, state: 'looking' };
-  // Nobody else's vote brings this one closer to a quorum.
-  if (isNews || message.vote.sid === role.vote.sid) weigh(ctx, role);
+  // Only a changed vote of our own, or a vote for our candidate, can complete a quorum.
+  if (hasChanged || message.vote.sid === role.vote.sid) checkQuorum(ctx, role);
 }
 
-/** Once a quorum has this vote, only a better one is awaited. */
-function weigh(ctx: StepContext, role: Looking): void {
+/** Once a quorum agrees with this server's vote, starts the final wait for a better one. */
+function checkQuorum(ctx: StepContext, role: Looking): void {
   const { state } = ctx;
   if (role.finalizing) return;
   const proposal: ReceivedVote = { vote: role.vote, round: state.round, state: 'looking' };
@@ -134,22 +144,25 @@ function weigh(ctx: StepContext, role: Looking): void {
   setTimer(ctx, 'finalize', WAIT_MIN);
 }
 
-/** A server that has a leader. It is joined when a quorum says the same, and the leader itself does. */
+/**
+ * Handles a vote from a server that already has a leader. This server joins if a quorum agrees and the leader
+ * confirms it.
+ */
 function onSettledVote(ctx: StepContext, role: Looking, from: NodeId, message: Notification): NodeId | null {
   const { state } = ctx;
   const { vote, round } = message;
   const received: ReceivedVote = { vote, round, state: message.state };
   if (round === state.round) {
     role.received[from] = received;
-    if (isLed(state, role.received, received)) return conclude(ctx, vote);
+    if (hasEstablishedLeader(state, role.received, received)) return endElection(ctx, vote);
   }
   role.settled[from] = received;
-  if (!isLed(state, role.settled, received)) return null;
+  if (!hasEstablishedLeader(state, role.settled, received)) return null;
   state.round = round;
-  return conclude(ctx, vote);
+  return endElection(ctx, vote);
 }
 
-function isLed(state: ZabState, votes: Table<ReceivedVote>, received: ReceivedVote): boolean {
+function hasEstablishedLeader(state: ZabState, votes: Table<ReceivedVote>, received: ReceivedVote): boolean {
   const { leader } = received.vote;
   if (!isQuorum(state, (node) => agrees(votes, node, received))) return false;
   return leader === state.self ? received.round === state.round : votes[leader]?.state === 'leading';
@@ -157,11 +170,11 @@ function isLed(state: ZabState, votes: Table<ReceivedVote>, received: ReceivedVo
 
 function agrees(votes: Table<ReceivedVote>, node: NodeId, wanted: ReceivedVote): boolean {
   const given = lookUp(votes, node);
-  return given !== undefined && isSame(given, wanted);
+  return given !== undefined && isSameVote(given, wanted);
 }
 
-/** Servers that have a leader may differ in zxid and round: they joined at different times. */
-function isSame(a: ReceivedVote, b: ReceivedVote): boolean {
+/** Servers that already have a leader may differ in zxid and round, because they joined it at different times. */
+function isSameVote(a: ReceivedVote, b: ReceivedVote): boolean {
   if (a.vote.leader !== b.vote.leader || a.vote.epoch !== b.vote.epoch) return false;
   if (a.state !== 'looking' && b.state !== 'looking') return true;
   return a.vote.zxid === b.vote.zxid && a.round === b.round;
@@ -174,7 +187,7 @@ function isBetter(a: Vote, b: Vote): boolean {
   return a.sid > b.sid;
 }
 
-function conclude(ctx: StepContext, vote: Vote): NodeId {
+function endElection(ctx: StepContext, vote: Vote): NodeId {
   ctx.state.vote = vote;
   for (const timer of ['notify', 'tell', 'finalize', 'read-only'] as const) cancelTimer(ctx, timer);
   return vote.leader;
@@ -188,7 +201,10 @@ function notifyAll(ctx: StepContext, role: Looking): void {
   for (const other of others) if (isVoter(state, other)) send(ctx, other, message);
 }
 
-/** Two that do not count each other's votes the same would answer each other for ever: an answer is not answered. */
+/**
+ * Replies to a looking server, but never to a reply: two servers with different voter sets would otherwise loop
+ * forever.
+ */
 function answerLooking(ctx: StepContext, role: Looking, to: NodeId, { isAnswer }: Notification): void {
   if (isAnswer !== true) notify(ctx, to, role.vote);
 }

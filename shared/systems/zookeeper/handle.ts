@@ -2,10 +2,10 @@ import { unreachable } from '../../base/assert.ts';
 import { below } from '../../base/random.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { Answer, ClientBody, ClientRequest, ServerBody } from './api.ts';
-import { accept, closed, openEnd, ping, push, type Frame } from './connection.ts';
+import { receiveFrame, closeFrame, openEndpoint, pingFrame, dataFrame, type Frame } from './connection.ts';
 import {
-  CALL_AGAIN,
-  callAgain,
+  CONNECT_RETRY_MS,
+  retryConnect,
   timeoutOf,
   schedulePing,
   sendFrame,
@@ -14,27 +14,27 @@ import {
   type Link,
 } from './link.ts';
 
-/** A client's handle: one session, and the connection to the one server that it uses now. */
+/** A client's ZooKeeper handle: one session, and its connection to one server at a time. */
 export type ClientState = {
   /** The connect string, in the order in which servers are tried. */
   readonly servers: readonly NodeId[];
-  /** The session timeout asked for. Milliseconds. */
+  /** The requested session timeout, in ms. */
   readonly timeout: number;
-  /** True if a server without a leader will do (canBeReadOnly). */
+  /** True if the client accepts a read-only server (canBeReadOnly). */
   readonly readOnly: boolean;
   session: string | null;
-  /** The session timeout that was granted; before that, the one asked for. */
+  /** The negotiated session timeout. Until the first connection, the requested one. */
   granted: number;
-  /** The latest transaction the client has seen. */
+  /** The latest zxid that the client has seen. */
   zxid: number;
   link: Link | null;
-  /** The place in the connect string of the server that took the client last, and how many have been tried from there on. */
+  /** The index of the last server that accepted the client. `tries` counts the connection attempts from there. */
   home: number;
   tries: number;
   retrying: boolean;
   connections: number;
   xids: number;
-  /** Requests that wait for a connection. */
+  /** Requests queued until there is a connection. */
   waiting: (ClientRequest & { readonly xid: number })[];
 };
 
@@ -44,10 +44,12 @@ export type ClientEvent =
   | { readonly kind: 'lost'; readonly xid: number }
   | { readonly kind: 'changed'; readonly path: string }
   | { readonly kind: 'connected' }
-  /** The session is over, and its ephemeral znodes are gone. Requests that waited were not sent. */
+  /**
+   * The session has expired, and its ephemeral znodes are gone. `xids` are queued requests that were never sent.
+   */
   | { readonly kind: 'expired'; readonly xids: readonly number[] };
 
-/** One step of a client: its state, its draw, what it does and what it tells. */
+/** One step of a client: its state, a random number, and the outputs and events that it collects. */
 export type ClientStep = {
   readonly state: ClientState;
   readonly random: number;
@@ -55,7 +57,10 @@ export type ClientStep = {
   readonly events: ClientEvent[];
 };
 
-/** ClientCnxn: a pause of up to a second before each reconnection, and another once all servers were tried. */
+/**
+ * As in ClientCnxn: a random pause of up to a second before each reconnect, plus a second once all servers were
+ * tried.
+ */
 const PAUSE_MAX = 1000;
 const SPIN_DELAY = 1000;
 
@@ -81,7 +86,7 @@ export function createClientStep(state: ClientState, random: number): ClientStep
   return { state, random, outputs: [], events: [] };
 }
 
-/** Sends a request to the server, connecting first if necessary. Returns the number that its reply will carry. */
+/** Sends a request to the server, connecting first if necessary. Returns the xid that its reply will carry. */
 export function submitRequest(step: ClientStep, request: ClientRequest): number {
   const { state } = step;
   const numbered = { ...request, xid: ++state.xids };
@@ -103,11 +108,11 @@ export function onServerFrame(step: ClientStep, from: NodeId, id: number, frame:
   const { state } = step;
   const { link } = state;
   if (link === null || link.end.connection !== id) {
-    if (frame.kind !== 'closed') sendFrame(step, from, closed(frame.connection), id);
+    if (frame.kind !== 'closed') sendFrame(step, from, closeFrame(frame.connection), id);
     return;
   }
   if (frame.kind === 'closed') {
-    lose(step);
+    onConnectionLost(step);
     return;
   }
   link.pings = 0;
@@ -116,7 +121,7 @@ export function onServerFrame(step: ClientStep, from: NodeId, id: number, frame:
     step.outputs.push({ kind: 'cancel-timer', timer: 'zk-ping' });
   }
   step.outputs.push({ kind: 'set-timer', timer: 'zk-silence', after: timeoutOf(state, link) });
-  const { body, answers } = accept(link.end, frame);
+  const { body, answers } = receiveFrame(link.end, frame);
   for (const answer of answers) sendFrame(step, link.server, answer, id);
   if (body !== null) onServerBody(step, link, body);
 }
@@ -129,16 +134,16 @@ export function onClientTimer(step: ClientStep, timer: ClientTimer): void {
       connect(step);
       return;
     case 'zk-silence':
-      hangUp(step);
-      lose(step);
+      sendClose(step);
+      onConnectionLost(step);
       return;
     case 'zk-ping':
       if (state.link === null) return;
       if (state.link.phase === 'calling') {
-        callAgain(step, state.link);
+        retryConnect(step, state.link);
         return;
       }
-      sendFrame(step, state.link.server, ping(state.link.end), state.link.end.connection);
+      sendFrame(step, state.link.server, pingFrame(state.link.end), state.link.end.connection);
       state.link.pings++;
       schedulePing(step, state.link);
       return;
@@ -147,9 +152,9 @@ export function onClientTimer(step: ClientStep, timer: ClientTimer): void {
   }
 }
 
-/** A node's process is gone: its operating system has reset the connection. */
+/** A server's process died, and its operating system has reset the connection. */
 export function onServerGone(step: ClientStep, from: NodeId): void {
-  if (step.state.link?.server === from) lose(step);
+  if (step.state.link?.server === from) onConnectionLost(step);
 }
 
 function connect(step: ClientStep): void {
@@ -158,7 +163,7 @@ function connect(step: ClientStep): void {
   state.tries++;
   const link: Link = {
     server,
-    end: openEnd(++state.connections),
+    end: openEndpoint(++state.connections),
     phase: 'calling',
     unanswered: [],
     pings: 0,
@@ -167,9 +172,9 @@ function connect(step: ClientStep): void {
   const { session, timeout, zxid, readOnly } = state;
   const body: ClientBody = { kind: 'connect', xid: 0, session, timeout, zxid, readOnly };
   step.outputs.push({ kind: 'set-timer', timer: 'zk-silence', after: timeoutOf(state, link) });
-  sendFrame(step, server, push(link.end, body), link.end.connection);
+  sendFrame(step, server, dataFrame(link.end, body), link.end.connection);
   if (server !== state.servers[0])
-    step.outputs.push({ kind: 'set-timer', timer: 'zk-ping', after: CALL_AGAIN });
+    step.outputs.push({ kind: 'set-timer', timer: 'zk-ping', after: CONNECT_RETRY_MS });
 }
 
 function onServerBody(step: ClientStep, link: Link, body: ServerBody): void {
@@ -177,7 +182,7 @@ function onServerBody(step: ClientStep, link: Link, body: ServerBody): void {
   switch (body.kind) {
     case 'connected': {
       link.phase = 'connected';
-      // The server that has taken the client is the last to be tried again (StaticHostProvider).
+      // After a connection loss, this server is tried last (StaticHostProvider).
       state.home = state.servers.indexOf(link.server);
       state.tries = 1;
       state.session = body.session;
@@ -215,8 +220,8 @@ function onServerBody(step: ClientStep, link: Link, body: ServerBody): void {
   }
 }
 
-/** The connection is over. The client goes on to the next server after a pause. */
-function lose(step: ClientStep): void {
+/** Handles a lost connection: fails its requests, and tries the next server after a pause. */
+function onConnectionLost(step: ClientStep): void {
   const { state, events } = step;
   const { link } = state;
   if (link === null) return;
@@ -238,13 +243,13 @@ function endLink(step: ClientStep): void {
   );
 }
 
-function hangUp(step: ClientStep): void {
+function sendClose(step: ClientStep): void {
   const { link } = step.state;
-  if (link !== null) sendFrame(step, link.server, closed(link.end.connection), link.end.connection);
+  if (link !== null) sendFrame(step, link.server, closeFrame(link.end.connection), link.end.connection);
 }
 
 function sendRequest(step: ClientStep, link: Link, request: ClientRequest & { readonly xid: number }): void {
   link.unanswered.push(request.xid);
-  sendFrame(step, link.server, push(link.end, request), link.end.connection);
+  sendFrame(step, link.server, dataFrame(link.end, request), link.end.connection);
   if (link.unanswered.length === 1) schedulePing(step, link);
 }

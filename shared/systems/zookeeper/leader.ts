@@ -2,26 +2,29 @@ import { unreachable } from '../../base/assert.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { commit, propose, sync } from './broadcast.ts';
-import { advance, onAckEpoch } from './discovery.ts';
+import { advancePhase, onAckEpoch } from './discovery.ts';
 import { haveQuorum } from './configuration.ts';
 import {
   dropSilent,
-  forget,
+  removeLearner,
   halfTick,
-  hear,
+  extendDeadline,
   isSynced,
   learnerOf,
   syncedWith,
   sendToLearner,
-  sendToEach,
+  sendToAllLearners,
 } from './learners.ts';
 import { takeExpired, touchSession } from './sessions.ts';
-import { LEARNING } from './streams.ts';
+import { QUORUM_LANE } from './streams.ts';
 import { cancelTimer, close, setTimer } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { Leading, Learner, LearnerBody } from './types.ts';
 
-/** Leads (Leader.lead): first a quorum agrees on an epoch, then it has the leader's history, then all is open. */
+/**
+ * Becomes the leader (Leader.lead). A quorum must agree on a new epoch and receive the leader's history before it
+ * serves.
+ */
 export function startLeading(ctx: StepContext): void {
   const { state } = ctx;
   const { tickTime, initLimit } = state.knobs;
@@ -38,7 +41,7 @@ export function startLeading(ctx: StepContext): void {
     syncs: [],
   };
   setTimer(ctx, 'init', initLimit * tickTime);
-  advance(ctx, state.role);
+  advancePhase(ctx, state.role);
 }
 
 export function onInitTimer(ctx: StepContext): void {
@@ -47,7 +50,9 @@ export function onInitTimer(ctx: StepContext): void {
   ctx.quit = `Waiting for a quorum of followers, only synced with sids: [ ${syncedWith(ctx, role)} ]`;
 }
 
-/** Half a tick: every learner is pinged; with each whole one the leader looks whether a quorum is with it. */
+/**
+ * Runs every half tick and pings the learners. On each full tick, it also checks its quorum and expires sessions.
+ */
 export function onTick(ctx: StepContext): void {
   const { state } = ctx;
   const { role } = state;
@@ -63,7 +68,7 @@ export function onTick(ctx: StepContext): void {
     }
     for (const session of takeExpired(role)) propose(ctx, null, { kind: 'close-session', session });
   }
-  sendToEach(ctx, role, { kind: 'ping' });
+  sendToAllLearners(ctx, role, { kind: 'ping' });
 }
 
 export function onLearnerMessage(
@@ -74,27 +79,27 @@ export function onLearnerMessage(
 ): void {
   const { role } = ctx.state;
   if (role.kind !== 'leading') {
-    // Nobody listens here: a connection is refused.
-    if (body.kind === 'follower-info') close(ctx, from, LEARNING);
+    // This server is not leading, so it refuses the connection.
+    if (body.kind === 'follower-info') close(ctx, from, QUORUM_LANE);
     return;
   }
   const learner = learnerOf(ctx, role, from, connection, body);
   if (learner === null) return;
-  hear(ctx, role, learner);
+  extendDeadline(ctx, role, learner);
   onLearnerBody(ctx, role, from, learner, body);
 }
 
 export function onLearnerGone(ctx: StepContext, from: NodeId, why: string): void {
   const { role } = ctx.state;
-  if (role.kind === 'leading') forget(ctx, role, from, why);
+  if (role.kind === 'leading') removeLearner(ctx, role, from, why);
 }
 
-/** Ends all connections: whoever follows learns at once that this server no longer leads. */
-export function dismissLearners(ctx: StepContext, role: Leading): void {
+/** Closes all learner connections, so that the followers learn at once that this server no longer leads. */
+export function closeLearners(ctx: StepContext, role: Leading): void {
   cancelTimer(ctx, 'tick');
   cancelTimer(ctx, 'init');
   cancelTimer(ctx, 'open');
-  for (const name of keysOf(role.learners)) close(ctx, name, LEARNING);
+  for (const name of keysOf(role.learners)) close(ctx, name, QUORUM_LANE);
 }
 
 function onLearnerBody(
@@ -109,7 +114,7 @@ function onLearnerBody(
     case 'follower-info':
       if (role.phase !== 'discovery')
         sendToLearner(ctx, from, learner, { kind: 'leader-info', epoch: role.epoch });
-      else advance(ctx, role);
+      else advancePhase(ctx, role);
       return;
     case 'ack-epoch':
       onAckEpoch(ctx, role, from, learner, body);
@@ -145,9 +150,9 @@ function onAck(ctx: StepContext, role: Leading, from: NodeId, learner: Learner, 
     return;
   }
   learner.phase = 'synced';
-  hear(ctx, role, learner);
+  extendDeadline(ctx, role, learner);
   if (role.phase === 'serve') {
     sendToLearner(ctx, from, learner, { kind: 'up-to-date' });
     commit(ctx, role);
-  } else advance(ctx, role);
+  } else advancePhase(ctx, role);
 }

@@ -1,21 +1,26 @@
+// The follower's side of Zab. ZooKeeper calls followers and observers "learners".
+
 import { unreachable } from '../../base/assert.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { admit, applyUpTo, completeRequest } from './clients.ts';
-import { append, lastZxid, takeHistory } from './log.ts';
-import { LEARNING } from './streams.ts';
+import { finishHandshake, applyUpTo, completeRequest } from './clients.ts';
+import { append, lastZxid, adoptHistory } from './log.ts';
+import { QUORUM_LANE } from './streams.ts';
 import { cancelTimer, close, save, send, setTimer } from '../common/step-context.ts';
 import { mark, type StepContext } from './step-context.ts';
 import type { Following, LeaderBody, LearnerBody } from './types.ts';
 import { makeZxid } from './zxid.ts';
 
-/** Learner.connectToLeader: how often a leader that does not listen yet is tried, and every how many milliseconds. */
+/**
+ * Learner.connectToLeader: the number of attempts to reach a leader that is not listening yet, and the delay
+ * between them in ms.
+ */
 const ATTEMPTS_MAX = 5;
 const RETRY_AFTER = 100;
 
-/** Ids of connections and sessions carry the incarnation, so that a restart uses none again. */
+/** Each incarnation has its own range of connection IDs, so that none is reused after a restart. */
 const IDS_PER_INCARNATION = 1_000_000;
 
-/** Follows an elected leader: connects, takes over its history, then logs and acknowledges what it proposes. */
+/** Follows an elected leader: connects, adopts its history, then logs and acknowledges its proposals. */
 export function startFollowing(ctx: StepContext, leader: NodeId): void {
   ctx.state.role = {
     kind: 'following',
@@ -29,18 +34,21 @@ export function startFollowing(ctx: StepContext, leader: NodeId): void {
   connect(ctx);
 }
 
-/** Opens a connection, at first or again. */
+/** Connects to the leader, or retries. */
 export function connect(ctx: StepContext): void {
   const { state } = ctx;
   const { role } = state;
   if (role.kind !== 'following' || role.phase !== 'connect') return;
   role.attempts++;
   role.connection = state.incarnation * IDS_PER_INCARNATION + ++state.opened;
-  listen(ctx, role);
+  restartSocketTimeout(ctx, role);
   sendToLeader(ctx, role, { kind: 'follower-info', acceptedEpoch: state.acceptedEpoch });
 }
 
-/** The leader's process or connection is gone, or does not take ours yet. */
+/**
+ * The connection to the leader was closed or refused. Retry if it is still starting, and otherwise start a new
+ * election.
+ */
 export function onLeaderGone(ctx: StepContext): void {
   const { role } = ctx.state;
   if (role.kind !== 'following') return;
@@ -49,24 +57,24 @@ export function onLeaderGone(ctx: StepContext): void {
   else ctx.quit = `the connection to ${role.leader} is closed`;
 }
 
-/** Nothing was heard from the leader within its limit. */
+/** The socket to the leader has timed out. */
 export function onSilence(ctx: StepContext): void {
   const { role } = ctx.state;
   if (role.kind === 'following') ctx.quit = `${role.leader} is silent`;
 }
 
-/** Ends the connection on this side: the leader hears of it as soon as the link lets it. */
+/** Closes the connection to the leader. */
 export function leaveLeader(ctx: StepContext, role: Following): void {
   cancelTimer(ctx, 'silence');
   cancelTimer(ctx, 'connect');
-  if (role.connection !== null) close(ctx, role.leader, LEARNING);
+  if (role.connection !== null) close(ctx, role.leader, QUORUM_LANE);
 }
 
 export function onLeaderMessage(ctx: StepContext, from: NodeId, connection: number, body: LeaderBody): void {
   const { role } = ctx.state;
   if (role.kind !== 'following' || role.leader !== from || role.connection !== connection) return;
   onLeaderBody(ctx, role, body);
-  listen(ctx, role);
+  restartSocketTimeout(ctx, role);
 }
 
 export function sendToLeader(ctx: StepContext, role: Following, body: LearnerBody): void {
@@ -81,7 +89,7 @@ function onLeaderBody(ctx: StepContext, role: Following, body: LeaderBody): void
       onLeaderInfo(ctx, role, body.epoch);
       return;
     case 'new-leader':
-      takeHistory(ctx, body);
+      adoptHistory(ctx, body);
       state.currentEpoch = body.epoch;
       state.vote = { ...state.vote, epoch: body.epoch };
       role.phase = 'wait';
@@ -104,7 +112,7 @@ function onLeaderBody(ctx: StepContext, role: Following, body: LeaderBody): void
       completeRequest(ctx, body.connection, body.xid, { kind: 'synced' });
       return;
     case 'revalidated':
-      admit(ctx, body.connection, body.session, body.valid);
+      finishHandshake(ctx, body.connection, body.session, body.valid);
       return;
     case 'ping':
       sendToLeader(ctx, role, { kind: 'touched', sessions: role.touched });
@@ -134,8 +142,8 @@ function onLeaderInfo(ctx: StepContext, role: Following, epoch: number): void {
   });
 }
 
-/** The socket's timeout begins anew: initLimit until the history is there, then syncLimit. */
-function listen(ctx: StepContext, role: Following): void {
+/** Restarts the socket timeout: initLimit until the history has arrived, then syncLimit. */
+function restartSocketTimeout(ctx: StepContext, role: Following): void {
   if (ctx.quit !== null) return;
   const { tickTime, initLimit, syncLimit } = ctx.state.knobs;
   const ticks = role.phase === 'connect' || role.phase === 'sync' ? initLimit : syncLimit;

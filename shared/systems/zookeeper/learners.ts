@@ -1,11 +1,16 @@
+// The leader's records of its learners (ZooKeeper's LearnerHandler).
+
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { LEARNING } from './streams.ts';
+import { QUORUM_LANE } from './streams.ts';
 import { close, send } from '../common/step-context.ts';
 import { mark, type StepContext } from './step-context.ts';
 import type { LeaderBody, Leading, Learner, LearnerBody } from './types.ts';
 
-/** The learner that a message comes from. Null where it fits no connection, and opens none. */
+/**
+ * The learner that sent a message, registered first if the message opens a new connection. Null for a stale
+ * connection.
+ */
 export function learnerOf(
   ctx: StepContext,
   role: Leading,
@@ -30,7 +35,7 @@ export function learnerOf(
   });
 }
 
-export function hear(ctx: StepContext, role: Leading, learner: Learner): void {
+export function extendDeadline(ctx: StepContext, role: Leading, learner: Learner): void {
   const { syncLimit } = ctx.state.knobs;
   if (isSynced(learner)) learner.deadline = role.ticks + syncLimit;
 }
@@ -43,12 +48,12 @@ export function dropSilent(ctx: StepContext, role: Leading): void {
 }
 
 function drop(ctx: StepContext, role: Leading, name: NodeId, why: string): void {
-  close(ctx, name, LEARNING);
-  forget(ctx, role, name, why);
+  close(ctx, name, QUORUM_LANE);
+  removeLearner(ctx, role, name, why);
 }
 
-/** A learner whose connection has ended. */
-export function forget(ctx: StepContext, role: Leading, name: NodeId, why: string): void {
+/** Removes a learner whose connection has ended. */
+export function removeLearner(ctx: StepContext, role: Leading, name: NodeId, why: string): void {
   const learner = lookUp(role.learners, name);
   if (learner === undefined) return;
   delete role.learners[name];
@@ -69,14 +74,15 @@ export function halfTick(ctx: StepContext): number {
 }
 
 /** Sends to every learner that receives proposals. */
-export function sendToAll(ctx: StepContext, role: Leading, body: LeaderBody): void {
+export function sendToForwarding(ctx: StepContext, role: Leading, body: LeaderBody): void {
   for (const name of keysOf(role.learners)) {
     const learner = role.learners[name];
     if (learner?.phase === 'sync' || learner?.phase === 'synced') sendToLearner(ctx, name, learner, body);
   }
 }
 
-export function sendToEach(ctx: StepContext, role: Leading, body: LeaderBody): void {
+/** Sends to every connected learner, whatever its phase. */
+export function sendToAllLearners(ctx: StepContext, role: Leading, body: LeaderBody): void {
   for (const name of keysOf(role.learners)) {
     const learner = role.learners[name];
     if (learner !== undefined) sendToLearner(ctx, name, learner, body);

@@ -1,16 +1,16 @@
 import type { NodeId } from '../../sim/operation.ts';
 import type { ClientBody } from './api.ts';
-import { accept, type End, type Frame } from './connection.ts';
+import { receiveFrame, type Endpoint, type Frame } from './connection.ts';
 
-/** The connection of a client to the one server that it uses now. */
+/** A client's connection to its current server. */
 export type Link = {
   readonly server: NodeId;
-  readonly end: End<ClientBody>;
-  /** `calling`: nobody has answered yet; `connecting`: the server has, and there is no session yet. */
+  readonly end: Endpoint<ClientBody>;
+  /** `calling`: no reply yet. `connecting`: the server has replied, but there is no session yet. */
   phase: 'calling' | 'connecting' | 'connected';
-  /** Requests that were sent and not answered. */
+  /** The xids of the requests in flight. */
   unanswered: number[];
-  /** Pings since the server was last heard. */
+  /** The pings sent since the server was last heard from. */
   pings: number;
 };
 
@@ -26,37 +26,40 @@ export type ClientOutput =
   | { readonly kind: 'set-timer'; readonly timer: ClientTimer; readonly after: number }
   | { readonly kind: 'cancel-timer'; readonly timer: ClientTimer };
 
-/** The client whose connection it is. */
+/** The part of a client's step that these functions need. */
 type Caller = {
   readonly state: { readonly granted: number; readonly servers: readonly NodeId[] };
   readonly outputs: ClientOutput[];
 };
 
 /**
- * In place of TCP's retransmission: how soon a request that a link may have lost is asked about, with pauses that double
- * as its do; and how soon a server is called again that has not answered (its first attempts are a second apart).
+ * These stand in for TCP's retransmission. A client with an unanswered request pings after the first delay,
+ * doubling it each time. An unanswered connection attempt is repeated after the second, as SYNs are at first.
  */
-const UNANSWERED_PING = 840;
-export const CALL_AGAIN = 1000;
+const RETRANSMIT_PING_MS = 840;
+export const CONNECT_RETRY_MS = 1000;
 
 /** How long a server may be silent: ClientCnxn's connectTimeout, and its readTimeout once there is a session. */
 export function timeoutOf({ granted, servers }: Caller['state'], { phase }: Link): number {
   return phase === 'connected' ? Math.floor((2 * granted) / 3) : Math.floor(granted / servers.length);
 }
 
-/** Says again all that a server has not answered yet, and does so once more after a while. */
-export function callAgain(step: Caller, { server, end }: Link): void {
+/** Retransmits an unanswered connection request, and schedules the next retry. */
+export function retryConnect(step: Caller, { server, end }: Link): void {
   const { connection } = end;
-  const { answers } = accept(end, { kind: 'resend', connection, received: 0 });
+  const { answers } = receiveFrame(end, { kind: 'resend', connection, received: 0 });
   for (const frame of answers) sendFrame(step, server, frame, connection);
-  step.outputs.push({ kind: 'set-timer', timer: 'zk-ping', after: CALL_AGAIN });
+  step.outputs.push({ kind: 'set-timer', timer: 'zk-ping', after: CONNECT_RETRY_MS });
 }
 
-/** A quiet client pings at half of its read timeout, less a second; never later than after ten. */
+/**
+ * Schedules the next ping. An idle client pings at half its read timeout, less a second, and at least every ten
+ * seconds.
+ */
 export function schedulePing(step: Caller, link: Link): void {
   const quiet = Math.floor(step.state.granted / 3);
   const idle = Math.min(quiet > 2000 ? quiet - 1000 : quiet, 10_000);
-  const after = link.unanswered.length > 0 ? UNANSWERED_PING * 2 ** Math.max(0, link.pings - 1) : idle;
+  const after = link.unanswered.length > 0 ? RETRANSMIT_PING_MS * 2 ** Math.max(0, link.pings - 1) : idle;
   step.outputs.push({ kind: 'set-timer', timer: 'zk-ping', after });
 }
 

@@ -1,3 +1,5 @@
+// The transaction log, and its synchronization with a leader's (DIFF, TRUNC, SNAP).
+
 import { assert } from '../../base/assert.ts';
 import { freeze } from '../../base/json.ts';
 import { save } from '../common/step-context.ts';
@@ -12,7 +14,7 @@ export function lastZxid({ log }: ZabState): number {
   return log.at(-1)?.zxid ?? 0;
 }
 
-/** The zxid of the last transaction that the tree holds. */
+/** The zxid of the last transaction applied to the tree. */
 export function appliedZxid({ log, applied }: Pick<ZabState, 'log' | 'applied'>): number {
   return log[applied - 1]?.zxid ?? 0;
 }
@@ -25,15 +27,20 @@ export function append(ctx: StepContext, transaction: Transaction): void {
   save(ctx);
 }
 
-/** A configuration counts from the moment at which it is logged (QuorumPeer.setLastSeenQuorumVerifier). */
+/**
+ * Records a logged configuration, whose quorum is required from now on too (QuorumPeer.setLastSeenQuorumVerifier).
+ */
 export function noteConfiguration(state: ZabState, { zxid, change }: Transaction): void {
   if (change.kind !== 'reconfig') return;
   const before = state.configurations ?? [{ zxid: 0, voters: state.nodes }];
   state.configurations = [...before, { zxid, voters: change.voters }];
 }
 
-/** Up to here all is committed: the last configuration there is in force, and stays so (QuorumPeer.processReconfig). */
-export function enforceConfiguration(ctx: StepContext, zxid: number): boolean {
+/**
+ * Activates the last configuration up to the committed `zxid` (QuorumPeer.processReconfig). Returns true if it is
+ * new.
+ */
+export function activateConfiguration(ctx: StepContext, zxid: number): boolean {
   const { state } = ctx;
   const latest = state.configurations?.findLast((other) => other.zxid <= zxid);
   if (latest === undefined || latest.zxid <= (state.inForce?.zxid ?? 0)) return false;
@@ -42,27 +49,30 @@ export function enforceConfiguration(ctx: StepContext, zxid: number): boolean {
   return true;
 }
 
-/** How the log of a learner that ends at `zxid` becomes the first `length` of ours (LearnerHandler.syncFollower). */
+/**
+ * What a learner whose log ends at `zxid` needs to match our first `length` transactions
+ * (LearnerHandler.syncFollower).
+ */
 export function historyFor(state: ZabState, epoch: number, length: number, zxid: number): History {
-  let place = length;
-  while (place > 0 && (state.log[place - 1]?.zxid ?? 0) > zxid) place--;
-  const after = state.log[place - 1]?.zxid ?? 0;
-  const transactions = state.log.slice(place, length);
+  let prefixLength = length;
+  while (prefixLength > 0 && (state.log[prefixLength - 1]?.zxid ?? 0) > zxid) prefixLength--;
+  const after = state.log[prefixLength - 1]?.zxid ?? 0;
+  const transactions = state.log.slice(prefixLength, length);
   if (after === zxid) return { kind: 'new-leader', epoch, mode: 'diff', after, transactions };
-  // Entries that follow the same leader's proposals can be cut off; from different epochs nothing can be said.
+  // Extra proposals from the same epoch can be truncated. Across epochs, the learner needs a snapshot.
   if (epochOf(after) === epochOf(zxid)) {
     return { kind: 'new-leader', epoch, mode: 'trunc', after, transactions };
   }
   return { kind: 'new-leader', epoch, mode: 'snap', after: 0, transactions: state.log.slice(0, length) };
 }
 
-/** Makes the log the leader's. Entries that are dropped were never committed. */
-export function takeHistory(ctx: StepContext, { mode, after, transactions }: History): void {
+/** Replaces the log with the leader's history. Any entries that this drops were never committed. */
+export function adoptHistory(ctx: StepContext, { mode, after, transactions }: History): void {
   const { state } = ctx;
   if (mode === 'diff') {
     assert(lastZxid(state) === after, `${state.self} gets a DIFF for ${showZxid(after)}, which it has`);
   } else {
-    const kept = mode === 'snap' ? agreeing(state.log, transactions) : 1 + lastAt(state.log, after);
+    const kept = mode === 'snap' ? commonPrefixLength(state.log, transactions) : 1 + lastAt(state.log, after);
     const dropped = state.log.splice(kept);
     if (dropped.length > 0) {
       const what = dropped.slice(0, 5).map(({ change }) => describeChange(change));
@@ -85,7 +95,7 @@ export function takeHistory(ctx: StepContext, { mode, after, transactions }: His
   save(ctx);
 }
 
-/** Brings everything logged into the tree without answering anybody: a server that starts or looks for a leader. */
+/** Applies the whole log to the tree without replying to clients, when a server starts or begins an election. */
 export function fastForward(state: ZabState): void {
   while (state.applied < state.log.length) applyQuietly(state, state.log[state.applied++]);
 }
@@ -99,7 +109,7 @@ function applyQuietly(state: ZabState, transaction: Transaction | undefined): vo
   if (transaction !== undefined) applyChange(state.tree, transaction.zxid, transaction.change);
 }
 
-function agreeing(log: readonly Transaction[], other: readonly Transaction[]): number {
+function commonPrefixLength(log: readonly Transaction[], other: readonly Transaction[]): number {
   const differing = log.findIndex(({ zxid }, i) => other[i]?.zxid !== zxid);
   return differing < 0 ? log.length : differing;
 }

@@ -1,23 +1,25 @@
 import { type Operation, type Outcome } from '../../sim/operation.ts';
 import type { ClientRequest } from './api.ts';
 
-/** An operation under way, and the request whose answer it waits for; null while it waits for something else. */
+/**
+ * An operation in progress. `asked` is its outstanding request, or null while it waits for a watch or a connection.
+ */
 export type OpenOperation = {
   readonly operation: Operation;
   asked: ClientRequest | null;
   xid: number;
-  /** True if anything was asked for that changes the tree. */
+  /** True if it has sent a write. */
   hasChanged: boolean;
-  /** For a watch: the transaction that had last changed the key, 0 for none; null while that is not known. */
+  /** For a watch: the zxid of the key's last change (0 if absent), or null until that is known. */
   seen: number | null;
-  /** For a lock: its znode, once its name is known, and the znode's first transaction. */
+  /** For a lock: the path of its znode, once known. `token` is that znode's creation zxid. */
   path: string | null;
   token: number | null;
 };
 
 /** The next step of an operation. */
-export type Next =
+export type NextStep =
   | { readonly kind: 'ask'; readonly request: ClientRequest }
-  /** A watch was left. */
+  /** Wait for a watch to fire, or for a new connection. */
   | { readonly kind: 'wait' }
   | { readonly kind: 'finish'; readonly outcome: Outcome };

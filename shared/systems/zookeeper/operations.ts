@@ -1,12 +1,14 @@
+// How each client operation maps to a sequence of ZooKeeper requests.
+
 import { impossible } from '../../base/assert.ts';
 import { isMembershipChange, type Operation, type Stored, type Value } from '../../sim/operation.ts';
 import type { Answer, Znode } from './api.ts';
 import { firstLockRequest, onLockAnswer } from './lock.ts';
-import { slashed } from './words.ts';
-import type { OpenOperation, Next } from './open-operation.ts';
+import { absolutePath } from './words.ts';
+import type { OpenOperation, NextStep } from './open-operation.ts';
 
-/** The first request of the application. `path`: of the lock that the client holds under this key, if any. */
-export function firstRequest(open: OpenOperation, path: string | undefined): Next {
+/** An operation's first step. `path` is the znode of the lock that the client holds on this key, if any. */
+export function firstRequest(open: OpenOperation, path: string | undefined): NextStep {
   const { kind, key, value, options } = open.operation;
   switch (kind) {
     case 'read':
@@ -32,15 +34,15 @@ export function firstRequest(open: OpenOperation, path: string | undefined): Nex
       return { kind: 'ask', request: { kind: 'reconfig', node: key, joins: kind === 'join' } };
     case 'unlock':
       // Curator's InterProcessMutex.release.
-      if (path === undefined) return fail(`You do not own the lock: ${slashed(key)}`);
+      if (path === undefined) return fail(`You do not own the lock: ${absolutePath(key)}`);
       return { kind: 'ask', request: { kind: 'delete', path, version: -1 } };
     default:
       return impossible(`the ZooKeeper driver takes no ${kind}`);
   }
 }
 
-/** The step that follows from an answer. */
-export function onAnswer(open: OpenOperation, answer: Answer): Next {
+/** An operation's next step, given the answer to its last request. */
+export function onAnswer(open: OpenOperation, answer: Answer): NextStep {
   const { operation } = open;
   const { kind, key } = operation;
   if (kind === 'lock') return onLockAnswer(open, answer);
@@ -72,32 +74,32 @@ export function onAnswer(open: OpenOperation, answer: Answer): Next {
     case 'delete':
     case 'unlock':
     case 'sync':
-      // The znode to be deleted may be gone already.
+      // Deleting a znode that is already gone counts as success.
       return finish(null, false);
     default:
       return impossible(`the ZooKeeper driver takes no ${kind}`);
   }
 }
 
-/** KeeperException's text: the code, and the path it was about. ZooKeeperAdmin.reconfigure names none. */
+/** KeeperException's text: the code and the path. ZooKeeperAdmin.reconfigure gives no path. */
 export function errorText(code: string, { kind, key }: Operation): string {
-  return `KeeperErrorCode = ${code}${isMembershipChange(kind) ? '' : ` for ${slashed(key)}`}`;
+  return `KeeperErrorCode = ${code}${isMembershipChange(kind) ? '' : ` for ${absolutePath(key)}`}`;
 }
 
-export function fail(error: string): Next {
+export function fail(error: string): NextStep {
   return { kind: 'finish', outcome: { class: 'fail', error } };
 }
 
-/** setData wants the znode to be there, create wants it not to be: whoever just wants to write tries both. */
-function onWritten({ operation, asked }: OpenOperation, answer: Answer): Next {
+/** setData needs the znode to exist, and create needs it not to, so an upsert alternates between them. */
+function onWritten({ operation, asked }: OpenOperation, answer: Answer): NextStep {
   const { key, value } = operation;
   if (answer.kind !== 'error') return finish(znodeOf(answer), false);
   if (asked?.kind === 'set') return create(key, value ?? null, false);
   return { kind: 'ask', request: { kind: 'set', path: key, value: value ?? null, version: -1 } };
 }
 
-/** A cart is read and written back on the version read; whoever comes in between makes it begin again. */
-function onCartAnswer({ operation, asked }: OpenOperation, kind: 'add' | 'remove', answer: Answer): Next {
+/** A cart is read, and written back conditionally on its version. A concurrent change restarts the update. */
+function onCartAnswer({ operation, asked }: OpenOperation, kind: 'add' | 'remove', answer: Answer): NextStep {
   const { key, value } = operation;
   if (asked?.kind !== 'get') {
     return answer.kind === 'error' ? get(key) : finish(znodeOf(answer), true);
@@ -107,7 +109,7 @@ function onCartAnswer({ operation, asked }: OpenOperation, kind: 'add' | 'remove
   return store(key, items, found);
 }
 
-function onCasAnswer({ operation, asked }: OpenOperation, answer: Answer): Next {
+function onCasAnswer({ operation, asked }: OpenOperation, answer: Answer): NextStep {
   const { key, value, expected } = operation;
   const found = znodeOf(answer);
   if (asked?.kind === 'get') {
@@ -119,34 +121,34 @@ function onCasAnswer({ operation, asked }: OpenOperation, answer: Answer): Next 
   return { kind: 'finish', outcome: { class: 'ok', result: { applied: true, ...describe(found) } } };
 }
 
-/** A watch fires once, and does not say what changed: that has to be read. */
-function onWatchAnswer(open: OpenOperation, found: Znode | null): Next {
+/** A watch fires once and carries no data, so the znode is read again and compared with the zxid last seen. */
+function onWatchAnswer(open: OpenOperation, found: Znode | null): NextStep {
   const modified = found?.modified ?? 0;
   if (open.seen !== null && open.seen !== modified) return finish(found, true);
   open.seen = modified;
   return { kind: 'wait' };
 }
 
-/** The server catches up with what its leader has: changes that ended before are seen by what follows. */
-function sync(path: string): Next {
+/** Makes the server catch up with its leader, so that the next read sees all writes that completed before. */
+function sync(path: string): NextStep {
   return { kind: 'ask', request: { kind: 'sync', path } };
 }
 
-function get(path: string): Next {
+function get(path: string): NextStep {
   return { kind: 'ask', request: { kind: 'get', path, watch: false } };
 }
 
-function create(path: string, value: Stored, ephemeral: boolean): Next {
+function create(path: string, value: Stored, ephemeral: boolean): NextStep {
   return { kind: 'ask', request: { kind: 'create', path, value, ephemeral, sequential: false } };
 }
 
-/** Writes over what was found; BadVersion, NoNode or NodeExists if it is no longer so. */
-function store(path: string, value: Stored, found: Znode | null): Next {
+/** Writes conditionally on what was read. Fails with BadVersion, NoNode or NodeExists if that has changed. */
+function store(path: string, value: Stored, found: Znode | null): NextStep {
   if (found === null) return create(path, value, false);
   return { kind: 'ask', request: { kind: 'set', path, value, version: found.version } };
 }
 
-function finish(znode: Znode | null, withValue: boolean): Next {
+function finish(znode: Znode | null, withValue: boolean): NextStep {
   const result = { ...(withValue ? { value: znode?.value ?? null } : {}), ...describe(znode) };
   return { kind: 'finish', outcome: { class: 'ok', result } };
 }
@@ -159,7 +161,10 @@ function znodeOf(answer: Answer): Znode | null {
   return answer.kind === 'znode' ? answer.znode : null;
 }
 
-/** A cart is a set in the order of its additions; a single value counts as a set of one. */
+/**
+ * The cart after adding or removing an item. A cart is a set in insertion order; a single value counts as a set of
+ * one.
+ */
 function changeSet(stored: Stored, kind: 'add' | 'remove', value: Value): readonly Value[] {
   const items: readonly Value[] = isSet(stored) ? stored : stored === null ? [] : [stored];
   if (kind === 'remove') return items.filter((item) => item !== value);

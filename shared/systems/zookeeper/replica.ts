@@ -14,7 +14,7 @@ import {
   startElection,
 } from './election.ts';
 import {
-  dismissLearners,
+  closeLearners,
   onInitTimer,
   onLearnerGone,
   onLearnerMessage,
@@ -23,17 +23,17 @@ import {
 } from './leader.ts';
 import { connect, leaveLeader, onLeaderGone, onLeaderMessage, onSilence, startFollowing } from './learner.ts';
 import { fastForward, noteConfiguration } from './log.ts';
-import { drain, onRequest } from './server.ts';
-import { LEARNING, zabStreams } from './streams.ts';
+import { processQueue, onRequest } from './server.ts';
+import { QUORUM_LANE, zabStreams } from './streams.ts';
 import { dispatchInput, type Handlers } from '../common/step-context.ts';
 import { mark, type StepContext } from './step-context.ts';
 import { createTree } from './tree.ts';
 import type { Vote, Zab, ZabDurable, ZabKnobs, ZabMessage, ZabState, ZabTimer } from './types.ts';
 
 /**
- * ZooKeeper's atomic broadcast (Junqueira, Reed, Serafini 2011) as ZooKeeper 3.9 runs it, with the server around
- * it: elections by the longest history, one leader that orders all changes, and reads from each server's memory.
- * A quorum decides on every change; what a server answers to a read may be old. That is the lesson.
+ * Zab, ZooKeeper's atomic broadcast (Junqueira, Reed, Serafini 2011), as ZooKeeper 3.9 runs it, with the server
+ * around it. The server with the most recent history is elected, and orders all writes. Every write needs a quorum,
+ * but reads come from each server's own memory, and so may be stale.
  */
 export const zab: Protocol<Zab> = {
   name: 'zab',
@@ -123,14 +123,14 @@ function step(state: ZabState, input: Input<Zab>, env: StepEnvironment): Effects
   };
   dispatchInput(ctx, input, handlers);
   while (ctx.quit !== null) lookForLeader(ctx, ctx.quit);
-  for (const connection of ctx.released) drain(ctx, connection);
+  for (const connection of ctx.released) processQueue(ctx, connection);
   return ctx;
 }
 
 function onMessage(ctx: StepContext, from: NodeId, message: ZabMessage): void {
   switch (message.kind) {
     case 'notification':
-      join(ctx, onNotification(ctx, from, message));
+      enterElectedRole(ctx, onNotification(ctx, from, message));
       return;
     case 'to-leader':
       onLearnerMessage(ctx, from, message.connection, message.body);
@@ -153,7 +153,7 @@ function onTimer(ctx: StepContext, timer: ZabTimer): void {
       onAnnounceTimer(ctx);
       return;
     case 'finalize':
-      join(ctx, onFinalizeTimer(ctx));
+      enterElectedRole(ctx, onFinalizeTimer(ctx));
       return;
     case 'open':
       onOpenTimer(ctx);
@@ -178,7 +178,7 @@ function onTimer(ctx: StepContext, timer: ZabTimer): void {
   }
 }
 
-/** A server has died, and the clients of its node with it, unless they go on. */
+/** A node's server has died. Its clients have died too, unless `only` is 'server'. */
 function onDisconnected(ctx: StepContext, from: NodeId, only?: 'server'): void {
   const { clients } = ctx.state;
   for (const name of only === undefined ? keysOf(clients) : [])
@@ -186,9 +186,9 @@ function onDisconnected(ctx: StepContext, from: NodeId, only?: 'server'): void {
   onConnectionGone(ctx, from, 'is gone');
 }
 
-/** Connections for elections are made anew with the next vote. */
+/** A closed election connection needs no handling: the next vote reopens it. */
 function onClosed(ctx: StepContext, from: NodeId, lane: number): void {
-  if (lane === LEARNING) onConnectionGone(ctx, from, 'closed its connection');
+  if (lane === QUORUM_LANE) onConnectionGone(ctx, from, 'closed its connection');
 }
 
 function onConnectionGone(ctx: StepContext, from: NodeId, why: string): void {
@@ -197,21 +197,21 @@ function onConnectionGone(ctx: StepContext, from: NodeId, why: string): void {
   onLearnerGone(ctx, from, why);
 }
 
-/** The election is over. Clients that read alone come again. */
-function join(ctx: StepContext, leader: NodeId | null): void {
+/** Starts leading or following if the election has a result. Read-only clients must reconnect. */
+function enterElectedRole(ctx: StepContext, leader: NodeId | null): void {
   if (leader === null) return;
   closeClients(ctx);
   if (leader === ctx.state.self) startLeading(ctx);
   else startFollowing(ctx, leader);
 }
 
-/** Back to LOOKING: clients and peers lose their connections. All that is logged counts in the election. */
+/** Returns to LOOKING, closing the connections of clients and peers. The whole log counts in the election. */
 function lookForLeader(ctx: StepContext, reason: string): void {
   const { state } = ctx;
   ctx.quit = null;
   mark(ctx, 'role', `${state.self} looks for a leader: ${reason}`);
   if (state.role.kind === 'following') leaveLeader(ctx, state.role);
-  else if (state.role.kind === 'leading') dismissLearners(ctx, state.role);
+  else if (state.role.kind === 'leading') closeLearners(ctx, state.role);
   closeClients(ctx);
   fastForward(state);
   startElection(ctx);

@@ -2,8 +2,8 @@ import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { propose, sync } from './broadcast.ts';
 import type { Answer, ClientBody, ClientRequest } from './api.ts';
-import { admit, sendToClient, sendAnswer } from './clients.ts';
-import { accept, closed, openEnd, ping, type Frame } from './connection.ts';
+import { finishHandshake, sendToClient, sendAnswer } from './clients.ts';
+import { receiveFrame, closeFrame, openEndpoint, pingFrame, type Frame } from './connection.ts';
 import { sendToLeader } from './learner.ts';
 import { appliedZxid } from './log.ts';
 import { negotiate, touchSession } from './sessions.ts';
@@ -13,29 +13,33 @@ import { childrenOf, type Change } from './tree.ts';
 import type { ClientConnection, Transaction, ZabState } from './types.ts';
 import { makeZxid } from './zxid.ts';
 
-/** The work of ZooKeeper's server around Zab: clients' connections and requests in, changes to the leader. */
+/**
+ * ZooKeeper's server around Zab. It handles a client's frame: reads are served locally, and writes go to the
+ * leader.
+ */
 export function onRequest(ctx: StepContext, from: NodeId, id: number, frame: Frame<ClientBody>): void {
   const { state } = ctx;
   const name = `${from}/${id}`;
   const known = lookUp(state.clients, name);
   const client = known ?? openClient(ctx, name, from, id, frame);
-  // The session takes a while, and a client elsewhere would call again.
-  if (known === undefined && client !== null && from !== state.self) reply(ctx, from, id, ping(client.end));
+  // Acknowledge a remote client's connection at once. Opening the session takes a while, and it would retransmit.
+  if (known === undefined && client !== null && from !== state.self)
+    reply(ctx, from, id, pingFrame(client.end));
   if (frame.kind === 'closed') delete state.clients[name];
-  else if (client === null) reply(ctx, from, id, closed(frame.connection));
+  else if (client === null) reply(ctx, from, id, closeFrame(frame.connection));
   else {
     if (client.session !== null && !client.readOnly) touchSession(state, client.session);
-    const { body, answers } = accept(client.end, frame);
+    const { body, answers } = receiveFrame(client.end, frame);
     for (const answer of answers) reply(ctx, from, id, answer);
-    if (frame.kind === 'ping') reply(ctx, from, id, ping(client.end));
+    if (frame.kind === 'ping') reply(ctx, from, id, pingFrame(client.end));
     if (body?.kind === 'connect') onConnect(ctx, name, client, body);
     else if (body !== null) client.queue.push(body);
-    drain(ctx, name);
+    processQueue(ctx, name);
   }
 }
 
-/** Requests of a client take place in its order: a read waits for the changes that it has asked for before. */
-export function drain(ctx: StepContext, name: string): void {
+/** Processes a client's requests in FIFO order: a read waits until the client's earlier writes have completed. */
+export function processQueue(ctx: StepContext, name: string): void {
   const client = lookUp(ctx.state.clients, name);
   while (client !== undefined) {
     const request = client.queue[0];
@@ -44,11 +48,14 @@ export function drain(ctx: StepContext, name: string): void {
     if (isRead(request)) sendAnswer(ctx, client, request.xid, read(ctx.state, client, request));
     else if (client.readOnly) {
       sendAnswer(ctx, client, request.xid, { kind: 'error', error: 'Not a read-only call' });
-    } else change(ctx, name, client, request);
+    } else submitWrite(ctx, name, client, request);
   }
 }
 
-/** Null: the frame opens no connection, or nobody is served here. `ZooKeeperServer not running`, says the log. */
+/**
+ * Accepts a new connection. Null if the frame is no connect request, or the server cannot serve this client
+ * (ZooKeeper logs `ZooKeeperServer not running`).
+ */
 function openClient(
   ctx: StepContext,
   name: string,
@@ -60,12 +67,12 @@ function openClient(
   if (frame.kind !== 'data' || frame.serial !== 1 || frame.body.kind !== 'connect') return null;
   const isReadOnly = state.role.kind === 'looking';
   if (!isServing(state) || (isReadOnly && !frame.body.readOnly)) return null;
-  // A client never goes back in time: it has to find a server that is as far as it is.
+  // A client must never see older state than before, so it has to find a server that has caught up with it.
   if (frame.body.zxid > processedZxid(state)) return null;
   return (state.clients[name] = {
     node,
     id,
-    end: openEnd(frame.connection),
+    end: openEndpoint(frame.connection),
     session: null,
     readOnly: isReadOnly,
     queue: [],
@@ -74,7 +81,10 @@ function openClient(
   });
 }
 
-/** A leader's starts at its epoch (Leader.startZkServer), so it also takes clients that saw what a lost disk held. */
+/**
+ * A leader's zxid starts at its new epoch (Leader.startZkServer), so it also accepts clients that saw writes since
+ * lost with a disk.
+ */
 function processedZxid(state: ZabState): number {
   const { role } = state;
   return Math.max(appliedZxid(state), role.kind === 'leading' ? makeZxid(role.epoch, 0) : 0);
@@ -105,11 +115,11 @@ function onConnect(
     sendToLeader(ctx, state.role, { kind: 'revalidate', connection: name, session });
   } else {
     touchSession(state, session);
-    admit(ctx, name, session, lookUp(state.tree.sessions, session) !== undefined);
+    finishHandshake(ctx, name, session, lookUp(state.tree.sessions, session) !== undefined);
   }
 }
 
-function change(
+function submitWrite(
   ctx: StepContext,
   name: string,
   client: ClientConnection,
@@ -117,7 +127,7 @@ function change(
 ): void {
   const { state } = ctx;
   const { session } = client;
-  // Without a session nothing but the connection's first request is under way.
+  // Until there is a session, only the connect request is valid.
   if (session === null) return;
   client.underWay++;
   const { xid } = request;
@@ -170,7 +180,7 @@ function isRead(request: ClientRequest | (ClientBody & { kind: 'connect' })): re
   return request.kind === 'get' || request.kind === 'exists' || request.kind === 'children';
 }
 
-/** From this server's memory: nobody else is asked, so it may be old. */
+/** Reads from this server's memory without contacting any other, so the result may be stale. */
 function read({ tree }: ZabState, client: ClientConnection, { kind, path, watch }: Read): Answer {
   if (kind === 'children') {
     if (watch) client.watches.push({ kind: 'children', path });

@@ -2,8 +2,8 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import type { Leading, ZabState } from './types.ts';
 
 /**
- * Sessions end by the leader's clock alone (SessionTrackerImpl): in ticks, rounded up to the next. Followers
- * tell it which sessions they have heard from; a new leader gives every session its whole timeout again.
+ * Records activity in a session. Only the leader expires sessions (SessionTrackerImpl), counting in ticks, rounded
+ * up. Followers report the sessions that they have heard from.
  */
 export function touchSession(state: ZabState, session: string): void {
   const { role } = state;
@@ -15,19 +15,19 @@ export function touchSession(state: ZabState, session: string): void {
   }
 }
 
-/** At a new leader. */
+/** Gives every session its full timeout again, at a new leader. */
 export function touchAll(state: ZabState): void {
   for (const session of keysOf(state.tree.sessions)) touchSession(state, session);
 }
 
-/** Sessions whose time is up; each is told once. */
+/** Removes and returns the expired sessions. */
 export function takeExpired(role: Leading): string[] {
   const expired = keysOf(role.expiries).filter((session) => (role.expiries[session] ?? 0) <= role.ticks);
   for (const session of expired) delete role.expiries[session];
   return expired;
 }
 
-/** The timeout that a server grants: from 2 to 20 ticks (minSessionTimeout, maxSessionTimeout). Milliseconds. */
+/** The session timeout that a server grants, in ms: from 2 to 20 ticks (minSessionTimeout, maxSessionTimeout). */
 export function negotiate({ knobs }: ZabState, timeout: number): number {
   return Math.min(Math.max(timeout, 2 * knobs.tickTime), 20 * knobs.tickTime);
 }

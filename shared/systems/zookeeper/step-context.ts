@@ -2,11 +2,13 @@ import type { MarkName } from '../../sim/protocol.ts';
 import { mark as markOf, type StepContextOf } from '../common/step-context.ts';
 import type { Zab } from './types.ts';
 
-/** A step that changes an epoch or the log sets `save`. */
+/** A step that changes an epoch or the log must write to disk. */
 export interface StepContext extends StepContextOf<Zab> {
-  /** Clients' connections on which requests may go on. */
+  /** The client connections whose queued requests can continue at the end of the step. */
   readonly released: string[];
-  /** Why the server no longer leads or follows, if it decided so: it then looks for a leader. */
+  /**
+   * Set to a reason when the server must stop leading or following. It starts an election at the end of the step.
+   */
   quit: string | null;
 }
 

@@ -1,19 +1,20 @@
 import type { StreamsOf } from '../../sim/protocol.ts';
 import type { Zab } from './types.ts';
 
-/** The connections between two servers: one for elections, and one between a leader and its learner. */
-const ELECTION = 0;
-export const LEARNING = 1;
+/** The two connections (lanes) between servers: one for elections, and one between a leader and its learner. */
+const ELECTION_LANE = 0;
+export const QUORUM_LANE = 1;
 
 export const zabStreams: StreamsOf<Zab> = {
   lanes: 2,
-  // A leader queues without a limit for each learner (LearnerHandler.java): a proposal that is lost leaves a gap.
+  // A leader's queue for each learner is unbounded (LearnerHandler.java), because a lost proposal would leave a
+  // gap.
   waitingMax: 1000,
-  lane: ({ kind }) => (kind === 'notification' ? ELECTION : LEARNING),
+  lane: ({ kind }) => (kind === 'notification' ? ELECTION_LANE : QUORUM_LANE),
   repeats: ({ kind }, earlier) => kind === earlier.kind && kind === 'notification',
-  asks: (message) => message.kind === 'to-leader' && isAsked(message.body.kind),
+  asks: (message) => message.kind === 'to-leader' && isClientRequest(message.body.kind),
 };
 
-function isAsked(kind: string): boolean {
+function isClientRequest(kind: string): boolean {
   return kind === 'request' || kind === 'sync' || kind === 'revalidate';
 }

@@ -4,18 +4,18 @@ import type { NodeId, Stored } from '../../sim/operation.ts';
 import type { ErrorCode, Znode } from './api.ts';
 
 /**
- * The state every server keeps in memory. Paths are without their leading slash, and parents need not be there:
- * applications create them on the way (Curator's creatingParentsIfNeeded).
+ * The data tree that every server keeps in memory. Paths have no leading slash, and parents need not exist, as if
+ * applications created them on demand (Curator's creatingParentsIfNeeded).
  */
 export type Tree = {
   readonly znodes: Table<Znode>;
-  /** How many children a parent has had: numbers its sequential ones. */
+  /** The next sequence number for each parent's sequential children. */
   readonly sequences: Table<number>;
   /** Open sessions and their timeouts in milliseconds. */
   readonly sessions: Table<number>;
 };
 
-/** The changes that a transaction makes. `session` is who asked. `version` -1 means whatever version there is. */
+/** The change that a transaction makes. `session` is the requesting session, and a `version` of -1 matches any. */
 export type Change =
   | { readonly kind: 'create-session'; readonly session: string; readonly timeout: number }
   | { readonly kind: 'close-session'; readonly session: string }
@@ -25,7 +25,7 @@ export type Change =
       readonly path: string;
       readonly value: Stored;
       readonly ephemeral: boolean;
-      /** The path ends with the parent's next number. */
+      /** Append the parent's next sequence number to the path. */
       readonly sequential: boolean;
     }
   | {
@@ -41,14 +41,14 @@ export type Change =
       readonly session: string;
       readonly node: NodeId;
       readonly joins: boolean;
-      /** The servers that vote then: worked out by the leader. */
+      /** The resulting voters, filled in by the leader. */
       readonly voters: readonly NodeId[];
     }
-  /** A request that the leader refuses has its place in the order, too. */
+  /** A request that the leader rejects is still ordered, as an error transaction. */
   | { readonly kind: 'error'; readonly session: string; readonly error: ErrorCode };
 
 /** The result of a transaction. `touched`: the paths whose watches it fires. */
-export type Applied = {
+export type TransactionResult = {
   readonly error: ErrorCode | null;
   readonly path: string;
   readonly znode: Znode | null;
@@ -62,8 +62,8 @@ export function createTree(): Tree {
 /** Where ZooKeeper keeps its configuration. */
 const CONFIG_PATH = 'zookeeper/config';
 
-/** Applies a transaction. Deterministic: every server's tree goes through the same states. */
-export function applyChange(tree: Tree, zxid: number, change: Change): Applied {
+/** Applies a transaction. It is deterministic, so every server's tree goes through the same states. */
+export function applyChange(tree: Tree, zxid: number, change: Change): TransactionResult {
   switch (change.kind) {
     case 'create-session':
       tree.sessions[change.session] = change.timeout;
@@ -73,7 +73,7 @@ export function applyChange(tree: Tree, zxid: number, change: Change): Applied {
     case 'create':
     case 'set':
     case 'delete':
-      // The leader refuses requests of sessions that it has just let expire.
+      // A request that is ordered after its session's expiry is rejected.
       if (lookUp(tree.sessions, change.session) === undefined) return failed(change.path, 'Session expired');
       if (change.kind === 'create') return create(tree, zxid, change);
       return change.kind === 'set' ? set(tree, zxid, change) : remove(tree, change);
@@ -99,14 +99,14 @@ export function ephemeralsOf(tree: Tree, session: string): string[] {
   return keysOf(tree.znodes).filter((path) => tree.znodes[path]?.owner === session);
 }
 
-function closeSession(tree: Tree, session: string): Applied {
+function closeSession(tree: Tree, session: string): TransactionResult {
   const ephemerals = ephemeralsOf(tree, session);
   for (const path of ephemerals) delete tree.znodes[path];
   delete tree.sessions[session];
   return done('', null, ephemerals);
 }
 
-function create(tree: Tree, zxid: number, change: Change & { kind: 'create' }): Applied {
+function create(tree: Tree, zxid: number, change: Change & { kind: 'create' }): TransactionResult {
   const path = change.sequential ? change.path + nextNumber(tree, change.path) : change.path;
   if (lookUp(tree.znodes, path) !== undefined) return failed(path, 'NodeExists');
   const owner = change.ephemeral ? change.session : null;
@@ -122,7 +122,11 @@ function nextNumber(tree: Tree, path: string): string {
   return `${count}`.padStart(10, '0');
 }
 
-function set(tree: Tree, zxid: number, { path, value, version }: Change & { kind: 'set' }): Applied {
+function set(
+  tree: Tree,
+  zxid: number,
+  { path, value, version }: Change & { kind: 'set' },
+): TransactionResult {
   const old = lookUp(tree.znodes, path);
   if (old === undefined) return failed(path, 'NoNode');
   if (version !== -1 && version !== old.version) return failed(path, 'BadVersion');
@@ -131,7 +135,7 @@ function set(tree: Tree, zxid: number, { path, value, version }: Change & { kind
   return done(path, znode, [path]);
 }
 
-function remove(tree: Tree, { path, version }: Change & { kind: 'delete' }): Applied {
+function remove(tree: Tree, { path, version }: Change & { kind: 'delete' }): TransactionResult {
   const old = lookUp(tree.znodes, path);
   if (old === undefined) return failed(path, 'NoNode');
   if (version !== -1 && version !== old.version) return failed(path, 'BadVersion');
@@ -139,10 +143,10 @@ function remove(tree: Tree, { path, version }: Change & { kind: 'delete' }): App
   return done(path, null, [path]);
 }
 
-function done(path: string, znode: Znode | null, touched: readonly string[]): Applied {
+function done(path: string, znode: Znode | null, touched: readonly string[]): TransactionResult {
   return { error: null, path, znode, touched };
 }
 
-function failed(path: string, error: ErrorCode): Applied {
+function failed(path: string, error: ErrorCode): TransactionResult {
   return { error, path, znode: null, touched: [] };
 }

@@ -1,10 +1,10 @@
 import type { Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { ClientBody, ClientRequest, ServerBody, Watch } from './api.ts';
-import type { End, Frame } from './connection.ts';
+import type { Endpoint, Frame } from './connection.ts';
 import type { Change, Tree } from './tree.ts';
 
-/** ZooKeeper's server: the types of the protocol, gathered. */
+/** The types that make up the Zab protocol. */
 export type Zab = {
   readonly knobs: ZabKnobs;
   readonly state: ZabState;
@@ -16,15 +16,15 @@ export type Zab = {
 };
 
 export type ZabKnobs = {
-  /** The unit of the following limits; the leader pings twice in each. Milliseconds. */
+  /** The length of a tick in ms, the unit of the limits below. The leader pings twice per tick. */
   readonly tickTime: number;
-  /** How long followers may take to connect to a leader and to catch up. Ticks. */
+  /** How long followers may take to connect to a leader and catch up, in ticks. */
   readonly initLimit: number;
-  /** How long a leader and a follower may be silent towards each other. Ticks. */
+  /** How long a leader or follower may be silent before the other disconnects, in ticks. */
   readonly syncLimit: number;
-  /** True if a server without a leader serves reads to clients that asked for that. */
+  /** True if a server without a leader serves reads to clients that allow it. */
   readonly readOnlyMode: boolean;
-  /** True if the servers that vote may be changed while the ensemble runs. */
+  /** True if the voting servers may be changed while the ensemble runs. */
   readonly reconfigEnabled?: boolean;
 };
 
@@ -32,41 +32,41 @@ export type ZabTimer =
   | 'notify'
   | 'tell'
   | 'finalize'
-  /** The server of a new leader has started. */
+  /** The end of a new leader's startup delay. */
   | 'open'
   /** Half a tick of the leader. */
   | 'tick'
-  /** The limit to get a quorum behind a new leader; or to get from a new leader what it has. */
+  /** A new leader's deadline for synchronizing a quorum (initLimit). */
   | 'init'
   /** The learner's socket timeout. */
   | 'silence'
   | 'connect'
   | 'read-only';
 
-/** Which servers vote, and the transaction that said so; 0: the beginning. */
+/** The voting servers, and the zxid of the transaction that set them (0 for the initial ones). */
 export type Configuration = { readonly zxid: number; readonly voters: readonly NodeId[] };
 
-/** A transaction in the log. Never changed. */
+/** An immutable transaction in the log. */
 export type Transaction = {
   readonly zxid: number;
-  /** Which server answers the client, at which of its connections, and which request it was. */
+  /** The server, connection and request to reply to. Null for a session expiry. */
   readonly origin: { readonly server: NodeId; readonly connection: string; readonly xid: number } | null;
   readonly change: Change;
 };
 
-/** The data that a crash leaves: files acceptedEpoch and currentEpoch, the transaction log, and who votes. */
+/** What survives a crash: the acceptedEpoch and currentEpoch files, the transaction log and the configuration. */
 export type ZabDurable = {
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
   readonly log: Transaction[];
-  /** The configuration file; absent while that is the first one. */
+  /** The dynamic configuration file. Absent until the first reconfiguration. */
   readonly inForce?: Configuration;
 };
 
-/** For whom a server votes. The higher epoch wins, then the higher zxid, then the higher server id. */
+/** A vote for a leader. The higher epoch wins, then the higher zxid, then the higher server ID. */
 export type Vote = {
   readonly leader: NodeId;
-  /** The leader's server id (myid): its place in the list of nodes, from 1. */
+  /** The leader's server ID (myid): its position in the node list, from 1. */
   readonly sid: number;
   readonly zxid: number;
   readonly epoch: number;
@@ -80,18 +80,18 @@ export type Notification = {
   /** ZooKeeper's electionEpoch: counts the elections that the sender took part in. */
   readonly round: number;
   readonly state: ServerState;
-  /** The sender's configuration; absent while all servers vote as ever. */
+  /** The sender's configuration. Absent if all servers vote and it has never changed. */
   readonly configuration?: Configuration;
-  /** Said to one server, which had said something; absent, too, while all servers vote as ever. */
+  /** Set on a reply to another notification. Like `configuration`, it is absent in a fixed ensemble. */
   readonly isAnswer?: true;
 };
 
 /** The messages of a learner to its leader. */
 export type LearnerBody =
-  /** The answer to a ping: which sessions the learner has heard from. */
+  /** The reply to a ping: the sessions that the learner has heard from. */
   | { readonly kind: 'touched'; readonly sessions: readonly string[] }
   | { readonly kind: 'follower-info'; readonly acceptedEpoch: number }
-  /** `currentEpoch` null: this epoch was accepted before, so that it may not count a second time. */
+  /** `currentEpoch` is null if the learner had already accepted this epoch, so that it does not count twice. */
   | { readonly kind: 'ack-epoch'; readonly currentEpoch: number | null; readonly zxid: number }
   | { readonly kind: 'ack'; readonly zxid: number }
   | { readonly kind: 'request'; readonly transaction: Omit<Transaction, 'zxid'> }
@@ -115,8 +115,8 @@ export type LeaderBody =
     };
 
 /**
- * How the learner's log becomes the leader's, and NEWLEADER. `diff`: the log goes on from its end. `trunc`: what
- * follows `after` goes first. `snap`: everything is replaced.
+ * The synchronization of a learner's log, combined with NEWLEADER. `diff` appends the transactions. `trunc` first
+ * drops everything after `after`. `snap` replaces the whole log.
  */
 export type History = {
   readonly kind: 'new-leader';
@@ -126,29 +126,26 @@ export type History = {
   readonly transactions: readonly Transaction[];
 };
 
-/**
- * Learners number their connections. The numbers rise, so that a message which was still on its way when its connection
- * was closed fits nothing.
- */
+/** Learners give their connections increasing IDs, so that a message from a closed connection is ignored. */
 export type ZabMessage =
   | Notification
   | { readonly kind: 'to-leader'; readonly connection: number; readonly body: LearnerBody }
   | { readonly kind: 'to-learner'; readonly connection: number; readonly body: LeaderBody };
 
-/** A server that looks for a leader (FastLeaderElection). */
+/** The state of a server that is looking for a leader (FastLeaderElection). */
 export type Looking = {
   readonly kind: 'looking';
   readonly own: Vote;
   vote: Vote;
-  /** Votes of this round, and of servers that follow or lead already. */
+  /** The votes of this round. `settled` has those of servers that are already following or leading. */
   readonly received: Table<ReceivedVote>;
   readonly settled: Table<ReceivedVote>;
   /** How long to wait for a notification before resending this node's vote, in milliseconds. Doubles each time. */
   patience: number;
-  /** True if a quorum agrees and only a better vote is awaited. */
+  /** True while a quorum agrees, during the final wait for a better vote. */
   finalizing: boolean;
   readOnly: boolean;
-  /** True if a changed vote is about to be told. */
+  /** True if a changed vote is waiting to be broadcast. */
   telling: boolean;
 };
 
@@ -157,12 +154,12 @@ export type ReceivedVote = { readonly vote: Vote; readonly round: number; readon
 export type Following = {
   readonly kind: 'following';
   readonly leader: NodeId;
-  /** Null while there is none. */
+  /** The ID of the connection to the leader, or null. */
   connection: number | null;
   attempts: number;
-  /** `connect`: not yet answered. `sync`: waits for the leader's history. `wait`: has it, and may not serve yet. */
+  /** `connect`: no reply yet. `sync`: waiting for the leader's history. `wait`: has it, and waits for UPTODATE. */
   phase: 'connect' | 'sync' | 'wait' | 'serve';
-  /** Where the leader's history ended: all of it is committed once the leader lets this server serve. */
+  /** The last zxid of the leader's history. All of it is committed when UPTODATE arrives. */
   history: number;
   /** Sessions heard from since the last ping. */
   touched: string[];
@@ -170,18 +167,21 @@ export type Following = {
 
 export type Leading = {
   readonly kind: 'leading';
-  /** `discovery`: waits for a quorum to agree on an epoch; `sync`: to have the history; `start`: its server starts. */
+  /**
+   * What the leader is waiting for. `discovery`: a quorum's epochs. `epoch`: its acknowledgements of the new epoch.
+   * `sync`: its acknowledgements of the history. `start`: the end of the startup delay.
+   */
   phase: 'discovery' | 'epoch' | 'sync' | 'start' | 'serve';
   epoch: number;
-  /** How many transactions the log had when it began: all of them are kept. */
+  /** The log's length when this leadership began. All those transactions will be committed. */
   readonly history: number;
   readonly learners: Table<Learner>;
   ticks: number;
   halfTick: boolean;
   counter: number;
-  /** At which tick each session ends, unless it is heard from. */
+  /** The tick at which each session expires, unless it is heard from. */
   readonly expiries: Table<number>;
-  /** Syncs that wait for what was proposed before them. */
+  /** The sync requests that are waiting for earlier proposals to commit. */
   syncs: {
     readonly zxid: number;
     readonly to: NodeId | null;
@@ -194,15 +194,21 @@ export type Leading = {
 export type Learner = {
   readonly connection: number;
   acceptedEpoch: number;
-  /** `info`: has told its epoch. `epoch`: has accepted the new one. `sync`: was sent the history. `synced`: has it. */
+  /**
+   * `info`: has sent its epoch. `epoch`: has accepted the new one. `sync`: was sent the history. `synced`: has
+   * acknowledged it.
+   */
   phase: 'info' | 'epoch' | 'sync' | 'synced';
-  /** True if it has accepted this epoch now, not from somebody else before. */
+  /**
+   * True if it accepted the epoch from this leader, not earlier from another, and so counts towards the epoch's
+   * quorum.
+   */
   counts: boolean;
-  /** Where its log ended when it accepted the epoch. */
+  /** Its last zxid when it accepted the epoch. */
   zxid: number;
-  /** Everything up to here is on its disk. */
+  /** The highest zxid that it has acknowledged as on disk. */
   acknowledged: number;
-  /** The tick until which it counts as synced. */
+  /** The tick after which it is dropped, unless it is heard from. */
   deadline: number;
 };
 
@@ -210,11 +216,11 @@ export type Learner = {
 export type ClientConnection = {
   readonly node: NodeId;
   readonly id: number;
-  readonly end: End<ServerBody>;
-  /** Null until the session is there. */
+  readonly end: Endpoint<ServerBody>;
+  /** Null until the session is established. */
   session: string | null;
   readonly readOnly: boolean;
-  /** Requests wait behind changes of the same client that are under way. */
+  /** Requests waiting behind the client's outstanding writes and syncs, which `underWay` counts. */
   queue: (ClientRequest & { readonly xid: number })[];
   underWay: number;
   watches: Watch[];
@@ -226,31 +232,35 @@ export type ZabState = {
   readonly others: readonly NodeId[];
   readonly incarnation: number;
   readonly knobs: ZabKnobs;
-  /** A majority of those that vote at the beginning. */
+  /** A majority of the initial voters. */
   readonly quorum: number;
-  /** Those in the log, in its order, the first one before them; absent while all servers vote as ever. */
+  /**
+   * The initial configuration, followed by those in the log. Absent if all servers vote and it has never changed.
+   */
   configurations?: readonly Configuration[];
-  /** The latest one known to be committed, from the own log or from another server; absent while that is the first. */
+  /**
+   * The latest configuration known to be committed, from this log or another server. Absent for the initial one.
+   */
   inForce?: Configuration;
 
   acceptedEpoch: number;
   currentEpoch: number;
   /** In the order of zxids. */
   log: Transaction[];
-  /** How many transactions of the log are in the tree. */
+  /** How many of the log's transactions are applied to the tree. */
   applied: number;
   tree: Tree;
 
   role: Looking | Following | Leading;
   /** ZooKeeper's logicalclock. */
   round: number;
-  /** The vote that it tells servers that look for a leader while it has one. */
+  /** The result of the last election, which is sent to servers that are still looking. */
   vote: Vote;
-  /** Numbers connections to leaders and sessions. */
+  /** The number of connections opened to leaders, and in `sessions` of sessions created, for their IDs. */
   opened: number;
   sessions: number;
-  /** The latest connection of each learner that was ever accepted. */
+  /** The highest connection ID ever accepted from each learner. */
   readonly accepted: Table<number>;
-  /** Clients' connections by node and request id. */
+  /** Client connections, by node and request ID. */
   readonly clients: Table<ClientConnection>;
 };

@@ -1,10 +1,11 @@
+// One-line descriptions of transactions, requests and replies, for traces and screens.
+
 import { unreachable } from '../../base/assert.ts';
 import type { Stored } from '../../sim/operation.ts';
 import type { Answer, ClientBody, ServerBody } from './api.ts';
 import type { Frame } from './connection.ts';
 import type { Change } from './tree.ts';
 
-/** How changes, requests and answers are put into words, wherever they are shown. */
 export function describeChange(change: Change): string {
   switch (change.kind) {
     case 'create-session':
@@ -58,17 +59,17 @@ function describeRequest(request: ClientBody): string {
     case 'get':
     case 'exists':
     case 'children':
-      return `${request.kind} ${slashed(request.path)}${request.watch ? ' and watch it' : ''}`;
+      return `${request.kind} ${absolutePath(request.path)}${request.watch ? ' and watch it' : ''}`;
     case 'sync':
       return 'sync';
     case 'create': {
       const how = `${request.ephemeral ? ' ephemeral' : ''}${request.sequential ? ' sequential' : ''}`;
-      return `create${how} ${slashed(request.path)} = ${describeStored(request.value)}`;
+      return `create${how} ${absolutePath(request.path)} = ${describeStored(request.value)}`;
     }
     case 'set':
-      return `set ${slashed(request.path)} = ${describeStored(request.value)}${describeCondition(request.version)}`;
+      return `set ${absolutePath(request.path)} = ${describeStored(request.value)}${describeCondition(request.version)}`;
     case 'delete':
-      return `delete ${slashed(request.path)}${describeCondition(request.version)}`;
+      return `delete ${absolutePath(request.path)}${describeCondition(request.version)}`;
     case 'reconfig':
       return describeReconfig(request);
     default:
@@ -89,7 +90,7 @@ function describeServerBody(body: ServerBody): string {
     case 'expired':
       return 'this session has expired';
     case 'event':
-      return `${slashed(body.path)} has changed`;
+      return `${absolutePath(body.path)} has changed`;
     case 'answer':
       return describeAnswer(body.answer);
     default:
@@ -102,8 +103,8 @@ function describeAnswer(answer: Answer): string {
     case 'error':
       return answer.error;
     case 'znode': {
-      if (answer.znode === null) return `no ${slashed(answer.path)}`;
-      return `${slashed(answer.path)} = ${describeStored(answer.znode.value)} (version ${answer.znode.version})`;
+      if (answer.znode === null) return `no ${absolutePath(answer.path)}`;
+      return `${absolutePath(answer.path)} = ${describeStored(answer.znode.value)} (version ${answer.znode.version})`;
     }
     case 'children':
       return answer.names.length === 0 ? 'no children' : `children ${answer.names.join(', ')}`;
@@ -123,7 +124,7 @@ function describeStored(value: Stored): string {
   return typeof value === 'string' ? value : JSON.stringify(value);
 }
 
-/** A znode's path with its leading slash: people may name a key with or without. */
-export function slashed(path: string): string {
+/** A znode's path with a leading slash. Users may name a key with or without one. */
+export function absolutePath(path: string): string {
   return path.startsWith('/') ? path : `/${path}`;
 }

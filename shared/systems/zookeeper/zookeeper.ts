@@ -9,7 +9,17 @@ import {
   type RunnableSystem,
 } from '../system.ts';
 
-/** ZooKeeper: one order of changes, kept by Zab. Facts and literal errors: ZooKeeper 3.9, documentation and source. */
+/**
+ * ZooKeeper: a tree of znodes whose changes are totally ordered by Zab. Behaviour and error texts follow ZooKeeper
+ * 3.9's documentation and source.
+ *
+ * This file declares the settings and operations. Start reading at replica.ts, the server's state machine; its
+ * state and messages are in types.ts, and the client protocol in api.ts.
+ * - Zab: election, discovery, broadcast, leader, learners, learner, log, configuration.
+ * - The server around it: server, clients, sessions, tree.
+ * - The client library, which HBase also uses: handle, link, connection.
+ * - The application: driver, operations, lock.
+ */
 export const zooKeeper: RunnableSystem = {
   id: 'zookeeper',
   family: 'majority',
@@ -196,7 +206,7 @@ function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: 
   return { state: 'quorum', leader, text: `${count}: a quorum. Writes are accepted; ${leader} leads.` };
 }
 
-/** Of those that lead and serve, the one of the latest epoch: an older one has not yet given up. */
+/** The serving leader with the highest epoch. One with a lower epoch has not stepped down yet. */
 function findLeader(members: readonly SideMember[]): NodeId | null {
   let found: SideMember | null = null;
   for (const member of members) {

@@ -1,6 +1,6 @@
 /**
- * A transaction's place in the order of all: the leader's epoch in the upper 32 bits, its count in the lower
- * (ZooKeeper's ZxidUtils). Compared as a number; exact up to epoch two million.
+ * A transaction ID: the leader's epoch in the upper 32 bits and a counter in the lower (ZooKeeper's ZxidUtils). As
+ * a JavaScript number it is exact up to about epoch two million.
  */
 export function makeZxid(epoch: number, counter: number): number {
   return epoch * EPOCH + counter;

@@ -1,28 +1,30 @@
+// Moves regions between live servers, for the load balancer and for graceful_stop.sh.
+
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { reply, setTimer } from '../common/step-context.ts';
 import type { Master, Unload } from './master-types.ts';
 import type { MoveMessage } from './message-types.ts';
-import { isUnloading, leastLoaded, open } from './openings.ts';
+import { isUnloading, leastLoaded, openRegion } from './openings.ts';
 import { nodeOf, REGIONS } from './regions.ts';
 import { sendMessage } from './step-context.ts';
 import type { StepContext } from './types.ts';
 
-/** hbase.balancer.period. Milliseconds. */
-const PERIOD = 300_000;
+/** hbase.balancer.period. */
+const BALANCER_PERIOD_MS = 300_000;
 
-/** A server without regions has reported: the balancer's next run may give it some. */
+/** A server without regions has reported in: schedule the balancer, which may give it some. */
 export function onReport(ctx: StepContext, { server }: MoveMessage & { kind: 'report' }): void {
   const { master } = ctx.state;
   if (master?.active !== true || master.servers?.includes(server) !== true || master.balances) return;
   master.balances = true;
-  setTimer(ctx, 'balancer', PERIOD - (ctx.now % PERIOD));
+  setTimer(ctx, 'balancer', BALANCER_PERIOD_MS - (ctx.now % BALANCER_PERIOD_MS));
 }
 
 /**
- * The balancer runs: regions move from the servers with most to those with fewest, until no two differ by more than
- * one. With so few regions that is where the costs of StochasticLoadBalancer.java lead, too. Not while regions are in
- * transition, nor while graceful_stop.sh unloads a server: it has the balancer switched off.
+ * Moves regions from the most to the least loaded servers, until no two differ by more than one. With so few
+ * regions, StochasticLoadBalancer.java's cost functions lead to the same result. It does not run while regions are
+ * in transition, or while graceful_stop.sh, which switches it off, is unloading a server.
  */
 export function onBalancerTimer(ctx: StepContext): void {
   const { master } = ctx.state;
@@ -32,12 +34,13 @@ export function onBalancerTimer(ctx: StepContext): void {
   const inTransition = [openings, moves ?? {}, recoveries].some((table) => keysOf(table).length > 0);
   const isSwitchedOff = (master.unloads ?? []).length > 0;
   if (!active || servers === null || inTransition || isSwitchedOff) return;
-  const held = servers.map((server) => ({ server, regions: regionsOf(master, server) }));
+  const loads = servers.map((server) => ({ server, regions: regionsOf(master, server) }));
   for (;;) {
-    held.sort(
-      (a, b) => a.regions.length - b.regions.length || placeOf(ctx, a.server) - placeOf(ctx, b.server),
+    loads.sort(
+      (a, b) =>
+        a.regions.length - b.regions.length || nodeIndexOf(ctx, a.server) - nodeIndexOf(ctx, b.server),
     );
-    const [least, most] = [held[0], held.at(-1)];
+    const [least, most] = [loads[0], loads.at(-1)];
     const region = most?.regions.at(-1);
     if (least === undefined || most === undefined || region === undefined) return;
     if (most.regions.length - least.regions.length <= 1) return;
@@ -47,7 +50,7 @@ export function onBalancerTimer(ctx: StepContext): void {
   }
 }
 
-/** The region mover asks that a node's region server gives all its regions away. */
+/** Handles the region mover's request to move all regions off a node's region server. */
 export function onUnload(ctx: StepContext, requester: NodeId, id: number, node: NodeId): void {
   const { master } = ctx.state;
   if (master?.active !== true || master.servers === null) {
@@ -67,11 +70,11 @@ export function onUnload(ctx: StepContext, requester: NodeId, id: number, node: 
     (unload) => unload.server !== server || unload.asker !== requester,
   );
   master.unloads = [...others, { server, asker: requester, id }];
-  goOn(ctx, master);
+  advanceMoves(ctx, master);
 }
 
-/** Takes the next step of moves and unloadings, from what the master knows now. */
-export function goOn(ctx: StepContext, master: Master): void {
+/** Drops the moves that have finished, and advances each unload. */
+export function advanceMoves(ctx: StepContext, master: Master): void {
   for (const region of keysOf(master.moves ?? {})) {
     const from = lookUp(master.moves ?? {}, region)?.from;
     if (lookUp(master.regions, region)?.server !== from) delete master.moves?.[region];
@@ -79,7 +82,7 @@ export function goOn(ctx: StepContext, master: Master): void {
   for (const unload of master.unloads ?? []) unloadOne(ctx, master, unload);
 }
 
-/** A region server may not have heard. */
+/** Resends the close requests of pending moves, in case they were lost. */
 export function retryMoves(ctx: StepContext, master: Master): void {
   for (const region of keysOf(master.moves ?? {})) {
     const from = lookUp(master.moves ?? {}, region)?.from;
@@ -87,7 +90,9 @@ export function retryMoves(ctx: StepContext, master: Master): void {
   }
 }
 
-/** A living server has closed a region, with everything in it on disk: it is opened elsewhere, once somebody is there. */
+/**
+ * A live server has flushed and closed a region. Open it on the move's target, or else on the least loaded server.
+ */
 export function onRegionClosed(ctx: StepContext, message: MoveMessage & { kind: 'region-closed' }): void {
   const { master } = ctx.state;
   if (master?.active !== true || master.servers === null || master.servers.length === 0) return;
@@ -96,9 +101,10 @@ export function onRegionClosed(ctx: StepContext, message: MoveMessage & { kind: 
   if (owner === null) return;
   const opening = lookUp(master.openings, region);
   if (opening !== undefined) {
-    // A former master's late order has closed it where it was about to open.
+    // A former master's delayed close hit the server where the region was being opened, so open it there again.
     const isUndone = opening.target === server && !opening.opened && sequence >= opening.sequence;
-    if (isUndone) open(ctx, master, server, region, { from: opening.from, rows, sequence: sequence + 1 });
+    if (isUndone)
+      openRegion(ctx, master, server, region, { from: opening.from, rows, sequence: sequence + 1 });
     return;
   }
   if (owner !== server) {
@@ -106,10 +112,10 @@ export function onRegionClosed(ctx: StepContext, message: MoveMessage & { kind: 
     return;
   }
   const wanted = lookUp(master.moves ?? {}, region)?.target ?? '';
-  const isThere = master.servers.includes(wanted) && !isUnloading(master, wanted);
-  const target = isThere ? wanted : leastLoaded(ctx, master, master.servers);
-  // Opening a region takes a number of its own: what a server knows of an earlier opening is older.
-  open(ctx, master, target, region, { from: server, rows, sequence: sequence + 1 });
+  const isAvailable = master.servers.includes(wanted) && !isUnloading(master, wanted);
+  const target = isAvailable ? wanted : leastLoaded(ctx, master, master.servers);
+  // Each opening takes a new sequence number, so that it supersedes what a server remembers of an earlier one.
+  openRegion(ctx, master, target, region, { from: server, rows, sequence: sequence + 1 });
 }
 
 /** Tells the region's former server that it can drop the region. */
@@ -117,7 +123,7 @@ export function reportMoved(ctx: StepContext, region: string, from: string): voi
   sendMessage(ctx, nodeOf(from), { kind: 'region-moved', region, server: from });
 }
 
-/** One region after the other (graceful_stop.sh: maxthreads=1). */
+/** Moves a server's regions one at a time (graceful_stop.sh: maxthreads=1). */
 function unloadOne(ctx: StepContext, master: Master, unload: Unload): void {
   const { server, asker: requester, id } = unload;
   const isMoving = keysOf(master.moves ?? {}).some((region) => master.moves?.[region]?.from === server);
@@ -135,7 +141,7 @@ function unloadOne(ctx: StepContext, master: Master, unload: Unload): void {
   }
 }
 
-/** Nobody else is there to have its regions, or only who is to give its own away. */
+/** True if no other server can take this one's regions: there is none, or all are being unloaded too. */
 function isAlone(master: Master, server: string): boolean {
   return (master.servers ?? []).every((other) => other === server || isUnloading(master, other));
 }
@@ -157,6 +163,6 @@ function regionsOf(master: Master, server: string): string[] {
   return REGIONS.filter((region) => lookUp(master.regions, region)?.server === server);
 }
 
-function placeOf({ state }: StepContext, server: string): number {
+function nodeIndexOf({ state }: StepContext, server: string): number {
   return state.nodes.indexOf(nodeOf(server));
 }

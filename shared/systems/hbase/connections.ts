@@ -2,21 +2,22 @@ import type { StreamsOf } from '../../sim/protocol.ts';
 import type { Ensemble, HBase, HBaseMessage } from './types.ts';
 
 /**
- * The connections of two nodes: those of their ZooKeeper servers, one for calls between masters, region servers and HDFS,
- * and one for logs. Calls give a connection up that is silent for 20 s, and an attempt after 10 s
- * (`hbase.ipc.client.socket.timeout.read` and `.connect`, RpcClient.java); the writer of a log closes its own.
+ * The connections (lanes) between two nodes: those of their ZooKeeper servers, one for RPCs among masters, region
+ * servers and HDFS, and one for the WAL pipeline. An RPC connection is dropped after 20 s of silence, and a
+ * connection attempt after 10 s (`hbase.ipc.client.socket.timeout.read` and `.connect`, RpcClient.java). A WAL's
+ * writer closes its connections itself.
  */
 export function connectionsOf({ streams: inner }: Ensemble, ensembleKnobs: object): StreamsOf<HBase> {
   const calls = inner?.lanes ?? 0;
   return {
     lanes: calls + 2,
-    // ZooKeeper's servers send proposals one by one, and would take what follows a lost one for the next.
+    // ZooKeeper sends proposals one by one, and a follower would not notice a dropped one.
     waitingMax: 1000,
     lane(message) {
       switch (message.kind) {
         case 'ensemble':
           return inner?.lane(message.message, ensembleKnobs) ?? null;
-        // These have an order and retries of their own (zookeeper/connection.ts).
+        // These frames do their own ordering and retransmission (zookeeper/connection.ts).
         case 'ask-ensemble':
         case 'ensemble-answers':
           return null;
@@ -41,12 +42,12 @@ export function connectionsOf({ streams: inner }: Ensemble, ensembleKnobs: objec
   };
 }
 
-/** The lane of logs: its end means that a data node is lost. */
+/** The WAL pipeline's lane. If it closes, that data node counts as lost. */
 export function logLaneOf({ streams }: Ensemble): number {
   return (streams?.lanes ?? 0) + 1;
 }
 
-/** A master says the same once more until it is answered. */
+/** True for a master's retry of the same request. */
 function isSameCall(message: HBaseMessage, earlier: HBaseMessage): boolean {
   if (message.kind === 'log-recover') return earlier.kind === message.kind && earlier.log === message.log;
   if (message.kind !== 'open-region' && message.kind !== 'close-region') return false;

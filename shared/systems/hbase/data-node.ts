@@ -6,8 +6,8 @@ import { sendMessage } from './step-context.ts';
 import type { StepContext } from './types.ts';
 
 /**
- * HDFS's part in a write-ahead log: each data node of the pipeline keeps a copy. Recovering the lease of a log
- * seals its copies, and from then on its writer, if it still lives, is refused: that fences it.
+ * An HDFS data node: each one in a write-ahead log's pipeline keeps a replica of it. Lease recovery seals the
+ * replicas, after which they reject the log's writer. That fences a region server that is still alive.
  */
 export function onLogRequest(
   ctx: StepContext,
@@ -27,7 +27,7 @@ export function onLogRequest(
   }
 }
 
-/** A new pipeline: its nodes get the whole log. */
+/** Joins a new pipeline, and receives the whole log. */
 function open(ctx: StepContext, from: NodeId, message: LogMessage & { kind: 'log-open' }): void {
   const { logs } = ctx.state;
   const { log, generation, entries } = message;
@@ -50,7 +50,7 @@ function append(ctx: StepContext, from: NodeId, message: LogMessage & { kind: 'l
     sendMessage(ctx, from, { kind: 'log-refused', log, why: known?.sealed === true ? 'sealed' : 'missing' });
     return;
   }
-  // Entries that come again are there already; after a gap the writer sends again from what was acknowledged.
+  // Skip duplicates. Entries after a gap are ignored, and the acknowledgement reports the length that is stored.
   const fresh = after > known.entries.length ? [] : entries.slice(known.entries.length - after);
   if (fresh.length > 0) {
     known.entries.push(...fresh);

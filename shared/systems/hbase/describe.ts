@@ -1,3 +1,5 @@
+// Views and one-line descriptions of an HBase node and its messages, for traces and screens.
+
 import { unreachable } from '../../base/assert.ts';
 import { keysOf, selectKeys, type Table } from '../../base/table.ts';
 import { LOG_VIEW, type DataView, type LogView, type ReplicaView } from '../../sim/protocol.ts';
@@ -63,7 +65,6 @@ export function describeState(state: HBaseState): string {
   return `${role}region server ${server.id} ${server.phase}: ${regions}; log ${server.wal.synced} of ${server.wal.entries.length} on ${server.wal.pipeline.join(' ')}`;
 }
 
-/** One plain line, for traces, timelines and screens. */
 export function describeMessage(ensemble: Ensemble, message: HBaseMessage): string {
   switch (message.kind) {
     case 'ensemble':
@@ -107,7 +108,7 @@ export function describeMessage(ensemble: Ensemble, message: HBaseMessage): stri
   }
 }
 
-/** A spare machine runs HDFS's data node only. */
+/** A spare machine runs only an HDFS data node. */
 function roleOf({ server, master }: HBaseState): string {
   if (master?.active === true) return 'leader';
   return server.phase === 'stopped' && master === null ? 'spare' : 'follower';

@@ -7,12 +7,12 @@ import { onBalancerTimer, onRegionClosed, onReport, onUnload } from './balancer.
 import { logLaneOf } from './connections.ts';
 import { onLogRequest } from './data-node.ts';
 import { connect, isIdle, stepEnsemble, withClient } from './ensemble.ts';
-import { onMasterAnswer, onMasterTimer, onMasterWatch, onRegionOpened, stand } from './master.ts';
+import { onMasterAnswer, onMasterTimer, onMasterWatch, onRegionOpened, runForMaster } from './master.ts';
 import { onRecovered } from './recovery.ts';
 import { onCloseRegion, onRegionAnnounced, onRegionMoved, report } from './region-moves.ts';
 import {
   abort,
-  listen,
+  resetAbortTimer,
   onAck,
   onCall,
   onLogCreated,
@@ -25,9 +25,12 @@ import {
   register,
 } from './region-server.ts';
 import { onLogRemoved, onUnregistered, startServer, stopServer } from './server-process.ts';
-import type { HBase, HBaseMessage, HBaseRequest, Purpose, StepContext } from './types.ts';
+import type { HBase, HBaseMessage, HBaseRequest, ZooKeeperCall, StepContext } from './types.ts';
 
-/** Each input goes to the process that it is for: ZooKeeper's server, the data node, the region server, the master. */
+/**
+ * Routes each input to one of the node's processes: the ZooKeeper server, the data node, the region server or the
+ * master.
+ */
 export const handlers: Handlers<HBase, StepContext> = {
   start(ctx) {
     stepEnsemble(ctx, { kind: 'start' });
@@ -73,7 +76,7 @@ function onRequest(ctx: StepContext, from: NodeId, id: number, request: HBaseReq
   }
 }
 
-/** A message of another node, or of this one to itself. */
+/** Handles a message from another node, or between this node's processes. */
 export function onMessage(ctx: StepContext, from: NodeId, message: HBaseMessage): void {
   switch (message.kind) {
     case 'ensemble':
@@ -84,7 +87,7 @@ export function onMessage(ctx: StepContext, from: NodeId, message: HBaseMessage)
       return;
     case 'ensemble-answers': {
       const { id, frame } = message;
-      if (frame.kind !== 'closed' && !isIdle(ctx.state)) listen(ctx);
+      if (frame.kind !== 'closed' && !isIdle(ctx.state)) resetAbortTimer(ctx);
       onEvents(
         ctx,
         withClient(ctx, (client) => onServerFrame(client, from, id, frame)),
@@ -150,11 +153,12 @@ function onTimer(ctx: StepContext, timer: string): void {
       );
       return;
     case 'self-abort':
-      // A process that was frozen finds everything due at once: it takes what has come in before it gives up.
+      // After a process pause, everything is due at once. Wait a moment, so that queued messages can cancel the
+      // abort.
       setTimer(ctx, 'give-up', 0);
       return;
     case 'give-up':
-      // The session may be over without this server knowing.
+      // The session may have expired without this server knowing.
       abort(ctx, 'ZooKeeper is not to be reached');
       return;
     case 'wal-timeout':
@@ -193,7 +197,7 @@ function onEvent(ctx: StepContext, event: ClientEvent): void {
       return;
     case 'connected':
       register(ctx);
-      stand(ctx);
+      runForMaster(ctx);
       return;
     case 'expired':
       abort(ctx, 'its session has expired');
@@ -205,7 +209,7 @@ function onEvent(ctx: StepContext, event: ClientEvent): void {
 
 function onAnswer(
   ctx: StepContext,
-  purpose: Purpose,
+  purpose: ZooKeeperCall,
   answer: Extract<ClientEvent, { kind: 'answer' }>['answer'],
 ): void {
   switch (purpose.kind) {

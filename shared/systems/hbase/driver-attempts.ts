@@ -1,3 +1,6 @@
+// One attempt of the HBase client at an operation: locate the region, call its server, and back off after a
+// failure.
+
 import { lookUp } from '../../base/table.ts';
 import type { DriverOutput } from '../../sim/driver.ts';
 import type { NodeId, Operation, Outcome } from '../../sim/operation.ts';
@@ -8,28 +11,28 @@ import { callOf } from './operations.ts';
 import { firstServer, nodeOf, regionOf, secondariesOf } from './regions.ts';
 import type { HBaseRequest } from './types.ts';
 
-/** hbase.client.pause with HConstants.RETRY_BACKOFF. Milliseconds. */
+/** hbase.client.pause in ms, and its multipliers, HConstants.RETRY_BACKOFF. */
 const PAUSE = 100;
 const BACKOFF = [1, 2, 3, 5, 10, 20, 40, 100, 100, 100, 100, 200, 200];
 
-/** hbase.rpc.timeout; to a server not reached before, hbase.ipc.client.socket.timeout.connect. */
+/** hbase.rpc.timeout and, for a server not reached before, hbase.ipc.client.socket.timeout.connect. In ms. */
 const RPC_TIMEOUT = 60_000;
 const CONNECT_TIMEOUT = 10_000;
 
-/** For how long Linux tries to connect (tcp_syn_retries 6), when ssh goes to a machine. */
+/** How long ssh tries to connect to a machine, in ms (Linux's tcp_syn_retries 6). */
 const SSH_TIMEOUT = 127_000;
 
-/** hbase.client.primaryCallTimeout.get: 10 000 microseconds, then secondaries are asked too. */
+/** hbase.client.primaryCallTimeout.get (10,000 µs): after this, a timeline read also goes to the secondaries. */
 const PRIMARY_TIMEOUT = 10;
 
-/** Calls and ZooKeeper connections are numbered apart. */
+/** RPC IDs start here, to keep them apart from ZooKeeper connection IDs. */
 const FIRST_CALL = 100_000;
 
-/** How many secondaries are asked at most: their calls are numbered after the primary's. */
+/** The RPC IDs reserved for each attempt: one for the primary, followed by one for each secondary. */
 export const CALLS_PER_ATTEMPT = 3;
 
 export type Output = DriverOutput<HBaseDriver>;
-/** One step of the driver: its state, its ZooKeeper client, what it does. */
+/** One step of the driver: its state, its ZooKeeper client's step, and the outputs that it collects. */
 export type Step = {
   readonly state: HBaseDriverState;
   readonly client: ClientStep;
@@ -56,16 +59,16 @@ export function startOperation(step: Step, operation: Operation): void {
 /** Makes another attempt at an operation. */
 export function attempt(step: Step, open: OpenOperation): void {
   open.attempts++;
-  if (open.errand === 'start' || open.errand === 'stop') goTo(step, open, open.errand);
-  else if (open.errand === 'unload') lookUpIn(step, open, 'master');
+  if (open.errand === 'start' || open.errand === 'stop') runOverSsh(step, open, open.errand);
+  else if (open.errand === 'unload') lookUpZnode(step, open, 'master');
   else {
     const known = lookUp(step.state.locations, open.region);
     if (known !== undefined) call(step, open, known);
-    else lookUpIn(step, open, `regions/${open.region}`);
+    else lookUpZnode(step, open, `regions/${open.region}`);
   }
 }
 
-/** ZooKeeper has told where the row is, or who is the active master. */
+/** ZooKeeper has returned the region's server or, for an unload, the active master. */
 export function onLocated(step: Step, open: OpenOperation, location: string): void {
   if (open.errand !== undefined) {
     request(step, open, location, { kind: 'unload-server', node: open.operation.key }, RPC_TIMEOUT);
@@ -75,7 +78,7 @@ export function onLocated(step: Step, open: OpenOperation, location: string): vo
   call(step, open, location);
 }
 
-function lookUpIn(step: Step, open: OpenOperation, path: string): void {
+function lookUpZnode(step: Step, open: OpenOperation, path: string): void {
   open.lookup = submitRequest(step.client, { kind: 'get', path, watch: false });
 }
 
@@ -90,29 +93,29 @@ function call(step: Step, open: OpenOperation, server: string): void {
   outputs.push({ kind: 'set-timer', timer: `timeline-${operation.id}`, after: PRIMARY_TIMEOUT });
 }
 
-/** The tool goes to the machine whose region server it starts or stops. */
-function goTo(step: Step, open: OpenOperation, task: 'start' | 'stop'): void {
+/** Runs the start or stop command on the target machine, over ssh. */
+function runOverSsh(step: Step, open: OpenOperation, task: 'start' | 'stop'): void {
   const kind = task === 'start' ? 'start-server' : 'stop-server';
   request(step, open, open.operation.key, { kind }, SSH_TIMEOUT);
 }
 
-function request(step: Step, open: OpenOperation, to: NodeId, asked: HBaseRequest, limit: number): void {
+function request(step: Step, open: OpenOperation, to: NodeId, body: HBaseRequest, limit: number): void {
   const { state, outputs } = step;
   open.lookup = 0;
   open.server = to;
   open.call = FIRST_CALL + CALLS_PER_ATTEMPT * ++state.calls;
-  outputs.push({ kind: 'request', to, id: open.call, request: asked });
+  outputs.push({ kind: 'request', to, id: open.call, request: body });
   outputs.push({ kind: 'set-timer', timer: `call-${open.operation.id}`, after: limit });
 }
 
 /**
- * The location may be old, or the server dead: it is looked up again after a pause that grows. A machine that ssh
- * does not reach is not tried again: nobody knows what became of the order.
+ * Forgets the region's location, which may be stale, and retries after a growing backoff. An ssh command whose
+ * outcome is unknown is not retried.
  */
-export function failAttempt(step: Step, open: OpenOperation, isDoubtful: boolean): void {
+export function failAttempt(step: Step, open: OpenOperation, isIndeterminate: boolean): void {
   const { state, outputs } = step;
   const { id, kind, key } = open.operation;
-  if (isDoubtful && (open.errand === 'start' || open.errand === 'stop')) {
+  if (isIndeterminate && (open.errand === 'start' || open.errand === 'stop')) {
     finish(step, open, { class: 'info', error: TOOL_ERRORS.unreachable(key) });
     return;
   }
@@ -120,7 +123,7 @@ export function failAttempt(step: Step, open: OpenOperation, isDoubtful: boolean
   open.lookup = 0;
   open.call = 0;
   open.server = null;
-  if (isDoubtful && kind !== 'read' && open.errand === undefined) open.doubtful = true;
+  if (isIndeterminate && kind !== 'read' && open.errand === undefined) open.doubtful = true;
   outputs.push(
     { kind: 'cancel-timer', timer: `call-${id}` },
     { kind: 'cancel-timer', timer: `timeline-${id}` },
@@ -133,8 +136,8 @@ export function failAttempt(step: Step, open: OpenOperation, isDoubtful: boolean
   outputs.push({ kind: 'set-timer', timer: `retry-${id}`, after: PAUSE * factor });
 }
 
-/** The primary has not answered in time: a read that may be old is asked of others too. */
-export function askSecondaries(step: Step, open: OpenOperation): void {
+/** The primary has not replied in time, so a timeline read also goes to the secondaries. */
+export function readFromSecondaries(step: Step, open: OpenOperation): void {
   const { nodes } = step.state;
   if (open.server === null) return;
   const request = { kind: 'call', region: open.region, call: callOf(open.operation) } as const;
@@ -143,7 +146,7 @@ export function askSecondaries(step: Step, open: OpenOperation): void {
   });
 }
 
-/** The operation is over. */
+/** Ends the operation with `outcome`. */
 export function finish({ state, outputs }: Step, open: OpenOperation, outcome: Outcome): void {
   const { id } = open.operation;
   delete state.open[id];

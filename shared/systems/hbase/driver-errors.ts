@@ -1,14 +1,14 @@
 import { unreachable } from '../../base/assert.ts';
 import type { HBaseReply } from './types.ts';
 
-/** hbase.client.retries.number, and the first attempt. */
+/** hbase.client.retries.number, plus the first attempt. */
 export const ATTEMPTS_MAX = 16;
 
-/** The literal errors of HBase's client (RpcRetryingCallerImpl.java, HRegion.java). */
+/** The errors of HBase's client, verbatim (RpcRetryingCallerImpl.java, HRegion.java). */
 export const RETRIES_EXHAUSTED = `RetriesExhaustedException: Failed after attempts=${ATTEMPTS_MAX}, exceptions:`;
 export const NOT_A_NUMBER = "DoNotRetryIOException: Field is not a long, it's 0 bytes wide";
 
-/** The literal errors of hbase-daemon.sh, of the region mover that graceful_stop.sh runs, and of ssh. */
+/** The errors of hbase-daemon.sh, of graceful_stop.sh's region mover and of ssh, verbatim. */
 export const TOOL_ERRORS = {
   /** On every machine the region server is process 1, as in a container. */
   running: 'regionserver running as process 1. Stop it first.',
@@ -17,7 +17,7 @@ export const TOOL_ERRORS = {
   unreachable: (node: string) => `ssh: connect to host ${node} port 22: Connection timed out`,
 } as const;
 
-/** The words that the tool prints when it is refused. `node`: whose region server was to be started or stopped. */
+/** The error that an admin tool prints when it cannot start or stop the region server on `node`. */
 export function toolError(why: (HBaseReply & { kind: 'refused' })['why'], node: string): string {
   switch (why) {
     case 'running':

@@ -4,7 +4,7 @@ import type { ClientState } from '../zookeeper/handle.ts';
 import type { ClientTimer } from '../zookeeper/link.ts';
 import type { HBaseReply, HBaseRequest } from './types.ts';
 
-/** HBase's Java client: its types, gathered. */
+/** The types that make up HBase's Java client. */
 export type HBaseDriver = {
   readonly knobs: HBaseDriverKnobs;
   readonly state: HBaseDriverState;
@@ -19,27 +19,27 @@ export type HBaseDriverState = {
   readonly self: NodeId;
   readonly nodes: readonly NodeId[];
   readonly client: ClientState;
-  /** Which region server serves which region, as far as this client has heard. */
+  /** The location cache: each region's server. */
   readonly locations: Table<string>;
-  /** Nodes that have answered since they last failed to. */
+  /** The nodes to which the client has a working connection. */
   readonly reached: Table<boolean>;
   calls: number;
   readonly open: Table<OpenOperation>;
-  /** Where some machines are spare: calls name their server, also if it is the first one of its node. */
+  /** Set if there are spare nodes. Calls then always name their region server, even the node's first. */
   readonly names?: true;
 };
 
-/** An operation under way. */
+/** An operation in progress. */
 export type OpenOperation = {
   readonly operation: Operation;
   readonly region: string;
   attempts: number;
-  /** The number of the lookup or call whose answer is awaited; 0 for none. */
+  /** The xid of the outstanding ZooKeeper lookup, or 0. `call` is the same for the RPC. */
   lookup: number;
   call: number;
   server: NodeId | null;
-  /** True if an attempt ended without a word of what became of it. */
+  /** True if an attempt may have taken effect. */
   doubtful: boolean;
-  /** The task of an administrator's tool: it starts a region server, or has one unloaded and then stops it. */
+  /** The current step of an admin command: starting a region server, or unloading and then stopping one. */
   errand?: 'start' | 'unload' | 'stop';
 };

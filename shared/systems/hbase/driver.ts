@@ -12,7 +12,7 @@ import {
   type ClientEvent,
 } from '../zookeeper/handle.ts';
 import {
-  askSecondaries,
+  readFromSecondaries,
   attempt,
   startOperation,
   CALLS_PER_ATTEMPT,
@@ -30,8 +30,8 @@ import type { HBaseReply } from './types.ts';
 import { describeReply, describeRequest } from './words.ts';
 
 /**
- * HBase's Java client. It looks up in ZooKeeper which region server has a row, remembers it, and tries again for
- * minutes when that server does not have it any more or does not answer: most failovers are only a long wait.
+ * HBase's Java client. It looks up a row's region server in ZooKeeper and caches it. If that server no longer has
+ * the region or does not reply, it retries for minutes, so most failovers appear only as a long wait.
  */
 export const hbaseDriver: Driver<HBaseDriver> = {
   refused: () => 'java.net.ConnectException: Connection refused',
@@ -64,16 +64,16 @@ function step(
   { random }: StepEnvironment,
 ): Output[] {
   const step: Step = { state, client: createClientStep(state.client, random), outputs: [] };
-  take(step, input);
+  handleInput(step, input);
   for (const event of step.client.events) onEvent(step, event);
-  const asked = step.client.outputs.map((output): Output => {
+  const zooKeeperOutputs = step.client.outputs.map((output): Output => {
     if (output.kind !== 'request') return output;
     return { ...output, request: { kind: 'coordination', frame: output.request } };
   });
-  return [...asked, ...step.outputs];
+  return [...zooKeeperOutputs, ...step.outputs];
 }
 
-function take(step: Step, input: DriverInput<HBaseDriver>): void {
+function handleInput(step: Step, input: DriverInput<HBaseDriver>): void {
   switch (input.kind) {
     case 'start':
       return;
@@ -91,7 +91,7 @@ function take(step: Step, input: DriverInput<HBaseDriver>): void {
     case 'disconnected':
       onServerGone(step.client, input.from);
       delete step.state.reached[input.from];
-      for (const open of opened(step)) {
+      for (const open of openOperations(step)) {
         if (open.server === input.from) failAttempt(step, open, input.refused === undefined);
       }
       return;
@@ -107,7 +107,7 @@ function onReply(
   reply: Exclude<HBaseReply, { kind: 'coordination' }>,
 ): void {
   step.state.reached[from] = true;
-  const open = opened(step).find(
+  const open = openOperations(step).find(
     ({ call: first }) => first > 0 && id >= first && id < first + CALLS_PER_ATTEMPT,
   );
   if (open === undefined) return;
@@ -123,7 +123,7 @@ function onReply(
     finish(step, open, { class: 'fail', error: toolError(reply.why, open.operation.key) });
     return;
   }
-  // Only an answer of the secondaries counts.
+  // Ignore errors from the secondaries. Only their results count.
   if (id !== open.call) return;
   switch (reply.error) {
     case 'NotServingRegionException':
@@ -146,7 +146,7 @@ function onReply(
   }
 }
 
-/** graceful_stop.sh: what is unloaded is stopped. */
+/** Ends an admin command, or moves on from unloading a server to stopping it, as graceful_stop.sh does. */
 function onAdminTaskDone(step: Step, open: OpenOperation): void {
   if (open.errand !== 'unload') {
     finish(step, open, { class: 'ok', result: {} });
@@ -173,7 +173,7 @@ function onTimer(step: Step, timer: string): void {
       attempt(step, open);
       return;
     case 'timeline':
-      askSecondaries(step, open);
+      readFromSecondaries(step, open);
       return;
   }
 }
@@ -181,7 +181,7 @@ function onTimer(step: Step, timer: string): void {
 function onEvent(step: Step, event: ClientEvent): void {
   switch (event.kind) {
     case 'answer': {
-      const open = lookingUp(step, event.xid);
+      const open = findByLookup(step, event.xid);
       if (open === undefined) return;
       const { answer } = event;
       if (answer.kind !== 'znode' || answer.znode === null) {
@@ -192,13 +192,13 @@ function onEvent(step: Step, event: ClientEvent): void {
       return;
     }
     case 'lost': {
-      const open = lookingUp(step, event.xid);
+      const open = findByLookup(step, event.xid);
       if (open !== undefined) failAttempt(step, open, false);
       return;
     }
     case 'expired':
       for (const xid of event.xids) {
-        const open = lookingUp(step, xid);
+        const open = findByLookup(step, xid);
         if (open !== undefined) failAttempt(step, open, false);
       }
       return;
@@ -210,10 +210,10 @@ function onEvent(step: Step, event: ClientEvent): void {
   }
 }
 
-function lookingUp(step: Step, xid: number): OpenOperation | undefined {
-  return opened(step).find(({ lookup }) => lookup === xid);
+function findByLookup(step: Step, xid: number): OpenOperation | undefined {
+  return openOperations(step).find(({ lookup }) => lookup === xid);
 }
 
-function opened({ state }: Step): OpenOperation[] {
+function openOperations({ state }: Step): OpenOperation[] {
   return keysOf(state.open).flatMap((id) => state.open[id] ?? []);
 }

@@ -1,3 +1,6 @@
+// HBase's two uses of the zookeeper folder: the embedded ZooKeeper server, and the client of the node's HBase
+// processes.
+
 import { draw } from '../../base/random.ts';
 import type { Input } from '../../sim/protocol.ts';
 import type { ClientRequest } from '../zookeeper/api.ts';
@@ -12,13 +15,13 @@ import {
 import type { ClientOutput } from '../zookeeper/link.ts';
 import { cancelTimer, save } from '../common/step-context.ts';
 import { sendMessage } from './step-context.ts';
-import type { EnsembleShape, HBaseState, Purpose, StepContext } from './types.ts';
+import type { EnsembleShape, HBaseState, ZooKeeperCall, StepContext } from './types.ts';
 
-/** Lets this node's ZooKeeper server take an input, and carries out what it returns. */
+/** Passes an input to this node's ZooKeeper server, and translates its outputs. */
 export function stepEnsemble(ctx: StepContext, input: Input<EnsembleShape>): void {
   const { ensemble } = ctx.state;
   if (ensemble === null) return;
-  const env = { now: ctx.now, random: nextDraw(ctx) };
+  const env = { now: ctx.now, random: nextRandom(ctx) };
   const { saves, outputs } = ctx.ensemble.step(ensemble, input, env);
   if (saves) save(ctx);
   for (const output of outputs) {
@@ -27,7 +30,7 @@ export function stepEnsemble(ctx: StepContext, input: Input<EnsembleShape>): voi
         sendMessage(ctx, output.to, { kind: 'ensemble', message: output.message });
         break;
       case 'reply':
-        // Requests of the nodes' own processes have negative numbers, those of drivers positive ones.
+        // Requests from HBase's own processes have negative IDs, and those from drivers positive ones.
         if (output.id < 0) {
           sendMessage(ctx, output.to, { kind: 'ensemble-answers', id: -output.id, frame: output.reply });
         } else {
@@ -42,7 +45,8 @@ export function stepEnsemble(ctx: StepContext, input: Input<EnsembleShape>): voi
         ctx.outputs.push({ kind: 'cancel-timer', timer: `ensemble:${output.timer}` });
         break;
       case 'mark':
-        // The leader of the ensemble is not that of HBase, and its commits are no writes of anybody.
+        // Hide ZooKeeper's leader and commit events, which would be mistaken for HBase's master and clients'
+        // writes.
         if (output.mark.name !== 'leader' && output.mark.name !== 'commit') ctx.outputs.push(output);
         break;
       case 'close':
@@ -54,7 +58,7 @@ export function stepEnsemble(ctx: StepContext, input: Input<EnsembleShape>): voi
   }
 }
 
-/** Connects to ZooKeeper, if anything here has business with it. */
+/** Connects to ZooKeeper if a region server or master runs here. */
 export function connect(ctx: StepContext): void {
   if (!isIdle(ctx.state)) withClient(ctx, openHandle);
 }
@@ -64,7 +68,7 @@ export function isIdle({ ordered, master }: HBaseState): boolean {
   return ordered === 'stopped' && master === null;
 }
 
-/** The processes' session is over with them: whoever starts here next has another. */
+/** Discards the ZooKeeper session. The next process to start here opens a new one. */
 export function leaveZooKeeper(ctx: StepContext): void {
   const { state } = ctx;
   const { servers, timeout, connections } = state.client;
@@ -75,26 +79,26 @@ export function leaveZooKeeper(ctx: StepContext): void {
 }
 
 /** Sends a request to ZooKeeper for this node's processes. `purpose` says what the reply is for. */
-export function callZooKeeper(ctx: StepContext, request: ClientRequest, purpose: Purpose): void {
+export function callZooKeeper(ctx: StepContext, request: ClientRequest, purpose: ZooKeeperCall): void {
   withClient(ctx, (step) => {
     ctx.state.asked[`${submitRequest(step, request)}`] = purpose;
   });
 }
 
-/** One step of the processes' ZooKeeper client. Returns what it tells its user. */
+/** Runs one step of the node's ZooKeeper client, and returns its events. */
 export function withClient(ctx: StepContext, work: (step: ClientStep) => void): readonly ClientEvent[] {
-  const step = createClientStep(ctx.state.client, nextDraw(ctx));
+  const step = createClientStep(ctx.state.client, nextRandom(ctx));
   work(step);
-  for (const output of step.outputs) carryOut(ctx, output);
+  for (const output of step.outputs) emitClientOutput(ctx, output);
   return step.events;
 }
 
-function carryOut(ctx: StepContext, output: ClientOutput): void {
+function emitClientOutput(ctx: StepContext, output: ClientOutput): void {
   if (output.kind === 'request') {
     sendMessage(ctx, output.to, { kind: 'ask-ensemble', id: output.id, frame: output.request });
   } else ctx.outputs.push(output);
 }
 
-function nextDraw(ctx: StepContext): number {
+function nextRandom(ctx: StepContext): number {
   return draw(ctx.random, ++ctx.draws);
 }

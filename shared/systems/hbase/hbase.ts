@@ -6,7 +6,17 @@ import { regionOf, REGIONS } from './regions.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { SideMember, SideStatus, RunnableSystem } from '../system.ts';
 
-/** HBase: every range of keys has one region server. Facts and literal errors: HBase 2.5, documentation and source. */
+/**
+ * HBase: each key range (region) has exactly one region server. Behaviour and error texts follow HBase 2.5's
+ * documentation and source.
+ *
+ * This file declares the settings and operations. A node runs several processes. Start reading at replica.ts and
+ * dispatch.ts, which routes inputs to them; their state and messages are in types.ts and *-types.ts.
+ * - The region server: region-server, calls, wal, region-moves, server-process.
+ * - The master: master, assignment, recovery, openings, balancer.
+ * - HDFS and ZooKeeper: data-node, ensemble (which embeds ../zookeeper).
+ * - The client: driver*, operations.
+ */
 export const hbase: RunnableSystem = {
   id: 'hbase',
   family: 'owner',
@@ -90,14 +100,14 @@ export const hbase: RunnableSystem = {
   ],
   refuseKnobs: () => null,
   judge,
-  judgeKey: (key, members) => (ownersOf(regionOf(key), members) > 0 ? 'read-write' : 'none'),
+  judgeKey: (key, members) => (countOwners(regionOf(key), members) > 0 ? 'read-write' : 'none'),
 };
 
 /** Availability is by region. */
 function judge(members: readonly SideMember[], nodes: readonly NodeId[]): SideStatus {
   const leader = members.find(({ view }) => view.role === 'leader')?.node ?? null;
   if (members.length === 0) return { state: 'down', leader, text: 'No node is running here.' };
-  const served = REGIONS.filter((region) => ownersOf(region, members) > 0).length;
+  const served = REGIONS.filter((region) => countOwners(region, members) > 0).length;
   const ensemble = nodes.slice(0, 3);
   const here = ensemble.filter((node) => members.some((member) => member.node === node)).length;
   const hasQuorum = here >= Math.floor(ensemble.length / 2) + 1;
@@ -107,7 +117,7 @@ function judge(members: readonly SideMember[], nodes: readonly NodeId[]): SideSt
   return { state, leader, text };
 }
 
-function ownersOf(region: string, members: readonly SideMember[]): number {
+function countOwners(region: string, members: readonly SideMember[]): number {
   return members.filter(({ view }) => {
     const [, regions = ''] = view.facts.find(([label]) => label === 'regions') ?? [];
     return regions.split(' ').includes(region);

@@ -2,17 +2,17 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import type { Answer } from '../zookeeper/api.ts';
 import { mark, setTimer } from '../common/step-context.ts';
 import { callZooKeeper } from './ensemble.ts';
-import { plan } from './assignment.ts';
+import { reconcileAssignments } from './assignment.ts';
 import { retryMoves, reportMoved } from './balancer.ts';
 import type { Master, Opening } from './master-types.ts';
 import { onLogClosed, onLogRead, retryRecoveries } from './recovery.ts';
 import { nodeOf, REGIONS } from './regions.ts';
 import { sendMessage } from './step-context.ts';
-import type { HBaseMessage, Purpose, StepContext } from './types.ts';
+import type { HBaseMessage, ZooKeeperCall, StepContext } from './types.ts';
 
-/** hbase.master.wait.on.regionservers.timeout; and how soon what was not answered is told again. */
+/** hbase.master.wait.on.regionservers.timeout, and the retry interval of unanswered requests. In ms. */
 const WAIT_FOR_SERVERS = 4500;
-const REPEAT_AFTER = 3000;
+const RETRY_INTERVAL = 3000;
 
 export function createMaster(): Master {
   return {
@@ -26,12 +26,12 @@ export function createMaster(): Master {
   };
 }
 
-/** The session is there: whoever creates the znode first is the active master. */
-export function stand(ctx: StepContext): void {
+/** Runs for master once the session is connected: the first to create the master znode becomes active. */
+export function runForMaster(ctx: StepContext): void {
   const { self, master } = ctx.state;
   if (master === null) return;
   if (master.active) {
-    look(ctx, master);
+    reloadClusterState(ctx, master);
     return;
   }
   const request = {
@@ -44,15 +44,15 @@ export function stand(ctx: StepContext): void {
   callZooKeeper(ctx, request, { kind: 'stand' });
 }
 
-/** A watch has fired. */
+/** Handles a watch on the master znode or on the list of region servers. */
 export function onMasterWatch(ctx: StepContext, path: string): void {
   const { master } = ctx.state;
   if (master === null) return;
-  if (path === 'master' && !master.active) stand(ctx);
-  else if (path === 'servers' && master.active) look(ctx, master);
+  if (path === 'master' && !master.active) runForMaster(ctx);
+  else if (path === 'servers' && master.active) reloadClusterState(ctx, master);
 }
 
-export function onMasterAnswer(ctx: StepContext, purpose: Purpose, answer: Answer): void {
+export function onMasterAnswer(ctx: StepContext, purpose: ZooKeeperCall, answer: Answer): void {
   const { master } = ctx.state;
   if (master === null) return;
   switch (purpose.kind) {
@@ -62,8 +62,8 @@ export function onMasterAnswer(ctx: StepContext, purpose: Purpose, answer: Answe
       return;
     case 'watch-master':
       if (answer.kind !== 'znode') return;
-      if (answer.znode === null) stand(ctx);
-      // It was created, and the connection broke before the answer came.
+      if (answer.znode === null) runForMaster(ctx);
+      // Our own create succeeded, but its reply was lost with the connection.
       else if (answer.znode.owner === ctx.state.client.session) startMaster(ctx);
       return;
     case 'list-logs':
@@ -76,7 +76,7 @@ export function onMasterAnswer(ctx: StepContext, purpose: Purpose, answer: Answe
       return;
     case 'read-region':
       master.regions[purpose.region] = assignmentOf(answer);
-      plan(ctx, master);
+      reconcileAssignments(ctx, master);
       return;
     case 'publish':
       onPublished(ctx, master, purpose.region, answer);
@@ -92,12 +92,12 @@ export function onMasterAnswer(ctx: StepContext, purpose: Purpose, answer: Answe
   }
 }
 
-/** Servers had time to report, or something is to be told again. */
+/** Ends the initial wait for region servers, and then periodically retries unanswered requests. */
 export function onMasterTimer(ctx: StepContext): void {
   const { master } = ctx.state;
   if (master?.active !== true) return;
   master.ready = true;
-  setTimer(ctx, 'master', REPEAT_AFTER);
+  setTimer(ctx, 'master', RETRY_INTERVAL);
   retryRecoveries(ctx, master);
   for (const region of keysOf(master.openings)) {
     const opening = master.openings[region];
@@ -106,10 +106,10 @@ export function onMasterTimer(ctx: StepContext): void {
     else sendOpen(ctx, master, region);
   }
   retryMoves(ctx, master);
-  plan(ctx, master);
+  reconcileAssignments(ctx, master);
 }
 
-/** A region server has a region open: that is made known, unless somebody else was faster. */
+/** A region server has opened a region. Publish the assignment in ZooKeeper, unless it has been superseded. */
 export function onRegionOpened(ctx: StepContext, message: HBaseMessage & { kind: 'region-opened' }): void {
   const { master } = ctx.state;
   if (master?.active !== true) return;
@@ -126,11 +126,14 @@ function startMaster(ctx: StepContext): void {
   state.master = { ...createMaster(), active: true };
   mark(ctx, 'leader', `${state.self} is the active master`);
   setTimer(ctx, 'master', WAIT_FOR_SERVERS);
-  look(ctx, state.master);
+  reloadClusterState(ctx, state.master);
 }
 
-/** Logs before servers: a server shows itself before its log, so a log without its server is that of a dead one. */
-function look(ctx: StepContext, master: Master): void {
+/**
+ * Reloads the cluster's state, logs before servers. A server registers before its log, so a log without one is a
+ * dead server's.
+ */
+function reloadClusterState(ctx: StepContext, master: Master): void {
   master.servers = null;
   master.logs = null;
   callZooKeeper(ctx, { kind: 'children', path: 'logs', watch: false }, { kind: 'list-logs' });
@@ -143,7 +146,7 @@ function readRegion(ctx: StepContext, region: string): void {
 
 function publish(ctx: StepContext, region: string, { target, from, version }: Opening): void {
   const path = `regions/${region}`;
-  const purpose: Purpose = { kind: 'publish', region };
+  const purpose: ZooKeeperCall = { kind: 'publish', region };
   if (from !== null) callZooKeeper(ctx, { kind: 'set', path, value: target, version }, purpose);
   else {
     const request = { kind: 'create', path, value: target, ephemeral: false, sequential: false } as const;
@@ -162,16 +165,16 @@ function onPublished(ctx: StepContext, master: Master, region: string, answer: A
     mark(ctx, 'failover', `region ${region} moves from ${opening.from} to ${opening.target}`);
   }
   master.regions[region] = assignmentOf(answer);
-  // Also one that had to go back where it was, because the server that was to have it is gone.
+  // The move is over, even if the region went back to its old server because the target died.
   delete master.moves?.[region];
   if (opening?.again) announce(ctx, master, region, opening.target);
   const former = opening?.from ?? null;
   const isElsewhere = former !== null && former !== opening?.target;
   if (isElsewhere && master.servers?.includes(former) === true) reportMoved(ctx, region, former);
-  plan(ctx, master);
+  reconcileAssignments(ctx, master);
 }
 
-/** Tells a server which has a region again that everybody may know, if that is so. */
+/** Tells a server that has regained a region that the assignment is published, if it is. */
 function announce(ctx: StepContext, master: Master, region: string, server: string): void {
   if (lookUp(master.regions, region)?.server !== server) return;
   sendMessage(ctx, nodeOf(server), { kind: 'region-announced', region, server });

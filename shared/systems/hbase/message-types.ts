@@ -1,11 +1,11 @@
 import type { Rows, WalEntry } from './rows.ts';
 
-/** Between master and region servers, while regions move from one living server to another. */
+/** Messages between the master and region servers, for moving regions between live servers. */
 export type MoveMessage =
-  /** A region server that was started has no regions yet. */
+  /** A newly started region server reports that it has no regions. */
   | { readonly kind: 'report'; readonly server: string }
   | { readonly kind: 'close-region'; readonly region: string; readonly server: string }
-  /** Its content is on disk, for whoever opens it next. */
+  /** The region is closed and flushed. Its content is included for the next server. */
   | {
       readonly kind: 'region-closed';
       readonly region: string;
@@ -13,12 +13,15 @@ export type MoveMessage =
       readonly rows: Rows;
       readonly sequence: number;
     }
-  /** The server has it again, and everybody may know. */
+  /** The region's return to this server is published, so it may serve it again. */
   | { readonly kind: 'region-announced'; readonly region: string; readonly server: string }
-  /** Another server has it open, and everybody may know. */
+  /** The region is open and published on another server. */
   | { readonly kind: 'region-moved'; readonly region: string; readonly server: string };
 
-/** Between a log's writer, data nodes, and the master that recovers the log. `log` is the server's name. */
+/**
+ * Messages between a WAL's writer, the data nodes, and the master that recovers it. `log` is the region server's
+ * name.
+ */
 export type LogMessage =
   | {
       readonly kind: 'log-open';
@@ -46,6 +49,6 @@ export type LogMessage =
       readonly kind: 'log-recovered';
       readonly log: string;
       readonly generation: number;
-      /** Null: there is no copy here. */
+      /** Null if this data node has no replica. */
       readonly entries: readonly WalEntry[] | null;
     };

@@ -5,11 +5,11 @@ import { sendMessage } from './step-context.ts';
 import type { StepContext } from './types.ts';
 import type { Rows } from './rows.ts';
 
-/** A region's content, and whose it was: null for nobody's. */
+/** A region's content, and its previous server (null if it had none). */
 export type Content = { readonly from: string | null; readonly rows: Rows; readonly sequence: number };
 
-/** Has a server open a region. Earlier decisions about it are forgotten. */
-export function open(
+/** Tells a server to open a region, replacing any earlier opening of it. */
+export function openRegion(
   ctx: StepContext,
   master: Master,
   target: string,
@@ -24,8 +24,8 @@ export function open(
 }
 
 /**
- * The least loaded of the servers that are not being unloaded, if there are any. In the order of nodes, not of names:
- * the tenth comes after the ninth.
+ * The server with the fewest regions, avoiding those being unloaded if possible. Ties go by node order, not by
+ * name.
  */
 export function leastLoaded({ state }: StepContext, master: Master, servers: readonly string[]): string {
   const staying = servers.filter((server) => !isUnloading(master, server));
@@ -36,13 +36,13 @@ export function leastLoaded({ state }: StepContext, master: Master, servers: rea
         lookUp(master.moves ?? {}, region)?.target === server ||
         lookUp(master.regions, region)?.server === server,
     ).length;
-  const place = (server: string): number => state.nodes.indexOf(nodeOf(server));
+  const nodeIndex = (server: string): number => state.nodes.indexOf(nodeOf(server));
   const candidates = staying.length > 0 ? staying : [...servers];
-  const [best = ''] = candidates.sort((a, b) => load(a) - load(b) || place(a) - place(b));
+  const [best = ''] = candidates.sort((a, b) => load(a) - load(b) || nodeIndex(a) - nodeIndex(b));
   return best;
 }
 
-/** True if it is to have no regions any more. */
+/** True if a server's regions are being moved off it. */
 export function isUnloading({ unloads = [] }: Master, server: string): boolean {
   return unloads.some((unload) => unload.server === server);
 }

@@ -2,7 +2,7 @@ import { impossible } from '../../base/assert.ts';
 import type { Operation, Result } from '../../sim/operation.ts';
 import type { Call, HBaseReply } from './types.ts';
 
-/** The call with which the client asks a region server for an operation. Retried counters and lists carry a nonce. */
+/** The RPC for an operation. Increments and appends carry a nonce, so that a retry is not applied twice. */
 export function callOf({ id, kind, key, value, expected, options }: Operation): Call {
   switch (kind) {
     case 'read':

@@ -1,19 +1,21 @@
+// How the master fences and reads a dead region server's write-ahead log.
+
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId, Stored } from '../../sim/operation.ts';
 import type { Answer } from '../zookeeper/api.ts';
-import { plan } from './assignment.ts';
+import { reconcileAssignments } from './assignment.ts';
 import { callZooKeeper } from './ensemble.ts';
 import type { Master, Recovery } from './master-types.ts';
 import type { LogMessage } from './message-types.ts';
 import { sendMessage } from './step-context.ts';
 import type { StepContext } from './types.ts';
 import type { WalEntry } from './rows.ts';
-import { contentOf, logValue } from './wal.ts';
+import { replayLog, logValue } from './wal.ts';
 
 /**
- * A data node has told what a dead server's log holds. Every copy of the last generation has all that was
- * acknowledged. If no node of the pipeline has one, its writer died before it could write anything in it: then
- * the best of the older copies has everything.
+ * Handles a data node's replica of a dead server's log. Any replica of the latest generation has every acknowledged
+ * write. If no node in the pipeline has one, the writer died before using that generation, and the best older
+ * replica is complete.
  */
 export function onRecovered(
   ctx: StepContext,
@@ -27,24 +29,28 @@ export function onRecovered(
     recovery.older[from] = entries === null ? null : { generation, entries };
     if (recovery.pipeline.some((node) => lookUp(recovery.older, node) === undefined)) return;
   }
-  recovery.regions = contentOf(generation === recovery.generation ? (entries ?? []) : bestOf(recovery));
+  recovery.regions = replayLog(
+    generation === recovery.generation ? (entries ?? []) : bestOlderReplica(recovery),
+  );
   recovery.phase = 'replay';
-  plan(ctx, master);
+  reconcileAssignments(ctx, master);
 }
 
-/** Requests without an answer are sent again. */
+/** Retries the unanswered requests of each recovery. */
 export function retryRecoveries(ctx: StepContext, master: Master): void {
   for (const server of keysOf(master.recoveries)) {
     const recovery = master.recoveries[server];
-    if (recovery?.phase === 'read') readCopies(ctx, master, server);
+    if (recovery?.phase === 'read') readReplicas(ctx, master, server);
     else if (recovery !== undefined && recovery.phase !== 'replay') {
       recovery.phase = 'look';
-      lookAtLog(ctx, server);
+      readLogZnode(ctx, server);
     }
   }
 }
 
-/** A dead server's log was looked at. Its znode is closed first: from here on its writer cannot take another pipeline. */
+/**
+ * The log's znode has been read. It is marked closed first, so that its writer cannot switch to another pipeline.
+ */
 export function onLogRead(ctx: StepContext, master: Master, server: string, answer: Answer): void {
   const recovery = lookUp(master.recoveries, server);
   if (recovery?.phase !== 'look' || answer.kind !== 'znode' || answer.znode === null) return;
@@ -53,7 +59,7 @@ export function onLogRead(ctx: StepContext, master: Master, server: string, answ
   recovery.pipeline = pipeline.map(String);
   if (isClosed === true || !ctx.state.knobs.fenceBeforeReplay) {
     recovery.phase = 'read';
-    readCopies(ctx, master, server);
+    readReplicas(ctx, master, server);
     return;
   }
   recovery.phase = 'fence';
@@ -66,25 +72,25 @@ export function onLogClosed(ctx: StepContext, master: Master, server: string, an
   const recovery = lookUp(master.recoveries, server);
   if (recovery?.phase !== 'fence') return;
   recovery.phase = answer.kind === 'error' ? 'look' : 'read';
-  if (recovery.phase === 'read') readCopies(ctx, master, server);
-  else lookAtLog(ctx, server);
+  if (recovery.phase === 'read') readReplicas(ctx, master, server);
+  else readLogZnode(ctx, server);
 }
 
-function bestOf({ pipeline, older }: Recovery): readonly WalEntry[] {
+function bestOlderReplica({ pipeline, older }: Recovery): readonly WalEntry[] {
   const copies = pipeline.flatMap((node) => lookUp(older, node) ?? []);
   copies.sort((a, b) => b.generation - a.generation || b.entries.length - a.entries.length);
   return copies[0]?.entries ?? [];
 }
 
-/** Asks the data nodes for a dead server's log, and seals it, unless the order was changed. */
-function readCopies(ctx: StepContext, master: Master, server: string): void {
+/** Requests a dead server's log from the data nodes, and seals it if `fenceBeforeReplay` is on. */
+function readReplicas(ctx: StepContext, master: Master, server: string): void {
   const seal = ctx.state.knobs.fenceBeforeReplay;
   for (const node of lookUp(master.recoveries, server)?.pipeline ?? []) {
     sendMessage(ctx, node, { kind: 'log-recover', log: server, seal });
   }
 }
 
-function lookAtLog(ctx: StepContext, server: string): void {
+function readLogZnode(ctx: StepContext, server: string): void {
   callZooKeeper(ctx, { kind: 'get', path: `logs/${server}`, watch: false }, { kind: 'read-log', server });
 }
 

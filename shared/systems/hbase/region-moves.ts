@@ -1,13 +1,15 @@
+// The region server's side of moving a region: closing it, reporting to the masters, and taking it back.
+
 import { keysOf, lookUp } from '../../base/table.ts';
 import { setTimer } from '../common/step-context.ts';
 import type { MoveMessage } from './message-types.ts';
 import { sendMessage } from './step-context.ts';
 import type { Region, RegionServer, StepContext } from './types.ts';
 
-/** hbase.regionserver.msginterval: how often a region server reports. Milliseconds. */
-const REPORT_EVERY = 3000;
+/** hbase.regionserver.msginterval: how often a region server reports. */
+const REPORT_INTERVAL_MS = 3000;
 
-/** The master takes a region away: nobody may use it here any more. */
+/** Closes a region at the master's request. It serves no clients here from now on. */
 export function onCloseRegion(
   ctx: StepContext,
   { region: name, server }: MoveMessage & { kind: 'close-region' },
@@ -18,7 +20,7 @@ export function onCloseRegion(
   region.open = false;
   region.closing ??= self.wal.entries.length;
   reportClosed(ctx);
-  setTimer(ctx, 'report', REPORT_EVERY);
+  setTimer(ctx, 'report', REPORT_INTERVAL_MS);
 }
 
 /** Reports the regions that are closed and fully flushed. Their content is sent along, in place of HDFS files. */
@@ -35,18 +37,18 @@ export function reportClosed(ctx: StepContext): void {
   }
 }
 
-/** Reports that a region is open here. For one that had been given away, repeats until the masters reply. */
+/** Reports that a region is open here. For one that had been moved away, it repeats until the master replies. */
 export function reportOpened(ctx: StepContext, region: string): void {
   const { server, members } = ctx.state;
-  const again = isBack(lookUp(server.regions, region));
+  const again = isAwaitingPublication(lookUp(server.regions, region));
   const message = { kind: 'region-opened', region, server: server.id } as const;
   for (const node of members) sendMessage(ctx, node, again ? { ...message, again } : message);
-  if (again) setTimer(ctx, 'report', REPORT_EVERY);
+  if (again) setTimer(ctx, 'report', REPORT_INTERVAL_MS);
 }
 
 /**
- * Everybody may know that a region is back: it is served again (AssignRegionHandler.java: a region goes online once the
- * master has noted that it is open).
+ * Resumes serving a returned region (AssignRegionHandler.java: a region goes online once the master has recorded it
+ * as open).
  */
 export function onRegionAnnounced(
   { state }: StepContext,
@@ -56,7 +58,7 @@ export function onRegionAnnounced(
   if (server === state.server.id && region?.open === true) delete region.unannounced;
 }
 
-/** Another server has the region. The rest that is kept of it tells an old order to open it from a new one. */
+/** Marks a region as moved away. Its record stays, to tell a stale open request from a new one. */
 export function onRegionMoved(
   ctx: StepContext,
   { region: name, server }: MoveMessage & { kind: 'region-moved' },
@@ -66,30 +68,33 @@ export function onRegionMoved(
   if (server === self.id && region?.closing !== undefined) region.moved = true;
 }
 
-/** A server that an administrator has started reports until it has regions; one that gives regions away, until they have gone. */
+/**
+ * The periodic report to the masters. A newly started server repeats it until it has regions, and one that is
+ * moving regions until they have moved.
+ */
 export function report(ctx: StepContext): void {
   const { server, ordered, members } = ctx.state;
   if (server.phase !== 'running') return;
-  const regions = heldBy(server);
+  const regions = regionsHeldBy(server);
   const isIdle = ordered === 'started' && regions.length === 0;
-  const isGiving = regions.some((name) => server.regions[name]?.closing !== undefined);
-  const back = regions.filter((name) => isBack(server.regions[name]));
+  const isClosing = regions.some((name) => server.regions[name]?.closing !== undefined);
+  const returned = regions.filter((name) => isAwaitingPublication(server.regions[name]));
   if (isIdle) for (const node of members) sendMessage(ctx, node, { kind: 'report', server: server.id });
-  if (isGiving) reportClosed(ctx);
-  for (const name of back) reportOpened(ctx, name);
-  if (isIdle || isGiving) setTimer(ctx, 'report', REPORT_EVERY);
+  if (isClosing) reportClosed(ctx);
+  for (const name of returned) reportOpened(ctx, name);
+  if (isIdle || isClosing) setTimer(ctx, 'report', REPORT_INTERVAL_MS);
 }
 
-function isBack(region: Region | undefined): boolean {
+function isAwaitingPublication(region: Region | undefined): boolean {
   return region?.open === true && !isServed(region);
 }
 
-/** True if clients are answered: the region is open, and if it had been given away, that it is back is known. */
+/** True if the region serves clients: it is open and, if it has returned to this server, that is published. */
 export function isServed(region: Region | undefined): region is Region {
   return region?.open === true && region.unannounced !== true;
 }
 
-/** The regions that are its own, also those that it is opening or giving away. */
-export function heldBy({ regions }: RegionServer): string[] {
+/** The server's regions, including those that are opening or closing. */
+export function regionsHeldBy({ regions }: RegionServer): string[] {
   return keysOf(regions).filter((name) => regions[name]?.moved !== true);
 }

@@ -1,7 +1,7 @@
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { cancelTimer, close, mark, reply, setTimer } from '../common/step-context.ts';
-import { answerOf, editOf, read } from './calls.ts';
+import { replyWithoutEdit, editOf, read } from './calls.ts';
 import { logLaneOf } from './connections.ts';
 import { callZooKeeper, connect, leaveZooKeeper } from './ensemble.ts';
 import type { LogMessage } from './message-types.ts';
@@ -13,7 +13,7 @@ import type { WalEntry } from './rows.ts';
 import {
   changePipeline,
   createWal,
-  log,
+  appendToWal,
   logValue,
   onLogAck,
   onPipelineChanged,
@@ -23,7 +23,7 @@ import {
 
 type CallRequest = HBaseRequest & { readonly kind: 'call' };
 
-/** A new region server. It has nothing, whatever the one before it had: its regions belong to others by then. */
+/** A new region server, with a new name and no regions. Those of its predecessor are reassigned. */
 export function createServer(
   state: Pick<HBaseState, 'self' | 'incarnation' | 'starts' | 'ordered'>,
 ): RegionServer {
@@ -32,17 +32,17 @@ export function createServer(
   return { id, phase, wal: createWal(), regions: {}, calls: [] };
 }
 
-/** The session is there: the server shows itself, then has its log registered. */
+/** Runs when the ZooKeeper session connects. A starting server creates its ephemeral znode, and then its log's. */
 export function register(ctx: StepContext): void {
   const { server, self } = ctx.state;
-  listen(ctx);
+  resetAbortTimer(ctx);
   if (server.phase === 'stopped') return;
   if (server.phase === 'stopping') {
     removeLog(ctx);
     return;
   }
   if (server.phase === 'running') {
-    // Requests from before the connection broke may have been lost with it.
+    // A pipeline change may have been lost with the old connection, so request it again.
     const { wal } = server;
     if (wal.wanted !== null) {
       wal.wanted = null;
@@ -53,7 +53,7 @@ export function register(ctx: StepContext): void {
   callZooKeeper(ctx, ephemeral(`servers/${server.id}`, self), { kind: 'register' });
 }
 
-/** Its znode is there. */
+/** The server's znode exists: create its log's znode next. */
 export function onRegistered(ctx: StepContext): void {
   const { nodes, self, server } = ctx.state;
   if (server.phase === 'stopping' || server.phase === 'stopped') return;
@@ -63,7 +63,7 @@ export function onRegistered(ctx: StepContext): void {
   callZooKeeper(ctx, request, { kind: 'create-log' });
 }
 
-/** Its log is registered: regions may come. */
+/** The log is registered, so the server can accept regions. */
 export function onLogCreated(ctx: StepContext): void {
   const { nodes, self, server } = ctx.state;
   if (server.phase !== 'starting') return;
@@ -72,21 +72,21 @@ export function onLogCreated(ctx: StepContext): void {
   report(ctx);
 }
 
-/** The log's new pipeline is registered, or was refused because the log was taken away. */
+/** The pipeline change was recorded, or (`version` null) rejected because the master has fenced the log. */
 export function onPipelineAnswer(ctx: StepContext, version: number | null): void {
   if (version === null) abort(ctx, 'its log was taken away');
   else onPipelineChanged(ctx, version);
 }
 
-/** ZooKeeper has been heard from: the server may go on. */
-export function listen(ctx: StepContext): void {
+/** Restarts the self-abort timeout, on any contact with ZooKeeper. */
+export function resetAbortTimer(ctx: StepContext): void {
   setTimer(ctx, 'self-abort', ctx.state.knobs.selfAbortAfter);
   cancelTimer(ctx, 'give-up');
 }
 
 /**
- * The server gives up, as HBase's do: what it holds may belong to somebody else by now. Clients that wait for a change
- * are not told what became of it. A new server starts, with a new session.
+ * Aborts the region server, as HBase does when its regions may have been reassigned. Pending mutations end with an
+ * unknown outcome. A new server then starts, with a new session.
  */
 export function abort(ctx: StepContext, reason: string): void {
   const { state } = ctx;
@@ -108,18 +108,18 @@ export function abort(ctx: StepContext, reason: string): void {
 }
 
 /**
- * A client asks. If it means a server that ran here before, what this one has open may be not its own yet: a master that
- * knows nothing of that may give the region to another.
+ * Handles a client's RPC. A call addressed to an earlier server on this node is rejected: this server's assignment
+ * may not be published yet, so a master could still give the region to another.
  */
-export function onCall(ctx: StepContext, from: NodeId, id: number, asked: CallRequest): void {
+export function onCall(ctx: StepContext, from: NodeId, id: number, request: CallRequest): void {
   const { server, secondaries } = ctx.state;
-  const { region: name, call } = asked;
+  const { region: name, call } = request;
   if (server.phase === 'stopped') {
     reply(ctx, from, id, { kind: 'exception', error: 'ConnectException' });
     return;
   }
   const region = lookUp(server.regions, name);
-  if (!isServed(region) || !isMeant(server, asked)) {
+  if (!isServed(region) || !isAddressee(server, request)) {
     const copy = lookUp(secondaries, name);
     if (call.kind === 'get' && call.timeline && copy !== undefined) {
       reply(ctx, from, id, read(copy, call.key, true));
@@ -132,8 +132,8 @@ export function onCall(ctx: StepContext, from: NodeId, id: number, asked: CallRe
   }
   const edit = editOf(region, name, call);
   if (edit === null) {
-    // It rests on changes that may not be on the whole pipeline yet.
-    const answer = answerOf(region, call);
+    // The reply may depend on edits that are not synced yet, so it waits for them.
+    const answer = replyWithoutEdit(region, call);
     const { entries, synced } = server.wal;
     if (synced === entries.length) reply(ctx, from, id, answer);
     else server.calls.push({ length: entries.length, to: from, id, reply: answer });
@@ -148,22 +148,23 @@ export function onCall(ctx: StepContext, from: NodeId, id: number, asked: CallRe
   if (edit.nonce !== null) region.latest.nonces[edit.nonce] = edit.cell.sequence;
   const answer = { kind: 'result', cell: edit.cell, stale: false, applied: true } as const;
   server.calls.push({ length: server.wal.entries.length + 1, to: from, id, reply: answer });
-  log(ctx, edit);
+  appendToWal(ctx, edit);
 }
 
-/** A read that may be old is asked of any server. */
-function isMeant({ id }: RegionServer, { server, call }: CallRequest): boolean {
+/** True if the call is addressed to this server. A timeline read that names no server may go to any. */
+function isAddressee({ id }: RegionServer, { server, call }: CallRequest): boolean {
   const isAnybody = server === undefined && call.kind === 'get' && call.timeline;
   return isAnybody || (server ?? firstServer(nodeOf(id))) === id;
 }
 
-/** The master gives it a region. The content is written to its own log before anybody may use it. */
+/** Opens a region at the master's request. Its content is written to this server's log before it is served. */
 export function onOpenRegion(ctx: StepContext, message: HBaseMessage & { kind: 'open-region' }): void {
   const { server } = ctx.state;
   const { region, version, rows, sequence } = message;
   if (message.server !== server.id || server.phase !== 'running') return;
   const known = lookUp(server.regions, region);
-  // It may have been opened here before without being made known; meanwhile somebody else has changed it.
+  // Ignore a duplicate or stale request. A newer one replaces an earlier, unpublished opening, whose content may be
+  // out of date.
   const isKnown = known?.version === version ? known.sequence >= sequence : (known?.version ?? -1) > version;
   if (isKnown) {
     if (known?.open === true) reportOpened(ctx, region);
@@ -177,20 +178,20 @@ export function onOpenRegion(ctx: StepContext, message: HBaseMessage & { kind: '
     open: false,
     ...(known?.closing === undefined ? {} : { unannounced: true }),
   };
-  log(ctx, { kind: 'base', region, version, rows, sequence });
+  appendToWal(ctx, { kind: 'base', region, version, rows, sequence });
 }
 
 export function onAck(ctx: StepContext, from: NodeId, message: LogMessage & { kind: 'log-ack' }): void {
   const { server } = ctx.state;
   if (message.log !== server.id) return;
-  for (const entry of onLogAck(ctx, from, message)) show(ctx, entry);
+  for (const entry of onLogAck(ctx, from, message)) makeVisible(ctx, entry);
   const done = server.calls.filter(({ length }) => length <= server.wal.synced);
   server.calls = server.calls.filter(({ length }) => length > server.wal.synced);
   for (const { to, id, reply: answer } of done) reply(ctx, to, id, answer);
   reportClosed(ctx);
 }
 
-/** A data node does not take the log any more. Sealed: somebody recovers it, so this server counts as dead. */
+/** A data node rejected a write. If the log is sealed, a master is recovering it and this server must abort. */
 export function onRefused(
   ctx: StepContext,
   from: NodeId,
@@ -211,8 +212,8 @@ export function onNodeGone(ctx: StepContext, node: NodeId): void {
   if (ctx.state.server.wal.pipeline.includes(node)) changePipeline(ctx, [node]);
 }
 
-/** An entry that is on the whole pipeline may be seen. */
-function show(ctx: StepContext, entry: WalEntry): void {
+/** Makes a synced entry visible to readers, and replicates it to the secondaries. */
+function makeVisible(ctx: StepContext, entry: WalEntry): void {
   const { self, nodes, server } = ctx.state;
   const region = lookUp(server.regions, entry.region);
   if (region === undefined) return;
@@ -228,7 +229,7 @@ function show(ctx: StepContext, entry: WalEntry): void {
   }
 }
 
-/** The first of two steps of a stop; also again, where the connection broke meanwhile. */
+/** The first step of a clean stop: deletes the log's znode. It is repeated after a reconnect. */
 export function removeLog(ctx: StepContext): void {
   const path = `logs/${ctx.state.server.id}`;
   callZooKeeper(ctx, { kind: 'delete', path, version: -1 }, { kind: 'remove-log' });

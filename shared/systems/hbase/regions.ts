@@ -1,40 +1,40 @@
 import type { NodeId } from '../../sim/operation.ts';
 
-/** Where the table is split when it is created: the first row keys of all regions but the first. */
+/** The table's split points: the first row key of each region after the first. */
 const SPLITS = ['d', 'g', 'j', 'm', 'p', 's', 'v'];
 
-/** The table's regions by name: the range of their row keys' first letters. */
+/** The names of the regions, such as `d-g`: each is its range of row keys. */
 export const REGIONS: readonly string[] = ['', ...SPLITS].map((start, i) => `${start}-${SPLITS[i] ?? ''}`);
 
 /** The region that a row key belongs to. */
 export function regionOf(key: string): string {
   const row = key.toLowerCase();
-  const place = SPLITS.filter((split) => split <= row).length;
-  return REGIONS[place] ?? '';
+  const index = SPLITS.filter((split) => split <= row).length;
+  return REGIONS[index] ?? '';
 }
 
-/** How many data nodes keep a write-ahead log (dfs.replication), and how many secondaries a region has. */
+/** The number of replicas of a write-ahead log (dfs.replication), and of secondaries per region. */
 const COPIES = 3;
 const SECONDARIES = 2;
 
-/** The node itself and those after it in the ring, without those that are lost. */
+/** A WAL pipeline: this node and the next ones in the node list, skipping those that have failed. */
 export function pipelineFrom(nodes: readonly NodeId[], self: NodeId, lost: readonly NodeId[]): NodeId[] {
   return ringFrom(nodes, self)
     .filter((node) => !lost.includes(node))
     .slice(0, COPIES);
 }
 
-/** The nodes that keep copies of the regions that a node serves. */
+/** The nodes that host the secondary replicas of a node's regions. */
 export function secondariesOf(nodes: readonly NodeId[], self: NodeId): NodeId[] {
   return ringFrom(nodes, self).slice(1, 1 + SECONDARIES);
 }
 
-/** A region server's name carries its start code: node, incarnation and start. */
+/** A region server's name. Like HBase's start code, the incarnation and start count make it unique. */
 export function serverName(node: NodeId, incarnation: number, start: number): string {
   return `${node}:${incarnation}:${start}`;
 }
 
-/** The name of the first one that runs at a node. */
+/** The name of the first region server to run on a node. */
 export function firstServer(node: NodeId): string {
   return serverName(node, 1, 1);
 }
@@ -44,6 +44,6 @@ export function nodeOf(server: string): NodeId {
 }
 
 function ringFrom(nodes: readonly NodeId[], self: NodeId): NodeId[] {
-  const place = nodes.indexOf(self);
-  return [...nodes.slice(place), ...nodes.slice(0, place)];
+  const index = nodes.indexOf(self);
+  return [...nodes.slice(index), ...nodes.slice(0, index)];
 }

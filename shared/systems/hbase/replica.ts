@@ -9,21 +9,30 @@ import { handlers, onMessage } from './dispatch.ts';
 import { createMaster } from './master.ts';
 import { createServer } from './region-server.ts';
 import { dispatchInput } from '../common/step-context.ts';
-import type { Ensemble, HBase, HBaseDurable, HBaseKnobs, HBaseState, Ordered, StepContext } from './types.ts';
+import type {
+  Ensemble,
+  HBase,
+  HBaseDurable,
+  HBaseKnobs,
+  HBaseState,
+  DesiredState,
+  StepContext,
+} from './types.ts';
 
-/** How many nodes run ZooKeeper's servers and stand for master: the first members at the beginning. */
-const MEMBERS = 3;
+/** The number of nodes that run a ZooKeeper server and a master. They are the first initial members. */
+const ENSEMBLE_SIZE = 3;
 
-/** Numbers of connections carry the incarnation, so that a restart uses none again. */
+/** Each incarnation has its own range of connection IDs, so that none is reused after a restart. */
 const IDS_PER_INCARNATION = 1_000_000;
 
-/** conf/zoo_sample.cfg, as for ZooKeeper itself; a session is granted 40 seconds at most. */
+/** The settings of conf/zoo_sample.cfg, as in the ZooKeeper system. They cap a session's timeout at 40 seconds. */
 const ENSEMBLE_KNOBS = { tickTime: 2000, initLimit: 10, syncLimit: 5, readOnlyMode: false };
 
 /**
- * HBase: each range of keys is served by exactly one region server, which writes its changes to a log in HDFS
- * first. ZooKeeper's sessions say who is alive. When a server is taken for dead, its log is closed to it before
- * it is replayed elsewhere: no acknowledged write is lost, and nobody can use that range meanwhile.
+ * An HBase node. Each region is served by exactly one region server, which first writes every change to a
+ * write-ahead log (WAL) in HDFS. ZooKeeper sessions determine which servers are alive. When one is declared dead,
+ * its log is fenced and then replayed elsewhere. No acknowledged write is lost, but its regions are unavailable
+ * meanwhile.
  */
 export function createHBase(ensemble: Ensemble): Protocol<HBase> {
   return {
@@ -48,9 +57,9 @@ export function createHBase(ensemble: Ensemble): Protocol<HBase> {
   };
 }
 
-/** The nodes whose ZooKeeper servers clients connect to. They stay, whatever becomes of the region servers. */
+/** The nodes of the ZooKeeper ensemble. They do not change when region servers are started or stopped. */
 export function ensembleOf(members: readonly NodeId[]): NodeId[] {
-  return members.slice(0, MEMBERS);
+  return members.slice(0, ENSEMBLE_SIZE);
 }
 
 function init(ensemble: Ensemble, config: Config<HBaseKnobs>, durable: HBaseDurable | null): HBaseState {
@@ -59,14 +68,14 @@ function init(ensemble: Ensemble, config: Config<HBaseKnobs>, durable: HBaseDura
   const members = ensembleOf(config.members);
   const isMember = members.includes(self);
   const ordered = orderedOf(durable ?? (config.members.includes(self) ? {} : { ordered: 'stopped' }));
-  const part = { self, nodes: members, members, knobs: ENSEMBLE_KNOBS, incarnation };
+  const ensembleConfig = { self, nodes: members, members, knobs: ENSEMBLE_KNOBS, incarnation };
   return {
     self,
     nodes,
     incarnation,
     knobs: { sessionTimeout, selfAbortAfter, fenceBeforeReplay },
     members,
-    ensemble: isMember ? ensemble.init(part, durable?.ensemble ?? null) : null,
+    ensemble: isMember ? ensemble.init(ensembleConfig, durable?.ensemble ?? null) : null,
     client: {
       ...createClient(members, sessionTimeout, false),
       connections: incarnation * IDS_PER_INCARNATION,
@@ -104,7 +113,7 @@ function step(
   return ctx;
 }
 
-/** The last order of an administrator for the region server, where there is one. */
-function orderedOf({ ordered }: { readonly ordered?: Ordered }): { readonly ordered?: Ordered } {
+/** The `ordered` field alone, left out if it is undefined. */
+function orderedOf({ ordered }: { readonly ordered?: DesiredState }): { readonly ordered?: DesiredState } {
   return ordered === undefined ? {} : { ordered };
 }

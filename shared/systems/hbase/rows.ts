@@ -1,19 +1,20 @@
 import type { Table } from '../../base/table.ts';
 import type { Stored } from '../../sim/operation.ts';
 
-/** The value kept under a row key. `value` null: it was deleted. `sequence` counts the changes of its region. */
+/** A row's value, which is null after a delete. `sequence` is the region's sequence number of that change. */
 export type Cell = { readonly value: Stored; readonly sequence: number };
 
-/** A region's content, and which retried changes it has seen (HBase's nonces). */
+/** A region's rows, and the nonces of the increments and appends that it has applied. */
 export type Rows = { readonly cells: Table<Cell>; readonly nonces: Table<number> };
 
 /**
- * A region's content as a server opens it. `version`: that of the region's znode which the master went by. Numbers of
- * changes alone do not tell two contents apart: two masters may have recovered a log as far as different copies went.
+ * A region's content when a server opens it. `version` is that of the region's znode when the master decided.
+ * Sequence numbers alone are ambiguous, because two masters may have recovered a log from replicas of different
+ * lengths.
  */
 export type Snapshot = { readonly version: number; readonly sequence: number; readonly rows: Rows };
 
-/** An entry of a write-ahead log. `base`: the region was opened here with this content. Never changed. */
+/** An immutable WAL entry. A `base` entry records the content with which a region was opened. */
 export type WalEntry =
   | ({ readonly kind: 'base'; readonly region: string } & Snapshot)
   | {

@@ -2,11 +2,11 @@ import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { cancelTimer, mark, save, reply } from '../common/step-context.ts';
 import { callZooKeeper, connect, isIdle, leaveZooKeeper } from './ensemble.ts';
-import { heldBy } from './region-moves.ts';
+import { regionsHeldBy } from './region-moves.ts';
 import { createServer, register, removeLog } from './region-server.ts';
 import type { StepContext } from './types.ts';
 
-/** `hbase-daemon.sh start regionserver`: from now on this machine has one, also after a restart. */
+/** `hbase-daemon.sh start regionserver`. The machine keeps running one after a restart. */
 export function startServer(ctx: StepContext, from: NodeId, id: number): void {
   const { state } = ctx;
   if (state.server.phase !== 'stopped') {
@@ -23,8 +23,8 @@ export function startServer(ctx: StepContext, from: NodeId, id: number): void {
 }
 
 /**
- * `hbase-daemon.sh stop regionserver`, once it has no regions. Its log goes before its own znode: a log without a
- * server is that of a dead one.
+ * `hbase-daemon.sh stop regionserver`, for a server without regions. It deletes its log's znode before its own,
+ * because a log without a server would be recovered as a dead server's.
  */
 export function stopServer(ctx: StepContext, from: NodeId, id: number): void {
   const { state } = ctx;
@@ -33,7 +33,7 @@ export function stopServer(ctx: StepContext, from: NodeId, id: number): void {
     reply(ctx, from, id, { kind: 'done' });
     return;
   }
-  if (heldBy(server).length > 0) {
+  if (regionsHeldBy(server).length > 0) {
     reply(ctx, from, id, { kind: 'exception', error: 'ServerNotEmpty' });
     return;
   }
@@ -46,7 +46,7 @@ export function stopServer(ctx: StepContext, from: NodeId, id: number): void {
   removeLog(ctx);
 }
 
-/** Its log is gone: now it is. */
+/** The log's znode is deleted: delete the server's own next. */
 export function onLogRemoved(ctx: StepContext): void {
   const { server } = ctx.state;
   const path = `servers/${server.id}`;
@@ -55,7 +55,7 @@ export function onLogRemoved(ctx: StepContext): void {
   }
 }
 
-/** ZooKeeper knows it no more: the process ends. */
+/** The server's znode is deleted, so the process exits. */
 export function onUnregistered(ctx: StepContext): void {
   const { state } = ctx;
   const { phase, stopper } = state.server;

@@ -10,7 +10,7 @@ import type { Master } from './master-types.ts';
 import type { LogMessage, MoveMessage } from './message-types.ts';
 import type { Cell, Rows, Snapshot, WalEntry } from './rows.ts';
 
-/** HBase: the types of the protocol, gathered. */
+/** The types that make up HBase's protocol. */
 export type HBase = {
   readonly knobs: HBaseKnobs;
   readonly state: HBaseState;
@@ -22,11 +22,11 @@ export type HBase = {
 };
 
 export type HBaseKnobs = {
-  /** The session timeout that region servers ask ZooKeeper for. Milliseconds. */
+  /** The session timeout that region servers request from ZooKeeper, in ms. */
   readonly sessionTimeout: number;
-  /** After how long without a word from ZooKeeper a region server gives up. Milliseconds. */
+  /** How long a region server runs without contact with ZooKeeper before it aborts, in ms. */
   readonly selfAbortAfter: number;
-  /** True if the log of a dead server is closed to its writer before it is read. */
+  /** True if a dead server's log is sealed against its writer before it is read. */
   readonly fenceBeforeReplay: boolean;
 };
 
@@ -40,25 +40,27 @@ export type HBaseTimer =
   | 'master'
   | 'balancer';
 
-/** The coordination service, as far as HBase sees it: ZooKeeper's server, run inside the nodes. */
+/** The ZooKeeper server that runs inside the nodes, as far as HBase needs to know its types. */
 export type EnsembleShape = Shape & {
   readonly request: Frame<ClientBody>;
   readonly reply: Frame<ServerBody>;
 };
 export type Ensemble = Protocol<EnsembleShape>;
 
-/** A data node's copy of a write-ahead log. A sealed one takes nothing more from its writer. */
+/** A data node's replica of a write-ahead log. A sealed one rejects further writes. */
 export type WalReplica = { generation: number; sealed: boolean; readonly entries: WalEntry[] };
 
-/** The data that a crash leaves: the ensemble's disk, and the copies of logs that HDFS keeps here. */
+/** What survives a crash: the ZooKeeper server's disk, and the data node's WAL replicas. */
 export type HBaseDurable = {
   readonly ensemble: unknown;
   readonly logs: Table<WalReplica>;
-  readonly ordered?: Ordered;
+  readonly ordered?: DesiredState;
 };
 
-/** The last order of an administrator for this node's region server; a spare machine's is `stopped` from the start. */
-export type Ordered = 'started' | 'stopped';
+/**
+ * Whether an administrator last started or stopped this node's region server. A spare machine begins as `stopped`.
+ */
+export type DesiredState = 'started' | 'stopped';
 
 /** A region server's log. Invariant: `synced` entries are on every node of the pipeline. */
 export type Wal = {
@@ -68,31 +70,37 @@ export type Wal = {
   /** How many entries each node of the pipeline is known to have. */
   acknowledged: Table<number>;
   synced: number;
-  /** The version of the log's znode, which says who is in the pipeline. */
+  /** The version of the log's znode, which lists the pipeline. */
   version: number;
-  /** Nodes that were lost; while a new pipeline is being registered, the one wanted. */
+  /** The data nodes that have failed. `wanted` is the next pipeline, while it is being registered. */
   failed: NodeId[];
   wanted: readonly NodeId[] | null;
 };
 
 export type Region = {
-  /** With changes that are not yet on the whole pipeline: what the next change begins from. */
+  /** The rows including unsynced edits. The next mutation starts from these. */
   readonly latest: Rows;
   /** The values that readers see. */
   readonly visible: Table<Cell>;
   readonly version: number;
   sequence: number;
-  /** The base is on the pipeline: the region is open. */
+  /** True once the region's `base` entry is synced, until it is closed. */
   open: boolean;
-  /** It is being given away: closed to everybody, once so many entries of the log are synced. */
+  /**
+   * Set when the region is closed for a move: the number of log entries that must be synced before that is
+   * reported.
+   */
   closing?: number;
-  /** It has been given away: another server has it. */
+  /** Set once another server has the region. */
   moved?: true;
-  /** It was given away and is back, which is not made known yet. Clients may remember this server, so it serves nobody. */
+  /**
+   * Set if the region has returned here but that is not published yet. Clients may have cached this server, so it
+   * must not serve.
+   */
   unannounced?: true;
 };
 
-/** A change whose log entry is under way. */
+/** A mutation whose reply is waiting for the WAL to sync. */
 export type PendingCall = {
   /** How many entries must be synced before it is answered. */
   readonly length: number;
@@ -102,18 +110,18 @@ export type PendingCall = {
 };
 
 export type RegionServer = {
-  /** Its name: node, incarnation and start. A server that gave up starts under a new one. */
+  /** Its name (see regions.ts). After an abort, the server restarts under a new one. */
   readonly id: string;
   phase: 'starting' | 'running' | 'stopping' | 'stopped';
   readonly wal: Wal;
   readonly regions: Table<Region>;
   calls: PendingCall[];
-  /** The node that has asked it to stop and waits until it has. */
+  /** The request that is waiting for this server to stop. */
   stopper?: { readonly node: NodeId; readonly id: number };
 };
 
-/** Why ZooKeeper was asked something, by the number of the request. */
-export type Purpose =
+/** What a ZooKeeper request is for. It is stored by xid until the reply arrives. */
+export type ZooKeeperCall =
   | { readonly kind: 'register' | 'create-log' | 'change-pipeline' | 'stand' | 'watch-master' }
   | { readonly kind: 'remove-log' | 'unregister' }
   | { readonly kind: 'list-servers' | 'list-logs' }
@@ -125,18 +133,18 @@ export type HBaseState = {
   readonly nodes: readonly NodeId[];
   readonly incarnation: number;
   readonly knobs: HBaseKnobs;
-  /** The nodes that run ZooKeeper's servers, and stand for master. */
+  /** The nodes that run a ZooKeeper server and a master. */
   readonly members: readonly NodeId[];
-  /** This node's ZooKeeper server; null where it runs none. */
+  /** This node's ZooKeeper server, or null if it runs none. */
   readonly ensemble: object | null;
   client: ClientState;
-  asked: Table<Purpose>;
+  asked: Table<ZooKeeperCall>;
   starts: number;
-  ordered?: Ordered;
+  ordered?: DesiredState;
   server: RegionServer;
   master: Master | null;
   readonly logs: Table<WalReplica>;
-  /** Copies of regions for reads that may be old, by region. */
+  /** Secondary region replicas, for timeline reads, by region. */
   readonly secondaries: Table<Table<Cell>>;
 };
 
@@ -145,9 +153,9 @@ export type HBaseMessage =
   | { readonly kind: 'ask-ensemble'; readonly id: number; readonly frame: Frame<ClientBody> }
   | { readonly kind: 'ensemble-answers'; readonly id: number; readonly frame: Frame<ServerBody> }
   | LogMessage
-  /** Master to region server, and back. */
+  /** The master tells a region server to open a region. */
   | ({ readonly kind: 'open-region'; readonly region: string; readonly server: string } & Snapshot)
-  /** `again`: the server had given it away, and waits for the word that everybody may know. */
+  /** The reply. `again`: the server had the region before, and waits for `region-announced` before serving it. */
   | {
       readonly kind: 'region-opened';
       readonly region: string;
@@ -155,19 +163,21 @@ export type HBaseMessage =
       readonly again?: true;
     }
   | MoveMessage
-  /** Primary to secondary, without waiting for it. `cells`: everything, or what has changed. */
+  /**
+   * Asynchronous replication from a region's primary to a secondary: all cells on opening, and then each change.
+   */
   | { readonly kind: 'replicate'; readonly region: string; readonly cells: Table<Cell> };
 
 export type HBaseRequest =
   | { readonly kind: 'coordination'; readonly frame: Frame<ClientBody> }
-  /** `server`: the name of the server that is meant, for its node may run another by now; the first one if not given. */
+  /**
+   * `server` names the intended region server, since its node may run a newer one by now. It defaults to the node's
+   * first.
+   */
   | { readonly kind: 'call'; readonly region: string; readonly call: Call; readonly server?: string }
   | AdminRequest;
 
-/**
- * The requests of an administrator's tools: to a machine, to start or stop its region server; to the master, to unload
- * one.
- */
+/** The requests of admin tools: to a machine, to start or stop its region server; to the master, to unload one. */
 type AdminRequest =
   | { readonly kind: 'start-server' | 'stop-server' }
   | { readonly kind: 'unload-server'; readonly node: NodeId };
@@ -184,7 +194,7 @@ export type Call =
 
 export type HBaseReply =
   | { readonly kind: 'coordination'; readonly frame: Frame<ServerBody> }
-  /** `applied` false: a check-and-put found something else, which is in `cell`. */
+  /** `applied` is false if a check-and-put found a different value, which is in `cell`. */
   | {
       readonly kind: 'result';
       readonly cell: Cell | null;
@@ -197,14 +207,14 @@ export type HBaseReply =
         | 'NotServingRegionException'
         | 'RegionServerStoppedException'
         | 'DoNotRetryIOException'
-        /** No region server runs here: nobody listens. */
+        /** No region server is running on this node. */
         | 'ConnectException'
-        /** The master does not know yet who is there, or is none. */
+        /** This node is not the active master, or has not loaded the list of servers yet. */
         | 'PleaseHoldException'
-        /** It has regions again since it was unloaded. */
+        /** The server has been given regions since it was unloaded. */
         | 'ServerNotEmpty';
     }
-  /** The order of an administrator is carried out, or is not to be. */
+  /** An admin command succeeded. */
   | { readonly kind: 'done' }
   | { readonly kind: 'refused'; readonly why: 'running' | 'unknown' | 'alone' };
 
@@ -212,6 +222,6 @@ export type HBaseReply =
 export type StepContext = StepContextOf<HBase> & {
   readonly ensemble: Ensemble;
   readonly local: HBaseMessage[];
-  /** The number of random draws of the coordination client. */
+  /** The number of random numbers drawn in this step by the ZooKeeper server and client. */
   draws: number;
 };

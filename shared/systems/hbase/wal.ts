@@ -10,13 +10,13 @@ import { sendMessage } from './step-context.ts';
 import type { StepContext, Wal } from './types.ts';
 import type { Rows, WalEntry } from './rows.ts';
 
-/** How long a silent data node is waited for (dfs.client.socket-timeout). */
+/** How long the writer waits for a silent data node, in ms (dfs.client.socket-timeout). */
 const SOCKET_TIMEOUT = 60_000;
 
 /**
- * A region server's write-ahead log. An entry is synced when every data node of the pipeline has it. The pipeline's
- * members are kept in ZooKeeper, as a highly available NameNode keeps them in its journal: a writer whose log was taken
- * away cannot change them any more.
+ * A region server's write-ahead log. An entry is synced once every data node in the pipeline has it. The pipeline
+ * is recorded in ZooKeeper, standing in for a highly available NameNode's journal, so a fenced writer cannot change
+ * it.
  */
 export function createWal(): Wal {
   return {
@@ -31,7 +31,7 @@ export function createWal(): Wal {
   };
 }
 
-/** The log's znode: closed or not, generation, pipeline. */
+/** The value of a log's znode: whether it is closed, its generation and its pipeline. */
 export function logValue(
   closed: boolean,
   generation: number,
@@ -40,7 +40,7 @@ export function logValue(
   return [closed, generation, ...pipeline];
 }
 
-/** Gives the whole log to the nodes of its pipeline. */
+/** Sends the whole log to the nodes of a new pipeline. */
 export function openPipeline(ctx: StepContext, pipeline: readonly NodeId[]): void {
   const { id, wal } = ctx.state.server;
   wal.pipeline = pipeline;
@@ -48,11 +48,11 @@ export function openPipeline(ctx: StepContext, pipeline: readonly NodeId[]): voi
   const { generation } = wal;
   const entries = [...wal.entries];
   for (const node of pipeline) sendMessage(ctx, node, { kind: 'log-open', log: id, generation, entries });
-  watchPipeline(ctx);
+  startPipelineTimeout(ctx);
 }
 
-/** Writes an entry. It is synced only later. */
-export function log(ctx: StepContext, entry: WalEntry): void {
+/** Appends an entry and sends it to the pipeline. It is synced once all nodes have acknowledged it. */
+export function appendToWal(ctx: StepContext, entry: WalEntry): void {
   const { id, wal } = ctx.state.server;
   const { generation, pipeline } = wal;
   const after = wal.entries.length;
@@ -61,10 +61,10 @@ export function log(ctx: StepContext, entry: WalEntry): void {
   for (const node of pipeline) {
     sendMessage(ctx, node, { kind: 'log-append', log: id, generation, after, entries: [entry] });
   }
-  if (isIdle) watchPipeline(ctx);
+  if (isIdle) startPipelineTimeout(ctx);
 }
 
-/** A data node has more of the log. Returns the entries that are synced thereby. */
+/** Records a data node's acknowledgement. Returns the entries that have become synced. */
 export function onLogAck(
   ctx: StepContext,
   from: NodeId,
@@ -83,12 +83,12 @@ export function onLogAck(
   return synced;
 }
 
-/** The data nodes that have not answered for too long. */
+/** The data nodes that have not acknowledged the whole log. */
 export function silentNodes({ wal }: StepContext['state']['server']): NodeId[] {
   return wal.pipeline.filter((node) => (wal.acknowledged[node] ?? -1) < wal.entries.length);
 }
 
-/** A data node is lost: another takes its place, which has to be registered first. */
+/** Replaces failed data nodes. The new pipeline must be registered in ZooKeeper first. */
 export function changePipeline(ctx: StepContext, lost: readonly NodeId[]): void {
   const { self, nodes, server } = ctx.state;
   const { id, wal } = server;
@@ -103,7 +103,7 @@ export function changePipeline(ctx: StepContext, lost: readonly NodeId[]): void 
   );
 }
 
-/** The new pipeline is registered. If more nodes were lost meanwhile, it changes again. */
+/** Switches to the newly registered pipeline, and changes it again if more nodes have failed meanwhile. */
 export function onPipelineChanged(ctx: StepContext, version: number): void {
   const { wal } = ctx.state.server;
   const wanted = wal.wanted ?? wal.pipeline;
@@ -115,8 +115,8 @@ export function onPipelineChanged(ctx: StepContext, version: number): void {
   if (lost.length > 0) changePipeline(ctx, lost);
 }
 
-/** By region: the content that a log's entries lead to, each beginning with its latest base. */
-export function contentOf(entries: readonly WalEntry[]): Table<{ rows: Rows; sequence: number }> {
+/** Replays a log: the content of each region, starting from its latest `base` entry. */
+export function replayLog(entries: readonly WalEntry[]): Table<{ rows: Rows; sequence: number }> {
   const content: Table<{ rows: Rows; sequence: number }> = {};
   for (const entry of entries) {
     if (entry.kind === 'base') {
@@ -134,6 +134,6 @@ export function contentOf(entries: readonly WalEntry[]): Table<{ rows: Rows; seq
   return content;
 }
 
-function watchPipeline(ctx: StepContext): void {
+function startPipelineTimeout(ctx: StepContext): void {
   setTimer(ctx, 'wal-timeout', SOCKET_TIMEOUT);
 }

@@ -1,9 +1,10 @@
+// One-line descriptions of requests and replies, for traces and screens.
+
 import { unreachable } from '../../base/assert.ts';
 import type { Stored } from '../../sim/operation.ts';
 import type { Frame } from '../zookeeper/connection.ts';
 import type { Call, HBaseReply, HBaseRequest } from './types.ts';
 
-/** How requests and answers are put into words, wherever they are shown. */
 export function describeRequest(request: HBaseRequest): string {
   switch (request.kind) {
     case 'coordination':
@@ -40,7 +41,7 @@ export function describeReply(reply: HBaseReply): string {
   }
 }
 
-/** A frame to or from ZooKeeper, by its kind alone. */
+/** Describes a ZooKeeper frame by its kind alone. */
 export function describeFrame(frame: Frame<{ readonly kind: string }>): string {
   return frame.kind === 'data' ? frame.body.kind : frame.kind;
 }

@@ -5,20 +5,32 @@ import type { NodeId } from '../../sim/operation.ts';
 import { cancelTimer, close, mark, reply, save } from '../common/step-context.ts';
 import { DISTRIBUTION } from './connections.ts';
 import { CONFLICT, INTERRUPTED, MISSING, REFUSED } from './errors.ts';
-import { hasForeign, isSending, lacksSomething } from './foreign.ts';
+import { hasForeign, isReplicating, hasUnsentChanges } from './foreign.ts';
 import { rearrangeJobs, startJobs } from './jobs.ts';
 import { startLiveness } from './liveness.ts';
-import { foundedCluster, isRunning, keepersOf, leftOf, membersOf, targetsOf } from './membership.ts';
+import {
+  initialCluster,
+  isRunning,
+  shardHoldersOf,
+  formerMembersOf,
+  membersOf,
+  targetsOf,
+} from './membership.ts';
 import { clusterOf, editMap, editNode } from './system-databases.ts';
 import type { AdminRequest, Requester, Reply, Status, StepContext } from './types.ts';
 
-/** The answer to an administrator; at a machine where CouchDB does not run only a start is possible. */
+/** Handles an administrator's request. A machine where CouchDB is not running accepts only `start` and `stop`. */
 export function onAdminRequest(ctx: StepContext, { node, id }: Requester, request: AdminRequest): void {
-  const isDeaf = !isRunning(ctx.state) && request.kind !== 'start' && request.kind !== 'stop';
-  reply(ctx, node, id, isDeaf ? { kind: 'error', class: 'fail', error: REFUSED } : answer(ctx, request));
+  const isDown = !isRunning(ctx.state) && request.kind !== 'start' && request.kind !== 'stop';
+  reply(
+    ctx,
+    node,
+    id,
+    isDown ? { kind: 'error', class: 'fail', error: REFUSED } : runAdminRequest(ctx, request),
+  );
 }
 
-function answer(ctx: StepContext, request: AdminRequest): Reply {
+function runAdminRequest(ctx: StepContext, request: AdminRequest): Reply {
   switch (request.kind) {
     case 'status':
       return { kind: 'status', status: statusOf(ctx) };
@@ -48,16 +60,16 @@ function edited(status: 200 | 201): Reply {
 function statusOf({ state }: StepContext): Status {
   const { nodes, knobs } = state;
   const isCluster = knobs.mode === 'cluster';
-  const winner = isCluster ? winnerOf((state.durable.cluster ?? foundedCluster(state)).map) : null;
+  const winner = isCluster ? winnerOf((state.durable.cluster ?? initialCluster(state)).map) : null;
   return {
     nodes,
     knobs,
     members: membersOf(state),
-    left: leftOf(state),
+    left: formerMembersOf(state),
     map: winner === null ? null : { revision: revisionOf(winner), ranges: winner.value },
     maintenance: state.durable.cluster?.maintenance ?? false,
     lost: keysOf(state.lost),
-    pending: targetsOf(state).filter((target) => isSending(state, target)),
+    pending: targetsOf(state).filter((target) => isReplicating(state, target)),
     hasForeign: hasForeign(state),
     targets: isCluster ? [] : targetsOf(state),
   };
@@ -101,40 +113,43 @@ function start(ctx: StepContext): Reply {
   return edited(200);
 }
 
-/** Stopped in haste it keeps its files; otherwise a peer keeps its own, and a node of a cluster has none left. */
+/**
+ * Stops CouchDB. Unless forced, it refuses while this node keeps shards or unreplicated data, and a cluster node's
+ * files are then deleted. A peer always keeps its files.
+ */
 function stop(ctx: StepContext, force: boolean): Reply {
   const { state } = ctx;
   const { durable, self, knobs } = state;
   if (!isRunning(state)) return edited(200);
   const targets = targetsOf(state);
-  // A peer that another administrator has left alone meanwhile sends what it has to nobody.
+  // Another administrator may have removed all of this peer's targets, leaving its data unreplicated.
   const isAlone = knobs.mode === 'peers' && targets.length === 0 && durable.sequence > 0;
-  const isBusy = isAlone || hasForeign(state) || targets.some((target) => lacksSomething(state, target));
-  const isKeeper = knobs.mode === 'cluster' && keepersOf(state).includes(self);
-  if (!force && (isBusy || isKeeper)) return { kind: 'error', class: 'info', error: CONFLICT };
+  const isBusy = isAlone || hasForeign(state) || targets.some((target) => hasUnsentChanges(state, target));
+  const holdsShards = knobs.mode === 'cluster' && shardHoldersOf(state).includes(self);
+  if (!force && (isBusy || holdsShards)) return { kind: 'error', class: 'info', error: CONFLICT };
   mark(ctx, 'members', `${self} stops CouchDB`);
   if (knobs.mode === 'cluster') for (const node of othersOf(ctx)) close(ctx, node, DISTRIBUTION);
-  endWork(ctx);
+  abortRequests(ctx);
   for (const target of keysOf(state.jobs)) cancelTimer(ctx, `job-${target}`);
   for (const table of [state.jobs, state.silent, state.lost, state.calls ?? {}, state.telling ?? {}])
-    empty(table);
+    clearTable(table);
   state.syncing = false;
   state.checkpointing = false;
   durable.stopped = true;
   if (knobs.mode === 'peers') durable.targets = [];
-  else if (!force) forgetEverything(ctx);
+  else if (!force) deleteData(ctx);
   save(ctx);
   return edited(200);
 }
 
-/** Everybody with whom this node has had a connection. */
+/** Every node that this one may have a connection to. */
 function othersOf({ state }: StepContext): readonly NodeId[] {
-  const known = new Set([...membersOf(state), ...targetsOf(state), ...leftOf(state)]);
+  const known = new Set([...membersOf(state), ...targetsOf(state), ...formerMembersOf(state)]);
   return state.nodes.filter((node) => node !== state.self && known.has(node));
 }
 
-/** Clients that wait for an answer from here find the connection closed. */
-function endWork(ctx: StepContext): void {
+/** Ends the open client requests with a closed connection. */
+function abortRequests(ctx: StepContext): void {
   const { work } = ctx.state;
   for (const id of keysOf(work)) {
     const open = lookUp(work, id);
@@ -146,12 +161,12 @@ function endWork(ctx: StepContext): void {
   }
 }
 
-function forgetEverything({ state: { durable } }: StepContext): void {
-  for (const table of [durable.documents, durable.sent, durable.received]) empty(table);
+function deleteData({ state: { durable } }: StepContext): void {
+  for (const table of [durable.documents, durable.sent, durable.received]) clearTable(table);
   durable.sequence = 0;
   delete durable.cluster;
 }
 
-function empty(table: Table<unknown>): void {
+function clearTable(table: Table<unknown>): void {
   for (const name of keysOf(table)) delete table[name];
 }

@@ -1,3 +1,5 @@
+// The administrator's script that adds or removes a node. cluster-plan.ts and peers-plan.ts choose its next step.
+
 import { unreachable } from '../../base/assert.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { DriverOutput, DriverShape } from '../../sim/driver.ts';
@@ -22,17 +24,19 @@ interface AdministratorShape extends DriverShape {
 
 type Output = DriverOutput<AdministratorShape>;
 
-/** How often the script looks, and for how long it tries to get on. Milliseconds. */
-const PAUSE = 1000;
+/** The script's polling interval, and how long it tries without making progress. */
+const POLL_INTERVAL_MS = 1000;
 const TIMEOUT_MS = 300_000;
 
-/** Requests that cannot be taken for not done. */
+/**
+ * The requests that change the configuration. After one of them, the operation can no longer count as having no
+ * effect.
+ */
 const EDITS = ['edit-node', 'edit-map', 'edit-targets'] as const;
 
 /**
- * An administrator adds a node or removes one step by step, as CouchDB's documentation says: look, do the next thing,
- * look again. Changes that another has made meanwhile, or somebody before who has given up, are taken as they are
- * found.
+ * Adds or removes a node step by step, as CouchDB's documentation describes: read the status, take the next step,
+ * and read again. So it continues from whatever a concurrent or abandoned change has left.
  */
 export function startChange(state: AdministratorState, operation: Operation, now: number): Output[] {
   const change: Change = {
@@ -46,10 +50,12 @@ export function startChange(state: AdministratorState, operation: Operation, now
     done: {},
   };
   (state.changes ??= {})[operation.id] = change;
-  return checkAgain(state, change, []);
+  return refreshStatuses(state, change, []);
 }
 
-/** Undefined where this answers no change. */
+/**
+ * Handles the reply to one of the script's requests. Returns undefined if the reply belongs to another operation.
+ */
 export function onChangeReply(
   state: AdministratorState,
   id: number,
@@ -68,7 +74,7 @@ export function onChangeReply(
   change.errands = change.errands.filter(({ to }) => to !== node);
   if (task.request.kind === 'status') {
     change.seen[task.to] = reply.kind === 'status' ? reply.status : null;
-    return goOn(state, change);
+    return runNextStep(state, change);
   }
   if (reply.kind === 'error') {
     change.errands = [];
@@ -79,37 +85,41 @@ export function onChangeReply(
   if (change.errands.length > 0) return [];
   change.done[task.request.kind] = timesDone(change, task.request.kind) + 1;
   change.until = now + TIMEOUT_MS;
-  return checkAgain(state, change, keysOf(change.seen));
+  return refreshStatuses(state, change, keysOf(change.seen));
 }
 
-/** Asks again whoever has not answered. When all have, and there was nothing to do yet, it looks again. */
+/** Resends the unanswered requests or, if there are none, polls the status again. */
 export function onChangeTimer(state: AdministratorState, timer: string, now: number): Output[] {
   const change = lookUp(state.changes ?? {}, timer.slice('change-'.length));
   if (change === undefined) return [];
-  if (now >= change.until) return end(state, change, givenUp(change));
-  if (change.errands.length === 0) return checkAgain(state, change, keysOf(change.seen));
-  if (isLook(change)) {
+  if (now >= change.until) return end(state, change, timeoutOutcome(change));
+  if (change.errands.length === 0) return refreshStatuses(state, change, keysOf(change.seen));
+  if (isPolling(change)) {
     change.waited++;
     delete change.seen[state.self];
-    change.errands = [lookAt(state.self), ...change.errands.filter(({ to }) => to !== state.self)];
+    change.errands = [statusTask(state.self), ...change.errands.filter(({ to }) => to !== state.self)];
   }
-  return [alarm(change), ...change.errands.map((task) => request(state, change, task))];
+  return [pollTimer(change), ...change.errands.map((task) => request(state, change, task))];
 }
 
-function goOn(state: AdministratorState, change: Change): Output[] {
+function runNextStep(state: AdministratorState, change: Change): Output[] {
   const step = nextStep(state, change);
   switch (step.kind) {
     case 'do': {
       change.errands = step.errands;
       change.asked = {};
       const outputs = change.errands.map((task) => request(state, change, task));
-      return [alarm(change), ...outputs, ...(step.also === undefined ? [] : [aside(state, step.also)])];
+      return [
+        pollTimer(change),
+        ...outputs,
+        ...(step.also === undefined ? [] : [sendWithoutWaiting(state, step.also)]),
+      ];
     }
     case 'look': {
-      const isOut = (node: NodeId) => change.errands.some(({ to }) => to === node);
-      const others = step.nodes.filter((node) => lookUp(change.seen, node) === undefined && !isOut(node));
-      change.errands = [...change.errands, ...others.map(lookAt)];
-      return others.map((node) => request(state, change, lookAt(node)));
+      const isPending = (node: NodeId) => change.errands.some(({ to }) => to === node);
+      const others = step.nodes.filter((node) => lookUp(change.seen, node) === undefined && !isPending(node));
+      change.errands = [...change.errands, ...others.map(statusTask)];
+      return others.map((node) => request(state, change, statusTask(node)));
     }
     case 'end':
       return end(state, change, step.outcome);
@@ -126,7 +136,9 @@ function nextStep({ self }: AdministratorState, change: Change): Step {
   return nextOf(self, change, own);
 }
 
-/** CouchDB does not run at the script's own node: it never did, or the script itself has stopped it. */
+/**
+ * The outcome when CouchDB is not running on the script's own node: success only if the script has just removed it.
+ */
 function stoppedHere(change: Change): Outcome {
   const hasLeft =
     change.operation.kind === 'leave' &&
@@ -134,20 +146,20 @@ function stoppedHere(change: Change): Outcome {
   return hasLeft ? { class: 'ok', result: { status: 200 } } : { class: 'fail', error: REFUSED };
 }
 
-/** The knowledge of this node itself is always looked at, too. */
-function checkAgain(state: AdministratorState, change: Change, nodes: readonly NodeId[]): Output[] {
+/** Discards the known statuses and requests them again, always including this node's. */
+function refreshStatuses(state: AdministratorState, change: Change, nodes: readonly NodeId[]): Output[] {
   change.seen = {};
   change.asked = {};
   change.waited = 0;
-  change.errands = [...new Set([state.self, ...nodes])].map(lookAt);
-  return [alarm(change), ...change.errands.map((task) => request(state, change, task))];
+  change.errands = [...new Set([state.self, ...nodes])].map(statusTask);
+  return [pollTimer(change), ...change.errands.map((task) => request(state, change, task))];
 }
 
-function lookAt(to: NodeId): AdminTask {
+function statusTask(to: NodeId): AdminTask {
   return { to, request: { kind: 'status' } };
 }
 
-function isLook({ errands: tasks }: Change): boolean {
+function isPolling({ errands: tasks }: Change): boolean {
   return tasks.every(({ request }) => request.kind === 'status');
 }
 
@@ -157,23 +169,23 @@ function request(state: AdministratorState, change: Change, { to, request }: Adm
   return { kind: 'request', to, id, request };
 }
 
-function aside(state: AdministratorState, { to, request }: AdminTask): Output {
+function sendWithoutWaiting(state: AdministratorState, { to, request }: AdminTask): Output {
   return { kind: 'request', to, id: ++state.requests, request };
 }
 
-function alarm({ operation }: Change): Output {
-  return { kind: 'set-timer', timer: `change-${operation.id}`, after: PAUSE };
+function pollTimer({ operation }: Change): Output {
+  return { kind: 'set-timer', timer: `change-${operation.id}`, after: POLL_INTERVAL_MS };
 }
 
-/** The last words of the script when it does not get on. */
-function givenUp({ errands: tasks }: Change): Outcome {
+/** The outcome when the script times out. */
+function timeoutOutcome({ errands: tasks }: Change): Outcome {
   const [silent] = tasks;
   if (silent === undefined) return { class: 'fail', error: NOT_IN_SYNC };
   const error = silent.request.kind === 'start' ? SSH_TIMED_OUT(silent.to) : TIMED_OUT;
   return { class: 'fail', error };
 }
 
-/** Once something has been changed, it is changed, however the rest goes. */
+/** Ends the operation. A failure after the configuration has been changed is reported as `info`. */
 function end(state: AdministratorState, change: Change, outcome: Outcome): Output[] {
   const { operation } = change;
   delete state.changes?.[operation.id];

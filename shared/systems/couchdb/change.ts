@@ -2,34 +2,36 @@ import { lookUp, type Table } from '../../base/table.ts';
 import type { NodeId, Operation, Outcome } from '../../sim/operation.ts';
 import type { Request, Status } from './types.ts';
 
-/** A node that is to join or leave, as the script of an administrator at this node goes about it. */
+/** The state of the administrator's script while it adds or removes a node. */
 export type Change = {
   readonly operation: Operation;
-  /** When the script gives up, by the clock of this node: later with every step that is done. */
+  /** The script's deadline, by this node's clock. Each completed step extends it. */
   until: number;
   /** Unanswered admin tasks, either actions or status checks. At most one per node. */
   errands: readonly AdminTask[];
-  /** The node that each request went to, by the number of the request. */
+  /** The target of each outstanding request, by request ID. */
   asked: Table<NodeId>;
-  /** The status of each node that has answered; null where CouchDB does not run. */
+  /** The status of each node that has replied. Null if CouchDB is not running there. */
   seen: Table<Status | null>;
-  /** How often the script has looked at the clock since it began to look. */
+  /** The number of polling intervals spent waiting for the current statuses. */
   waited: number;
-  /** The node that the script has put in maintenance mode and not out of it yet. */
+  /** The node that the script has put in maintenance mode and not yet taken out. */
   silenced: NodeId | null;
-  /** How many things of a kind have been done. */
+  /** The number of completed steps, by request kind. */
   readonly done: Table<number>;
 };
 
 export type AdminTask = { readonly to: NodeId; readonly request: Request };
 
-/** `also`: what nobody waits for. */
+/**
+ * The script's next step: send requests (`do`), read statuses (`look`) or finish. `also` is sent without awaiting a
+ * reply.
+ */
 export type Step =
   | { readonly kind: 'do'; readonly errands: readonly AdminTask[]; readonly also?: AdminTask }
   | { readonly kind: 'look'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'end'; readonly outcome: Outcome };
 
-/** How often the script has done a kind of thing. */
 export function timesDone({ done }: Change, kind: Request['kind']): number {
   return lookUp(done, kind) ?? 0;
 }

@@ -5,7 +5,7 @@ import type { StepContext } from './types.ts';
 /** replicator.ini: checkpoint_interval. */
 const CHECKPOINT_INTERVAL = 30_000;
 
-/** A target has more than before: that is to be noted in a while. */
+/** Schedules a checkpoint after a replication has made progress. */
 export function noteProgress(ctx: StepContext): void {
   const { state } = ctx;
   if (state.checkpointing) return;
@@ -13,7 +13,7 @@ export function noteProgress(ctx: StepContext): void {
   setTimer(ctx, 'checkpoint', CHECKPOINT_INTERVAL);
 }
 
-/** Notes on both sides how far each target is. Every half minute, while there is progress. */
+/** Records each replication's progress at both its source and its target. */
 export function onCheckpointTimer(ctx: StepContext): void {
   const { state } = ctx;
   state.checkpointing = false;

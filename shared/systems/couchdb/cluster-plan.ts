@@ -13,7 +13,7 @@ import {
 } from './shard-map.ts';
 import type { AdminRequest, Status } from './types.ts';
 
-/** The things that an administrator reads at the own node, and knows besides. */
+/** What the script knows when it chooses its next step. `own` is the status of its own node. */
 type Plan = {
   readonly self: NodeId;
   /** The node that is to join or leave. */
@@ -26,10 +26,13 @@ type Plan = {
 };
 
 /**
- * The next step where a node joins a cluster or leaves it (docs.couchdb.org, Node Management and Shard Management): the
- * node's document is put in `_nodes`; a node that is to keep a further shard is put in maintenance mode, the shard map
- * is changed, internal replication fills the copy, the mode is ended; and the copy that it replaces is taken from the
- * map. A node is removed once all its shards have been moved in this way.
+ * The next step of adding a node to a cluster or removing one (docs.couchdb.org, Node Management and Shard
+ * Management). A new node gets a document in `_nodes`. To move a shard:
+ * 1. Put the receiving node in maintenance mode, and add it to the shard map.
+ * 2. Wait for internal replication to fill its copy, and end maintenance mode.
+ * 3. Remove the old copy from the map.
+ *
+ * A leaving node is removed once all its shards have been moved.
  */
 export function nextClusterStep(self: NodeId, change: Change, own: Status): Step {
   const { kind, key } = change.operation;
@@ -52,14 +55,14 @@ function join(plan: Plan): Step {
     if (timesDone(change, 'start') === 0) return sendRequest(node, { kind: 'start' });
     return sendRequest(self, { kind: 'edit-node', node, joins: true });
   }
-  if (leavesShards(change)) return end;
+  if (skipsShardMoves(change)) return end;
   const found = lookUp(change.seen, node);
   if (found === undefined) return { kind: 'look', nodes: [node] };
   if (found === null) return sendRequest(node, { kind: 'start' });
   const grown = withShareOf(map, node, cluster);
   if (!equal(grown, map)) {
-    if (!found.maintenance && isCareful(change) && !isFought(plan)) {
-      return silence(plan, node);
+    if (!found.maintenance && usesMaintenance(change) && !isMapContested(plan)) {
+      return startMaintenance(plan, node);
     }
     return editMap(plan, grown);
   }
@@ -83,9 +86,10 @@ function leave(plan: Plan): Step {
     return fail(own.left.includes(node) ? DELETED : MISSING);
   }
   const remove = sendRequest(self, { kind: 'edit-node', node, joins: false });
-  if (leavesShards(change)) return { ...remove, also: { to: node, request: { kind: 'stop', force: true } } };
+  if (skipsShardMoves(change))
+    return { ...remove, also: { to: node, request: { kind: 'stop', force: true } } };
   const shard = map.findIndex((copies) => copies.includes(node));
-  if (shard >= 0) return moveAway(plan, shard);
+  if (shard >= 0) return moveShardAway(plan, shard);
   const found = lookUp(change.seen, node);
   if (found === undefined) return { kind: 'look', nodes: [node] };
   if (found === null) return remove;
@@ -94,16 +98,18 @@ function leave(plan: Plan): Step {
   return sendRequest(node, { kind: 'stop', force: false });
 }
 
-/** One shard after the other: a further copy first, where one is needed, and then one less. */
-function moveAway(plan: Plan, shard: number): Step {
+/**
+ * The next step of moving one shard off a leaving node: add a new copy if one is needed, then remove the old one.
+ */
+function moveShardAway(plan: Plan, shard: number): Step {
   const { node, change, cluster, map } = plan;
   const copies = map[shard] ?? [];
   const successor = successorOf(map, shard, node, cluster);
   if (successor !== null) {
     const found = lookUp(change.seen, successor);
     if (!found) return { kind: 'look', nodes: [successor] };
-    if (!found.maintenance && isCareful(change) && !isFought(plan)) {
-      return silence(plan, successor);
+    if (!found.maintenance && usesMaintenance(change) && !isMapContested(plan)) {
+      return startMaintenance(plan, successor);
     }
     return editMap(plan, withCopy(map, shard, successor));
   }
@@ -118,8 +124,8 @@ function moveAway(plan: Plan, shard: number): Step {
 }
 
 /**
- * Null: of these ranges all copies that can be reached have what the others had when the map was changed. A copy that
- * is away brings what it has when it is back.
+ * Polls until the reachable copies of these ranges have the current map and have caught up, and then returns null.
+ * An unreachable copy replicates its changes when it returns.
  */
 function untilInSync({ own, change, revision }: Plan, ranges: ShardMap, node: NodeId): Step | null {
   const reached = ranges.map((copies) => copies.filter((copy) => !own.lost.includes(copy)));
@@ -137,29 +143,34 @@ function untilInSync({ own, change, revision }: Plan, ranges: ShardMap, node: No
 
 function editMap(plan: Plan, map: ShardMap): Step {
   const { self, revision } = plan;
-  if (isFought(plan)) return giveWay(plan);
+  if (isMapContested(plan)) return abandonChange(plan);
   return sendRequest(self, { kind: 'edit-map', over: revision, map });
 }
 
-/** Once for each copy that comes or goes: whoever finds it changed back gives way to whoever did that. */
-function isFought({ change, map }: Plan): boolean {
+/**
+ * True if the script has edited the map more often than adding and removing each copy needs: somebody is reverting
+ * it.
+ */
+function isMapContested({ change, map }: Plan): boolean {
   return timesDone(change, 'edit-map') >= 2 * map.length;
 }
 
-/** Nobody is left in maintenance mode. */
-function giveWay(plan: Plan): Step {
+/** Gives up because of a conflicting change, but first takes its node out of maintenance mode. */
+function abandonChange(plan: Plan): Step {
   const { silenced } = plan.change;
   return silenced === null ? fail(CONFLICT) : endMaintenance(plan, silenced);
 }
 
 /**
- * One node at a time: where another administrator has taken the copy away that the last one was silenced for, nobody
- * else would let it speak again, and a shard whose copies are all silent cannot be read.
+ * Puts a node in maintenance mode, first releasing the previous one. If another administrator has removed that
+ * node's new copy, nobody else would release it, and a shard with all its copies in maintenance mode is unreadable.
  */
-function silence(plan: Plan, node: NodeId): Step {
+function startMaintenance(plan: Plan, node: NodeId): Step {
   const { silenced, seen } = plan.change;
-  const isLeftSilent = silenced !== null && silenced !== node && lookUp(seen, silenced) !== null;
-  return isLeftSilent ? endMaintenance(plan, silenced) : sendRequest(node, { kind: 'maintenance', on: true });
+  const isOtherInMaintenance = silenced !== null && silenced !== node && lookUp(seen, silenced) !== null;
+  return isOtherInMaintenance
+    ? endMaintenance(plan, silenced)
+    : sendRequest(node, { kind: 'maintenance', on: true });
 }
 
 function endMaintenance(plan: Plan, node: NodeId): Step {
@@ -167,11 +178,11 @@ function endMaintenance(plan: Plan, node: NodeId): Step {
   return untilInSync(plan, kept, node) ?? sendRequest(node, { kind: 'maintenance', on: false });
 }
 
-function leavesShards({ operation }: Change): boolean {
+function skipsShardMoves({ operation }: Change): boolean {
   return operation.options?.['shards'] === 'left';
 }
 
-function isCareful({ operation }: Change): boolean {
+function usesMaintenance({ operation }: Change): boolean {
   return operation.options?.['maintenance'] !== false;
 }
 

@@ -1,15 +1,18 @@
 import type { StreamsOf } from '../../sim/protocol.ts';
 import type { CouchShape } from './types.ts';
 
-/** The connection between two nodes: that of Erlang's distribution in a cluster, and that of replicators between peers. */
+/**
+ * The connections (lanes) between two nodes: Erlang distribution in a cluster, and the replicator's HTTP between
+ * peers.
+ */
 export const DISTRIBUTION = 0;
 export const REPLICATION = 1;
 
-/** Erlang's `net_setuptime`, and `connection_timeout` of replicator.ini. Milliseconds. */
+/** Erlang's `net_setuptime`, and `connection_timeout` of replicator.ini, in ms. */
 export const SETUP_TIME = 7000;
 export const CONNECTION_TIMEOUT = 30_000;
 
-/** Ticks find out that the distribution's connection is dead (see liveness.ts); replicators close theirs themselves. */
+/** A dead distribution connection is detected by ticks (see liveness.ts). Replicators close theirs on a timeout. */
 export const streams: StreamsOf<CouchShape> = {
   lanes: 2,
   lane: (_, { mode }) => (mode === 'cluster' ? DISTRIBUTION : REPLICATION),

@@ -8,7 +8,17 @@ import type { Knobs, SideMember, SideStatus, RunnableSystem } from '../system.ts
 const CLUSTER = 'default.ini, [cluster]';
 const REPLICATOR = 'docs.couchdb.org, replication';
 
-/** Apache CouchDB 3: servers that replicate to each other, or one clustered database. */
+/**
+ * Apache CouchDB 3, as standalone servers that replicate to each other (`peers`) or as one sharded database
+ * (`cluster`).
+ *
+ * This file declares the settings and operations. Start reading at replica.ts, the node's state machine, and
+ * dispatch.ts; its state and messages are in types.ts.
+ * - Documents and replication: database, jobs, target, checkpoints, pauses, replications.
+ * - The cluster: fabric (quorum requests), shards, liveness.
+ * - Membership: membership, system-databases, foreign, administration.
+ * - The clients: driver (applications); administrator, *-plan, shard-map (adding and removing nodes).
+ */
 export const couchdb: RunnableSystem = {
   id: 'couchdb',
   family: 'any',
@@ -134,7 +144,7 @@ export const couchdb: RunnableSystem = {
     if (running.length === 0) return 'none';
     if (knobs['mode'] === 'peers') return 'read-write';
     const shard = shardOf(key, Number(knobs['q']));
-    return running.some((member) => answersFor(shard, member, nodes, knobs)) ? 'read-write' : 'none';
+    return running.some((member) => servesShard(shard, member, nodes, knobs)) ? 'read-write' : 'none';
   },
 };
 
@@ -147,12 +157,15 @@ function judgePeers(members: readonly SideMember[]): SideStatus {
   return { state: 'serving', leader: null, text: 'every server accepts reads and writes on its own' };
 }
 
-/** Counted in shards: a majority of copies here answers 201, fewer 202, none is an error. */
+/**
+ * Counts shards by their copies on this side: with a majority a write gets 201, with fewer 202, and with none an
+ * error.
+ */
 function judgeCluster(members: readonly SideMember[], nodes: readonly NodeId[], knobs: Knobs): SideStatus {
   const [q, n] = [Number(knobs['q']), Number(knobs['n'])];
   const counts = Array.from(
     { length: q },
-    (_, shard) => members.filter((member) => answersFor(shard, member, nodes, knobs)).length,
+    (_, shard) => members.filter((member) => servesShard(shard, member, nodes, knobs)).length,
   );
   const full = counts.filter((count) => 2 * count > n).length;
   const some = counts.filter((count) => count > 0).length;
@@ -160,18 +173,20 @@ function judgeCluster(members: readonly SideMember[], nodes: readonly NodeId[], 
   return { state: some === q ? 'serving' : some > 0 ? 'partly' : 'down', leader: null, text };
 }
 
-/** Whether a node has a copy of a shard to answer from: as it says itself, where shards have moved. */
-function answersFor(
+/**
+ * True if a node serves a copy of the shard. If the membership can change, that is read from the node's own view.
+ */
+function servesShard(
   shard: number,
   { node, view }: SideMember,
   nodes: readonly NodeId[],
   knobs: Knobs,
 ): boolean {
   if (view.members === undefined) return copiesOfShard(shard, nodes, Number(knobs['n'])).includes(node);
-  const told = (label: string) => view.facts.find(([name]) => name === label)?.[1] ?? '';
+  const factOf = (label: string) => view.facts.find(([name]) => name === label)?.[1] ?? '';
   return (
-    told('maintenance mode') === '' &&
-    told('copies of shards')
+    factOf('maintenance mode') === '' &&
+    factOf('copies of shards')
       .split(', ')
       .includes(String(shard + 1))
   );

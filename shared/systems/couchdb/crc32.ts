@@ -1,4 +1,4 @@
-/** CRC-32 (IEEE 802.3) over the letters of a text: where `mem3_hash` puts a document. */
+/** CRC-32 (IEEE 802.3) over a string's character codes. `mem3_hash` uses it to choose a document's shard. */
 export function crc32(text: string): number {
   let crc = -1;
   for (let i = 0; i < text.length; i++) {

@@ -6,10 +6,10 @@ import { shorten } from './describe.ts';
 import { belongsAt } from './membership.ts';
 import type { CouchState, Document, DocumentLeaf, Edit, StepContext } from './types.ts';
 
-const NOTHING: Document = [];
+const EMPTY_DOCUMENT: Document = [];
 
 export function documentAt({ durable }: CouchState, key: string): Document {
-  return lookUp(durable.documents, key)?.revisions ?? NOTHING;
+  return lookUp(durable.documents, key)?.revisions ?? EMPTY_DOCUMENT;
 }
 
 /** Applies a client's edit. Null if the revision that it names is not a leaf here. */
@@ -20,8 +20,8 @@ export function update(ctx: StepContext, { key, parent, value, deleted }: Edit):
   return edited.leaf;
 }
 
-/** Leaves that others had accepted. True: there was something new in them. */
-export function take(ctx: StepContext, key: string, leaves: readonly DocumentLeaf[]): boolean {
+/** Merges replicated leaves into a document's revision tree. Returns true if any was new. */
+export function mergeLeaves(ctx: StepContext, key: string, leaves: readonly DocumentLeaf[]): boolean {
   const before = documentAt(ctx.state, key);
   const after = leaves.reduce(graft, before);
   if (after === before) return false;
@@ -29,7 +29,7 @@ export function take(ctx: StepContext, key: string, leaves: readonly DocumentLea
   return true;
 }
 
-/** The documents changed after a sequence that belong at the target, the oldest change first. */
+/** The changes feed for a target: the documents that belong there and changed after `sequence`, oldest first. */
 export function changesSince(
   state: CouchState,
   target: NodeId,

@@ -1,3 +1,5 @@
+// One-line descriptions of CouchDB's messages, requests, replies and state, for traces and screens.
+
 import { unreachable } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
@@ -133,7 +135,10 @@ function describeMap(map: ShardMap): string {
   return map.map((copies) => copies.join(' ')).join(' | ');
 }
 
-/** `x=tea (2-7051)`, a losing branch after `|`; of a cluster who is lost, and what has changed of it. */
+/**
+ * The documents, as in `x=tea (2-7051)` with losing branches after `|`, then the lost peers and any changed
+ * configuration.
+ */
 export function describeState(state: CouchState): string {
   const { durable, lost } = state;
   if (!isRunning(state)) return 'not running';
@@ -147,7 +152,7 @@ export function describeState(state: CouchState): string {
   return parts.join('; ') || 'empty';
 }
 
-/** A revision as it fits on a screen: `2-7051`. */
+/** Shortens a revision ID for display: `2-7051`. */
 export function shorten(revision: string): string {
   const at = revision.indexOf('-');
   return revision.slice(0, at + 1 + SHOWN_DIGITS);

@@ -2,15 +2,15 @@ import { unreachable } from '../../base/assert.ts';
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { send } from '../common/step-context.ts';
-import { documentAt, take, update } from './database.ts';
+import { documentAt, mergeLeaves, update } from './database.ts';
 import { onGot, onUnavailable, onUpdated } from './fabric.ts';
 import { onJobAnswer, wakeJobs } from './jobs.ts';
 import { isMember, serves } from './membership.ts';
 import { onSystem, onSystemTaken } from './system-databases.ts';
-import { onJobQuestion } from './target.ts';
+import { onJobRequest } from './target.ts';
 import type { Edit, Message, StepContext } from './types.ts';
 
-/** Takes the word of another node, on a connection that stands. */
+/** Handles a message from a connected node. */
 export function dispatch(ctx: StepContext, from: NodeId, message: Message): void {
   const { state } = ctx;
   if (state.durable.cluster !== undefined && message.kind !== 'system' && !isMember(state)) return;
@@ -19,7 +19,7 @@ export function dispatch(ctx: StepContext, from: NodeId, message: Message): void
     case 'compare':
     case 'documents':
     case 'checkpoint':
-      onJobQuestion(ctx, from, message);
+      onJobRequest(ctx, from, message);
       return;
     case 'job-opened':
     case 'missing':
@@ -42,7 +42,7 @@ export function dispatch(ctx: StepContext, from: NodeId, message: Message): void
       onGot(ctx, from, message.id, message.revisions);
       return;
     case 'repair':
-      if (take(ctx, message.key, message.leaves)) wakeJobs(ctx);
+      if (mergeLeaves(ctx, message.key, message.leaves)) wakeJobs(ctx);
       return;
     case 'unavailable':
       onUnavailable(ctx, from, message.id);
@@ -63,7 +63,7 @@ export function dispatch(ctx: StepContext, from: NodeId, message: Message): void
   }
 }
 
-/** A coordinator asks this copy to take an edit; what a link has duplicated is no second edit. */
+/** Applies a coordinator's edit to this copy, ignoring duplicate messages. */
 function onUpdate(ctx: StepContext, from: NodeId, id: number, edit: Edit): void {
   const { state } = ctx;
   if (id <= (lookUp(state.updates, from) ?? 0)) return;

@@ -28,11 +28,11 @@ export interface CouchDriverShape extends DriverShape {
 }
 
 export type CouchDriverState = AdministratorState & {
-  /** Operations under way, by the number of the request that is out for them. */
+  /** Operations in progress, by the ID of their outstanding request. */
   readonly pending: Table<Pending>;
 };
 
-/** `put`: what the document becomes if the put under way succeeds. */
+/** `put` is the content of the outstanding PUT, or null during any other request. */
 type Pending = {
   readonly operation: Operation;
   readonly attempts: number;
@@ -43,13 +43,12 @@ type Pending = {
 
 type Output = DriverOutput<CouchDriverShape>;
 
-/** How often a change to a list begins again after a conflict, as `upsert` helpers do. */
+/** How many times a list update is attempted when it meets conflicts, as `upsert` helpers do. */
 const ATTEMPTS_MAX = 5;
 
 /**
- * A client of the server at its own node, over HTTP. Nobody writes blind: it gets the document first and puts over the
- * revision that it found, unless a revision is named. A change to a list begins again when somebody was faster; a
- * plain write is told of the conflict.
+ * An HTTP client of the server on its own node. Unless a write names a revision, it first gets the document and
+ * then puts over the revision that it found. A list update is retried after a conflict; a plain write reports it.
  */
 export const couchDriver: Driver<CouchDriverShape> = {
   init: ({ self }) => ({ self, pending: {}, requests: 0 }),
@@ -112,7 +111,7 @@ function onReply(state: CouchDriverState, pending: Pending, reply: Reply): Outpu
       if (operation.kind === 'merge') return startMerge(state, operation, reply.revisions);
       return operation.kind === 'read'
         ? finish(operation, readOutcome(operation, reply.revisions))
-        : change(state, operation, attempts, winnerOf(reply.revisions));
+        : modifyDocument(state, operation, attempts, winnerOf(reply.revisions));
     case 'stored':
       if (pending.merge !== undefined) return deleteNextLoser(state, operation, pending.merge, reply.status);
       return finish(operation, { class: 'ok', result: writeResult(pending, reply.status, reply.leaf) });
@@ -159,7 +158,10 @@ function deleteNextLoser(
   return put(state, operation, 1, next, { value: null, deleted: true }, { ...merge, losers });
 }
 
-/** An operation that only reads has certainly not written. */
+/**
+ * Handles an error. If it came from the initial read, nothing has been written, so the operation has definitely
+ * failed.
+ */
 function onError(
   state: CouchDriverState,
   { operation, attempts, put }: Pending,
@@ -182,8 +184,8 @@ function onError(
   return finish(operation, { class: isWrite ? reply.class : 'fail', error: reply.error });
 }
 
-/** The document is here: what becomes of it. */
-function change(
+/** Continues a read-modify-write operation once the document has been fetched. */
+function modifyDocument(
   state: CouchDriverState,
   operation: Operation,
   attempts: number,
@@ -222,7 +224,7 @@ function change(
   }
 }
 
-/** Null: something that is no list is there. */
+/** The value as a list, or null if it is something else. */
 function itemsOf(found: Stored): readonly Value[] | null {
   if (found === null) return [];
   return typeof found === 'object' ? found : null;
@@ -251,7 +253,7 @@ function sendRequest(state: CouchDriverState, pending: Pending, request: Request
   return [{ kind: 'request', to: state.self, id, request }];
 }
 
-/** With `rev` that very revision, as long as it is a leaf; else the winner, with the losers' revisions. */
+/** With `rev`, that revision if it is still a leaf. Otherwise the winner, with the conflicting revisions' IDs. */
 function readOutcome({ options }: Operation, revisions: Document): Outcome {
   const named = options?.['rev'];
   if (typeof named === 'string') {

@@ -19,7 +19,9 @@ import {
 } from './errors.ts';
 import type { ErrorEntry } from '../system.ts';
 
-/** CouchDB's HTTP answers (chttpd.erl, fabric_doc_update.erl, fabric_doc_open.erl), and Node's HTTP client's own. */
+/**
+ * CouchDB's HTTP errors (chttpd.erl, fabric_doc_update.erl, fabric_doc_open.erl), and those of Node's HTTP client.
+ */
 export const COUCHDB_ERRORS: readonly ErrorEntry[] = [
   {
     error: CONFLICT,

@@ -1,13 +1,15 @@
+// The coordinator of a clustered read or write, which CouchDB calls fabric.
+
 import { equal } from '../../base/json.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import { knows, merge, revisionOf, winnerOf } from '../../data/revision-tree.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { cancelTimer, mark, reply, send, setTimer } from '../common/step-context.ts';
-import { documentAt, take, update } from './database.ts';
+import { documentAt, mergeLeaves, update } from './database.ts';
 import { CONFLICT, NO_DATABASE, NO_SHARDS, NOBODY_READ, NOBODY_WROTE, READ_TIMED_OUT } from './errors.ts';
 import { wakeJobs } from './jobs.ts';
-import { callLost, isConnected } from './liveness.ts';
-import { copiesAt, copyCountOf, keepersOf, mapOf, serves } from './membership.ts';
+import { requestReconnect, isConnected } from './liveness.ts';
+import { copiesAt, copyCountOf, shardHoldersOf, mapOf, serves } from './membership.ts';
 import type { Requester, Document, DocumentLeaf, Edit, Reply, Request, StepContext, Work } from './types.ts';
 
 /** fabric.ini: request_timeout. */
@@ -17,8 +19,9 @@ type Update = Extract<Work, { readonly kind: 'update' }>;
 type Open = Extract<Work, { readonly kind: 'open' }>;
 
 /**
- * A write at any node of a cluster (fabric_doc_update.erl): all copies are asked. Enough of them the same: 201. Fewer,
- * but one at least: 202, and the copies settle it later. 409 only if no copy that answered has taken it.
+ * Coordinates a write (fabric_doc_update.erl), sending it to all copies. The result is 201 if `w` of them store the
+ * same revision, and 202 if fewer but at least one does; replication then catches up. It is 409 only if every copy
+ * that replied rejected it.
  */
 export function startUpdate(ctx: StepContext, requester: Requester, edit: Edit, w: number | null): void {
   const { key } = edit;
@@ -40,7 +43,7 @@ export function startUpdate(ctx: StepContext, requester: Requester, edit: Edit, 
   for (const node of waiting) {
     if (node !== ctx.state.self) send(ctx, node, { kind: 'update', id: work.id, edit });
   }
-  if (!waiting.includes(ctx.state.self)) return settle(ctx, work);
+  if (!waiting.includes(ctx.state.self)) return finishIfDecided(ctx, work);
   const leaf = update(ctx, edit);
   if (leaf !== null) wakeJobs(ctx);
   onUpdated(ctx, ctx.state.self, work.id, leaf);
@@ -48,7 +51,7 @@ export function startUpdate(ctx: StepContext, requester: Requester, edit: Edit, 
 
 type Get = Extract<Request, { readonly kind: 'get' }>;
 
-/** A read at any node (fabric_doc_open.erl): all copies are asked, `r` that agree are enough. */
+/** Coordinates a read (fabric_doc_open.erl). It asks all copies, and replies once `r` of them agree. */
 export function startOpen(ctx: StepContext, requester: Requester, { key, r, branches = false }: Get): void {
   const { state } = ctx;
   if (!canOpenShards(ctx, requester)) return;
@@ -67,17 +70,17 @@ export function startOpen(ctx: StepContext, requester: Requester, { key, r, bran
   startWork(ctx, work);
   for (const node of waiting) if (node !== state.self) send(ctx, node, { kind: 'get', id: work.id, key });
   if (waiting.includes(state.self)) onGot(ctx, state.self, work.id, documentAt(state, key));
-  else settle(ctx, work);
+  else finishIfDecided(ctx, work);
 }
 
-/** A copy has taken an edit, or (null) refused it. */
+/** Records a copy's reply to an edit. A null `leaf` means a conflict. */
 export function onUpdated(ctx: StepContext, node: NodeId, id: number, leaf: DocumentLeaf | null): void {
   const work = lookUp(ctx.state.work, String(id));
   if (work?.kind !== 'update' || !work.waiting.includes(node)) return;
   work.waiting = work.waiting.filter((waiting) => waiting !== node);
   if (leaf === null) work.refused++;
   else work.taken.push(leaf);
-  settle(ctx, work);
+  finishIfDecided(ctx, work);
 }
 
 export function onGot(ctx: StepContext, node: NodeId, id: number, revisions: Document): void {
@@ -85,40 +88,43 @@ export function onGot(ctx: StepContext, node: NodeId, id: number, revisions: Doc
   if (work?.kind !== 'open' || !work.waiting.includes(node)) return;
   work.waiting = work.waiting.filter((waiting) => waiting !== node);
   work.found.push({ node, revisions });
-  settle(ctx, work);
+  finishIfDecided(ctx, work);
 }
 
-/** A node keeps no copy any more, or not yet: it certainly has not taken an edit. */
+/** The node has no copy or is in maintenance mode, so it has definitely not applied an edit. */
 export function onUnavailable(ctx: StepContext, node: NodeId, id: number): void {
   const work = lookUp(ctx.state.work, String(id));
   if (work === undefined || work.kind === 'replicate' || !work.waiting.includes(node)) return;
   work.waiting = work.waiting.filter((waiting) => waiting !== node);
-  settle(ctx, work);
+  finishIfDecided(ctx, work);
 }
 
-/** Nobody waits any longer for a node that is lost. */
+/** Stops waiting for a disconnected node. */
 export function onNodeLost(ctx: StepContext, node: NodeId): void {
   for (const id of keysOf(ctx.state.work)) {
     const work = lookUp(ctx.state.work, id);
     if (work === undefined || work.kind === 'replicate' || !work.waiting.includes(node)) continue;
     work.waiting = work.waiting.filter((waiting) => waiting !== node);
     if (work.kind === 'update') work.doubtful = true;
-    settle(ctx, work);
+    finishIfDecided(ctx, work);
   }
 }
 
-/** Answers that have come by then decide a write. A read that has no quorum fails: its error names the time only. */
+/** On a timeout, the replies so far decide a write. A read without a quorum fails with a plain timeout error. */
 export function onRequestTimeout(ctx: StepContext, id: string): void {
   const work = lookUp(ctx.state.work, id);
   if (work?.kind === 'update') {
     work.doubtful = true;
     work.waiting = [];
-    settle(ctx, work);
+    finishIfDecided(ctx, work);
   } else if (work?.kind === 'open') end(ctx, work, { kind: 'error', class: 'fail', error: READ_TIMED_OUT });
 }
 
-/** A read has its time, and a write so much from one word of a copy to the next (rexi_utils.erl, `recv`). */
-function settle(ctx: StepContext, work: Update | Open): void {
+/**
+ * Finishes the request if it is decided. A write's timeout restarts with each reply, a read's does not
+ * (rexi_utils.erl, `recv`).
+ */
+function finishIfDecided(ctx: StepContext, work: Update | Open): void {
   const answer = work.kind === 'update' ? outcomeOfUpdate(work) : outcomeOfOpen(ctx, work);
   if (answer !== null) end(ctx, work, answer);
   else if (work.kind === 'update') setTimer(ctx, `wait-${work.id}`, REQUEST_TIMEOUT);
@@ -141,22 +147,22 @@ function outcomeOfOpen(ctx: StepContext, { key, found, quorum, branches, waiting
   const agree = winners.some((winner) => winners.filter((other) => equal(winner, other)).length >= quorum);
   if (!agree && waiting.length > 0) return null;
   if (found.length === 0) return { kind: 'error', class: 'fail', error: NOBODY_READ };
-  // A read without its quorum writes what it has found to all copies, so that those that are lost are called again.
-  if (!agree) callLost(ctx, copiesAt(ctx.state, key));
+  // A real read without a quorum writes its result to all copies, which triggers reconnects to the lost ones.
+  if (!agree) requestReconnect(ctx, copiesAt(ctx.state, key));
   const all = found.reduce<Document>((merged, { revisions }) => merge(merged, revisions), []);
   readRepair(ctx, key, found, all);
   return { kind: 'document', revisions: branches ? all : firstWithWinner(found, winnerOf(all)) };
 }
 
 /**
- * The document as the first copy has it whose winner wins over those of the others. Conflicts are those that this copy
- * knows of: that copies contradict each other is repaired, and not told.
+ * The revisions of the first copy that has the overall winner. The client sees only the conflicts that this copy
+ * knows; disagreement between copies is repaired, but not reported.
  */
 function firstWithWinner(found: Open['found'], winner: DocumentLeaf | null): Document {
   return found.find(({ revisions }) => equal(winnerOf(revisions), winner))?.revisions ?? [];
 }
 
-/** A copy that answered and lacks a leaf that another has gets it. */
+/** Sends each copy that replied the leaves that it lacks. */
 function readRepair(ctx: StepContext, key: string, found: Open['found'], all: Document): void {
   const { self } = ctx.state;
   for (const { node, revisions } of found) {
@@ -164,12 +170,12 @@ function readRepair(ctx: StepContext, key: string, found: Open['found'], all: Do
     if (leaves.length === 0) continue;
     mark(ctx, 'repair', `${self} repairs ${key} at ${node}`);
     if (node !== self) send(ctx, node, { kind: 'repair', key, leaves });
-    else if (take(ctx, key, leaves)) wakeJobs(ctx);
+    else if (mergeLeaves(ctx, key, leaves)) wakeJobs(ctx);
   }
 }
 
 function startWork(ctx: StepContext, work: Update | Open): void {
-  callLost(ctx, copiesAt(ctx.state, work.key));
+  requestReconnect(ctx, copiesAt(ctx.state, work.key));
   ctx.state.work[String(work.id)] = work;
   setTimer(ctx, `wait-${work.id}`, REQUEST_TIMEOUT);
 }
@@ -180,16 +186,16 @@ function end(ctx: StepContext, work: Work, answer: Reply): void {
   reply(ctx, work.asker.node, work.asker.id, answer);
 }
 
-/** Before anything else a request looks at the database's settings, which any shard can tell. */
+/** Every request first reads the database's settings from any shard. Replies with an error if none is reachable. */
 function canOpenShards(ctx: StepContext, { node, id }: Requester): boolean {
   const { state } = ctx;
-  if (keepersOf(state).some((keeper) => isConnected(state, keeper))) return true;
+  if (shardHoldersOf(state).some((keeper) => isConnected(state, keeper))) return true;
   const error = mapOf(state) === null ? NO_DATABASE : NO_SHARDS;
   reply(ctx, node, id, { kind: 'error', class: 'fail', error });
   return false;
 }
 
-/** The copies that can be asked; this node asks its own only where it answers for it. */
+/** The connected copies of a key. This node's own counts only if it is serving. */
 function reachable({ state }: StepContext, key: string): NodeId[] {
   return copiesAt(state, key).filter((node) => {
     return isConnected(state, node) && (node !== state.self || serves(state, key));

@@ -1,3 +1,6 @@
+// "Foreign" documents are left on a node whose shard has moved away. They are deleted once the new copies have
+// them.
+
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { mark, save } from '../common/step-context.ts';
@@ -5,13 +8,13 @@ import { changesSince } from './database.ts';
 import { belongsAt, copiesAt, mapRevisionOf } from './membership.ts';
 import type { CouchState, StepContext } from './types.ts';
 
-/** True if documents are here whose shard is kept by others now. */
+/** True if this node still has documents of a shard that it no longer keeps. */
 export function hasForeign(state: CouchState): boolean {
   return state.durable.cluster !== undefined && foreignKeys(state).length > 0;
 }
 
-/** True if replication to a target is under way: it has not come to the end of what there was to be sent. */
-export function isSending({ jobs, knobs, durable }: CouchState, target: NodeId): boolean {
+/** True if replication to a target is in progress or has yet to start. */
+export function isReplicating({ jobs, knobs, durable }: CouchState, target: NodeId): boolean {
   const stage = lookUp(jobs, target)?.stage;
   if (stage === undefined) return durable.sequence > 0;
   return (
@@ -19,15 +22,15 @@ export function isSending({ jobs, knobs, durable }: CouchState, target: NodeId):
   );
 }
 
-/** True if a target is not known to have everything that is to be sent to it from here. */
-export function lacksSomething(state: CouchState, target: NodeId): boolean {
+/** True unless the target is known to have everything that this node should send it. */
+export function hasUnsentChanges(state: CouchState, target: NodeId): boolean {
   const through = lookUp(state.jobs, target)?.through ?? 0;
-  return isSending(state, target) || changesSince(state, target, through).length > 0;
+  return isReplicating(state, target) || changesSince(state, target, through).length > 0;
 }
 
 /**
- * The last step of moving a shard, `rm` of its file: once those that keep it now have all of it and know that they do.
- * Until then what is in it goes on to them, so nothing that was acknowledged here is lost.
+ * The last step of moving a shard, `rm` of its file. It waits until the new copies have all the data and the new
+ * shard map. Replication to them continues until then, so no acknowledged write is lost.
  */
 export function removeForeign(ctx: StepContext): void {
   const { state } = ctx;
@@ -48,5 +51,5 @@ function foreignKeys(state: CouchState): string[] {
 
 function hasAll(state: CouchState, node: NodeId): boolean {
   const job = lookUp(state.jobs, node);
-  return job?.map === mapRevisionOf(state) && !lacksSomething(state, node);
+  return job?.map === mapRevisionOf(state) && !hasUnsentChanges(state, node);
 }

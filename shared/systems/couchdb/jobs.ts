@@ -15,30 +15,30 @@ import type { ShardMap } from './shard-map.ts';
 import type { CouchState, DocumentLeaf, Job, Message, StepContext } from './types.ts';
 
 /**
- * One-way replication, the whole of how CouchDB exchanges data (couch_replicator, and mem3_rep between shards): read
- * the changes since the checkpoint, ask the target which revisions it lacks, write those with their histories. To
- * repeat any of it does no harm, so there is nothing to undo when a link fails half-way. A node that has nothing to
- * tell yet runs no job.
+ * Starts the replication jobs. One-way replication is how CouchDB exchanges data (couch_replicator, and mem3_rep
+ * between shards): read the changes since the checkpoint, ask the target which revisions it lacks, and write those
+ * with their histories. Every step is idempotent, so a failure half-way needs no undoing. A node without data runs
+ * no jobs.
  */
 export function startJobs(ctx: StepContext): void {
   const { state } = ctx;
   if (state.durable.sequence === 0) return;
   for (const target of targetsOf(state)) startJob(ctx, target);
-  // Others may still learn of the shard map that this node knew before it crashed.
+  // Keep polling the new copies of moved shards, which may not have the new shard map yet.
   if (hasForeign(state)) wakeJobs(ctx);
 }
 
-/** A server that was down replicates again, as soon as its replicators have started. Nodes of a cluster do so at once. */
+/** Resumes replication after a restart: a peer after its replicators' startup delay, and a cluster node at once. */
 export function resumeJobs(ctx: StepContext): void {
   const { state, random } = ctx;
   if (state.knobs.mode === 'cluster' || !isContinuous(state)) return startJobs(ctx);
   if (state.durable.sequence === 0) return;
   for (const [index, target] of targetsOf(state).entries()) {
-    waitFor(ctx, addJob(ctx, target), pauseAfterStart(random, index));
+    scheduleRetry(ctx, addJob(ctx, target), pauseAfterStart(random, index));
   }
 }
 
-/** Shards have moved since that map, or somebody has changed to whom a peer replicates. */
+/** Updates the jobs after the shard map (previously `before`) or a peer's targets have changed. */
 export function rearrangeJobs(ctx: StepContext, before: ShardMap | null): void {
   const { state } = ctx;
   const targets = targetsOf(state);
@@ -54,62 +54,65 @@ export function rearrangeJobs(ctx: StepContext, before: ShardMap | null): void {
       if (job !== undefined) job.through = 0;
     }
     if (job === undefined && state.durable.sequence > 0) startJob(ctx, target);
-    else if (job !== undefined && state.knobs.mode === 'cluster') open(ctx, job);
+    else if (job !== undefined && state.knobs.mode === 'cluster') openJob(ctx, job);
   }
   removeForeign(ctx);
   if (hasForeign(state)) wakeJobs(ctx);
 }
 
-/** Something has changed here: replicators that wait for that go on, and shards are synchronised in a while. */
+/**
+ * Reacts to a local change: a peer's idle replicators continue at once, and a cluster node syncs its shards after a
+ * delay.
+ */
 export function wakeJobs(ctx: StepContext): void {
   const { state } = ctx;
   if (state.knobs.mode === 'cluster') {
     if (state.syncing) return;
     state.syncing = true;
     setTimer(ctx, 'sync', SYNC_DELAY);
-  } else goOnWithAll(ctx);
+  } else continueIdleJobs(ctx);
 }
 
 export function onSyncTimer(ctx: StepContext): void {
   ctx.state.syncing = false;
-  goOnWithAll(ctx);
+  continueIdleJobs(ctx);
   if (hasForeign(ctx.state)) wakeJobs(ctx);
 }
 
-/** Resumes a stopped job, or starts a waiting one at once. */
+/** Runs a job now if it is stopped, backing off or idle. */
 export function runJob(ctx: StepContext, job: Job): void {
-  if (job.stage === 'stopped' || job.stage === 'waiting') open(ctx, job);
-  else if (job.stage === 'idle') goOn(ctx, job);
+  if (job.stage === 'stopped' || job.stage === 'waiting') openJob(ctx, job);
+  else if (job.stage === 'idle') sendNextBatch(ctx, job);
 }
 
-/** The connection to the target is gone: its process died, or it was silent for too long. */
+/** The connection to the target is gone, because its process died or was silent for too long. */
 export function onTargetLost(ctx: StepContext, target: NodeId): void {
   const job = lookUp(ctx.state.jobs, target);
   if (job === undefined || job.stage === 'stopped' || job.stage === 'waiting') return;
-  if (ctx.state.knobs.mode === 'cluster') stop(ctx, job);
-  else fail(ctx, job, TARGET_REFUSED(target));
+  if (ctx.state.knobs.mode === 'cluster') stopJob(ctx, job);
+  else onJobFailure(ctx, job, TARGET_REFUSED(target));
 }
 
 export function onTargetBack(ctx: StepContext, target: NodeId): void {
   const job = lookUp(ctx.state.jobs, target);
-  if (job !== undefined) open(ctx, job);
+  if (job !== undefined) openJob(ctx, job);
 }
 
-/** No answer in time, or the time to try again has come. */
+/** Handles a request timeout, or the end of a backoff. */
 export function onJobTimer(ctx: StepContext, target: NodeId): void {
   const job = lookUp(ctx.state.jobs, target);
   if (job === undefined) return;
-  if (job.stage === 'waiting') open(ctx, job);
+  if (job.stage === 'waiting') openJob(ctx, job);
   else if (job.stage !== 'idle' && job.stage !== 'stopped') {
-    // A request over HTTP is given up with its connection.
+    // An HTTP request that times out closes its connection.
     if (ctx.state.knobs.mode === 'peers') close(ctx, target, REPLICATION);
-    fail(ctx, job, TARGET_SILENT(target));
+    onJobFailure(ctx, job, TARGET_SILENT(target));
   }
 }
 
 type Answer = Extract<Message, { readonly kind: 'job-opened' | 'missing' | 'taken' }>;
 
-/** The target has answered this node's replication. */
+/** Handles the target's reply to a job's request. */
 export function onJobAnswer(ctx: StepContext, target: NodeId, message: Answer): void {
   const job = lookUp(ctx.state.jobs, target);
   if (job === undefined || job.request !== message.request) return;
@@ -120,7 +123,7 @@ export function onJobAnswer(ctx: StepContext, target: NodeId, message: Answer): 
     const { sent } = ctx.state.durable;
     if (message.map !== undefined) job.map = message.map;
     job.through = Math.min(lookUp(sent, target) ?? 0, message.sequence);
-    goOn(ctx, job);
+    sendNextBatch(ctx, job);
   } else if (message.kind === 'missing' && job.stage === 'comparing') {
     if (keysOf(message.leaves).length === 0) endBatch(ctx, job);
     else sendMissing(ctx, job, message.leaves);
@@ -136,20 +139,20 @@ function isContinuous({ knobs }: CouchState): boolean {
   return knobs.mode === 'cluster' || knobs.replication === 'continuous';
 }
 
-function goOnWithAll(ctx: StepContext): void {
+function continueIdleJobs(ctx: StepContext): void {
   const { jobs } = ctx.state;
   if (keysOf(jobs).length === 0) return startJobs(ctx);
   for (const target of keysOf(jobs)) {
     const job = lookUp(jobs, target);
     if (job?.stage !== 'idle') continue;
-    if (isBehind(ctx.state, job)) open(ctx, job);
-    else goOn(ctx, job);
+    if (hasOtherMap(ctx.state, job)) openJob(ctx, job);
+    else sendNextBatch(ctx, job);
   }
 }
 
 function startJob(ctx: StepContext, target: NodeId): void {
   const job = addJob(ctx, target);
-  if (isContinuous(ctx.state)) open(ctx, job);
+  if (isContinuous(ctx.state)) openJob(ctx, job);
 }
 
 function addJob(ctx: StepContext, target: NodeId): Job {
@@ -159,19 +162,19 @@ function addJob(ctx: StepContext, target: NodeId): Job {
   return job;
 }
 
-/** True if the target had another shard map when it was last asked. */
-function isBehind(state: CouchState, { map }: Job): boolean {
+/** True if the target had a different shard map when the job was opened. */
+function hasOtherMap(state: CouchState, { map }: Job): boolean {
   return state.durable.cluster !== undefined && map !== mapRevisionOf(state);
 }
 
-function open(ctx: StepContext, job: Job): void {
-  if (!isConnected(ctx.state, job.target)) return stop(ctx, job);
+function openJob(ctx: StepContext, job: Job): void {
+  if (!isConnected(ctx.state, job.target)) return stopJob(ctx, job);
   job.stage = 'opening';
   job.request = ++ctx.state.numbers;
   sendRequest(ctx, job, { kind: 'open-job', request: job.request });
 }
 
-function goOn(ctx: StepContext, job: Job): void {
+function sendNextBatch(ctx: StepContext, job: Job): void {
   const { state } = ctx;
   const changes = changesSince(state, job.target, job.through).slice(0, BATCH_SIZE);
   const last = changes.at(-1);
@@ -203,7 +206,7 @@ function sendMissing(ctx: StepContext, job: Job, missing: Table<readonly string[
 function endBatch(ctx: StepContext, job: Job): void {
   job.through = job.until;
   noteProgress(ctx);
-  goOn(ctx, job);
+  sendNextBatch(ctx, job);
 }
 
 function sendRequest(ctx: StepContext, job: Job, message: Message): void {
@@ -211,17 +214,19 @@ function sendRequest(ctx: StepContext, job: Job, message: Message): void {
   setTimer(ctx, `job-${job.target}`, CONNECTION_TIMEOUT);
 }
 
-/** A request is repeated a few times; then the job is given up for a while, each time for longer. */
-function fail(ctx: StepContext, job: Job, error: string): void {
+/**
+ * Retries a failed request a few times. After that the job crashes, and a continuous one restarts after a backoff.
+ */
+function onJobFailure(ctx: StepContext, job: Job, error: string): void {
   const { state, now, random } = ctx;
   job.request = 0;
   if (++job.failures === 1) job.failing = now;
   const retry = pauseBeforeRetry(job, now);
-  if (retry !== null) return waitFor(ctx, job, retry);
+  if (retry !== null) return scheduleRetry(ctx, job, retry);
   job.failures = 0;
   failReplication(ctx, job.target, error);
-  if (!isContinuous(state)) return stop(ctx, job);
-  if (state.knobs.mode === 'cluster') return waitFor(ctx, job, SYNC_DELAY);
+  if (!isContinuous(state)) return stopJob(ctx, job);
+  if (state.knobs.mode === 'cluster') return scheduleRetry(ctx, job, SYNC_DELAY);
   job.crashes = crashesInRow(job, now);
   const pause = pauseAfterCrash(job.crashes, random);
   const seconds = Math.floor(pause / 1000);
@@ -231,15 +236,15 @@ function fail(ctx: StepContext, job: Job, error: string): void {
     `${state.self} cannot replicate to ${job.target}, the next attempt is in ${seconds} s`,
   );
   job.began = now + pause;
-  waitFor(ctx, job, pause);
+  scheduleRetry(ctx, job, pause);
 }
 
-function waitFor(ctx: StepContext, job: Job, pause: number): void {
+function scheduleRetry(ctx: StepContext, job: Job, pause: number): void {
   job.stage = 'waiting';
   setTimer(ctx, `job-${job.target}`, pause);
 }
 
-function stop(ctx: StepContext, job: Job): void {
+function stopJob(ctx: StepContext, job: Job): void {
   job.stage = 'stopped';
   job.request = 0;
   cancelTimer(ctx, `job-${job.target}`);

@@ -3,23 +3,23 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { close, mark, send, setTimer } from '../common/step-context.ts';
 import { DISTRIBUTION, REPLICATION, SETUP_TIME } from './connections.ts';
-import { keepersOf, membersOf } from './membership.ts';
+import { shardHoldersOf, membersOf } from './membership.ts';
 import type { CouchState, Message, StepContext } from './types.ts';
 
-/** A quarter of `net_ticktime`, 60 s: after four of these without a word a connection is closed. */
+/** A quarter of `net_ticktime` (60 s). A connection is closed after four silent ticks. */
 const TICK = 15_000;
 const SILENT_TICKS = 4;
-/** mem3_distribution.erl: reconnect_interval_sec, and up to a quarter more. */
+/** mem3_distribution.erl: reconnect_interval_sec, plus up to 25% jitter. */
 const RECONNECT = 37_000;
 const RECONNECT_JITTER = 9250;
-/** How long an attempt to connect takes, until it has surely failed; and rexi_buffer.erl: buffer_count. */
-const ATTEMPT = SETUP_TIME + 100;
+/** The time after which a connection attempt has certainly failed; and rexi_buffer.erl's buffer_count. */
+const CONNECT_ATTEMPT_MS = SETUP_TIME + 100;
 const CALLS_MAX = 2000;
 
 /**
- * Erlang's distribution tells the nodes of a cluster who is there: ticks on connections, and a connection on which
- * nothing came for four of them is closed. Until then requests go on to wait. Followed are only connections that matter
- * here, those of nodes that keep shards.
+ * Failure detection in a cluster, by Erlang distribution: nodes send ticks, and close a connection that is silent
+ * for four of them. Until then, requests keep waiting for the peer. Only the connections that matter are simulated
+ * (see `peersOf`).
  */
 export function startLiveness(ctx: StepContext): void {
   const { state } = ctx;
@@ -32,22 +32,22 @@ export function isConnected(state: CouchState, node: NodeId): boolean {
   return node === state.self || lookUp(state.lost, node) === undefined;
 }
 
-/** Sends a sign of life to everybody, and returns those who gave none for too long. */
+/** Sends a tick to every connected peer, and returns those that have been silent for too long. */
 export function onTick(ctx: StepContext): NodeId[] {
   const { state } = ctx;
   setTimer(ctx, 'tick', TICK);
-  const given: NodeId[] = [];
+  const timedOut: NodeId[] = [];
   for (const peer of peersOf(state)) {
     if (!isConnected(state, peer)) continue;
     const silent = (lookUp(state.silent, peer) ?? 0) + 1;
     state.silent[peer] = silent;
     if (silent > SILENT_TICKS) {
-      given.push(peer);
-      // Shards are brought up to date on the same connection: what waits there is lost with it.
+      timedOut.push(peer);
+      // Internal replication shares this connection, so its queued messages are lost too.
       for (const lane of [DISTRIBUTION, REPLICATION]) close(ctx, peer, lane);
     } else send(ctx, peer, { kind: 'tick' });
   }
-  return given;
+  return timedOut;
 }
 
 export function onReconnect(ctx: StepContext): void {
@@ -56,15 +56,15 @@ export function onReconnect(ctx: StepContext): void {
 }
 
 /**
- * A message to a node that is lost waits, and each that waits is worth an attempt to connect (rexi_buffer.erl): so after a
- * heal nodes that were asked for something find each other at once.
+ * Queues a message for each disconnected node. Each queued message triggers one connection attempt
+ * (rexi_buffer.erl), so nodes with pending requests reconnect quickly after a partition heals.
  */
-export function callLost(ctx: StepContext, nodes: readonly NodeId[]): void {
+export function requestReconnect(ctx: StepContext, nodes: readonly NodeId[]): void {
   const { state } = ctx;
   const lost = nodes.filter((node) => !isConnected(state, node));
   if (lost.length === 0) return;
   const calls = (state.calls ??= {});
-  if (keysOf(calls).length === 0) setTimer(ctx, 'call', ATTEMPT);
+  if (keysOf(calls).length === 0) setTimer(ctx, 'call', CONNECT_ATTEMPT_MS);
   for (const node of lost) {
     const waiting = lookUp(calls, node) ?? 0;
     calls[node] = Math.min(waiting + 1, CALLS_MAX);
@@ -72,7 +72,7 @@ export function callLost(ctx: StepContext, nodes: readonly NodeId[]): void {
   }
 }
 
-/** An attempt has taken its time: whoever is still lost is called again, for the next message that waits. */
+/** A connection attempt has timed out: try again for each node that has more queued messages. */
 export function onCallTimer(ctx: StepContext): void {
   const { calls = {} } = ctx.state;
   for (const node of keysOf(calls)) {
@@ -83,7 +83,7 @@ export function onCallTimer(ctx: StepContext): void {
       send(ctx, node, { kind: 'hello' });
     }
   }
-  if (keysOf(calls).length > 0) setTimer(ctx, 'call', ATTEMPT);
+  if (keysOf(calls).length > 0) setTimer(ctx, 'call', CONNECT_ATTEMPT_MS);
 }
 
 export function disconnect(ctx: StepContext, peer: NodeId): void {
@@ -93,15 +93,18 @@ export function disconnect(ctx: StepContext, peer: NodeId): void {
   mark(ctx, 'suspect', `${state.self} has lost the connection to ${peer}`);
 }
 
-/** What a message reveals about the connection that it arrived on. `again`: the peer lost it and has reconnected. */
-export type Heard = 'word' | 'connected' | 'again' | 'nothing';
+/**
+ * What a message says about its connection. `word`: an ordinary message, to be processed. `connected`: the
+ * connection is now up. `again`: the peer lost it and has reconnected. `nothing`: ignore the message.
+ */
+export type ConnectionEvent = 'word' | 'connected' | 'again' | 'nothing';
 
 /**
- * To connect takes a word in both directions; what comes without a connection is not taken. A peer that says hello to
- * one who is connected may have said so just before it was, too: only when it answers that it is connected now, had it
- * lost the connection. Taking every hello for a loss, two that greet each other at once would do so for ever.
+ * Handles the connection handshake, which needs a message in each direction. Other messages are dropped until it
+ * completes. A `hello` from a connected peer may just be delayed, so only its `connected` proves that it had lost
+ * the connection. If every `hello` counted as a loss, two nodes that connect at the same time would loop forever.
  */
-export function hear(ctx: StepContext, peer: NodeId, message: Message): Heard {
+export function classifyMessage(ctx: StepContext, peer: NodeId, message: Message): ConnectionEvent {
   const { state } = ctx;
   switch (message.kind) {
     case 'hello':
@@ -123,7 +126,7 @@ export function hear(ctx: StepContext, peer: NodeId, message: Message): Heard {
   }
 }
 
-/** From here on the peer is there. */
+/** Marks a peer as connected. */
 export function connect(ctx: StepContext, peer: NodeId): 'connected' {
   const { state } = ctx;
   delete state.lost[peer];
@@ -131,16 +134,19 @@ export function connect(ctx: StepContext, peer: NodeId): 'connected' {
   return 'connected';
 }
 
-/** A node that has left, and keeps nothing any more, needs no connection. */
-export function forgetStrangers({ state }: StepContext): void {
+/** Stops reconnecting to nodes that have left and keep no shards. */
+export function forgetFormerPeers({ state }: StepContext): void {
   if (state.durable.cluster === undefined) return;
   const peers = peersOf(state);
   for (const peer of keysOf(state.lost)) if (!peers.includes(peer)) delete state.lost[peer];
 }
 
-/** Where members come and go all connections matter: by them the nodes hear of it. */
+/**
+ * The nodes whose connections are monitored. In an unchanged cluster, one end must keep shards. After a change all
+ * members count, because they spread the news.
+ */
 function peersOf(state: CouchState): readonly NodeId[] {
-  const [keepers, members] = [keepersOf(state), membersOf(state)];
+  const [keepers, members] = [shardHoldersOf(state), membersOf(state)];
   if (state.durable.cluster !== undefined) {
     return state.nodes.filter((node) => {
       return node !== state.self && (members.includes(node) || keepers.includes(node));

@@ -1,14 +1,22 @@
+// The replicator's backoff and startup delays, in milliseconds.
+
 import { below, draw } from '../../base/random.ts';
 import type { Job } from './types.ts';
 
-/** replicator.ini: retries_per_request, and half of health_threshold. couch_replicator_httpc.erl: the first pause; it doubles. */
+/**
+ * retries_per_request and half of health_threshold (replicator.ini), and the initial backoff
+ * (couch_replicator_httpc.erl).
+ */
 const RETRIES = 5;
-const TROUBLE_MAX = 60_000;
+const RETRY_WINDOW = 60_000;
 const RETRY_PAUSE = 250;
 
-/** replicator.ini: interval of the scheduler, and health_threshold. couch_replicator_scheduler.erl: the first pause; it doubles. */
+/**
+ * The scheduler's interval and health_threshold (replicator.ini), and its initial backoff
+ * (couch_replicator_scheduler.erl).
+ */
 const SCHEDULER_INTERVAL = 60_000;
-const HEALTHY = 120_000;
+const HEALTH_THRESHOLD = 120_000;
 const CRASH_PAUSE = 30_000;
 const CRASH_DOUBLINGS = 10;
 
@@ -16,30 +24,33 @@ const CRASH_DOUBLINGS = 10;
 const STARTUP_JITTER = 5000;
 const START_PERIOD = 5000;
 
-/** How long a failed request waits before it is repeated. Null: the replication is given up for a while. Milliseconds. */
+/** The backoff before a failed request is retried. Null if the retries are used up, and the job crashes. */
 export function pauseBeforeRetry({ failures, failing }: Job, now: number): number | null {
-  if (failures > RETRIES || now - (failing ?? now) > TROUBLE_MAX) return null;
+  if (failures > RETRIES || now - (failing ?? now) > RETRY_WINDOW) return null;
   return RETRY_PAUSE * 2 ** (failures - 1);
 }
 
-/** How many runs in a row have crashed that were short: one that went well for two minutes is forgiven. */
+/** The job's new count of consecutive crashes. Running for more than two minutes resets it. */
 export function crashesInRow({ crashes, began }: Job, now: number): number {
-  return now - began > HEALTHY ? 0 : crashes + 1;
+  return now - began > HEALTH_THRESHOLD ? 0 : crashes + 1;
 }
 
-/** How long a replication that was given up waits: its scheduler looks once a minute for those that may run again. */
+/**
+ * How long a crashed job waits: an exponential backoff, plus the time until the scheduler's next run, once a
+ * minute.
+ */
 export function pauseAfterCrash(crashes: number, random: number): number {
   const least = crashes === 0 ? 0 : CRASH_PAUSE * 2 ** Math.min(crashes - 1, CRASH_DOUBLINGS);
   return least + below(random, SCHEDULER_INTERVAL) + below(draw(random, 1), STARTUP_JITTER);
 }
 
-/** How long it takes until replications to so many targets have all begun, each after a moment by chance. */
+/** How long until the replications to all targets have started, each after a random jitter. */
 export function pauseBeforeAll(random: number, targets: number): number {
   const pauses = Array.from({ length: targets }, (_, target) => below(draw(random, target), STARTUP_JITTER));
   return Math.max(0, ...pauses);
 }
 
-/** How long after its server the replication to the target of that number begins. */
+/** How long after the server's start the replication to the target with this index starts. */
 export function pauseAfterStart(random: number, target: number): number {
   return START_PERIOD + below(draw(random, target), STARTUP_JITTER);
 }

@@ -4,13 +4,13 @@ import { type Change, type AdminTask, type Step, timesDone } from './change.ts';
 import { CONFLICT, MISSING } from './errors.ts';
 import type { Status } from './types.ts';
 
-/** How many seconds a server has to say to whom it replicates; whoever cannot be reached goes on as it is. */
+/** How many seconds the script waits for the servers' statuses. Unreachable ones keep their replication targets. */
 const WAITED_MAX = 3;
 
 /**
- * The next step where a server begins to replicate with others or ends that: documents in `_replicator`, for each
- * direction one at its source. The new server gets those that replicate with the administrator's. A server that leaves
- * sends what it has before that, and those that replicated to it go on with one of those to whom it did.
+ * The next step of adding or removing a peer, by editing `_replicator` documents: one per direction, at its source.
+ * A new server is paired with the administrator's and with that one's targets. A leaving server first sends its
+ * data, and those that replicated to it switch to one of its targets.
  */
 export function nextPeersStep(self: NodeId, change: Change, own: Status): Step {
   return change.operation.kind === 'join' ? join(self, change, own) : leave(change, own);
@@ -38,27 +38,29 @@ function join(self: NodeId, change: Change, { knobs, targets }: Status): Step {
 function leave(change: Change, { nodes }: Status): Step {
   const { operation, seen } = change;
   const node = operation.key;
-  const isHasty = operation.options?.['shards'] === 'left';
+  const skipsHandoff = operation.options?.['shards'] === 'left';
   if (timesDone(change, 'stop') > 0) return succeed(200);
   const found = lookUp(seen, node);
-  if (found === undefined && !isHasty) return { kind: 'look', nodes: [node] };
+  if (found === undefined && !skipsHandoff) return { kind: 'look', nodes: [node] };
   if (found === null) return timesDone(change, 'edit-targets') > 0 ? succeed(200) : fail(MISSING);
-  // Its documents would stay with it: it was started, and then nobody told it to whom to replicate.
-  if (!isHasty && found?.targets.length === 0) return fail(MISSING);
-  if (timesDone(change, 'replicate') === 0 && !isHasty) {
+  // A server without targets cannot hand off its documents. It was started, but never configured.
+  if (!skipsHandoff && found?.targets.length === 0) return fail(MISSING);
+  if (timesDone(change, 'replicate') === 0 && !skipsHandoff) {
     return { kind: 'do', errands: [{ to: node, request: { kind: 'replicate' } }] };
   }
   const unseen = nodes.filter((other) => lookUp(seen, other) === undefined);
   if (unseen.length > 0 && change.waited < WAITED_MAX) return { kind: 'look', nodes: unseen };
   const tasks = keysOf(seen).flatMap((other) => withoutTarget(other, node, lookUp(seen, other), found));
-  const stop: AdminTask = { to: node, request: { kind: 'stop', force: isHasty } };
+  const stop: AdminTask = { to: node, request: { kind: 'stop', force: skipsHandoff } };
   if (tasks.length > 0)
-    return isHasty ? { kind: 'do', errands: tasks, also: stop } : { kind: 'do', errands: tasks };
-  if (!isHasty) return { kind: 'do', errands: [stop] };
+    return skipsHandoff ? { kind: 'do', errands: tasks, also: stop } : { kind: 'do', errands: tasks };
+  if (!skipsHandoff) return { kind: 'do', errands: [stop] };
   return timesDone(change, 'edit-targets') > 0 ? succeed(200) : fail(MISSING);
 }
 
-/** Servers that replicate to the one that leaves are given another in its place. */
+/**
+ * Removes the leaving node from a server's targets, replacing it with one of the leaving node's own if possible.
+ */
 function withoutTarget(
   other: NodeId,
   node: NodeId,

@@ -16,8 +16,8 @@ import { onJobTimer, onSyncTimer, onTargetBack, onTargetLost, resumeJobs, runJob
 import {
   connect,
   disconnect,
-  forgetStrangers,
-  hear,
+  forgetFormerPeers,
+  classifyMessage,
   isConnected,
   onCallTimer,
   onReconnect,
@@ -26,7 +26,7 @@ import {
 } from './liveness.ts';
 import { isRunning } from './membership.ts';
 import { pauseBeforeAll } from './pauses.ts';
-import { onListenerLost, onSystemTimer, notifyNext, notifyNextSoon } from './system-databases.ts';
+import { onPushTargetLost, onSystemTimer, notifyNext, notifyNextSoon } from './system-databases.ts';
 import type {
   Requester,
   CouchKnobs,
@@ -42,12 +42,12 @@ import type {
 import { view } from './view.ts';
 
 /**
- * Apache CouchDB 3: documents as trees of revisions, and replication that unites trees. Nothing is merged and nothing
- * is lost: edits of both sides of a partition stay as branches, everybody picks the same winner by a rule that needs
- * no message, and the other branch waits, unseen, for somebody to look. That is the lesson.
+ * An Apache CouchDB 3 node. A document is a tree of revisions, and replication unites the trees. Contents are never
+ * merged or lost: edits on both sides of a partition remain as branches, every node picks the same winner without
+ * coordination, and the loser stays hidden until an application asks for it.
  *
- * As `peers` every node is a server of its own, in the hand of whoever is offline; as a `cluster` the nodes share one
- * database in shards, and a write that reaches too few copies is accepted all the same.
+ * In `peers` mode each node is a standalone server, as in an offline-first application. In `cluster` mode the nodes
+ * share one sharded database, and a write that reaches too few copies is still accepted.
  */
 export const couchDb: Protocol<CouchShape> = {
   name: 'couchdb',
@@ -98,11 +98,11 @@ const handlers: Handlers<CouchShape, StepContext> = {
   timer: onTimer,
   request: (ctx, from, id, request) => onRequest(ctx, { node: from, id }, request),
   disconnected: (ctx, from) => {
-    if (isRunning(ctx.state)) lose(ctx, from);
+    if (isRunning(ctx.state)) onPeerLost(ctx, from);
   },
-  // In reality each replicator has a connection of its own: what one closes is nothing to that of the other end.
+  // Each real replicator has its own connection, so one closing does not affect the other end's replicator.
   closed: (ctx, from, lane) => {
-    if (isRunning(ctx.state) && lane === DISTRIBUTION) lose(ctx, from);
+    if (isRunning(ctx.state) && lane === DISTRIBUTION) onPeerLost(ctx, from);
   },
 };
 
@@ -139,7 +139,7 @@ function onRequest(ctx: StepContext, requester: Requester, request: Request): vo
       return;
     case 'put':
       if (isCluster) startUpdate(ctx, requester, request.edit, request.w);
-      else putHere(ctx, requester, request.edit);
+      else putLocally(ctx, requester, request.edit);
       return;
     case 'replicate':
       replicate(ctx, requester);
@@ -149,8 +149,8 @@ function onRequest(ctx: StepContext, requester: Requester, request: Request): vo
   }
 }
 
-/** A server of its own knows what it knows: only its own newer revisions are a conflict. */
-function putHere(ctx: StepContext, requester: Requester, edit: Edit): void {
+/** A write on a standalone server. Only a newer local revision is a conflict. */
+function putLocally(ctx: StepContext, requester: Requester, edit: Edit): void {
   const leaf = update(ctx, edit);
   if (leaf === null) {
     reply(ctx, requester.node, requester.id, { kind: 'error', class: 'fail', error: CONFLICT });
@@ -160,7 +160,10 @@ function putHere(ctx: StepContext, requester: Requester, edit: Edit): void {
   wakeJobs(ctx);
 }
 
-/** `_replicate` to everybody that this peer replicates to; in a cluster `_sync_shards`, which does not wait. */
+/**
+ * Runs `_replicate` to all of a peer's targets or, in a cluster, `_sync_shards`, which does not wait for
+ * completion.
+ */
 function replicate(ctx: StepContext, requester: Requester): void {
   const { state } = ctx;
   const waiting = keysOf(state.jobs);
@@ -181,8 +184,8 @@ function runJobs(ctx: StepContext, targets: readonly NodeId[]): void {
   }
 }
 
-/** The pause of a replication is over, or the time of a request. */
-function onWaited(ctx: StepContext, id: string): void {
+/** Handles the end of a one-shot replication's startup delay, or a request's timeout. */
+function onWaitTimer(ctx: StepContext, id: string): void {
   const work = lookUp(ctx.state.work, id);
   if (work?.kind !== 'replicate') return onRequestTimeout(ctx, id);
   if (work.waiting.length > 0) return runJobs(ctx, work.waiting);
@@ -192,36 +195,36 @@ function onWaited(ctx: StepContext, id: string): void {
 
 function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   if (!isRunning(ctx.state)) return;
-  const heard = ctx.state.knobs.mode === 'peers' ? 'word' : hear(ctx, from, message);
-  if (heard === 'again') lose(ctx, from);
-  if (heard === 'again') connect(ctx, from);
-  if (heard === 'connected' || heard === 'again') {
+  const event = ctx.state.knobs.mode === 'peers' ? 'word' : classifyMessage(ctx, from, message);
+  if (event === 'again') onPeerLost(ctx, from);
+  if (event === 'again') connect(ctx, from);
+  if (event === 'connected' || event === 'again') {
     onTargetBack(ctx, from);
     notifyNextSoon(ctx);
   }
-  if (heard === 'word') dispatch(ctx, from, message);
+  if (event === 'word') dispatch(ctx, from, message);
 }
 
 function onTimer(ctx: StepContext, timer: Timer): void {
   if (!isRunning(ctx.state)) return;
-  if (timer === 'tick') for (const peer of onTick(ctx)) lose(ctx, peer);
+  if (timer === 'tick') for (const peer of onTick(ctx)) onPeerLost(ctx, peer);
   else if (timer === 'reconnect') onReconnect(ctx);
   else if (timer === 'call') onCallTimer(ctx);
   else if (timer === 'system') onSystemTimer(ctx);
   else if (timer === 'sync') onSyncTimer(ctx);
   else if (timer === 'checkpoint') onCheckpointTimer(ctx);
-  else if (timer.startsWith('wait-')) onWaited(ctx, timer.slice('wait-'.length));
+  else if (timer.startsWith('wait-')) onWaitTimer(ctx, timer.slice('wait-'.length));
   else if (timer.startsWith('job-')) onJobTimer(ctx, timer.slice('job-'.length));
 }
 
-function lose(ctx: StepContext, peer: NodeId): void {
+function onPeerLost(ctx: StepContext, peer: NodeId): void {
   const { state } = ctx;
   if (state.knobs.mode === 'cluster') {
     if (!isConnected(state, peer)) return;
     disconnect(ctx, peer);
     onNodeLost(ctx, peer);
-    onListenerLost(ctx, peer);
-    forgetStrangers(ctx);
+    onPushTargetLost(ctx, peer);
+    forgetFormerPeers(ctx);
   }
   onTargetLost(ctx, peer);
 }

@@ -1,10 +1,12 @@
+// Completes the `_replicate` requests that clients are waiting for.
+
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { reply } from '../common/step-context.ts';
 import { TARGET_SILENT } from './errors.ts';
 import type { StepContext } from './types.ts';
 
-/** A target has everything: whoever asked for that waits for one less. */
+/** A target has caught up. Replies to the requests that were waiting only for it. */
 export function onCaughtUp(ctx: StepContext, target: NodeId): void {
   const { work } = ctx.state;
   for (const id of keysOf(work)) {
@@ -17,7 +19,7 @@ export function onCaughtUp(ctx: StepContext, target: NodeId): void {
   }
 }
 
-/** A target cannot be reached. Documents that have arrived stay there. */
+/** Fails the requests that are waiting for an unreachable target. Documents already sent stay there. */
 export function failReplication(ctx: StepContext, target: NodeId, error = TARGET_SILENT(target)): void {
   const { work } = ctx.state;
   for (const id of keysOf(work)) {

@@ -1,20 +1,22 @@
+// The shard map, and how the administrator's script rebalances it.
+
 import type { NodeId } from '../../sim/operation.ts';
 import { copiesOfShard, type Layout } from './shards.ts';
 
 /** Which nodes keep copies of each range, as the database's document in `_dbs` has it (`by_range`). */
 export type ShardMap = readonly (readonly NodeId[])[];
 
-/** The facts that an administrator reckons with: who is a member, and how many copies each range is to have. */
+/** The members, and the wanted number of copies of each range. */
 type Cluster = { readonly members: readonly NodeId[]; readonly n: number };
 
-/** The map as it was made when the database was created. */
-export function foundingMap({ nodes, knobs }: Layout): ShardMap {
+/** The shard map at the database's creation. */
+export function initialMap({ nodes, knobs }: Layout): ShardMap {
   return Array.from({ length: knobs.q }, (_, shard) => copiesOfShard(shard, nodes, knobs.n));
 }
 
 /**
- * With a further copy at a member for every range that it is to have: those that have too few, and then so many of the
- * others that it has its share. From whom it takes them over is for `withoutSurplus` to say.
+ * Adds a node to every under-replicated range, and then to others until it has its fair share. `withoutSurplus`
+ * later removes the copies that it replaces.
  */
 export function withShareOf(map: ShardMap, node: NodeId, cluster: Cluster): ShardMap {
   const wanted = copiesWanted(cluster);
@@ -33,10 +35,7 @@ export function withShareOf(map: ShardMap, node: NodeId, cluster: Cluster): Shar
   return grown;
 }
 
-/**
- * Takes surplus copies away from other nodes, in ranges that this node keeps and that have more copies than they are to
- * have.
- */
+/** Removes other nodes' surplus copies from the over-replicated ranges that `node` keeps. */
 export function withoutSurplus(map: ShardMap, node: NodeId, cluster: Cluster): ShardMap {
   let after = map;
   for (const [shard, copies] of map.entries()) {
@@ -47,7 +46,8 @@ export function withoutSurplus(map: ShardMap, node: NodeId, cluster: Cluster): S
 }
 
 /**
- * The node that takes over the copy of one that leaves: whichever has the fewest. Null: there are enough without it.
+ * The member with the fewest shards that can take over a leaving node's copy. Null if there are enough copies
+ * without it.
  */
 export function successorOf(map: ShardMap, shard: number, node: NodeId, cluster: Cluster): NodeId | null {
   const members = cluster.members.filter((member) => member !== node);
@@ -55,7 +55,7 @@ export function successorOf(map: ShardMap, shard: number, node: NodeId, cluster:
   const kept = copies.filter((copy) => members.includes(copy));
   if (kept.length >= copiesWanted({ ...cluster, members })) return null;
   const free = members.filter((member) => !copies.includes(member));
-  return least(free, (member) => countOf(map, member));
+  return minBy(free, (member) => countOf(map, member));
 }
 
 export function withCopy(map: ShardMap, shard: number, node: NodeId): ShardMap {
@@ -74,32 +74,32 @@ function countOf(map: ShardMap, node: NodeId): number {
   return map.filter((copies) => copies.includes(node)).length;
 }
 
-/** Among the ranges that a node does not keep, the one whose copies are at the busiest nodes. */
+/** Of the ranges that `node` does not keep, the one with a copy on the most loaded node. */
 function mostLoaded(map: ShardMap, node: NodeId, wanted: number): number | null {
   const load = (shard: number) => Math.max(...(map[shard] ?? []).map((copy) => countOf(map, copy)));
   const movable = [...map.keys()].filter((shard) => {
     const copies = map[shard] ?? [];
     return !copies.includes(node) && copies.length >= wanted;
   });
-  return least(movable, (shard) => -load(shard));
+  return minBy(movable, (shard) => -load(shard));
 }
 
-/** Nodes that are no members go first, then those that keep the most. */
+/** Drops a range's surplus copies: first those on non-members, then those on the nodes with the most shards. */
 function trim(map: ShardMap, copies: readonly NodeId[], node: NodeId, cluster: Cluster): readonly NodeId[] {
   if (!copies.includes(node)) return copies;
   let left = copies;
   while (left.length > copiesWanted(cluster)) {
     const others = left.filter((copy) => copy !== node);
-    const stranger = others.find((copy) => !cluster.members.includes(copy));
-    const gives = stranger ?? least(others, (copy) => -countOf(map, copy));
-    if (gives === null) break;
-    left = left.filter((copy) => copy !== gives);
+    const nonMember = others.find((copy) => !cluster.members.includes(copy));
+    const dropped = nonMember ?? minBy(others, (copy) => -countOf(map, copy));
+    if (dropped === null) break;
+    left = left.filter((copy) => copy !== dropped);
   }
   return left;
 }
 
-/** The first of those for which a number is least. */
-function least<T>(items: readonly T[], numberOf: (item: T) => number): T | null {
+/** The first item with the lowest `numberOf`. */
+function minBy<T>(items: readonly T[], numberOf: (item: T) => number): T | null {
   let found: T | null = null;
   for (const item of items) if (found === null || numberOf(item) < numberOf(found)) found = item;
   return found;

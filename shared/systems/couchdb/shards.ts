@@ -7,8 +7,8 @@ export type Layout = {
 };
 
 /**
- * Where a cluster keeps a document (mem3_util.erl, `create_partition_map`): the hash of its id falls into one of q
- * equal ranges, and each range has n copies on nodes dealt round. Nobody stands in for a node that is away.
+ * The nodes that keep a document (mem3_util.erl, `create_partition_map`). Its ID hashes into one of q equal ranges,
+ * and each range has n copies, assigned round-robin. There are no fallback nodes for those that are down.
  */
 export function copiesOf(key: string, { nodes, knobs }: Layout): NodeId[] {
   return copiesOfShard(shardOf(key, knobs.q), nodes, knobs.n);
@@ -22,14 +22,14 @@ export function copiesOfShard(shard: number, nodes: readonly NodeId[], n: number
   return Array.from({ length: n }, (_, copy) => nodes[(shard * n + copy) % nodes.length] ?? '');
 }
 
-/** Every node that keeps a copy of anything, in the order of the nodes. */
+/** The nodes that keep any shard, in node order. */
 export function holders({ nodes, knobs }: Layout): NodeId[] {
   return nodes.slice(0, Math.min(nodes.length, knobs.q * knobs.n));
 }
 
 /**
- * To whom a peer replicates: to everybody while there are few; among many to those at distances 1, 2, 4 … on both
- * sides, so that a change gets everywhere in few steps and a server keeps few connections.
+ * A peer's replication targets: all others if there are few, and otherwise those at distances 1, 2, 4 … in both
+ * directions. A change then spreads in few hops, with few connections per server.
  */
 export function neighboursOf(self: NodeId, nodes: readonly NodeId[], neighbours: number): NodeId[] {
   const here = nodes.indexOf(self);

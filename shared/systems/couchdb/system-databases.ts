@@ -1,17 +1,19 @@
+// Replication of `_nodes` (the members) and `_dbs` (the shard map) within a cluster, as mem3 does it.
+
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { edit, merge, revisionOf, winnerOf, type Revisions } from '../../data/revision-tree.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { mark, save, send, setTimer } from '../common/step-context.ts';
 import { rearrangeJobs } from './jobs.ts';
-import { forgetStrangers, isConnected } from './liveness.ts';
-import { foundedCluster, mapOf, mapRevisionOf, membersOf } from './membership.ts';
+import { forgetFormerPeers, isConnected } from './liveness.ts';
+import { initialCluster, mapOf, mapRevisionOf, membersOf } from './membership.ts';
 import type { ShardMap } from './shard-map.ts';
 import type { Cluster, CouchState, Message, StepContext } from './types.ts';
 
-/** mem3_sync.erl: a push that has failed is made again after this. */
-const RETRY = 5000;
+/** The retry delay of a failed push, in ms (mem3_sync.erl). */
+const PUSH_RETRY_MS = 5000;
 
-/** Puts a node's document in `_nodes` or deletes it. False: it is there already, or not there. */
+/** Puts or deletes a node's document in `_nodes`. Returns false if it is already present, or already absent. */
 export function editNode(ctx: StepContext, node: NodeId, joins: boolean): boolean {
   const { nodes } = clusterOf(ctx);
   const before = lookUp(nodes, node) ?? [];
@@ -23,7 +25,7 @@ export function editNode(ctx: StepContext, node: NodeId, joins: boolean): boolea
   return true;
 }
 
-/** Puts the shard map over the revision that somebody has read. False: it is another one by now. */
+/** Puts a shard map over revision `over`. Returns false if that is no longer the current revision. */
 export function editMap(ctx: StepContext, over: string, map: ShardMap): boolean {
   const { nodes, map: before } = clusterOf(ctx);
   const winner = winnerOf(before);
@@ -33,18 +35,18 @@ export function editMap(ctx: StepContext, over: string, map: ShardMap): boolean 
   return true;
 }
 
-/** Another node's `_nodes` and `_dbs`: they become one with those here, like any database that is replicated. */
+/** Merges another node's `_nodes` and `_dbs` into the local ones, like any replicated database. */
 export function onSystem(
   ctx: StepContext,
   from: NodeId,
   message: Message & { readonly kind: 'system' },
 ): void {
   const { nodes, map } = clusterOf(ctx);
-  const united: Table<Revisions<true>> = { ...nodes };
+  const merged: Table<Revisions<true>> = { ...nodes };
   for (const node of keysOf(message.nodes)) {
-    united[node] = merge(lookUp(united, node) ?? [], lookUp(message.nodes, node) ?? []);
+    merged[node] = merge(lookUp(merged, node) ?? [], lookUp(message.nodes, node) ?? []);
   }
-  changeCluster(ctx, united, merge(map, message.map));
+  changeCluster(ctx, merged, merge(map, message.map));
   send(ctx, from, { kind: 'system-taken', id: message.id });
 }
 
@@ -52,7 +54,7 @@ export function onSystemTaken({ state }: StepContext, from: NodeId, id: number):
   if (state.telling?.[from] === id) delete state.telling[from];
 }
 
-/** Tells again whoever has not answered. */
+/** Resends the pushes that have not been acknowledged. */
 export function onSystemTimer(ctx: StepContext): void {
   const silent = keysOf(ctx.state.telling ?? {});
   ctx.state.telling = {};
@@ -74,41 +76,44 @@ export function notifyNextSoon(ctx: StepContext): void {
 
 function nextOf(state: CouchState): NodeId | null {
   if (state.durable.cluster === undefined) return null;
-  const row = membersOf(state).filter((node) => isConnected(state, node));
-  const next = row[(row.indexOf(state.self) + 1) % Math.max(1, row.length)];
+  const connected = membersOf(state).filter((node) => isConnected(state, node));
+  const next = connected[(connected.indexOf(state.self) + 1) % Math.max(1, connected.length)];
   return next === undefined || next === state.self ? null : next;
 }
 
-/** A node that is gone is not told any more, and the one that comes after it is. */
-export function onListenerLost(ctx: StepContext, node: NodeId): void {
+/** Drops the pending push to a disconnected node, and pushes to the next live one instead. */
+export function onPushTargetLost(ctx: StepContext, node: NodeId): void {
   const { telling } = ctx.state;
   if (telling === undefined || lookUp(telling, node) === undefined) return;
   delete telling[node];
   notifyNext(ctx);
 }
 
-/** The node's knowledge of its cluster, written down where that was not necessary until now. */
+/** The node's cluster documents, created from the initial layout on first use. */
 export function clusterOf(ctx: StepContext): Cluster {
   const { state } = ctx;
   if (state.durable.cluster === undefined) {
-    state.durable.cluster = foundedCluster(state);
+    state.durable.cluster = initialCluster(state);
     save(ctx);
   }
   return state.durable.cluster;
 }
 
-/** All members are told who is one, and only the next where the shards are (mem3_sync_event_listener.erl). */
+/**
+ * Stores new cluster documents. A change to `_nodes` is pushed to all members, and one to the shard map only to the
+ * next (mem3_sync_event_listener.erl).
+ */
 function changeCluster(ctx: StepContext, nodes: Cluster['nodes'], map: Cluster['map']): void {
   const { state } = ctx;
   const cluster = clusterOf(ctx);
   const before = { members: membersOf(state), map: mapOf(state), revision: mapRevisionOf(state) };
-  const isOther = keysOf(nodes).some((node) => lookUp(cluster.nodes, node) !== lookUp(nodes, node));
-  const isMoved = map !== cluster.map;
-  if (!isOther && !isMoved) return;
+  const hasNodesChanged = keysOf(nodes).some((node) => lookUp(cluster.nodes, node) !== lookUp(nodes, node));
+  const hasMapChanged = map !== cluster.map;
+  if (!hasNodesChanged && !hasMapChanged) return;
   state.durable.cluster = { ...cluster, nodes, map };
   save(ctx);
   markMembers(ctx, before.members);
-  forgetStrangers(ctx);
+  forgetFormerPeers(ctx);
   if (mapRevisionOf(state) !== before.revision) {
     const ranges = mapOf(state)
       ?.map((copies) => copies.join(' '))
@@ -116,7 +121,7 @@ function changeCluster(ctx: StepContext, nodes: Cluster['nodes'], map: Cluster['
     mark(ctx, 'members', `${state.self}: shards are at ${ranges ?? 'nobody'}`);
     rearrangeJobs(ctx, before.map);
   }
-  if (isOther) for (const node of membersOf(state)) notify(ctx, node);
+  if (hasNodesChanged) for (const node of membersOf(state)) notify(ctx, node);
   else notifyNext(ctx);
 }
 
@@ -143,6 +148,6 @@ function notify(ctx: StepContext, node: NodeId): void {
 
 function awaitAnswer(ctx: StepContext, node: NodeId, id: number): void {
   const telling = (ctx.state.telling ??= {});
-  if (keysOf(telling).length === 0) setTimer(ctx, 'system', RETRY);
+  if (keysOf(telling).length === 0) setTimer(ctx, 'system', PUSH_RETRY_MS);
   telling[node] = id;
 }

@@ -2,15 +2,15 @@ import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { knows, revisionOf } from '../../data/revision-tree.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { save, send } from '../common/step-context.ts';
-import { documentAt, take } from './database.ts';
+import { documentAt, mergeLeaves } from './database.ts';
 import { wakeJobs } from './jobs.ts';
 import { mapRevisionOf } from './membership.ts';
 import type { CouchState, DocumentLeaf, Message, StepContext } from './types.ts';
 
-type Question = Extract<Message, { readonly kind: 'open-job' | 'compare' | 'documents' | 'checkpoint' }>;
+type JobRequest = Extract<Message, { readonly kind: 'open-job' | 'compare' | 'documents' | 'checkpoint' }>;
 
-/** This node is the target of another's replication. */
-export function onJobQuestion(ctx: StepContext, source: NodeId, message: Question): void {
+/** Handles a request from a node that replicates to this one. */
+export function onJobRequest(ctx: StepContext, source: NodeId, message: JobRequest): void {
   const { state } = ctx;
   const { received } = state.durable;
   switch (message.kind) {
@@ -29,12 +29,12 @@ export function onJobQuestion(ctx: StepContext, source: NodeId, message: Questio
       });
       return;
     case 'documents': {
-      let news = false;
+      let hasChanged = false;
       for (const key of keysOf(message.leaves)) {
-        if (take(ctx, key, lookUp(message.leaves, key) ?? [])) news = true;
+        if (mergeLeaves(ctx, key, lookUp(message.leaves, key) ?? [])) hasChanged = true;
       }
       send(ctx, source, { kind: 'taken', request: message.request });
-      if (news) wakeJobs(ctx);
+      if (hasChanged) wakeJobs(ctx);
       return;
     }
     case 'checkpoint':

@@ -19,53 +19,56 @@ export type StepContext = StepContextOf<CouchShape>;
 
 export type CouchKnobs = CouchRules & {
   /**
-   * With `both-ways` each of two peers replicates to the other, else only the earlier one in the list of nodes to the
-   * later.
+   * With `both-ways`, two peers replicate to each other. With `one-way`, only from the earlier in the node list to
+   * the later.
    */
   readonly direction: 'both-ways' | 'one-way';
 };
 
-/** How many copies there are, and how changes come to others. */
+/** The settings for sharding and replication. */
 export type CouchRules = {
-  /** `peers`: every node a server of its own that replicates to others; `cluster`: shards and copies. */
+  /**
+   * `peers`: standalone servers that replicate to each other. `cluster`: one database in `q` shards with `n` copies
+   * each.
+   */
   readonly mode: 'peers' | 'cluster';
   readonly q: number;
   readonly n: number;
-  /** To how many others a peer replicates. */
+  /** The number of targets that a peer replicates to. */
   readonly neighbours: number;
-  /** With `continuous` a peer replicates by itself, else when it is told to. */
+  /** With `continuous`, a peer replicates every change. With `one-shot`, only on request. */
   readonly replication: 'continuous' | 'one-shot';
 };
 
-/** Members that are about a cluster that changes are there only where one does: other runs keep the states they had. */
+/**
+ * A node's state. The fields about membership changes are absent until needed, so that other runs keep their state
+ * digests.
+ */
 export type CouchState = {
   readonly self: NodeId;
   readonly nodes: readonly NodeId[];
-  /** The members at the beginning, where not all nodes are. */
+  /** The initial members. Absent if there are no spare nodes. */
   readonly members?: readonly NodeId[];
   readonly knobs: CouchRules;
-  /** Absent unless peers replicate only to those after them in the list of nodes. */
+  /** Set if peers replicate only to later nodes in the list. */
   readonly oneWay?: true;
   readonly durable: Durable;
-  /** Jobs that send documents to others, by target: a replicator each, or the internal replication of shards. */
+  /** The outbound replication jobs, by target: replicators between peers, or a cluster's internal replication. */
   readonly jobs: Table<Job>;
-  /** For a cluster: since its last tick, in ticks, the silence of each peer; and who is lost. */
+  /** In a cluster: the number of ticks for which each peer has been silent. `lost` has the disconnected peers. */
   readonly silent: Table<number>;
   readonly lost: Table<true>;
-  /** How many messages wait for a connection to a node that is lost. */
+  /** The number of messages queued for each disconnected node. */
   calls?: Table<number>;
-  /** Work that this node coordinates, by number. */
+  /** The requests that this node is coordinating, by ID. */
   readonly work: Table<Work>;
-  /** The last edit taken or refused for each coordinator: what a link duplicates is no second edit. */
+  /** The ID of each coordinator's last edit, for ignoring duplicate messages. */
   readonly updates: Table<number>;
-  /** Numbers work and what jobs send. Ids of an earlier incarnation are not used again. */
+  /** The last ID given to a request or message. Each incarnation has its own range. */
   numbers: number;
   syncing: boolean;
   checkpointing: boolean;
-  /**
-   * Nodes that have been sent `_nodes` and `_dbs` and have not said that they have them, with the number of that
-   * message.
-   */
+  /** The unacknowledged pushes of `_nodes` and `_dbs`: the message ID, by node. */
   telling?: Table<number>;
 };
 
@@ -75,46 +78,46 @@ export type DocumentLeaf = Leaf<Stored>;
 export type Durable = {
   /** Each document with the update sequence of its last change. */
   readonly documents: Table<{ readonly sequence: number; readonly revisions: Document }>;
-  /** Counts the changes of this database. */
+  /** The database's update sequence. */
   sequence: number;
-  /** Up to which of its own sequences each target has everything, as last noted here. */
+  /** The source's checkpoints: the sequence up to which each target has everything. */
   readonly sent: Table<number>;
-  /** The same as noted for each source at this target: after a crash the lower of both notes counts. */
+  /** The target's checkpoints, by source. A replication resumes from the lower of the two. */
   readonly received: Table<number>;
-  /** True if CouchDB does not run at this machine. Until somebody starts or stops it, it runs at the first members. */
+  /** Whether an administrator has stopped CouchDB here. If absent, it runs on the initial members only. */
   stopped?: boolean;
-  /** For a cluster whose members or shards are others than at first. */
+  /** The cluster's documents. Absent while they are the initial ones. */
   cluster?: Cluster;
-  /** For a peer: to whom it replicates, where somebody has changed that. */
+  /** A peer's replication targets, once an administrator has changed them. */
   targets?: readonly NodeId[];
 };
 
-/** The knowledge that a node has of its cluster: databases of its own, which nodes replicate to each other (mem3). */
+/** A node's copy of the cluster's system databases, which the nodes replicate among themselves (mem3). */
 export type Cluster = {
   /** `_nodes`: a document for each node that is or was a member. */
   readonly nodes: Table<Revisions<true>>;
-  /** The database's document in `_dbs`; none where the node has joined nobody. */
+  /** The database's document in `_dbs`. Empty if the node has not joined a cluster. */
   map: Revisions<ShardMap>;
-  /** In maintenance mode a node answers nothing from its shards, and others bring them up to date. */
+  /** In maintenance mode a node serves no requests from its shards, but still receives replication. */
   maintenance: boolean;
 };
 
-/** One-way replication to a target: see which revisions are missing there, send them, go on. */
+/** A one-way replication to a target. It repeatedly asks which revisions are missing there, and sends them. */
 export type Job = {
   readonly target: NodeId;
-  /** `opening`: asks for the target's checkpoint. `waiting`: for the time of the next attempt. */
+  /** `opening`: reading the target's checkpoint. `waiting`: backing off before the next attempt. */
   stage: 'stopped' | 'opening' | 'idle' | 'comparing' | 'sending' | 'waiting';
-  /** Up to which sequence the target has everything, and what the batch under way will add. */
+  /** The sequence up to which the target has everything. `until` is the end of the current batch. */
   through: number;
   until: number;
-  /** The number of the message that is under way; an answer to an older one is ignored. */
+  /** The ID of the outstanding request. Replies to other IDs are ignored. */
   request: number;
-  /** Attempts that failed in a row, and runs of the job that were soon given up in a row. */
+  /** The number of consecutive failed requests. `crashes` counts consecutive short runs of the job. */
   failures: number;
   crashes: number;
   /** When this run of the job began. */
   began: number;
-  /** Since when its requests fail, in the latest run in which they did; absent once the target has answered. */
+  /** When the latest series of failures began. Absent once the target has replied. */
   failing?: number;
   /** The revision of the target's shard map when the job was opened. */
   map?: string;
@@ -122,7 +125,7 @@ export type Job = {
 
 export type Requester = { readonly node: NodeId; readonly id: number };
 
-/** Work that a coordinator has under way. */
+/** A request that this node is coordinating. Its `asker` receives the outcome. */
 export type Work = {
   readonly id: number;
   readonly asker: Requester;
@@ -135,7 +138,7 @@ export type Work = {
       readonly quorum: number;
       readonly taken: DocumentLeaf[];
       refused: number;
-      /** True if a copy that was asked was lost before it answered: it may have the edit all the same. */
+      /** True if a copy was lost or timed out before replying, and so may have applied the edit. */
       doubtful: boolean;
     }
   | {
@@ -144,11 +147,11 @@ export type Work = {
       readonly branches: boolean;
       readonly found: { readonly node: NodeId; readonly revisions: Document }[];
     }
-  /** A replication that somebody asked for: `waiting` are the targets that do not have everything yet. */
+  /** A `_replicate` request. `waiting` lists the targets that have not caught up. */
   | { readonly kind: 'replicate' }
 );
 
-/** A write as a client puts it: over a revision, or over none. */
+/** A client's write. `parent` is the revision that it replaces, or null if it names none. */
 export type Edit = {
   readonly key: string;
   readonly parent: string | null;
@@ -170,13 +173,13 @@ export type Message =
   | { readonly kind: 'documents'; readonly request: number; readonly leaves: Table<readonly DocumentLeaf[]> }
   | { readonly kind: 'taken'; readonly request: number }
   | { readonly kind: 'checkpoint'; readonly sequence: number }
-  /** The cluster: what a coordinator asks of the copies of a shard. */
+  /** In a cluster: a coordinator's requests to a shard's copies, and their replies. */
   | { readonly kind: 'update'; readonly id: number; readonly edit: Edit }
   | { readonly kind: 'updated'; readonly id: number; readonly leaf: DocumentLeaf | null }
   | { readonly kind: 'get'; readonly id: number; readonly key: string }
   | { readonly kind: 'got'; readonly id: number; readonly revisions: Document }
   | { readonly kind: 'repair'; readonly key: string; readonly leaves: readonly DocumentLeaf[] }
-  /** The node that was asked for a copy keeps none, or is in maintenance mode. */
+  /** The node has no copy of the shard, or is in maintenance mode. */
   | { readonly kind: 'unavailable'; readonly id: number }
   /** mem3: `_nodes` and `_dbs` as the sender has them. */
   | {
@@ -186,19 +189,19 @@ export type Message =
       readonly map: Revisions<ShardMap>;
     }
   | { readonly kind: 'system-taken'; readonly id: number }
-  /** Erlang's distribution. */
+  /** Erlang distribution's keep-alive and handshake. */
   | { readonly kind: 'tick' | 'hello' | 'hello-ok' | 'connected' };
 
 export type Request =
-  /** `branches`: all that the copies have, of which one is looked for (`open_revs`). */
+  /** `branches`: return the leaves of all copies, so that a named revision can be found (`open_revs`). */
   | { readonly kind: 'get'; readonly key: string; readonly r: number | null; readonly branches?: boolean }
   | { readonly kind: 'put'; readonly edit: Edit; readonly w: number | null }
   | { readonly kind: 'replicate' }
   | AdminRequest;
 
-/** The requests of an administrator to one node: each has databases and settings of its own. */
+/** An administrator's request to one node. Each node has its own system databases and settings. */
 export type AdminRequest =
-  /** `_membership`, `_node/_local/_dbs/db`, `_node/_local/_system` and so on, in one. */
+  /** Combines `_membership`, `_node/_local/_dbs/db`, `_node/_local/_system` and others. */
   | { readonly kind: 'status' }
   /** Puts a node's document in `_nodes`, or deletes it. */
   | { readonly kind: 'edit-node'; readonly node: NodeId; readonly joins: boolean }
@@ -208,7 +211,10 @@ export type AdminRequest =
   /** Puts and deletes documents in a peer's `_replicator`. */
   | { readonly kind: 'edit-targets'; readonly add: readonly NodeId[]; readonly remove: readonly NodeId[] }
   | { readonly kind: 'start' }
-  /** Unless forced only once everybody has what this node has; its database is deleted then. */
+  /**
+   * Unless forced, this succeeds only once the node's data is replicated. A cluster node's database is then
+   * deleted.
+   */
   | { readonly kind: 'stop'; readonly force: boolean };
 
 /** One node as an administrator sees it. */
@@ -216,24 +222,24 @@ export type Status = {
   readonly nodes: readonly NodeId[];
   readonly knobs: CouchRules;
   readonly members: readonly NodeId[];
-  /** Nodes that are no members and have been. */
+  /** The former members. */
   readonly left: readonly NodeId[];
   readonly map: { readonly revision: string; readonly ranges: ShardMap } | null;
   readonly maintenance: boolean;
   readonly lost: readonly NodeId[];
-  /** To whom replication from here is under way (`internal_replication_jobs`, or `_scheduler/docs`). */
+  /** The targets with replication in progress (`internal_replication_jobs`, or `_scheduler/docs`). */
   readonly pending: readonly NodeId[];
-  /** True if documents are here that are not to be kept here. */
+  /** True if the node still has documents of a shard that it no longer keeps. */
   readonly hasForeign: boolean;
-  /** For a peer: to whom it replicates. */
+  /** A peer's replication targets. */
   readonly targets: readonly NodeId[];
 };
 
 export type Reply =
   | { readonly kind: 'document'; readonly revisions: Document }
-  /** 200: of a delete. 201: written. 202: fewer copies than wanted have it. */
+  /** 200: deleted. 201: written. 202: stored on fewer than `w` copies. */
   | { readonly kind: 'stored'; readonly status: 200 | 201 | 202; readonly leaf: DocumentLeaf }
-  /** 200: done; 202: begun. */
+  /** 200: completed. 202: started. */
   | { readonly kind: 'replicated'; readonly status: 200 | 202 }
   | { readonly kind: 'status'; readonly status: Status }
   /** 201: put. 200: deleted, or a setting changed. */

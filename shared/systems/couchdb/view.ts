@@ -6,7 +6,7 @@ import { shorten } from './describe.ts';
 import { isMember, mapOf, membersOf, targetsOf } from './membership.ts';
 import type { CouchState } from './types.ts';
 
-/** A node as it looks from outside: for each document the winner and then the live losers. */
+/** A node as screens show it. Each document lists its winner first, and then the conflicting revisions. */
 export function view(state: CouchState, onlyKey?: string): ReplicaView {
   const data: Table<DataView> = {};
   const deleted: string[] = [];
@@ -37,7 +37,9 @@ export function view(state: CouchState, onlyKey?: string): ReplicaView {
   };
 }
 
-/** The nodes of a cluster whose members change. Each change makes a tree longer, and trees only grow. */
+/**
+ * The members, if they can change. The version is the sum of revision generations, which grows with every change.
+ */
 function membersView(state: CouchState): Pick<ReplicaView, 'members'> {
   const { cluster } = state.durable;
   if (state.knobs.mode === 'peers' || (cluster === undefined && state.members === undefined)) return {};

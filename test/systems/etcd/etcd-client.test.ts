@@ -16,7 +16,7 @@ describe('the store', () => {
     expect(range(store, 'b')).toEqual({ kind: 'range', value: 2, modified: 3, revision: 4 });
   });
 
-  test('deleting what is not there is no change', () => {
+  test('deleting an absent key creates no revision', () => {
     const store = createStore();
     expect(applyCommand(store, { kind: 'delete', key: 'a' })).toEqual({
       kind: 'delete',
@@ -63,7 +63,7 @@ describe('the Go client', () => {
     };
   }
 
-  test('tries a read again after about 25 ms when the member was unavailable', () => {
+  test('retries a read after about 25 ms if the member was unavailable', () => {
     const { start: begin, answer, fire } = client();
     begin({ kind: 'read', key: 'x' });
     expect(answer(1, unavailable)).toEqual([{ kind: 'set-timer', timer: 'retry-n1-1', after: 26 }]);
@@ -71,14 +71,14 @@ describe('the Go client', () => {
     expect(fire('retry-n1-1')).toEqual([{ kind: 'request', to: 'n1', id: 2, request }]);
   });
 
-  test('does not try a change again: it could be done twice', () => {
+  test('does not retry a write, which could be applied twice', () => {
     const { start: begin, answer } = client();
     begin({ kind: 'write', key: 'x', value: 1 });
     const outcome = { class: 'info', error: 'etcdserver: leader changed' };
     expect(answer(1, unavailable)).toContainEqual({ kind: 'finish', id: 'n1-1', outcome });
   });
 
-  test('a cart is unknown only once its transaction was sent', () => {
+  test('a cart update is indeterminate only once its transaction was sent', () => {
     const error = 'context deadline exceeded';
     const reading = client();
     reading.start({ kind: 'add', key: 'cart', value: 'milk' });
@@ -93,7 +93,7 @@ describe('the Go client', () => {
     expect(writing.fire('deadline-n1-1')).toContainEqual(unknown);
   });
 
-  test('dials on where nobody listens, as gRPC does: after one second, and each time 1.6 times as long', () => {
+  test("reconnects with gRPC's backoff: one second, growing by a factor of 1.6", () => {
     const { start: begin, fire, refuse } = client();
     begin({ kind: 'write', key: 'x', value: 1 });
     const pauses: unknown[] = [];
@@ -102,7 +102,7 @@ describe('the Go client', () => {
       const request = { kind: 'put', key: 'x', value: 1, until: 5000 };
       expect(fire('retry-n1-1')).toEqual([{ kind: 'request', to: 'n1', id: id + 1, request }]);
     }
-    // Between four and six fifths, with this draw near the lower end.
+    // The jitter is ±20%, and this random number is near the lower end.
     expect(pauses.slice(0, 5)).toEqual([1000, 1283, 2051, 3280, 5246]);
     expect(pauses.at(-1)).toBe(96_003);
     refuse(14);
@@ -113,7 +113,7 @@ describe('the Go client', () => {
     });
   });
 
-  test('a call whose connection breaks: a change ends, a read goes on, another node does not matter', () => {
+  test("a broken local connection ends a write and retries a read; another node's is ignored", () => {
     const writing = client();
     writing.start({ kind: 'write', key: 'x', value: 1 });
     expect(writing.disconnect('n2')).toEqual([]);
@@ -128,7 +128,7 @@ describe('the Go client', () => {
     expect(reading.disconnect()).toEqual([{ kind: 'set-timer', timer: 'retry-n1-1', after: 26 }]);
   });
 
-  test('an answer that comes after the end is ignored', () => {
+  test('a reply after the deadline is ignored', () => {
     const { start: begin, answer, fire } = client();
     begin({ kind: 'write', key: 'x', value: 1 });
     fire('deadline-n1-1');

@@ -6,7 +6,7 @@ import { World } from '../../../shared/sim/world.ts';
 import { etcd } from '../../../shared/systems/etcd/etcd.ts';
 import { resolveKnobs } from '../../../shared/systems/system.ts';
 
-/** An etcd cluster in a world, with the moves that scenarios are made of. */
+/** A simulated etcd cluster, with helpers for writing scenarios. */
 export class EtcdCluster {
   readonly world: World;
   readonly nodes: readonly NodeId[];
@@ -34,7 +34,7 @@ export class EtcdCluster {
     throw new Error('no leader after 20 seconds');
   }
 
-  /** The nodes without those given, in order. */
+  /** All nodes except those given, in order. */
   others(...nodes: NodeId[]): NodeId[] {
     return this.nodes.filter((node) => !nodes.includes(node));
   }
@@ -55,7 +55,7 @@ export class EtcdCluster {
     this.world.apply({ kind: 'heal', between: null });
   }
 
-  /** Asks, and returns the record that the answer will be written into. */
+  /** Starts an operation, and returns the record that will receive its outcome. */
   request(node: NodeId, operation: OperationRequest): OperationRecord {
     this.world.apply({ kind: 'operate', node, operation });
     const record = this.world.operations.at(-1);
@@ -75,7 +75,7 @@ export class EtcdCluster {
     return this.request(node, { kind: 'read', key, options: { consistency } });
   }
 
-  /** What a node's own store holds under a key. */
+  /** A key's value in a node's local store. */
   held(node: NodeId, key: string): unknown {
     return this.world.view(node).data[key]?.values[0] ?? null;
   }

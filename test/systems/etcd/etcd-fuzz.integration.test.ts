@@ -41,52 +41,52 @@ describe('under faults etcd is safe after every event and recovers', { timeout: 
   });
 });
 
-describe('under faults etcd is safe while members come and go', { timeout: 120_000 }, () => {
+describe('under faults etcd is safe during membership changes', { timeout: 120_000 }, () => {
   test('at random', () => {
     const events = ['join ok', 'join info', 'leave ok', 'leave fail', 'mark members'];
     fuzzSweep(etcdMembersFuzz, { seeds: 150, events, moreThan: 10 });
   });
 
-  test('seed 1049: a member that was added again leads, also one who knew only that it had been removed', () => {
+  test('seed 1049: a re-added member leads, even a node that knew only of its removal', () => {
     fuzzSeeds(etcdMembersFuzz, 1049, 1);
   });
 
-  test('seed 5877: of two members the leader removes itself, and the other hears that it is alone', () => {
+  test('seed 5877: the leader of two members removes itself, and the other learns that it is alone', () => {
     fuzzSeeds(etcdMembersFuzz, 5877, 1);
   });
 });
 
-describe('under faults etcd is safe while leaders hand over', { timeout: 120_000 }, () => {
-  test('some do, and some give it up', () => {
+describe('under faults etcd is safe during leadership transfers', { timeout: 120_000 }, () => {
+  test('some transfers succeed, and some are aborted', () => {
     fuzzSweep(etcdTransferFuzz, { seeds: 170, events: ['lead ok', 'lead info', 'lead fail'], moreThan: 10 });
   });
 });
 
-describe('what would be wrong is found', { timeout: 60_000 }, () => {
-  test('a majority of one’s own side: entries are committed without a majority', () => {
+describe('the invariants catch deliberately broken protocols', { timeout: 60_000 }, () => {
+  test('counting only reachable nodes commits entries without a majority', () => {
     expect(firstFailure({ ...etcdFuzz, protocol: majorityOfOwnSide })).toBe('commit needs a majority');
   });
 
-  test('two votes in a term: two leaders in a term', () => {
+  test('voting twice in a term elects two leaders', () => {
     expect(firstFailure({ ...etcdFuzz, protocol: votesTwice, sizes: [5] })).toBe('election safety');
   });
 
-  test('a vote that is not on the disk: two leaders in a term', () => {
+  test('not persisting the vote elects two leaders in a term', () => {
     expect(leadersOfTerm1(raft)).toEqual(['n1']);
     expect(leadersOfTerm1(forgetsItsVote)).toEqual(['n1', 'n3']);
   });
 
-  test('an answer before a quorum: entries are committed without a majority', () => {
+  test('acknowledging before a quorum commits entries without a majority', () => {
     expect(firstFailure({ ...etcdFuzz, protocol: acknowledgesAlone })).toBe('commit needs a majority');
   });
 
-  test('old terms committed by counting: a later leader lacks a committed entry', () => {
+  test('committing old terms by counting leaves a later leader without a committed entry', () => {
     expect(figure37(raft)).toBeNull();
     expect(figure37(countsOldTerms)).toBe('leader completeness');
   });
 });
 
-/** The first claim that a wrong protocol breaks. */
+/** The first invariant that a broken protocol violates. */
 function firstFailure(subject: FuzzSubject): string {
   let last: FuzzRun | null = null;
   for (let seed = 1; seed <= 400; seed++) {
@@ -97,7 +97,7 @@ function firstFailure(subject: FuzzSubject): string {
   return last === null ? 'no run' : describeRun(last);
 }
 
-/** Election safety in a pinned trace: it takes a restart between two votes, which a fuzz rarely meets. */
+/** The leaders of term 1 in a pinned trace with a restart between two votes, which fuzzing rarely produces. */
 function leadersOfTerm1(protocol: Protocol<Raft>): string[] {
   const path = join(import.meta.dirname, '../../traces/etcd/a-vote-survives-a-restart.trace');
   const outcomes = runTrace(readFileSync(path, 'utf8'), { ...etcdTraces, protocol });

@@ -5,7 +5,7 @@ import { COMMON_FAULTS, MEMBER_FAULTS, type FaultKind } from '../../support/fuzz
 import type { FuzzSubject } from '../../support/fuzz.ts';
 import { RaftInvariants } from './raft-invariants.ts';
 
-/** etcd under faults. Elections are quicker than by default, so that a run of seconds sees several. */
+/** etcd under faults. Elections are faster than the default, so that a short run has several. */
 export const etcdFuzz: FuzzSubject = {
   protocol: etcd.protocol,
   driver: etcd.driver,
@@ -13,7 +13,7 @@ export const etcdFuzz: FuzzSubject = {
   sizes: [3, 3, 5],
   faults: COMMON_FAULTS,
   faultsFor: 15_000,
-  // After 15 s of faults a connection may be tried again 15 s later only.
+  // After 15 s of faults, the next reconnect may be another 15 s away.
   recoveryFor: 25_000,
   answersWithin: 2000,
   operation: randomOperation,
@@ -27,7 +27,7 @@ export const etcdDatagramFuzz: FuzzSubject = {
   protocol: { ...etcd.protocol, channel: 'datagram', streams: undefined },
 };
 
-/** Members that come and go, one after the other, whether that is wise or not: only then do many changes happen. */
+/** Membership changes without the strict reconfiguration check, which would reject most of them. */
 export const etcdMembersFuzz: FuzzSubject = {
   ...etcdFuzz,
   knobs: { ...etcdFuzz.knobs, strictReconfigCheck: false },
@@ -37,7 +37,7 @@ export const etcdMembersFuzz: FuzzSubject = {
   faultsFor: 20_000,
 };
 
-/** The same, and leaders hand over as often as members change. */
+/** Membership changes, and as many leadership transfers. */
 export const etcdTransferFuzz: FuzzSubject = {
   ...etcdMembersFuzz,
   faults: [...MEMBER_FAULTS, ...Array<FaultKind>(6).fill('lead')],

@@ -5,7 +5,7 @@ import { EtcdCluster } from './etcd-cluster.ts';
 
 const TTL = 10_000;
 
-/** A cluster with a leader, and two nodes that do not lead. */
+/** A cluster with a leader, and two of its followers. */
 function withLocks(seed: number, knobs: object = {}) {
   const cluster = new EtcdCluster(5, seed, { lockTtlMs: TTL, deadlineMs: 30_000, ...knobs });
   const leader = cluster.elect();
@@ -14,7 +14,7 @@ function withLocks(seed: number, knobs: object = {}) {
 }
 
 describe('locks', () => {
-  test('one holds, the next waits in line; tokens grow', () => {
+  test('a second client waits for the holder, and gets a higher token', () => {
     const { cluster, a, b } = withLocks(1);
     const first = cluster.request(a, { kind: 'lock', key: 'door' });
     cluster.wait(500);
@@ -29,7 +29,7 @@ describe('locks', () => {
     expect(Number(second.result?.token)).toBeGreaterThan(Number(first.result?.token));
   });
 
-  test('a lease outlives its cut-off holder by its time, and no longer', () => {
+  test("a partitioned holder keeps its lock for the lease's TTL, and no longer", () => {
     const { cluster, a, b } = withLocks(2);
     cluster.request(a, { kind: 'lock', key: 'door' });
     cluster.wait(500);
@@ -39,12 +39,12 @@ describe('locks', () => {
     expect(next.returned).toBeNull();
     cluster.wait(4500);
     expect(next.class).toBe('ok');
-    // By then the holder's own clock has told it the same.
+    // By now the lease has also expired by the holder's own clock.
     const late = cluster.request(a, { kind: 'unlock', key: 'door' });
     expect(late).toMatchObject({ class: 'fail', error: 'mutex: lock has already been released' });
   });
 
-  test('a leader whose clock jumps ends leases early: two believe that they hold the lock', () => {
+  test("a jump of the leader's clock expires leases early, so two clients believe they hold the lock", () => {
     const { cluster, leader, a, b } = withLocks(3);
     const first = cluster.request(a, { kind: 'lock', key: 'door' });
     cluster.wait(500);
@@ -52,13 +52,13 @@ describe('locks', () => {
     const second = cluster.request(b, { kind: 'lock', key: 'door' });
     cluster.wait(1000);
     expect(second.class).toBe('ok');
-    // The first has heard nothing of it yet, and takes the lock for its own; only the token tells.
+    // The first client has not noticed, and still believes it holds the lock. Only the token reveals it.
     const again = cluster.request(a, { kind: 'lock', key: 'door' });
     expect(again).toMatchObject({ class: 'ok', result: { token: first.result?.token } });
     expect(Number(second.result?.token)).toBeGreaterThan(Number(again.result?.token));
   });
 
-  test('a new leader gives leases their whole time again', () => {
+  test('a new leader restarts each lease at its full TTL', () => {
     const { cluster, leader, a, b } = withLocks(4);
     cluster.request(a, { kind: 'lock', key: 'door' });
     cluster.wait(500);
@@ -67,26 +67,26 @@ describe('locks', () => {
     cluster.world.apply({ kind: 'crash', node: leader, disk: 'kept' });
     cluster.wait(3000);
     const next = cluster.request(b, { kind: 'lock', key: 'door' });
-    // The lease has been under way for eight and a half seconds.
+    // The lease has been running for eight and a half seconds.
     cluster.wait(5000);
     expect(next.returned).toBeNull();
     cluster.wait(5000);
     expect(next.class).toBe('ok');
   });
 
-  test('who gives up waiting leaves the line', () => {
+  test("a client that times out leaves the lock's queue", () => {
     const { cluster, a, b } = withLocks(5, { deadlineMs: 3000 });
     cluster.request(a, { kind: 'lock', key: 'door' });
     cluster.wait(500);
-    const tired = cluster.request(b, { kind: 'lock', key: 'door' });
+    const timedOut = cluster.request(b, { kind: 'lock', key: 'door' });
     cluster.wait(4000);
-    expect(tired).toMatchObject({ class: 'info', error: 'context deadline exceeded' });
+    expect(timedOut).toMatchObject({ class: 'info', error: 'context deadline exceeded' });
     expect(Object.keys(cluster.state(b).store.keys)).toHaveLength(1);
   });
 });
 
 describe('transactions on a value', () => {
-  test('a compare-and-set takes place, or tells what it found', () => {
+  test('a compare-and-set applies, or returns the value that it found', () => {
     const { cluster, a } = withLocks(6);
     const ask = (expected: string | null, value: string) => {
       const record = cluster.request(a, { kind: 'cas', key: 'x', expected, value });
@@ -101,7 +101,7 @@ describe('transactions on a value', () => {
 });
 
 describe('watches', () => {
-  test('a watch tells what comes next, by the member that was asked, and from a revision on all in order', () => {
+  test('a watch reports the next change, or all changes in order from a start revision', () => {
     const { cluster, leader, a } = withLocks(7);
     cluster.write(leader, 'x', 'one');
     cluster.wait(500);
@@ -118,7 +118,7 @@ describe('watches', () => {
     expect(all.result).toMatchObject({ values: ['one', 'two', null], revision: 5 });
   });
 
-  test('a cut-off member’s watch sees nothing, and misses nothing after the heal', () => {
+  test('a watch on a partitioned member sees nothing, and misses nothing after the heal', () => {
     const { cluster, leader, a } = withLocks(8);
     const watch = cluster.request(a, { kind: 'watch', key: 'x' });
     cluster.cut([a], cluster.others(a));
@@ -129,7 +129,7 @@ describe('watches', () => {
     expect(watch.returned).toBeNull();
     cluster.heal();
     cluster.wait(2000);
-    // What has waited comes entry by entry, and a watch answers with the first.
+    // The missed entries arrive one by one, and the watch returns with the first.
     expect(watch.result?.values).toEqual(['one']);
     const options = { startRevision: (watch.result?.revision ?? 0) + 1 };
     const next = cluster.request(a, { kind: 'watch', key: 'x', options });
@@ -150,7 +150,7 @@ describe('learners', () => {
     expect(cluster.held('n5', 'x')).toBe('red');
     const stale = cluster.read('n5', 'x', 'serializable');
     const refused = cluster.read('n5', 'x');
-    // The client asks a hundred times before it gives up.
+    // The client makes a hundred attempts before it gives up.
     cluster.wait(4000);
     expect(stale).toMatchObject({ class: 'ok', result: { value: 'red' } });
     expect(refused).toMatchObject({ class: 'fail', error: 'etcdserver: rpc not supported for learner' });

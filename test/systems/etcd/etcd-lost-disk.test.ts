@@ -5,8 +5,8 @@ import { resolveKnobs } from '../../../shared/systems/system.ts';
 
 const nodes = ['n1', 'n2', 'n3'];
 
-/** Three members that have committed x = 1. `halts` collects the last words of those that exit. */
-function started() {
+/** Three members that have committed x = 1. `halts` collects the messages of those that exit. */
+function startCluster() {
   const { protocol, driver } = etcd;
   const network = { delay: 10, jitter: 5 };
   const knobs = resolveKnobs(etcd, {}, nodes.length);
@@ -30,7 +30,7 @@ function started() {
 
 describe('an etcd member that lost its disk', () => {
   test.each(['leader', 'follower'])('refuses to start, however often it is restarted (%s)', (role) => {
-    const { world, pass, halts, ...roles } = started();
+    const { world, pass, halts, ...roles } = startCluster();
     const node = roles[role];
     world.apply({ kind: 'crash', node, disk: 'lost' });
     for (let restart = 0; restart < 2; restart++) {
@@ -43,8 +43,8 @@ describe('an etcd member that lost its disk', () => {
     expect(world.leader).not.toBeNull();
   });
 
-  test('starts behind a partition, and panics when it hears its leader', () => {
-    const { world, pass, halts, follower } = started();
+  test('starts while partitioned, and panics when it hears from its leader', () => {
+    const { world, pass, halts, follower } = startCluster();
     const others = nodes.filter((node) => node !== follower);
     world.apply({ kind: 'crash', node: follower, disk: 'lost' });
     world.apply({ kind: 'cut', from: { nodes: [follower] }, to: { nodes: others }, oneWay: false });
@@ -59,7 +59,7 @@ describe('an etcd member that lost its disk', () => {
   });
 
   test('catches up once it has been removed and added again', () => {
-    const { world, pass, request: ask, halts, leader, follower } = started();
+    const { world, pass, request: ask, halts, leader, follower } = startCluster();
     world.apply({ kind: 'crash', node: follower, disk: 'lost' });
     expect(ask(leader, { kind: 'leave', key: follower })).toMatchObject({ class: 'ok' });
     expect(ask(leader, { kind: 'join', key: follower })).toMatchObject({ class: 'ok' });
@@ -70,7 +70,7 @@ describe('an etcd member that lost its disk', () => {
   });
 
   test('forms a new, empty cluster if all have lost theirs', () => {
-    const { world, pass, request: ask, halts } = started();
+    const { world, pass, request: ask, halts } = startCluster();
     for (const node of nodes) world.apply({ kind: 'crash', node, disk: 'lost' });
     for (const node of nodes) world.apply({ kind: 'restart', node });
     pass(5000);

@@ -13,7 +13,7 @@ import { fuzz, fuzzSeeds } from '../../support/fuzz.ts';
 const seeds = [1, 2, 3, 4, 5];
 
 describe.each(seeds)('etcd, seed %i', (seed) => {
-  test('[ET1] every acknowledged write of a partition with the leader in the minority is there after the heal', () => {
+  test('[ET1] with the leader in the minority, every acknowledged write survives the heal', () => {
     const cluster = new EtcdCluster(5, seed);
     const { world, nodes } = cluster;
     const leader = cluster.elect();
@@ -33,7 +33,7 @@ describe.each(seeds)('etcd, seed %i', (seed) => {
     }
   });
 
-  test('[ET2] a write to the old leader right after the cut ends as info, and is gone after the heal', () => {
+  test('[ET2] a write to the old leader just after a partition ends as info, and is gone after the heal', () => {
     const cluster = new EtcdCluster(5, seed);
     const leader = cluster.elect();
     cluster.cut([leader], cluster.others(leader));
@@ -47,7 +47,7 @@ describe.each(seeds)('etcd, seed %i', (seed) => {
     for (const node of cluster.nodes) expect(cluster.held(node, 'x')).toBeNull();
   });
 
-  test('[ET3] a leader that cannot hear falls silent, as its connections wait for acknowledgements', () => {
+  test('[ET3] a leader that cannot receive is replaced, because its connections stall without acknowledgements', () => {
     const cluster = new EtcdCluster(5, seed, { checkQuorum: false });
     const leader = cluster.elect();
     cluster.cut(cluster.others(leader), [leader], true);
@@ -55,7 +55,7 @@ describe.each(seeds)('etcd, seed %i', (seed) => {
     expect(cluster.world.leaders).toHaveLength(2);
   });
 
-  test('[ET3] over datagrams it blocks the cluster, unless it checks its quorum', () => {
+  test('[ET3] over datagrams such a leader blocks the cluster, unless CheckQuorum is on', () => {
     const without = new EtcdCluster(5, seed, { checkQuorum: false }, { ...raft, streams: undefined });
     const deaf = without.elect();
     without.cut(without.others(deaf), [deaf], true);
@@ -90,7 +90,7 @@ describe.each(seeds)('etcd, seed %i', (seed) => {
         cluster.wait(ms);
         return cluster.state(far).term - start;
       });
-      // The middle node is in touch with the leader and ignores the far one: the cluster is not disturbed.
+      // The middle node hears from the leader and ignores the far one, so the cluster is not disrupted.
       expect(cluster.state(middle).leader).toBe(leader);
       return grown;
     };
@@ -101,7 +101,7 @@ describe.each(seeds)('etcd, seed %i', (seed) => {
     expect(terms(true)).toEqual([0, 0, 0]);
   });
 
-  test('[ET4] in a chain, without PreVote and CheckQuorum the far node unseats the leader', () => {
+  test('[ET4] in a chain, without PreVote and CheckQuorum the far node deposes the leader', () => {
     const leaders = (knobs: object) => {
       const cluster = new EtcdCluster(3, seed, knobs);
       const leader = cluster.elect();
@@ -138,12 +138,12 @@ describe.each(seeds)('etcd, seed %i', (seed) => {
     cluster.wait(5000);
     expect(cluster.world.leader).toBeNull();
     const writes = cluster.nodes.map((node) => cluster.write(node, 'x', node));
-    // The servers give up after seven seconds; their clients ask again until their own deadline.
+    // The servers time out after seven seconds, and the clients retry until their own deadline.
     cluster.wait(10_500);
     expect(writes.map((write) => write.error)).toEqual(Array(4).fill('context deadline exceeded'));
   });
 
-  test('a cart keeps what everybody adds at the same time', () => {
+  test('a cart keeps all concurrent additions', () => {
     const cluster = new EtcdCluster(5, seed);
     cluster.elect();
     const adds = cluster.nodes.map((node) =>
@@ -158,11 +158,11 @@ describe.each(seeds)('etcd, seed %i', (seed) => {
 });
 
 test('[ET6] every history of reads, writes and carts under faults is linearizable', () => {
-  // The claims "real-time order" and "reads return what was written", with revisions as witnesses.
+  // Checks the invariants "real-time order" and "reads return what was written", using revisions as witnesses.
   fuzzSeeds(etcdFuzz, 1001, 50);
 }, 60_000);
 
-test('[ET6] so says the judge, who knows no revisions; of serializable reads too he would not say it', () => {
+test('[ET6] the checker agrees without using revisions, but not if serializable reads are included', () => {
   const { header } = runScript(
     parseScript('{ "system": "etcd", "seed": 1, "nodes": 3, "steps": [], "until": 1 }'),
   );

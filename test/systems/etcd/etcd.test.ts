@@ -14,15 +14,15 @@ describe('settings', () => {
     });
   });
 
-  test('an election timeout below five heartbeats is refused by name', () => {
+  test('an election timeout below five heartbeats is rejected, naming the setting', () => {
     expect(() => resolveKnobs(etcd, { heartbeatMs: 300 }, 5)).toThrow(
       'knobs.electionMs: 1000 is less than 5 times heartbeatMs, which etcd refuses; use at least 1500',
     );
   });
 });
 
-describe('a leader that was paused and cut off while another was elected', () => {
-  /** What a linearizable read gets there as the first thing after the pause. */
+describe('a leader that was paused and partitioned while another was elected', () => {
+  /** The outcome of a linearizable read at the old leader, straight after it resumes. */
   function readAfterPause(readMode: string): OperationRecord {
     const cluster = new EtcdCluster(5, 1, { readMode });
     const old = cluster.elect();
@@ -40,15 +40,15 @@ describe('a leader that was paused and cut off while another was elected', () =>
     return read;
   }
 
-  test('answers no linearizable read: a majority has to confirm it first', () => {
+  test('fails a linearizable read, because a majority must confirm it', () => {
     expect(readAfterPause('read-index')).toMatchObject({ class: 'fail' });
   });
 
-  test('answers what is over where reads trust the lease', () => {
+  test('returns a stale value with lease reads', () => {
     expect(readAfterPause('lease')).toMatchObject({ class: 'ok', result: { value: 'before' } });
   });
 
-  test('needs CheckQuorum for that: without it nobody keeps a lease', () => {
+  test('lease reads require CheckQuorum, without which voters keep no lease', () => {
     expect(() => resolveKnobs(etcd, { readMode: 'lease', checkQuorum: false }, 5)).toThrow(
       'knobs.readMode: lease needs checkQuorum',
     );
@@ -56,7 +56,7 @@ describe('a leader that was paused and cut off while another was elected', () =>
 });
 
 describe('a new leader that appends no empty entry', () => {
-  test('lets linearizable reads wait until somebody writes', () => {
+  test('blocks linearizable reads until the next write', () => {
     const cluster = new EtcdCluster(3, 1, { electionNoOp: false });
     cluster.wait(5000);
     const unanswered = cluster.read('n1', 'x');
@@ -70,7 +70,7 @@ describe('a new leader that appends no empty entry', () => {
     expect(read).toMatchObject({ class: 'ok', result: { value: null } });
   });
 
-  test('answers such reads at once where it does', () => {
+  test('with the empty entry, such reads are served at once', () => {
     const cluster = new EtcdCluster(3, 1);
     cluster.wait(5000);
     const read = cluster.read('n1', 'x');
@@ -79,8 +79,8 @@ describe('a new leader that appends no empty entry', () => {
   });
 });
 
-describe('a leader that is to hand over', () => {
-  test('does so without an outage: another leads before anybody could have missed it', () => {
+describe('a leadership transfer', () => {
+  test('completes well within an election timeout', () => {
     const cluster = new EtcdCluster(3, 1);
     const old = cluster.elect();
     const [next = '', third = ''] = cluster.others(old);
@@ -92,7 +92,7 @@ describe('a leader that is to hand over', () => {
     expect([cluster.world.leader, write.class]).toEqual([next, 'ok']);
   });
 
-  test('may answer reads that trust the lease with what is over: voters do not keep it then', () => {
+  test('can make lease reads stale, because voters ignore the lease during it', () => {
     const cluster = new EtcdCluster(3, 1, { readMode: 'lease' });
     const old = cluster.elect();
     const [next = '', third = ''] = cluster.others(old);
@@ -105,7 +105,7 @@ describe('a leader that is to hand over', () => {
     expect([write.class, read]).toMatchObject(['ok', { class: 'ok', result: { value: null } }]);
   });
 
-  test('refuses whoever cannot lead', () => {
+  test('to a learner is rejected', () => {
     const cluster = new EtcdCluster(4, 1, { learners: 1 });
     cluster.wait(5000);
     const move = cluster.request('n4', { kind: 'lead', key: 'n4' });
@@ -113,7 +113,7 @@ describe('a leader that is to hand over', () => {
     expect(move).toMatchObject({ class: 'fail', error: 'etcdserver: bad leader transferee' });
   });
 
-  test('is asked in vain where nobody knows of one', () => {
+  test('fails at a node that knows of no leader', () => {
     const cluster = new EtcdCluster(3, 1);
     const move = cluster.request('n1', { kind: 'lead', key: 'n2' });
     cluster.wait(200);
@@ -121,13 +121,13 @@ describe('a leader that is to hand over', () => {
   });
 });
 
-describe('what a side is told', () => {
+describe("the status of a partition's side", () => {
   function judge(cluster: EtcdCluster, nodes: readonly string[]): SideStatus {
     const members = nodes.map((node) => ({ node, view: cluster.world.view(node) }));
     return etcd.judge(members, cluster.nodes, {});
   }
 
-  test('a majority with a leader, one without, a minority, and nobody', () => {
+  test('a majority with a leader, one without, a minority, and no nodes', () => {
     const cluster = new EtcdCluster(5, 1);
     expect(judge(cluster, cluster.nodes)).toEqual({
       state: 'electing',
@@ -162,8 +162,8 @@ describe('what a side is told', () => {
   });
 });
 
-describe('literal errors', () => {
-  test('each that an operation ended with is in the table, with its class', () => {
+describe('error texts', () => {
+  test('every error that an operation returns is in the error table, with its class', () => {
     const cluster = new EtcdCluster(3, 2, { checkQuorum: false });
     const leader = cluster.elect();
     cluster.cut([leader], cluster.others(leader));
@@ -180,7 +180,7 @@ describe('literal errors', () => {
     for (const { kind, error, class: outcome } of failed) {
       const entry = etcd.errors.find((candidate) => candidate.error === error);
       expect(entry, error ?? '').toBeDefined();
-      // A read changes nothing, so what is unknown of a write is a failure of a read.
+      // A read has no effect, so an error that is indeterminate for a write is a definite failure for a read.
       if (kind === 'write') expect(outcome).toBe(entry?.class);
       else expect(outcome).toBe('fail');
     }

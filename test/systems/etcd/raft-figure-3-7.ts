@@ -7,9 +7,9 @@ import { RaftInvariants } from './raft-invariants.ts';
 import type { Entry } from '../../../shared/systems/etcd/messages.ts';
 
 /**
- * Ongaro 2014, Figure 3.7, in a world: n1 brings 64 entries of term 2 to a majority in term 4, its own first entry
- * is lost, it crashes; n5, whose log ends in term 3, may win. Returns the claim that broke, or null. Which node wins
- * depends on the seed.
+ * Simulates Ongaro 2014, Figure 3.7. In term 4, n1 replicates 64 entries of term 2 to a majority, and crashes
+ * before its own first entry arrives. n5, whose log ends in term 3, may then win, depending on the seed. Returns
+ * the violated invariant, or null.
  */
 export function runFigure37(protocol: Protocol<Raft>, seed: number): string | null {
   const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];

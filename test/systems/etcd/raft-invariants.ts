@@ -14,17 +14,17 @@ import { Violation, type Invariants } from '../../support/fuzz.ts';
 import type { Entry } from '../../../shared/systems/etcd/messages.ts';
 
 /**
- * Raft's safety properties (Ongaro 2014, Figure 3.2) and what etcd promises on top, checked after every input
- * of every node. Each check looks only at what has changed in that node, so that a fuzz can afford them.
+ * Raft's safety properties (Ongaro 2014, Figure 3.2) and etcd's further guarantees, checked after every input of
+ * every node. Each check covers only what has changed in that node, to keep fuzzing fast.
  */
 export class RaftInvariants implements Invariants {
   readonly #leaders = new Map<number, NodeId>();
-  /** What some node has taken for committed; every other node must agree. */
+  /** The entries that some node has committed. Every other node must agree. */
   readonly #committed: Entry[] = [];
   /** In which term each of them was committed. */
   readonly #committedIn: number[] = [];
   readonly #proposals = new Set<string>();
-  /** What is in any log at (index, term): the term before it and its proposal. */
+  /** For each (index, term) in any log: the preceding entry's term, and the proposal. */
   readonly #entries = new Map<string, string>();
   readonly #seen = new Map<NodeId, { log: Entry[]; commit: number; voters: readonly NodeId[] }>();
 
@@ -39,7 +39,7 @@ export class RaftInvariants implements Invariants {
     seen.voters = votersOf(state);
   }
 
-  /** Everything has come to rest: nothing acknowledged is missing, and all are alike. */
+  /** After recovery, no acknowledged write is missing and all members have converged. */
   afterRecovery(world: World): void {
     const operations = dataOperations(world.operations);
     checkRealTime(operations);
@@ -80,7 +80,7 @@ export class RaftInvariants implements Invariants {
       throw new Violation('election safety', `${leader} and ${state.self} both lead term ${state.term}`);
     }
     this.#leaders.set(state.term, state.self);
-    // A node that was paused may learn late that it won an old term: that one need not know of newer ones.
+    // A paused node may learn late that it won an old term, and need not have entries committed in newer ones.
     const missing = this.#committed.find(
       (entry, i) => (this.#committedIn[i] ?? 0) < state.term && state.log[i]?.term !== entry.term,
     );
@@ -139,7 +139,7 @@ export class RaftInvariants implements Invariants {
     }
   }
 
-  /** `before`: those who voted when the step began that committed the entry. It may have made them others. */
+  /** Checks a newly committed entry. `before`: the voters at the start of the step, which may have changed them. */
   #admit(world: World, state: RaftState, entry: Entry, before: readonly NodeId[]): void {
     const holds = (node: NodeId) => logOf(world, node)[entry.index - 1]?.term === entry.term;
     const isMajority = (voters: readonly NodeId[]) => voters.filter(holds).length > voters.length / 2;
@@ -161,8 +161,8 @@ export class RaftInvariants implements Invariants {
 }
 
 /**
- * What comes later in real time is not before it in the order of revisions. With revisions as witnesses this is
- * linearizability: a read must know of everything that had been acknowledged when it was asked.
+ * Checks that revisions respect real-time order. With revisions as witnesses this is linearizability: a read must
+ * reflect everything acknowledged before it was invoked.
  */
 export function checkRealTime(operations: readonly OperationRecord[]): void {
   const done = operations.filter(isOrdered).map(({ id, kind, invoked, returned, result }) => ({
@@ -188,7 +188,7 @@ export function checkRealTime(operations: readonly OperationRecord[]): void {
   }
 }
 
-/** Every read, stale or not, returns what its key held at the revision it speaks of. */
+/** Every read, stale or not, returns its key's value at the revision that it reports. */
 function checkReads(operations: readonly OperationRecord[], committed: readonly Entry[]): void {
   const store = createStore();
   const history = new Map<string, { revision: number; value: Stored }[]>();

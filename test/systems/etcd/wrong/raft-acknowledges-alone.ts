@@ -2,7 +2,9 @@ import { raft } from '../../../../shared/systems/etcd/replica.ts';
 import type { Raft } from '../../../../shared/systems/etcd/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: a leader commits and answers as soon as it has written the entry itself. Elections are right. */
+/**
+ * Deliberate bug: a leader commits and replies as soon as it has written the entry itself. Elections are correct.
+ */
 export const acknowledgesAlone: Protocol<Raft> = {
   ...raft,
   step(state, input, env) {

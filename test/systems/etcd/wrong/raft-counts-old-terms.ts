@@ -2,7 +2,7 @@ import { raft } from '../../../../shared/systems/etcd/replica.ts';
 import type { Raft, RaftState } from '../../../../shared/systems/etcd/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: commits by counting whatever is on a majority, also entries of earlier terms (Ongaro 2014, Figure 3.7). */
+/** Deliberate bug: commits any entry that is on a majority, even from an earlier term (Ongaro 2014, Figure 3.7). */
 export const countsOldTerms: Protocol<Raft> = {
   ...raft,
   step(state, input, env) {

@@ -2,7 +2,7 @@ import { raft } from '../../../../shared/systems/etcd/replica.ts';
 import type { Raft } from '../../../../shared/systems/etcd/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: takes a majority of the nodes it still hears for a majority. Both sides of a partition go on. */
+/** Deliberate bug: the quorum is a majority of the reachable nodes, so both sides of a partition make progress. */
 export const majorityOfOwnSide: Protocol<Raft> = {
   ...raft,
   step(state, input, env) {

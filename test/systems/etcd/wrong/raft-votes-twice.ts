@@ -2,7 +2,7 @@ import { raft } from '../../../../shared/systems/etcd/replica.ts';
 import type { Raft } from '../../../../shared/systems/etcd/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: whoever asks gets a vote, even if another has it already in this term. */
+/** Deliberate bug: a node grants its vote even if it has already voted in this term. */
 export const votesTwice: Protocol<Raft> = {
   ...raft,
   step(state, input, env) {
@@ -11,7 +11,7 @@ export const votesTwice: Protocol<Raft> = {
   },
 };
 
-/** Wrong: the vote is not on the disk, so a node that restarts votes again. */
+/** Deliberate bug: the vote is not persisted, so a restarted node votes again. */
 export const forgetsItsVote: Protocol<Raft> = {
   ...raft,
   durable: (state) => ({ ...raft.durable(state), vote: null }),

@@ -5,7 +5,7 @@ import { World } from '../../../shared/sim/world.ts';
 import { mongodb } from '../../../shared/systems/mongodb/mongodb.ts';
 import { resolveKnobs, type SideStatus } from '../../../shared/systems/system.ts';
 
-/** A replica set in a world, with its real timers, and the moves that scenarios are made of. */
+/** A simulated replica set with the default timers, and helpers for writing scenarios. */
 export class MongoCluster {
   readonly world: World;
   readonly nodes: readonly NodeId[];
@@ -23,7 +23,7 @@ export class MongoCluster {
     });
   }
 
-  /** Waits until a primary takes writes and everybody follows it. */
+  /** Waits until a primary accepts writes and every member follows it. */
   elect(): NodeId {
     for (let i = 0; i < 300; i++) {
       this.wait(100);
@@ -38,7 +38,7 @@ export class MongoCluster {
     throw new Error('no primary after 30 seconds');
   }
 
-  /** Who takes writes, of the newest term. */
+  /** The primary of the latest term, if it accepts writes. */
   primary(): NodeId | null {
     const { leader } = this.world;
     return leader !== null && this.state(leader).writable ? leader : null;
@@ -68,7 +68,7 @@ export class MongoCluster {
     this.world.apply({ kind: 'heal', between: null });
   }
 
-  /** Asks, and returns the record that the answer will be written into. */
+  /** Starts an operation, and returns the record that will receive its outcome. */
   request(node: NodeId, operation: OperationRequest): OperationRecord {
     this.world.apply({ kind: 'operate', node, operation });
     const record = this.world.operations.at(-1);
@@ -84,7 +84,7 @@ export class MongoCluster {
     return this.request(node, { kind: 'read', key, options });
   }
 
-  /** What a member has under a key, be it rolled back later. */
+  /** A key's value on a member, committed or not. */
   held(node: NodeId, key: string): unknown {
     return this.world.view(node).data[key]?.values[0] ?? null;
   }

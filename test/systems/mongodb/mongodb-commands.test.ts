@@ -3,7 +3,7 @@ import { mongodb } from '../../../shared/systems/mongodb/mongodb.ts';
 import { MongoCluster } from './mongodb-cluster.ts';
 
 describe('many members', () => {
-  test('seven vote, the others only copy; beyond fifty nodes are clients', () => {
+  test('seven members vote and the others only replicate; nodes beyond fifty are clients', () => {
     const cluster = new MongoCluster(60, 12);
     const primary = cluster.elect();
     expect(cluster.nodes.indexOf(primary)).toBeLessThan(7);
@@ -20,7 +20,7 @@ describe('many members', () => {
 });
 
 describe('commands', () => {
-  test('each operator does what it does in MongoDB, and its errors are in the table', () => {
+  test('each update operator behaves as in MongoDB, and its errors are in the error table', () => {
     const cluster = new MongoCluster(3, 13);
     cluster.elect();
     const ask = (
@@ -58,7 +58,7 @@ describe('commands', () => {
     expect(cluster.held('n1', 'x')).toEqual([2, 3]);
   });
 
-  test('a write concern that cannot be met is told at once, and the write stays', () => {
+  test('an unsatisfiable write concern fails at once, but the write is kept', () => {
     const cluster = new MongoCluster(3, 14);
     const primary = cluster.elect();
     const record = cluster.write(primary, 'x', 1, { w: 4 });

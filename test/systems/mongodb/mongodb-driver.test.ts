@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { nextRetransmitDelay } from '../../../shared/systems/mongodb/driver-tcp.ts';
 import { MongoCluster } from './mongodb-cluster.ts';
 
-/** When a request is sent again that never gets an answer, in seconds after the first time. */
+/** The retransmission times of an unanswered request, in seconds after it was first sent. */
 function attempts(count: number, isOpening: boolean): number[] {
   let silence = 0;
   return Array.from({ length: count }, () => {
@@ -11,12 +11,12 @@ function attempts(count: number, isOpening: boolean): number[] {
   });
 }
 
-test('what a connection has lost is sent again after pauses that double, and its opening evenly at first', () => {
+test('retransmission delays double, and a connection attempt is first retried once a second', () => {
   expect(attempts(7, false)).toEqual([0.6, 1.4, 3, 6.3, 12.7, 25.7, 51.5]);
   expect(attempts(9, true)).toEqual([1, 2, 3, 4, 5, 7, 11, 19, 35]);
 });
 
-test('a second request at the same time opens a connection, and so comes through at another moment after a cut', () => {
+test('a concurrent second request opens a new connection, so it completes at a different time after a partition', () => {
   const cluster = new MongoCluster(3, 1);
   const primary = cluster.elect();
   const [far = ''] = cluster.others(primary);
@@ -32,7 +32,7 @@ test('a second request at the same time opens a connection, and so comes through
   expect(took).toEqual([12.7, 19]);
 });
 
-test('of several writes under way to a primary that dies one is tried again', () => {
+test('of several writes in flight to a primary that dies, only one is retried', () => {
   const cluster = new MongoCluster(3, 2);
   const old = cluster.elect();
   const [near = '', far = ''] = cluster.others(old);

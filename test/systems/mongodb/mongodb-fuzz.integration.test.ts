@@ -8,7 +8,7 @@ import {
   mongoArbiterFuzz,
   mongoCausalFuzz,
   mongoFuzz,
-  mongoHastyFuzz,
+  mongoWOneFuzz,
   mongoMembersFuzz,
 } from './mongodb-fuzz.ts';
 import { checkCausalSessions } from './mongodb-reads.ts';
@@ -16,7 +16,7 @@ import { commitsAlone } from './wrong/mongodb-commits-alone.ts';
 import { electsTheStale } from './wrong/mongodb-elects-the-stale.ts';
 import { forgetsRetries } from './wrong/mongodb-forgets-retries.ts';
 
-describe('under faults what a majority acknowledged stays', { timeout: 120_000 }, () => {
+describe('under faults majority-acknowledged writes survive', { timeout: 120_000 }, () => {
   test('and the set recovers', () => {
     const events = ['mark leader', 'mark commit', 'operation ok', 'operation fail', 'operation info'];
     fuzzSweep(mongoFuzz(), { seeds: 40, events, moreThan: 10 });
@@ -26,12 +26,12 @@ describe('under faults what a majority acknowledged stays', { timeout: 120_000 }
     fuzzSeeds(mongoArbiterFuzz(), 41, sweepSize(20));
   });
 
-  test('while members come and go', () => {
+  test('during membership changes', () => {
     const events = ['join ok', 'join fail', 'leave ok', 'leave fail', 'mark members'];
     fuzzSweep(mongoMembersFuzz(), { first: 101, seeds: 100, events, moreThan: 10 });
   });
 
-  test('a causal session reads its own writes and never goes back; without one, reads nearby do', () => {
+  test('a causal session has read-your-writes and monotonic reads; nearest reads without one do not', () => {
     fuzzSeeds(mongoCausalFuzz(), 1, sweepSize(20));
     const goesBack = (seed: number): boolean => {
       const { world } = fuzz(mongoCausalFuzz(null), seed);
@@ -51,30 +51,30 @@ describe('under faults what a majority acknowledged stays', { timeout: 120_000 }
     expect(wentBack).toBeGreaterThan(5);
   });
 
-  test('what one member acknowledged is lost now and then, and was read before', () => {
+  test('w: 1 writes are sometimes read and then lost', () => {
     const anomalies = new Set<string>();
-    const hasty = mongoHastyFuzz((what) => anomalies.add(what));
-    expect(fuzzSeeds(hasty, 1, sweepSize(10, 4)).get('mark rollback') ?? 0).toBeGreaterThan(0);
+    const wOneFuzz = mongoWOneFuzz((what) => anomalies.add(what));
+    expect(fuzzSeeds(wOneFuzz, 1, sweepSize(10, 4)).get('mark rollback') ?? 0).toBeGreaterThan(0);
     expect(anomalies).toContain('acknowledged write lost');
     expect(anomalies).toContain('read of what was rolled back');
   });
 });
 
-describe('what would be wrong is found', { timeout: 60_000 }, () => {
+describe('the invariants catch deliberately broken protocols', { timeout: 60_000 }, () => {
   test('a primary that commits alone', () => {
     expect(firstFailure(commitsAlone)).toBe('commit needs a majority');
   });
 
-  test('votes for whoever asks: a primary lacks what was committed', () => {
+  test('voting for a stale candidate elects a primary that lacks committed entries', () => {
     expect(firstFailure(electsTheStale)).toBe('leader completeness');
   });
 
-  test('retries that are not known again: increments count twice', () => {
+  test('forgetting retryable writes counts increments twice', () => {
     expect(['a write is done once', 'increments count once']).toContain(firstFailure(forgetsRetries));
   });
 });
 
-/** The first claim that a wrong protocol breaks. */
+/** The first invariant that a broken protocol violates. */
 function firstFailure(protocol: Protocol<MongoDb>): string {
   let last: FuzzRun | null = null;
   for (let seed = 1; seed <= 100; seed++) {

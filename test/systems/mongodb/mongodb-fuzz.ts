@@ -5,7 +5,7 @@ import { COMMON_FAULTS, MEMBER_FAULTS } from '../../support/fuzz-faults.ts';
 import type { FuzzSubject } from '../../support/fuzz.ts';
 import { MongoInvariants } from './mongodb-invariants.ts';
 
-/** MongoDB under faults. Elections are quicker than by default, so that a run of seconds sees several. */
+/** MongoDB under faults. Elections are faster than the default, so that a short run has several. */
 export function mongoFuzz(onAnomaly: (what: string) => void = () => undefined): FuzzSubject {
   return {
     protocol: mongodb.protocol,
@@ -22,13 +22,13 @@ export function mongoFuzz(onAnomaly: (what: string) => void = () => undefined): 
   };
 }
 
-/** Members that come and go. */
+/** With membership changes. */
 export function mongoMembersFuzz(): FuzzSubject {
   return { ...mongoFuzz(), sizes: [4, 5, 6], spares: 2, faults: MEMBER_FAULTS, faultsFor: 25_000 };
 }
 
-/** Clients that wait for one member only, and primaries that are cut off and not waited for: what is acknowledged is lost. */
-export function mongoHastyFuzz(onAnomaly: (what: string) => void): FuzzSubject {
+/** w: 1 writes, isolated primaries and no catch-up, so that acknowledged writes are lost. */
+export function mongoWOneFuzz(onAnomaly: (what: string) => void): FuzzSubject {
   return {
     ...mongoFuzz(onAnomaly),
     knobs: { ...mongoFuzz().knobs, catchUpTimeoutMillis: 0 },
@@ -42,8 +42,8 @@ export function mongoHastyFuzz(onAnomaly: (what: string) => void): FuzzSubject {
 }
 
 /**
- * Clients that write with a majority and read from whichever member is near, in a causally consistent session of
- * their own. Their nodes are not crashed, so that sessions last. `session` null: without one.
+ * Majority writes and nearest reads, each client in its own causally consistent session (none if `session` is
+ * null). Nodes do not crash, so that the sessions last.
  */
 export function mongoCausalFuzz(session: 'causal' | null = 'causal'): FuzzSubject {
   const inSession: Options = session === null ? {} : { session };

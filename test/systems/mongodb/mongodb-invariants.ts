@@ -8,22 +8,22 @@ import { checkCausalSessions, checkLinearizableReads } from './mongodb-reads.ts'
 import { Violation, type Invariants } from '../../support/fuzz.ts';
 
 /**
- * What a replica set promises, whatever the write concern, checked after every input of every node; and, of
- * writes that a majority acknowledged, that they stay.
+ * The guarantees of a replica set at any write concern, checked after every input of every node, and the durability
+ * of majority-acknowledged writes.
  */
 export class MongoInvariants implements Invariants {
   readonly #primaries = new Map<number, NodeId>();
-  /** What some member has taken for committed; every other must agree. */
+  /** The entries that some member has committed. Every other member must agree. */
   readonly #committed: OplogEntry[] = [];
   /** In which term each of them was committed. */
   readonly #committedIn: number[] = [];
   /** The configuration of each member after its last input. */
   readonly #sets = new Map<NodeId, ReplicaSet>();
   readonly #statements = new Set<string>();
-  /** What is in any oplog at (index, term): the term before it. */
+  /** For each (index, term) in any oplog: the preceding entry's term, and the change. */
   readonly #entries = new Map<string, string>();
   readonly #seen = new Map<NodeId, { log: OplogEntry[]; commit: number }>();
-  /** Called with each anomaly that a run shows; they are no violations. */
+  /** Called with each anomaly in a run. Anomalies are allowed, and are not violations. */
   readonly #onAnomaly: (what: string) => void;
 
   constructor(onAnomaly: (what: string) => void = () => undefined) {
@@ -119,7 +119,7 @@ export class MongoInvariants implements Invariants {
     const needed = ({ voters, arbiters }: ReplicaSet) =>
       Math.min(Math.floor(voters.length / 2) + 1, voters.length - arbiters.length);
     const isMajority = (set: ReplicaSet) => holdersIn(set).length >= needed(set);
-    // The step that committed it may have made the configuration another at its end.
+    // The step that committed it may also have changed the configuration.
     if (!isMajority(state.set) && !isMajority(this.#sets.get(state.self) ?? state.set)) {
       const { voters } = state.set;
       const holders = holdersIn(state.set);
@@ -138,7 +138,7 @@ export class MongoInvariants implements Invariants {
     this.#committedIn.push(state.term);
   }
 
-  /** What a majority acknowledged is there to stay. What one member acknowledged may be gone. */
+  /** Majority-acknowledged writes must survive. Others may be lost. */
   #checkWrites(operations: readonly OperationRecord[], defaultW: 1 | 'majority'): void {
     const values = this.#committedValues();
     for (const { id, kind, value, class: outcome, options } of operations) {
@@ -150,7 +150,10 @@ export class MongoInvariants implements Invariants {
     }
   }
 
-  /** `majority` and `linearizable` reads return only what stays; others may return what never was. */
+  /**
+   * `majority` and `linearizable` reads return only committed values. Others may return values that are rolled
+   * back.
+   */
   #checkReads(operations: readonly OperationRecord[]): void {
     const values = this.#committedValues().add('null');
     for (const { id, kind, key, class: outcome, options, result } of operations) {
@@ -168,7 +171,7 @@ export class MongoInvariants implements Invariants {
     return new Set(this.#committed.map(({ change }) => JSON.stringify(change?.after?.value ?? null)));
   }
 
-  /** Each increment that was acknowledged by a majority has counted, and none twice. */
+  /** Every majority-acknowledged increment is counted, and none twice. */
   #checkCounter(operations: readonly OperationRecord[]): void {
     const counter = this.#committed.findLast(({ change }) => change?.key === 'counter');
     const count = Number(counter?.change?.after?.value ?? 0);

@@ -5,8 +5,8 @@ import { Violation } from '../../support/fuzz.ts';
 type Version = { readonly index: number; readonly value: string };
 
 /**
- * A linearizable read returns what its key held at some moment after everything that a majority had acknowledged,
- * or another such read had returned, before it was asked. Written values are never used twice.
+ * A linearizable read must be at least as recent as every majority write and linearizable read that completed
+ * before it began. Each written value is unique.
  */
 export function checkLinearizableReads(
   operations: readonly OperationRecord[],
@@ -17,8 +17,8 @@ export function checkLinearizableReads(
 }
 
 /**
- * The same of one client's causally consistent session alone, with majority concerns: it reads its own writes, and
- * never goes back, whichever members answer.
+ * The same check within one client's causally consistent session, with majority concerns: read-your-writes and
+ * monotonic reads, whichever members answer.
  */
 export function checkCausalSessions(
   operations: readonly OperationRecord[],
@@ -64,7 +64,7 @@ function checkFloors(
   }
 }
 
-/** The earliest place, from `floor` on, at which the key held the value. */
+/** The first oplog index, from `floor` on, at which the key had this value. */
 function firstWith(history: readonly Version[], value: string, floor: number): number | null {
   const atFloor = history.findLast(({ index }) => index <= floor)?.value ?? 'null';
   if (atFloor === value) return floor;

@@ -3,7 +3,7 @@ import { mongodb } from '../../../shared/systems/mongodb/mongodb.ts';
 import { resolveKnobs } from '../../../shared/systems/system.ts';
 import { MongoCluster } from './mongodb-cluster.ts';
 
-/** The words of a driver that finds no server, once a monitor has given a member up. */
+/** The driver's server selection error after a monitor has timed out. */
 const monitorTimedOut = (node: string) => `connection <monitor> to ${node}:27017 timed out`;
 
 describe('settings', () => {
@@ -18,7 +18,7 @@ describe('settings', () => {
     });
   });
 
-  test('a set without data, or without anybody who can be primary, is refused by name', () => {
+  test('a set without a data-bearing or an electable member is rejected, naming the setting', () => {
     expect(() => resolveKnobs(mongodb, { arbiters: 3 }, 3)).toThrow(
       'knobs.arbiters: 3 of 3 leave no member with data',
     );
@@ -29,7 +29,7 @@ describe('settings', () => {
 });
 
 describe('a majority with the primary, and a minority (S1)', () => {
-  test('the majority goes on; on the other side only reads of secondaries answer, and may be stale', () => {
+  test('the majority stays available; the minority serves only secondary reads, which may be stale', () => {
     const cluster = new MongoCluster(5, 1);
     const primary = cluster.elect();
     const before = cluster.write(primary, 'x', 'before');
@@ -60,7 +60,7 @@ describe('a majority with the primary, and a minority (S1)', () => {
 });
 
 describe('the primary alone on the smaller side (S2, S4)', () => {
-  /** The primary is isolated, and five writes with `w` are asked there two seconds later. */
+  /** Isolates the primary, and sends it five writes with `w` two seconds later. */
   function isolatePrimary(w: 1 | 'majority', knobs: object = {}) {
     const cluster = new MongoCluster(5, 2, knobs);
     const old = cluster.elect();
@@ -72,7 +72,7 @@ describe('the primary alone on the smaller side (S2, S4)', () => {
     return { cluster, old, writes, cutAt };
   }
 
-  test('MG1 w: 1 is acknowledged for ten seconds and rolled back after the heal, into a file', () => {
+  test('MG1 w: 1 writes are acknowledged for ten seconds, and rolled back into a file after the heal', () => {
     const { cluster, old, writes, cutAt } = isolatePrimary(1);
     for (const write of writes) expect(write.class).toBe('ok');
     while (cluster.state(old).role === 'primary') cluster.wait(100);
@@ -90,7 +90,7 @@ describe('the primary alone on the smaller side (S2, S4)', () => {
     expect(file?.documents).toEqual([1, 2, 3, 4, 5].map((i) => ({ key: `k${i}`, value: `lost ${i}` })));
   });
 
-  test('MG2 w: "majority" is not acknowledged, and the driver cannot tell; nothing acknowledged is lost', () => {
+  test('MG2 w: "majority" writes end as indeterminate, and nothing acknowledged is lost', () => {
     const { cluster, old, writes } = isolatePrimary('majority');
     expect(writes.every(({ returned }) => returned === null)).toBe(true);
     cluster.wait(45_000);
@@ -101,7 +101,7 @@ describe('the primary alone on the smaller side (S2, S4)', () => {
     expect(cluster.state(old).role).toBe('secondary');
   });
 
-  test('without retries the client hears that the primary stepped down', () => {
+  test('without retries the client is told that the primary stepped down', () => {
     const { cluster, writes } = isolatePrimary('majority', { retryWrites: false });
     cluster.wait(12_000);
     for (const write of writes) {
@@ -112,7 +112,7 @@ describe('the primary alone on the smaller side (S2, S4)', () => {
     }
   });
 
-  test('a retry of a write that another primary does not know is done there, once', () => {
+  test('a retried write that the new primary does not have is applied there, once', () => {
     const { cluster, writes } = isolatePrimary('majority');
     cluster.wait(15_000);
     cluster.heal();
@@ -121,12 +121,12 @@ describe('the primary alone on the smaller side (S2, S4)', () => {
     for (const node of cluster.nodes) expect(cluster.held(node, 'k5')).toBe('lost 5');
   });
 
-  test('MG3 a client at the old primary reads what is no longer so; a linearizable read does not answer', () => {
+  test('MG3 reads at the old primary are stale, and a linearizable read times out', () => {
     const cluster = new MongoCluster(5, 3);
     const old = cluster.elect();
     cluster.write(old, 'x', 'old');
     cluster.wait(500);
-    // Cut off and frozen, as by a long pause of the machine, the old primary does not notice that time passes.
+    // The old primary is partitioned and paused, so it does not notice that time passes.
     cluster.isolate(old);
     cluster.wait(100);
     cluster.world.apply({ kind: 'pause', node: old });
@@ -134,7 +134,7 @@ describe('the primary alone on the smaller side (S2, S4)', () => {
     const primary = cluster.primary() ?? '';
     expect(primary).not.toBe(old);
     const written = cluster.write(primary, 'x', 'new');
-    // The others still wait for the old primary's oplog.
+    // The others are still waiting on their fetches from the old primary.
     cluster.wait(5000);
     expect(written.class).toBe('ok');
     cluster.world.apply({ kind: 'resume', node: old });
@@ -148,8 +148,8 @@ describe('the primary alone on the smaller side (S2, S4)', () => {
   });
 });
 
-describe('halves (S3)', () => {
-  test('of four voters no half has a majority: both become read-only', () => {
+describe('an even split (S3)', () => {
+  test('neither half of four voters has a majority, so both become read-only', () => {
     const cluster = new MongoCluster(4, 4);
     const primary = cluster.elect();
     const [a = '', ...far] = cluster.others(primary);
@@ -161,7 +161,7 @@ describe('halves (S3)', () => {
   });
 });
 
-describe('one way (S5)', () => {
+describe('a one-way partition (S5)', () => {
   test('a primary that cannot send is replaced', () => {
     const cluster = new MongoCluster(5, 5);
     const old = cluster.elect();
@@ -171,7 +171,7 @@ describe('one way (S5)', () => {
     expect(cluster.state(old).role).not.toBe('primary');
   });
 
-  test('a primary that cannot hear steps down within ten seconds or so, and others elect', () => {
+  test('a primary that cannot receive steps down after about ten seconds, and the others elect a new one', () => {
     const cluster = new MongoCluster(5, 6);
     const old = cluster.elect();
     cluster.cut(cluster.others(old), [old], true);
@@ -184,7 +184,7 @@ describe('one way (S5)', () => {
 });
 
 describe('a bridge (S6)', () => {
-  /** A is primary and C hears only B, while somebody writes every two seconds. */
+  /** A is primary and C reaches only B, while a client writes every two seconds. */
   function bridge(knobs: object) {
     const cluster = new MongoCluster(3, 7, knobs);
     const a = cluster.elect();
@@ -197,7 +197,7 @@ describe('a bridge (S6)', () => {
     return { cluster, a, b, c };
   }
 
-  test('MG4 with chaining C copies from B, B tells A of C, and nobody is elected', () => {
+  test("MG4 with chaining, C syncs from B, B reports C's position to A, and there is no election", () => {
     const { cluster, a, b, c } = bridge({});
     expect(cluster.elections).toBe(1);
     expect(cluster.primary()).toBe(a);
@@ -214,10 +214,10 @@ describe('a bridge (S6)', () => {
 });
 
 describe('causally consistent sessions', () => {
-  test('MG6 a read in a session does not miss what the session has written, at whichever member', () => {
+  test("MG6 a read in a session sees the session's writes on any member", () => {
     const cluster = new MongoCluster(3, 12, { chaining: false });
     const [reader, behind] = ['n2', 'n3'];
-    // Near enough for the driver to take either.
+    // Near enough for the driver to choose either secondary.
     cluster.world.apply({
       kind: 'link',
       from: { nodes: [reader] },
@@ -229,7 +229,7 @@ describe('causally consistent sessions', () => {
     expect(primary).toBe('n1');
     cluster.write(reader, 'x', 'old', { w: 'majority' });
     cluster.wait(3000);
-    // Without chaining the other secondary can copy from nobody: it falls behind, and goes on answering.
+    // Without chaining the other secondary has no sync source, so it falls behind but keeps serving reads.
     cluster.cut([primary], [behind]);
     const written = cluster.write(reader, 'x', 'new', { w: 'majority', session: 'causal' });
     cluster.wait(1000);
@@ -247,7 +247,7 @@ describe('causally consistent sessions', () => {
   });
 });
 
-describe('two with data and an arbiter (PSA)', () => {
+describe('two data-bearing members and an arbiter (PSA)', () => {
   test('MG5 the default write concern is 1: a write without a second copy is acknowledged', () => {
     const cluster = new MongoCluster(3, 8, { arbiters: 1 });
     const primary = cluster.elect();
@@ -262,7 +262,7 @@ describe('two with data and an arbiter (PSA)', () => {
     expect(cluster.judge([primary, 'n3'], { arbiters: 1 }).state).toBe('partly');
   });
 
-  test('an arbiter between the two does not let them take turns', () => {
+  test('an arbiter stops two members that cannot reach each other from alternating as primary', () => {
     const cluster = new MongoCluster(3, 9, { arbiters: 1 });
     const primary = cluster.elect();
     const [secondary = ''] = cluster.others(primary, 'n3');
@@ -275,12 +275,12 @@ describe('two with data and an arbiter (PSA)', () => {
   });
 });
 
-describe('the way from an old primary to the next', () => {
-  /** A cluster whose primary has just been lost, at the moment when another one has been elected. */
-  function elected(lose: (cluster: MongoCluster, old: string) => void, seed = 12, quiet = 1500) {
+describe('a failover', () => {
+  /** A cluster that has lost its primary, at the moment when a new one has been elected. */
+  function afterFailover(lose: (cluster: MongoCluster, old: string) => void, seed = 12, quiet = 1500) {
     const cluster = new MongoCluster(3, seed);
     const old = cluster.elect();
-    // At another place between two heartbeats each time.
+    // Each seed fails the primary at a different point between two heartbeats.
     cluster.wait(3000 + 250 * seed);
     cluster.write(old, 'x', 'old');
     cluster.wait(quiet);
@@ -298,16 +298,16 @@ describe('the way from an old primary to the next', () => {
     cluster.world.apply({ kind: 'crash', node, disk: 'kept' });
   const isolate = (cluster: MongoCluster, node: string) => cluster.isolate(node);
 
-  test('is short where the old one died: writes at once, and a majority as well', () => {
-    const { cluster, leader, takesWritesWithin } = elected(crash);
+  test('is fast after a crash: the new primary accepts majority writes at once', () => {
+    const { cluster, leader, takesWritesWithin } = afterFailover(crash);
     expect(takesWritesWithin(100)).toBe(true);
     const written = cluster.write(leader, 'x', 'new');
     cluster.wait(200);
     expect(written.class).toBe('ok');
   });
 
-  test('is long where it is cut off: first its heartbeat has to fail, then the others leave it as their source', () => {
-    const { cluster, leader, lostAt, takesWritesWithin } = elected(isolate);
+  test("is slow after a partition: a heartbeat must time out, and then the secondaries' fetches", () => {
+    const { cluster, leader, lostAt, takesWritesWithin } = afterFailover(isolate);
     expect(takesWritesWithin(100)).toBe(false);
     expect(takesWritesWithin(2500)).toBe(true);
     const written = cluster.write(leader, 'x', 'new');
@@ -319,9 +319,9 @@ describe('the way from an old primary to the next', () => {
     expect(Number(written.returned) - lostAt).toBeGreaterThan(14_000);
   });
 
-  test('begins with another ten seconds where the heartbeat had failed before the election', () => {
+  test('takes another ten seconds if the heartbeat had already failed before the election', () => {
     const waits = [1, 2, 3, 4, 5, 6, 7, 8].map((seed) => {
-      const { cluster, old, leader } = elected(isolate, seed, 50);
+      const { cluster, old, leader } = afterFailover(isolate, seed, 50);
       const hadFailed = cluster.state(leader).peers[old]?.up === false;
       const since = cluster.world.now;
       while (!cluster.state(leader).writable) cluster.wait(100);
@@ -331,8 +331,8 @@ describe('the way from an old primary to the next', () => {
     for (const { hadFailed, isLong } of waits) expect(isLong).toBe(hadFailed);
   });
 
-  test('leaves the report to the old source hanging, so that heartbeats alone say how far a secondary is', () => {
-    const { cluster, leader } = elected(isolate);
+  test("leaves the position report to the old source hanging, so only heartbeats report a secondary's position", () => {
+    const { cluster, leader } = afterFailover(isolate);
     cluster.wait(10_000);
     expect(cluster.nodes.filter((node) => cluster.state(node).source === leader)).toHaveLength(1);
     const writes = [1, 2, 3, 4, 5].map((value) => {
@@ -341,13 +341,13 @@ describe('the way from an old primary to the next', () => {
       return written;
     });
     for (const { class: outcome } of writes) expect(outcome).toBe('ok');
-    // A report comes within some 20 ms.
+    // A position report would arrive within about 20 ms.
     const took = writes.map(({ invoked, returned }) => Number(returned) - invoked);
     expect(Math.max(...took)).toBeGreaterThan(500);
   });
 });
 
-test('after a long cut members hear each other within three seconds, whenever it ends', () => {
+test('after a long partition members reconnect within three seconds, whenever it heals', () => {
   for (let cut = 20_000; cut < 32_000; cut += 750) {
     const cluster = new MongoCluster(3, 15);
     const primary = cluster.elect();
@@ -361,7 +361,7 @@ test('after a long cut members hear each other within three seconds, whenever it
   }
 });
 
-test('a retry of what is done already waits for everything that there is by now', () => {
+test('a retry of an applied write waits for the write concern on the whole current oplog', () => {
   const cluster = new MongoCluster(3, 16);
   const old = cluster.elect();
   const [a = '', b = ''] = cluster.others(old);
@@ -372,14 +372,14 @@ test('a retry of what is done already waits for everything that there is by now'
   cluster.world.apply({ kind: 'crash', node: old, disk: 'kept' });
   cluster.heal();
   cluster.wait(20_000);
-  // The dead one had the write, but it lacks what the next primary has written since.
+  // The crashed member had the write, but lacks the new primary's later entries.
   expect([cluster.held(b, 'x'), written.returned]).toEqual([1, null]);
   cluster.world.apply({ kind: 'restart', node: old });
   cluster.wait(4000);
   expect(written).toMatchObject({ class: 'ok', result: { value: 1 } });
 });
 
-test('a member that finds nobody ahead of it looks again a second later', () => {
+test('a member that finds no sync source tries again a second later', () => {
   const cluster = new MongoCluster(3, 17);
   const primary = cluster.elect();
   const [other = ''] = cluster.others(primary);
@@ -408,7 +408,7 @@ describe('crashes and priorities (S7)', () => {
     expect(cluster.held(old, 'x')).toBe(1);
   });
 
-  test('a member of higher priority takes over when it is as far as the others', () => {
+  test('a member with a higher priority takes over once it has caught up', () => {
     const cluster = new MongoCluster(3, 11, { priority: 5 });
     cluster.elect();
     cluster.wait(25_000);

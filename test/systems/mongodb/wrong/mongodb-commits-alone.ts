@@ -2,7 +2,7 @@ import { replicaSet } from '../../../../shared/systems/mongodb/replica.ts';
 import type { MongoDb } from '../../../../shared/systems/mongodb/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: the primary alone counts as a majority of those with data. Elections are right. */
+/** Deliberate bug: the primary alone counts as a write majority. Elections are correct. */
 export const commitsAlone: Protocol<MongoDb> = {
   ...replicaSet,
   init(config, durable) {

@@ -2,7 +2,7 @@ import { replicaSet } from '../../../../shared/systems/mongodb/replica.ts';
 import type { MongoDb } from '../../../../shared/systems/mongodb/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: voters do not mind whether a candidate has what they have. */
+/** Deliberate bug: voters do not check that a candidate's oplog is up to date. */
 export const electsTheStale: Protocol<MongoDb> = {
   ...replicaSet,
   step(state, input, env) {

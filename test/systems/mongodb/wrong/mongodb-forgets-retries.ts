@@ -3,7 +3,7 @@ import { replicaSet } from '../../../../shared/systems/mongodb/replica.ts';
 import type { MongoDb } from '../../../../shared/systems/mongodb/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: nobody remembers which retryable writes have been done, so a retry does them again. */
+/** Deliberate bug: retryable writes are not recorded, so a retry applies them again. */
 export const forgetsRetries: Protocol<MongoDb> = {
   ...replicaSet,
   step(state, input, env) {

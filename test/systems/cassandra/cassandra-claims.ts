@@ -6,25 +6,25 @@ import type { NodeId, OperationRecord } from '../../../shared/sim/operation.ts';
 import type { World } from '../../../shared/sim/world.ts';
 import { Violation } from '../../support/fuzz.ts';
 
-/** What a node has on its disk, up or not. */
+/** A node's durable state, whether it is up or down. */
 export function diskOf(world: World, id: NodeId): Durable {
   const node = world.node(id);
   return node.up ? (node.replica as CassandraState).durable : (node.durable as Durable);
 }
 
-/** Whether a row has something written at a time or later. */
+/** True if a row has a cell with timestamp `at` or later. */
 export function hasSince(cells: Cells, at: number): boolean {
   return keysOf(cells).some((name) => (cells[name]?.at ?? 0) >= at);
 }
 
-/** Microseconds, out of `@12.345678 s`. */
+/** An operation's timestamp in microseconds, parsed from `@12.345678 s`. */
 export function timestampOf({ result }: OperationRecord): number {
   const [, seconds = '0', rest = '0'] = /^@(-?\d+)\.(\d+) s$/.exec(result?.version ?? '') ?? [];
   return Number(seconds) * 1_000_000 + Number(rest);
 }
 
-/** Every value of a row is one that somebody has asked to write. */
-export function checkAsked(world: World, key: string, cells: Cells): void {
+/** Every value in a row was written by some client. */
+export function checkNoInventedValues(world: World, key: string, cells: Cells): void {
   for (const name of keysOf(cells)) {
     const cell = cells[name];
     if (cell === undefined || cell.deleted !== null || typeof cell.value === 'number') continue;
@@ -34,9 +34,12 @@ export function checkAsked(world: World, key: string, cells: Cells): void {
   }
 }
 
-/** A seat is given away once, and whoever asks in order is told to whom; returns to whom, as far as it is told. */
+/**
+ * A seat is taken only once, and all serial operations report the same owner. Returns that owner, if any was
+ * reported.
+ */
 export function checkSeat(world: World, { key, id }: OperationRecord): unknown {
-  const told = new Set(
+  const reported = new Set(
     world.operations
       .filter((operation) => operation.key === key && operation.class === 'ok')
       .map(({ kind, value, result }) =>
@@ -44,13 +47,13 @@ export function checkSeat(world: World, { key, id }: OperationRecord): unknown {
       )
       .filter((value) => value !== null && value !== undefined),
   );
-  if (told.size > 1)
-    throw new Violation('a seat is given away once', `${key}, told ${id}: ${[...told].join(' ')}`);
-  const [owner] = told;
+  if (reported.size > 1)
+    throw new Violation('a seat is given away once', `${key}, told ${id}: ${[...reported].join(' ')}`);
+  const [owner] = reported;
   return owner;
 }
 
-/** A read sees what those operations had seen that ended before it began, or something later. */
+/** A read is at least as recent as each of `others` that completed before it began. */
 export function checkOrder(read: OperationRecord, others: readonly OperationRecord[]): void {
   const earlier = others.filter(
     ({ key, class: outcome, returned }) =>
@@ -62,7 +65,7 @@ export function checkOrder(read: OperationRecord, others: readonly OperationReco
   }
 }
 
-/** The owners of a key have the same row, cell by cell. */
+/** All replicas of a key have the same row, cell by cell. */
 export function checkAgreement(world: World, key: string, owners: readonly NodeId[]): void {
   const rows = owners.map((owner) => canonical(diskOf(world, owner).rows[key] ?? {}));
   if (new Set(rows).size > 1) {
@@ -70,7 +73,7 @@ export function checkAgreement(world: World, key: string, owners: readonly NodeI
   }
 }
 
-/** What a replica has counted: all increments that were acknowledged, and none that was not asked. */
+/** A replica's counter includes every acknowledged increment, and none that definitely failed. */
 export function checkCounter(world: World, owner: NodeId): void {
   const likes = world.operations.filter(({ kind }) => kind === 'increment');
   const shards = diskOf(world, owner).rows['likes'] ?? {};

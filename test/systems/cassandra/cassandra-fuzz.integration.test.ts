@@ -22,7 +22,7 @@ describe('Cassandra under faults', () => {
     ['tombstones and hints that are soon forgotten', { gcGrace: 5, maxHintWindow: 1000 }, 20],
   ];
 
-  test.each(runs)('keeps what it promises: %s', { timeout: 300_000 }, (_, knobs, seeds) => {
+  test.each(runs)('keeps its guarantees: %s', { timeout: 300_000 }, (_, knobs, seeds) => {
     const marks = ['hint', 'handoff', 'repair', 'suspect', 'trust', 'conflict'].map((name) => `mark ${name}`);
     fuzzSweep(cassandraFuzz(knobs, cassandra.protocol, anomalies), {
       seeds,
@@ -32,7 +32,7 @@ describe('Cassandra under faults', () => {
     });
   });
 
-  test('and shows what it is known for', () => {
+  test('and exhibits its known anomalies', () => {
     expect([...anomalies.keys()].sort()).toEqual([
       'a deleted value came back',
       'a later write lost to an earlier one',
@@ -42,14 +42,14 @@ describe('Cassandra under faults', () => {
   });
 });
 
-describe('Cassandra with nodes that come and go under faults', () => {
+describe('Cassandra under faults and ring changes', () => {
   const runs: readonly [name: string, subject: FuzzSubject][] = [
     ['the defaults', cassandraMembersFuzz()],
     ['a single copy', cassandraMembersFuzz({ replicationFactor: 1 })],
     ['dead ones are removed', cassandraRemovalsFuzz()],
   ];
 
-  test.each(runs)('loses nothing on the way: %s', { timeout: 120_000 }, (_, subject) => {
+  test.each(runs)('loses no data: %s', { timeout: 120_000 }, (_, subject) => {
     fuzzSweep(subject, {
       seeds: 7,
       events: ['leave ok', 'join ok', 'mark role', 'mark handoff'],
@@ -58,7 +58,7 @@ describe('Cassandra with nodes that come and go under faults', () => {
   });
 });
 
-describe('what the fuzz has found once', () => {
+describe('regressions found by fuzzing', () => {
   const found: readonly [cause: string, seed: number][] = [
     ['who fetched rows of a removed node waited for ever for somebody who had left', 30024],
     ['the last node of all waited for ever until somebody had heard that it had left', 30119],
@@ -69,25 +69,27 @@ describe('what the fuzz has found once', () => {
   });
 });
 
-test('every error that a client gets is in the table of errors, with its class', { timeout: 120_000 }, () => {
-  const general = (text: string) =>
+test('every error that a client gets is in the error table, with its class', { timeout: 120_000 }, () => {
+  const normalize = (text: string) =>
     text
       .replace(/\[n[\d, n]+\]/, '[n#]')
       .replace(/n?\d+/g, '#')
       .replace(/at consistency \w+/, 'at consistency #');
-  const table = new Set(cassandra.errors.map(({ error, class: outcome }) => `${outcome} ${general(error)}`));
-  const met = new Set<string>();
+  const table = new Set(
+    cassandra.errors.map(({ error, class: outcome }) => `${outcome} ${normalize(error)}`),
+  );
+  const seen = new Set<string>();
   for (let seed = 1; seed <= sweepSize(20, 6); seed++) {
     const subject = seed <= 3 ? cassandraRemovalsFuzz() : cassandraFuzz();
     for (const { class: outcome, error } of fuzz(subject, seed).world.operations) {
-      if (error !== null) met.add(`${outcome} ${general(error)}`);
+      if (error !== null) seen.add(`${outcome} ${normalize(error)}`);
     }
   }
-  expect([...met].filter((error) => !table.has(error))).toEqual([]);
-  expect(met.size).toBeGreaterThan(7);
+  expect([...seen].filter((error) => !table.has(error))).toEqual([]);
+  expect(seen.size).toBeGreaterThan(7);
 });
 
-describe('the same claims find mistakes', () => {
+describe('the invariants catch deliberately broken protocols', () => {
   const mistakes: readonly [name: string, wrong: Protocol, claim: string][] = [
     ['acknowledging at the first copy', acknowledgesAlone, 'as many copies as the level says'],
     ['checking a condition before a plain write', checksThenWrites, 'a seat is given away once'],
@@ -103,7 +105,7 @@ describe('the same claims find mistakes', () => {
     expect(found).not.toBe('');
   });
 
-  test('not writing to who is on the way in', { timeout: 120_000 }, () => {
+  test('not writing to pending replicas', { timeout: 120_000 }, () => {
     const subject = cassandraMembersFuzz({ replicationFactor: 1 }, forgetsPending);
     let found = '';
     for (let seed = 24; seed <= 80 && found === ''; seed++) {

@@ -8,7 +8,7 @@ import type { FuzzSubject } from '../../support/fuzz.ts';
 
 const LEVELS: readonly Consistency[] = ['ANY', 'ONE', 'ONE', 'QUORUM', 'ALL'];
 
-/** Cassandra under every fault that keeps disks. Without duplication: replicas talk over TCP. */
+/** Cassandra under every fault that keeps disks. There is no duplication, because replicas use TCP. */
 export function cassandraFuzz(
   knobs: object = {},
   protocol: Protocol = cassandra.protocol,
@@ -37,15 +37,15 @@ export function cassandraFuzz(
     faultsFor: 40_000,
     recoveryFor: 40_000,
     answersWithin: 15_000,
-    operation: askedOf,
-    // An operator's repair at every node: hints alone promise nothing.
+    operation: randomOperation,
+    // An operator runs a repair on every node, because hints alone guarantee nothing.
     probe: () => ({ kind: 'sync', key: 'order' }),
     invariants: (world) => new CassandraInvariants(world, anomalies),
   };
 }
 
-/** Every written value is written once. `title` is for QUORUM alone; a `seat` goes to whoever is first. */
-function askedOf(random: number, count: number): OperationRequest {
+/** Each written value is unique. `title` is used only at QUORUM, and a `seat` goes to the first writer. */
+function randomOperation(random: number, count: number): OperationRequest {
   const value = `v${count}`;
   const seat = `seat${Math.floor(count / 20)}`;
   const consistency = LEVELS[(random >>> 8) % LEVELS.length] ?? 'ONE';

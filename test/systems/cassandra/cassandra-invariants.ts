@@ -8,7 +8,7 @@ import type { NodeId, OperationRecord } from '../../../shared/sim/operation.ts';
 import type { World } from '../../../shared/sim/world.ts';
 import {
   checkAgreement,
-  checkAsked,
+  checkNoInventedValues,
   checkCounter,
   checkOrder,
   checkSeat,
@@ -19,7 +19,7 @@ import {
 import { type Invariants, Violation } from '../../support/fuzz.ts';
 import type { PaxosState } from '../../../shared/systems/cassandra/messages.ts';
 
-/** What Cassandra is known for, counted where a run has it. */
+/** Counts of Cassandra's known anomalies in the runs. */
 export type Anomalies = Map<
   | 'a stale read'
   | 'a later write lost to an earlier one'
@@ -28,7 +28,7 @@ export type Anomalies = Map<
   number
 >;
 
-/** What Cassandra promises while no node comes or goes, at each consistency level. */
+/** Cassandra's guarantees at each consistency level, with a fixed ring. */
 export class CassandraInvariants implements Invariants {
   readonly #world: World;
   readonly #anomalies: Anomalies;
@@ -58,14 +58,14 @@ export class CassandraInvariants implements Invariants {
     this.#open = this.#open.filter(({ returned }) => returned === null);
   }
 
-  /** All replicas agree after the repairs; counters have lost nothing; what is lost is lost to a later timestamp. */
+  /** After the repairs all replicas agree and counters have lost nothing. Lost writes are counted as anomalies. */
   afterRecovery(world: World): void {
     for (const key of this.#keys()) checkAgreement(world, key, this.#ownersOf(key));
     checkCounter(world, this.#ownersOf('likes')[0] ?? '');
     this.#lookForLostWrites();
   }
 
-  /** What a replica has of a cell never gets older. Rows are never changed in place. */
+  /** A replica's cell never goes back to an older version. Rows are immutable. */
   #checkRows(node: NodeId, { rows }: Durable): void {
     const before = this.#before.get(node) ?? {};
     for (const key of keysOf(rows)) {
@@ -74,12 +74,12 @@ export class CassandraInvariants implements Invariants {
       if (canonical(mergeCells(is, was)) !== canonical(is) && !this.#purges()) {
         throw new Violation('cells only get newer', `${node} had ${canonical(was)}, has ${canonical(is)}`);
       }
-      checkAsked(this.#world, key, is);
+      checkNoInventedValues(this.#world, key, is);
     }
     this.#before.set(node, { ...rows });
   }
 
-  /** A ballot stands for one proposal. What a replica keeps of a key's Paxos is never changed in place. */
+  /** Each ballot has only one proposal. A key's Paxos state is immutable. */
   #checkProposals({ paxos }: Durable): void {
     for (const key of keysOf(paxos)) {
       const kept = paxos[key];
@@ -105,15 +105,15 @@ export class CassandraInvariants implements Invariants {
     if (kind === 'write' || kind === 'add') {
       if (operation.result?.applied === undefined) this.#checkCopies(operation, levelOf(operation));
     }
-    // QUORUM writes and reads alone.
+    // This key is written and read only at QUORUM.
     if (key === 'title' && kind === 'read') checkOrder(operation, this.#world.operations);
     if (key.startsWith('seat')) this.#checkSeat(operation);
     if (kind === 'read' && options?.['consistency'] === 'ONE') this.#lookForStaleRead(operation);
   }
 
   /**
-   * At the moment of the acknowledgement as many replicas have the write, or something later, as the level says: unless
-   * that was a tombstone which is forgotten already.
+   * When a write is acknowledged, as many replicas as its level requires have it or something later. Skipped if
+   * tombstones may already have been purged.
    */
   #checkCopies(operation: OperationRecord, level: Consistency): void {
     if (this.#purges()) return;
@@ -139,7 +139,7 @@ export class CassandraInvariants implements Invariants {
     if (taker?.class === 'info' && taker.returned !== null) this.#count('half a transaction completed');
   }
 
-  /** An acknowledged write that came after another had been acknowledged, and yet lost to it: clocks differ. */
+  /** Looks for a write that began after the winning one had completed, and lost to it through clock skew. */
   #lookForLostWrites(): void {
     const row = diskOf(this.#world, this.#ownersOf('order')[0] ?? '').rows['order'] ?? {};
     const final = row['/value'];

@@ -9,7 +9,7 @@ const FOUR = ['n1', 'n2', 'n3', 'n4'];
 const FIVE = [...FOUR, 'n5'];
 
 /** n1 to n5 are the ring, n6 is a spare machine. */
-function started(): RingCluster {
+function startCluster(): RingCluster {
   const cluster = new RingCluster(cassandra, 6, {}, cassandra.protocol, 1);
   cluster.pass(3000);
   for (const key of KEYS) {
@@ -27,9 +27,9 @@ function ringAt(cluster: RingCluster, node: string): readonly string[] | undefin
   return cluster.world.view(node).members?.voters;
 }
 
-/** n1 has died over the removal of n5, which new owners could not end without it. */
-function abandoned(): RingCluster {
-  const cluster = started();
+/** n1 has died while removing n5, so the removal cannot complete. */
+function abandonedRemoval(): RingCluster {
+  const cluster = startCluster();
   cluster.crash('n5');
   cluster.pass(30_000);
   cluster.start('n1', 'leave', 'n5', { options: { command: 'removenode' } });
@@ -43,8 +43,8 @@ function abandoned(): RingCluster {
 }
 
 describe('nodetool removenode force', () => {
-  test('ends a removal whose coordinator has died, at any node and whatever name is given', () => {
-    const cluster = abandoned();
+  test('ends a removal whose coordinator has died, from any node and whatever name is given', () => {
+    const cluster = abandonedRemoval();
     expect(ringAt(cluster, 'n3')).toEqual(FIVE);
     const record = nodetool(cluster, 'removenode force', 'n2', 'n3');
     expect(record).toMatchObject({ class: 'ok' });
@@ -53,14 +53,14 @@ describe('nodetool removenode force', () => {
     for (const node of ['n2', 'n3', 'n4']) expect(ringAt(cluster, node)).toEqual(FOUR);
   });
 
-  test('without a removal does nothing, and says nothing', () => {
-    const cluster = started();
+  test('succeeds without effect if no removal is in progress', () => {
+    const cluster = startCluster();
     expect(nodetool(cluster, 'removenode force', 'n5', 'n1')).toMatchObject({ class: 'ok', error: null });
     expect(ringAt(cluster, 'n1')).toEqual(FIVE);
   });
 
-  test('takes a node that is being decommissioned off the ring, too', () => {
-    const cluster = started();
+  test('also drops a decommissioning node from the ring', () => {
+    const cluster = startCluster();
     const decommission = cluster.start('n4', 'leave', 'n4');
     cluster.pass(10_000);
     expect(nodetool(cluster, 'removenode force', 'n5', 'n1').class).toBe('ok');
@@ -73,8 +73,8 @@ describe('nodetool removenode force', () => {
     expect(ringAt(cluster, 'n2')).toEqual(['n1', 'n2', 'n3', 'n5']);
   });
 
-  test('leaves the removal at the same node with an error when nobody was told yet', () => {
-    const cluster = started();
+  test('fails a removal on the same node that was not yet announced', () => {
+    const cluster = startCluster();
     cluster.crash('n5');
     cluster.pass(30_000);
     const removal = cluster.start('n1', 'leave', 'n5', { options: { command: 'removenode' } });
@@ -89,8 +89,8 @@ describe('nodetool removenode force', () => {
 });
 
 describe('nodetool assassinate', () => {
-  test('takes a silent node off the ring after half a minute; its rows come with the next repair only', () => {
-    const cluster = started();
+  test('drops a silent node after 30 seconds, and its rows are re-replicated only by the next repair', () => {
+    const cluster = startCluster();
     cluster.crash('n5', 'lost');
     cluster.pass(30_000);
     const record = nodetool(cluster, 'assassinate', 'n5', 'n1');
@@ -106,8 +106,8 @@ describe('nodetool assassinate', () => {
     expect(FOUR.flatMap(lacking)).toEqual([]);
   });
 
-  test('is refused for a node that is heard of, also for the one where it is asked', () => {
-    const cluster = started();
+  test('is rejected for a live node, including the one that runs it', () => {
+    const cluster = startCluster();
     const still = (node: string, what: string) =>
       `error: Endpoint still alive: ${node} ${what} changed while trying to assassinate it`;
     for (const node of ['n1', 'n5']) {
@@ -124,8 +124,8 @@ describe('nodetool assassinate', () => {
     expect(ringAt(cluster, 'n1')).toEqual(FIVE);
   });
 
-  test('of a machine that nobody knows is no error; where no server runs nothing can be asked', () => {
-    const cluster = started();
+  test('succeeds for an unknown node, and fails where no server is running', () => {
+    const cluster = startCluster();
     expect(nodetool(cluster, 'assassinate', 'n6', 'n1').class).toBe('ok');
     expect(cluster.request('n6', 'join', 'n6', {}, 400_000).class).toBe('ok');
     cluster.request('n6', 'leave', 'n6', {}, 400_000);
@@ -138,8 +138,8 @@ describe('nodetool assassinate', () => {
     }
   });
 
-  test('of a node that was only cut off: it hears of it, and stops', () => {
-    const cluster = started();
+  test('stops a node that was only partitioned, once it hears of it', () => {
+    const cluster = startCluster();
     cluster.cut(['n5'], [...FOUR, 'n6']);
     cluster.pass(30_000);
     expect(nodetool(cluster, 'assassinate', 'n5', 'n1').class).toBe('ok');

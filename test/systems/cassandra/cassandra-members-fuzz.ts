@@ -9,7 +9,7 @@ import type { World } from '../../../shared/sim/world.ts';
 import { cassandra } from '../../../shared/systems/cassandra/cassandra.ts';
 import {
   checkAgreement,
-  checkAsked,
+  checkNoInventedValues,
   checkCounter,
   checkOrder,
   checkSeat,
@@ -23,10 +23,12 @@ import { type FuzzSubject, type Invariants, Violation } from '../../support/fuzz
 
 const SPARES = 2;
 
-/** Movements take half a minute, and come to an end only where it is quiet: to resume what is not paused is no fault. */
-const nothing = Array<FaultKind>(30).fill('resume');
+/**
+ * Ring changes take 30 seconds and need a quiet period. Resuming a node that is not paused serves as a no-op fault.
+ */
+const NO_FAULTS = Array<FaultKind>(30).fill('resume');
 
-/** Cassandra's nodes that bootstrap and are decommissioned, also several at once and while much is broken. */
+/** Bootstraps and decommissions, including concurrent ones, under heavy faults. */
 export function cassandraMembersFuzz(
   knobs: object = {},
   protocol: Protocol = cassandra.protocol,
@@ -36,17 +38,16 @@ export function cassandraMembersFuzz(
     ...subject,
     sizes: [6, 7],
     spares: SPARES,
-    faults: [...subject.faults, ...nothing, 'join', 'join', 'join', 'leave', 'leave'],
+    faults: [...subject.faults, ...NO_FAULTS, 'join', 'join', 'join', 'leave', 'leave'],
     faultsFor: 150_000,
-    // More than what a tool waits for a machine that is silent.
+    // Longer than an admin tool waits for a silent machine.
     recoveryFor: 200_000,
     invariants: (world) => new MembersInvariants(world),
   };
 }
 
 /**
- * And dead nodes are removed by others, with these commands; without a repair at the end, which such a ring may not be
- * able to do.
+ * Also removes dead nodes with these commands. There is no final repair, which such a ring may be unable to run.
  */
 export function cassandraRemovalsFuzz(commands: readonly string[] = ['removenode']): FuzzSubject {
   const subject = cassandraMembersFuzz();
@@ -70,18 +71,18 @@ export function cassandraRemovalsFuzz(commands: readonly string[] = ['removenode
   };
 }
 
-/** What a node knows of where all are in their lives. */
-type Known = Pick<CassandraState, 'self' | 'nodes' | 'members' | 'durable'>;
+/** The part of a node's state that determines its view of gossip statuses. */
+type StatusView = Pick<CassandraState, 'self' | 'nodes' | 'members' | 'durable'>;
 
 class MembersInvariants implements Invariants {
   readonly #world: World;
   readonly #factor: number;
   readonly #removals: boolean;
-  /** Whether nodes are struck off without anybody being given their rows: then acknowledged writes get lost. */
+  /** True if nodes are dropped without re-replication, which can lose acknowledged writes. */
   readonly #force: boolean;
-  /** Operations whose coordinator knew where all were in their lives. */
+  /** The operations whose coordinator knew every node's current status. */
   readonly #informed = new Set<string>();
-  /** Whether there were ever two on their way at once: such movements can miss each other's rows. */
+  /** True if two nodes were ever joining or leaving at once. Such movements can miss each other's rows. */
   #hasOverlapped = false;
   #open: OperationRecord[] = [];
   #asked = 0;
@@ -107,8 +108,8 @@ class MembersInvariants implements Invariants {
   }
 
   /**
-   * Every tool has ended, all agree on the ring, replicas on what they have; and what was acknowledged at QUORUM, and all
-   * increments, have not got lost on the way.
+   * Every admin command has ended, all nodes agree on the ring, replicas have converged, and no QUORUM write or
+   * increment was lost.
    */
   afterRecovery(world: World): void {
     for (const { kind, id, returned } of world.operations) {
@@ -116,7 +117,7 @@ class MembersInvariants implements Invariants {
     }
     for (const node of world.setup.nodes) {
       const { rows } = diskOf(world, node);
-      for (const key of keysOf(rows)) checkAsked(world, key, rows[key] ?? {});
+      for (const key of keysOf(rows)) checkNoInventedValues(world, key, rows[key] ?? {});
     }
     const ring = this.#agreedRing();
     if (!this.#hasOverlapped && !this.#force) this.#checkWritesStay(ring);
@@ -128,8 +129,9 @@ class MembersInvariants implements Invariants {
   }
 
   /**
-   * Coordinators that know the ring ask quorums of it that overlap: what was acknowledged is read. What was not, a read
-   * may have seen before its replica handed over to one that lacks it. Paxos is handed over with the rows.
+   * Quorums overlap for coordinators that know the current ring, so acknowledged writes are read. An unacknowledged
+   * write may be read and then vanish, if its replica hands over to one that lacks it. Paxos state moves with the
+   * rows.
    */
   #checkAnswer(operation: OperationRecord): void {
     const { key, kind, id } = operation;
@@ -154,7 +156,7 @@ class MembersInvariants implements Invariants {
     }
   }
 
-  /** The ring, on which all agree that are on it or on their way. */
+  /** The ring, on which all members and joining nodes must agree. */
   #agreedRing(): readonly NodeId[] {
     const states = this.#world.setup.nodes.map((node) => this.#stateOf(node));
     const members = states.filter(
@@ -181,8 +183,8 @@ class MembersInvariants implements Invariants {
     );
   }
 
-  /** Of a node that is down what its disk tells. */
-  #stateOf(self: NodeId): Known {
+  /** A node's state or, if it is down, what its disk says. */
+  #stateOf(self: NodeId): StatusView {
     const { nodes } = this.#world.setup;
     const { up, replica, durable } = this.#world.node(self);
     if (up) return replica as CassandraState;

@@ -12,7 +12,7 @@ const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const MINUTES = 400_000;
 
 /** n1 to n5 are the ring, the others are spare machines. */
-function started(spares = 1): RingCluster {
+function startCluster(spares = 1): RingCluster {
   const cluster = new RingCluster(cassandra, 5 + spares, {}, cassandra.protocol, spares);
   cluster.pass(3000);
   for (const key of KEYS)
@@ -28,7 +28,7 @@ function statusAt(cluster: RingCluster, node: string, of: string): string | null
   return statusOf(cluster.world.node(node).replica as CassandraState, of);
 }
 
-/** The keys that a node holds, as it shows them. */
+/** The keys in a node's view. */
 function heldBy(cluster: RingCluster, node: string): string[] {
   return Object.keys(cluster.world.view(node).data).sort();
 }
@@ -38,8 +38,8 @@ function ownedBy(node: string, ring: readonly string[]): string[] {
 }
 
 describe('a node bootstraps', () => {
-  test('and has its share of the rows before anybody asks it for one', () => {
-    const cluster = started();
+  test('and has its share of the rows before it serves reads', () => {
+    const cluster = startCluster();
     expect(cluster.world.view('n6').role).toBe('spare');
     expect(cluster.request('n6', 'read', 'k1')).toMatchObject({
       class: 'fail',
@@ -47,7 +47,7 @@ describe('a node bootstraps', () => {
     });
     const record = change(cluster, 'join', 'n6');
     expect(record).toMatchObject({ class: 'ok' });
-    // Half a minute passes before rows move, so that everybody knows.
+    // Streaming starts only after 30 seconds, so that gossip can spread.
     expect((record.returned ?? 0) - record.invoked).toBeGreaterThanOrEqual(30_000);
     const ring = [...FIVE, 'n6'];
     expect(ownedBy('n6', ring).length).toBeGreaterThan(0);
@@ -59,13 +59,13 @@ describe('a node bootstraps', () => {
     }
   });
 
-  test('and is sent what is written meanwhile: a quorum and the new one have it', () => {
-    const cluster = started();
+  test('and receives concurrent writes, which need a quorum plus the new node', () => {
+    const cluster = startCluster();
     const join = cluster.start('n1', 'join', 'n6');
     cluster.pass(20_000);
     const moving = ownedBy('n6', [...FIVE, 'n6']);
     const [key = ''] = moving;
-    // Two old owners are a quorum of three, and not of three and one more.
+    // Two old replicas are a quorum of three, but not with a pending replica added.
     const [gone = ''] = placement(key, FIVE, 3);
     const here = FIVE.filter((node) => node !== gone);
     cluster.cut([gone, 'n6'], here);
@@ -85,7 +85,7 @@ describe('a node bootstraps', () => {
   });
 
   test('one at a time', () => {
-    const cluster = started(2);
+    const cluster = startCluster(2);
     cluster.start('n1', 'join', 'n6');
     cluster.pass(5000);
     expect(change(cluster, 'join', 'n7')).toMatchObject({
@@ -100,8 +100,8 @@ describe('a node bootstraps', () => {
     });
   });
 
-  test('not without anybody to gossip with', () => {
-    const cluster = started();
+  test('not without a peer to gossip with', () => {
+    const cluster = startCluster();
     cluster.cut(['n6'], FIVE);
     expect(change(cluster, 'join', 'n6', 'n6')).toMatchObject({
       class: 'fail',
@@ -113,8 +113,8 @@ describe('a node bootstraps', () => {
     });
   });
 
-  test('not while a node is down that gives up rows; it can be asked again when that is back', () => {
-    const cluster = started();
+  test('not while a stream source is down, but it can be retried when that is back', () => {
+    const cluster = startCluster();
     cluster.crash('n3');
     cluster.pass(30_000);
     const record = change(cluster, 'join', 'n6');
@@ -129,8 +129,8 @@ describe('a node bootstraps', () => {
     for (const key of KEYS) expect(cluster.request('n6', 'read', key, QUORUM).result?.value).toBe('old');
   });
 
-  test('and is forgotten when it dies on the way in', () => {
-    const cluster = started();
+  test('and is forgotten if it dies while joining', () => {
+    const cluster = startCluster();
     cluster.start('n1', 'join', 'n6');
     cluster.pass(10_000);
     cluster.crash('n6');
@@ -141,8 +141,8 @@ describe('a node bootstraps', () => {
     );
   });
 
-  test('and says so again to those who have forgotten it while it was silent', () => {
-    const cluster = started();
+  test('and announces itself again to peers that forgot it while it was silent', () => {
+    const cluster = startCluster();
     const join = cluster.start('n6', 'join', 'n6');
     cluster.pass(10_000);
     cluster.cut(['n6'], FIVE);
@@ -154,8 +154,8 @@ describe('a node bootstraps', () => {
     expect(FIVE.map((node) => statusAt(cluster, node, 'n6'))).toEqual(FIVE.map(() => 'JOINING'));
   });
 
-  test('and gives up when somebody who was to give it rows has left instead', () => {
-    const cluster = started();
+  test('and fails if a stream source leaves meanwhile', () => {
+    const cluster = startCluster();
     const join = cluster.start('n1', 'join', 'n6');
     cluster.pass(5000);
     const leave = cluster.start('n1', 'leave', 'n5');
@@ -170,8 +170,8 @@ describe('a node bootstraps', () => {
     expect(leave.class).toBe('ok');
   });
 
-  test('but who crashes on the way is not asked once more by the tool, whose connection is lost', () => {
-    const cluster = started();
+  test("and the tool does not restart it after a crash, which breaks the tool's connection", () => {
+    const cluster = startCluster();
     const join = cluster.start('n1', 'join', 'n6');
     cluster.pass(5000);
     cluster.crash('n6');
@@ -182,7 +182,7 @@ describe('a node bootstraps', () => {
   });
 
   test('and is still a member after a restart', () => {
-    const cluster = started();
+    const cluster = startCluster();
     change(cluster, 'join', 'n6');
     cluster.crash('n6');
     cluster.restart('n6');
@@ -192,8 +192,8 @@ describe('a node bootstraps', () => {
 });
 
 describe('a node is decommissioned', () => {
-  test('and hands its rows to those that are to have them', () => {
-    const cluster = started();
+  test('and streams its rows to their new owners', () => {
+    const cluster = startCluster();
     expect(change(cluster, 'leave', 'n2')).toMatchObject({ class: 'ok' });
     cluster.pass(5000);
     const ring = ['n1', 'n3', 'n4', 'n5'];
@@ -209,8 +209,8 @@ describe('a node is decommissioned', () => {
     });
   });
 
-  test('and what is asked of it meanwhile is refused', () => {
-    const cluster = started();
+  test('and a second decommission meanwhile is rejected', () => {
+    const cluster = startCluster();
     const leave = cluster.start('n1', 'leave', 'n2');
     cluster.pass(10_000);
     expect(change(cluster, 'leave', 'n2')).toMatchObject({
@@ -226,8 +226,8 @@ describe('a node is decommissioned', () => {
     });
   });
 
-  test('and says so for half a minute, so that all hear of it', () => {
-    const cluster = started();
+  test('and gossips its departure for 30 seconds, so that every node learns of it', () => {
+    const cluster = startCluster();
     const leave = cluster.start('n1', 'leave', 'n2');
     while (statusAt(cluster, 'n2', 'n2') !== 'LEFT') cluster.pass(1);
     cluster.cut(['n2'], ['n1', 'n3', 'n4', 'n5']);
@@ -239,8 +239,8 @@ describe('a node is decommissioned', () => {
     expect(leave.class).toBe('ok');
   });
 
-  test('and comes back as a new one', () => {
-    const cluster = started();
+  test('and can rejoin as a new node', () => {
+    const cluster = startCluster();
     change(cluster, 'leave', 'n2');
     cluster.pass(40_000);
     expect(change(cluster, 'join', 'n2')).toMatchObject({ class: 'ok' });
@@ -248,8 +248,8 @@ describe('a node is decommissioned', () => {
     for (const key of KEYS) expect(cluster.request('n2', 'read', key, QUORUM).result?.value).toBe('old');
   });
 
-  test('and comes back with a count of its own: what it had counted before is not counted twice or lost', () => {
-    const cluster = started();
+  test('and rejoins with a new counter shard, so that its old count is neither doubled nor lost', () => {
+    const cluster = startCluster();
     const likes = ['likes1', 'likes2', 'likes3'].find((key) => placement(key, FIVE, 3).includes('n2')) ?? '';
     const like = (at: string): void => void cluster.request(at, 'increment', likes, QUORUM);
     like('n2');
@@ -264,7 +264,7 @@ describe('a node is decommissioned', () => {
     expect(Object.keys(rows[likes] ?? {}).sort()).toEqual(['/count/n2', '/count/n2#1.3']);
   });
 
-  test('not where two at once would leave fewer nodes than replicas', () => {
+  test('not if two at once would leave fewer nodes than replicas', () => {
     const cluster = new RingCluster(cassandra, 4);
     cluster.pass(3000);
     const first = cluster.start('n1', 'leave', 'n2');
@@ -278,7 +278,7 @@ describe('a node is decommissioned', () => {
     expect(first.class).toBe('ok');
   });
 
-  test('not where fewer nodes than replicas would be left', () => {
+  test('not if fewer nodes than replicas would remain', () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.pass(3000);
     expect(change(cluster, 'leave', 'n2')).toMatchObject({
@@ -288,8 +288,8 @@ describe('a node is decommissioned', () => {
     });
   });
 
-  test('during a cut: the streams fail, it stays on its way out, and can be asked again', () => {
-    const cluster = started();
+  test('during a partition streaming fails, the node stays LEAVING, and the command can be retried', () => {
+    const cluster = startCluster();
     const leave = cluster.start('n1', 'leave', 'n2');
     cluster.pass(20_000);
     cluster.cut(['n1', 'n2'], ['n3', 'n4', 'n5']);

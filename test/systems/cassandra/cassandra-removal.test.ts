@@ -11,7 +11,7 @@ const FOUR = ['n1', 'n2', 'n3', 'n4'];
 const MINUTES = 400_000;
 
 /** n1 to n5 are the ring, n6 is a spare machine; n5 is down, and all have noticed. */
-function started(): RingCluster {
+function startCluster(): RingCluster {
   const cluster = new RingCluster(cassandra, 6, {}, cassandra.protocol, 1);
   cluster.pass(3000);
   for (const key of KEYS)
@@ -26,11 +26,11 @@ function remove(cluster: RingCluster, node: string, at = 'n1'): OperationRecord 
 }
 
 describe('nodetool removenode', () => {
-  test('has new owners fetch the rows of a dead node from the others', () => {
-    const cluster = started();
+  test("makes the new owners fetch a dead node's rows from the other replicas", () => {
+    const cluster = startCluster();
     const record = remove(cluster, 'n5');
     expect(record).toMatchObject({ class: 'ok', node: 'n1' });
-    // Half a minute passes in which the node may start again.
+    // It first waits 30 seconds, in case the node restarts.
     expect((record.returned ?? 0) - record.invoked).toBeGreaterThanOrEqual(30_000);
     cluster.pass(5000);
     for (const node of FOUR) {
@@ -42,8 +42,8 @@ describe('nodetool removenode', () => {
     }
   });
 
-  test('is refused for a node that is up, that is no member, that is this one, and at a spare machine', () => {
-    const cluster = started();
+  test('is rejected for a live node, a non-member or the node itself, and on a spare machine', () => {
+    const cluster = startCluster();
     const errorOf = (node: string, at?: string) => remove(cluster, node, at).error;
     expect(errorOf('n2')).toBe(
       'error: Node n2 is alive and owns this ID. Use decommission command to remove it from the ring',
@@ -60,8 +60,8 @@ describe('nodetool removenode', () => {
     );
   });
 
-  test('ends when the node starts again before anybody was told', () => {
-    const cluster = started();
+  test('fails if the node restarts before the removal is announced', () => {
+    const cluster = startCluster();
     const removal = cluster.start('n1', 'leave', 'n5', REMOVE);
     cluster.pass(10_000);
     cluster.restart('n5');
@@ -73,8 +73,8 @@ describe('nodetool removenode', () => {
     expect(cluster.world.view('n1').members?.voters).toEqual([...FOUR, 'n5']);
   });
 
-  test('of a node that was only cut off: it hears of it, and stops', () => {
-    const cluster = started();
+  test('stops a node that was only partitioned, once it hears of it', () => {
+    const cluster = startCluster();
     cluster.restart('n5');
     cluster.pass(10_000);
     cluster.cut(['n5'], [...FOUR, 'n6']);
@@ -87,16 +87,16 @@ describe('nodetool removenode', () => {
     expect(cluster.request('n5', 'join', 'n5', {}, MINUTES)).toMatchObject({ class: 'ok' });
   });
 
-  test('ends everywhere when it was asked at several nodes at once', () => {
-    const cluster = started();
+  test('succeeds everywhere when it is run on several nodes at once', () => {
+    const cluster = startCluster();
     const removals = ['n1', 'n2', 'n3'].map((node) => cluster.start(node, 'leave', 'n5', REMOVE));
     cluster.pass(60_000);
     expect(removals.map((removal) => removal.class)).toEqual(['ok', 'ok', 'ok']);
     for (const node of FOUR) expect(cluster.world.view(node).members?.voters).toEqual(FOUR);
   });
 
-  test('ends with an error where the node has been removed meanwhile, and does not bring it back', () => {
-    const cluster = started();
+  test('fails if the node was removed meanwhile, and does not bring it back', () => {
+    const cluster = startCluster();
     const first = cluster.start('n1', 'leave', 'n5', REMOVE);
     cluster.pass(15_000);
     const second = cluster.start('n2', 'leave', 'n5', REMOVE);
@@ -106,8 +106,8 @@ describe('nodetool removenode', () => {
     for (const node of FOUR) expect(cluster.world.view(node).members?.voters).toEqual(FOUR);
   });
 
-  test('ends where it was asked when that node is removed itself', () => {
-    const cluster = started();
+  test('ends if its coordinator is itself removed', () => {
+    const cluster = startCluster();
     const removal = cluster.start('n4', 'leave', 'n5', REMOVE);
     cluster.pass(28_000);
     cluster.cut(['n4'], ['n1', 'n2', 'n3', 'n6']);
@@ -119,8 +119,8 @@ describe('nodetool removenode', () => {
     expect(removal).toMatchObject({ class: 'info', error: 'client_loop: send disconnect: Broken pipe' });
   });
 
-  test('may be asked at another node when the first has crashed over it', () => {
-    const cluster = started();
+  test('can be run on another node after the first coordinator crashes', () => {
+    const cluster = startCluster();
     cluster.start('n1', 'leave', 'n5', REMOVE);
     cluster.pass(30_500);
     cluster.cut(['n2'], ['n1', 'n3', 'n4']);
@@ -134,8 +134,8 @@ describe('nodetool removenode', () => {
     expect(cluster.world.view('n4').members?.voters).toEqual(FOUR);
   });
 
-  test('that nobody completes ends the bootstrap that waits for rows of the removed node', () => {
-    const cluster = started();
+  test("even if never completed, fails a bootstrap that is waiting for the removed node's rows", () => {
+    const cluster = startCluster();
     cluster.restart('n5');
     cluster.pass(10_000);
     const bootstrap = cluster.start('n6', 'join', 'n6');
@@ -156,8 +156,8 @@ describe('nodetool removenode', () => {
     });
   });
 
-  test('cannot bring what only the dead node had, and no repair can', () => {
-    const cluster = started();
+  test('cannot recover data that only the dead node had, nor can a repair', () => {
+    const cluster = startCluster();
     cluster.restart('n5');
     cluster.pass(10_000);
     const key = cluster.keyOf(['n5'], ['n6']);

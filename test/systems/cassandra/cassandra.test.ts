@@ -17,7 +17,7 @@ const unavailable = (level: string, alive: number) =>
   `Not enough replica available for query at consistency ${level} (2 required but only ${alive} alive)`;
 
 describe('conformance', () => {
-  test('[CA1] on the side with one replica a quorum times out at first, and is refused at once when the others are convicted', () => {
+  test('[CA1] on the side with one replica, QUORUM first times out, then is unavailable once the others are marked down', () => {
     const cluster = new RingCluster(cassandra, 5);
     const key = cluster.keyOf(['n1', 'n2', 'n4']);
     cluster.pass(3000);
@@ -42,7 +42,7 @@ describe('conformance', () => {
     ]);
   });
 
-  test('[CA2] a clock 60 s ahead: what others write later is acknowledged and never seen, for 60 s', () => {
+  test('[CA2] after a write from a clock 60 s ahead, later writes are acknowledged but invisible for 60 s', () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.pass(2000);
     cluster.skew('n1', 60_000);
@@ -59,7 +59,7 @@ describe('conformance', () => {
     expect(cluster.request('n3', 'read', 'order', at('ALL')).result?.value).toBe('at last');
   });
 
-  test('[CA3] both sides change a row: different columns both survive, of one column the later clock', () => {
+  test('[CA3] both sides change a row: different columns both survive, and within a column the later timestamp wins', () => {
     const cluster = new RingCluster(cassandra, 4);
     const key = cluster.keyOf(['n1', 'n2', 'n3']);
     cluster.pass(2000);
@@ -81,7 +81,7 @@ describe('conformance', () => {
     }
   });
 
-  test('[CA3] both sides add to a set: each item is a cell, both stay', () => {
+  test('[CA3] both sides add to a set: each item is a cell, so both survive', () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.request('n1', 'add', 'cart', { value: 'milk', ...at('ALL') });
     cluster.cut(['n1', 'n2'], ['n3']);
@@ -95,7 +95,7 @@ describe('conformance', () => {
     }
   });
 
-  test('[CA4] after the hint window a write reaches a node that was down by a read or a repair only', () => {
+  test('[CA4] after the hint window, a write reaches a node that was down only by read repair or a repair', () => {
     const cluster = new RingCluster(cassandra, 3, { maxHintWindow: 5000 });
     cluster.pass(2000);
     cluster.crash('n3');
@@ -118,7 +118,7 @@ describe('conformance', () => {
     expect([seenAtN3('repaired'), seenAtN3('never')]).toEqual(['too late', 'too late']);
   });
 
-  test('[CA5] a delete that a replica never heard of: after gc_grace the value comes back everywhere', () => {
+  test('[CA5] a delete that one replica missed is undone everywhere after gc_grace', () => {
     const zombie = (gcGrace: number) => {
       const cluster = new RingCluster(cassandra, 3, { maxHintWindow: 0, gcGrace });
       cluster.request('n1', 'write', 'order', { value: 'tea', ...at('ALL') });
@@ -137,18 +137,19 @@ describe('conformance', () => {
     expect(zombie(864_000)).toEqual([null, null]);
   });
 
-  test('[CA6] a write that failed at QUORUM shows up, and stays only because reads repair', () => {
+  test('[CA6] a write that timed out at QUORUM becomes visible, and stays so only through read repair', () => {
     const reads = (readRepair: string) => {
-      // Without a hint the write is on one replica; nothing but reads can spread it.
+      // Without hints the write is on one replica, and only reads can spread it.
       const cluster = new RingCluster(cassandra, 3, { readRepair, maxHintWindow: 0, speculativeRetry: 0 });
       cluster.request('n1', 'write', 'order', { value: 'old', ...at('ALL') });
       cluster.cut(['n1'], ['n2', 'n3']);
       const write = cluster.request('n1', 'write', 'order', { value: 'new', ...at('QUORUM') });
       expect([write.class, write.error]).toEqual(['info', timeout('QUORUM', 1)]);
       cluster.heal();
-      // The request comes with the next attempt of its connection, too late to be taken.
+      // The delayed write arrives with the connection's next retransmission, and is dropped as expired.
       cluster.pass(2000);
-      // n1 asks itself and n2, n2 itself and n1; then n3 is asked together with one that may have been repaired.
+      // n1 reads from itself and n2, and n2 from itself and n1. Then n3 reads from itself and n2, which may have
+      // been repaired.
       const seen = ['n1', 'n2'].map(
         (node) => cluster.request(node, 'read', 'order', at('QUORUM')).result?.value,
       );
@@ -162,7 +163,7 @@ describe('conformance', () => {
 });
 
 describe('the table of scenarios', () => {
-  /** A key with two replicas left and one right, a few seconds or half a minute after the cut. */
+  /** A key with two replicas on the left side and one on the right, `after` ms into a partition. */
   function split(after: number) {
     const cluster = new RingCluster(cassandra, 5);
     const key = cluster.keyOf(['n1', 'n2', 'n4']);
@@ -173,14 +174,14 @@ describe('the table of scenarios', () => {
     return { cluster, key };
   }
 
-  test('S1 QUORUM, soon: one side goes on, the other waits and fails', () => {
+  test('S1 QUORUM, early in a partition: one side stays available, and the other times out', () => {
     const { cluster, key } = split(2000);
     expect(summary(cluster.request('n3', 'write', key, { value: 'a', ...at('QUORUM') }))).toEqual([
       'ok',
       null,
       0,
     ]);
-    // The replica that is not there may be asked first; the speculative third one masks it.
+    // The unreachable replica may be asked first. Speculative retry masks that.
     expect(summary(cluster.request('n3', 'read', key, at('QUORUM')))[1]).toBe('a');
     expect(summary(cluster.request('n5', 'write', key, { value: 'b', ...at('QUORUM') }))).toEqual([
       'info',
@@ -189,7 +190,7 @@ describe('the table of scenarios', () => {
     ]);
   });
 
-  test('S1 ONE: both sides go on; the older write is dropped without a trace', () => {
+  test('S1 ONE: both sides stay available, and the older write is silently dropped', () => {
     const { cluster, key } = split(30_000);
     expect(summary(cluster.request('n1', 'write', key, { value: 'left' }))).toEqual(['ok', null, 0]);
     cluster.pass(100);
@@ -210,7 +211,7 @@ describe('the table of scenarios', () => {
     ).toBe(3);
   });
 
-  test('S1 ANY with no replica on this side: a hint is enough, and nobody can read it before the heal', () => {
+  test('S1 ANY with no replica on this side: a hint is enough, but cannot be read before the heal', () => {
     const cluster = new RingCluster(cassandra, 5);
     const key = cluster.keyOf(left);
     cluster.pass(3000);
@@ -235,7 +236,7 @@ describe('the table of scenarios', () => {
     expect(cluster.request('n1', 'read', key).result?.value).toBe('kept');
   });
 
-  test('S1 lightweight transactions: the side with a quorum decides, the other times out and later is refused', () => {
+  test('S1 lightweight transactions: the side with a quorum decides; the other times out, and later is unavailable', () => {
     const { cluster, key } = split(2000);
     const cas = (node: string, expected: string, value: string) =>
       cluster.request(node, 'cas', key, { expected, value });
@@ -254,7 +255,7 @@ describe('the table of scenarios', () => {
     expect(cluster.request('n5', 'read', key, at('SERIAL')).result?.value).toBe('mine');
   });
 
-  test('S5c replica to coordinator dead: applied, not acknowledged', () => {
+  test("S5c with the replicas' replies lost, a write is applied but not acknowledged", () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.pass(3000);
     cluster.cut(['n2', 'n3'], ['n1'], true);
@@ -263,7 +264,7 @@ describe('the table of scenarios', () => {
     expect(cluster.request('n2', 'read', 'order').result?.value).toBe('tea');
   });
 
-  test('S6 a bridge: heartbeats come across it, so nobody is convicted and ALL times out for good', () => {
+  test('S6 a bridge: gossip crosses it, so no node is marked down and ALL keeps timing out', () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.pass(3000);
     cluster.cut(['n1'], ['n3']);
@@ -281,7 +282,7 @@ describe('the table of scenarios', () => {
     ]);
   });
 
-  test('S7 a crashed replica costs QUORUM nothing; hints bring it up to date', () => {
+  test('S7 a crashed replica does not affect QUORUM, and hints bring it up to date', () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.pass(3000);
     cluster.crash('n3');
@@ -310,7 +311,7 @@ describe('the table of scenarios', () => {
 });
 
 describe('lightweight transactions', () => {
-  test('of two who compare and set the same value one is applied, the other finds it', () => {
+  test('of two concurrent compare-and-sets one is applied, and the other returns its value', () => {
     const cluster = new RingCluster(cassandra, 5);
     const first = cluster.start('n1', 'cas', 'seat', { expected: null, value: 'ann' });
     const second = cluster.start('n4', 'cas', 'seat', { expected: null, value: 'bob' });
@@ -322,7 +323,7 @@ describe('lightweight transactions', () => {
     expect(cluster.request('n3', 'read', 'seat', at('SERIAL')).result?.value).toBe(winner);
   });
 
-  test('conditions as CQL has them: IF value =, IF EXISTS, IF NOT EXISTS', () => {
+  test("supports CQL's conditions: IF value =, IF EXISTS, IF NOT EXISTS", () => {
     const cluster = new RingCluster(cassandra, 3);
     const write = (value: string, condition: string) =>
       cluster.request('n1', 'write', 'seat', { value, options: { if: condition } }).result;
@@ -342,10 +343,10 @@ describe('lightweight transactions', () => {
     );
   });
 
-  test('a proposal that only some had accepted is completed by whoever comes next', () => {
+  test('an accepted but uncommitted proposal is completed by the next transaction', () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.pass(3000);
-    // n2 and n3 take the proposal, but n1 hears no answer to it: the writer does not know.
+    // n2 and n3 accept the proposal, but their replies to n1 are lost, so the writer does not know.
     const write = cluster.start('n1', 'cas', 'seat', { expected: null, value: 'ann' });
     for (let steps = 0; steps < 500 && !cluster.world.flights().some(isProposal); steps++) cluster.pass(1);
     cluster.cut(['n2', 'n3'], ['n1'], true);
@@ -360,20 +361,20 @@ describe('lightweight transactions', () => {
     expect(cluster.request('n2', 'read', 'seat', at('QUORUM')).result?.value).toBe('ann');
   });
 
-  test('a plain write knows nothing of ballots: with a clock ahead it wins over transactions to come', () => {
+  test('a plain write ignores Paxos: with a clock ahead, it wins over later transactions', () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.skew('n3', 60_000);
     cluster.request('n3', 'write', 'seat', { value: 'plain', ...at('QUORUM') });
     cluster.pass(1000);
     const cas = cluster.request('n1', 'cas', 'seat', { expected: 'plain', value: 'ann' });
     expect(cas.result).toEqual({ applied: true });
-    // Applied, says the answer. The row says otherwise.
+    // The reply says that it was applied, but the row is unchanged.
     expect(cluster.request('n1', 'read', 'seat', at('SERIAL')).result?.value).toBe('plain');
   });
 });
 
 describe('counters', () => {
-  test('both sides of a partition count; afterwards nothing is missing', () => {
+  test('increments on both sides of a partition add up after the heal', () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.pass(3000);
     cluster.cut(['n1', 'n2'], ['n3']);
@@ -389,7 +390,7 @@ describe('counters', () => {
     ]);
   });
 
-  test('an increment that timed out may have counted: asked again it counts twice', () => {
+  test('an increment that timed out may have been applied, so a retry counts it twice', () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.pass(3000);
     cluster.cut(['n2', 'n3'], ['n1'], true);
@@ -403,7 +404,7 @@ describe('counters', () => {
 });
 
 describe('the system', () => {
-  test('list elements are ordered by the clocks of those who appended them', () => {
+  test("list elements are ordered by their writers' clocks", () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.pass(10_000);
     cluster.request('n1', 'append', 'chat', { value: 'question', ...at('ALL') });
@@ -412,7 +413,7 @@ describe('the system', () => {
     expect(cluster.request('n3', 'read', 'chat').result?.value).toEqual(['answer', 'question']);
   });
 
-  test('a repair does not begin while a neighbour is down', () => {
+  test('a repair fails while a neighbour is down', () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.pass(3000);
     cluster.crash('n3');
@@ -421,7 +422,7 @@ describe('the system', () => {
     expect(cluster.request('n1', 'sync', 'order').error).toBe('Endpoint not alive: n3');
   });
 
-  test('a higher threshold convicts later', () => {
+  test('a higher phi threshold marks a node down later', () => {
     const convictedAfter = (phiConvictThreshold: number) => {
       const { cluster } = isolated({ phiConvictThreshold });
       let seconds = 0;
@@ -437,7 +438,7 @@ describe('the system', () => {
     expect([usual > 16, usual < 23]).toEqual([true, true]);
   });
 
-  test('a node that was paused does not convict the others for its own silence', () => {
+  test('a paused node does not mark the others down when it resumes', () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.pass(3000);
     cluster.world.apply({ kind: 'pause', node: 'n1' });
@@ -450,7 +451,7 @@ describe('the system', () => {
     expect(cluster.facts('n2')).toEqual([]);
   });
 
-  test('refuses settings that do not go together, naming the knob', () => {
+  test('rejects incompatible settings, naming the setting', () => {
     expect(() => resolveKnobs(cassandra, {}, 2)).toThrow(
       'knobs.replicationFactor: 3 is more than the number of nodes, 2',
     );
@@ -459,7 +460,7 @@ describe('the system', () => {
     );
   });
 
-  test('in one data centre EACH_QUORUM is its quorum', () => {
+  test('with one data centre, EACH_QUORUM equals QUORUM', () => {
     const cluster = new RingCluster(cassandra, 3);
     cluster.world.apply({ kind: 'crash', node: 'n3', disk: 'kept' });
     expect(cluster.request('n1', 'write', 'seat', { value: 'ann', ...at('EACH_QUORUM') }).class).toBe('ok');
@@ -474,7 +475,7 @@ describe('the system', () => {
     expect(cluster.request('n1', 'sync', 'seat').class).toBe('ok');
   });
 
-  test('says what a side can do, by key', () => {
+  test("reports a side's availability by key", () => {
     const cluster = new RingCluster(cassandra, 5);
     const { world } = cluster;
     const nodes = world.setup.nodes;
@@ -495,7 +496,7 @@ describe('the system', () => {
     );
   });
 
-  test('300 nodes gossip with one other each, not with all', () => {
+  test('each of 300 nodes gossips with one peer per round, not with all', () => {
     const { world } = new RingCluster(cassandra, 300);
     world.advance(10_000);
     expect(world.counts.sent / 10).toBeGreaterThan(3 * 290);

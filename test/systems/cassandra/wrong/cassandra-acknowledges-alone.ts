@@ -3,7 +3,7 @@ import { cassandra } from '../../../../shared/systems/cassandra/replica.ts';
 import type { CassandraShape } from '../../../../shared/systems/cassandra/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: one confirmation counts for all that the level asks for. */
+/** Deliberate bug: one acknowledgement satisfies any consistency level. */
 export const acknowledgesAlone: Protocol<CassandraShape> = {
   ...cassandra,
   step(state, input, env) {

@@ -3,7 +3,7 @@ import { cassandra } from '../../../../shared/systems/cassandra/replica.ts';
 import type { CassandraShape } from '../../../../shared/systems/cassandra/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: a condition is checked against the coordinator's own copy, and then a plain write goes out. */
+/** Deliberate bug: a condition is checked against the coordinator's own copy, followed by a plain write. */
 export const checksThenWrites: Protocol<CassandraShape> = {
   ...cassandra,
   step(state, input, env) {

@@ -2,7 +2,7 @@ import { cassandra } from '../../../../shared/systems/cassandra/replica.ts';
 import type { CassandraShape } from '../../../../shared/systems/cassandra/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: a replica takes what arrives last, whatever its timestamp. */
+/** Deliberate bug: a replica keeps the cell that arrives last, whatever its timestamp. */
 export const keepsWhatComesLast: Protocol<CassandraShape> = {
   ...cassandra,
   step(state, input, env) {

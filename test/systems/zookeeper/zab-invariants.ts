@@ -6,20 +6,20 @@ import type { World } from '../../../shared/sim/world.ts';
 import { Violation, type Invariants } from '../../support/fuzz.ts';
 
 /**
- * Zab's properties (Junqueira, Reed, Serafini 2011, section III) and what ZooKeeper promises its clients, checked
- * after every input of every node: integrity and total order, one established leader an epoch, and that what is
- * committed is on a quorum's disks and in every later leader's history.
+ * Zab's properties (Junqueira, Reed, Serafini 2011, section III) and ZooKeeper's client guarantees, checked after
+ * every input of every node: integrity, total order, one established leader per epoch, and that every committed
+ * transaction is on a quorum's disks and in every later leader's history.
  */
 export class ZabInvariants implements Invariants {
   readonly #leaders = new Map<number, NodeId>();
-  /** What some server has delivered; every other must deliver the same, in the same order. */
+  /** The transactions that some server has delivered. Every other must deliver the same, in the same order. */
   readonly #delivered: Transaction[] = [];
   readonly #seen = new Map<NodeId, number>();
 
-  /** `stateOf`: the ensemble's part of a node's replica, or of its disk; undefined where there is none. */
+  /** Extracts the ZooKeeper server's state from a node's replica. Undefined if the node runs none. */
   readonly #stateOf: (replica: object) => ZabState | undefined;
   readonly #logOf: (world: World, node: NodeId) => readonly Transaction[];
-  /** Those who vote, as of what was delivered. */
+  /** The voters according to the delivered transactions. */
   #voters: readonly NodeId[];
 
   constructor(
@@ -42,9 +42,10 @@ export class ZabInvariants implements Invariants {
   }
 
   /**
-   * Everything has come to rest: nothing acknowledged is missing, and all servers are alike. Some stay out, in ZooKeeper
-   * too: who has accepted a later epoch than the leader's, from one whom no quorum followed (Learner.registerWithLeader),
-   * and who has logged a configuration that came to nothing, of which too few follow (FastLeaderElection.getVoteTracker).
+   * After recovery, no acknowledged write is missing and the servers have converged. As in ZooKeeper, two kinds of
+   * server may be unable to rejoin: one that accepted a later epoch than the leader's from a failed candidate
+   * (Learner.registerWithLeader), and one that logged an uncommitted configuration in which too few servers follow
+   * the leader (FastLeaderElection.getVoteTracker).
    */
   afterRecovery(world: World): void {
     checkChanges(dataOperations(world.operations));
@@ -57,14 +58,14 @@ export class ZabInvariants implements Invariants {
     if (new Set(trees).size > 1) throw new Violation('convergence', 'servers hold different trees');
   }
 
-  /** Those who vote, without those who cannot follow the leader before the next election. */
+  /** The voters, except those that cannot follow the leader until the next election. */
   #followable(world: World): ZabState[] {
     const states = this.#voters.flatMap((node) => this.#stateOf(world.node(node).replica) ?? []);
     const serving = states.filter(({ role }) => role.kind !== 'looking' && role.phase === 'serve');
     const led = serving.find(({ role }) => role.kind === 'leading');
     if (led === undefined) return states;
     const nodes = serving.map(({ self }) => self);
-    return states.filter((state) => state.acceptedEpoch <= led.currentEpoch && canFind(state, nodes));
+    return states.filter((state) => state.acceptedEpoch <= led.currentEpoch && canFindLeader(state, nodes));
   }
 
   #checkLeader(state: ZabState): void {
@@ -75,7 +76,8 @@ export class ZabInvariants implements Invariants {
       throw new Violation('one leader an epoch', what);
     }
     this.#leaders.set(state.currentEpoch, state.self);
-    // Of earlier epochs: who hears late that it was followed may lead an epoch that is over, and commits nothing there.
+    // Only earlier epochs count: a server may learn late that it leads an epoch that is already over, and commits
+    // nothing in it.
     const missing = this.#delivered.find(
       ({ zxid }, i) => epochOf(zxid) < state.currentEpoch && state.log[i]?.zxid !== zxid,
     );
@@ -103,7 +105,7 @@ export class ZabInvariants implements Invariants {
     const holds = (node: NodeId) => this.#logOf(world, node)[place]?.zxid === zxid;
     const isQuorum = (voters: readonly NodeId[]) => voters.filter(holds).length > voters.length / 2;
     const next = change.kind === 'reconfig' ? change.voters : this.#voters;
-    // A new configuration takes a quorum of the old one and of itself.
+    // A reconfiguration needs a quorum of both the old and the new voters.
     if (!isQuorum(this.#voters) || !isQuorum(next)) {
       const holders = world.setup.nodes.filter(holds);
       const what = `${state.self} delivers ${zxid.toString(16)}, held by ${holders.join(', ')}`;
@@ -114,14 +116,20 @@ export class ZabInvariants implements Invariants {
   }
 }
 
-/** Whether those who serve are a quorum of what a server that looks for a leader has logged last. */
-function canFind({ role, configurations }: ZabState, serving: readonly NodeId[]): boolean {
+/**
+ * True unless the server is looking, and the serving ones are not a quorum of the last configuration that it
+ * logged.
+ */
+function canFindLeader({ role, configurations }: ZabState, serving: readonly NodeId[]): boolean {
   const voters = configurations?.at(-1)?.voters;
   if (role.kind !== 'looking' || voters === undefined) return true;
   return 2 * voters.filter((voter) => serving.includes(voter)).length > voters.length;
 }
 
-/** Reads that came after an acknowledged change of their key and returned something older: ZooKeeper allows them. */
+/**
+ * Counts the reads that returned an older value than a write acknowledged before they began. ZooKeeper allows
+ * these.
+ */
 export function countStaleReads(operations: readonly OperationRecord[]): number {
   const writes = operations.filter(({ kind, class: outcome }) => kind === 'write' && outcome === 'ok');
   return operations.filter(({ kind, class: outcome, key, invoked, result }) => {
@@ -137,7 +145,7 @@ export function countStaleReads(operations: readonly OperationRecord[]): number 
   }).length;
 }
 
-/** Changes are linearizable: with zxids as witnesses, what came later in real time is later in the order. */
+/** Writes are linearizable: their zxids respect real-time order. */
 function checkChanges(operations: readonly OperationRecord[]): void {
   const changes = operations.filter(
     ({ kind, class: outcome, result }) =>

@@ -6,7 +6,7 @@ import { World } from '../../../shared/sim/world.ts';
 import { resolveKnobs } from '../../../shared/systems/system.ts';
 import { zooKeeper } from '../../../shared/systems/zookeeper/zookeeper.ts';
 
-/** A ZooKeeper ensemble n1 … in a world, with the moves that scenarios are made of. */
+/** A simulated ZooKeeper ensemble, with helpers for writing scenarios. */
 export class ZooKeeperCluster {
   readonly world: World;
   readonly nodes: readonly NodeId[];
@@ -34,7 +34,7 @@ export class ZooKeeperCluster {
     throw new Error('no leader after 40 seconds');
   }
 
-  /** The server that leads the latest epoch, and serves. */
+  /** The serving leader with the highest epoch. */
   leader(): NodeId | null {
     const leading = this.nodes.filter((node) => {
       const { role } = this.state(node);
@@ -69,7 +69,7 @@ export class ZooKeeperCluster {
     this.world.apply({ kind: 'heal', between: null });
   }
 
-  /** Asks without waiting; the answer is written into the record. */
+  /** Starts an operation, and returns the record that will receive its outcome. */
   start(node: NodeId, operation: OperationRequest): OperationRecord {
     this.world.apply({ kind: 'operate', node, operation });
     const record = this.world.operations.at(-1);
@@ -77,7 +77,7 @@ export class ZooKeeperCluster {
     return record;
   }
 
-  /** Asks, and lets time pass until the answer is there, or `limit` milliseconds. */
+  /** Starts an operation and advances time until it returns, for at most `limit` ms. */
   request(node: NodeId, operation: OperationRequest, limit = 5000): OperationRecord {
     const record = this.start(node, operation);
     for (let waited = 0; waited < limit && record.returned === null; waited += 10) this.pass(10);
@@ -92,7 +92,7 @@ export class ZooKeeperCluster {
     return this.request(node, { kind: 'read', key }, limit);
   }
 
-  /** What a server's own tree holds under a key. */
+  /** A key's value in a server's local tree. */
   held(node: NodeId, key: string): unknown {
     return this.state(node).tree.znodes[key]?.value ?? null;
   }

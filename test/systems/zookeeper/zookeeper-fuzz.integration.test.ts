@@ -26,7 +26,7 @@ describe('under faults ZooKeeper is safe after every event and recovers', { time
     fuzzSweep(zooKeeperFuzz, { seeds: 150, events, moreThan: 10 });
   });
 
-  test('while servers come to vote and go', () => {
+  test('during reconfigurations', () => {
     const events = ['join ok', 'join fail', 'leave ok', 'leave info', 'mark members'];
     fuzzSweep(zooKeeperMembersFuzz, { first: 201, seeds: 100, events, moreThan: 10 });
   });
@@ -41,10 +41,10 @@ describe('under faults ZooKeeper is safe after every event and recovers', { time
     for (const seed of seeds) expect(fuzz(zooKeeperMembersFuzz, seed).violation, `seed ${seed}`).toBeNull();
   });
 
-  test('stale reads, which ZooKeeper allows, are found where a server serves on while it is cut off', () => {
+  test('stale reads, which ZooKeeper allows, occur while a partitioned server keeps serving', () => {
     const subject: FuzzSubject = {
       ...zooKeeperFuzz,
-      // A server notices after five ticks that its leader is silent.
+      // A server takes five ticks to notice that its leader is silent.
       knobs: { ...zooKeeperFuzz.knobs, tickTime: 1000, sessionTimeout: 10_000 },
       faults: ['cut', 'isolate', 'isolate the leader', 'heal', 'heal'],
       recoveryFor: 90_000,
@@ -58,8 +58,8 @@ describe('under faults ZooKeeper is safe after every event and recovers', { time
   });
 });
 
-describe('what would be wrong is found', { timeout: 60_000 }, () => {
-  test('a leader that commits what it alone has', () => {
+describe('the invariants catch deliberately broken protocols', { timeout: 60_000 }, () => {
+  test('a leader that commits without a quorum', () => {
     expect(firstFailure({ ...zooKeeperFuzz, protocol: commitsAlone })).toBe('commit needs a quorum');
   });
 
@@ -69,12 +69,12 @@ describe('what would be wrong is found', { timeout: 60_000 }, () => {
     );
   });
 
-  test('an accepted epoch that is not on the disk', () => {
+  test('an accepted epoch that is not persisted', () => {
     expect(firstFailure({ ...zooKeeperFuzz, protocol: forgetsItsEpoch, sizes: [3] })).not.toMatch(/^seed/);
   });
 });
 
-/** The first claim that a wrong protocol breaks. */
+/** The first invariant that a broken protocol violates. */
 function firstFailure(subject: FuzzSubject): string {
   for (let seed = 1; seed < 300; seed++) {
     const { violation } = fuzz(subject, seed);

@@ -5,7 +5,7 @@ import { COMMON_FAULTS, MEMBER_FAULTS } from '../../support/fuzz-faults.ts';
 import type { FuzzSubject } from '../../support/fuzz.ts';
 import { ZabInvariants } from './zab-invariants.ts';
 
-/** ZooKeeper under faults. Ticks are ten times quicker than by default, so that a run of seconds sees several leaders. */
+/** ZooKeeper under faults. Ticks are ten times faster than the default, so that a short run has several leaders. */
 export const zooKeeperFuzz: FuzzSubject = {
   protocol: zooKeeper.protocol,
   driver: zooKeeper.driver,
@@ -13,7 +13,7 @@ export const zooKeeperFuzz: FuzzSubject = {
   sizes: [3, 3, 5],
   faults: COMMON_FAULTS,
   faultsFor: 15_000,
-  // Who was without a leader for long asks more and more rarely.
+  // A server that has long been without a leader has backed off its notifications.
   recoveryFor: 35_000,
   answersWithin: 3000,
   operation: randomOperation,
@@ -21,14 +21,14 @@ export const zooKeeperFuzz: FuzzSubject = {
   invariants: (world) => new ZabInvariants(world),
 };
 
-/** Servers that come to vote and go. */
+/** With reconfigurations. */
 export const zooKeeperMembersFuzz: FuzzSubject = {
   ...zooKeeperFuzz,
   knobs: { ...zooKeeperFuzz.knobs, reconfigEnabled: true },
   sizes: [4, 5, 6],
   spares: 2,
   faults: MEMBER_FAULTS,
-  // A server that does not vote hears of a leader when it asks again, after up to a minute.
+  // A non-voting server learns of a leader only with its next notification, after up to a minute.
   recoveryFor: 70_000,
 };
 

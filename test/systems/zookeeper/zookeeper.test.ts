@@ -7,8 +7,8 @@ const LOST = 'KeeperErrorCode = ConnectionLoss for /colour';
 const minority = ['n1', 'n2'];
 const majority = ['n3', 'n4', 'n5'];
 
-/** Five servers, led by n5 as the highest id, with a key that everybody has. */
-function onStart(knobs: object = {}): ZooKeeperCluster {
+/** Five servers led by n5, which has the highest ID, with one key on all of them. */
+function startEnsemble(knobs: object = {}): ZooKeeperCluster {
   const cluster = new ZooKeeperCluster(5, knobs);
   expect(cluster.elect()).toBe('n5');
   expect(cluster.write('n5', 'colour', 'red').class).toBe('ok');
@@ -18,9 +18,9 @@ function onStart(knobs: object = {}): ZooKeeperCluster {
 }
 
 describe('conformance', () => {
-  test('[ZK1] a read at another server may miss a write that was acknowledged; after a write or a sync there it may not', () => {
-    const cluster = onStart();
-    // n1 hears of everything two seconds late, but it hears of it.
+  test('[ZK1] a read on another server may miss an acknowledged write, but not after a write or a sync there', () => {
+    const cluster = startEnsemble();
+    // n1 receives everything from the leader two seconds late.
     cluster.world.apply({
       kind: 'link',
       from: { nodes: ['n5'] },
@@ -41,8 +41,8 @@ describe('conformance', () => {
     expect(cluster.request('n1', synced).result?.value).toBe('white');
   });
 
-  test('[ZK2] the side of the old leader reads on for syncLimit ticks, stale; then it serves nobody', () => {
-    const cluster = onStart();
+  test("[ZK2] the old leader's side serves stale reads for syncLimit ticks, and then nothing", () => {
+    const cluster = startEnsemble();
     const [far, near] = [
       ['n1', 'n2', 'n3'],
       ['n4', 'n5'],
@@ -59,15 +59,16 @@ describe('conformance', () => {
     expect(cluster.read('n4', 'colour', 10_000)).toMatchObject({ class: 'fail', error: LOST });
   });
 
-  test('[ZK3] a client that is cut off loses its lock without hearing of it; the token tells it from the next holder', () => {
-    const cluster = onStart();
+  test('[ZK3] a partitioned client loses its lock without knowing, and the next holder has a higher token', () => {
+    const cluster = startEnsemble();
     const first = cluster.request('n1', { kind: 'lock', key: 'door' });
     const second = cluster.start('n4', { kind: 'lock', key: 'door' });
     cluster.cut(minority, majority);
     cluster.pass(20_000);
     expect(second.returned).toBeNull();
     cluster.pass(25_000);
-    // 30 seconds of session, rounded up to ticks. The first client still believes that it holds the lock.
+    // The 30-second session, rounded up to ticks, has expired. The first client still believes that it holds the
+    // lock.
     expect(second.class).toBe('ok');
     expect(second.result?.token ?? 0).toBeGreaterThan(first.result?.token ?? 0);
     expect(cluster.world.node('n1').driver).toMatchObject({ locks: { door: expect.any(String) as string } });
@@ -80,8 +81,8 @@ describe('conformance', () => {
     expect(cluster.request('n4', { kind: 'unlock', key: 'door' }).class).toBe('ok');
   });
 
-  test('[ZK3] the ephemeral znode of a client that is cut off goes with its session, on the side of the quorum', () => {
-    const cluster = onStart({ sessionTimeout: 8000 });
+  test("[ZK3] the majority deletes a partitioned client's ephemeral znode when its session expires", () => {
+    const cluster = startEnsemble({ sessionTimeout: 8000 });
     const create = { kind: 'create', key: 'here', value: 'n1', options: { ephemeral: true } } as const;
     expect(cluster.request('n1', create).class).toBe('ok');
     expect(cluster.request('n2', create)).toMatchObject({ error: 'KeeperErrorCode = NodeExists for /here' });
@@ -91,8 +92,8 @@ describe('conformance', () => {
     expect(cluster.held('n1', 'here')).toBe('n1');
   });
 
-  test('[ZK4] a proposal that the old leader alone has logged is cut off when it rejoins', () => {
-    const cluster = onStart();
+  test('[ZK4] a proposal that only the old leader has logged is truncated when it rejoins', () => {
+    const cluster = startEnsemble();
     cluster.cut(['n5'], ['n1', 'n2', 'n3', 'n4']);
     const write = cluster.start('n5', { kind: 'write', key: 'colour', value: 'alone' });
     const create = cluster.start('n5', { kind: 'create', key: 'shade', value: 'alone' });
@@ -104,14 +105,14 @@ describe('conformance', () => {
     cluster.elect();
     expect([write.class, create.class]).toEqual(['info', 'info']);
     expect(cluster.nodes.map((node) => cluster.held(node, 'colour'))).toEqual(cluster.nodes.map(() => 'new'));
-    // Nothing was written over this one: it is gone because the log was cut.
+    // This znode was not overwritten, so only the truncation can have removed it.
     expect(cluster.nodes.map((node) => cluster.held(node, 'shade'))).toEqual(cluster.nodes.map(() => null));
   });
 });
 
 describe('faults', () => {
-  test('S1: the majority goes on; the minority reads stale values, then refuses', () => {
-    const cluster = onStart();
+  test('S1: the majority stays available; the minority serves stale reads, then refuses', () => {
+    const cluster = startEnsemble();
     cluster.cut(minority, majority);
     expect(cluster.write('n3', 'colour', 'blue').class).toBe('ok');
     const hanging = cluster.start('n2', { kind: 'write', key: 'colour', value: 'green' });
@@ -126,8 +127,8 @@ describe('faults', () => {
     expect(cluster.read('n1', 'colour', 10_000).result?.value).toBe('blue');
   });
 
-  test('S2: with the leader in the minority the others elect one after ten seconds or so', () => {
-    const cluster = onStart();
+  test('S2: with the leader in the minority, the others elect a new one after about ten seconds', () => {
+    const cluster = startEnsemble();
     cluster.cut(['n1', 'n2', 'n3'], ['n4', 'n5']);
     cluster.pass(9000);
     expect(cluster.leader()).toBe('n5');
@@ -135,7 +136,7 @@ describe('faults', () => {
     expect(cluster.leader()).toBe('n3');
   });
 
-  test('S3: of an even split neither half goes on', () => {
+  test('S3: neither half of an even split is available', () => {
     const cluster = new ZooKeeperCluster(4);
     cluster.elect();
     cluster.cut(['n1', 'n2'], ['n3', 'n4']);
@@ -145,31 +146,35 @@ describe('faults', () => {
     }
   });
 
-  test.each([true, false])('S5: one dead direction is a lost connection (leader cannot send: %s)', (deaf) => {
-    const cluster = onStart();
-    const others = cluster.others('n5');
-    if (deaf) cluster.cut(['n5'], others, true);
-    else cluster.cut(others, ['n5'], true);
-    cluster.pass(40_000);
-    expect(cluster.leader()).not.toBe('n5');
-    expect(cluster.leader()).not.toBeNull();
-    expect(cluster.write('n1', 'colour', 'blue').class).toBe('ok');
-  });
+  test.each([true, false])(
+    'S5: a one-way partition acts as a lost connection (leader cannot send: %s)',
+    (deaf) => {
+      const cluster = startEnsemble();
+      const others = cluster.others('n5');
+      if (deaf) cluster.cut(['n5'], others, true);
+      else cluster.cut(others, ['n5'], true);
+      cluster.pass(40_000);
+      expect(cluster.leader()).not.toBe('n5');
+      expect(cluster.leader()).not.toBeNull();
+      expect(cluster.write('n1', 'colour', 'blue').class).toBe('ok');
+    },
+  );
 
-  test('S5b: a leader that hears nobody may be elected again, and is then waited for in vain', () => {
+  test('S5b: a leader that cannot receive may be re-elected, which delays the failover', () => {
     const electedAfter = [0, 1000].map((phase) => {
-      const cluster = onStart();
+      const cluster = startEnsemble();
       cluster.pass(phase);
       const begun = cluster.world.now;
       cluster.cut(cluster.others('n5'), ['n5'], true);
       while (cluster.leader() === 'n5' || cluster.leader() === null) cluster.pass(100);
       return Math.round((cluster.world.now - begun) / 10_000);
     });
-    // It gives up after the others, or with them: then its vote comes in time, and connecting takes ten ticks.
+    // It steps down either after the others or with them. In the second case its vote arrives in time, and
+    // connecting to it takes ten ticks to fail.
     expect(electedAfter.sort()).toEqual([1, 3]);
   });
 
-  test('S6: who hears a follower and not the leader has no service, and disturbs nobody', () => {
+  test('S6: a server that reaches a follower but not the leader does not serve, and disrupts no other', () => {
     const cluster = new ZooKeeperCluster(3);
     expect(cluster.elect()).toBe('n3');
     const epoch = cluster.state('n3').currentEpoch;
@@ -181,26 +186,26 @@ describe('faults', () => {
     expect(cluster.write('n2', 'colour', 'blue').class).toBe('ok');
   });
 
-  test('S7: a crash of the leader is noticed at once, and another leads within a second', () => {
-    const cluster = onStart();
+  test("S7: a leader's crash is noticed at once, and another leads within a second", () => {
+    const cluster = startEnsemble();
     cluster.world.apply({ kind: 'crash', node: 'n5', disk: 'kept' });
     cluster.pass(1000);
     expect(cluster.leader()).toBe('n4');
     expect(cluster.write('n4', 'colour', 'blue').class).toBe('ok');
   });
 
-  test('S9: clocks play no part', () => {
-    const cluster = onStart();
+  test('S9: clock skew has no effect', () => {
+    const cluster = startEnsemble();
     cluster.world.apply({ kind: 'skew', node: 'n5', offset: 3_600_000 });
     cluster.pass(30_000);
     expect(cluster.leader()).toBe('n5');
     expect(cluster.write('n1', 'colour', 'blue').class).toBe('ok');
   });
 
-  test('read-only mode: without a leader reads go on, and writes say why not', () => {
-    const cluster = onStart({ readOnlyMode: true });
+  test('read-only mode: without a leader reads succeed, and writes fail as not read-only', () => {
+    const cluster = startEnsemble({ readOnlyMode: true });
     cluster.cut(minority, majority);
-    // The client tries all servers in turn before it comes to its own again.
+    // The client tries every other server before it returns to its own.
     cluster.pass(40_000);
     expect(cluster.read('n1', 'colour', 10_000)).toMatchObject({ class: 'ok', result: { value: 'red' } });
     expect(cluster.write('n1', 'colour', 'blue')).toMatchObject({
@@ -211,8 +216,8 @@ describe('faults', () => {
 });
 
 describe('clients', () => {
-  test('a cart is a conditional write, a cas says what it found, and a watch tells of the next change', () => {
-    const cluster = onStart();
+  test('cart updates are conditional writes, a cas returns what it found, and a watch reports the next change', () => {
+    const cluster = startEnsemble();
     const watch = cluster.start('n2', { kind: 'watch', key: 'colour' });
     for (const node of cluster.nodes) cluster.start(node, { kind: 'add', key: 'cart', value: node });
     cluster.pass(1000);
@@ -225,16 +230,16 @@ describe('clients', () => {
     expect(watch).toMatchObject({ class: 'ok', result: { value: 'pink' } });
   });
 
-  test('a client that has moved never goes back: a server behind what it has seen does not take it', () => {
-    const cluster = onStart();
+  test("a client's last seen zxid moves ahead of a partitioned server's log", () => {
+    const cluster = startEnsemble();
     cluster.cut(['n1'], cluster.others('n1'));
     expect(cluster.write('n2', 'colour', 'blue').class).toBe('ok');
     const client = (cluster.world.node('n2').driver as { client: { zxid: number } }).client;
     expect(client.zxid).toBeGreaterThan(cluster.state('n1').log.at(-1)?.zxid ?? 0);
   });
 
-  test('each error that an operation ended with is in the table, with its class', () => {
-    const cluster = onStart();
+  test('every error that an operation returns is in the error table, with its class', () => {
+    const cluster = startEnsemble();
     cluster.cut(minority, majority);
     cluster.start('n1', { kind: 'write', key: 'p', value: 'x' });
     cluster.start('n2', { kind: 'unlock', key: 'p' });
@@ -261,7 +266,7 @@ describe('settings', () => {
     });
   });
 
-  test('what a side is told', () => {
+  test("the status of a partition's side", () => {
     const cluster = new ZooKeeperCluster(5);
     const judge = (nodes: readonly string[]): SideStatus =>
       zooKeeper.judge(

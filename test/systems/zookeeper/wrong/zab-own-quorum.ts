@@ -2,7 +2,7 @@ import type { Zab } from '../../../../shared/systems/zookeeper/types.ts';
 import { zab } from '../../../../shared/systems/zookeeper/replica.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: a leader that has been established commits what it alone has on disk. */
+/** Deliberate bug: an established leader commits a transaction as soon as it alone has it on disk. */
 export const commitsAlone: Protocol<Zab> = {
   ...zab,
   step(state, input, env) {

@@ -2,7 +2,7 @@ import type { Zab } from '../../../../shared/systems/zookeeper/types.ts';
 import { zab } from '../../../../shared/systems/zookeeper/replica.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: transactions are acknowledged before they are on disk, so that a crash loses the last of them. */
+/** Deliberate bug: transactions are acknowledged before they are on disk, so a crash loses the last ones. */
 export const acknowledgesEarly: Protocol<Zab> = {
   ...zab,
   durable(state) {
@@ -11,7 +11,7 @@ export const acknowledgesEarly: Protocol<Zab> = {
   },
 };
 
-/** Wrong: a server forgets in a crash which epoch it has accepted, and may accept it from another leader. */
+/** Deliberate bug: the accepted epoch is not persisted, so a restarted server may accept it from another leader. */
 export const forgetsItsEpoch: Protocol<Zab> = {
   ...zab,
   durable: (state) => ({ ...zab.durable(state), acceptedEpoch: 0 }),

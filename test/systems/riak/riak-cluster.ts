@@ -12,19 +12,19 @@ import type { Protocol } from '../../../shared/sim/protocol.ts';
 import { riak } from '../../../shared/systems/riak/riak.ts';
 import { RingCluster } from '../../support/ring-cluster.ts';
 
-/** Long enough that every node has noticed a cut: 75 s. */
+/** Long enough for every node to detect a partition, which takes up to 75 s. */
 export const NOTICED = 80_000;
 
-/** Long enough after a heal that nodes have connected again and fallback vnodes have handed off. */
+/** Long enough after a heal for nodes to reconnect and for fallback vnodes to hand off. */
 export const HANDED_OFF = 240_000;
 
-/** A Riak cluster n1 … in a world, driven step by step by a test. */
+/** A simulated Riak cluster, driven step by step by a test. */
 export class RiakCluster extends RingCluster {
   constructor(size: number, knobs: object = {}, protocol: Protocol = riak.protocol, spares = 0) {
     super(riak, size, knobs, protocol, spares);
   }
 
-  /** Asks, lets time pass until the answer is there (Riak's 60 s and a little more at most) and returns it. */
+  /** Starts an operation and advances time until it returns, for a little more than Riak's 60 s timeout at most. */
   override request(
     node: NodeId,
     kind: OperationRequest['kind'],
@@ -36,14 +36,14 @@ export class RiakCluster extends RingCluster {
     return record;
   }
 
-  /** An administrator at a node, who is more patient than a client. */
+  /** Runs an administrator's join or leave, which may take longer than a client's request. */
   change(node: NodeId, kind: 'join' | 'leave', key: NodeId, options: Options = {}): OperationRecord {
     const record = this.start(node, kind, key, { options });
     for (let i = 0; i < 200 && record.returned === null; i++) this.pass(1000);
     return record;
   }
 
-  /** The ring that a member knows, in a cluster where it has changed. */
+  /** A member's stored ring. Throws if the ring has never changed. */
   ring(node: NodeId): Ring {
     const { ring } = (this.world.node(node).replica as RiakState).durable;
     if (!ring) throw new Error(`${node} has no ring that has changed`);
@@ -58,7 +58,7 @@ export class RiakCluster extends RingCluster {
     return this.request(node, 'read', key, { options });
   }
 
-  /** What a read at this node finds: one value, or siblings. */
+  /** The result of a read at this node: one value, or siblings. */
   values(node: NodeId, key: string, options: Options = {}): OperationRecord['result'] {
     const { result } = this.read(node, key, options);
     return result;
@@ -68,7 +68,7 @@ export class RiakCluster extends RingCluster {
     this.world.apply({ kind: 'isolate', node });
   }
 
-  /** Which nodes own the partitions of a key. */
+  /** The initial owners of a key's partitions. */
   owners(key: string): NodeId[] {
     return preferenceList(key, foundingOwners(this.world.setup.nodes), 3, () => true).map(({ node }) => node);
   }

@@ -12,7 +12,7 @@ const KEYS = Array.from({ length: 12 }, (_, i) => `k${i}`);
 const MOVED = 240_000;
 
 /** n1 to n4 have founded the cluster, n5 is a spare machine. */
-function started(): RiakCluster {
+function startCluster(): RiakCluster {
   const cluster = new RiakCluster(5, { allowMult: true }, riak.protocol, 1);
   cluster.pass(1000);
   for (const key of KEYS) expect(cluster.write('n1', key, 'old', { w: 3 }).class).toBe('ok');
@@ -23,7 +23,7 @@ function admin(cluster: RiakCluster, command: string, key: string, at = 'n2'): O
   return command === 'join' ? cluster.change(at, 'join', key) : cluster.change(at, 'leave', key, { command });
 }
 
-function expectAtRest(cluster: RiakCluster, members: readonly string[]): void {
+function expectConverged(cluster: RiakCluster, members: readonly string[]): void {
   const { owners } = cluster.ring(members[0] ?? '');
   expect([...new Set(owners)].sort()).toEqual(members);
   for (const node of members) {
@@ -34,8 +34,8 @@ function expectAtRest(cluster: RiakCluster, members: readonly string[]): void {
 }
 
 describe('riak admin down', () => {
-  test('lets the others go on without a dead member, which is let in again when it is back', () => {
-    const cluster = started();
+  test('lets ring changes proceed without a dead member, which rejoins when it returns', () => {
+    const cluster = startCluster();
     cluster.crash('n3');
     cluster.pass(1000);
     expect(admin(cluster, 'join', 'n5').error).toMatch(/^Cannot plan until cluster state has converged/);
@@ -49,11 +49,11 @@ describe('riak admin down', () => {
     for (const key of KEYS) expect(cluster.read('n5', key, { r: 3 }).result?.values).toEqual(['old']);
     cluster.restart('n3');
     cluster.pass(2 * MOVED);
-    expectAtRest(cluster, FIVE);
+    expectConverged(cluster, FIVE);
   });
 
-  test('of the claimant makes the next member one', () => {
-    const cluster = started();
+  test('of the claimant makes the next member the claimant', () => {
+    const cluster = startCluster();
     cluster.crash('n1');
     cluster.pass(1000);
     expect(admin(cluster, 'force-remove', 'n1').error).toBe('Remove failed, see log for details');
@@ -62,12 +62,12 @@ describe('riak admin down', () => {
     expect(cluster.ring('n4').claimant).toBe('n2');
     cluster.restart('n1');
     cluster.pass(MOVED);
-    expectAtRest(cluster, FOUR);
+    expectConverged(cluster, FOUR);
     expect(cluster.ring('n1').claimant).toBe('n2');
   });
 
-  test('is refused for a node that answers, for a stranger, and where Riak does not run', () => {
-    const cluster = started();
+  test('is rejected for a live node or a non-member, and where Riak is not running', () => {
+    const cluster = startCluster();
     const errorOf = (key: string, at?: string) => admin(cluster, 'down', key, at).error;
     expect(errorOf('n3')).toBe('Failed: riak@n3 is up');
     expect(errorOf('n2')).toBe('Failed: riak@n2 is up');
@@ -75,18 +75,18 @@ describe('riak admin down', () => {
     expect(errorOf('n3', 'n5')).toBe('Node did not respond to ping!');
   });
 
-  test('of a node that is only cut off waits until it has been given up; what both sides took stays', () => {
-    const cluster = started();
+  test("of a partitioned node works once it is disconnected, and both sides' writes survive", () => {
+    const cluster = startCluster();
     cluster.cut(['n3'], ['n1', 'n2', 'n4', 'n5']);
     cluster.pass(NOTICED);
     expect(admin(cluster, 'down', 'n3')).toMatchObject({ class: 'ok' });
-    // It does the same to the others.
+    // The partitioned node marks the others as down too.
     for (const node of ['n1', 'n2', 'n4']) expect(admin(cluster, 'down', node, 'n3').class).toBe('ok');
     expect(cluster.write('n3', 'x', 'there').class).toBe('ok');
     expect(cluster.write('n1', 'x', 'here').class).toBe('ok');
     cluster.heal();
     cluster.pass(2 * MOVED);
-    expectAtRest(cluster, FOUR);
+    expectConverged(cluster, FOUR);
     for (const node of FOUR) {
       expect([...(cluster.read(node, 'x', { r: 3 }).result?.values ?? [])].sort()).toEqual(['here', 'there']);
     }
@@ -94,8 +94,8 @@ describe('riak admin down', () => {
 });
 
 describe('riak admin cluster force-remove', () => {
-  test('of a member that a partition is on its way to has it go to the next owner instead', () => {
-    const cluster = started();
+  test("of a transfer's target redirects the transfer to the next owner", () => {
+    const cluster = startCluster();
     expect(admin(cluster, 'join', 'n5')).toMatchObject({ class: 'ok' });
     const stateOf = () => cluster.world.node('n2').replica as RiakState;
     while (keysOf(stateOf().transfers ?? {}).length === 0) cluster.pass(1);
@@ -103,7 +103,7 @@ describe('riak admin cluster force-remove', () => {
     const { ring } = state.durable;
     if (!ring) throw new Error('the ring has not changed');
     const pending = ring.pending.map((move) => (move.from === 'n2' ? { ...move, to: 'n3' } : move));
-    // Everybody has heard of it.
+    // Mark the ring as converged.
     const seen = Object.fromEntries(FIVE.map((node) => [node, changeCountOf(ring)]));
     state.durable.ring = { ...ring, pending, seen };
     const now = cluster.world.now;
@@ -112,8 +112,8 @@ describe('riak admin cluster force-remove', () => {
     expect(new Set(receivers)).toEqual(new Set(['n3']));
   });
 
-  test('gives the partitions of a dead member to others at once, empty; the other copies fill them', () => {
-    const cluster = started();
+  test("reassigns a dead member's partitions at once, empty, and the other replicas fill them", () => {
+    const cluster = startCluster();
     cluster.crash('n3', 'lost');
     cluster.pass(1000);
     expect(admin(cluster, 'force-remove', 'n3')).toMatchObject({ class: 'ok' });
@@ -121,26 +121,26 @@ describe('riak admin cluster force-remove', () => {
     const members = ['n1', 'n2', 'n4'];
     expect([...new Set(cluster.ring('n4').owners)].sort()).toEqual(members);
     cluster.pass(2 * MOVED);
-    expectAtRest(cluster, members);
-    // It comes back with an empty disk, hears that it is no member any more, and stops.
+    expectConverged(cluster, members);
+    // It restarts with an empty disk, learns that it was removed, and stops.
     cluster.restart('n3');
     cluster.pass(10_000);
     expect(cluster.world.view('n3').role).toBe('spare');
     expect(admin(cluster, 'join', 'n3')).toMatchObject({ class: 'ok' });
     cluster.pass(MOVED);
-    expectAtRest(cluster, FOUR);
+    expectConverged(cluster, FOUR);
   });
 
-  test('of a member that runs makes it stop, once it has heard of that', () => {
-    const cluster = started();
+  test('of a running member stops it once it hears of the removal', () => {
+    const cluster = startCluster();
     expect(admin(cluster, 'force-remove', 'n3')).toMatchObject({ class: 'ok' });
     cluster.pass(20_000);
     expect(cluster.world.view('n3').role).toBe('spare');
-    expectAtRest(cluster, ['n1', 'n2', 'n4']);
+    expectConverged(cluster, ['n1', 'n2', 'n4']);
   });
 
-  test('waits for the ring to converge, which takes a down first where it has changed meanwhile', () => {
-    const cluster = started();
+  test('needs a converged ring, so a dead member must be marked down first if the ring has changed', () => {
+    const cluster = startCluster();
     cluster.crash('n3');
     cluster.pass(1000);
     expect(admin(cluster, 'join', 'n5').class).toBe('info');
@@ -149,14 +149,14 @@ describe('riak admin cluster force-remove', () => {
     expect(admin(cluster, 'down', 'n3')).toMatchObject({ class: 'ok' });
     expect(admin(cluster, 'force-remove', 'n3')).toMatchObject({ class: 'ok' });
     cluster.pass(2 * MOVED);
-    expectAtRest(cluster, ['n1', 'n2', 'n4', 'n5']);
+    expectConverged(cluster, ['n1', 'n2', 'n4', 'n5']);
     cluster.restart('n3');
     cluster.pass(80_000);
     expect(cluster.world.view('n3').role).toBe('spare');
   });
 
-  test('is refused for the claimant and for a stranger', () => {
-    const cluster = started();
+  test('is rejected for the claimant and for a non-member', () => {
+    const cluster = startCluster();
     const claimant = admin(cluster, 'force-remove', 'n1');
     expect([claimant.class, claimant.error?.slice(0, 63)]).toEqual([
       'fail',
@@ -168,8 +168,8 @@ describe('riak admin cluster force-remove', () => {
     });
   });
 
-  test('loses what only the removed node had', () => {
-    const cluster = started();
+  test('loses data that only the removed node had', () => {
+    const cluster = startCluster();
     cluster.isolate('n3');
     cluster.pass(NOTICED);
     expect(cluster.write('n3', 'x', 'there').class).toBe('ok');

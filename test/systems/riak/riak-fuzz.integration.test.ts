@@ -10,7 +10,7 @@ import { dropsRiakSibling } from './wrong/riak-drops-sibling.ts';
 import { handsOffNothing } from './wrong/riak-hands-off-nothing.ts';
 import { reusesActors } from './wrong/riak-reuses-actors.ts';
 
-/** `SEED=42 npx vitest run test/fuzz/riak.fuzz.ts` replays one; thousands of them: `npm run fuzz`. */
+/** `npm run fuzz -- test/systems/riak` runs these sweeps at full size. */
 describe('Riak under faults', () => {
   test('with siblings it is safe and converges', { timeout: 300_000 }, () => {
     const losses: Losses = { acknowledgedWrites: 0, doubleCounts: 0 };
@@ -21,7 +21,7 @@ describe('Riak under faults', () => {
     expect(losses.acknowledgedWrites).toBe(0);
   });
 
-  test('with members that come and go every partition has one owner in the end', { timeout: 300_000 }, () => {
+  test('after membership changes, every partition has one owner', { timeout: 300_000 }, () => {
     const losses: Losses = { acknowledgedWrites: 0, doubleCounts: 0 };
     fuzzSweep(riakMembersFuzz(losses), {
       seeds: 3,
@@ -43,7 +43,7 @@ describe('Riak under faults', () => {
   });
 });
 
-describe('the same claims find mistakes', () => {
+describe('the invariants catch deliberately broken protocols', () => {
   const mistakes: readonly [name: string, wrong: Protocol, claim: string][] = [
     ['dropping a concurrent sibling', dropsRiakSibling, 'acknowledged writes stay'],
     ['two vnodes that count under one name', reusesActors, 'events are not reused'],
@@ -56,7 +56,7 @@ describe('the same claims find mistakes', () => {
     expect(Array.from({ length: 12 }, (_, i) => i + 1).some(finds)).toBe(true);
   });
 
-  test('a partition that is given up without what is in it', { timeout: 300_000 }, () => {
+  test('a partition that is handed off without its data', { timeout: 300_000 }, () => {
     const claims = ['primaries agree', 'increments count', 'added items stay', 'acknowledged writes stay'];
     const finds = (seed: number) =>
       claims.includes(

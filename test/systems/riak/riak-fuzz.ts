@@ -14,22 +14,30 @@ import { riak } from '../../../shared/systems/riak/riak.ts';
 import { type FuzzSubject, type Invariants, Violation } from '../../support/fuzz.ts';
 import type { FaultKind } from '../../support/fuzz-faults.ts';
 
-/** What Riak is known for, counted over runs. */
+/** Counts of Riak's known anomalies in the runs. */
 export type Losses = {
-  /** Acknowledged writes that nobody who had seen them replaced, and that are gone: the price of no siblings. */
+  /**
+   * Acknowledged writes that are gone although no client that saw them overwrote them: the price of having no
+   * siblings.
+   */
   acknowledgedWrites: number;
-  /** Increments that counted twice, because a write was handed to a second coordinator: they are not idempotent. */
+  /**
+   * Runs in which an increment counted twice, because it was forwarded to a second coordinator and is not
+   * idempotent.
+   */
   doubleCounts: number;
 };
 
-/** Only written and read: what happens to a write of it is known from the contexts alone. */
+/** This key is only written and read, so the contexts alone determine which writes must survive. */
 const TITLE = 'title';
 const COUNT = 'likes';
 const CART = 'cart';
 const kinds = ['write', 'write', 'write', 'increment', 'add', 'remove', 'delete', 'read', 'read'] as const;
 
-/** Cuts last long enough to be noticed: to resume what is not paused is no fault. */
-const nothing = Array.from({ length: 48 }, (): FaultKind => 'resume');
+/**
+ * Resuming a node that is not paused serves as a no-op fault, so that partitions last long enough to be detected.
+ */
+const NO_FAULTS = Array.from({ length: 48 }, (): FaultKind => 'resume');
 
 /** Riak under every fault that keeps disks. */
 export function riakFuzz(
@@ -53,20 +61,20 @@ export function riakFuzz(
     faults: [
       ...(['cut', 'cut', 'cut one way', 'isolate', 'heal', 'crash', 'restart', 'restart'] as const),
       ...(['pause', 'loss', 'jitter', 'duplication', 'skew'] as const),
-      ...nothing,
+      ...NO_FAULTS,
     ],
     faultsFor: 120_000,
-    // To connect again, to hand off, and enough exchanges that every pair of vnodes has met.
+    // Time to reconnect, hand off, and run an anti-entropy exchange between every pair of vnodes.
     recoveryFor: 600_000,
     answersWithin: 2000,
-    operation: askedOf,
+    operation: randomOperation,
     probe: () => ({ kind: 'read', key: TITLE }),
     invariants: (world) => new RiakInvariants(world, settings, losses),
   };
 }
 
-/** Written values and added items are unique, so that each names its operation. */
-function askedOf(random: number, count: number): OperationRequest {
+/** Written values and added items are unique, so that each identifies its operation. */
+function randomOperation(random: number, count: number): OperationRequest {
   const kind = kinds[random % kinds.length] ?? 'read';
   switch (kind) {
     case 'write':
@@ -88,12 +96,12 @@ class RiakInvariants implements Invariants {
   readonly #world: World;
   readonly #knobs: RiakKnobs;
   readonly #losses: Losses;
-  /** The value of every event that ever was at a vnode, by key and event, and the events of every value. */
+  /** The value of every dot (event) that any vnode has held, by key and dot; and the dots of every value. */
   readonly #written = new Map<string, string>();
   readonly #events = new Map<string, Event[]>();
   readonly #values = new Set<string>();
   readonly #checked = new WeakSet<object>();
-  /** What the person at each node has seen of the title, and what its writers had seen. */
+  /** Each client's current context for the title, and the contexts of all writes to it. */
   readonly #known = new Map<NodeId, VectorClock>();
   readonly #contexts: VectorClock[] = [];
   #asked = 0;
@@ -108,8 +116,8 @@ class RiakInvariants implements Invariants {
   afterInput(world: World, node: NodeId): void {
     const { vnodes } = diskOf(world, node);
     for (const partition of keysOf(vnodes)) {
-      const shelf = lookUp(vnodes, partition) ?? {};
-      for (const key of keysOf(shelf)) this.#check(node, key, shelf[key]?.entry ?? EMPTY);
+      const vnodeData = lookUp(vnodes, partition) ?? {};
+      for (const key of keysOf(vnodeData)) this.#check(node, key, vnodeData[key]?.entry ?? EMPTY);
     }
     for (; this.#asked < world.operations.length; this.#asked++) this.#note(world.operations[this.#asked]);
     this.#remember(node);
@@ -127,7 +135,7 @@ class RiakInvariants implements Invariants {
     this.#checkTitle();
   }
 
-  /** The context of a write is what its driver knew before it was asked: a title is written without a fetch. */
+  /** Records a write's context: what its driver knew beforehand, since a title is written without a fetch. */
   #note(operation: OperationRecord | undefined): void {
     if (operation?.kind !== 'write' || operation.key !== TITLE) return;
     const known = this.#known.get(operation.node);
@@ -141,7 +149,7 @@ class RiakInvariants implements Invariants {
     else this.#known.set(node, context);
   }
 
-  /** Entries are never changed in place, so what has been checked once is still right. */
+  /** Entries are immutable, so each needs checking only once. */
   #check(node: NodeId, key: string, { object }: Entry): void {
     if (this.#checked.has(object)) return;
     this.#checked.add(object);
@@ -168,7 +176,7 @@ class RiakInvariants implements Invariants {
     }
   }
 
-  /** Keys and values that somebody has written. */
+  /** The keys and values of all operations so far. */
   #askedValues(): ReadonlySet<string> {
     const { operations } = this.#world;
     for (; this.#read < operations.length; this.#read++) {
@@ -191,13 +199,13 @@ class RiakInvariants implements Invariants {
     });
   }
 
-  /** Who serves each partition, as the members have it at the end. */
+  /** The node that serves each partition at the end. */
   #owners(): readonly NodeId[] {
     const states = this.#world.setup.nodes.map((node) => this.#world.node(node).replica as RiakState);
     return ownersOf(states.find((state) => !isSpare(state)) as RiakState);
   }
 
-  /** Every acknowledged increment counts, and now and then one counts twice. */
+  /** Every acknowledged increment is counted. Counting one twice is recorded as an anomaly. */
   #checkCounter(): void {
     const counts = this.#world.operations.filter(({ kind }) => kind === 'increment');
     const sum = (outcomes: readonly string[]) =>
@@ -209,7 +217,7 @@ class RiakInvariants implements Invariants {
     if (total > sum(['ok', 'info'])) this.#losses.doubleCounts++;
   }
 
-  /** What was added and nobody ever tried to remove is there. */
+  /** Every added item that no client tried to remove is present. */
   #checkCart(): void {
     const items = this.#typeOf(CART, 'set') ?? [];
     const removed = this.#world.operations.filter(({ kind }) => kind === 'remove').map(({ value }) => value);
@@ -226,7 +234,7 @@ class RiakInvariants implements Invariants {
     return held === undefined ? null : valueOf(held);
   }
 
-  /** An acknowledged write is there, or somebody who had seen it has written since. */
+  /** An acknowledged write is present, or was overwritten by a client that had seen it. */
   #checkTitle(): void {
     const here = (this.#copiesOf(TITLE)[0] ?? EMPTY).object.values.map(({ value }) => canonical(value.value));
     for (const record of this.#world.operations) {

@@ -11,12 +11,12 @@ import type { FaultKind } from '../../support/fuzz-faults.ts';
 import { type FuzzSubject, type Invariants, Violation } from '../../support/fuzz.ts';
 import { type Losses, riakFuzz } from './riak-fuzz.ts';
 
-/** How long partitions may take to move once nothing is broken and nobody waits for a commit. */
+/** How long partition transfers may take once all faults are healed and all changes committed. */
 const MOVED = 400_000;
 
 const heals = Array.from({ length: 4 }, (): FaultKind => 'heal');
 
-/** Riak with members that come and go: the same claims, and at the end every partition has one owner. */
+/** Riak with membership changes: the same invariants, and every partition has one owner at the end. */
 export function riakMembersFuzz(
   losses: Losses = { acknowledgedWrites: 0, doubleCounts: 0 },
   protocol: Protocol = riak.protocol,
@@ -26,28 +26,28 @@ export function riakMembersFuzz(
     ...subject,
     sizes: [5, 6],
     spares: 2,
-    // Healed more often: nothing moves while a member is cut off.
+    // Heal more often, because nothing is transferred while a member is partitioned.
     faults: [...subject.faults, ...heals, 'join', 'join', 'join', 'join', 'leave', 'leave', 'leave'],
     faultsFor: 240_000,
     invariants: (world) => new MembersInvariants(subject.invariants(world)),
   };
 }
 
-/** And members that do not answer are marked as down, on whichever side an administrator sits. */
+/** Also marks unresponsive members as down, from any side of a partition. */
 export function riakDownFuzz(): FuzzSubject {
   return withCommand(riakMembersFuzz(), 'down', 0);
 }
 
 /**
- * And members are removed by force, dead or not: what only they had is lost. Two who remove each other are clusters of
- * their own for ever, so the first two stay.
+ * Also force-removes members, dead or alive, which loses data that only they had. The first two nodes are spared,
+ * because two that remove each other stay in separate clusters.
  */
 export function riakForceFuzz(): FuzzSubject {
   const subject = withCommand(withCommand(riakMembersFuzz(), 'down', 2), 'force-remove', 2);
   return { ...subject, invariants: () => new MembersInvariants({}) };
 }
 
-/** Now and then an administrator does this to a node that is not one of the first. */
+/** Occasionally runs `command` on a node other than the first `spared`. */
 function withCommand(subject: FuzzSubject, command: string, spared: number): FuzzSubject {
   const others = Math.max(...subject.sizes) - spared;
   return {
@@ -77,7 +77,7 @@ class MembersInvariants implements Invariants {
   }
 }
 
-/** Nothing moves while somebody is joining and not let in, so an administrator ends what the faults have interrupted. */
+/** Commits the joins that faults have interrupted, because an uncommitted join blocks all transfers. */
 function commitWhatIsStaged(world: World): void {
   const [first = ''] = members(world);
   const ring = ringAt(world, first);
@@ -89,7 +89,7 @@ function commitWhatIsStaged(world: World): void {
   world.advance(world.now + MOVED);
 }
 
-/** All members have one ring, in which nothing is on the way any more, and data lies with the owners alone. */
+/** All members have the same ring, no transfer is pending, and only owners hold data. */
 function checkRing(world: World): void {
   const all = members(world);
   const rings = all.map((node) => ringAt(world, node));
@@ -99,7 +99,7 @@ function checkRing(world: World): void {
     if (canonical([other.clock, other.owners]) !== canonical([ring.clock, ring.owners]))
       throw new Violation('one ring', `${all[index] ?? ''} and ${all[0] ?? ''} differ`);
   }
-  // Where everybody is leaving nobody claims anything, and they stay, as real nodes do.
+  // If every node is leaving, none claims partitions and all stay, as in real Riak.
   const stays = membersWith(ring, 'valid').length > 0 ? 'valid' : 'leaving';
   const changing = activeMembers(ring).filter((node) => statusOf(ring, node) !== stays);
   if (changing.length > 0 || ring.pending.length > 0)

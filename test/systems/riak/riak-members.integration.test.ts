@@ -17,7 +17,7 @@ const NOT_CONVERGED =
   "Cannot plan until cluster state has converged. Check 'Ring Ready' in 'riak-admin ring_status'";
 
 /** n1 to n4 have founded the cluster, the others are spare machines. */
-function started(spares = 1, knobs: object = { allowMult: true }): RiakCluster {
+function startCluster(spares = 1, knobs: object = { allowMult: true }): RiakCluster {
   const cluster = new RiakCluster(4 + spares, knobs, riak.protocol, spares);
   cluster.pass(1000);
   for (const key of KEYS) expect(cluster.write('n1', key, 'old', { w: 3 }).class).toBe('ok');
@@ -28,7 +28,7 @@ function change(cluster: RiakCluster, kind: 'join' | 'leave', key: string, at = 
   return cluster.change(at, kind, key);
 }
 
-/** Every partition with a key in it lies at its owner, and all members name the same owners. */
+/** All members agree on the owners, and each holds exactly the keys of its partitions. */
 function expectMoved(cluster: RiakCluster, members: readonly string[]): void {
   const { owners } = cluster.ring(members[0] ?? '');
   expect([...new Set(owners)].sort()).toEqual(members);
@@ -48,7 +48,7 @@ function expectRead(cluster: RiakCluster, members: readonly string[], value: str
 
 describe('a node joins', () => {
   test('and is given its share of the partitions, a few at a time, while every key is served', () => {
-    const cluster = started();
+    const cluster = startCluster();
     expect(cluster.world.view('n5').role).toBe('spare');
     expect(cluster.read('n5', 'k1')).toMatchObject({ class: 'fail', error: riak.driver.refused('n1') });
     const record = change(cluster, 'join', 'n5', 'n3');
@@ -65,8 +65,8 @@ describe('a node joins', () => {
     expect(cluster.world.view('n4').members?.voters).toEqual(FIVE);
   });
 
-  test('what is written meanwhile goes along', () => {
-    const cluster = started();
+  test('and writes during the transfers are not lost', () => {
+    const cluster = startCluster();
     change(cluster, 'join', 'n5');
     for (let i = 0; i < 120; i++) {
       cluster.pass(1000);
@@ -81,7 +81,7 @@ describe('a node joins', () => {
   });
 
   test('and is still a member after a restart', () => {
-    const cluster = started();
+    const cluster = startCluster();
     change(cluster, 'join', 'n5');
     cluster.crash('n5');
     cluster.pass(1000);
@@ -91,8 +91,8 @@ describe('a node joins', () => {
     expectRead(cluster, FIVE, 'old');
   });
 
-  test('is refused where it is a member, by itself, and by a machine where Riak does not run', () => {
-    const cluster = started(2);
+  test('but not if it is already a member, through itself, or through a machine where Riak is not running', () => {
+    const cluster = startCluster(2);
     const refusals = [
       change(cluster, 'join', 'n2'),
       change(cluster, 'join', 'n5', 'n5'),
@@ -107,8 +107,8 @@ describe('a node joins', () => {
     ]);
   });
 
-  test('which an unreachable machine cannot be told', () => {
-    const cluster = started();
+  test('but not if the new machine is unreachable', () => {
+    const cluster = startCluster();
     cluster.cut(['n5'], FOUR);
     expect(change(cluster, 'join', 'n5')).toMatchObject({
       class: 'fail',
@@ -118,8 +118,8 @@ describe('a node joins', () => {
 });
 
 describe('the ring must converge', () => {
-  test('while a member is cut off nothing is planned; what is staged goes on when it is asked for again', () => {
-    const cluster = started();
+  test('planning fails while a member is partitioned, and a later retry commits the staged change', () => {
+    const cluster = startCluster();
     cluster.cut(['n3'], ['n1', 'n2', 'n4', 'n5']);
     const record = change(cluster, 'join', 'n5');
     expect([record.class, record.error]).toEqual(['info', NOT_CONVERGED]);
@@ -136,8 +136,8 @@ describe('the ring must converge', () => {
     expectMoved(cluster, FIVE);
   });
 
-  test('a member that goes down stops what is on the way, and nobody is without an owner', () => {
-    const cluster = started();
+  test("a member's crash stalls the transfers, but every key stays readable", () => {
+    const cluster = startCluster();
     change(cluster, 'join', 'n5');
     cluster.crash('n3');
     cluster.pass(MOVED);
@@ -153,8 +153,8 @@ describe('the ring must converge', () => {
     expectMoved(cluster, FIVE);
   });
 
-  test('only the claimant plans: without it there is an error at once, and before that is noticed a minute later', () => {
-    const cluster = started();
+  test('without the claimant, a change times out after a minute, or fails at once when that is detected', () => {
+    const cluster = startCluster();
     cluster.cut(['n1'], ['n2', 'n3', 'n4', 'n5']);
     const early = change(cluster, 'leave', 'n4', 'n2');
     expect([early.class, early.error]).toEqual(['info', 'RPC to riak@n2 failed: timeout']);
@@ -168,8 +168,8 @@ describe('the ring must converge', () => {
     ]);
   });
 
-  test('what one administrator has staged another commits along with it', () => {
-    const cluster = started(2);
+  test("one administrator's commit includes another's staged change", () => {
+    const cluster = startCluster(2);
     cluster.cut(['n3'], ['n1', 'n2', 'n4', 'n5', 'n6']);
     expect(change(cluster, 'join', 'n5')).toMatchObject({ class: 'info', error: NOT_CONVERGED });
     cluster.heal();
@@ -181,15 +181,15 @@ describe('the ring must converge', () => {
 });
 
 describe('a node leaves', () => {
-  test('once it has handed off everything; then Riak does not run there', () => {
-    const cluster = started();
+  test('after handing off everything, and then Riak stops there', () => {
+    const cluster = startCluster();
     expect(change(cluster, 'leave', 'n2', 'n3')).toMatchObject({ class: 'ok' });
     expect(cluster.facts('n3')).toContainEqual(['leaving', 'n2']);
     expect(change(cluster, 'leave', 'n2')).toMatchObject({
       class: 'fail',
       error: 'riak@n2 is already in the process of leaving the cluster.',
     });
-    // It serves its clients to the end.
+    // It keeps serving clients while it leaves.
     expectRead(cluster, ['n2'], 'old');
     cluster.pass(MOVED);
     expect(cluster.world.view('n2')).toMatchObject({ role: 'spare', data: {} });
@@ -203,7 +203,7 @@ describe('a node leaves', () => {
   });
 
   test('and comes back', () => {
-    const cluster = started();
+    const cluster = startCluster();
     change(cluster, 'leave', 'n2');
     cluster.pass(MOVED);
     expect(change(cluster, 'join', 'n2')).toMatchObject({ class: 'ok' });
@@ -212,8 +212,8 @@ describe('a node leaves', () => {
     expectRead(cluster, FOUR, 'old');
   });
 
-  test('and the first of the others is claimant after it', () => {
-    const cluster = started();
+  test('and if it was the claimant, the first remaining member takes over', () => {
+    const cluster = startCluster();
     expect(change(cluster, 'leave', 'n1', 'n3')).toMatchObject({ class: 'ok' });
     cluster.pass(2 * MOVED);
     expectMoved(cluster, ['n2', 'n3', 'n4']);
@@ -223,8 +223,8 @@ describe('a node leaves', () => {
     expectMoved(cluster, ['n2', 'n3', 'n4', 'n5']);
   });
 
-  test('also where fewer nodes than copies are left, but not the last', () => {
-    const cluster = started(0);
+  test('even if fewer nodes than replicas remain, but not the last one', () => {
+    const cluster = startCluster(0);
     for (const node of ['n4', 'n3', 'n2']) {
       expect(change(cluster, 'leave', node)).toMatchObject({ class: 'ok' });
       cluster.pass(2 * MOVED);
@@ -238,8 +238,8 @@ describe('a node leaves', () => {
     });
   });
 
-  test('copies that come to lie at one node are compared there', () => {
-    const cluster = started(0);
+  test('and anti-entropy compares replicas that end up on the same node', () => {
+    const cluster = startCluster(0);
     for (const node of ['n4', 'n3', 'n2']) {
       change(cluster, 'leave', node);
       cluster.pass(2 * MOVED);
@@ -251,8 +251,8 @@ describe('a node leaves', () => {
     expect(vnodes[String(partition)]?.['k1']?.entry.object.values[0]?.value.value).toBe('old');
   });
 
-  test('unless the claimant is lost before it commits: nothing is left of what was staged', () => {
-    const cluster = started();
+  test('unless the claimant restarts before the commit, which loses the staged change', () => {
+    const cluster = startCluster();
     cluster.cut(['n3'], ['n1', 'n2', 'n4', 'n5']);
     change(cluster, 'join', 'n5');
     const leave = cluster.start('n2', 'leave', 'n4');
@@ -267,8 +267,8 @@ describe('a node leaves', () => {
   });
 });
 
-test('a side is judged by the members that the ring names', () => {
-  const cluster = started();
+test("a side's status is based on the members in the ring", () => {
+  const cluster = startCluster();
   const judge = (side: readonly string[]) => {
     const members = side.map((node) => ({ node, view: cluster.world.view(node) }));
     return riak.judge(members, FOUR, resolveKnobs(riak, {}, 4)).state;
@@ -279,7 +279,7 @@ test('a side is judged by the members that the ring names', () => {
   expect([judge(FIVE), judge(FOUR), judge(['n5'])]).toEqual(['serving', 'partly', 'partly']);
 });
 
-test('replica and driver keep their contract while members come and go', () => {
+test('replica and driver keep their contract during membership changes', () => {
   const counts = { steps: 0, durableChanges: 0, driverSteps: 0 };
   const cluster = new RiakCluster(5, {}, checkedProtocol(riak.protocol, counts), 1);
   cluster.pass(1000);
@@ -299,17 +299,17 @@ test('replica and driver keep their contract while members come and go', () => {
 });
 
 test(
-  'every error that an administrator gets is in the table of errors, with its class',
+  'every error that an administrator gets is in the error table, with its class',
   { timeout: 120_000 },
   () => {
     const withoutNumbers = (text: string) => text.replace(/\d+/g, '#').replace(',commit,', ',plan,');
     const table = new Set(riak.errors.map(({ error, class: kind }) => `${kind} ${withoutNumbers(error)}`));
-    const met = new Set<string>();
+    const seen = new Set<string>();
     for (const [seed, subject] of [riakMembersFuzz(), riakDownFuzz(), riakForceFuzz()].entries()) {
       for (const { kind, class: outcome, error } of fuzz(subject, 11 + seed).world.operations)
-        if (isMembershipChange(kind) && error !== null) met.add(`${outcome} ${withoutNumbers(error)}`);
+        if (isMembershipChange(kind) && error !== null) seen.add(`${outcome} ${withoutNumbers(error)}`);
     }
-    expect(met.size).toBeGreaterThan(8);
-    expect([...met].filter((error) => !table.has(error))).toEqual([]);
+    expect(seen.size).toBeGreaterThan(8);
+    expect([...seen].filter((error) => !table.has(error))).toEqual([]);
   },
 );

@@ -20,8 +20,8 @@ import { riak } from '../../../shared/systems/riak/riak.ts';
 const FOUR = ['n1', 'n2', 'n3', 'n4'];
 const FIVE = [...FOUR, 'n5'];
 
-/** The ring after n5 was let in, which everybody has seen. */
-function moving(): Ring {
+/** The converged ring after n5's join is committed, with its transfers pending. */
+function ringWithTransfers(): Ring {
   const joining = withStatus(initialRing(FOUR), 'n5', 'joining');
   return seenByAll(recordChange(plannedRing(joining, 'n1', { leaving: [] }), 'n1'));
 }
@@ -30,7 +30,7 @@ function seenByAll(ring: Ring): Ring {
   return FIVE.reduce(markSeen, ring);
 }
 
-/** One partition that a node owned has been handed off. */
+/** The ring after `node` has handed off one of its partitions. */
 function handedOff(ring: Ring, node: string): Ring {
   const first = ring.pending.find(({ from, done }) => from === node && !done);
   const pending = ring.pending.map((move) => (move === first ? { ...move, done: true } : move));
@@ -42,7 +42,7 @@ function sharesOf(owners: readonly string[]): number[] {
 }
 
 describe('the claim', () => {
-  test('gives a newcomer its share and moves nothing else, and copies stay on different nodes', () => {
+  test('gives a new node its share, moves nothing else, and keeps replicas on different nodes', () => {
     const before = foundingOwners(FOUR);
     const after = rebalancePartitions(before, FIVE);
     expect(sharesOf(after)).toEqual([13, 13, 13, 13, 12]);
@@ -51,7 +51,7 @@ describe('the claim', () => {
     expect(crowded).toEqual([]);
   });
 
-  test('gives away what a leaving node has, far from what the others have, and makes shares even after that', () => {
+  test("reassigns only a leaving node's partitions, and then evens out the shares", () => {
     const before = foundingOwners(FIVE);
     const after = reassignPartitions(before, ['n5'], FOUR);
     expect(before.every((owner, p) => after[p] === owner || owner === 'n5')).toBe(true);
@@ -61,21 +61,21 @@ describe('the claim', () => {
     expect(rebalancePartitions(even, FOUR)).toBe(even);
   });
 
-  test('touches nothing of who is marked as down, and shares the rest', () => {
+  test("leaves a down node's partitions alone, and shares the rest", () => {
     const before = foundingOwners(FOUR);
     const after = rebalancePartitions(before, ['n1', 'n2', 'n3', 'n5']);
     expect(sharesOf(after)).toEqual([12, 12, 12, 16, 12]);
     expect(before.every((owner, p) => owner !== 'n4' || after[p] === 'n4')).toBe(true);
   });
 
-  test('leaves everything where it is when nobody is left to claim', () => {
+  test('changes nothing if no node is left to claim', () => {
     const owners = foundingOwners(FOUR);
     expect(reassignPartitions(owners, FOUR, [])).toBe(owners);
   });
 });
 
 describe('the ring', () => {
-  test('is ready when all members are known to have it; one that is joining does not count', () => {
+  test('is ready when all members except joining ones have seen it', () => {
     const ring = recordChange(withStatus(initialRing(FOUR), 'n5', 'joining'), 'n5');
     expect(isReady(initialRing(FOUR))).toBe(true);
     expect(isReady(ring)).toBe(false);
@@ -83,21 +83,21 @@ describe('the ring', () => {
     expect(isReady(FOUR.reduce(markSeen, ring))).toBe(true);
   });
 
-  test('is merged to the same wherever two have changed it at once', () => {
-    const ring = moving();
+  test('merges concurrent changes to the same result on every node', () => {
+    const ring = ringWithTransfers();
     const [a, b, c] = [handedOff(ring, 'n2'), handedOff(ring, 'n3'), handedOff(ring, 'n4')] as const;
     const atOne = reconcileRings(reconcileRings(a, b, 'n1'), c, 'n1');
     const atFive = reconcileRings(reconcileRings(c, a, 'n5'), b, 'n5');
     expect({ ...atFive, seen: {} }).toEqual({ ...atOne, seen: {} });
     expect(atOne.pending.filter(({ done }) => done).length).toBe(3);
-    // Who has both has nothing to tell: otherwise rings would go round for ever.
+    // Merging again must change nothing, or rings would be gossiped forever.
     const both = reconcileRings(atOne, atFive, 'n1');
     expect(reconcileRings(both, atFive, 'n1')).toBe(both);
     expect(both.clock).toEqual(atOne.clock);
   });
 
-  test('goes on where a partition was handed off while the claimant changed it', () => {
-    const ring = moving();
+  test("keeps a handoff that completed concurrently with a claimant's change", () => {
+    const ring = ringWithTransfers();
     const late = handedOff(ring, 'n2');
     const led = recordChange(advanceRing(seenByAll(handedOff(ring, 'n3')), 'n1'), 'n1');
     const merged = reconcileRings(led, late, 'n1');
@@ -110,12 +110,12 @@ describe('the ring', () => {
     ['invalid', 'joining', 'invalid'],
     ['valid', 'leaving', 'valid'],
     ['leaving', 'exiting', 'exiting'],
-  ])('of %s and %s at once a member is %s', (one, other, status) => {
+  ])('merges the concurrent statuses %s and %s to %s', (one, other, status) => {
     const [a, b] = [withStatus(initialRing(FOUR), 'n4', one), withStatus(initialRing(FOUR), 'n4', other)];
     expect([agreedStatus(a, b, 'n4'), agreedStatus(b, a, 'n4')]).toEqual([status, status]);
   });
 
-  test('has another claimant only when the first is no member any more', () => {
+  test('gets a new claimant only when the old one is exiting', () => {
     const leaving = withStatus(initialRing(FOUR), 'n1', 'leaving');
     expect(advanceRing(leaving, 'n2').claimant).toBe('n1');
     const exiting = withStatus(initialRing(FOUR), 'n1', 'exiting');
@@ -125,7 +125,7 @@ describe('the ring', () => {
   });
 });
 
-test('in a class of twenty a new node is let in though the claimant hears of it last, and rings come to rest', () => {
+test('with twenty nodes a join succeeds although the claimant hears of it last, and gossip settles', () => {
   const cluster = new RiakCluster(20, {}, riak.protocol, 1);
   cluster.pass(1000);
   expect(cluster.request('n3', 'join', 'n20')).toMatchObject({ class: 'ok' });
@@ -133,6 +133,6 @@ test('in a class of twenty a new node is let in though the claimant hears of it 
   expect(cluster.facts('n9')).toEqual([['claimant', 'n1']]);
   const { sent } = cluster.world.counts;
   cluster.pass(30_000);
-  // Ticks to all every 15 s, and a ring to one every 10 s.
+  // Each node sends a tick to all others every 15 s, and its ring to one every 10 s.
   expect(cluster.world.counts.sent - sent).toBeLessThan(2 * 20 * 19 + 3 * 20 + 20);
 });

@@ -9,7 +9,7 @@ const someKeys = Array.from({ length: 12 }, (_, i) => `key${i}`);
 const siblings = { allowMult: true };
 
 describe('conformance', () => {
-  test('[RI1] a node alone writes with w=3, because fallback vnodes count; node_confirms=2 fails', () => {
+  test('[RI1] an isolated node satisfies w=3 with fallback vnodes, but not node_confirms=2', () => {
     const cluster = new RiakCluster(5);
     cluster.isolate('n1');
     cluster.pass(NOTICED);
@@ -18,7 +18,7 @@ describe('conformance', () => {
     }
     const confirmed = cluster.write('n1', 'key1', 'y', { nodeConfirms: 2 });
     expect([confirmed.class, confirmed.error]).toEqual(['info', 'node_confirms-value unsatisfied: 1/2']);
-    // It failed, and all the same it is there.
+    // The write returned an error, but was stored.
     expect(cluster.read('n1', 'key1').result?.value).toBe('y');
   });
 
@@ -40,7 +40,7 @@ describe('conformance', () => {
     ]);
   });
 
-  test('[RI3] two clients who take turns and read nothing: siblings without end, or with dots never more than two', () => {
+  test('[RI3] two clients that alternate without reading create unbounded siblings, but only two with dotted version vectors', () => {
     const counts = [false, true].map((dvv) => {
       const cluster = new RiakCluster(5, { ...siblings, dvv });
       const [first = '', second = ''] = cluster.owners('order');
@@ -65,13 +65,13 @@ describe('conformance', () => {
     expect(cluster.read('n2', 'likes', { type: 'counter' }).result?.value).toBe(7);
   });
 
-  test('[RI5] what is added to a set on one side and removed on the other is in it', () => {
+  test('[RI5] an item added to a set on one side and removed on the other is kept', () => {
     const cluster = new RiakCluster(5);
     cluster.request('n1', 'add', 'cart', { value: 'eggs' });
     cluster.request('n1', 'add', 'cart', { value: 'milk' });
     cluster.cut(left, right);
     cluster.pass(NOTICED);
-    // Each side has to have the cart before it can take anything out of it.
+    // Each side must have the cart before it can remove anything from it.
     cluster.read('n1', 'cart');
     cluster.read('n5', 'cart');
     cluster.request('n1', 'remove', 'cart', { value: 'eggs' });
@@ -83,8 +83,8 @@ describe('conformance', () => {
   });
 });
 
-describe('taking something out of a set on a side without a copy of it', () => {
-  /** Somebody added apples, and then a node that owns no copy is alone. */
+describe('removing from a set on a side without a replica of it', () => {
+  /** Adds apples to the cart, and then isolates a node that has no replica of it. */
   const alone = (adder: 'the same' | 'another') => {
     const cluster = new RiakCluster(5);
     const owners = cluster.owners('cart');
@@ -102,7 +102,7 @@ describe('taking something out of a set on a side without a copy of it', () => {
   };
 
   test.each(['remove', 'delete'] as const)(
-    '%s: what its person has been shown is gone wherever it arrives',
+    '%s: what the client has seen is removed everywhere after the heal',
     (kind) => {
       const { cluster, node } = alone('the same');
       const options = { type: 'set' };
@@ -112,7 +112,7 @@ describe('taking something out of a set on a side without a copy of it', () => {
     },
   );
 
-  test('what nobody there has been shown cannot be removed, and is refused', () => {
+  test('removing an item that the client has not seen is rejected', () => {
     const { cluster, node } = alone('another');
     const { class: outcome, error } = cluster.request(node, 'remove', 'cart', { value: 'apples' });
     expect([outcome, error]).toEqual(['fail', '{precondition,{not_present,<<"apples">>}}']);
@@ -123,7 +123,7 @@ describe('taking something out of a set on a side without a copy of it', () => {
 });
 
 describe('quorum options', () => {
-  test('pr and pw want primaries: a key works only where enough of them are, elsewhere it is refused at once', () => {
+  test('pr and pw count primaries, so a key fails at once on a side with too few', () => {
     const cluster = new RiakCluster(5);
     cluster.cut(left, right);
     cluster.pass(NOTICED);
@@ -144,7 +144,7 @@ describe('quorum options', () => {
     }
   });
 
-  test('values above n are refused with the literal text', () => {
+  test("values above n are rejected with Riak's error text", () => {
     const cluster = new RiakCluster(5);
     for (const option of ['w', 'dw', 'pw', 'nodeConfirms']) {
       expect(cluster.write('n1', 'order', 'x', { [option]: 4 }).error).toBe(
@@ -156,7 +156,7 @@ describe('quorum options', () => {
     );
   });
 
-  test('a data type refuses what it cannot do', () => {
+  test('a data type rejects an unsupported operation', () => {
     const cluster = new RiakCluster(5);
     const write = cluster.write('n1', 'likes', 5, { type: 'counter' });
     expect([write.class, write.error]).toEqual(['fail', `Invalid operation on datatype 'counter': "write"`]);
@@ -206,7 +206,7 @@ describe('data types', () => {
     expect(cluster.read('n3', 'ann', { type: 'map' }).result?.value).toEqual(['age=30', 'city=Rome']);
   });
 
-  test('the types of one key lie in buckets of their own; a delete takes what its type says', () => {
+  test('each data type of a key is in its own bucket, and a delete affects only the named type', () => {
     const cluster = new RiakCluster(5);
     cluster.write('n1', 'thing', 'text');
     cluster.request('n1', 'increment', 'thing', { value: 2 });
@@ -224,7 +224,7 @@ describe('data types', () => {
 });
 
 describe('scenarios', () => {
-  test('S1, S2, S3: until a cut is noticed, keys with two primaries across it wait and time out; after that every side serves every key', () => {
+  test('S1, S2, S3: until a partition is detected, keys with two primaries across it time out; then every side serves every key', () => {
     const cluster = new RiakCluster(5);
     cluster.cut(left, right);
     const outcomes = new Set<string>();
@@ -253,7 +253,7 @@ describe('scenarios', () => {
     expect(outcomes).toEqual(new Set(['ok']));
   });
 
-  test('S4: what lies across the cut is "not found" for a node alone', () => {
+  test('S4: an isolated node reports a key on the other side as "not found"', () => {
     const cluster = new RiakCluster(5);
     const key = someKeys.find((name) => !cluster.owners(name).includes('n1')) ?? '';
     cluster.write('n2', key, 'x');
@@ -262,10 +262,10 @@ describe('scenarios', () => {
     expect(cluster.read('n1', key).result).toMatchObject({ status: 404, value: null });
   });
 
-  test('S5: over a link that is dead one way both ends lose the connection', () => {
+  test('S5: a one-way partition disconnects both ends', () => {
     const cluster = new RiakCluster(3);
     cluster.cut(['n1'], ['n2'], true);
-    // n1 still hears n2's next tick: only then does TCP hold back what is not acknowledged.
+    // n1 still receives n2's next tick. Only after that does TCP stall for lack of acknowledgements.
     cluster.pass(NOTICED + 15_000);
     expect(cluster.facts('n2')).toContainEqual(['thought down', 'n1']);
     expect(cluster.facts('n1')).toContainEqual(['thought down', 'n2']);
@@ -276,7 +276,7 @@ describe('scenarios', () => {
     expect(cluster.facts('n2')).toEqual([]);
   });
 
-  test('S6: at a bridge the middle shows siblings before any heal', () => {
+  test('S6: the middle node of a bridge shows siblings before any heal', () => {
     const cluster = new RiakCluster(3, siblings);
     cluster.cut(['n1'], ['n2']);
     cluster.pass(NOTICED);
@@ -286,7 +286,7 @@ describe('scenarios', () => {
     expect([...(cluster.read('n3', 'order').result?.values ?? [])].sort()).toEqual(['one', 'two']);
   });
 
-  test('S7: a crash is noticed at once and costs nobody an error; the owner gets its keys back', () => {
+  test('S7: a crash is detected at once and causes no errors, and the owner gets its keys back by handoff', () => {
     const cluster = new RiakCluster(5);
     cluster.crash('n2');
     cluster.pass(100);
@@ -313,7 +313,7 @@ describe('scenarios', () => {
     expect(cluster.read('n3', 'order').result?.values).toEqual(['early, clock ahead']);
   });
 
-  test('with last_write_wins a write replaces what it has not seen, whatever the clocks say', () => {
+  test('with last_write_wins a write replaces the stored value, whatever the clocks say', () => {
     const outcomes = [{ lastWriteWins: true }, {}].map((knobs) => {
       const cluster = new RiakCluster(5, knobs);
       const [first = '', second = ''] = cluster.owners('order');
@@ -332,7 +332,7 @@ describe('repair', () => {
   test.each([
     ['active', ['tea']],
     ['passive', undefined],
-  ])('%s anti-entropy brings back what neither handoff nor a read has: %j', (antiEntropy, found) => {
+  ])('%s anti-entropy, without handoff or reads, leaves a wiped replica with: %j', (antiEntropy, found) => {
     const cluster = new RiakCluster(5, { antiEntropy });
     const key = 'order';
     const [, second = ''] = cluster.owners(key);
@@ -345,7 +345,7 @@ describe('repair', () => {
     expect(cluster.world.view(second).data[key]?.values).toEqual(found);
   });
 
-  test('a fallback vnode that has handed off and comes into play again numbers under a new name', () => {
+  test('a fallback vnode that is used again after a handoff has a new actor ID', () => {
     const cluster = new RiakCluster(5, siblings);
     const key = someKeys.find((name) => !cluster.owners(name).includes('n1')) ?? '';
     const versions: (string | undefined)[] = [];
@@ -363,14 +363,14 @@ describe('repair', () => {
 });
 
 describe('the system', () => {
-  test('refuses settings that do not go together, naming the knob', () => {
+  test('rejects incompatible settings, naming the setting', () => {
     expect(() => resolveKnobs(riak, {}, 2)).toThrow('knobs.n: 3 is more than the number of nodes, 2');
     expect(() => resolveKnobs(riak, { allowMult: true, lastWriteWins: true }, 5)).toThrow(
       'knobs.lastWriteWins: cannot be true together with allowMult',
     );
   });
 
-  test('says what a side can do, and that it must first notice the cut', () => {
+  test('reports a side as partly available until it has detected the partition', () => {
     const cluster = new RiakCluster(5);
     const judge = (side: readonly string[]) => {
       const members = side.map((node) => ({ node, view: cluster.world.view(node) }));

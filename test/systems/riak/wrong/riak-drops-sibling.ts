@@ -3,7 +3,7 @@ import { riakReplica } from '../../../../shared/systems/riak/replica.ts';
 import type { RiakShape } from '../../../../shared/systems/riak/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: when copies meet, a vnode keeps one sibling as if the others had been superseded. */
+/** Deliberate bug: after a merge, a vnode keeps only one sibling, as if the others were superseded. */
 export const dropsRiakSibling: Protocol<RiakShape> = {
   ...riakReplica,
   step(state, input, env) {
@@ -13,12 +13,12 @@ export const dropsRiakSibling: Protocol<RiakShape> = {
     }
     const { vnodes } = state.durable;
     for (const partition of keysOf(vnodes)) {
-      const shelf = vnodes[partition] ?? {};
-      for (const key of keysOf(shelf)) {
-        const held = shelf[key];
+      const vnodeData = vnodes[partition] ?? {};
+      for (const key of keysOf(vnodeData)) {
+        const held = vnodeData[key];
         if (held === undefined || held.entry.object.values.length < 2) continue;
         const object = { ...held.entry.object, values: held.entry.object.values.slice(0, 1) };
-        shelf[key] = { ...held, entry: { ...held.entry, object } };
+        vnodeData[key] = { ...held, entry: { ...held.entry, object } };
       }
     }
     return { ...effects, saves: true };

@@ -2,7 +2,7 @@ import { riakReplica } from '../../../../shared/systems/riak/replica.ts';
 import type { RiakShape } from '../../../../shared/systems/riak/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: a partition that has another owner is given up without what is in it. */
+/** Deliberate bug: a partition's data is dropped instead of being handed off to its new owner. */
 export const handsOffNothing: Protocol<RiakShape> = {
   ...riakReplica,
   step(state, input, env) {

@@ -3,7 +3,7 @@ import { riakReplica } from '../../../../shared/systems/riak/replica.ts';
 import type { RiakShape } from '../../../../shared/systems/riak/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: a node forgets which names it has counted under, and gives the same one to every vnode of a key. */
+/** Deliberate bug: a node forgets its actor epochs, and gives every vnode of a key the same actor ID. */
 export const reusesActors: Protocol<RiakShape> = {
   ...riakReplica,
   step(state, input, env) {

@@ -6,7 +6,7 @@ import { World } from '../../../shared/sim/world.ts';
 import { hbase } from '../../../shared/systems/hbase/hbase.ts';
 import { resolveKnobs } from '../../../shared/systems/system.ts';
 
-/** An HBase cluster n1 … in a world, with the moves that scenarios are made of. */
+/** A simulated HBase cluster, with helpers for writing scenarios. */
 export class HBaseCluster {
   readonly world: World;
   readonly nodes: readonly NodeId[];
@@ -74,7 +74,7 @@ export class HBaseCluster {
     return record;
   }
 
-  /** Asks, and lets time pass until the answer is there, or `limit` milliseconds. */
+  /** Starts an operation and advances time until it returns, for at most `limit` ms. */
   request(node: NodeId, operation: OperationRequest, limit = 5000): OperationRecord {
     const record = this.start(node, operation);
     for (let waited = 0; waited < limit && record.returned === null; waited += 10) this.pass(10);

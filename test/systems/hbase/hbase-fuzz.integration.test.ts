@@ -28,7 +28,7 @@ describe('under faults HBase is safe and recovers', { timeout: 240_000 }, () => 
   });
 });
 
-describe('while region servers come and go', { timeout: 240_000 }, () => {
+describe('while region servers are started and stopped', { timeout: 240_000 }, () => {
   test('nothing is lost, and every region is served in the end', () => {
     fuzzSweep(hbaseMembersFuzz(), {
       seeds: 15,
@@ -47,15 +47,15 @@ describe('while region servers come and go', { timeout: 240_000 }, () => {
     ['a region server that stops with its regions', stopsAtOnce, 'every region is served'],
   ];
 
-  test.each(claims)('%s is found', (_, wrong, claim) => {
+  test.each(claims)('the invariants catch %s', (_, wrong, claim) => {
     const isFound = (seed: number): boolean =>
       fuzz(hbaseMembersFuzz(wrong), seed).violation?.message.startsWith(`${claim}: `) === true;
     expect(Array.from({ length: 40 }, (_, i) => i + 1).some(isFound)).toBe(true);
   });
 });
 
-describe('what would be wrong is found', { timeout: 120_000 }, () => {
-  /** Servers that go on without ZooKeeper: only the fence is between them and those who follow. */
+describe('the invariants catch deliberately broken protocols', { timeout: 120_000 }, () => {
+  /** These servers keep running without ZooKeeper, so only fencing protects their successors. */
   const zombies = { selfAbortAfter: 60_000 };
   const mistakes: readonly [name: string, wrong: Protocol, knobs: object][] = [
     ['a log that is read before it is sealed', hbaseFuzz.protocol, { ...zombies, fenceBeforeReplay: false }],

@@ -6,7 +6,10 @@ import { COMMON_FAULTS, MEMBER_FAULTS } from '../../support/fuzz-faults.ts';
 import type { FuzzSubject } from '../../support/fuzz.ts';
 import { HBaseInvariants, isStopped } from './hbase-invariants.ts';
 
-/** HBase under faults. Sessions are as short as the ensemble grants them, so that regions move in a short run. */
+/**
+ * HBase under faults. Sessions have the shortest timeout that the ensemble grants, so that regions move in a short
+ * run.
+ */
 export const hbaseFuzz: FuzzSubject = {
   protocol: hbase.protocol,
   driver: hbase.driver,
@@ -14,7 +17,7 @@ export const hbaseFuzz: FuzzSubject = {
   sizes: [4, 5, 6],
   faults: COMMON_FAULTS,
   faultsFor: 40_000,
-  // Clients that waited long ask rarely, and a silent data node is waited for for a minute.
+  // Clients have backed off by then, and a silent data node takes a minute to time out.
   recoveryFor: 150_000,
   answersWithin: 25_000,
   operation: randomOperation,
@@ -50,7 +53,7 @@ function balancedOften(protocol: Protocol): Protocol {
   };
 }
 
-/** Every value is written under a key of its own, so that each acknowledged write can be looked for. */
+/** Each write has its own key, so that every acknowledged write can be checked. */
 function randomOperation(random: number, count: number): OperationRequest {
   const letter = 'adgjmpsv'[random % 8] ?? 'a';
   switch ((random >>> 4) % 8) {

@@ -8,12 +8,15 @@ import { Violation, type Invariants } from '../../support/fuzz.ts';
 import { ZabInvariants } from '../zookeeper/zab-invariants.ts';
 
 /**
- * The ensemble's properties, and HBase's: a region has one server that can write to it, its changes have one order, nothing acknowledged is lost, and
- * counters count each increment once.
+ * The ZooKeeper ensemble's invariants, and HBase's: a region has at most one server that can write to it, its
+ * changes are totally ordered, nothing acknowledged is lost, and each increment counts once.
  */
 export class HBaseInvariants implements Invariants {
   readonly #ensemble: ZabInvariants;
-  /** By region: the servers that ZooKeeper has named so far. Nobody goes to another, though it may have opened it, too. */
+  /**
+   * The servers that ZooKeeper has listed for each region so far. Clients use no other, even if it has opened the
+   * region.
+   */
   readonly #named = new Map<string, Set<string>>(REGIONS.map((region) => [region, new Set()]));
 
   constructor(world: World) {
@@ -42,13 +45,16 @@ export class HBaseInvariants implements Invariants {
   }
 }
 
-/** Who looks for a leader, or has just found one, has read its whole log, and with it what was never committed. */
+/**
+ * The znodes of a serving ZooKeeper server. One in or just after an election has also applied uncommitted
+ * transactions.
+ */
 function servedBy(server: ZabState | undefined): ZabState['tree']['znodes'] {
   if (server === undefined || server.role.kind === 'looking') return {};
   return server.role.phase === 'serve' ? server.tree.znodes : {};
 }
 
-/** Administrators who do not know of each other have stopped every region server. */
+/** True if uncoordinated administrators have stopped every region server. */
 export function isStopped(world: World): boolean {
   return world.setup.nodes.every((node) => serverOf(world, node).phase === 'stopped');
 }
@@ -68,7 +74,7 @@ function isServedAt(world: World, node: NodeId, region: string): boolean {
   return world.node(node).up && isServed(serverOf(world, node).regions[region]);
 }
 
-/** A data node that has sealed its copy of a log takes nothing more, and an entry has to be at all of them. */
+/** A write needs every data node in the pipeline, so one sealed replica fences the server. */
 function canWrite(world: World, { id, wal }: RegionServer): boolean {
   return wal.pipeline.every((node) => {
     const { up, durable, replica } = world.node(node);
@@ -82,8 +88,8 @@ function serverOf(world: World, node: NodeId): RegionServer {
 }
 
 /**
- * A region server numbers the changes of its region. A number was given twice: by two servers at once, or by one
- * that did not have what the one before it had acknowledged.
+ * No sequence number of a region is used twice. That would mean two servers at once, or one that lacked its
+ * predecessor's acknowledged writes.
  */
 function checkNumbers({ operations }: World): void {
   const given = new Map<string, string>();
@@ -97,7 +103,7 @@ function checkNumbers({ operations }: World): void {
   }
 }
 
-/** Each acknowledged increment counts once; one of which nobody knows may count, but not twice. */
+/** Each acknowledged increment counts once. An indeterminate one may count, but not twice. */
 function checkCounters(world: World, held: ReadonlyMap<string, unknown>): void {
   const increments = world.operations.filter(({ kind }) => kind === 'increment');
   for (const key of new Set(increments.map((operation) => operation.key))) {
@@ -110,7 +116,7 @@ function checkCounters(world: World, held: ReadonlyMap<string, unknown>): void {
   }
 }
 
-/** What the servers that ZooKeeper names hold. */
+/** The rows on the servers that ZooKeeper lists for the regions. */
 function contentOf(world: World): Map<string, unknown> {
   const ensemble = ensembleOf(world.node(world.setup.nodes[0] ?? '').replica);
   const held = new Map<string, unknown>();

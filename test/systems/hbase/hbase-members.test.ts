@@ -8,7 +8,7 @@ const KEYS = ['apple', 'date', 'grape', 'jar', 'motto', 'pear', 'salt', 'vine'];
 const PERIOD = 300_000;
 
 /** n1 to n4 have two regions each; n5 is a spare machine. ZooKeeper and the masters are on n1 to n3. */
-function started(): HBaseCluster {
+function startCluster(): HBaseCluster {
   const cluster = new HBaseCluster(5, {}, ['n5']);
   cluster.open();
   for (const key of KEYS) expect(cluster.write('n1', key, 'red').class).toBe('ok');
@@ -31,8 +31,8 @@ function expectAll(cluster: HBaseCluster, value: string): void {
 }
 
 describe('a region server is started', () => {
-  test('and has no regions before the balancer runs; then one is closed elsewhere and opened there', () => {
-    const cluster = started();
+  test('and gets its first region only when the balancer runs', () => {
+    const cluster = startCluster();
     expect(cluster.world.view('n5').role).toBe('spare');
     expect(cluster.state('n5').client.link).toBeNull();
     expect(change(cluster, 'join', 'n5')).toMatchObject({ class: 'ok' });
@@ -47,15 +47,15 @@ describe('a region server is started', () => {
     expectAll(cluster, 'blue');
   });
 
-  test('once', () => {
-    expect(change(started(), 'join', 'n2')).toMatchObject({
+  test('but not if one is already running', () => {
+    expect(change(startCluster(), 'join', 'n2')).toMatchObject({
       class: 'fail',
       error: 'regionserver running as process 1. Stop it first.',
     });
   });
 
-  test('and is one after a restart', () => {
-    const cluster = started();
+  test('and runs again after a restart', () => {
+    const cluster = startCluster();
     change(cluster, 'join', 'n5');
     cluster.world.apply({ kind: 'crash', node: 'n5', disk: 'kept' });
     cluster.world.apply({ kind: 'restart', node: 'n5' });
@@ -63,8 +63,8 @@ describe('a region server is started', () => {
     expect(regionsAt(cluster, 'n5')).toBe(1);
   });
 
-  test('during a cut: it comes up without ZooKeeper, and has regions after the cut', () => {
-    const cluster = started();
+  test('during a partition: it starts without ZooKeeper, and gets regions after the heal', () => {
+    const cluster = startCluster();
     cluster.cut(['n1', 'n2', 'n3', 'n4'], ['n5']);
     expect(change(cluster, 'join', 'n5')).toMatchObject({
       class: 'info',
@@ -79,8 +79,8 @@ describe('a region server is started', () => {
     expectAll(cluster, 'red');
   });
 
-  test('and dies while a region is on its way to it: another opens that, with all in it', () => {
-    const cluster = started();
+  test('and dies while a region is moving to it: another server opens the region with all its data', () => {
+    const cluster = startCluster();
     change(cluster, 'join', 'n5');
     const isOpening = () =>
       cluster.nodes.some((node) => Object.keys(cluster.state(node).master?.openings ?? {}).length > 0);
@@ -90,8 +90,8 @@ describe('a region server is started', () => {
     expectAll(cluster, 'red');
   });
 
-  test('and the master dies while a region is closed: the next one has it opened', () => {
-    const cluster = started();
+  test('and the master is lost while a region is closed for the move: the next master reopens it', () => {
+    const cluster = startCluster();
     change(cluster, 'join', 'n5');
     const master = cluster.nodes.find((node) => cluster.state(node).master?.active === true) ?? '';
     const isClosed = () => cluster.nodes.some((node) => node !== master && closing(cluster, node));
@@ -111,8 +111,8 @@ function closing(cluster: HBaseCluster, node: string): boolean {
 }
 
 describe('a region server is stopped gracefully', () => {
-  test('its regions have moved before, one after the other: nobody waits for a session to end', () => {
-    const cluster = started();
+  test('after its regions have moved one by one, without waiting for a session to expire', () => {
+    const cluster = startCluster();
     const leave = change(cluster, 'leave', 'n4');
     expect(leave).toMatchObject({ class: 'ok' });
     expect((leave.returned ?? 0) - leave.invoked).toBeLessThan(2000);
@@ -124,8 +124,8 @@ describe('a region server is stopped gracefully', () => {
     expect(dead).toEqual([]);
   });
 
-  test('also where ZooKeeper and a master run on: only its region server is gone; and comes back', () => {
-    const cluster = started();
+  test('on a node whose ZooKeeper server and master keep running, and can be started again', () => {
+    const cluster = startCluster();
     expect(change(cluster, 'leave', 'n2')).toMatchObject({ class: 'ok' });
     expect(regionsAt(cluster, 'n2')).toBe(0);
     expect(cluster.world.view('n2').role).not.toBe('spare');
@@ -137,8 +137,8 @@ describe('a region server is stopped gracefully', () => {
     expectAll(cluster, 'red');
   });
 
-  test('while others write: every acknowledged write is there', () => {
-    const cluster = started();
+  test('during writes, without losing an acknowledged one', () => {
+    const cluster = startCluster();
     const leave = cluster.start('n1', { kind: 'leave', key: 'n4' });
     const writes: OperationRecord[] = [];
     for (let i = 0; leave.returned === null; i++) {
@@ -153,15 +153,15 @@ describe('a region server is stopped gracefully', () => {
     }
   });
 
-  test('not when there is none', () => {
-    expect(change(started(), 'leave', 'n5')).toMatchObject({
+  test('but not if none is running', () => {
+    expect(change(startCluster(), 'leave', 'n5')).toMatchObject({
       class: 'fail',
       error: "Could not find server 'n5:16020' in the set of region servers. giving up.",
     });
   });
 
   test('and keeps its regions when the only other one dies meanwhile', () => {
-    const cluster = started();
+    const cluster = startCluster();
     expect(change(cluster, 'join', 'n5').class).toBe('ok');
     for (const node of ['n1', 'n2', 'n3']) expect(change(cluster, 'leave', node).class).toBe('ok');
     const leave = cluster.start('n1', { kind: 'leave', key: 'n4' });
@@ -173,8 +173,8 @@ describe('a region server is stopped gracefully', () => {
     for (const node of ['n1', 'n2', 'n3']) expect(cluster.state(node).master?.unloads ?? []).toEqual([]);
   });
 
-  test('not the last one', () => {
-    const cluster = started();
+  test('but not the last one', () => {
+    const cluster = startCluster();
     for (const node of ['n4', 'n3', 'n2']) expect(change(cluster, 'leave', node).class).toBe('ok');
     expect(change(cluster, 'leave', 'n1')).toMatchObject({
       class: 'fail',
@@ -183,8 +183,8 @@ describe('a region server is stopped gracefully', () => {
     expect(regionsAt(cluster, 'n1')).toBe(8);
   });
 
-  test('not by a side that has no master: the tool tries until it gives up', () => {
-    const cluster = started();
+  test('but not from a side without a master, where the tool exhausts its retries', () => {
+    const cluster = startCluster();
     cluster.cut(['n1', 'n2', 'n3'], ['n4', 'n5']);
     const leave = change(cluster, 'leave', 'n5', 'n4');
     expect(leave).toMatchObject({
@@ -195,8 +195,8 @@ describe('a region server is stopped gracefully', () => {
 });
 
 describe('between masters', () => {
-  test('a call that means a server which is gone is not served by the one that runs there now', () => {
-    const cluster = started();
+  test("a call addressed to a former server is not served by the node's current one", () => {
+    const cluster = startCluster();
     const node = cluster.owner('pear');
     const { id } = cluster.state(node).server;
     const ask = (server: string): unknown => {
@@ -210,11 +210,11 @@ describe('between masters', () => {
     expect(ask(`${id}0`)).toMatchObject([{ reply: { error: 'NotServingRegionException' } }]);
   });
 
-  test('who has become the master and did not hear of it finds out when it connects again', () => {
-    const cluster = started();
+  test('a master that missed the reply to its election learns that it is active when it reconnects', () => {
+    const cluster = startCluster();
     const activeAt = (node: string) => cluster.state(node).master?.active === true;
     const node = cluster.nodes.find(activeAt) ?? '';
-    // As if its connection had broken before the answer came that its znode is there.
+    // As if its connection had broken before the reply to creating the master znode.
     Object.assign(cluster.state(node).master ?? {}, { active: false });
     cluster.cut(
       [node],

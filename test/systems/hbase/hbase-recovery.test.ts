@@ -6,7 +6,7 @@ import { hbase } from '../../../shared/systems/hbase/hbase.ts';
 import { HBaseCluster } from './hbase-cluster.ts';
 
 /** Seven nodes: ZooKeeper and the masters on n1 to n3, the log of n5 on n5 to n7. */
-function start(): HBaseCluster {
+function startCluster(): HBaseCluster {
   const cluster = new HBaseCluster(7, { sessionTimeout: 4000, selfAbortAfter: 4000 });
   cluster.open();
   cluster.pass(1000);
@@ -17,7 +17,7 @@ function activeMaster(cluster: HBaseCluster): string {
   return cluster.nodes.find((node) => cluster.state(node).master?.active === true) ?? '';
 }
 
-/** Whose a region is, as the ensemble has it. */
+/** A region's server, according to ZooKeeper. */
 function namedServer(cluster: HBaseCluster, region: string): unknown {
   const { ensemble } = cluster.state('n1') as HBaseState & {
     ensemble: { tree: { znodes: Record<string, { value: unknown }> } };
@@ -26,15 +26,15 @@ function namedServer(cluster: HBaseCluster, region: string): unknown {
 }
 
 describe('a server that was restarted', () => {
-  test('takes no call that means the one before it, though it has the region open and nobody knows yet', () => {
-    const cluster = start();
+  test('rejects calls for its predecessor while it has the region open but not yet published', () => {
+    const cluster = startCluster();
     const region = regionOf('motto');
     expect([cluster.owner('motto'), namedServer(cluster, region)]).toEqual(['n5', 'n5:1:1']);
     expect(cluster.write('n4', 'motto', 'red').class).toBe('ok');
     cluster.world.apply({ kind: 'crash', node: 'n5', disk: 'kept' });
     cluster.world.apply({ kind: 'restart', node: 'n5' });
     while (!(cluster.state('n5').server.regions[region]?.open ?? false)) cluster.pass(1);
-    // The master dies before it makes that known.
+    // The master dies before it publishes the assignment.
     cluster.world.apply({ kind: 'crash', node: activeMaster(cluster), disk: 'kept' });
     const write = cluster.start('n4', { kind: 'write', key: 'motto', value: 'blue' });
     cluster.pass(500);
@@ -46,8 +46,8 @@ describe('a server that was restarted', () => {
 });
 
 describe("a dead server's log", () => {
-  test('is kept as long as a region may be made known as that of the server', () => {
-    const cluster = start();
+  test("is kept while a region's assignment to that server may still be published", () => {
+    const cluster = startCluster();
     const state = structuredClone(cluster.state(activeMaster(cluster)));
     const { openings, recoveries, servers, regions } = state.master as Master;
     const [region = ''] = REGIONS;
@@ -68,9 +68,9 @@ describe("a dead server's log", () => {
   });
 });
 
-/** The active master, and how it hears that a region was closed by its server after so many changes. */
+/** The active master, and a function that delivers a `region-closed` message with a given sequence number to it. */
 function masterWithRegion() {
-  const cluster = start();
+  const cluster = startCluster();
   const state = structuredClone(cluster.state(activeMaster(cluster)));
   const master = state.master as Master;
   const [region = ''] = REGIONS;
@@ -84,7 +84,7 @@ function masterWithRegion() {
   return { master, region, server, rows, hearClosed };
 }
 
-test('a region that the last server has closed waits for another to open it', () => {
+test('a region closed by the last server waits for another server to open it', () => {
   const { master, region, hearClosed } = masterWithRegion();
   master.servers = [];
   expect([hearClosed(1), master.openings]).toEqual([[], {}]);
@@ -93,16 +93,16 @@ test('a region that the last server has closed waits for another to open it', ()
   expect(master.openings[region]?.target).toBe('n5:1:1');
 });
 
-test('a region that a former master has closed where it was about to open is opened anew', () => {
+test('a region that a former master closed while it was opening is opened again', () => {
   const { master, region, server, rows, hearClosed } = masterWithRegion();
   master.openings[region] = { target: server, from: server, version: 0, rows, sequence: 5, opened: false };
-  // That it has closed it before is no news.
+  // A report of an earlier close is ignored.
   expect(hearClosed(4)).toEqual([]);
   expect(hearClosed(5)).toMatchObject([{ message: { kind: 'open-region', region, server, sequence: 6 } }]);
 });
 
-test('a region that others have had meanwhile is taken as they left it, though more had changed here', () => {
-  const cluster = start();
+test("an open request with a newer version replaces a region's content, even with a lower sequence number", () => {
+  const cluster = startCluster();
   const state = structuredClone(cluster.state('n5'));
   const { server } = state;
   const [region = ''] = Object.keys(server.regions);
@@ -115,12 +115,12 @@ test('a region that others have had meanwhile is taken as they left it, though m
   };
   expect(open(1, 9, 'here')).toEqual(['here']);
   expect(open(2, 3, 'elsewhere')).toEqual(['elsewhere']);
-  // An order that comes late changes nothing.
+  // A delayed older request changes nothing.
   expect(open(1, 12, 'here')).toEqual(['elsewhere']);
 });
 
-test('a region that comes back to a server that has given it away is served only once that is made known', () => {
-  const cluster = start();
+test('a region that returns to its former server is served only once that is published', () => {
+  const cluster = startCluster();
   const state = structuredClone(cluster.state('n5'));
   const { server } = state;
   const [region = ''] = Object.keys(server.regions);

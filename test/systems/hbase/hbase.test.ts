@@ -4,7 +4,7 @@ import { resolveKnobs } from '../../../shared/systems/system.ts';
 import { HBaseCluster } from './hbase-cluster.ts';
 
 /** Seven nodes; ZooKeeper on n1 to n3; `motto` is served by n5, `jar` by n4. */
-function onStart(knobs: object = {}): HBaseCluster {
+function startCluster(knobs: object = {}): HBaseCluster {
   const cluster = new HBaseCluster(7, knobs);
   cluster.open();
   expect([cluster.owner('motto'), cluster.owner('jar')]).toEqual(['n5', 'n4']);
@@ -14,8 +14,8 @@ function onStart(knobs: object = {}): HBaseCluster {
 }
 
 describe('conformance', () => {
-  test('[HB1] a server that was paused for longer than its session has lost its regions, and its log refuses it', () => {
-    const cluster = onStart();
+  test('[HB1] a server paused beyond its session has lost its regions, and its log is fenced', () => {
+    const cluster = startCluster();
     cluster.world.apply({ kind: 'pause', node: 'n5' });
     const old = cluster.start('n6', { kind: 'write', key: 'motto', value: 'meanwhile' });
     cluster.pass(50_000);
@@ -28,25 +28,25 @@ describe('conformance', () => {
     const having = (part: object): unknown => expect.objectContaining(part);
     cluster.world.apply({ kind: 'resume', node: 'n5' });
     cluster.pass(1000);
-    // It takes the write that had waited for it; the other nodes of its pipeline refuse that, and nobody is told ok.
+    // It processes the queued write, but its pipeline rejects that, so no client gets a success.
     expect(sent).toContainEqual(having({ from: 'n5', message: having({ kind: 'log-append' }) }));
     expect(sent).toContainEqual(having({ message: having({ kind: 'log-refused', why: 'sealed' }) }));
     expect(sent).not.toContainEqual(having({ from: 'n5', reply: having({ kind: 'result' }) }));
     expect(cluster.state('n5').server).toMatchObject({ id: 'n5:1:2', regions: {} });
     cluster.pass(60_000);
-    // The write was asked again, of the region's new server.
+    // The client retried the write on the region's new server.
     expect(old).toMatchObject({ class: 'ok' });
     expect(before.class).toBe('ok');
     expect(cluster.read('n7', 'motto', 60_000).result?.value).toBe('meanwhile');
   });
 
   test('[HB2] the keys of a lost server, and only those, are unavailable for the session timeout at least', () => {
-    const cluster = onStart();
+    const cluster = startCluster();
     cluster.world.apply({ kind: 'isolate', node: 'n5' });
     const start = cluster.world.now;
     const lost = cluster.start('n6', { kind: 'write', key: 'motto', value: 'blue' });
     expect(cluster.write('n6', 'apple', 'blue').class).toBe('ok');
-    // n5 also keeps a copy of n4's log: there a write waits for the socket's timeout, and then goes on without n5.
+    // n5 is also in n4's WAL pipeline, so a write there waits for the socket timeout and then continues without n5.
     const delayed = cluster.start('n6', { kind: 'write', key: 'jar', value: 'blue' });
     cluster.pass(30_000);
     expect(lost.returned).toBeNull();
@@ -58,18 +58,20 @@ describe('conformance', () => {
     expect(cluster.read('n7', 'motto').result?.value).toBe('blue');
   });
 
-  test('[HB3] a log is closed to its writer before it is replayed: what was acknowledged is there', () => {
+  test('[HB3] fencing a log before replaying it keeps every acknowledged write', () => {
     expect(lostWithFailover(true)).toEqual({ acknowledged: true, lost: false });
   });
 
-  test('[HB3] in the wrong order what the old server acknowledges after the replay is lost', () => {
+  test('[HB3] replaying before fencing loses writes that the old server acknowledges in between', () => {
     expect(lostWithFailover(false)).toEqual({ acknowledged: true, lost: true });
   });
 });
 
-/** n4 and its data nodes go on, but ZooKeeper does not hear n4; somebody writes while its region is moved. */
+/**
+ * Cuts n4 off from ZooKeeper but not from its data nodes, and writes to it while its region is being reassigned.
+ */
 function lostWithFailover(fenceBeforeReplay: boolean): { acknowledged: boolean; lost: boolean } {
-  const cluster = onStart({ fenceBeforeReplay, selfAbortAfter: 600_000 });
+  const cluster = startCluster({ fenceBeforeReplay, selfAbortAfter: 600_000 });
   const active = cluster.nodes.find((node) => cluster.state(node).master?.active === true) ?? '';
   cluster.cut(['n4'], ['n1', 'n2', 'n3']);
   const others = cluster.nodes.filter((node) => node !== active);
@@ -89,21 +91,21 @@ function lostWithFailover(fenceBeforeReplay: boolean): { acknowledged: boolean; 
   });
   const acknowledged = writes.filter(({ class: outcome }) => outcome === 'ok');
   cluster.pass(120_000);
-  // n7 has not asked before, so it looks up where the region is now.
+  // n7 has no cached location, so it looks up the region's new server.
   const found = acknowledged.map(({ key }) => cluster.read('n7', key, 60_000).result?.value);
   return { acknowledged: acknowledged.length > 10, lost: found.includes(null) };
 }
 
 describe('faults', () => {
-  test('a lost data node is replaced: writes go on', () => {
-    const cluster = onStart();
+  test('a failed data node is replaced, and writes continue', () => {
+    const cluster = startCluster();
     cluster.world.apply({ kind: 'crash', node: 'n6', disk: 'kept' });
     expect(cluster.write('n1', 'jar', 'blue').class).toBe('ok');
     expect(cluster.state('n4').server.wal.pipeline).toEqual(['n4', 'n5', 'n7']);
   });
 
   test('the crash of a node moves its regions, with everything that was acknowledged', () => {
-    const cluster = onStart();
+    const cluster = startCluster();
     cluster.world.apply({ kind: 'crash', node: 'n5', disk: 'kept' });
     cluster.pass(60_000);
     expect(cluster.read('n6', 'motto', 60_000).result?.value).toBe('red');
@@ -112,8 +114,8 @@ describe('faults', () => {
     expect(cluster.state('n5').server).toMatchObject({ id: 'n5:2:1', phase: 'running', regions: {} });
   });
 
-  test('the crash of the active master stops no reads and writes; another takes over', () => {
-    const cluster = onStart();
+  test('a crash of the active master does not stop reads and writes, and another takes over', () => {
+    const cluster = startCluster();
     const master = cluster.nodes.find((node) => cluster.state(node).master?.active === true) ?? '';
     cluster.world.apply({ kind: 'crash', node: master, disk: 'kept' });
     expect(cluster.write('n6', 'motto', 'blue').class).toBe('ok');
@@ -124,8 +126,8 @@ describe('faults', () => {
     expect(next.length).toBe(1);
   });
 
-  test('whoever is cut off with the server reads on until it gives up, and cannot write', () => {
-    const cluster = onStart();
+  test('a partitioned region server cannot write, and keeps its region until it aborts', () => {
+    const cluster = startCluster();
     cluster.cut(['n5'], ['n1', 'n2', 'n3', 'n4', 'n6', 'n7']);
     cluster.read('n5', 'motto', 100);
     const write = cluster.start('n5', { kind: 'write', key: 'motto', value: 'alone' });
@@ -136,8 +138,8 @@ describe('faults', () => {
     expect(cluster.holders('m-p')).not.toContain('n5');
   });
 
-  test('a timeline read is answered by a secondary, and says that it may be old', () => {
-    const cluster = onStart();
+  test('a timeline read is answered by a secondary, and marked as stale', () => {
+    const cluster = startCluster();
     const ask = { kind: 'read', key: 'motto', options: { timeline: true } } as const;
     expect(cluster.request('n1', ask).class).toBe('ok');
     cluster.world.apply({ kind: 'isolate', node: 'n5' });
@@ -148,7 +150,7 @@ describe('faults', () => {
   });
 
   test('an empty answer is marked as stale if it comes from a secondary', () => {
-    const cluster = onStart();
+    const cluster = startCluster();
     const ask = { kind: 'read', key: 'missing', options: { timeline: true } } as const;
     expect(cluster.request('n5', ask).result).toEqual({ value: null });
     cluster.request('n1', ask);
@@ -158,8 +160,8 @@ describe('faults', () => {
 });
 
 describe('operations', () => {
-  test('counters, lists, sets and conditional writes take place at the server of the row', () => {
-    const cluster = onStart();
+  test("increments, appends, sets and conditional writes run on the row's server", () => {
+    const cluster = startCluster();
     for (const node of cluster.nodes) cluster.start(node, { kind: 'increment', key: 'count', value: 2 });
     for (const node of cluster.nodes) cluster.start(node, { kind: 'add', key: 'set', value: node });
     cluster.pass(2000);
@@ -176,8 +178,8 @@ describe('operations', () => {
     expect(cluster.read('n4', 'motto').result?.value).toBeNull();
   });
 
-  test('the side is told how many regions it serves, and each key for itself', () => {
-    const cluster = onStart();
+  test("a side's status counts the regions that it serves, and is also given by key", () => {
+    const cluster = startCluster();
     const members = (nodes: readonly string[]) =>
       nodes.map((node) => ({ node, view: cluster.world.view(node) }));
     const knobs = resolveKnobs(hbase, {}, 7);

@@ -4,16 +4,16 @@ import { createHBase } from '../../../../shared/systems/hbase/replica.ts';
 import type { HBase } from '../../../../shared/systems/hbase/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-const right = createHBase(zab);
+const correct = createHBase(zab);
 
-/** Wrong: data nodes go on taking a log that the master has had sealed, so a region has two servers that write. */
+/** Deliberate bug: data nodes accept writes to a sealed log, so a region can have two writers. */
 export const forgetsTheSeal: Protocol<HBase> = {
-  ...right,
+  ...correct,
   step(state, input, env) {
     for (const name of keysOf(state.logs)) {
       const log = state.logs[name];
       if (log !== undefined) log.sealed = false;
     }
-    return right.step(state, input, env);
+    return correct.step(state, input, env);
   },
 };

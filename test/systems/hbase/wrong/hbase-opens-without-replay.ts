@@ -4,17 +4,17 @@ import { createHBase } from '../../../../shared/systems/hbase/replica.ts';
 import type { HBase } from '../../../../shared/systems/hbase/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-const right = createHBase(zab);
+const correct = createHBase(zab);
 
-/** Wrong: the master gives a dead server's regions away before it has read the log. */
+/** Deliberate bug: the master reassigns a dead server's regions without replaying its log. */
 export const opensWithoutReplay: Protocol<HBase> = {
-  ...right,
+  ...correct,
   step(state, input, env) {
     const recoveries = state.master?.recoveries ?? {};
     for (const server of keysOf(recoveries)) {
       const recovery = recoveries[server];
       if (recovery?.phase === 'read') Object.assign(recovery, { phase: 'replay', regions: {} });
     }
-    return right.step(state, input, env);
+    return correct.step(state, input, env);
   },
 };

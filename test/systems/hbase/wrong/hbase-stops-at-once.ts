@@ -4,11 +4,11 @@ import { createHBase } from '../../../../shared/systems/hbase/replica.ts';
 import type { HBase } from '../../../../shared/systems/hbase/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-const right = createHBase(zab);
+const correct = createHBase(zab);
 
-/** Wrong: nobody moves the regions of a server away that is to stop; it drops its log and goes. */
+/** Deliberate bug: a server is stopped without being unloaded, and deletes its log with its regions still in it. */
 export const stopsAtOnce: Protocol<HBase> = {
-  ...right,
+  ...correct,
   step(state, input, env) {
     if (input.kind === 'request' && input.request.kind === 'unload-server') {
       return {
@@ -19,6 +19,6 @@ export const stopsAtOnce: Protocol<HBase> = {
     if (input.kind === 'request' && input.request.kind === 'stop-server') {
       for (const region of keysOf(state.server.regions)) delete state.server.regions[region];
     }
-    return right.step(state, input, env);
+    return correct.step(state, input, env);
   },
 };

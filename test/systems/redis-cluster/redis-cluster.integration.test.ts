@@ -7,7 +7,7 @@ import { RedisCluster } from './redis-cluster.ts';
 const TIMEOUT = 15_000;
 const DOWN = 'CLUSTERDOWN The cluster is down';
 
-/** Writes new keys of n1's slots at a node every half second and returns those acknowledged. */
+/** Writes each key from `node`, one every `every` ms, and returns the keys that were acknowledged. */
 function writeOn(cluster: RedisCluster, node: string, keys: readonly string[], every = 500): string[] {
   const records = keys.map((key) => {
     const record = cluster.start(node, { kind: 'write', key, value: 'in the cut' });
@@ -17,13 +17,13 @@ function writeOn(cluster: RedisCluster, node: string, keys: readonly string[], e
   return records.filter(({ class: outcome }) => outcome === 'ok').map(({ key }) => key);
 }
 
-/** Which of these keys are gone for a client at that node. */
+/** The keys whose write a client at `node` no longer sees. */
 function lostOf(cluster: RedisCluster, node: string, keys: readonly string[]): string[] {
   return keys.filter((key) => cluster.read(node, key).result?.value !== 'in the cut');
 }
 
 describe('Redis Cluster as specified', () => {
-  test('RC1 a master cut off alone acknowledges for about a node timeout, and all of that is lost', () => {
+  test('RC1 an isolated master acknowledges writes for about a node timeout, and all of them are lost', () => {
     const cluster = new RedisCluster();
     cluster.pass(1000);
     cluster.cut(['n1'], cluster.others('n1'));
@@ -41,7 +41,7 @@ describe('Redis Cluster as specified', () => {
     ]);
   });
 
-  test('RC2 min-replicas-to-write ends the loss after the lag, with NOREPLICAS', () => {
+  test('RC2 min-replicas-to-write limits the loss to the maximum lag, then fails with NOREPLICAS', () => {
     const cluster = new RedisCluster({ minReplicasToWrite: 1, minReplicasMaxLag: 10 });
     cluster.pass(1000);
     cluster.cut(['n1'], cluster.others('n1'));
@@ -54,7 +54,7 @@ describe('Redis Cluster as specified', () => {
     });
   });
 
-  test('RC3 WAIT 1 100 tells that no replica has the write, which is there until it is lost', () => {
+  test('RC3 WAIT 1 100 reports that no replica has the write, which is readable until it is lost', () => {
     const cluster = new RedisCluster();
     cluster.pass(1000);
     const options = { wait: { replicas: 1, timeout: 100 } };
@@ -100,14 +100,14 @@ describe('Redis Cluster as specified', () => {
         for (const range of [1, 2]) {
           expect(cluster.write(node, cluster.key(range), 1)).toMatchObject({ class: 'fail', error: DOWN });
         }
-        // The client goes to the master that it knows, which is on the other side.
+        // The client contacts the master in its slot cache, which is on the other side.
         expect(cluster.write(node, cluster.key(0), 1).error).toBe('Cluster retry deadline exceeded.');
       }
       expect(cluster.write('n1', cluster.key(0), 1)).toMatchObject({ class: 'fail', error: DOWN });
       expect(cluster.judge(['n2', 'n3', 'n6']).state).toBe('down');
     });
 
-    test('without it only the keys of the lost master fail: they are sent on to it, in vain', () => {
+    test("without it only the unreachable master's keys fail", () => {
       const cluster = new RedisCluster({ requireFullCoverage: false });
       cluster.pass(1000);
       cluster.cut(['n1', 'n4', 'n5'], ['n2', 'n3', 'n6']);
@@ -124,7 +124,7 @@ describe('Redis Cluster as specified', () => {
     });
   });
 
-  test('RC5 the old master never wins its slots back, however late and by whatever way it comes', () => {
+  test('RC5 the old master never regains its slots, however late and through whichever node it returns', () => {
     const cluster = new RedisCluster();
     cluster.pass(1000);
     const key = cluster.key(0);
@@ -132,7 +132,7 @@ describe('Redis Cluster as specified', () => {
     cluster.crash('n1');
     cluster.until(() => cluster.isMaster('n4'));
     cluster.write('n2', key, 'new');
-    // The new master cannot tell the old one; the others must.
+    // The new master cannot reach the old one, so the others must tell it.
     cluster.cut(['n1'], ['n4']);
     cluster.restart('n1');
     cluster.pass(30_000);
@@ -143,7 +143,7 @@ describe('Redis Cluster as specified', () => {
       expect(cluster.read(node, key).result).toEqual({ value: 'new' });
     }
     cluster.heal();
-    // It has asked n4 for its data during the cut: TCP tries again after up to as long as that has waited.
+    // It asked n4 for a resynchronization during the partition. TCP's backoff can delay that by as long again.
     cluster.pass(35_000);
     expect(cluster.read('n1', key).result).toEqual({ value: 'new' });
     expect(cluster.world.node('n1').replica).toMatchObject({
@@ -151,7 +151,7 @@ describe('Redis Cluster as specified', () => {
     });
   });
 
-  test('RC6 healed before the node timeout nothing is lost', () => {
+  test('RC6 nothing is lost if the partition heals before the node timeout', () => {
     const cluster = new RedisCluster();
     cluster.pass(1000);
     cluster.cut(['n1'], cluster.others('n1'));
@@ -199,7 +199,7 @@ describe('scenarios', () => {
     for (const node of cluster.others()) expect(cluster.write(node, cluster.key(0), 1).class).toBe('ok');
   });
 
-  test('S5a n1 hears and is not heard: it acknowledges nothing, so others hold back, and it gives in after the heal', () => {
+  test("S5a n1 can receive but not send: the others' connections stall, and it steps down only after the heal", () => {
     const cluster = new RedisCluster();
     cluster.pass(1000);
     cluster.cut(['n1'], cluster.others('n1'), true);
@@ -213,7 +213,7 @@ describe('scenarios', () => {
     expect(cluster.isMaster('n1')).toBe(false);
   });
 
-  test('S5b n1 is heard and does not hear: without acknowledgements it falls silent, and n4 takes over', () => {
+  test('S5b n1 can send but not receive: its connections stall without acknowledgements, and n4 takes over', () => {
     const cluster = new RedisCluster();
     cluster.pass(1000);
     cluster.cut(cluster.others('n1'), ['n1'], true);
@@ -224,10 +224,10 @@ describe('scenarios', () => {
     expect(cluster.write('n2', cluster.key(0), 1).class).toBe('ok');
   });
 
-  test('S6 a client that reaches n1 while the other masters do not loses what n1 acknowledged to it', () => {
+  test('S6 a client that reaches n1 while the other masters do not loses its acknowledged writes', () => {
     const cluster = new RedisCluster();
     cluster.pass(1000);
-    // n5, a replica of n2, reaches both sides: it sees the cluster whole.
+    // n5, a replica of n2, reaches both sides, so it sees a healthy cluster.
     cluster.cut(['n1'], cluster.others('n1', 'n5'));
     const acked = writeOn(cluster, 'n5', cluster.keys(0, 20));
     expect(acked.length).toBeGreaterThan(15);
@@ -237,7 +237,7 @@ describe('scenarios', () => {
     expect(lostOf(cluster, 'n5', acked)).toEqual(acked);
   });
 
-  test('S7 n1 crashes before it has streamed: n4 takes over without the last write', () => {
+  test('S7 n1 crashes before replicating: n4 takes over without the last write', () => {
     const cluster = new RedisCluster();
     cluster.pass(1000);
     const [kept = '', lost = ''] = cluster.keys(0, 2);
@@ -272,7 +272,7 @@ describe('scenarios', () => {
     expect(cluster.state('n4').replication.offset).toBe(1);
   });
 
-  test('S9 clocks that differ by an hour do not make anybody fail', () => {
+  test('S9 a clock skew of an hour causes no failover', () => {
     const cluster = new RedisCluster();
     cluster.pass(1000);
     for (const node of ['n1', 'n5']) cluster.world.apply({ kind: 'skew', node, offset: 3_600_000 });
@@ -281,11 +281,11 @@ describe('scenarios', () => {
     for (const node of cluster.others()) expect(cluster.write(node, cluster.key(0), 1).class).toBe('ok');
   });
 
-  test('S6′ masters that hear only one replica: healed, a replica takes over from one that is up, without its writes', () => {
-    // In three of four seeds, and in seven of fifteen plays on real nodes (Redis 7.0.15).
+  test('S6′ with masters that reach only one replica, the heal fails over a live master and loses its writes', () => {
+    // This happens with three of four seeds, and in seven of fifteen runs on real nodes (Redis 7.0.15).
     const cluster = new RedisCluster({}, 6, 8);
     cluster.pass(1000);
-    // All hear n5, a replica of n2, and nobody else.
+    // Every node reaches n5, a replica of n2, and no other.
     const others = cluster.others('n5');
     for (const node of others)
       cluster.cut(
@@ -326,7 +326,7 @@ describe('settings', () => {
     }
   });
 
-  test('nodes beyond the replicas asked for have no part in the data and send clients on', () => {
+  test('nodes beyond the requested replicas hold no data, and their clients are still served', () => {
     const cluster = new RedisCluster({ replicasPerMaster: 1 }, 7);
     cluster.pass(500);
     expect(cluster.write('n7', cluster.key(0), 'red').class).toBe('ok');
@@ -334,13 +334,13 @@ describe('settings', () => {
     expect(cluster.world.view('n7')).toMatchObject({ role: 'master', data: {} });
   });
 
-  test('more replicas demanded than a master can have are refused by name', () => {
+  test('requiring more replicas than a master can have is rejected, naming the setting', () => {
     expect(() => resolveKnobs(redisCluster, { replicasPerMaster: 1, minReplicasToWrite: 2 }, 6)).toThrow(
       'knobs.minReplicasToWrite: no master of 3 has 2 replicas, as replicasPerMaster is 1',
     );
   });
 
-  test('reads are allowed when down where that is wanted', () => {
+  test('allowReadsWhenDown allows reads while the cluster is down', () => {
     const cluster = new RedisCluster({ allowReadsWhenDown: true });
     cluster.pass(1000);
     const key = cluster.key(0);
@@ -355,7 +355,7 @@ describe('settings', () => {
     expect(cluster.service(key, ['n1'])).toBe('read');
   });
 
-  test('a replica cut off from its master for too long does not stand, unless it always may', () => {
+  test('a replica that was disconnected from its master for too long does not fail over, unless the validity factor is 0', () => {
     for (const [replicaValidityFactor, stands] of [
       [1, false],
       [0, true],
@@ -370,7 +370,7 @@ describe('settings', () => {
     }
   });
 
-  test('READONLY reads come from a replica and may be old', () => {
+  test('READONLY reads come from a replica and may be stale', () => {
     const cluster = new RedisCluster();
     cluster.pass(1000);
     const key = cluster.key(0);
@@ -385,7 +385,7 @@ describe('settings', () => {
 });
 
 describe('commands', () => {
-  test('increment, append, add, remove and compare-and-set are the store’s own', () => {
+  test('increment, append, add, remove and compare-and-set run on the server', () => {
     const cluster = new RedisCluster();
     cluster.pass(1000);
     const ask = (kind: OperationRequest['kind'], key: string, value?: Value, expected?: Value) =>

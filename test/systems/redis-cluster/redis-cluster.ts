@@ -6,7 +6,7 @@ import { World } from '../../../shared/sim/world.ts';
 import { redisCluster } from '../../../shared/systems/redis-cluster/redis-cluster.ts';
 import { resolveKnobs, type SideStatus } from '../../../shared/systems/system.ts';
 
-/** A Redis Cluster n1 … in a world. By default n1 to n3 are masters and n4 to n6 their replicas. */
+/** A simulated Redis Cluster. By default n1 to n3 are masters and n4 to n6 their replicas. */
 export class RedisCluster {
   readonly world: World;
   readonly marks: { readonly at: number; readonly node: NodeId; readonly mark: Mark }[] = [];
@@ -31,7 +31,7 @@ export class RedisCluster {
     };
   }
 
-  /** Names of keys in the slots that the `range`-th master is given, from 0. */
+  /** Key names in the initial slot range with this index. */
   keys(range: number, count = 1, from = 0): string[] {
     const found: string[] = [];
     for (let i = from; found.length < count; i++) {
@@ -44,13 +44,13 @@ export class RedisCluster {
     return this.keys(range)[0] ?? '';
   }
 
-  /** Asks without waiting. */
+  /** Starts an operation, and returns the record that will receive its outcome. */
   start(node: NodeId, operation: OperationRequest): OperationRecord {
     this.world.apply({ kind: 'operate', node, operation });
     return this.world.operations.at(-1) as OperationRecord;
   }
 
-  /** Asks and lets time pass until the answer is there, or too much of it has passed. */
+  /** Starts an operation and advances time until it returns, for at most `limit` ms. */
   request(node: NodeId, operation: OperationRequest, limit = 20_000): OperationRecord {
     const record = this.start(node, operation);
     for (let time = 0; time < limit && record.returned === null; time += 50) this.pass(50);
@@ -69,10 +69,10 @@ export class RedisCluster {
     this.world.advance(this.world.now + time);
   }
 
-  /** Lets time pass until something is so; fails after `limit`. Returns how long it took. */
-  until(isSo: () => boolean, limit = 120_000): number {
+  /** Advances time until a condition holds, and returns how long that took. Throws after `limit` ms. */
+  until(condition: () => boolean, limit = 120_000): number {
     const begun = this.world.now;
-    while (!isSo()) {
+    while (!condition()) {
       if (this.world.now - begun > limit) throw new Error(`not so within ${limit} ms`);
       this.pass(50);
     }
@@ -113,7 +113,7 @@ export class RedisCluster {
     return redisCluster.judgeKey?.(key, members, this.world.setup.nodes, this.world.setup.knobs as never);
   }
 
-  /** The nodes that are not among these. */
+  /** All nodes except those given. */
   others(...nodes: NodeId[]): NodeId[] {
     return this.world.setup.nodes.filter((node) => !nodes.includes(node));
   }

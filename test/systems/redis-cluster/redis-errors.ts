@@ -6,17 +6,17 @@ const TABLE = redisCluster.errors.map(({ error, class: outcome }) => ({
   outcome,
 }));
 
-/** What of an operation's error is not in the table of errors: the error, or the class it came with. */
+/** Returns an operation's error if the error table lacks it or its class, and otherwise nothing. */
 export function unlisted({ error, class: outcome }: OperationRecord): string[] {
   if (error === null) return [];
   const entries = TABLE.filter(({ pattern }) => pattern.test(error));
   if (entries.length === 0) return [error];
   if (entries.some((entry) => entry.outcome === outcome || entry.outcome === 'info')) return [];
-  // A write may have been carried out by an attempt before; a read changes nothing.
+  // These errors are indeterminate if an earlier attempt of the write may have been applied.
   return /CLUSTERDOWN|NOREPLICAS|READONLY/.test(error) ? [] : [`${outcome}: ${error}`];
 }
 
-/** `…` stands for names and numbers, or for none where there is none. */
+/** `…` matches any text, including none. */
 function patternOf(error: string): RegExp {
   const parts = error.split('…').map((part) => part.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'));
   return new RegExp(`^${parts.join('.*')}$`);

@@ -4,7 +4,7 @@ import { redisCluster } from '../../../shared/systems/redis-cluster/redis-cluste
 import { RedisCluster } from './redis-cluster.ts';
 
 describe('redis-cli --cluster fix', () => {
-  test('takes a slot in one transaction: no claim of the owner it had comes in between', () => {
+  test("takes a slot in one transaction, so that the previous owner's claim cannot come in between", () => {
     const cluster = new RedisCluster({ nodeTimeout: 5000 });
     cluster.pass(1000);
     for (let i = 0; i < 12; i++) cluster.write('n1', `k${i}{b}`, 'red');
@@ -14,7 +14,7 @@ describe('redis-cli --cluster fix', () => {
     cluster.crash('n1');
     cluster.until(() => cluster.isMaster('n4'));
     cluster.pass(3000);
-    // The tool needs two seconds from one command to the next; n4 tells n2 of its slots more often.
+    // redis-cli takes two seconds per command, and n4 advertises its slots to n2 more often than that.
     const slow = { from: { nodes: ['n3'] }, to: { nodes: ['n2'] }, oneWay: false, delay: 1000 };
     cluster.world.apply({ kind: 'link', ...slow });
     const fix = cluster.request(
@@ -30,7 +30,7 @@ describe('redis-cli --cluster fix', () => {
     }
   });
 
-  test('may give slots to what is a replica by then: it owns them, and refuses to write', () => {
+  test('may assign slots to a node that has become a replica, which then owns them and rejects writes', () => {
     const cluster = new RedisCluster({ nodeTimeout: 2000 });
     cluster.pass(1000);
     cluster.cut(['n3'], cluster.others('n3'));
@@ -38,7 +38,7 @@ describe('redis-cli --cluster fix', () => {
     cluster.until(() => cluster.isMaster('n6'));
     cluster.heal();
     cluster.cut(['n3'], ['n6']);
-    // When the tool asks n3 again it is n6's replica; and n6, which it asked first, was n3's.
+    // When redis-cli retries n3, that is n6's replica. n6 was n3's when it was asked first.
     cluster.until(() => !cluster.isMaster('n3'));
     cluster.pass(1000);
     const away = { kind: 'reshard', key: cluster.key(1), to: 'n1', options: { slots: 'all' } } as const;
@@ -57,13 +57,13 @@ describe('redis-cli --cluster fix', () => {
     expect(cluster.state('n1').data).toEqual(cluster.state('n2').data);
   });
 
-  test('gives all slots to a node that was removed, when it is pointed at that: a cluster by itself then', () => {
+  test('run against a removed node, gives it all slots and makes it a cluster of its own', () => {
     const cluster = new RedisCluster({}, 7, 7, ['n7']);
     cluster.pass(1000);
     const away = { kind: 'reshard', key: cluster.key(0), to: 'n2', options: { slots: 'all' } } as const;
     expect(cluster.request('n3', away)).toMatchObject({ class: 'ok' });
     expect(cluster.request('n3', { kind: 'leave', key: 'n1' })).toMatchObject({ class: 'ok' });
-    // What n7 has been told of the cluster is where to find n1.
+    // n7's redis-cli contacts the first initial member, which is n1.
     const fix = { kind: 'reshard', key: 'b', to: 'n1', options: { fix: true } } as const;
     expect(cluster.request('n7', fix)).toMatchObject({ class: 'ok' });
     cluster.pass(3000);
@@ -73,7 +73,7 @@ describe('redis-cli --cluster fix', () => {
   });
 });
 
-test('whatever else a master had that follows this one now is its owner’s, though that one’s epoch is smaller', () => {
+test("when a master becomes this node's replica, its other slots go to their claimer, even with a lower epoch", () => {
   const cluster = new RedisCluster();
   cluster.pass(1000);
   const state = structuredClone(cluster.state('n1'));

@@ -9,16 +9,16 @@ import { forgetsVotes } from './wrong/redis-forgets-votes.ts';
 import { keepsItsSlots } from './wrong/redis-keeps-its-slots.ts';
 import { votesForAnybody } from './wrong/redis-votes-for-anybody.ts';
 
-/** `SEED=42 npx vitest run test/fuzz/redis-cluster.fuzz.ts` replays one; 10,000 of them: `npm run fuzz`. */
+/** `npm run fuzz -- test/systems/redis-cluster` runs these sweeps at full size. */
 describe('Redis Cluster under faults', () => {
   test(
-    'keeps one owner an epoch, agrees in the end, is of use again, and loses acknowledged writes',
+    'keeps one owner per epoch, converges, becomes available again, and loses acknowledged writes',
     {
       timeout: 300_000,
     },
     () => {
       let lost = 0;
-      // With an append-only file a crash loses nothing, so what is lost is lost by a failover.
+      // With an append-only file a crash loses nothing, so every loss is due to a failover.
       fuzzSweep(redisFuzz({ appendOnly: true }), {
         seeds: 60,
         events: ['mark failover', 'mark role', 'mark rollback', 'operation fail', 'operation info'],
@@ -30,7 +30,7 @@ describe('Redis Cluster under faults', () => {
     },
   );
 
-  test('without full coverage, and with replicas demanded, too', { timeout: 300_000 }, () => {
+  test('also without full coverage, and with min-replicas-to-write', { timeout: 300_000 }, () => {
     fuzzSeeds(
       { ...redisFuzz({ requireFullCoverage: false, minReplicasToWrite: 1 }), sizes: [6] },
       1,
@@ -38,7 +38,7 @@ describe('Redis Cluster under faults', () => {
     );
   });
 
-  test('while slots are moved, too, in whatever state a fault leaves them', { timeout: 300_000 }, () => {
+  test('also during resharding, in whatever state a fault leaves it', { timeout: 300_000 }, () => {
     let [done, failed, broken, asked] = [0, 0, 0, 0];
     for (const seed of sweepUntil(30, () => Math.min(done, failed, broken, asked) > 5)) {
       const run = fuzz(redisMoves(), seed);
@@ -53,7 +53,7 @@ describe('Redis Cluster under faults', () => {
   });
 });
 
-test('every error that a client gets is in the table of errors', { timeout: 120_000 }, () => {
+test('every error that a client gets is in the error table', { timeout: 120_000 }, () => {
   for (const seed of sweepSeeds(6, 1)) {
     for (const subject of [
       redisFuzz(),
@@ -65,7 +65,7 @@ test('every error that a client gets is in the table of errors', { timeout: 120_
   }
 });
 
-describe('the same claims find mistakes', () => {
+describe('the invariants catch deliberately broken protocols', () => {
   // Each search starts at a seed that is known to find the mistake.
   const mistakes: readonly [name: string, wrong: Protocol, claim: string, first: number][] = [
     ['forgetting whom it voted for in a crash', forgetsVotes, 'votes never go back', 6],
@@ -74,7 +74,7 @@ describe('the same claims find mistakes', () => {
   ];
 
   test.each(mistakes)('%s', { timeout: 120_000 }, (_, wrong, claim, first) => {
-    // With two replicas a master, so that they may stand against each other.
+    // With two replicas per master, so that they can compete in an election.
     const subject = { ...redisFuzz({}, wrong), sizes: [9] };
     const isFound = (seed: number): boolean =>
       fuzz(subject, seed).violation?.message.startsWith(`${claim}: `) === true;

@@ -10,7 +10,7 @@ import { COMMON_FAULTS } from '../../support/fuzz-faults.ts';
 import type { FuzzSubject } from '../../support/fuzz.ts';
 import { ownsAsReplica, RedisInvariants, RedisMembersInvariants } from './redis-invariants.ts';
 
-/** Redis Cluster under faults, with a short node timeout, so that a run of seconds sees several failovers. */
+/** Redis Cluster under faults, with a short node timeout, so that a short run has several failovers. */
 export function redisFuzz(
   knobs: Partial<RedisKnobs> = {},
   protocol: Protocol = redisCluster.protocol,
@@ -22,7 +22,7 @@ export function redisFuzz(
     sizes: [5, 6],
     faults: COMMON_FAULTS.filter((fault) => fault !== 'jitter'),
     faultsFor: 20_000,
-    // Clocks that jump back by ten seconds stop counting for as long.
+    // A clock that jumps back ten seconds delays its timeouts by as long.
     recoveryFor: 25_000,
     answersWithin: 12_000,
     operation,
@@ -32,15 +32,15 @@ export function redisFuzz(
 }
 
 /**
- * The same while slots are moved, and what was broken off is fixed now and then. A slot always goes to the same node:
- * two administrators who want it at different ones at a time can leave it nobody's, here as there.
+ * Adds resharding, and occasional fixes. Each slot always has the same target, because two concurrent moves to
+ * different targets can leave it unassigned, as in real Redis.
  */
 export function redisMoves(knobs: Partial<RedisKnobs> = {}): FuzzSubject {
   const subject = redisFuzz(knobs);
   return {
     ...subject,
     sizes: [6, 7],
-    // A MIGRATE that a cut has hit holds a master up for a minute.
+    // A MIGRATE that is caught by a partition blocks its master for a minute.
     recoveryFor: 75_000,
     excuses: isUnservedInRedisToo,
     operation(random, count) {
@@ -53,8 +53,8 @@ export function redisMoves(knobs: Partial<RedisKnobs> = {}): FuzzSubject {
 }
 
 /**
- * The same while machines join and leave, too, and whole masters are emptied for it. Two nodes are spare at first; when
- * all has come to rest, an administrator has what is open or nobody's fixed.
+ * Adds nodes joining and leaving, and masters being emptied for that. Two nodes start as spares. After recovery, an
+ * administrator fixes open and uncovered slots.
  */
 export function redisMembersFuzz(
   knobs: Partial<RedisKnobs> = {},
@@ -65,22 +65,23 @@ export function redisMembersFuzz(
     ...subject,
     sizes: [8],
     spares: 2,
-    // A MIGRATE that a cut has hit holds a master up for a minute, and a tool waits for longer and longer.
+    // A MIGRATE that is caught by a partition blocks its master for a minute, and redis-cli's retransmissions back
+    // off.
     recoveryFor: 130_000,
     mend: { operation: { kind: 'reshard', key: 'k0', to: 'n1', options: { fix: true } }, within: 5000 },
     excuses: isUnservedInRedisToo,
     invariants: () => new RedisMembersInvariants(),
     operation(random, count) {
       if (random % 4 > 0) return subject.operation(random >>> 4, count);
-      return administration(random >>> 2);
+      return randomAdminOperation(random >>> 2);
     },
   };
 }
 
 /**
- * Jedis goes on asking a node that was reset while the cluster had no news for it: CLUSTERDOWN is no redirection. And a
- * replica to which a fix gave slots refuses writes to them, and tells nobody that it has them: a master that takes them
- * for nobody's finds the cluster down.
+ * Failures that persist in real Redis too. Jedis keeps using a node that was reset, because CLUSTERDOWN is not a
+ * redirection. And a replica that a fix gave slots rejects writes to them and does not advertise them, so a master
+ * that sees them as unassigned considers the cluster down.
  */
 function isUnservedInRedisToo(world: World, { error }: OperationRecord): boolean {
   const { nodes } = world.setup;
@@ -89,7 +90,7 @@ function isUnservedInRedisToo(world: World, { error }: OperationRecord): boolean
   return isOwnersFault && nodes.some((node) => ownsAsReplica(stateOf(world, node)));
 }
 
-function administration(random: number): OperationRequest {
+function randomAdminOperation(random: number): OperationRequest {
   const node = `n${((random >>> 4) % 8) + 1}`;
   const key = `k${(random >>> 8) % 12}`;
   switch (random % 8) {
@@ -109,7 +110,7 @@ function administration(random: number): OperationRequest {
   }
 }
 
-/** Every written and added value is unique, so that each names its operation. */
+/** Written and added values are unique, so that each identifies its operation. */
 function operation(random: number, count: number): OperationRequest {
   const key = `k${random % 12}`;
   switch ((random >>> 4) % 10) {
@@ -137,7 +138,7 @@ function operation(random: number, count: number): OperationRequest {
   }
 }
 
-/** Writes to a key of their own that were acknowledged and are nowhere in the end. */
+/** The acknowledged writes to single-use keys that no node has at the end. */
 export function lostWrites(world: World): OperationRecord[] {
   const kept = new Set(world.setup.nodes.flatMap((id) => keysOf(stateOf(world, id).data)));
   return world.operations.filter(

@@ -15,18 +15,20 @@ import type { World } from '../../../shared/sim/world.ts';
 import { Violation, type Invariants } from '../../support/fuzz.ts';
 
 /**
- * What Redis Cluster promises: one owner of a range in an epoch, epochs that never go back, one vote an epoch,
- * and in the end one configuration and equal replicas. That acknowledged writes stay is not among it.
+ * Redis Cluster's guarantees: one owner per range and epoch, epochs that never decrease, one vote per epoch, and
+ * eventually one configuration and identical replicas. Durability of acknowledged writes is not among them.
  */
 export class RedisInvariants implements Invariants {
-  /** By range and config epoch: who owned it. */
+  /** The owner of each range in each config epoch. */
   readonly #owners = new Map<string, NodeId>();
-  /** Epochs that a master gave itself without a vote, for a slot that it took: another may be elected in the same. */
+  /**
+   * The epochs that a master took without a vote when importing a slot. Another may be elected in the same epoch.
+   */
   readonly #unvoted = new Set<number>();
   readonly #masters = new Map<NodeId, number>();
-  /** By node: what it was importing. */
+  /** The ranges that each node was importing. */
   readonly #importing = new Map<NodeId, readonly string[]>();
-  /** Who was a replica once: as a master it may have keys that its slots' former owner had given away. */
+  /** The nodes that were ever replicas. As masters, they may hold keys that their predecessor had migrated away. */
   protected readonly heirs = new Set<NodeId>();
   readonly #epochs = new Map<NodeId, number>();
   readonly #votes = new Map<NodeId, number>();
@@ -60,7 +62,10 @@ export class RedisInvariants implements Invariants {
     }
   }
 
-  /** Who ends an import as the owner claims it with an epoch that nobody it knows exceeds: else the former owner wins. */
+  /**
+   * A node that completes an import must have the highest epoch that it knows, or the former owner's claim would
+   * win.
+   */
   #checkTaken({ self, durable }: RedisState): void {
     const epochOf = (node: NodeId): number => durable.members[node]?.configEpoch ?? 0;
     const own = epochOf(self);
@@ -91,16 +96,16 @@ function sorted(data: object): unknown[] {
 }
 
 /**
- * Where machines come and go as well, and all was fixed: no slot is open or nobody's, masters have epochs of their own,
- * and every key is where its slot's owner is, failovers and forgotten sources apart. What a fix has refused to decide may
- * be as it is.
+ * Further checks with membership changes, after a final fix: no slot is open or uncovered, masters have distinct
+ * epochs, and every key is on its slot's owner, except after failovers and forgotten sources. They are skipped if
+ * the fix refused to decide.
  */
 export class RedisMembersInvariants extends RedisInvariants {
-  /** By node: from whom it imports which ranges. */
+  /** Each node's importing ranges, with their sources. */
   readonly #sources = new Map<NodeId, Readonly<Table<NodeId>>>();
   /**
-   * Node and range: an import that ended because its source was forgotten (clusterDelNode). The keys that had come stay,
-   * and no fix looks for them, until the node starts again and opens the slot.
+   * The imports, by node and range, that ended because their source was forgotten (clusterDelNode). The imported
+   * keys stay, and no fix finds them until the node restarts and reopens the slot.
    */
   readonly #orphaned = new Set<string>();
 
@@ -126,7 +131,7 @@ export class RedisMembersInvariants extends RedisInvariants {
     }
     const clusters = clustersOf(membersOf(world));
     const fixed = clusters.find((cluster) => cluster.some(({ self }) => self === fix.node)) ?? [];
-    // Who was left alone kept what it had, when that was too much for a reset.
+    // A node that was left on its own keeps its data if the reset was rejected.
     if (fixed.length > 1) checkMasters(fixed, (state, key) => this.#mayKeep(state, key));
   }
 
@@ -135,7 +140,7 @@ export class RedisMembersInvariants extends RedisInvariants {
   }
 }
 
-/** Whether a master may have a key whose slot is another's, though all was fixed. */
+/** True if a master may hold a key of another's slot even after the fix. */
 type MayKeep = (state: RedisState, key: string) => boolean;
 
 function checkMasters(cluster: readonly RedisState[], mayKeep: MayKeep): void {
@@ -148,7 +153,7 @@ function checkMasters(cluster: readonly RedisState[], mayKeep: MayKeep): void {
     const { migrating = {}, importing = {} } = durable;
     if (importsFromNobody(state)) continue;
     if (keysOf({ ...migrating, ...importing }).length > 0) throw new Violation('no slot is open', self);
-    // A master that came later cannot hear what a replica has.
+    // A master that joined later cannot learn of slots that a replica owns.
     if (ownersIn(durable).includes(null) && !cluster.some(ownsAsReplica))
       throw new Violation('every slot is somebody’s', self);
     const strays = keysOf(state.data).filter(
@@ -159,7 +164,7 @@ function checkMasters(cluster: readonly RedisState[], mayKeep: MayKeep): void {
   }
 }
 
-/** The source of MIGRATE has the keys until the target has answered. */
+/** The source of a MIGRATE keeps the keys until the target has replied. */
 function checkMigration({ self, data, migration }: RedisState): void {
   const gone = migration?.keys.find((key) => !(key in data));
   if (gone !== undefined)
@@ -167,9 +172,9 @@ function checkMigration({ self, data, migration }: RedisState): void {
 }
 
 /**
- * A fix gave the node slots with ADDSLOTS after a failover or a reshard had made it a replica. Redis does not refuse
- * that. A replica tells its master's slots and not its own: only who claims the slot hears of it, by an UPDATE.
- * It refuses writes; DELSLOTS there by hand and another fix end that.
+ * True if a fix gave the node slots with ADDSLOTS after a failover or reshard had made it a replica, which Redis
+ * allows. A replica advertises its master's slots and not its own, so only a node that claims the slot learns of
+ * it, by an UPDATE. The replica rejects writes until a manual DELSLOTS and another fix.
  */
 export function ownsAsReplica(state: RedisState): boolean {
   const { self, durable } = state;
@@ -177,8 +182,9 @@ export function ownsAsReplica(state: RedisState): boolean {
 }
 
 /**
- * Two administrators at work on one slot left it open and nobody's, and all its keys here. A fix takes whoever alone has
- * keys of a slot for its owner (redis-cli.c, clusterManagerFixOpenSlot), tells the others so, and leaves it as it is.
+ * True if two concurrent commands left a slot open and unassigned, with all its keys on this node. A fix treats the
+ * only node with keys as the owner (redis-cli.c, clusterManagerFixOpenSlot), tells the others so, and leaves this
+ * one as it is.
  */
 function importsFromNobody(state: RedisState): boolean {
   const { durable } = state;
@@ -189,11 +195,11 @@ function importsFromNobody(state: RedisState): boolean {
 }
 
 /**
- * All who know each other agree on who has which slots; but for those that nobody takes for its own: a fix that met a
- * reshard under way, and took what it had read for what is, leaves such to the next fix, here as there.
+ * Nodes that know each other agree on the slots' owners. Slots that no node claims are exempt: as in real Redis, a
+ * fix that races with a reshard can leave them for the next fix.
  */
 function checkOwners(states: readonly RedisState[]): void {
-  // A node that imports a slot believes nobody about it until the tool has ended that.
+  // An importing node ignores claims to the slot until redis-cli closes it.
   const open = new Set(states.flatMap(({ durable }) => keysOf(durable.importing ?? {}).map(Number)));
   const all = new Set(states.flatMap(({ durable }) => splitSlotsOf(durable)));
   const apart = [...all].filter((slot) => !open.has(rangeOfSlot(slot)));
@@ -208,8 +214,8 @@ function checkOwners(states: readonly RedisState[]): void {
 }
 
 /**
- * The nodes that know each other, together: a node that all were told to forget is alone, whomever it knows itself, and
- * one that left may be met by others and make a new cluster with them.
+ * Groups the nodes that know each other. A node that all others have forgotten is alone, whatever it knows, and one
+ * that left may form a new cluster with nodes that meet it.
  */
 function clustersOf(states: readonly RedisState[]): RedisState[][] {
   const clusters: RedisState[][] = [];

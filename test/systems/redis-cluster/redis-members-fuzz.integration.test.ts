@@ -7,8 +7,8 @@ import { unlisted } from './redis-errors.ts';
 import { deletesBeforeTheAnswer } from './wrong/redis-deletes-before-the-answer.ts';
 import { tellsOneSide } from './wrong/redis-tells-one-side.ts';
 
-describe('Redis Cluster while machines come and go', () => {
-  test('agrees in the end, and a fix closes what was broken off', { timeout: 600_000 }, () => {
+describe('Redis Cluster under membership changes', () => {
+  test('converges, and a fix closes interrupted moves', { timeout: 600_000 }, () => {
     const errors: string[] = [];
     fuzzSweep(redisMembersFuzz(), {
       seeds: 16,
@@ -24,7 +24,7 @@ describe('Redis Cluster while machines come and go', () => {
     ['a slot whose former owner is not told', tellsOneSide, 'who takes a slot has the greatest epoch'],
   ];
 
-  test.each(mistakes)('%s is found', { timeout: 300_000 }, (_, wrong, claim) => {
+  test.each(mistakes)('the invariants catch %s', { timeout: 300_000 }, (_, wrong, claim) => {
     const isFound = (seed: number): boolean =>
       fuzz(redisMembersFuzz({}, wrong), seed).violation?.message.startsWith(`${claim}: `) === true;
     expect(Array.from({ length: 30 }, (_, i) => i + 1).some(isFound)).toBe(true);

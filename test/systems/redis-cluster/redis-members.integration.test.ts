@@ -14,7 +14,7 @@ function change(cluster: RedisCluster, kind: 'join' | 'leave', key: string, opti
 }
 
 describe('a spare machine', () => {
-  test('is in no cluster: it serves nobody, and nobody counts it', () => {
+  test('is in no cluster: it serves no clients, and no member knows it', () => {
     const cluster = withSpare();
     cluster.pass(60_000);
     expect(cluster.world.view('n7')).toMatchObject({ role: 'spare', data: {} });
@@ -26,7 +26,7 @@ describe('a spare machine', () => {
     expect(cluster.judge(cluster.others('n7')).state).toBe('serving');
   });
 
-  test('that is added is a master without slots, and sends clients on', () => {
+  test('joins as a master without slots, and its clients are served by the others', () => {
     const cluster = withSpare();
     cluster.write('n1', 'b', 'red');
     expect(change(cluster, 'join', 'n7')).toMatchObject({ class: 'ok' });
@@ -53,7 +53,7 @@ describe('a spare machine', () => {
     expect(cluster.world.view('n7').facts).toContainEqual(['slots', '3300']);
   });
 
-  test('may be added as a replica of the master that has fewest, and take over from it', () => {
+  test('can join as a replica of the master with the fewest, and take over from it', () => {
     const cluster = withSpare({ nodeTimeout: 2000 });
     cluster.write('n1', cluster.key(0), 'red');
     cluster.crash('n4');
@@ -67,7 +67,7 @@ describe('a spare machine', () => {
     cluster.until(() => cluster.isMaster('n7') || cluster.world.view('n5').role === 'master');
   });
 
-  test('is refused where the cluster does not agree or cannot be seen whole', () => {
+  test('cannot join while redis-cli sees only part of the cluster', () => {
     const cluster = withSpare();
     cluster.cut(['n3'], ['n2']);
     const record = change(cluster, 'join', 'n7');
@@ -77,7 +77,7 @@ describe('a spare machine', () => {
     expect(cluster.world.view('n7').role).toBe('spare');
   });
 
-  test('is given up where it is cut off from the cluster, though the tool has said that it was added', () => {
+  test('abandons the handshake if it is partitioned from the cluster, although redis-cli reported success', () => {
     const cluster = withSpare({ nodeTimeout: 5000 });
     cluster.cut(['n7'], cluster.others('n7', 'n3'));
     expect(change(cluster, 'join', 'n7')).toMatchObject({ class: 'ok' });
@@ -86,7 +86,7 @@ describe('a spare machine', () => {
     expect(cluster.world.view('n7').facts).toContainEqual(['cluster state', 'fail']);
   });
 
-  test('is added once', () => {
+  test('cannot join twice', () => {
     const cluster = withSpare();
     change(cluster, 'join', 'n7');
     cluster.pass(10_000);
@@ -104,14 +104,14 @@ describe('a node leaves', () => {
     expect(change(withSpare(), 'leave', 'n2')).toMatchObject({ class: 'fail', error });
   });
 
-  test('when its slots are another’s; its replica has followed them', () => {
+  test('after its slots have moved to another master', () => {
     const cluster = withSpare();
     cluster.write('n1', 'b', 'red');
     expect(
       cluster.request('n3', { kind: 'reshard', key: 'b', to: 'n2', options: { slots: 'all' } }),
     ).toMatchObject({ class: 'ok' });
     cluster.pass(3000);
-    // Who asks the old owner now is told of the new one, and remembers.
+    // These clients are redirected by the old owner, and refresh their slot caches.
     for (const node of ['n2', 'n3', 'n4', 'n5']) cluster.read(node, 'b');
     expect(change(cluster, 'leave', 'n1')).toMatchObject({ class: 'ok' });
     cluster.pass(30_000);
@@ -135,7 +135,7 @@ describe('a node leaves', () => {
     expect(cluster.world.view('n4').role).toBe('replica');
   });
 
-  test('not when it is down: the tool does not see it', () => {
+  test('but not while it is down, because redis-cli cannot see it', () => {
     const cluster = withSpare();
     cluster.crash('n4');
     expect(change(cluster, 'leave', 'n4')).toMatchObject({
@@ -146,7 +146,7 @@ describe('a node leaves', () => {
 });
 
 describe('what nodes know of each other', () => {
-  test('a node that was told of another by gossip keeps it, also where it cannot reach it', () => {
+  test('a node learned through gossip is kept, even if it is unreachable', () => {
     const cluster = withSpare({ nodeTimeout: 1000 });
     cluster.cut(['n7'], ['n5']);
     expect(change(cluster, 'join', 'n7')).toMatchObject({ class: 'ok' });
@@ -154,7 +154,7 @@ describe('what nodes know of each other', () => {
     expect(Object.keys(cluster.state('n5').durable.members)).toContain('n7');
   });
 
-  test('who comes back within a minute is forgotten again, and as a replica goes on having its master’s data', () => {
+  test('a replica that rejoins within a minute is forgotten again, but keeps replicating its master', () => {
     const cluster = withSpare();
     change(cluster, 'leave', 'n4');
     expect(change(cluster, 'join', 'n4', { as: 'replica' })).toMatchObject({ class: 'ok' });
@@ -167,7 +167,7 @@ describe('what nodes know of each other', () => {
     expect(cluster.state('n4').data).toEqual(cluster.state(master).data);
   });
 
-  test('who was down for a minute while a node left brings it back; that one answers and knows nobody', () => {
+  test('a node that was down for a minute re-adds one that left meanwhile, which answers pings but stays a spare', () => {
     const cluster = withSpare({ nodeTimeout: 2000 });
     cluster.crash('n5');
     cluster.pass(10_000);
@@ -179,7 +179,7 @@ describe('what nodes know of each other', () => {
     expect(cluster.world.view('n4').role).toBe('spare');
   });
 
-  test('a slot on its way to a node that leaves is closed again', () => {
+  test('a slot that is migrating to a node is closed when that node leaves', () => {
     const cluster = withSpare({ nodeTimeout: 100_000 });
     cluster.write('n1', 'b', 'red');
     change(cluster, 'join', 'n7');
@@ -196,21 +196,21 @@ describe('what nodes know of each other', () => {
     expect(cluster.read('n5', 'b').result).toEqual({ value: 'red' });
   });
 
-  test('keys that had come from a node that leaves are hidden, also from a fix, until the node with them starts again', () => {
+  test('keys imported from a node that then leaves are hidden, even from a fix, until the importer restarts', () => {
     const cluster = new RedisCluster({ nodeTimeout: 2000, appendOnly: true });
     cluster.pass(1000);
     const keys = Array.from({ length: 12 }, (_, i) => `k${i}{b}`);
     for (const key of keys) cluster.write('n1', key, 'red');
     cluster.pass(1000);
     cluster.start('n3', { kind: 'reshard', key: 'b', to: 'n2' });
-    // n1’s replica learns that ten keys are gone; the other two are still to come.
+    // n1's replica learns that ten keys are gone. The other two are not migrated yet.
     while (Object.keys(cluster.state('n4').data).length > 2) cluster.pass(1);
     cluster.crash('n1');
     cluster.until(() => cluster.isMaster('n4'));
     cluster.restart('n1');
     cluster.until(() => !cluster.isMaster('n1'));
     cluster.pass(5000);
-    // Who asks the old owner now is told of the new one, and remembers.
+    // This client is redirected by the old owner, and refreshes its slot cache.
     cluster.read('n3', 'b');
     expect(change(cluster, 'leave', 'n1')).toMatchObject({ class: 'ok' });
     expect(cluster.state('n2').durable.importing).toBeUndefined();

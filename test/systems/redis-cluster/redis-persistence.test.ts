@@ -4,7 +4,7 @@ import { RedisCluster } from './redis-cluster.ts';
 const NOT_SERVED = { class: 'fail', error: 'CLUSTERDOWN Hash slot not served' };
 
 /** A cluster in which b = red is at its master n1 and, with six nodes, at the replica n4. */
-function written(knobs = {}, size = 6): RedisCluster {
+function clusterWithKey(knobs = {}, size = 6): RedisCluster {
   const cluster = new RedisCluster(knobs, size);
   cluster.pass(1000);
   cluster.write('n2', 'b', 'red');
@@ -20,7 +20,7 @@ function reboot(cluster: RedisCluster, node: string, disk: 'kept' | 'lost' = 'ke
 
 describe('a master that restarts before the failover', () => {
   test('has lost its keys by default, and its replica follows after the sync delay', () => {
-    const cluster = written();
+    const cluster = clusterWithKey();
     cluster.crash('n1');
     cluster.restart('n1');
     cluster.pass(4000);
@@ -31,7 +31,7 @@ describe('a master that restarts before the failover', () => {
   });
 
   test('keeps them with appendOnly', () => {
-    const cluster = written({ appendOnly: true });
+    const cluster = clusterWithKey({ appendOnly: true });
     reboot(cluster, 'n1');
     expect(cluster.read('n2', 'b').result).toEqual({ value: 'red' });
     expect(cluster.world.view('n4').data).toHaveProperty('b');
@@ -58,7 +58,7 @@ describe('a master that restarts before the failover', () => {
 
 describe('a master that lost its disk', () => {
   test('is never replaced if it returns before the node timeout, and empties its replica', () => {
-    const cluster = written();
+    const cluster = clusterWithKey();
     reboot(cluster, 'n1', 'lost');
     cluster.pass(120_000);
     expect(cluster.isMaster('n4')).toBe(false);
@@ -68,8 +68,8 @@ describe('a master that lost its disk', () => {
     expect(cluster.write('n2', cluster.key(1), 'blue').class).toBe('ok');
   });
 
-  test('has no address for a client that loads the slots anew, also after a restart of the others', () => {
-    const cluster = written();
+  test('has no address for a client that reloads its slot cache, even after another node restarts', () => {
+    const cluster = clusterWithKey();
     reboot(cluster, 'n1', 'lost');
     reboot(cluster, 'n3');
     expect(cluster.write('n3', 'b', 'blue')).toMatchObject({
@@ -78,20 +78,20 @@ describe('a master that lost its disk', () => {
     });
   });
 
-  test('stays outside the cluster if it returns after the failover, and clients that knew it go on asking it', () => {
-    const cluster = written();
+  test('stays outside the cluster if it returns after the failover, and clients that had cached it keep using it', () => {
+    const cluster = clusterWithKey();
     cluster.crash('n1', 'lost');
     cluster.until(() => cluster.isMaster('n4'));
     cluster.restart('n1');
     cluster.pass(10_000);
     expect(cluster.read('n2', 'b')).toMatchObject(NOT_SERVED);
-    // Only a broken connection makes them load the slots anew.
+    // Only a broken connection makes them reload the slot cache.
     cluster.cut(['n1'], cluster.others('n1'));
     expect(cluster.read('n2', 'b').result).toEqual({ value: 'red' });
   });
 
   test('can be added again after the failover', () => {
-    const cluster = written();
+    const cluster = clusterWithKey();
     cluster.crash('n1', 'lost');
     cluster.until(() => cluster.isMaster('n4'));
     cluster.restart('n1');

@@ -6,20 +6,20 @@ const OPEN =
   '[WARNING] Node n1:6379 has slots in migrating state 3300. [WARNING] Node n2:6379 has slots in importing state 3300. ' +
   '*** Please fix your cluster problems before resharding';
 
-/** Moves the slot of `b`, 3300, which n1 is given when the cluster is made. */
+/** Moves the slot of `b`, 3300, which initially belongs to n1. */
 function reshard(cluster: RedisCluster, to: string, options: object = {}, node = 'n3'): OperationRecord {
   return cluster.request(node, { kind: 'reshard', key: 'b', to, options: { ...options } }, 130_000);
 }
 
-function started(knobs: object = {}, size = 6): RedisCluster {
+function startCluster(knobs: object = {}, size = 6): RedisCluster {
   const cluster = new RedisCluster(knobs, size);
   cluster.pass(1000);
   return cluster;
 }
 
 describe('a slot moves', () => {
-  test('with its keys, and the epoch of its new owner is greater than all', () => {
-    const cluster = started();
+  test('with its keys, and its new owner gets the highest epoch', () => {
+    const cluster = startCluster();
     for (let i = 0; i < 25; i++) cluster.write('n1', `k${i}{b}`, i);
     cluster.write('n1', 'b', 'red');
     expect(reshard(cluster, 'n2')).toMatchObject({ class: 'ok' });
@@ -37,8 +37,8 @@ describe('a slot moves', () => {
     expect(cluster.world.view('n1').facts).toContainEqual(['slots', '0-3299, 3301-5460']);
   });
 
-  test('while clients write to it, and nothing of theirs is lost', () => {
-    const cluster = started();
+  test('while clients write to it, without losing a write', () => {
+    const cluster = startCluster();
     const writes = Array.from({ length: 60 }, (_, i) => {
       if (i === 10) cluster.start('n3', { kind: 'reshard', key: 'b', to: 'n2' });
       const record = cluster.start(`n${(i % 6) + 1}`, { kind: 'write', key: `w${i}{b}`, value: i });
@@ -51,8 +51,8 @@ describe('a slot moves', () => {
     for (const { key, value } of writes) expect(cluster.read('n4', key).result).toEqual({ value });
   });
 
-  test('and all slots of a master, which is a replica of the new owner then', () => {
-    const cluster = started();
+  test("and so can all slots of a master, which then becomes the new owner's replica", () => {
+    const cluster = startCluster();
     const [key = ''] = cluster.keys(0);
     cluster.write('n2', key, 'red');
     cluster.write('n2', 'b', 'green');
@@ -64,8 +64,8 @@ describe('a slot moves', () => {
     expect(cluster.state('n1').data).toEqual(cluster.state('n2').data);
   });
 
-  test('and a master without slots stays one where replicas may not move', () => {
-    const cluster = started({ allowReplicaMigration: false });
+  test('and an emptied master stays a master if replica migration is off', () => {
+    const cluster = startCluster({ allowReplicaMigration: false });
     expect(reshard(cluster, 'n2', { slots: 'all' })).toMatchObject({ class: 'ok' });
     cluster.pass(5000);
     expect(cluster.isMaster('n1')).toBe(true);
@@ -77,20 +77,20 @@ describe('a slot moves', () => {
     ['n9', '*** The specified node (n9) is not known or not a master, please retry.'],
     ['n1', '*** It is not possible to use the target node as source node.'],
   ])('not to %s', (to, error) => {
-    expect(reshard(started(), to)).toMatchObject({ class: 'fail', error });
+    expect(reshard(startCluster(), to)).toMatchObject({ class: 'fail', error });
   });
 });
 
-describe('a reshard that is broken off', () => {
-  /** The two owners are cut off from each other between SETSLOT and MIGRATE. */
+describe('an interrupted reshard', () => {
+  /** The source and the target are partitioned, so SETSLOT succeeds and MIGRATE times out. */
   function broken(knobs: object = {}): RedisCluster {
-    const cluster = started(knobs);
+    const cluster = startCluster(knobs);
     cluster.write('n1', 'b', 'red');
     cluster.cut(['n1'], ['n2']);
     return cluster;
   }
 
-  test('by a cut leaves the slot open; the next is refused, and a fix goes on with it', () => {
+  test('leaves the slot open after a partition; the next is refused, and a fix completes it', () => {
     const cluster = broken({ nodeTimeout: 100_000 });
     const record = reshard(cluster, 'n2');
     expect(record).toMatchObject({
@@ -107,7 +107,7 @@ describe('a reshard that is broken off', () => {
     expect(cluster.read('n5', 'b').result).toEqual({ value: 'red' });
   });
 
-  test('costs the old owner its place when MIGRATE holds it up for longer than the node timeout', () => {
+  test('causes a failover if MIGRATE blocks the source for longer than the node timeout', () => {
     const cluster = broken();
     cluster.start('n3', { kind: 'reshard', key: 'b', to: 'n2' });
     cluster.until(() => cluster.isMaster('n4'));
@@ -115,7 +115,7 @@ describe('a reshard that is broken off', () => {
     cluster.heal();
     cluster.pass(70_000);
     expect(cluster.isMaster('n1')).toBe(false);
-    // The new owner of the slot never knew that it was on its way.
+    // The promoted replica never knew that the slot was migrating.
     expect(cluster.state('n4').durable.migrating).toBeUndefined();
     expect(cluster.state('n2').durable.importing).toEqual({ '4300': 'n1' });
     expect(reshard(cluster, 'n2', { fix: true })).toMatchObject({ class: 'ok' });
@@ -124,7 +124,7 @@ describe('a reshard that is broken off', () => {
     expect(cluster.read('n1', 'b').result).toEqual({ value: 'red' });
   });
 
-  test('with the node at which the tool runs is unknown to the end', () => {
+  test('is indeterminate if the node that runs redis-cli crashes', () => {
     const cluster = broken({ nodeTimeout: 100_000 });
     const record = cluster.start('n3', { kind: 'reshard', key: 'b', to: 'n2' });
     cluster.pass(500);
@@ -132,8 +132,8 @@ describe('a reshard that is broken off', () => {
     expect(record).toMatchObject({ class: 'info', error: 'Unexpected end of stream.' });
   });
 
-  test('while masters cannot be reached is refused before it begins', () => {
-    const cluster = started();
+  test('is refused before it begins if a master is unreachable', () => {
+    const cluster = startCluster();
     cluster.crash('n2');
     const record = reshard(cluster, 'n3');
     expect(record).toMatchObject({
@@ -144,8 +144,8 @@ describe('a reshard that is broken off', () => {
     expect(cluster.state('n1').durable.apart).toBeUndefined();
   });
 
-  test('by the old owner’s death hides the keys that were moved already, until it is fixed', () => {
-    const cluster = started({ nodeTimeout: 2000 });
+  test('hides the keys already moved if the source dies, until a fix', () => {
+    const cluster = startCluster({ nodeTimeout: 2000 });
     const keys = Array.from({ length: 12 }, (_, i) => `k${i}{b}`);
     for (const key of keys) cluster.write('n1', key, 'red');
     const record = cluster.start('n3', { kind: 'reshard', key: 'b', to: 'n2' });
@@ -159,15 +159,15 @@ describe('a reshard that is broken off', () => {
     expect(hidden).toHaveLength(10);
     expect(reshard(cluster, 'n2', { fix: true })).toMatchObject({ class: 'ok' });
     for (const key of keys) expect(cluster.read('n3', key).result, key).toEqual({ value: 'red' });
-    // Both had keys of it, so no owner is clear: who has most of them gets the slot.
+    // Both nodes had keys in the slot, so the one with the most gets it.
     expect(Object.keys(cluster.state('n4').data)).toEqual([]);
     expect(Object.keys(cluster.state('n2').data)).toHaveLength(12);
   });
 });
 
 describe('after a slot has moved', () => {
-  test('a node that was down learns of it, also where the former owner has the greater epoch by then', () => {
-    const cluster = started({ nodeTimeout: 2000 });
+  test('a node that was down learns of it, even if the former owner has a higher epoch by then', () => {
+    const cluster = startCluster({ nodeTimeout: 2000 });
     cluster.crash('n4');
     cluster.pass(10_000);
     expect(reshard(cluster, 'n3')).toMatchObject({ class: 'ok' });
@@ -180,15 +180,15 @@ describe('after a slot has moved', () => {
     expect(apart?.['3300']).toBe('n3');
   });
 
-  test('only in part, since its target died, the target’s heir opens it when it starts, and a fix brings all together', () => {
-    const cluster = started({ nodeTimeout: 2000, appendOnly: true });
+  test("only partly, because the target died, the target's successor reopens it on restart, and a fix reunites the keys", () => {
+    const cluster = startCluster({ nodeTimeout: 2000, appendOnly: true });
     const keys = Array.from({ length: 12 }, (_, i) => `k${i}{b}`);
     for (const key of keys) cluster.write('n1', key, 'red');
     cluster.start('n3', { kind: 'reshard', key: 'b', to: 'n2' });
     while (Object.keys(cluster.state('n5').data).length < 10) cluster.pass(1);
     cluster.crash('n2');
     cluster.until(() => cluster.isMaster('n5'));
-    // That the slot was on its way is not replicated, though the keys are.
+    // The keys are replicated, but the importing state is not.
     expect(cluster.state('n5').durable.importing).toBeUndefined();
     cluster.crash('n5');
     cluster.restart('n5');
@@ -202,11 +202,11 @@ describe('after a slot has moved', () => {
 describe('replicas migrate', () => {
   const knobs = { nodeTimeout: 2000 };
 
-  test('from the master that has most to one that has lost all of its own', () => {
-    const cluster = started(knobs, 7);
+  test('from the master with the most to an orphaned master', () => {
+    const cluster = startCluster(knobs, 7);
     // n4 and n7 replicate n1.
     cluster.crash('n5');
-    // Of the two the one with the smaller name goes.
+    // The one with the smaller name migrates.
     cluster.until(() => masterOf(cluster, 'n4') === 'n2');
     expect(masterOf(cluster, 'n7')).toBe('n1');
     cluster.pass(2000);
@@ -216,9 +216,9 @@ describe('replicas migrate', () => {
     expect(cluster.write('n3', cluster.key(1), 'red').class).toBe('ok');
   });
 
-  test('not where that is not allowed, nor below the barrier', () => {
+  test('not if that is disabled, nor below the barrier', () => {
     for (const changed of [{ allowReplicaMigration: false }, { migrationBarrier: 2 }]) {
-      const cluster = started({ ...knobs, ...changed }, 7);
+      const cluster = startCluster({ ...knobs, ...changed }, 7);
       cluster.crash('n5');
       cluster.pass(60_000);
       expect(masterOf(cluster, 'n4')).toBe('n1');
@@ -227,8 +227,8 @@ describe('replicas migrate', () => {
   });
 
   test('not to a master that never had one', () => {
-    const cluster = started({ ...knobs, replicasPerMaster: 2, masters: 2 }, 5);
-    const spare = started({ ...knobs, masters: 3 }, 5);
+    const cluster = startCluster({ ...knobs, replicasPerMaster: 2, masters: 2 }, 5);
+    const spare = startCluster({ ...knobs, masters: 3 }, 5);
     cluster.pass(30_000);
     spare.pass(30_000);
     expect(masterOf(spare, 'n4')).toBe('n1');

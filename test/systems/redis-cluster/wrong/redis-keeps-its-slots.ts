@@ -2,7 +2,7 @@ import { redis } from '../../../../shared/systems/redis-cluster/replica.ts';
 import type { RedisShape } from '../../../../shared/systems/redis-cluster/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: a node that was made a master takes no notice of claims with a greater epoch than its own. */
+/** Deliberate bug: a master ignores claims to its slots, even with a higher epoch. */
 export const keepsItsSlots: Protocol<RedisShape> = {
   ...redis,
   step(state, input, env) {

@@ -2,7 +2,7 @@ import { redis } from '../../../../shared/systems/redis-cluster/replica.ts';
 import type { RedisShape, RedisState } from '../../../../shared/systems/redis-cluster/types.ts';
 import type { Input, Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: SETSLOT NODE is told to the new owner of a slot alone, which takes no new epoch for it. */
+/** Deliberate bug: only a slot's new owner applies SETSLOT NODE, and it takes no new epoch. */
 export const tellsOneSide: Protocol<RedisShape> = {
   ...redis,
   step(state, input, env) {
@@ -19,7 +19,7 @@ export const tellsOneSide: Protocol<RedisShape> = {
     Object.assign(state.durable, { currentEpoch: before.currentEpoch });
     const self = state.durable.members[state.self];
     if (self !== undefined) self.configEpoch = before.configEpoch;
-    // The pong that would tell everybody carries the epoch: it is not sent.
+    // Drop the broadcast pong, which would carry the new epoch.
     return { saves: true, outputs: outputs.filter(({ kind }) => kind !== 'send') };
   },
 };

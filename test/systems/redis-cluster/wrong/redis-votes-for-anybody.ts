@@ -2,7 +2,7 @@ import { redis } from '../../../../shared/systems/redis-cluster/replica.ts';
 import type { RedisShape } from '../../../../shared/systems/redis-cluster/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: a master gives its vote to everyone who asks, as often as it is asked. */
+/** Deliberate bug: a master grants every vote request. */
 export const votesForAnybody: Protocol<RedisShape> = {
   ...redis,
   step(state, input, env) {

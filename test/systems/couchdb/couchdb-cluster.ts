@@ -13,13 +13,13 @@ import type { Protocol } from '../../../shared/sim/protocol.ts';
 import { couchdb } from '../../../shared/systems/couchdb/couchdb.ts';
 import { RingCluster } from '../../support/ring-cluster.ts';
 
-/** Long enough that every node of a cluster has noticed a cut: 75 s. */
+/** Long enough for every node of a cluster to detect a partition, which takes up to 75 s. */
 export const NOTICED = 80_000;
 
-/** Long enough after a heal that replicators have tried again, whatever their pause, or nodes have connected. */
+/** Long enough after a heal for replicators to retry, whatever their backoff, and for nodes to reconnect. */
 export const REPLICATED = 400_000;
 
-/** CouchDB on n1 … in a world, driven step by step by a test. */
+/** A simulated set of CouchDB nodes, driven step by step by a test. */
 export class CouchCluster extends RingCluster {
   /** `spares`: how many of the nodes, the last ones, are spare machines. */
   constructor(
@@ -31,14 +31,14 @@ export class CouchCluster extends RingCluster {
     super(couchdb, size, knobs, protocol, spares);
   }
 
-  /** An administrator at a node, who is more patient than a client: five minutes for every step. */
+  /** Runs an administrator's join or leave, which may take five minutes for each step. */
   change(node: NodeId, kind: 'join' | 'leave', key: NodeId, options: Options = {}): OperationRecord {
     const record = this.start(node, kind, key, { options });
     for (let i = 0; i < 2000 && record.returned === null; i++) this.pass(1000);
     return record;
   }
 
-  /** Asks, lets time pass until the answer is there (two waits of 60 s at most) and returns it. */
+  /** Starts an operation and advances time until it returns, for two 60 s timeouts at most. */
   override request(
     node: NodeId,
     kind: OperationRequest['kind'],
@@ -68,7 +68,7 @@ export class CouchCluster extends RingCluster {
     return documentAt(this.world.node(node).replica as CouchState, key);
   }
 
-  /** What each node shows of a key. */
+  /** Each node's winning value of a key. */
   winners(key: string): unknown[] {
     return this.world.setup.nodes.map((node) => {
       const winner = winnerOf(this.tree(node, key));

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { CouchKnobs } from '../../../shared/systems/couchdb/types.ts';
 import type { Protocol } from '../../../shared/sim/protocol.ts';
-import { couchFuzz, noSurprises } from './couchdb-fuzz.ts';
+import { couchFuzz, noAnomalies } from './couchdb-fuzz.ts';
 import { couchMembersFuzz } from './couchdb-members-fuzz.ts';
 import { fuzz, fuzzSeeds } from '../../support/fuzz.ts';
 import { sweepSize } from '../../support/sweep.ts';
@@ -9,7 +9,7 @@ import { dropsLosers } from './wrong/couchdb-drops-losers.ts';
 import { forgetsWhatItHeld } from './wrong/couchdb-forgets-what-it-held.ts';
 import { refusesBranches } from './wrong/couchdb-refuses-branches.ts';
 
-/** `SEED=42 npx vitest run test/fuzz/couchdb.fuzz.ts` replays one; thousands of them: `npm run fuzz`. */
+/** `npm run fuzz -- test/systems/couchdb` runs these sweeps at full size. */
 describe('CouchDB under faults', () => {
   const modes: readonly [mode: CouchKnobs['mode'], marks: readonly string[]][] = [
     ['peers', ['conflict', 'suspect']],
@@ -17,31 +17,31 @@ describe('CouchDB under faults', () => {
   ];
 
   test.each(modes)('%s: nothing is lost, all converge, and edits hide each other', (mode, marks) => {
-    const surprises = noSurprises();
-    const seen = fuzzSeeds(couchFuzz({ mode }, surprises), 1, sweepSize(5));
+    const anomalies = noAnomalies();
+    const seen = fuzzSeeds(couchFuzz({ mode }, anomalies), 1, sweepSize(5));
     for (const name of marks) expect(seen.get(`mark ${name}`) ?? 0, name).toBeGreaterThan(5);
-    expect(surprises.hidden).toBeGreaterThan(0);
-    expect(surprises.resurrected).toBeGreaterThan(0);
-    if (mode === 'cluster') expect(surprises.accepted).toBeGreaterThan(0);
+    expect(anomalies.hidden).toBeGreaterThan(0);
+    expect(anomalies.resurrected).toBeGreaterThan(0);
+    if (mode === 'cluster') expect(anomalies.accepted).toBeGreaterThan(0);
   });
 });
 
-test('a hello said just before the connection stood does not end it, again and again (seed 3826)', () => {
+test('a delayed hello does not make two nodes reconnect forever (seed 3826)', () => {
   const { violation } = fuzz(couchFuzz({ mode: 'cluster' }), 3826);
   expect(violation).toBeNull();
 });
 
-describe('CouchDB under faults, with nodes that come and go', () => {
+describe('CouchDB under faults and membership changes', () => {
   test.each(['peers', 'cluster'] as const)('%s: nothing is lost, and all converge', (mode) => {
     const seen = fuzzSeeds(couchMembersFuzz({ mode }), 1, sweepSize(4));
     for (const name of ['join ok', 'leave ok']) expect(seen.get(name) ?? 0, name).toBeGreaterThan(0);
     if (mode === 'cluster') expect(seen.get('mark handoff') ?? 0).toBeGreaterThan(0);
   });
 
-  test('the same claims find that a shard was removed before others had it', () => {
+  test('the invariants catch a shard that is deleted before its new copies have it', () => {
     const finds = (seed: number) => {
       const { violation } = fuzz(
-        couchMembersFuzz({ mode: 'cluster' }, noSurprises(), forgetsWhatItHeld),
+        couchMembersFuzz({ mode: 'cluster' }, noAnomalies(), forgetsWhatItHeld),
         seed,
       );
       return violation?.message.startsWith('acknowledged writes stay') === true;
@@ -50,7 +50,7 @@ describe('CouchDB under faults, with nodes that come and go', () => {
   });
 });
 
-describe('the same claims find mistakes', () => {
+describe('the invariants catch deliberately broken protocols', () => {
   const mistakes: readonly [name: string, wrong: Protocol, claim: string][] = [
     ['keeping only the winner', dropsLosers, 'trees only grow'],
     ['replicating through the front door', refusesBranches, 'copies agree'],
@@ -58,7 +58,7 @@ describe('the same claims find mistakes', () => {
 
   test.each(mistakes)('%s', (_, wrong, claim) => {
     const finds = (seed: number) =>
-      fuzz(couchFuzz({}, noSurprises(), wrong), seed).violation?.message.startsWith(claim) === true;
+      fuzz(couchFuzz({}, noAnomalies(), wrong), seed).violation?.message.startsWith(claim) === true;
     expect(Array.from({ length: 20 }, (_, i) => i + 1).some(finds)).toBe(true);
   });
 });

@@ -16,29 +16,29 @@ import { couchdb } from '../../../shared/systems/couchdb/couchdb.ts';
 import { type FuzzSubject, type Invariants, Violation } from '../../support/fuzz.ts';
 import type { FaultKind } from '../../support/fuzz-faults.ts';
 
-/** What CouchDB is known for, counted over runs. */
-export type Surprises = {
-  /** Writes that were acknowledged, that nobody wrote over, and that no plain read shows. */
+/** Counts of CouchDB's known anomalies in the runs. */
+export type Anomalies = {
+  /** Acknowledged writes that were never overwritten, but lost a conflict and are hidden from plain reads. */
   hidden: number;
-  /** Deleted documents that an edit of the other side brought back. */
+  /** Deleted documents that a concurrent edit brought back. */
   resurrected: number;
   /** Writes that reached too few copies and were accepted: 202. */
   accepted: number;
 };
 
-export function noSurprises(): Surprises {
+export function noAnomalies(): Anomalies {
   return { hidden: 0, resurrected: 0, accepted: 0 };
 }
 
 export const KEYS = ['order', 'title', 'cart'] as const;
 const kinds = ['write', 'write', 'write', 'delete', 'add', 'remove', 'cas', 'read', 'read'] as const;
 
-const nothing = Array.from({ length: 24 }, (): FaultKind => 'resume');
+const NO_FAULTS = Array.from({ length: 24 }, (): FaultKind => 'resume');
 
 /** CouchDB under every fault that keeps disks. */
 export function couchFuzz(
   knobs: Partial<CouchKnobs> = {},
-  surprises: Surprises = noSurprises(),
+  anomalies: Anomalies = noAnomalies(),
   protocol: Protocol = couchdb.protocol,
 ): FuzzSubject {
   const settings: CouchKnobs = {
@@ -53,25 +53,25 @@ export function couchFuzz(
     faults: [
       ...(['cut', 'cut', 'cut one way', 'isolate', 'heal', 'crash', 'restart', 'restart'] as const),
       ...(['pause', 'loss', 'jitter', 'duplication', 'skew'] as const),
-      ...nothing,
+      ...NO_FAULTS,
     ],
     faultsFor: 120_000,
-    // The longest pause of a job that has crashed twice, and time to connect again.
+    // The longest backoff of a job that has crashed twice, plus time to reconnect.
     recoveryFor: 400_000,
     answersWithin: 2000,
-    operation: askedOf,
+    operation: randomOperation,
     probe: () => ({ kind: 'read', key: 'order' }),
     invariants: (world) => {
       const { nodes } = world.setup;
       const holders = (key: string) =>
         settings.mode === 'peers' ? nodes : copiesOf(key, { nodes, knobs: settings });
-      return new CouchInvariants(world, holders, surprises);
+      return new CouchInvariants(world, holders, anomalies);
     },
   };
 }
 
-/** Written values and added items are unique, so that each names its operation. */
-function askedOf(random: number, count: number): OperationRequest {
+/** Written values and added items are unique, so that each identifies its operation. */
+function randomOperation(random: number, count: number): OperationRequest {
   const kind = kinds[random % kinds.length] ?? 'read';
   const key = KEYS[(random >>> 8) % 2] ?? 'order';
   switch (kind) {
@@ -88,20 +88,20 @@ function askedOf(random: number, count: number): OperationRequest {
   }
 }
 
-/** What holds of documents wherever they are kept. `holders`: where all copies of a key are to be in the end. */
+/** The invariants of revision trees. `holders` gives the nodes that must have a key at the end. */
 export class CouchInvariants implements Invariants {
   readonly #world: World;
   readonly #holders: (key: string) => readonly NodeId[];
-  readonly #surprises: Surprises;
-  /** Every leaf that ever was, by key and revision. */
+  readonly #surprises: Anomalies;
+  /** Every leaf seen so far, by key and revision. */
   readonly #leaves = new Map<string, DocumentLeaf>();
   /** The tree of each node and key as it was last seen. */
   readonly #before = new Map<string, Document>();
 
-  constructor(world: World, holders: (key: string) => readonly NodeId[], surprises: Surprises) {
+  constructor(world: World, holders: (key: string) => readonly NodeId[], anomalies: Anomalies) {
     this.#world = world;
     this.#holders = holders;
-    this.#surprises = surprises;
+    this.#surprises = anomalies;
   }
 
   afterInput(world: World, node: NodeId): void {
@@ -125,7 +125,7 @@ export class CouchInvariants implements Invariants {
     this.#checkRefusals();
   }
 
-  /** Documents are never changed in place, so what has been checked once is still right. */
+  /** Revision trees are immutable, so each needs checking only once. */
   #check(node: NodeId, key: string, document: Document): void {
     const place = `${node} ${key}`;
     const before = this.#before.get(place);
@@ -155,7 +155,7 @@ export class CouchInvariants implements Invariants {
     }
   }
 
-  /** Every acknowledged write is in the tree: as its winner, as a branch that nobody sees, or written over. */
+  /** Every acknowledged write is in the tree: as its winner, as a conflict, or as an ancestor. */
   #checkNothingLost(key: string, document: Document): void {
     for (const record of this.#world.operations) {
       if (record.key !== key || record.class !== 'ok') continue;

@@ -7,39 +7,41 @@ import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { Protocol } from '../../../shared/sim/protocol.ts';
 import type { World } from '../../../shared/sim/world.ts';
 import { couchdb } from '../../../shared/systems/couchdb/couchdb.ts';
-import { couchFuzz, CouchInvariants, noSurprises, type Surprises } from './couchdb-fuzz.ts';
+import { couchFuzz, CouchInvariants, noAnomalies, type Anomalies } from './couchdb-fuzz.ts';
 import type { FaultKind } from '../../support/fuzz-faults.ts';
 import { type FuzzSubject, type Invariants, Violation } from '../../support/fuzz.ts';
 
 const heals = Array.from({ length: 3 }, (): FaultKind => 'heal');
 
-/** How long an administrator takes to end what faults have interrupted, and the shards then to be in place. */
-const MENDED = 60_000;
+/** How long an administrator needs to finish an interrupted change, and the shards to move. */
+const FINISH_MS = 60_000;
 
-/** CouchDB with nodes that come and go, as its documentation says they are to, several at once and on all sides. */
+/**
+ * CouchDB with nodes added and removed by the documented procedure, concurrently and on any side of a partition.
+ */
 export function couchMembersFuzz(
   knobs: Partial<CouchKnobs> = {},
-  surprises: Surprises = noSurprises(),
+  anomalies: Anomalies = noAnomalies(),
   protocol: Protocol = couchdb.protocol,
 ): FuzzSubject {
-  const subject = couchFuzz(knobs, surprises, protocol);
+  const subject = couchFuzz(knobs, anomalies, protocol);
   return {
     ...subject,
     sizes: [5, 6],
     spares: 2,
-    // Healed more often: a copy is filled only once it can be reached.
+    // Heal more often, because a new copy is filled only while it is reachable.
     faults: [...subject.faults, ...heals, 'join', 'join', 'join', 'leave', 'leave'],
-    // The longest that an administrator goes on trying, and then as without them.
+    // The administrator's timeout, plus the usual recovery time.
     recoveryFor: 700_000,
-    invariants: (world) => new MembersInvariants(world, surprises),
+    invariants: (world) => new MembersInvariants(world, anomalies),
   };
 }
 
 class MembersInvariants implements Invariants {
   readonly #documents: CouchInvariants;
 
-  constructor(world: World, surprises: Surprises) {
-    this.#documents = new CouchInvariants(world, (key) => holdersOf(world, key), surprises);
+  constructor(world: World, anomalies: Anomalies) {
+    this.#documents = new CouchInvariants(world, (key) => holdersOf(world, key), anomalies);
   }
 
   afterInput(world: World, node: NodeId): void {
@@ -51,13 +53,13 @@ class MembersInvariants implements Invariants {
       checkOneMap(world);
       this.#documents.afterRecovery(world);
     }
-    mend(world);
-    if (isCluster(world)) checkPlaces(world);
+    finishChanges(world);
+    if (isCluster(world)) checkPlacement(world);
     this.#documents.afterRecovery(world);
   }
 }
 
-/** Whoever is a member and keeps the key; among peers everybody who runs. */
+/** The members that keep a key's shard or, among peers, all running servers. */
 function holdersOf(world: World, key: string): NodeId[] {
   const running = runningIn(world);
   const [first = ''] = running;
@@ -67,7 +69,7 @@ function holdersOf(world: World, key: string): NodeId[] {
   return running.filter((node) => copies.includes(node));
 }
 
-/** All agree on who is a member and where the shards are, and keep nothing that others are to keep. */
+/** All nodes agree on the members and the shard map, and hold only their own shards' documents. */
 function checkOneMap(world: World): void {
   const running = runningIn(world);
   const known = running.map((node) => {
@@ -83,8 +85,8 @@ function checkOneMap(world: World): void {
   }
 }
 
-/** Nothing that was begun is left half-way: every shard has its copies, and all of them answer. */
-function checkPlaces(world: World): void {
+/** No change is left half-done: every shard has its copies, and no node is in maintenance mode. */
+function checkPlacement(world: World): void {
   checkOneMap(world);
   const running = runningIn(world);
   const { durable, knobs, ...state } = stateAt(world, running[0] ?? '');
@@ -95,22 +97,22 @@ function checkPlaces(world: World): void {
     if (copies.length !== Math.min(knobs.n, members.length) || copies.some((copy) => !members.includes(copy)))
       throw new Violation('every shard has its copies', canonical([copies, members]));
   }
-  const silent = running.filter((node) => stateAt(world, node).durable.cluster?.maintenance === true);
-  if (silent.length > 0) throw new Violation('all answer', silent.join(' '));
+  const inMaintenance = running.filter((node) => stateAt(world, node).durable.cluster?.maintenance === true);
+  if (inMaintenance.length > 0) throw new Violation('all answer', inMaintenance.join(' '));
 }
 
-/** Whether every copy is at a node that runs: what nobody has taken over stays where it is. */
+/** True if every copy in the shard map is on a running node. Otherwise documents may stay on their old nodes. */
 function isWhole(world: World): boolean {
   const running = runningIn(world);
   return (mapOf(stateAt(world, running[0] ?? '')) ?? []).flat().every((node) => running.includes(node));
 }
 
-/** An administrator goes on with whatever was begun: lets those in that run, and ends what has stopped. */
-function mend(world: World): void {
+/** Finishes interrupted changes: joins the running nodes, and removes the stopped members. */
+function finishChanges(world: World): void {
   const [via = ''] = runningIn(world);
   const ask = (kind: 'join' | 'leave', key: NodeId) => {
     world.apply({ kind: 'operate', node: via, operation: { kind, key } });
-    world.advance(world.now + MENDED);
+    world.advance(world.now + FINISH_MS);
   };
   for (const node of runningIn(world)) if (node !== via || isCluster(world)) ask('join', node);
   if (!isCluster(world)) return;

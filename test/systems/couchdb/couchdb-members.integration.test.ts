@@ -13,7 +13,7 @@ const KEYS = Array.from({ length: 12 }, (_, i) => `k${i}`);
 const CONFLICT = '409 {"error":"conflict","reason":"Document update conflict."}';
 
 /** n1 to n3 are a cluster that has documents, n4 is a spare machine. */
-function started(knobs: Partial<CouchKnobs> = {}, spares = 1): CouchCluster {
+function startCluster(knobs: Partial<CouchKnobs> = {}, spares = 1): CouchCluster {
   const cluster = new CouchCluster(3 + spares, { mode: 'cluster', ...knobs }, couchdb.protocol, spares);
   cluster.pass(1000);
   for (const key of KEYS) expect(cluster.write('n1', key, 'old').result?.status).toBe(201);
@@ -24,7 +24,7 @@ function stateOf(cluster: CouchCluster, node: string): CouchState {
   return cluster.world.node(node).replica as CouchState;
 }
 
-/** All members name the same copies, each has what it keeps and nothing else, and all copies agree. */
+/** All members have the same shard map, each holds exactly its shards' documents, and all copies agree. */
 function expectInPlace(cluster: CouchCluster, members: readonly string[], copies: number): void {
   const map = mapOf(stateOf(cluster, members[0] ?? '')) ?? [];
   for (const ranges of map) {
@@ -51,7 +51,7 @@ function expectRead(cluster: CouchCluster, nodes: readonly string[], value: stri
 
 describe('a node joins a cluster', () => {
   test('is given its share of the shards, and every key is served all the time', () => {
-    const cluster = started();
+    const cluster = startCluster();
     expect(cluster.world.view('n4').role).toBe('spare');
     expect(cluster.read('n4', 'k1')).toMatchObject({ class: 'fail', error: 'connect ECONNREFUSED' });
     const record = cluster.start('n2', 'join', 'n4');
@@ -67,8 +67,8 @@ describe('a node joins a cluster', () => {
     expectRead(cluster, FOUR, 'old');
   });
 
-  test('a node that is asked to join again is refused, and what is no member cannot leave', () => {
-    const cluster = started({}, 2);
+  test('joining twice is rejected, and a node without shards can remove another', () => {
+    const cluster = startCluster({}, 2);
     expect(cluster.change('n1', 'join', 'n4').class).toBe('ok');
     const refusals = [
       cluster.change('n1', 'join', 'n4'),
@@ -87,7 +87,7 @@ describe('a node joins a cluster', () => {
   });
 
   test('without shards it only coordinates', () => {
-    const cluster = started();
+    const cluster = startCluster();
     expect(cluster.change('n1', 'join', 'n4', { shards: 'left' }).class).toBe('ok');
     cluster.pass(20_000);
     expectRead(cluster, FOUR, 'old');
@@ -96,8 +96,8 @@ describe('a node joins a cluster', () => {
     expect(cluster.facts('n4')).toContainEqual(['copies of shards', 'none']);
   });
 
-  test('while a cut keeps it from the others it is not even started', () => {
-    const cluster = started();
+  test('but is not even started while it is partitioned from the others', () => {
+    const cluster = startCluster();
     cluster.cut(THREE, ['n4']);
     const record = cluster.change('n1', 'join', 'n4');
     expect(record).toMatchObject({
@@ -108,8 +108,8 @@ describe('a node joins a cluster', () => {
     expect(cluster.world.view('n1').members?.voters).toEqual(THREE);
   });
 
-  test('on one side of a cut its copy is filled from there, and the other side hears of it after the heal', () => {
-    const cluster = started();
+  test('on one side of a partition: its copy is filled from there, and the other side learns of it after the heal', () => {
+    const cluster = startCluster();
     cluster.cut(['n1', 'n2', 'n4'], ['n3']);
     cluster.pass(NOTICED);
     expect(cluster.change('n1', 'join', 'n4').class).toBe('ok');
@@ -125,8 +125,8 @@ describe('a node joins a cluster', () => {
     }
   });
 
-  test('shards moved on both sides of a cut: one edit of the map wins, and no document is lost', () => {
-    const cluster = started({}, 2);
+  test('on each side of a partition: one edit of the shard map wins, and no document is lost', () => {
+    const cluster = startCluster({}, 2);
     cluster.cut(['n1', 'n2', 'n4'], ['n3', 'n5']);
     cluster.pass(NOTICED);
     expect(cluster.change('n1', 'join', 'n4').class).toBe('ok');
@@ -145,8 +145,8 @@ describe('a node joins a cluster', () => {
     }
   });
 
-  test('and crashes half-way: whoever asks again goes on from there', () => {
-    const cluster = started();
+  test("and if the administrator's node crashes half-way, a retry resumes from there", () => {
+    const cluster = startCluster();
     cluster.start('n2', 'join', 'n4');
     while (stateOf(cluster, 'n4').durable.cluster?.maintenance !== true) cluster.pass(5);
     cluster.crash('n2');
@@ -162,8 +162,8 @@ describe('a node joins a cluster', () => {
 });
 
 describe('a node leaves a cluster', () => {
-  test('once its shards are with others, and the machine has nothing left', () => {
-    const cluster = started();
+  test('once its shards have moved, and its files are deleted', () => {
+    const cluster = startCluster();
     cluster.change('n1', 'join', 'n4');
     cluster.pass(20_000);
     for (const key of KEYS) expect(cluster.write('n2', key, 'new').result?.status).toBe(201);
@@ -178,9 +178,9 @@ describe('a node leaves a cluster', () => {
     expect(cluster.facts('n2').map(([label]) => label)).not.toContain('not connected to');
   });
 
-  test('without maintenance mode the empty copy of its successor is counted, and reads miss what is there', () => {
+  test("without maintenance mode its successor's empty copy is counted, so reads miss existing documents", () => {
     const missed = [true, false].map((maintenance) => {
-      const cluster = started({ q: 1, n: 1 });
+      const cluster = startCluster({ q: 1, n: 1 });
       const reads = [];
       const record = cluster.start('n2', 'leave', 'n1', { options: { maintenance } });
       while (record.returned === null) {
@@ -194,7 +194,7 @@ describe('a node leaves a cluster', () => {
   });
 
   test('and comes back', () => {
-    const cluster = started();
+    const cluster = startCluster();
     cluster.change('n1', 'join', 'n4');
     expect(cluster.change('n3', 'leave', 'n1').class).toBe('ok');
     cluster.pass(20_000);
@@ -204,8 +204,8 @@ describe('a node leaves a cluster', () => {
     expectRead(cluster, FOUR, 'old');
   });
 
-  test('where nobody can take its copies, there are fewer of them; the last copy stays', () => {
-    const cluster = started({}, 0);
+  test('leaving fewer copies if no node can take them, but never the last copy', () => {
+    const cluster = startCluster({}, 0);
     expect(cluster.change('n1', 'leave', 'n3').class).toBe('ok');
     cluster.pass(20_000);
     expectInPlace(cluster, ['n1', 'n2'], 2);
@@ -218,16 +218,16 @@ describe('a node leaves a cluster', () => {
     expectRead(cluster, ['n1'], 'old');
   });
 
-  test('at which the administrator sits', () => {
-    const cluster = started();
+  test("even the one on which the administrator's script runs", () => {
+    const cluster = startCluster();
     cluster.change('n1', 'join', 'n4');
     expect(cluster.change('n1', 'leave', 'n1').class).toBe('ok');
     cluster.pass(20_000);
     expectInPlace(cluster, ['n2', 'n3', 'n4'], 3);
   });
 
-  test('that is dead cannot be asked whether all is moved', () => {
-    const cluster = started();
+  test('but not if it is dead, because its status cannot be read', () => {
+    const cluster = startCluster();
     cluster.change('n1', 'join', 'n4');
     cluster.pass(20_000);
     cluster.crash('n4');
@@ -236,8 +236,8 @@ describe('a node leaves a cluster', () => {
     expectRead(cluster, THREE, 'old');
   });
 
-  test('in haste: its shards lack a copy, writes reach fewer than they want, and a new node makes up for it', () => {
-    const cluster = started({ n: 2, q: 3 });
+  test('without moving shards: they lack a copy, writes return 202, and a new node restores them', () => {
+    const cluster = startCluster({ n: 2, q: 3 });
     cluster.pass(10_000);
     expect(cluster.change('n1', 'leave', 'n2', { shards: 'left' }).class).toBe('ok');
     cluster.pass(100);
@@ -251,8 +251,8 @@ describe('a node leaves a cluster', () => {
     expectRead(cluster, ['n1', 'n3', 'n4'], 'newer');
   });
 
-  test('in haste: what only it had is gone, until it comes back with its disk', () => {
-    const cluster = started({ n: 1, q: 3 });
+  test('without moving shards: data that only it had is unavailable until it rejoins with its disk', () => {
+    const cluster = startCluster({ n: 1, q: 3 });
     const lost = KEYS.filter((key) => cluster.copies(key)[0] === 'n2');
     expect(lost.length).toBeGreaterThan(0);
     expect(cluster.change('n1', 'leave', 'n2', { shards: 'left' }).class).toBe('ok');
@@ -266,20 +266,20 @@ describe('a node leaves a cluster', () => {
   });
 });
 
-test('two administrators who work against each other silence one node each at most', () => {
+test('two conflicting administrators each keep at most one node in maintenance mode', () => {
   const cluster = new CouchCluster(4, { mode: 'cluster', q: 4, n: 2 });
   cluster.pass(1000);
   for (const key of KEYS) cluster.write('n1', key, 'old');
   const changes = [cluster.start('n4', 'leave', 'n1')];
-  // Long enough that the second finds the first one half-way.
+  // Long enough for the second to start while the first is half-way.
   cluster.pass(2000);
   changes.push(cluster.start('n3', 'join', 'n1'));
-  const isSilent = (node: string) => stateOf(cluster, node).durable.cluster?.maintenance === true;
+  const isInMaintenance = (node: string) => stateOf(cluster, node).durable.cluster?.maintenance === true;
   for (let open = 2; open > 0; open = changes.filter(({ returned }) => returned === null).length) {
-    expect(FOUR.filter(isSilent).length).toBeLessThanOrEqual(open);
+    expect(FOUR.filter(isInMaintenance).length).toBeLessThanOrEqual(open);
     cluster.pass(5);
   }
-  expect(FOUR.filter(isSilent)).toEqual([]);
+  expect(FOUR.filter(isInMaintenance)).toEqual([]);
 });
 
 describe('among peers', () => {
@@ -309,17 +309,20 @@ describe('among peers', () => {
     expect(cluster.change('n2', 'join', 'n4')).toMatchObject({ class: 'fail', error: CONFLICT });
   });
 
-  test.each(['continuous', 'one-shot'] as const)('who leaves sends what it has first (%s)', (replication) => {
-    const cluster = peers({ replication });
-    cluster.write('n3', 'title', 'hello');
-    expect(cluster.change('n1', 'leave', 'n3')).toMatchObject({ class: 'ok', result: { status: 200 } });
-    expect(cluster.read('n1', 'title').result?.value).toBe('hello');
-    expect(cluster.world.view('n3').role).toBe('spare');
-    expect(cluster.facts('n2')).toContainEqual(['replicates to', 'n1']);
-    expect(cluster.change('n1', 'leave', 'n3').error).toBe('404 {"error":"not_found","reason":"missing"}');
-  });
+  test.each(['continuous', 'one-shot'] as const)(
+    'a server that leaves first sends its data (%s)',
+    (replication) => {
+      const cluster = peers({ replication });
+      cluster.write('n3', 'title', 'hello');
+      expect(cluster.change('n1', 'leave', 'n3')).toMatchObject({ class: 'ok', result: { status: 200 } });
+      expect(cluster.read('n1', 'title').result?.value).toBe('hello');
+      expect(cluster.world.view('n3').role).toBe('spare');
+      expect(cluster.facts('n2')).toContainEqual(['replicates to', 'n1']);
+      expect(cluster.change('n1', 'leave', 'n3').error).toBe('404 {"error":"not_found","reason":"missing"}');
+    },
+  );
 
-  test('a server that another administrator has just left alone does not stop with what only it has', () => {
+  test('a server whose targets another administrator has removed does not stop with unreplicated data', () => {
     const cluster = peers();
     const state = structuredClone(stateOf(cluster, 'n2'));
     state.durable.targets = [];
@@ -333,7 +336,7 @@ describe('among peers', () => {
     expect(state.durable.stopped).toBeUndefined();
   });
 
-  test('who is cut off cannot leave; in haste it is left alone, and what it has comes when it is back', () => {
+  test('a partitioned server cannot leave cleanly; if it is dropped, its data still arrives after the heal', () => {
     const cluster = peers();
     cluster.cut(['n1', 'n2', 'n4'], ['n3']);
     cluster.write('n3', 'title', 'hello');
@@ -347,7 +350,7 @@ describe('among peers', () => {
     expect(cluster.winners('order')).toEqual(['milk', 'milk', 'tea', null]);
   });
 
-  test('in haste what it has not sent is away until it is back', () => {
+  test("a dropped server's unsent data is unavailable until it rejoins", () => {
     const cluster = peers({ replication: 'one-shot' });
     cluster.write('n3', 'title', 'hello');
     expect(cluster.change('n1', 'leave', 'n3', { shards: 'left' }).class).toBe('ok');
@@ -359,7 +362,7 @@ describe('among peers', () => {
     expect(cluster.winners('title')).toEqual(['hello', 'hello', 'hello', null]);
   });
 
-  test('in a row of servers whoever replicated to the one that leaves goes on with the next', () => {
+  test('in a chain, a server that replicated to the leaving one switches to the next', () => {
     const cluster = new CouchCluster(6, { neighbours: 1 }, couchdb.protocol, 1);
     expect(cluster.facts('n5')).toEqual([['update sequence', '0']]);
     for (const node of ['n3', 'n1']) expect(cluster.change('n2', 'leave', node).class).toBe('ok');

@@ -10,7 +10,7 @@ const right = ['n4', 'n5'];
 const CONFLICT = '409 {"error":"conflict","reason":"Document update conflict."}';
 const TIMEOUT = '500 {"error":"error","reason":"timeout"}';
 
-/** Peers that all have the order, and are then cut in two. */
+/** Five peers that all have the order, partitioned into two sides. */
 function cutPeers(): CouchCluster {
   const peers = new CouchCluster(5);
   peers.write('n1', 'order', 'tea');
@@ -26,7 +26,7 @@ function healed(peers: CouchCluster): CouchCluster {
   return peers;
 }
 
-test('where peers replicate one way, what a later one writes is not seen by those before it', () => {
+test("with one-way replication, a later peer's writes do not reach the earlier ones", () => {
   const peers = new CouchCluster(3, { direction: 'one-way' });
   peers.write('n1', 'order', 'tea');
   peers.pass(1000);
@@ -47,7 +47,7 @@ describe('conformance', () => {
     expect(peers.read('n3', 'order').result).toEqual({ value: 'milk', version: near?.version, status: 200 });
   });
 
-  test('[CO2] of a delete on one side and an edit on the other the edit wins everywhere', () => {
+  test('[CO2] an edit on one side wins everywhere over a delete on the other', () => {
     const peers = cutPeers();
     expect(peers.request('n1', 'delete', 'order').result?.status).toBe(200);
     peers.pass(1000);
@@ -84,7 +84,7 @@ describe('conformance', () => {
     expect(reads.map((result) => result?.conflicts?.length)).toEqual([1, 1, 1]);
   });
 
-  test('[CO5] whoever has the same branches picks the same winner, before and without a word', () => {
+  test('[CO5] nodes with the same branches pick the same winner, without exchanging a message', () => {
     const peers = cutPeers();
     peers.write('n1', 'order', 'one');
     peers.write('n5', 'order', 'other');
@@ -100,7 +100,7 @@ describe('conformance', () => {
 });
 
 describe('peers', () => {
-  test('S1 to S4, S6, S8: every server takes every read and write at once, on whatever side', () => {
+  test('S1 to S4, S6, S8: every server accepts every read and write at once, on any side', () => {
     for (const isolated of [false, true]) {
       const peers = new CouchCluster(5);
       if (isolated) for (const node of peers.world.setup.nodes) peers.world.apply({ kind: 'isolate', node });
@@ -112,7 +112,7 @@ describe('peers', () => {
     }
   });
 
-  test('a conflict is seen by whoever asks, and ends when the merge is written and the loser is deleted', () => {
+  test('a conflict is reported to reads, and ends when the merge is written and the loser is deleted', () => {
     const peers = cutPeers();
     peers.request('n1', 'add', 'cart', { value: 'eggs' });
     peers.request('n5', 'add', 'cart', { value: 'milk' });
@@ -131,7 +131,7 @@ describe('peers', () => {
     ]);
   });
 
-  test('to delete the winner of a conflict brings the loser to light', () => {
+  test("deleting a conflict's winner reveals the loser", () => {
     const peers = cutPeers();
     peers.write('n1', 'order', 'one');
     peers.write('n5', 'order', 'other');
@@ -142,7 +142,7 @@ describe('peers', () => {
     expect([before, after].sort()).toEqual(['one', 'other']);
   });
 
-  test('409 only for what is known here: an old revision is refused where a newer one has arrived', () => {
+  test('409 reflects only local knowledge: an old revision is rejected where a newer one has arrived', () => {
     const peers = new CouchCluster(5);
     const first = peers.write('n1', 'order', 'tea').result?.version ?? '';
     peers.pass(1000);
@@ -157,7 +157,7 @@ describe('peers', () => {
     );
   });
 
-  test('cas compares what is there; a list is changed over the revision that was read', () => {
+  test('cas compares the current value, and updates of a non-list or a missing document fail', () => {
     const peers = new CouchCluster(2);
     peers.write('n1', 'stock', 3);
     expect(peers.request('n1', 'cas', 'stock', { value: 2, expected: 3 }).result).toMatchObject({
@@ -174,7 +174,7 @@ describe('peers', () => {
     );
   });
 
-  test('a replicator tries again, gives up for ever longer, and goes on where it was', () => {
+  test('a replicator backs off during a long partition, and catches up after the heal', () => {
     const peers = cutPeers();
     peers.write('n1', 'order', 'milk');
     peers.pass(600_000);
@@ -185,7 +185,7 @@ describe('peers', () => {
     expect(peers.facts('n1').map(([label]) => label)).toEqual(['update sequence']);
   });
 
-  test('S7: what a crash has lost comes back from the others, also when the disk is lost', () => {
+  test('S7: a server that lost its disk gets its data back from the others', () => {
     const peers = new CouchCluster(3);
     peers.write('n1', 'order', 'tea');
     peers.pass(60_000);
@@ -210,7 +210,7 @@ describe('peers', () => {
     expect(peers.winners('order')).toEqual(['tea', 'tea', 'tea']);
   });
 
-  test('S7: others give up soon on a server that is down, and try again in a minute or so', () => {
+  test('S7: replication to a server that is down soon crashes, and is retried after about a minute', () => {
     const peers = new CouchCluster(2);
     peers.crash('n2');
     peers.write('n1', 'order', 'tea');
@@ -223,7 +223,7 @@ describe('peers', () => {
     expect(peers.winners('order')).toEqual(['tea', 'tea']);
   });
 
-  test('one-shot replication happens when somebody asks, and says when it cannot', () => {
+  test('one-shot replication runs on request, and reports an unreachable target', () => {
     const peers = new CouchCluster(3, { replication: 'one-shot' });
     peers.write('n1', 'order', 'tea');
     peers.pass(60_000);
@@ -240,7 +240,7 @@ describe('peers', () => {
     ]);
   });
 
-  test('a replication that somebody asks for begins within 5 s, and names a target that is down', () => {
+  test('a requested replication starts within 5 s, and its error names a target that is down', () => {
     const peers = new CouchCluster(2, { replication: 'one-shot' });
     peers.write('n1', 'order', 'tea');
     const done = peers.request('n1', 'sync', 'order');
@@ -251,7 +251,7 @@ describe('peers', () => {
     );
   });
 
-  test('S9: clocks mean nothing', () => {
+  test('S9: clock skew has no effect', () => {
     const outcomes = [0, 3_600_000].map((skew) => {
       const peers = cutPeers();
       peers.skew('n5', skew);
@@ -264,7 +264,7 @@ describe('peers', () => {
 });
 
 describe('a cluster', () => {
-  test('S1: until a cut is noticed writes on the side with one copy wait and reads time out; then 202 and 200', () => {
+  test('S1: until a partition is detected, requests on the side with one copy block; then they return 202 and 200', () => {
     const cluster = new CouchCluster(3, { mode: 'cluster' });
     cluster.write('n1', 'order', 'tea');
     cluster.cut(['n1', 'n2'], ['n3']);
@@ -283,7 +283,7 @@ describe('a cluster', () => {
     expect(cluster.read('n1', 'order').result).toMatchObject({ value: 'milk', status: 200 });
   });
 
-  test('without any copy of a document here it is neither read nor written; other documents are', () => {
+  test('a document with no reachable copy can be neither read nor written, while others can', () => {
     const cluster = new CouchCluster(5, { mode: 'cluster', n: 2 });
     const keys = Array.from({ length: 20 }, (_, i) => `key${i}`);
     const near = keys.find((key) => cluster.copies(key).includes('n1')) ?? '';
@@ -303,7 +303,7 @@ describe('a cluster', () => {
     );
   });
 
-  test('S7: a crash is noticed at once; what was missed comes by internal replication', () => {
+  test('S7: a crash is detected at once, and internal replication brings the missed writes', () => {
     const cluster = new CouchCluster(3, { mode: 'cluster' });
     cluster.crash('n3');
     cluster.pass(20_000);
@@ -329,7 +329,7 @@ describe('a cluster', () => {
     expect(conflicts.some((count) => count > 0)).toBe(true);
   });
 
-  test('a read that finds the copies in disagreement repairs them, and tells nobody of the conflict', () => {
+  test('a read that finds differing copies repairs them, but does not report the conflict', () => {
     const cluster = new CouchCluster(3, { mode: 'cluster' });
     const conflicts = Array.from({ length: 30 }, (_, round) => {
       const key = `key${round}`;
@@ -344,8 +344,8 @@ describe('a cluster', () => {
     expect(conflicts.some(([first, second = 0]) => first === 0 && second > 0)).toBe(true);
   });
 
-  test('a request calls the copies that its node has lost: soon after the heal they are up to date', () => {
-    // However long the cut lasts: at some moments nodes look for each other by themselves.
+  test('a request triggers reconnects to lost copies, so they catch up soon after the heal', () => {
+    // Vary the partition's length, so that a periodic reconnect cannot explain the result.
     for (const more of [0, 10_000, 20_000, 30_000]) {
       const cluster = new CouchCluster(3, { mode: 'cluster' });
       cluster.write('n1', 'order', 'tea');
@@ -361,7 +361,7 @@ describe('a cluster', () => {
     }
   });
 
-  test('a read repairs the copies that answered and lacked what others had', () => {
+  test('a read repairs the stale copies that answered it', () => {
     const cluster = new CouchCluster(3, { mode: 'cluster' });
     cluster.cut(['n1', 'n2'], ['n3']);
     cluster.pass(NOTICED);
@@ -376,14 +376,14 @@ describe('a cluster', () => {
 });
 
 describe('the system', () => {
-  test('refuses settings that do not go together, naming the knob', () => {
+  test('rejects incompatible settings, naming the setting', () => {
     expect(() => resolveKnobs(couchdb, { mode: 'cluster' }, 2)).toThrow(
       'knobs.n: 3 is more than the number of nodes, 2',
     );
     expect(resolveKnobs(couchdb, {}, 1)['mode']).toBe('peers');
   });
 
-  test('says what a side can do, and with which keys', () => {
+  test("reports a side's availability, overall and by key", () => {
     const cluster = new CouchCluster(5, { mode: 'cluster', q: 5, n: 2 });
     const knobs = resolveKnobs(couchdb, { mode: 'cluster', q: 5, n: 2 }, 5);
     const members = (side: readonly string[]) =>

@@ -3,7 +3,7 @@ import { couchDb } from '../../../../shared/systems/couchdb/replica.ts';
 import type { CouchShape } from '../../../../shared/systems/couchdb/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: when branches meet, only the winner is kept, as if the last writer had won. */
+/** Deliberate bug: only a conflict's winner is kept, as with last write wins. */
 export const dropsLosers: Protocol<CouchShape> = {
   ...couchDb,
   step(state, input, env) {

@@ -4,7 +4,7 @@ import { belongsAt } from '../../../../shared/systems/couchdb/membership.ts';
 import type { CouchShape } from '../../../../shared/systems/couchdb/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: a shard's file is removed as soon as the map names others, before they are known to have what is in it. */
+/** Deliberate bug: a shard's file is deleted as soon as the map changes, before the new copies have its data. */
 export const forgetsWhatItHeld: Protocol<CouchShape> = {
   ...couchDb,
   step(state, input, env) {

@@ -7,7 +7,7 @@ import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
 type Leaves = { [key: string]: readonly DocumentLeaf[] };
 
-/** Wrong: what is replicated goes through the front door, so a branch beside what is there is refused. */
+/** Deliberate bug: replicated revisions are treated like ordinary writes, so a conflicting branch is rejected. */
 export const refusesBranches: Protocol<CouchShape> = {
   ...couchDb,
   step(state, input, env) {

@@ -12,14 +12,14 @@ import { checksThenWrites } from './wrong/cassandra-checks-then-writes.ts';
 import { forgetsPending } from './wrong/cassandra-forgets-pending.ts';
 import { keepsWhatComesLast } from './wrong/cassandra-keeps-what-comes-last.ts';
 
-/** `SEED=42 npx vitest run test/fuzz/cassandra.fuzz.ts` replays one; 10,000 of them: `npm run fuzz`. */
+/** `npm run fuzz -- test/systems/cassandra` runs these sweeps at full size. */
 describe('Cassandra under faults', () => {
   const anomalies: Anomalies = new Map();
   const rare = ['a later write lost to an earlier one', 'a stale read', 'half a transaction completed'];
   const runs: readonly [name: string, knobs: object, seeds: number][] = [
     ['the defaults', {}, 30],
-    ['reads that do not ask further', { speculativeRetry: 0, phiConvictThreshold: 5 }, 12],
-    ['tombstones and hints that are soon forgotten', { gcGrace: 5, maxHintWindow: 1000 }, 20],
+    ['no speculative retry', { speculativeRetry: 0, phiConvictThreshold: 5 }, 12],
+    ['a short gc_grace and hint window', { gcGrace: 5, maxHintWindow: 1000 }, 20],
   ];
 
   test.each(runs)('keeps its guarantees: %s', { timeout: 300_000 }, (_, knobs, seeds) => {
@@ -45,8 +45,8 @@ describe('Cassandra under faults', () => {
 describe('Cassandra under faults and ring changes', () => {
   const runs: readonly [name: string, subject: FuzzSubject][] = [
     ['the defaults', cassandraMembersFuzz()],
-    ['a single copy', cassandraMembersFuzz({ replicationFactor: 1 })],
-    ['dead ones are removed', cassandraRemovalsFuzz()],
+    ['replication factor 1', cassandraMembersFuzz({ replicationFactor: 1 })],
+    ['with removenode', cassandraRemovalsFuzz()],
   ];
 
   test.each(runs)('loses no data: %s', { timeout: 120_000 }, (_, subject) => {
@@ -60,8 +60,8 @@ describe('Cassandra under faults and ring changes', () => {
 
 describe('regressions found by fuzzing', () => {
   const found: readonly [cause: string, seed: number][] = [
-    ['who fetched rows of a removed node waited for ever for somebody who had left', 30024],
-    ['the last node of all waited for ever until somebody had heard that it had left', 30119],
+    ['re-replication does not wait forever for a source that has left', 30024],
+    ['the last node does not wait forever for a peer to hear of its departure', 30119],
   ];
 
   test.each(found)('%s', (_, seed) => {
@@ -93,7 +93,7 @@ describe('the invariants catch deliberately broken protocols', () => {
   const mistakes: readonly [name: string, wrong: Protocol, claim: string][] = [
     ['acknowledging at the first copy', acknowledgesAlone, 'as many copies as the level says'],
     ['checking a condition before a plain write', checksThenWrites, 'a seat is given away once'],
-    ['keeping what came last instead of what is newer', keepsWhatComesLast, 'cells only get newer'],
+    ['keeping the last cell to arrive instead of the newest', keepsWhatComesLast, 'cells only get newer'],
   ];
 
   test.each(mistakes)('%s', { timeout: 120_000 }, (_, wrong, claim) => {

@@ -53,7 +53,7 @@ describe('CouchDB under faults and membership changes', () => {
 describe('the invariants catch deliberately broken protocols', () => {
   const mistakes: readonly [name: string, wrong: Protocol, claim: string][] = [
     ['keeping only the winner', dropsLosers, 'trees only grow'],
-    ['replicating through the front door', refusesBranches, 'copies agree'],
+    ['rejecting replicated conflicts', refusesBranches, 'copies agree'],
   ];
 
   test.each(mistakes)('%s', (_, wrong, claim) => {

@@ -43,7 +43,7 @@ describe('while region servers are started and stopped', { timeout: 240_000 }, (
   });
 
   const claims: readonly [name: string, wrong: Protocol, claim: string][] = [
-    ['a region that is closed in name only', closesInNameOnly, 'a region has one writer'],
+    ['a region that is still served after its close', closesInNameOnly, 'a region has one writer'],
     ['a region server that stops with its regions', stopsAtOnce, 'every region is served'],
   ];
 
@@ -59,9 +59,9 @@ describe('the invariants catch deliberately broken protocols', { timeout: 120_00
   const zombies = { selfAbortAfter: 60_000 };
   const mistakes: readonly [name: string, wrong: Protocol, knobs: object][] = [
     ['a log that is read before it is sealed', hbaseFuzz.protocol, { ...zombies, fenceBeforeReplay: false }],
-    ['data nodes that take a sealed log: two servers write a region', forgetsTheSeal, zombies],
-    ['a region server that acknowledges what one data node has', acknowledgesAlone, {}],
-    ['a master that gives regions away before the log is read', opensWithoutReplay, {}],
+    ['data nodes that accept writes to a sealed log', forgetsTheSeal, zombies],
+    ['a region server that waits for only one data node', acknowledgesAlone, {}],
+    ['a master that reassigns regions without replaying the log', opensWithoutReplay, {}],
   ];
 
   test.each(mistakes)('%s', (_, protocol, knobs) => {

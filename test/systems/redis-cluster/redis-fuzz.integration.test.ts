@@ -68,9 +68,9 @@ test('every error that a client gets is in the error table', { timeout: 120_000 
 describe('the invariants catch deliberately broken protocols', () => {
   // Each search starts at a seed that is known to find the mistake.
   const mistakes: readonly [name: string, wrong: Protocol, claim: string, first: number][] = [
-    ['forgetting whom it voted for in a crash', forgetsVotes, 'votes never go back', 6],
+    ['a master that does not persist its vote', forgetsVotes, 'votes never go back', 6],
     ['a master that keeps its slots against a greater epoch', keepsItsSlots, 'all agree on the owners', 1],
-    ['a master that votes for anybody, and twice', votesForAnybody, 'one owner in an epoch', 10],
+    ['a master that grants every vote request', votesForAnybody, 'one owner in an epoch', 10],
   ];
 
   test.each(mistakes)('%s', { timeout: 120_000 }, (_, wrong, claim, first) => {

@@ -20,8 +20,12 @@ describe('Redis Cluster under membership changes', () => {
   });
 
   const mistakes: readonly [name: string, wrong: Protocol, claim: string][] = [
-    ['a MIGRATE that deletes before the answer', deletesBeforeTheAnswer, 'keys on their way are not lost'],
-    ['a slot whose former owner is not told', tellsOneSide, 'who takes a slot has the greatest epoch'],
+    [
+      'a MIGRATE that deletes keys before the reply',
+      deletesBeforeTheAnswer,
+      'keys on their way are not lost',
+    ],
+    ['a slot that is assigned without a new epoch', tellsOneSide, 'who takes a slot has the greatest epoch'],
   ];
 
   test.each(mistakes)('the invariants catch %s', { timeout: 300_000 }, (_, wrong, claim) => {

@@ -46,7 +46,7 @@ describe('Riak under faults', () => {
 describe('the invariants catch deliberately broken protocols', () => {
   const mistakes: readonly [name: string, wrong: Protocol, claim: string][] = [
     ['dropping a concurrent sibling', dropsRiakSibling, 'acknowledged writes stay'],
-    ['two vnodes that count under one name', reusesActors, 'events are not reused'],
+    ['two vnodes that share an actor ID', reusesActors, 'events are not reused'],
   ];
 
   test.each(mistakes)('%s', { timeout: 300_000 }, (_, wrong, claim) => {

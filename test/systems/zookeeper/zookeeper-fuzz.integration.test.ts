@@ -32,11 +32,11 @@ describe('under faults ZooKeeper is safe after every event and recovers', { time
   });
 
   test.each([
-    ['answers are not answered, or an instant never ends', [104, 1748]],
-    ['a configuration that was only logged decides alone on nothing', [3328, 5624, 7228]],
-    ['nor does one that another server has only logged', [7772]],
-    ['a future voter is not elected by those who know it', [3900]],
-    ['who has logged what came to nothing may stay out', [16868]],
+    ['replies to notifications get no reply, which would loop forever', [104, 1748]],
+    ['an uncommitted configuration is not a quorum by itself', [3328, 5624, 7228]],
+    ['nor is one that another server has logged', [7772]],
+    ['a voter of an uncommitted configuration is not elected', [3900]],
+    ['a server with an abandoned configuration may be unable to rejoin', [16868]],
   ])('%s', (_, seeds) => {
     for (const seed of seeds) expect(fuzz(zooKeeperMembersFuzz, seed).violation, `seed ${seed}`).toBeNull();
   });

@@ -1,19 +1,22 @@
 import type { Operation } from './history.ts';
 
 /**
- * The calls and returns that are not yet accounted for, by time, as a doubly linked list in flat memory. Taking
- * operations out and putting them back in the opposite order costs a few assignments (Knuth's dancing links).
- * At equal times calls come first: intervals are closed, and what only touches is concurrent.
+ * The calls and returns that the search has not linearized yet, in time order, as a doubly linked list in
+ * typed arrays. Removing operations and restoring them in reverse order takes a few assignments (Knuth's
+ * dancing links). At equal times calls come first: intervals are closed, so operations that touch are
+ * concurrent.
  */
-export class Agenda {
-  /** Entry i < count is the call of operation i; entry count + i its return; the last one the head of the ring. */
+export class PendingEvents {
+  /**
+   * Entry i < count is the call of operation i, entry count + i its return, and the last entry the list head.
+   */
   readonly next: Int32Array;
   readonly head: number;
   readonly #previous: Int32Array;
   readonly #count: number;
   readonly #certain: Uint8Array;
 
-  /** The operations have to be sorted by call. */
+  /** The operations must be sorted by call time. */
   constructor(operations: readonly Operation[]) {
     const count = operations.length;
     this.#count = count;
@@ -24,7 +27,7 @@ export class Agenda {
     this.#link(operations);
   }
 
-  /** True for a return: every later entry has to wait for that operation. */
+  /** True for a return entry. No later entry can be linearized before that operation. */
   isReturn(entry: number): boolean {
     return entry >= this.#count;
   }
@@ -34,7 +37,7 @@ export class Agenda {
     if (this.#certain[operation] === 1) this.#unlink(this.#count + operation);
   }
 
-  /** Undoes the last `take` that is not undone. */
+  /** Undoes the most recent `take`. */
   giveBack(operation: number): void {
     if (this.#certain[operation] === 1) this.#relink(this.#count + operation);
     this.#relink(operation);

@@ -4,31 +4,31 @@ import { byCall, groupBy, isCertain, textOf, type Operation } from './history.ts
 import { Overwrites } from './overwrites.ts';
 import { pastTense, nameOf, seconds } from './story.ts';
 
-/** Faults of a count: more sold than there was, changes that got lost, and some that count twice. */
+/** Counter anomalies: oversold stock, lost updates, stale reads and updates applied twice. */
 export function countAnomalies(part: readonly Operation[], ending: Ending): Anomaly[] {
-  return [...soldTooMuch(part), ...belowZero(part), ...lostChanges(part, ending), ...wrongCounts(part)];
+  return [...oversoldStock(part), ...negativeStock(part), ...lostUpdates(part, ending), ...wrongCounts(part)];
 }
 
-/** A stock of which more was sold, by what the buyers were told, than there ever was. */
-function soldTooMuch(part: readonly Operation[]): Anomaly[] {
-  const stocked = part.filter(({ kind }) => kind === 'write');
-  if (stocked.length === 0) return [];
-  const had = stocked.reduce((sum, { value }) => sum + (value as number), 0);
+/** Finds the first acknowledged sale that takes total sales above the stock. Skips restocked counters. */
+function oversoldStock(part: readonly Operation[]): Anomaly[] {
+  const stockWrites = part.filter(({ kind }) => kind === 'write');
+  if (stockWrites.length === 0) return [];
+  const stock = stockWrites.reduce((sum, { value }) => sum + (value as number), 0);
   const sales: Operation[] = [];
   let sold = 0;
   for (const sale of part.filter((each) => each.kind === 'take' && isCertain(each))) {
     sales.push(sale);
     sold += sale.value as number;
-    if (sold > had && !part.some(({ kind }) => kind === 'increment')) {
-      const story = `${pastTense(sale)}: ${sold} were sold, but the stock never exceeded ${had}.`;
-      return [{ kind: 'oversold stock', operations: [...stocked, ...sales], story }];
+    if (sold > stock && !part.some(({ kind }) => kind === 'increment')) {
+      const story = `${pastTense(sale)}: ${sold} were sold, but the stock never exceeded ${stock}.`;
+      return [{ kind: 'oversold stock', operations: [...stockWrites, ...sales], story }];
     }
   }
   return [];
 }
 
-/** A counter of what is left in stock that was read below zero. */
-function belowZero(part: readonly Operation[]): Anomaly[] {
+/** Finds the first result that shows a negative stock. */
+function negativeStock(part: readonly Operation[]): Anomaly[] {
   const below = part.find(({ kind, out }) => kind !== 'release' && typeof out === 'number' && out < 0);
   if (below === undefined) return [];
   const sales = part.filter(
@@ -39,11 +39,11 @@ function belowZero(part: readonly Operation[]): Anomaly[] {
 }
 
 /**
- * Changes that made the count the same as another had made it, when some are missing in the end. Where replicas bring
- * together what each has counted, two may be told the same and both count.
+ * Reports updates that returned the same count as lost, but only as many as the final count is short of. With
+ * replicas that merge their counts, two updates can return the same count and both survive.
  */
-function lostChanges(part: readonly Operation[], ending: Ending): Anomaly[] {
-  let missing = missingInTheEnd(part, ending);
+function lostUpdates(part: readonly Operation[], ending: Ending): Anomaly[] {
+  let missing = missingAmount(part, ending);
   return sameCounts(part).flatMap(([first, other]): Anomaly[] => {
     if (missing <= 0) return [];
     missing -= Math.abs(other.value as number);
@@ -52,17 +52,20 @@ function lostChanges(part: readonly Operation[], ending: Ending): Anomaly[] {
   });
 }
 
-/** Pairs of changes, all going the same way, that both made the count the same: of each count the first with each other. */
+/**
+ * Pairs of updates that returned the same count, on a counter that moves in one direction only. The first
+ * update to return a count is paired with each later one.
+ */
 export function sameCounts(part: readonly Operation[]): [first: Operation, other: Operation][] {
-  if (wayOf(part) === 0) return [];
+  if (directionOf(part) === 0) return [];
   const changes = part.filter((each) => isChange(each) && isCertain(each) && typeof each.out === 'number');
   return [...groupBy(changes, ({ out }) => textOf(out)).values()].flatMap(([first, ...others]) =>
     others.flatMap((other): [Operation, Operation][] => (first === undefined ? [] : [[first, other]])),
   );
 }
 
-/** How much of the acknowledged changes is missing once replicas have settled; 0 where nobody can tell. */
-function missingInTheEnd(part: readonly Operation[], { held, since }: Ending): number {
+/** The acknowledged amount that is missing once the replicas have converged; 0 if that is unknown. */
+function missingAmount(part: readonly Operation[], { held, since }: Ending): number {
   const changes = part.filter((each) => isChange(each) && isCertain(each));
   const last = changes.reduce((time, { ret }) => Math.max(time, ret), since);
   const kept = held === null ? [] : (lookUp(held, String(part[0]?.line.key)) ?? []).map(Number);
@@ -70,22 +73,22 @@ function missingInTheEnd(part: readonly Operation[], { held, since }: Ending): n
   const counts = [...kept, ...reads.map(({ out }) => Number(out))].filter(Number.isSafeInteger);
   if (counts.length === 0 || since === Infinity || new Set(kept).size > 1) return 0;
   const acknowledged = changes.reduce((sum, { value }) => sum + Math.abs(value as number), 0);
-  return acknowledged - Math.max(...counts.map((count) => wayOf(part) * (count - startOf(part))));
+  return acknowledged - Math.max(...counts.map((count) => directionOf(part) * (count - initialCount(part))));
 }
 
-/** A read of fewer changes than had been acknowledged before it, or of more than there can have been. */
+/** Finds reads that reflect less than was acknowledged before them, or more than was ever requested. */
 function wrongCounts(part: readonly Operation[]): Anomaly[] {
-  const way = wayOf(part);
-  const isKnown = way === 1 || part.some(({ kind }) => kind === 'write');
-  if (way === 0 || !isKnown) return [];
-  const start = startOf(part);
+  const direction = directionOf(part);
+  const isKnown = direction === 1 || part.some(({ kind }) => kind === 'write');
+  if (direction === 0 || !isKnown) return [];
+  const start = initialCount(part);
   const changes = part.filter(isChange);
-  const returned = new Running(changes, ({ ret }) => ret);
-  const called = new Running(changes, ({ call }) => call);
+  const returned = new PrefixSums(changes, ({ ret }) => ret);
+  const called = new PrefixSums(changes, ({ call }) => call);
   const acknowledged = new Overwrites(changes);
   return part.flatMap((read): Anomaly[] => {
     if (read.kind !== 'read' || (read.out !== null && typeof read.out !== 'number')) return [];
-    const shown = way * ((read.out ?? 0) - start);
+    const shown = direction * ((read.out ?? 0) - start);
     const before = returned.upTo(read.call, false);
     const last = acknowledged.latestBefore(read.call);
     if (last !== undefined && shown < before.sum) {
@@ -99,8 +102,8 @@ function wrongCounts(part: readonly Operation[]): Anomaly[] {
   });
 }
 
-/** The sum of some changes up to a time, by when each of them was called or returned. */
-class Running {
+/** Prefix sums of the updates' amounts, ordered by call time or by return time. */
+class PrefixSums {
   readonly #sorted: readonly Operation[];
   readonly #times: Float64Array;
   readonly #sums: number[] = [0];
@@ -115,7 +118,7 @@ class Running {
     }
   }
 
-  /** The sum of what was before a time, and of what was at it if that is `isIncluded`; and the last of these, if any. */
+  /** The sum of the updates before `time` (or at it, if `isIncluded`), and the last of them, if any. */
   upTo(time: number, isIncluded: boolean): { readonly sum: number; readonly last: readonly Operation[] } {
     let low = 0;
     let high = this.#times.length;
@@ -133,13 +136,13 @@ function isChange({ kind }: Operation): boolean {
   return kind === 'increment' || kind === 'take';
 }
 
-/** The count before any change. */
-function startOf(part: readonly Operation[]): number {
+/** The initial count. */
+function initialCount(part: readonly Operation[]): number {
   return part.reduce((sum, { kind, value }) => (kind === 'write' ? sum + (value as number) : sum), 0);
 }
 
-/** 1 when the count only grows, -1 when it only shrinks, after it was set once at most; 0 otherwise. */
-function wayOf(part: readonly Operation[]): number {
+/** 1 if the count only grows, -1 if it only shrinks. 0 if it does both or is set after the start. */
+function directionOf(part: readonly Operation[]): number {
   const changes = part.filter(isChange);
   const [first] = part;
   const isSetLate = part.some((each) => each.kind === 'write' && (each !== first || !(each.ret < 0)));

@@ -3,10 +3,10 @@ import type { Anomaly } from './anomaly.ts';
 import { byCall, groupBy, isCertain, textOf, type Operation } from './history.ts';
 import { pastTense, nameOf, seconds, show } from './story.ts';
 
-/** Faults of a set or list: a read that lacks an item that was put there, or shows it more often than it was. */
+/** Set and list anomalies: a read misses an added item, shows a removed one, or shows one too often. */
 export function itemAnomalies(part: readonly Operation[]): Anomaly[] {
   const puts = part.filter(({ kind }) => kind === 'add' || kind === 'append');
-  // A collection that was replaced as a whole says nothing of single items.
+  // If the collection was overwritten as a whole, nothing can be concluded about single items.
   if (part.some(({ kind }) => kind === 'write' || kind === 'cas')) return [];
   const changes: Changes = groupBy(
     part.filter(({ kind }) => kind !== 'read'),
@@ -14,7 +14,7 @@ export function itemAnomalies(part: readonly Operation[]): Anomaly[] {
   );
   return part.flatMap((read) => {
     if (read.kind !== 'read') return [];
-    const shown = groupItems(read.out);
+    const shown = countItems(read.out);
     return [
       ...missing(read, shown, puts, changes),
       ...resurrected(read, shown, changes),
@@ -23,10 +23,10 @@ export function itemAnomalies(part: readonly Operation[]): Anomaly[] {
   });
 }
 
-/** By item, what was done to it. */
+/** The updates of each item. */
 type Changes = ReadonlyMap<string, readonly Operation[]>;
 
-function groupItems(out: Json): Map<string, number> {
+function countItems(out: Json): Map<string, number> {
   const counts = new Map<string, number>();
   if (!Array.isArray(out)) return counts;
   for (const item of (out as readonly Json[]).map(textOf)) counts.set(item, (counts.get(item) ?? 0) + 1);
@@ -47,23 +47,25 @@ function missing(
     const count = put.kind === 'add' ? 1 : (expected.get(item) ?? 0) + 1;
     expected.set(item, count);
     if (count <= (shown.get(item) ?? 0)) continue;
-    const isGone = changes.get(item)?.some(({ kind, call }) => kind === 'remove' && call <= read.ret);
-    if (isGone === true) continue;
+    const mayBeRemoved = changes.get(item)?.some(({ kind, call }) => kind === 'remove' && call <= read.ret);
+    if (mayBeRemoved === true) continue;
     const story = `${nameOf(read)} read at ${seconds(read.ret)} and did not see ${show(put.line.value, put)}, which ${nameOf(put)} had added by ${seconds(put.ret)}.`;
     return [{ kind: 'stale read', operations: byCall([put, read]), story }];
   }
   return [];
 }
 
-/** An item of a set that was taken out after whoever put it in had done so, and is back. */
+/** Finds a set item that a read shows although it was removed after all of its adds had completed. */
 function resurrected(read: Operation, shown: ReadonlyMap<string, number>, changes: Changes): Anomaly[] {
   for (const item of shown.keys()) {
-    const of = changes.get(item) ?? [];
-    const gone = of.findLast(({ kind, out, ret }) => kind === 'remove' && out !== false && ret < read.call);
-    const adds = of.filter(({ kind, call }) => kind === 'add' && call <= read.ret);
-    if (gone === undefined || adds.some(({ ret }) => ret >= gone.call)) continue;
-    const story = `${nameOf(read)} read at ${seconds(read.ret)} and saw ${show(gone.line.value, gone)}, which ${nameOf(gone)} had removed by ${seconds(gone.ret)}.`;
-    return [{ kind: 'resurrected delete', operations: byCall([...adds, gone, read]), story }];
+    const updates = changes.get(item) ?? [];
+    const removal = updates.findLast(
+      ({ kind, out, ret }) => kind === 'remove' && out !== false && ret < read.call,
+    );
+    const adds = updates.filter(({ kind, call }) => kind === 'add' && call <= read.ret);
+    if (removal === undefined || adds.some(({ ret }) => ret >= removal.call)) continue;
+    const story = `${nameOf(read)} read at ${seconds(read.ret)} and saw ${show(removal.line.value, removal)}, which ${nameOf(removal)} had removed by ${seconds(removal.ret)}.`;
+    return [{ kind: 'resurrected delete', operations: byCall([...adds, removal, read]), story }];
   }
   return [];
 }
@@ -80,8 +82,8 @@ function repeated(read: Operation, shown: ReadonlyMap<string, number>, changes: 
   return [];
 }
 
-/** One item that was removed more often than it was added: a seat sold twice. */
-export function twiceTaken(part: readonly Operation[]): Anomaly[] {
+/** Finds items that were removed more often than they were added, such as a seat sold twice. */
+export function removedTooOften(part: readonly Operation[]): Anomaly[] {
   const added = new Map<string, number>();
   for (const { kind, value } of part) {
     if (kind === 'add') added.set(textOf(value), (added.get(textOf(value)) ?? 0) + 1);

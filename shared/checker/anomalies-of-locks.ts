@@ -2,7 +2,7 @@ import type { Anomaly } from './anomaly.ts';
 import { byClient, isCertain, type Operation } from './history.ts';
 import { pastTense, nameOf, seconds } from './story.ts';
 
-/** Two clients that surely held the lock at one time. */
+/** Finds pairs of clients that definitely held the lock at the same time. */
 export function twoHolders(part: readonly Operation[]): Anomaly[] {
   const holds = [...byClient(part).values()].flatMap((own) => {
     const releases = own.filter(({ kind, out }) => kind === 'release' && out !== false);

@@ -5,8 +5,8 @@ import type { Transfer } from './models/bank.ts';
 import { pastTense } from './story.ts';
 
 /**
- * Money made or lost: while no transfer was under way, reads that together show every account add up to another sum
- * than the accounts were opened with. Says nothing of a bank in which an account was opened twice, or none was.
+ * Finds money created or destroyed: with no transfer in progress, reads that together cover every account do
+ * not add up to the opening total. Reports nothing if an account was opened twice, or none was opened.
  */
 export function moneyMadeOrLost(part: readonly Operation[]): Anomaly[] {
   const openings = part.filter(({ kind }) => kind === 'open');
@@ -15,27 +15,29 @@ export function moneyMadeOrLost(part: readonly Operation[]): Anomaly[] {
   const had = openings.reduce((sum, { value }) => sum + totalOf(value as Table<number>), 0);
   const changes = part.filter(({ kind, out }) => kind === 'open' || (kind === 'transfer' && out !== false));
   const accounts = new Set([...opened, ...changes.flatMap(accountsMoved)]);
-  const quiet = part.filter(
+  const quiescentReads = part.filter(
     (each) => each.kind === 'read' && !changes.some((other) => overlaps(each, other)),
   );
-  const periods = groupBy(quiet, ({ call }) => String(changes.filter(({ ret }) => ret < call).length));
+  const periods = groupBy(quiescentReads, ({ call }) =>
+    String(changes.filter(({ ret }) => ret < call).length),
+  );
   return [...periods.values()].flatMap((reads): Anomaly[] => {
     const balances = new Map<string, number>();
-    const showing = new Set<Operation>();
+    const contributingReads = new Set<Operation>();
     for (const read of reads) {
       const shown = read.out as Table<number>;
       for (const name of keysOf(shown)) {
         const balance = lookUp(shown, name);
-        // Several values side by side are no balance.
+        // Siblings (a list of concurrent values) are not a balance.
         if (typeof balance !== 'number' || balances.has(name)) continue;
         balances.set(name, balance);
-        showing.add(read);
+        contributingReads.add(read);
       }
     }
     const total = [...balances.values()].reduce((sum, balance) => sum + balance, 0);
     if (total === had || [...accounts].some((name) => !balances.has(name))) return [];
-    const story = `${[...showing].map(pastTense).join(', and ')}: the total is ${total} instead of ${had}, with no transfer in progress.`;
-    return [{ kind: 'money made or lost', operations: byCall([...openings, ...showing]), story }];
+    const story = `${[...contributingReads].map(pastTense).join(', and ')}: the total is ${total} instead of ${had}, with no transfer in progress.`;
+    return [{ kind: 'money made or lost', operations: byCall([...openings, ...contributingReads]), story }];
   });
 }
 
@@ -49,12 +51,12 @@ function accountsMoved({ kind, value }: Operation): string[] {
   return [String(from), String(to)];
 }
 
-/** True if neither was over before the other began. */
+/** True if the two operations are concurrent. */
 function overlaps(a: Operation, b: Operation): boolean {
   return a.call <= b.ret && b.call <= a.ret;
 }
 
-/** Transfers that together paid out more than an account ever had. */
+/** Finds transfers that together paid out more than an account ever received. */
 export function doubleSpends(part: readonly Operation[]): Anomaly[] {
   const opening = part.find(({ kind }) => kind === 'open');
   if (opening === undefined) return [];

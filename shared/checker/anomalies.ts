@@ -1,7 +1,7 @@
 import type { Json } from '../base/json.ts';
 import type { Anomaly, AnomalyKind, Ending } from './anomaly.ts';
 import { countAnomalies } from './anomalies-of-counts.ts';
-import { itemAnomalies, twiceTaken } from './anomalies-of-items.ts';
+import { itemAnomalies, removedTooOften } from './anomalies-of-items.ts';
 import { twoHolders } from './anomalies-of-locks.ts';
 import { doubleSpends, moneyMadeOrLost } from './anomalies-of-money.ts';
 import {
@@ -9,7 +9,7 @@ import {
   byKey,
   groupBy,
   isCertain,
-  isObserver,
+  isReadOnly,
   textOf,
   type History,
   type Operation,
@@ -20,14 +20,14 @@ import { Overwrites } from './overwrites.ts';
 import { isWrite } from './sources.ts';
 import { pastTense, nameOf, seconds, show } from './story.ts';
 
-/** How many of each kind are named: the first ones say enough. */
-const MOST_OF_A_KIND = 20;
+/** The default limit on reported anomalies of each kind. */
+const MAX_PER_KIND = 20;
 
-/** Nobody has seen the replicas: the history says how they settled. */
-const UNSEEN: Ending = { held: null, since: -Infinity };
+/** The default when the replicas' final state is unknown, so only the history can show how they converged. */
+const UNKNOWN_ENDING: Ending = { held: null, since: -Infinity };
 
-/** Finds the anomalies of a history by their definitions, in the order of the keys and of time; `most` of each kind. */
-export function anomaliesOf(history: History, most = MOST_OF_A_KIND, ending = UNSEEN): Anomaly[] {
+/** Finds the named anomalies of a history, ordered by key and time, and at most `most` of each kind. */
+export function anomaliesOf(history: History, most = MAX_PER_KIND, ending = UNKNOWN_ENDING): Anomaly[] {
   const found = [...byKey(history.operations)].flatMap(([key, part]) => {
     switch (history.model) {
       case 'lock':
@@ -39,7 +39,7 @@ export function anomaliesOf(history: History, most = MOST_OF_A_KIND, ending = UN
       case 'counter':
         return [...countAnomalies(part, ending), ...divergedReplicas(part)];
       case 'set':
-        return [...itemAnomalies(part), ...twiceTaken(part), ...divergedReplicas(part)];
+        return [...itemAnomalies(part), ...removedTooOften(part), ...divergedReplicas(part)];
       default:
         if (isText(history.model, part)) return [...itemAnomalies(part), ...divergedReplicas(part)];
         return registerAnomalies(
@@ -71,7 +71,10 @@ function registerAnomalies(part: readonly Operation[], failed: readonly Operatio
   ];
 }
 
-/** A read of what was overwritten before it began; of what was deleted, when the newer write is a delete. */
+/**
+ * Finds a read of a value that was overwritten before the read began: a stale read, or a resurrected delete
+ * if the newer write was a delete.
+ */
 function staleRead(
   read: Operation,
   overwrites: Overwrites,
@@ -90,7 +93,7 @@ function staleRead(
   return [{ kind, operations: byCall([...sources, newer, read]), story }];
 }
 
-/** An acknowledged write that nobody saw, though the last read of all returned something older. */
+/** Finds acknowledged writes that were never read, although the final read returned an older value. */
 function lostWrites(
   writes: readonly Operation[],
   reads: readonly Operation[],
@@ -116,32 +119,32 @@ function lostWrites(
   });
 }
 
-/** Two compare-and-sets that both replaced the same write. */
+/** Finds two successful compare-and-sets that replaced the same write. */
 function lostUpdates(part: readonly Operation[]): Anomaly[] {
   const replaced = new Map<string, Operation>();
-  const makers = new Map<string, number>();
+  const writeCounts = new Map<string, number>();
   for (const each of part.filter(isWrite)) {
     const value = textOf(valueWritten(each));
-    makers.set(value, (makers.get(value) ?? 0) + 1);
+    writeCounts.set(value, (writeCounts.get(value) ?? 0) + 1);
   }
   return part.flatMap((cas): Anomaly[] => {
     if (cas.line.op !== 'cas' || cas.out === false || !isCertain(cas)) return [];
     const value = valueSeenBy(cas)[0] ?? '';
     const other = replaced.get(value);
     replaced.set(value, cas);
-    const times = (makers.get(value) ?? 0) + (value === 'null' ? 1 : 0);
+    const times = (writeCounts.get(value) ?? 0) + (value === 'null' ? 1 : 0);
     if (other === undefined || times > 1) return [];
     const story = `${pastTense(other)}, and ${pastTense(cas)}: both replaced the same value, so one update was lost.`;
     return [{ kind: 'lost update', operations: [other, cas], story }];
   });
 }
 
-/** One that is taken already was given to somebody else, and nobody had given it back. */
+/** Finds a seat or lock that was granted to a second holder before the first released it. */
 function doubleClaims(part: readonly Operation[]): Anomaly[] {
   const claims = part.filter((each) => isClaim(each) && isCertain(each)).sort((a, b) => a.ret - b.ret);
-  const ends = part.filter((each) => isWrite(each) && !isClaim(each));
+  const releases = part.filter((each) => isWrite(each) && !isClaim(each));
   const holds = claims.map((claim) => {
-    const end = ends.find(({ ret }) => ret >= claim.call);
+    const end = releases.find(({ ret }) => ret >= claim.call);
     return { claim, until: end?.call ?? Infinity };
   });
   return holds.flatMap(({ claim }, index): Anomaly[] => {
@@ -161,7 +164,7 @@ function isClaim({ line: { op } }: Operation): boolean {
   return op === 'reserve' || op === 'hold';
 }
 
-/** A read of what a write that failed would have written. */
+/** Finds a read of a value that only a failed write wrote. */
 function dirtyRead(
   read: Operation,
   writers: ReadonlyMap<string, readonly Operation[]>,
@@ -177,25 +180,27 @@ function dirtyRead(
   return [{ kind: 'dirty read', operations: byCall([source, read]), story }];
 }
 
-/** After the last change, with nothing going on any more, two reads of different values. */
+/** Finds two reads that disagree although both began after the last write. */
 function divergedReplicas(part: readonly Operation[]): Anomaly[] {
-  const writes = part.filter((each) => !isObserver(each));
+  const writes = part.filter((each) => !isReadOnly(each));
   const last = writes.reduce(
     (time, { ret, call }) => Math.max(time, ret === Infinity ? call : ret),
     -Infinity,
   );
   const late = part.filter(({ kind, call }) => kind === 'read' && call > last);
   const [first] = late;
-  // A write without an answer may still come true between two reads.
+  // A write with an unknown outcome may still take effect between two reads.
   if (first === undefined || writes.some((write) => !isCertain(write))) return [];
-  const other = late.find((read) => textOf(inOrder(read, part)) !== textOf(inOrder(first, part)));
+  const other = late.find(
+    (read) => textOf(comparableResult(read, part)) !== textOf(comparableResult(first, part)),
+  );
   if (other === undefined) return [];
   const story = `Nobody wrote after ${seconds(last)}, yet ${pastTense(first)} and ${pastTense(other)}.`;
   return [{ kind: 'diverged replicas', operations: [first, other], story }];
 }
 
-/** The value that was read; the items of a set in one order. */
-function inOrder({ out }: Operation, part: readonly Operation[]): Json {
+/** The value that was read, with a set's items sorted so that results can be compared. */
+function comparableResult({ out }: Operation, part: readonly Operation[]): Json {
   const isSet = part.some(({ kind }) => kind === 'add');
   return isSet && Array.isArray(out) ? (out as readonly Json[]).map(textOf).sort() : out;
 }

@@ -2,7 +2,7 @@ import type { Json } from '../base/json.ts';
 import type { Table } from '../base/table.ts';
 import type { Operation } from './history.ts';
 
-/** The names that people have for the things that go wrong. */
+/** The anomalies that the checker reports by name. */
 export const ANOMALY_KINDS = [
   'stale read',
   'lost acknowledged write',
@@ -19,17 +19,17 @@ export const ANOMALY_KINDS = [
 ] as const;
 export type AnomalyKind = (typeof ANOMALY_KINDS)[number];
 
-/** Something that went wrong, with the operations that show it, and what happened in a sentence. */
+/** One anomaly, with the operations that demonstrate it. `story` describes it in one sentence. */
 export type Anomaly = {
   readonly kind: AnomalyKind;
   readonly operations: readonly Operation[];
   readonly story: string;
 };
 
-/** How a run ended, as far as somebody knows who has seen its replicas. */
+/** The final state of a run's replicas, where the caller has access to them. */
 export type Ending = {
-  /** The values that replicas hold under each key, each once; null where nobody has looked. */
+  /** The distinct values that the replicas hold for each key; null if they were not inspected. */
   readonly held: Readonly<Table<readonly Json[]>> | null;
-  /** Since when replicas have had nothing more to tell each other; infinite while they have. Milliseconds. */
+  /** When the replicas finished exchanging updates, in milliseconds; Infinity if they have not. */
   readonly since: number;
 };

@@ -3,34 +3,36 @@ import { valueSeenBy, valueWritten } from './models/register.ts';
 import type { Precedence } from './zones.ts';
 
 /**
- * Why a register's history is not linearizable, as arrows: who read from whom, and who ended before whom began. For
- * reads and plain writes with unique values it names at most four operations and two writes.
+ * Evidence that a register history is not linearizable, as reads-from edges and real-time precedence edges.
+ * With only reads and writes of unique values, it names at most four operations plus two writes.
  */
 export type Certificate = {
   /**
-   * `order`: what was written or read earlier began after something later had ended. `blocks`: each of two writes,
-   * with what saw them, would have to come before the other. `nobody`: nobody can have written what was read.
-   * `fork`: two compare-and-sets replaced the same value. `circle`: each of some waited for another's value.
+   * - `order`: real time contradicts the order that the reads-from edges require.
+   * - `blocks`: each of two writes, with its readers, would have to precede the other.
+   * - `nobody`: no write can have produced the value that was read.
+   * - `fork`: two compare-and-sets replaced the same write.
+   * - `circle`: compare-and-sets read from each other in a cycle.
    */
   readonly kind: 'order' | 'blocks' | 'nobody' | 'fork' | 'circle';
   readonly precedes: readonly Precedence[];
   readonly readsFrom: readonly { readonly reader: Operation; readonly source: Operation | null }[];
-  /** Every operation that is named. */
+  /** Every operation that the certificate mentions. */
   readonly operations: readonly Operation[];
 };
 
 /**
- * True if a certificate proves that no order explains the operations of one key: all that it names took place, each
- * of its arrows is true, and the arrows contradict each other. It follows from the definition alone and knows nothing
- * of how the certificate was found.
+ * Verifies a certificate against the history of one key: the operations that it relies on took effect, every
+ * edge is true, and the edges contradict each other. It uses only the definition of linearizability, so it is
+ * independent of the algorithm that produced the certificate.
  */
 export function isProof(certificate: Certificate, history: readonly Operation[]): boolean {
-  const past = new Past(history);
-  const views = new Views(certificate.readsFrom);
-  return isTrue(certificate, history, past) && contradicts(certificate, past, views);
+  const writeIndex = new WriteIndex(history);
+  const chains = new ReadsFromChains(certificate.readsFrom);
+  return edgesHold(certificate, history, writeIndex) && contradicts(certificate, writeIndex, chains);
 }
 
-function isTrue(certificate: Certificate, history: readonly Operation[], past: Past): boolean {
+function edgesHold(certificate: Certificate, history: readonly Operation[], writeIndex: WriteIndex): boolean {
   const { precedes, readsFrom, operations } = certificate;
   const known = new Set(history);
   const named = new Set<Operation | null>([...operations, null]);
@@ -39,49 +41,51 @@ function isTrue(certificate: Certificate, history: readonly Operation[], past: P
     precedes.every(({ ended, began }) => named.has(ended) && named.has(began)) &&
     precedes.every(({ ended, began }) => ended === null || ended.ret < began.call) &&
     readsFrom.every(({ reader, source }) => named.has(reader) && named.has(source)) &&
-    readsFrom.every(({ reader, source }) => past.onlySees(reader, source)) &&
+    readsFrom.every(({ reader, source }) => writeIndex.onlySees(reader, source)) &&
     [...precedes.map(({ began }) => began), ...readsFrom.map(({ reader }) => reader)].every((each) =>
-      tookPlace(each, readsFrom),
+      tookEffect(each, readsFrom),
     )
   );
 }
 
-/** An operation whose effect was seen took place, if the one that saw it did. */
-function tookPlace(
+/** An operation took effect if it returned, or if an operation that took effect read from it. */
+function tookEffect(
   operation: Operation,
   readsFrom: Certificate['readsFrom'],
-  asked: ReadonlySet<Operation> = new Set(),
+  visited: ReadonlySet<Operation> = new Set(),
 ): boolean {
   if (isCertain(operation)) return true;
-  if (asked.has(operation)) return false;
-  const more = new Set(asked).add(operation);
-  return readsFrom.some(({ reader, source }) => source === operation && tookPlace(reader, readsFrom, more));
+  if (visited.has(operation)) return false;
+  const more = new Set(visited).add(operation);
+  return readsFrom.some(({ reader, source }) => source === operation && tookEffect(reader, readsFrom, more));
 }
 
 function contradicts(
   { kind, precedes, operations, readsFrom }: Certificate,
-  past: Past,
-  views: Views,
+  writeIndex: WriteIndex,
+  chains: ReadsFromChains,
 ): boolean {
   switch (kind) {
     case 'order':
-      return precedes.some(({ ended, began }) => views.mustFollow(ended, began));
+      return precedes.some(({ ended, began }) => chains.mustFollow(ended, began));
     case 'blocks':
-      return precedes.some((one) => precedes.some((other) => views.crosses(one, other)));
+      return precedes.some((one) => precedes.some((other) => chains.crosses(one, other)));
     case 'nobody':
       return operations.some(
         (reader) =>
-          valueSeenBy(reader).length > 0 && tookPlace(reader, readsFrom) && past.seenBy(reader).length === 0,
+          valueSeenBy(reader).length > 0 &&
+          tookEffect(reader, readsFrom) &&
+          writeIndex.seenBy(reader).length === 0,
       );
     case 'fork':
-      return views.hasFork();
+      return chains.hasFork();
     case 'circle':
-      return readsFrom.some(({ reader }) => views.rootOf(reader) === 'nowhere');
+      return readsFrom.some(({ reader }) => chains.rootOf(reader) === 'nowhere');
   }
 }
 
-/** The writes that could be seen, by value and by time. */
-class Past {
+/** The writes of a history, indexed by value. */
+class WriteIndex {
   readonly #writes: readonly Operation[];
   readonly #byValue: ReadonlyMap<string, readonly Operation[]>;
 
@@ -90,17 +94,17 @@ class Past {
     this.#byValue = groupBy(this.#writes, (write) => textOf(valueWritten(write)));
   }
 
-  /** True if it saw the value of this write, and no other write of that value can have been meant. */
+  /** True if `source` wrote the value that `reader` saw, and no other write can have supplied it. */
   onlySees(reader: Operation, source: Operation | null): boolean {
     const value = valueSeenBy(reader)[0];
     const isSame = value === textOf(source === null ? null : valueWritten(source));
     return isSame && this.seenBy(reader).every((each) => each === source);
   }
 
-  /** The writes that it can have seen; null stands for the unwritten value. */
+  /** The writes that `reader` can have read from. Null stands for the initial value. */
   seenBy(reader: Operation): (Operation | null)[] {
     const value = valueSeenBy(reader)[0] ?? '';
-    /** When the last overwrite that was complete before the reader began, began itself. */
+    /** The latest call time among the writes that completed before the reader began. */
     let overwritten = -Infinity;
     for (const { call, ret } of this.#writes) if (ret < reader.call && call > overwritten) overwritten = call;
     const writers = (this.#byValue.get(value) ?? []).filter(
@@ -111,53 +115,56 @@ class Past {
 }
 
 /**
- * Rules for any order that follow from the arrows between readers and writes: no other write stands between a write
- * and those that saw it, and a compare-and-set ends what it replaces. So all that goes back to one write stands
- * together.
+ * The ordering constraints that reads-from edges imply. No other write comes between a write and its readers,
+ * and a compare-and-set follows the readers of the value that it replaces. All operations whose reads-from
+ * chain leads to the same root write are therefore contiguous in any linearization.
  */
-class Views {
+class ReadsFromChains {
   readonly #sources: ReadonlyMap<Operation, Operation | null>;
 
   constructor(readsFrom: Certificate['readsFrom']) {
     this.#sources = new Map(readsFrom.map(({ reader, source }) => [reader, source]));
   }
 
-  /** Where reading from each other began: a write, null for the unwritten value, or nowhere when it is a circle. */
+  /**
+   * The root of the operation's reads-from chain: a write, null for the initial value, 'nowhere' for a cycle.
+   */
   rootOf(operation: Operation | null): Operation | null | 'nowhere' {
     return this.#wayOf(operation).root;
   }
 
-  /** True if the first of two must stand behind the second. */
+  /** True if `later` must be linearized after `earlier`. */
   mustFollow(later: Operation | null, earlier: Operation): boolean {
     const [late, early] = [this.#wayOf(later), this.#wayOf(earlier)];
     return late.root !== 'nowhere' && late.root === early.root && early.level < late.level;
   }
 
-  /**
-   * True if one puts what goes back to one root before what goes back to another, and the other the other way round.
-   */
+  /** True if the two precedence edges order the same two chains in opposite ways. */
   crosses(one: Precedence, other: Precedence): boolean {
     const [first, second] = [this.rootOf(one.ended), this.rootOf(one.began)];
     if (first === 'nowhere' || second === 'nowhere' || first === second) return false;
     return this.rootOf(other.ended) === second && this.rootOf(other.began) === first;
   }
 
-  /** True if two compare-and-sets replaced the same. */
+  /** True if two compare-and-sets replaced the same write. */
   hasFork(): boolean {
     const replaced = [...this.#sources].filter(([{ kind }]) => kind === 'cas').map(([, source]) => source);
     return new Set(replaced).size < replaced.length;
   }
 
-  /** Each reader stands behind what it read, and before what replaced that. */
+  /**
+   * Follows the chain to its root. `level` puts a reader after its source and before the next
+   * compare-and-set.
+   */
   #wayOf(operation: Operation | null): {
     readonly root: Operation | null | 'nowhere';
     readonly level: number;
   } {
-    const way = new Set<Operation>();
+    const path = new Set<Operation>();
     let at = operation;
     let level = 0;
-    while (at !== null && !way.has(at)) {
-      way.add(at);
+    while (at !== null && !path.has(at)) {
+      path.add(at);
       const source = this.#sources.get(at);
       if (source === undefined) return { root: at, level };
       level += at.kind === 'cas' ? 2 : 1;

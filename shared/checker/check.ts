@@ -1,3 +1,12 @@
+// Entry point of the consistency checker. Start at `check`. The rest of the folder:
+// - Input: read-history.ts and formats/ parse files; prepare.ts and parts.ts build a `History` (history.ts).
+// - Linearizability: linearizable.ts tries the polynomial algorithms (register-blocks.ts, text-blocks.ts,
+//   transaction-order.ts), then search.ts over the sequential models in models/. live.ts checks
+//   incrementally.
+// - Weaker models: weak/, starting at weak/judge.ts.
+// - Explanations: witness.ts shrinks a violation, describe-witness.ts words it, anomalies.ts names it.
+// - Availability and latency: served.ts and scorecard.ts.
+
 import { assert } from '../base/assert.ts';
 import { isProof } from './certificate.ts';
 import { byCall, byKey, type History, type HistoryLine } from './history.ts';
@@ -7,11 +16,11 @@ import type { Part } from './parts.ts';
 import { pastTense, type Cut } from './story.ts';
 import { describeWitness } from './describe-witness.ts';
 import type { Weaker } from './weak/contradiction.ts';
-import { judgeWeaker, leftOpen } from './weak/judge.ts';
+import { judgeWeaker, undecidedAcrossKeys } from './weak/judge.ts';
 import { GUARANTEES } from './weak/sessions.ts';
 import { explain, upTo } from './witness.ts';
 
-/** The models that a history can be checked against, the strictest first. */
+/** The consistency models that can be checked, strongest first. */
 export const CONSISTENCIES = [
   'linearizable',
   'sequential',
@@ -23,37 +32,38 @@ export const CONSISTENCIES = [
 ] as const;
 export type Consistency = (typeof CONSISTENCIES)[number];
 
-/** Judges a history against a consistency model. */
+/** Checks a history against a consistency model. */
 export function check(history: History, consistency: Consistency, options: Options = {}): Judgement {
   const size = { operations: history.size, keys: byKey(history.operations).size };
-  const asked = consistency === 'eventual' ? settled(history, options.cuts ?? []) : history;
-  if (asked.operations.length === 0)
+  const relevant = consistency === 'eventual' ? withoutEarlyReads(history, options.cuts ?? []) : history;
+  if (relevant.operations.length === 0)
     return { verdict: 'vacuous', reason: 'there are no operations', ...size };
   const judgement =
     consistency === 'linearizable'
-      ? judgeLinearizable(asked, options)
-      : judgeWeaker(asked, consistency, options);
+      ? judgeLinearizable(relevant, options)
+      : judgeWeaker(relevant, consistency, options);
   return { ...judgement, ...size };
 }
 
-/** Judges the parts of one history. */
+/** Checks a history that was split by object type (parts.ts), and combines the verdicts. */
 export function checkParts(
   parts: readonly Part[],
   consistency: Consistency,
   options: Options = {},
 ): Judgement {
   const judged = parts.map((part) => checkPart(part, consistency, options));
-  const open = consistency === 'linearizable' ? null : openBetween(parts, judged, consistency, options);
-  const broken = [...judged, ...(open === null ? [] : [open])].filter(
+  const acrossParts =
+    consistency === 'linearizable' ? null : checkAcrossParts(parts, judged, consistency, options);
+  const violations = [...judged, ...(acrossParts === null ? [] : [acrossParts])].filter(
     ({ verdict }) => verdict === 'violated',
   );
   const worst =
-    broken.sort((a, b) => timeOf(a) - timeOf(b))[0] ??
+    violations.sort((a, b) => timeOf(a) - timeOf(b))[0] ??
     judged.find(({ verdict }) => verdict === 'unknown') ??
-    open ??
+    acrossParts ??
     judged.find(({ verdict }) => verdict === 'ok') ??
     judged[0] ??
-    NOTHING;
+    NOTHING_TO_CHECK;
   const operations = judged.reduce((sum, each) => sum + each.operations, 0);
   const keys = judged.reduce((sum, each) => sum + each.keys, 0);
   const inferences = new Set(worst.witness?.flatMap(({ line }) => line.inferredFrom ?? []));
@@ -69,24 +79,27 @@ const STRICTER_THAN_MAELSTROM: Readonly<Record<NonNullable<HistoryLine['inferred
   nil: 'a read of nil says that the key was absent, whereas Maelstrom and Knossos accept nil for any value and may pass this history',
 };
 
-/** The question that the parts leave open of a model that is about all objects at once; null when there is none. */
-function openBetween(
+/**
+ * Sequential and causal consistency do not compose, so the parts must also be checked together. Returns null
+ * if no such check is needed or it passes.
+ */
+function checkAcrossParts(
   parts: readonly Part[],
   judged: readonly PartJudgement[],
   model: Weaker,
   options: Options,
 ): PartJudgement | null {
-  const open = leftOpen(judged, model);
-  if (open === null || parts.some(({ plural }) => plural.length > 0)) return open;
+  const acrossParts = undecidedAcrossKeys(judged, model);
+  if (acrossParts === null || parts.some(({ plural }) => plural.length > 0)) return acrossParts;
   const implied = impliedBy(
     parts.map(({ history }) => history),
     model,
     options,
   );
-  return implied?.verdict === 'ok' ? null : (implied ?? open);
+  return implied?.verdict === 'ok' ? null : (implied ?? acrossParts);
 }
 
-/** Only models that demand one order of everything, seen by all, are broken by several values side by side. */
+/** A read that returns siblings violates only the models that require one total order. */
 function checkPart({ history, plural }: Part, consistency: Consistency, options: Options): Judgement {
   const judgement = (options.findsEarliest === true ? checkEarliest : check)(history, consistency, options);
   const [read] = plural;
@@ -103,13 +116,13 @@ function checkPart({ history, plural }: Part, consistency: Consistency, options:
   };
 }
 
-/** Each round finds an earlier violation among the keys that are left, so a thousand keys need about ten. */
+/** Each round finds an earlier violation among the remaining keys, so 1,000 keys need about ten rounds. */
 const EARLIER_ROUNDS_MAX = 40;
 
-/** A check stops at the first violation that it meets, so this checks again what was known before that one. */
+/** `check` stops at the first violation that it finds, so this rechecks the history before that violation. */
 function checkEarliest(history: History, consistency: Consistency, options: Options): Judgement {
   const whole = check(history, consistency, options);
-  // Eventual consistency is about the end alone.
+  // Eventual consistency depends only on the end of the history.
   if (whole.verdict !== 'violated' || consistency === 'eventual') return whole;
   let earliest = whole;
   for (let round = 0; round < EARLIER_ROUNDS_MAX; round++) {
@@ -125,8 +138,8 @@ function checkEarliest(history: History, consistency: Consistency, options: Opti
   return { ...earliest, operations: whole.operations, keys: whole.keys };
 }
 
-/** That replicas agree in the end is asked from some time after the last cut on. */
-function settled(history: History, cuts: readonly Cut[]): History {
+/** Drops the reads up to `DEFAULT_BOUND` after the last partition healed: replicas need time to converge. */
+function withoutEarlyReads(history: History, cuts: readonly Cut[]): History {
   const whole = cuts.reduce((time, { until }) => Math.max(time, (until ?? Infinity) + DEFAULT_BOUND), 0);
   if (whole === 0) return history;
   const operations = history.operations.filter(({ kind, call }) => kind !== 'read' || call > whole);
@@ -151,4 +164,7 @@ function judgeLinearizable(history: History, { steps, cuts }: Options): PartJudg
   };
 }
 
-const NOTHING: PartJudgement = { verdict: 'vacuous', reason: 'none of the operations can be checked' };
+const NOTHING_TO_CHECK: PartJudgement = {
+  verdict: 'vacuous',
+  reason: 'none of the operations can be checked',
+};

@@ -1,25 +1,30 @@
-/** How many 32-bit words of configurations are kept at most (256 MB): beyond that a search gives up. */
-const MOST_WORDS = 1 << 26;
+/** The memory limit in 32-bit words (256 MB). A search gives up when it is reached. */
+const MAX_WORDS = 1 << 26;
 
-/** How many configurations that differ only in what they have used up are compared with a new one. */
-const MOST_RIVALS = 256;
+/** How many stored rows with the same prefix are compared with a new row, at most. */
+const MAX_COMPARISONS = 256;
 
-/** Before each row: where the one before with the same state is, and how long the row is. */
-const HEAD = 2;
+/**
+ * Header words before each row: the offset of the previous row with the same prefix, and the row's length.
+ */
+const HEADER_WORDS = 2;
 const NONE = -1;
 
 /**
- * The configurations that a search has been in, each a row of 32-bit words, in one flat array with a hash table over
- * it. Rows are compared in full, so that no two are ever taken for one. The last words of a row may be a set of what
- * was used up on the way: who has used less can do all that others can, so that a row is new only when none with the
- * same words before it has used a part of its set.
+ * The configurations that a search has visited. Each is a row of 32-bit words, stored in one flat array with
+ * a hash index. Rows are compared in full, so hash collisions are harmless.
+ *
+ * A row may end in a bitset of the optional operations used so far. Having used fewer leaves more choices, so
+ * a row counts as visited if a stored row has the same prefix and a subset of its bitset.
  */
 export class Configurations {
-  /** How many words at the end of each row are a set. */
+  /** The length of the trailing bitset, in words. */
   readonly #used: number;
   #words = new Int32Array(1 << 10);
   #end = 0;
-  /** Open addressing by the words before the set: 1 + where the latest such row is; 0 is free. */
+  /**
+   * Open addressing, keyed by row prefix. A slot holds 1 + the offset of the newest such row, or 0 if free.
+   */
   #table = new Int32Array(1 << 7);
   #count = 0;
 
@@ -27,12 +32,12 @@ export class Configurations {
     this.#used = used;
   }
 
-  /** True if there is no room for more. */
+  /** True once the memory limit is reached. */
   get isFull(): boolean {
-    return this.#end >= MOST_WORDS;
+    return this.#end >= MAX_WORDS;
   }
 
-  /** Puts a row in and says whether it was new. */
+  /** Adds a row, and returns whether it was new. */
   add(row: Int32Array, length: number): boolean {
     const table = this.#table;
     const mask = table.length - 1;
@@ -50,23 +55,29 @@ export class Configurations {
     return true;
   }
 
-  /** True if the words before the set are the same. */
+  /** True if the stored row at `start` has the same prefix as `row`. */
   #isAlike(start: number, row: Int32Array, length: number): boolean {
     const words = this.#words;
     if (words[start + 1] !== length) return false;
     const end = length - this.#used;
-    for (let i = 0; i < end; i++) if (words[start + HEAD + i] !== row[i]) return false;
+    for (let i = 0; i < end; i++) if (words[start + HEADER_WORDS + i] !== row[i]) return false;
     return true;
   }
 
-  /** True if this row or one before it has used nothing that the new one has not. */
+  /**
+   * True if the bitset of the row at `latest`, or of an older row with that prefix, is a subset of `row`'s.
+   */
   #isMatched(latest: number, row: Int32Array, length: number): boolean {
     const words = this.#words;
     const first = length - this.#used;
-    let looks = 0;
-    for (let start = latest; start !== NONE && looks < MOST_RIVALS; start = words[start] as number, looks++) {
+    let comparisons = 0;
+    for (
+      let start = latest;
+      start !== NONE && comparisons < MAX_COMPARISONS;
+      start = words[start] as number, comparisons++
+    ) {
       let i = first;
-      while (i < length && ((words[start + HEAD + i] as number) & ~(row[i] as number)) === 0) i++;
+      while (i < length && ((words[start + HEADER_WORDS + i] as number) & ~(row[i] as number)) === 0) i++;
       if (i === length) return true;
     }
     return false;
@@ -74,7 +85,7 @@ export class Configurations {
 
   #append(row: Int32Array, length: number, before: number): number {
     const start = this.#end;
-    const end = start + HEAD + length;
+    const end = start + HEADER_WORDS + length;
     if (end > this.#words.length) {
       const larger = new Int32Array(Math.max(2 * this.#words.length, end));
       larger.set(this.#words);
@@ -83,7 +94,7 @@ export class Configurations {
     const words = this.#words;
     words[start] = before;
     words[start + 1] = length;
-    for (let i = 0; i < length; i++) words[start + HEAD + i] = row[i] as number;
+    for (let i = 0; i < length; i++) words[start + HEADER_WORDS + i] = row[i] as number;
     this.#end = end;
     return start;
   }
@@ -95,7 +106,7 @@ export class Configurations {
     for (const entry of old) {
       if (entry === 0) continue;
       const length = (this.#words[entry] as number) - this.#used;
-      let slot = hash(this.#words, entry - 1 + HEAD, length) & mask;
+      let slot = hash(this.#words, entry - 1 + HEADER_WORDS, length) & mask;
       while (table[slot] !== 0) slot = (slot + 1) & mask;
       table[slot] = entry;
     }

@@ -5,13 +5,13 @@ import { valueSeenBy, valueShown, valueWritten } from './models/register.ts';
 import { isWrite } from './sources.ts';
 import { pastTense, nameOf, seconds, show, type Cut } from './story.ts';
 
-/** A sentence about a violation, and the operations that it accounts for. */
-type Account = { readonly sentence: string; readonly operations: readonly Operation[] };
+/** A sentence about a violation, and the operations that it covers. */
+type Description = { readonly sentence: string; readonly operations: readonly Operation[] };
 
 /**
- * Describes a witness in a sentence that names clients and times, in milliseconds. Given the run's partitions, it says
- * when those involved were on opposite sides. Every operation is named, except the write that a stale read's value came
- * from.
+ * Describes a witness in one sentence that names clients and times (given in milliseconds). Given the run's
+ * partitions, it says when the clients were on opposite sides. Every operation is mentioned, except the write
+ * that a stale read's value came from.
  */
 export function describeWitness(
   model: Model,
@@ -20,30 +20,30 @@ export function describeWitness(
 ): string {
   const isOneKey = operations.every(({ key }) => key === operations[0]?.key);
   const witness = isOneKey ? operations : operations.map(withKeyShown);
-  const account = isOneKey
+  const description = isOneKey
     ? (staleRead(witness) ??
-      thinAir(model, witness) ??
-      named(model, witness) ??
+      thinAirRead(model, witness) ??
+      namedAnomaly(model, witness) ??
       sameCount(model, witness) ??
-      backwards(model, witness))
+      regression(model, witness))
     : null;
-  const told = new Set(account?.operations ?? witness);
-  const others = witness.filter((operation) => !told.has(operation));
+  const covered = new Set(description?.operations ?? witness);
+  const others = witness.filter((operation) => !covered.has(operation));
   const rest = others.length === 0 ? '' : `; also, ${others.map(pastTense).join('; ')}`;
-  const between = cutBetween(witness, cuts);
+  const partition = partitionBetween(witness, cuts);
   const tail =
-    between === null
+    partition === null
       ? ''
-      : `; they were on opposite sides of the partition that began at ${seconds(between.from)}`;
-  return `${account?.sentence ?? conflict(witness)}${rest}${tail}.`;
+      : `; they were on opposite sides of the partition that began at ${seconds(partition.from)}`;
+  return `${description?.sentence ?? listOperations(witness)}${rest}${tail}.`;
 }
 
 function withKeyShown(operation: Operation): Operation {
   return { ...operation, alike: { values: operation.alike?.values ?? false, keys: true } };
 }
 
-/** A read of a value that a write had replaced, which was acknowledged before the read began. */
-function staleRead(witness: readonly Operation[]): Account | null {
+/** Describes a read of a value that an acknowledged write had replaced before the read began. */
+function staleRead(witness: readonly Operation[]): Description | null {
   for (const read of witness) {
     if (read.kind !== 'read') continue;
     const value = valueSeenBy(read)[0];
@@ -58,7 +58,7 @@ function staleRead(witness: readonly Operation[]): Account | null {
     const operations = [read, newer, ...sources];
     const isOlder = sources.length === 0 ? value === 'null' : sources.every(({ ret }) => ret < newer.call);
     if (isOlder) return { sentence, operations };
-    // Its own write may have had no answer by then, but somebody had seen the value.
+    // The value's own write may still have been pending, but an earlier read proves that it had taken effect.
     const earlier = witness.find((each) => each.ret < newer.call && valueSeenBy(each)[0] === value);
     if (earlier !== undefined && sources.length === 1)
       return {
@@ -69,7 +69,7 @@ function staleRead(witness: readonly Operation[]): Account | null {
   return null;
 }
 
-function thinAir(model: Model, witness: readonly Operation[]): Account | null {
+function thinAirRead(model: Model, witness: readonly Operation[]): Description | null {
   const [read, ...more] = witness;
   if (read?.kind !== 'read' || more.length > 0) return null;
   const hasSiblings = read.line.siblings === true || (model === 'counter' && Array.isArray(read.out));
@@ -81,18 +81,18 @@ function thinAir(model: Model, witness: readonly Operation[]): Account | null {
   return { sentence: pastTense(read) + ending, operations: witness };
 }
 
-/** A fault that people have a name for is told as they would. */
-function named(model: Model, witness: readonly Operation[]): Account | null {
+/** Uses the description of a named anomaly, if the witness contains one. */
+function namedAnomaly(model: Model, witness: readonly Operation[]): Description | null {
   const found = anomaliesOf({ model, operations: witness, failed: [], size: witness.length });
-  // How often something happened cannot be told by a few of the operations.
+  // These two kinds can only be established from the whole history, not from a witness.
   const first = found.find(({ kind }) => kind !== 'done twice' && kind !== 'diverged replicas');
   return first === undefined
     ? null
     : { sentence: first.story.replace(/\.$/, ''), operations: first.operations };
 }
 
-/** Two changes of a counter that were told the same; whether both count shows only later. */
-function sameCount(model: Model, witness: readonly Operation[]): Account | null {
+/** Describes two counter updates that returned the same count. Whether one was lost shows only later. */
+function sameCount(model: Model, witness: readonly Operation[]): Description | null {
   const [pair] = model === 'counter' ? sameCounts(witness) : [];
   if (pair === undefined) return null;
   return {
@@ -101,8 +101,10 @@ function sameCount(model: Model, witness: readonly Operation[]): Account | null 
   };
 }
 
-/** A list that somebody had seen longer, or two that went different ways; a count that somebody had seen further on. */
-function backwards(model: Model, witness: readonly Operation[]): Account | null {
+/**
+ * Describes two results that conflict: lists of which neither is a prefix, or a list or count that regressed.
+ */
+function regression(model: Model, witness: readonly Operation[]): Description | null {
   const operations = witness.filter(
     ({ kind, out }) => kind !== 'transact' && (typeof out === 'number' || Array.isArray(out)),
   );
@@ -120,7 +122,7 @@ function backwards(model: Model, witness: readonly Operation[]): Account | null 
     : null;
 }
 
-function conflict(witness: readonly Operation[]): string {
+function listOperations(witness: readonly Operation[]): string {
   const [first, ...others] = [...witness].sort((a, b) => (a.ret < b.ret ? -1 : 1)).map(pastTense);
   if (first === undefined) return 'No valid order explains the results';
   if (others.length === 0) return `${first}, which is impossible`;
@@ -132,14 +134,14 @@ function possessive(operation: Operation): string {
   return name.endsWith('s') ? `${name}'` : `${name}'s`;
 }
 
-/** The last cut that kept two of the clients apart while the witness went on. */
-function cutBetween(witness: readonly Operation[], cuts: readonly Cut[]): Cut | null {
+/** The last partition that overlaps the witness in time and separates two of its clients. */
+function partitionBetween(witness: readonly Operation[], cuts: readonly Cut[]): Cut | null {
   const begin = Math.min(...witness.map(({ call }) => call));
   const end = Math.max(...witness.map(({ ret, call }) => (ret === Infinity ? call : ret)));
   const clients = new Set(witness.map(({ line }) => line.client));
-  const parts = cuts.filter(({ from, until, sides }) => {
+  const separating = cuts.filter(({ from, until, sides }) => {
     const touched = sides.filter((side) => side.some((client) => clients.has(client)));
     return from <= end && (until ?? Infinity) >= begin && touched.length > 1;
   });
-  return parts.at(-1) ?? null;
+  return separating.at(-1) ?? null;
 }

@@ -1,17 +1,18 @@
 import { isCertain, type Operation } from './history.ts';
 
 /**
- * Which operations were taken, as bits. Those that returned are taken nearly in the order of their calls, so that a
- * configuration says only where the first gap is and what lies beyond it; those of unknown outcome are kept apart.
+ * The operations that the search has linearized, as bitsets. Completed operations are linearized roughly in
+ * call order, so a configuration needs only the words between the full prefix and the empty suffix.
+ * Operations with an unknown outcome have a bitset of their own.
  */
 export class DoneSet {
   readonly row: Int32Array;
   readonly #certain: Int32Array;
   readonly #unknown: Int32Array;
-  /** By operation its place among those that returned, or -1 - its place among the unknown ones. */
+  /** Each operation's bit index among the completed operations, or -1 - its index among the unknown ones. */
   readonly #place: Int32Array;
   readonly #counts: Int32Array;
-  /** Words before the first are full, words after the last are empty. */
+  /** Words before `#first` are full, and words after `#last` are empty. */
   #first = 0;
   #last = 0;
 
@@ -27,7 +28,7 @@ export class DoneSet {
     this.row = new Int32Array(this.#certain.length + this.#unknown.length + 4);
   }
 
-  /** How many words at the end of a row say which operations of unknown outcome were taken. */
+  /** The number of words at the end of a row that hold the operations with an unknown outcome. */
   get unknownWords(): number {
     return this.#unknown.length;
   }
@@ -58,7 +59,7 @@ export class DoneSet {
     return length;
   }
 
-  /** Returns the word among those that returned, or -1. */
+  /** Toggles the operation's bit. Returns the index of its word, or -1 for an unknown outcome. */
   #flip(operation: number): number {
     const place = this.#place[operation] as number;
     if (place < 0) {

@@ -1,22 +1,25 @@
 /**
- * The states that a search is in, one inside the other, in flat memory: how it got into each, and what it still has
- * to try from there. All questions are about the innermost.
+ * The stack of the depth-first search, in typed arrays. A frame holds a model state, the point to backtrack
+ * to, and the candidates still to try. All accessors refer to the top frame.
  */
 export class Frames {
   readonly #states: Int32Array;
   readonly #taken: Int32Array;
-  /** By frame, which of the candidates is tried next. Those of a frame begin where the frame before ends. */
+  /**
+   * For each frame, the index of its next candidate. A frame's candidates start where the previous frame's
+   * end.
+   */
   readonly #tried: Int32Array;
   readonly #ends: Int32Array;
   #candidates = new Int32Array(1 << 8);
   #depth = 0;
 
-  /** At most so many are inside each other. */
-  constructor(most: number) {
-    this.#states = new Int32Array(most + 1);
-    this.#taken = new Int32Array(most + 1);
-    this.#tried = new Int32Array(most + 1);
-    this.#ends = new Int32Array(most + 1);
+  /** `maxDepth` is the maximum number of frames. */
+  constructor(maxDepth: number) {
+    this.#states = new Int32Array(maxDepth + 1);
+    this.#taken = new Int32Array(maxDepth + 1);
+    this.#tried = new Int32Array(maxDepth + 1);
+    this.#ends = new Int32Array(maxDepth + 1);
   }
 
   get isEmpty(): boolean {
@@ -27,7 +30,7 @@ export class Frames {
     return this.#states[this.#depth] as number;
   }
 
-  /** How many operations were taken before it was entered. */
+  /** The number of operations that had been linearized before this frame. */
   get taken(): number {
     return this.#taken[this.#depth] as number;
   }
@@ -45,7 +48,7 @@ export class Frames {
     this.#depth--;
   }
 
-  /** Adds something to try, the lowest numbers first. Everything is added before anything is tried. */
+  /** Inserts a candidate, keeping them in ascending order. Call it only before the frame's first `next`. */
   offer(candidate: number): void {
     if (this.#ends[this.#depth] === this.#candidates.length) this.#grow();
     const candidates = this.#candidates;
@@ -58,7 +61,7 @@ export class Frames {
     candidates[place] = candidate;
   }
 
-  /** The next candidate; -1 when all were tried. */
+  /** The next candidate, or -1 if all have been tried. */
   next(): number {
     const tried = this.#tried[this.#depth] as number;
     if (tried === this.#ends[this.#depth]) return -1;

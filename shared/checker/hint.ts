@@ -3,8 +3,8 @@ import { machineFor } from './models/index.ts';
 import { REFUSED } from './models/machine.ts';
 
 /**
- * Tries the order that the store itself claims (`order`, such as a revision), and whether it explains the history:
- * true proves that it is linearizable, false proves nothing. Reads stand behind what they share their number with.
+ * Tries the order that the store itself reports (`order`, such as a revision). True proves that the history
+ * is linearizable; false proves nothing. A read is placed after the write with the same number.
  */
 export function followHint(model: Model, operations: readonly Operation[]): boolean {
   const hinted = operations.filter(({ line }) => line.order !== undefined);
@@ -16,11 +16,11 @@ export function followHint(model: Model, operations: readonly Operation[]): bool
       Number(a.kind === 'read') - Number(b.kind === 'read') ||
       a.call - b.call,
   );
-  return keepsTime(sorted) && isAccepted(model, sorted);
+  return respectsRealTime(sorted) && isAccepted(model, sorted);
 }
 
-/** True if no operation ended before another began that stands further in front. */
-function keepsTime(order: readonly Operation[]): boolean {
+/** True if the order respects real time: no operation is placed after one that began after it returned. */
+function respectsRealTime(order: readonly Operation[]): boolean {
   let latestCall = -Infinity;
   return order.every(({ call, ret }) => {
     latestCall = Math.max(latestCall, call);

@@ -1,13 +1,15 @@
+// The checker's data model: history lines as they appear in files, and the operations derived from them.
+
 import { canonical, type Json } from '../base/json.ts';
 
-/** The subject of a history: the sequential object whose rules its operations have to obey. */
+/** The data types whose sequential behaviour a history can be checked against. */
 export const MODELS = ['register', 'kv', 'append', 'counter', 'set', 'lock', 'bank', 'txn'] as const;
 export type Model = (typeof MODELS)[number];
 
-/** A key or a client: a text or a number; null where there is only one. */
+/** The name of a key or a client. Null if the history has only one. */
 export type Label = string | number | null;
 
-/** One line of a history as its author wrote it. docs/reference/formats.md describes every field. */
+/** One operation as it appears in a history file. docs/reference/formats.md describes every field. */
 export type HistoryLine = {
   readonly client: Label;
   readonly op: string;
@@ -15,49 +17,54 @@ export type HistoryLine = {
   readonly value: Json;
   readonly out: Json;
   readonly call: number;
-  /** Null when the outcome never became known. */
+  /** Null if the outcome is unknown. */
   readonly ret: number | null;
   readonly status: 'ok' | 'fail' | 'info';
-  /** The store's own position of the operation, such as a revision: a hint that is tried and checked, never trusted. */
+  /**
+   * The store's own position for the operation, such as a revision. It is a hint that is verified, never
+   * trusted.
+   */
   readonly order?: number;
-  /** The store's own name of what was written or read: tells equal values apart. */
+  /** The store's version of the value written or read. It distinguishes writes of equal values. */
   readonly version?: string;
-  /** For a read: `out` lists several values that stood side by side, where one object has one. */
+  /** Marks a read whose `out` lists several concurrent values instead of one. */
   readonly siblings?: true;
-  /** No model says what is right under this key: the line is told, and not judged. */
+  /** No model applies to this key, so the line is exported but not checked. */
   readonly judged?: false;
   /** For another tool's history: the reply that `out` was inferred from, where Maelstrom's checker infers nothing. */
   readonly inferredFrom?: 'key-does-not-exist' | 'precondition-failed' | 'nil';
 };
 
-/** What an operation does, whatever name its author gave it. */
-export type Kind =
+/** The normalised type of an operation. prepare.ts maps the names used in files to these. */
+export type OperationKind =
   | 'read'
   | 'write'
   | 'cas'
-  /** Puts a value where there is none, or where it is already: a seat, a lock with its holder's name. */
+  /**
+   * Sets the value if the key is empty or already has that value: a seat, or a lock with its holder's name.
+   */
   | 'claim'
   | 'append'
   | 'add'
   | 'remove'
   | 'contains'
   | 'increment'
-  /** Takes so many away, and needs them to be there. */
+  /** Subtracts from a counter, which must hold at least that amount. */
   | 'take'
   | 'acquire'
   | 'release'
   | 'transfer'
   | 'open'
-  /** Reads and changes several keys at one moment. */
+  /** Reads and writes several keys atomically. */
   | 'transact';
 
-/** An operation as the checkers see it. An operation a precedes b exactly when `a.ret < b.call`. */
+/** A normalised operation. Operation a precedes b in real time exactly when `a.ret < b.call`. */
 export type Operation = {
   readonly line: HistoryLine;
-  /** Where it stands in its file, from 1. */
+  /** Its position in the file, from 1. */
   readonly at: number;
-  readonly kind: Kind;
-  /** Client and key as texts that are equal exactly when the labels are. */
+  readonly kind: OperationKind;
+  /** The client and the key in canonical form, for comparison. */
   readonly client: string;
   readonly key: string;
   readonly value: Json;
@@ -65,24 +72,27 @@ export type Operation = {
   readonly call: number;
   /** Infinity when the outcome is unknown: it may take effect at any time after its call, or never. */
   readonly ret: number;
-  /** The things whose texts a story has to put in quotes, as others of the history would read alike. */
+  /**
+   * Whether descriptions must quote string values or keys, because the history has lookalikes such as 1 and
+   * "1".
+   */
   readonly alike?: { readonly values: boolean; readonly keys: boolean };
 };
 
 export type History = {
   readonly model: Model;
-  /** Operations that took place or may have, by call. Reads without an answer are left out: they say nothing. */
+  /** Operations that took effect or may have, in call order. Reads without a result are omitted. */
   readonly operations: readonly Operation[];
-  /** Operations that certainly did not take place; a value that one of these wrote must not be seen. */
+  /** Operations that definitely had no effect. No read may return a value that only these wrote. */
   readonly failed: readonly Operation[];
-  /** How many lines there were. */
+  /** The number of input lines. */
   readonly size: number;
 };
 
-/** What a file has one after the other: lines, or items where several stand on one line. */
+/** What positions in a file count: lines, or items if a line holds several. */
 export type Unit = 'line' | 'item';
 
-/** A history that cannot be judged; `at` is the line or item it is about, from 1, or null for the whole. */
+/** An invalid history. `at` is the offending line or item, from 1, or null for the whole file. */
 export class HistoryError extends Error {
   override readonly name = 'HistoryError';
   readonly at: number | null;
@@ -95,53 +105,53 @@ export class HistoryError extends Error {
   }
 }
 
-/** True if the operation certainly took place. */
+/** True if the operation returned, so that its outcome is known. */
 export function isCertain({ ret }: Operation): boolean {
   return ret !== Infinity;
 }
 
-/** True if it only looks: it changes nothing, whatever the state. */
-export function isObserver({ kind, value, out }: Operation): boolean {
+/** True if the operation leaves every state unchanged: a read, or an update that was rejected. */
+export function isReadOnly({ kind, value, out }: Operation): boolean {
   if (kind === 'read' || kind === 'contains') return true;
-  if (kind === 'transact') return (value as readonly Json[]).every(isReading);
-  if (kind === 'cas') return out === false || isIdle(value as readonly [Json, Json]);
-  return out === false && REFUSABLE.includes(kind);
+  if (kind === 'transact') return (value as readonly Json[]).every(isReadStep);
+  if (kind === 'cas') return out === false || isNoOp(value as readonly [Json, Json]);
+  return out === false && REJECTABLE_KINDS.includes(kind);
 }
 
-/** A step of a transaction, as `["r", key, value]`. */
-function isReading(step: Json): boolean {
+/** True for a transaction's read step, `["r", key, value]`. */
+function isReadStep(step: Json): boolean {
   const [name] = step as readonly Json[];
   return name === 'r' || name === 'read';
 }
 
-/** A compare-and-set of a value with itself changes nothing. */
-function isIdle([from, to]: readonly [Json, Json]): boolean {
+/** True for a compare-and-set that replaces a value with itself. */
+function isNoOp([from, to]: readonly [Json, Json]): boolean {
   return textOf(from) === textOf(to);
 }
 
-const REFUSABLE: readonly Kind[] = ['acquire', 'release', 'transfer', 'remove'];
+const REJECTABLE_KINDS: readonly OperationKind[] = ['acquire', 'release', 'transfer', 'remove'];
 
-/** The operations in the order of their calls, as every checker expects them. */
+/** Sorts operations by call time, the order that every checker expects. */
 export function byCall(operations: readonly Operation[]): Operation[] {
   return [...operations].sort((a, b) => a.call - b.call || compare(a.ret, b.ret) || a.at - b.at);
 }
 
-/** The operations of each key, in the order in which the keys first appear. */
+/** Groups operations by key, in order of first appearance. */
 export function byKey(operations: readonly Operation[]): Map<string, Operation[]> {
   return groupBy(operations, ({ key }) => key);
 }
 
-/** The operations of each client in its own order. */
+/** Groups operations by client, preserving their order. */
 export function byClient(operations: readonly Operation[]): Map<string, Operation[]> {
   return groupBy(operations, ({ client }) => client);
 }
 
-/** The one text of a value. Values are equal exactly when their texts are. */
+/** A value's canonical form. Two values are equal exactly when these strings are. */
 export function textOf(value: Json): string {
   return typeof value === 'number' ? String(value) : canonical(value);
 }
 
-/** Infinity minus infinity is no number to sort by. */
+/** Avoids subtraction, because Infinity - Infinity is NaN. */
 function compare(a: number, b: number): number {
   return a === b ? 0 : a < b ? -1 : 1;
 }

@@ -3,24 +3,23 @@ import { valueSeenBy, valueWritten } from './models/register.ts';
 import { isWrite } from './sources.ts';
 
 /**
- * Distinguishes values that were written to a register more than once, where that is certain: by the store's own
- * version names, and by treating a claim that nobody else can have prepared as a compare-and-set. A checker then knows
- * which write a read saw, even where the values alone are ambiguous.
+ * Makes repeated register values unique where that is sound, so that the checker knows which write each read
+ * saw. It tags values with the store's versions, and rewrites some claims as compare-and-sets.
  */
 export function disambiguate(operations: readonly Operation[]): Operation[] {
   return [...groupBy(operations, ({ key }) => key).values()].flatMap((part) =>
-    disambiguateVersions(asChains(part)),
+    disambiguateVersions(claimsAsCas(part)),
   );
 }
 
-/** The first to have claimed a value can only have found nothing: its value comes from nobody but itself. */
-function asChains(part: readonly Operation[]): readonly Operation[] {
+/** The only claim of a value must have found the key empty, so it is a compare-and-set from null. */
+function claimsAsCas(part: readonly Operation[]): readonly Operation[] {
   if (!part.some(({ kind }) => kind === 'claim')) return part;
-  const makers = groupBy(part.filter(isWrite), (write) => textOf(valueWritten(write)));
+  const writers = groupBy(part.filter(isWrite), (write) => textOf(valueWritten(write)));
   return part.map((operation) => {
     const { kind, value } = operation;
-    const isAlone = makers.get(textOf(value))?.length === 1;
-    return kind === 'claim' && isAlone
+    const isOnlyWriter = writers.get(textOf(value))?.length === 1;
+    return kind === 'claim' && isOnlyWriter
       ? { ...operation, kind: 'cas', value: [null, value], out: true }
       : operation;
   });
@@ -31,11 +30,11 @@ function disambiguateVersions(part: readonly Operation[]): Operation[] {
   return known.areUseful ? part.map((operation) => known.named(operation)) : [...part];
 }
 
-/** Finds out from a store's versions who wrote which version of one key. */
+/** Uses the store's versions to match the reads of one key with its writes. */
 class Versions {
   readonly areUseful: boolean;
   readonly #written = new Map<string, Operation>();
-  /** Values that somebody may have written without being told so. */
+  /** The values of writes with an unknown outcome. */
   readonly #unknown: ReadonlySet<string>;
 
   constructor(part: readonly Operation[]) {
@@ -44,14 +43,18 @@ class Versions {
     this.areUseful = hasRepeats(part) && this.#note(part) && part.every((each) => this.#isSound(each));
   }
 
-  /** The operation with its value named by its version. An operation without a version keeps its bare value. */
+  /** Tags the operation's value with its version. Without a known version, the value stays as it is. */
   named(operation: Operation): Operation {
     const { kind, value, out } = operation;
-    if (kind === 'read') return { ...operation, out: this.#isOwned(operation) ? pair(out, operation) : out };
-    return isNamed(operation) ? { ...operation, value: pair(value, operation) } : operation;
+    if (kind === 'read')
+      return { ...operation, out: this.#isOwned(operation) ? withVersion(out, operation) : out };
+    return isVersionedWrite(operation) ? { ...operation, value: withVersion(value, operation) } : operation;
   }
 
-  /** Takes down who wrote which version; false when two wrote the same, or one that should have one has none. */
+  /**
+   * Records the write of each version. False if a version is missing or repeated, or for any other kind of
+   * update.
+   */
   #note(part: readonly Operation[]): boolean {
     for (const operation of part) {
       if (operation.kind !== 'read' && operation.kind !== 'write') return false;
@@ -64,8 +67,8 @@ class Versions {
   }
 
   /**
-   * False if the version of a read cannot be right: it has to be that of a write of its value, or of one without an
-   * answer.
+   * A read's version must belong to a write of the same value, or the value to a write with an unknown
+   * outcome.
    */
   #isSound(read: Operation): boolean {
     if (read.kind !== 'read' || read.out === null) return true;
@@ -82,12 +85,12 @@ class Versions {
   }
 }
 
-function pair(value: Operation['value'], { line }: Operation): Operation['value'] {
+function withVersion(value: Operation['value'], { line }: Operation): Operation['value'] {
   return [value, line.version ?? null];
 }
 
-/** A write whose version is known. Deletions all leave nothing, whatever their version. */
-function isNamed(operation: Operation): boolean {
+/** True for a completed write. Deletes are excluded: they all leave null, whatever their version. */
+function isVersionedWrite(operation: Operation): boolean {
   return operation.kind === 'write' && isCertain(operation) && operation.value !== null;
 }
 

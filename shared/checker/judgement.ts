@@ -2,8 +2,8 @@ import type { Operation } from './history.ts';
 import type { Cut } from './story.ts';
 
 /**
- * A judgement. `vacuous`: nothing was tested. `unknown`: not decided, for the reason given. A violation has a
- * witness, and for linearizability the time at which the history broke.
+ * The result of a check. `vacuous`: nothing in the history tested the model. `unknown`: undecided, for the
+ * given reason. A violation has a witness and, for linearizability, the time at which it occurred.
  */
 export type Judgement = {
   readonly verdict: 'ok' | 'violated' | 'unknown' | 'vacuous';
@@ -17,23 +17,23 @@ export type Judgement = {
 };
 
 export type Options = {
-  /** Report the violation that came first in time, at the price of further checks. */
+  /** Report the earliest violation, at the cost of extra checks. */
   readonly findsEarliest?: boolean;
-  /** How many steps a search may take. */
+  /** The step budget of a search. */
   readonly steps?: number;
-  /** Milliseconds: how stale a read may be, and how long after the last write replicas have to agree. */
+  /** In milliseconds: how stale a read may be, and how soon after the last write replicas must agree. */
   readonly bound?: number;
-  /** When the network was cut: for the story, and as nobody can agree across a cut. */
+  /** The run's network partitions. Descriptions mention them, and convergence is not required during one. */
   readonly cuts?: readonly Cut[];
 };
 
-/** Without a bound, how far behind a read may be: our choice, about as long as somebody waits before asking again. */
+/** The default `bound`. It is our choice: roughly how long a user waits before retrying. */
 export const DEFAULT_BOUND = 5000;
 
 /** A judgement without its counts. */
 export type PartJudgement = Omit<Judgement, 'operations' | 'keys'>;
 
-/** When a violation could first be known, milliseconds. */
+/** The earliest time at which a violation was detectable, in milliseconds. */
 export function timeOf({ brokenAt, witness = [] }: PartJudgement): number {
   const known = (time: number, { call, ret }: Operation) => Math.max(time, ret === Infinity ? call : ret);
   return brokenAt ?? witness.reduce(known, 0);

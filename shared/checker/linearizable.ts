@@ -5,7 +5,7 @@ import {
   byKey,
   groupBy,
   isCertain,
-  isObserver,
+  isReadOnly,
   textOf,
   type History,
   type Model,
@@ -14,7 +14,7 @@ import {
 import { followHint } from './hint.ts';
 import { isText, machineFor } from './models/index.ts';
 import { accessesOf } from './models/transactions.ts';
-import { withoutUselessWrites } from './models/register.ts';
+import { withoutUnseenWrites } from './models/register.ts';
 import { decideRegister } from './register-blocks.ts';
 import { Search } from './search.ts';
 import { singleKeysOf, type SingleKey } from './single-keys.ts';
@@ -22,72 +22,75 @@ import { orderTransactions } from './transaction-order.ts';
 import { decideText } from './text-blocks.ts';
 
 /**
- * The result of a check. `vacuous`: there was nothing that could have gone wrong. `unknown`: not decided, and
- * `reason` says why.
+ * The result of a linearizability check. `vacuous`: no operation could have violated it. `unknown`:
+ * undecided, and `reason` says why.
  */
-export type Finding =
+export type LinearizabilityResult =
   | { readonly verdict: 'ok' | 'vacuous' | 'unknown'; readonly reason: string }
   | { readonly verdict: 'violated'; readonly reason: string; readonly violation: Violation };
 
-/** Operations on one object that no order explains. `suspects` alone are enough to show it. */
+/** The history of one object that is not linearizable. `suspects` is a subset that is enough to show this. */
 export type Violation = {
   readonly model: Model;
   readonly key: string;
-  /** Everything done to the object. */
+  /** All operations on the object. */
   readonly part: readonly Operation[];
   readonly suspects: readonly Operation[];
-  /** For a bank or transactions: the account or key that shows it by itself; null when it takes several. */
+  /** For a bank or transactions: the violation in a single account or key, or null if it takes several. */
   readonly single: Violation | null;
   readonly certificate: Certificate | null;
 };
 
-/** How many steps a search may take over all keys: a few seconds. */
+/** The default step budget, shared by all keys. It takes a few seconds. */
 export const DEFAULT_STEPS = 6_000_000;
 
-/** How many for one account of a bank or one key of transactions, before all are looked at together. */
+/** The step budget for one account or one transaction key, before all are checked together. */
 const PART_STEPS = 200_000;
 
 /**
- * Finds out whether the history is linearizable (Herlihy and Wing 1990): every operation can be given one moment
- * between its call and its return, so that the object, doing one after the other, answers as it did. Keys are objects
- * of their own and judged each by itself (Horn and Kroening 2015). The operations have to be sorted.
+ * Checks linearizability (Herlihy and Wing 1990): each operation must appear to take effect at one instant
+ * between its call and its return, in an order that a sequential object would accept. Keys are independent
+ * objects and are checked separately (Horn and Kroening 2015). The operations must be sorted by call time.
  */
-export function checkLinearizable({ model, operations }: History, steps: number = DEFAULT_STEPS): Finding {
+export function checkLinearizable(
+  { model, operations }: History,
+  steps: number = DEFAULT_STEPS,
+): LinearizabilityResult {
   if (!isTested(operations)) {
     return { verdict: 'vacuous', reason: 'no operation observed the state' };
   }
-  const open: KeyCheck[] = [];
+  const pending: KeyCheck[] = [];
   for (const part of partition(model, operations)) {
     const check = new KeyCheck(model, part);
     if (check.violation !== null) return violated(check.violation);
-    if (!check.isDone) open.push(check);
+    if (!check.isDone) pending.push(check);
   }
-  return dovetail(open, steps);
+  return searchInTurns(pending, steps);
 }
 
-/** True if the operations of one object are linearizable; null when the steps did not suffice. */
+/** Checks one object. Returns null if the step budget runs out. */
 export function isLinearizable(
   model: Model,
   operations: readonly Operation[],
   steps: number,
 ): boolean | null {
-  const check = judge(model, operations, steps);
+  const check = checkObject(model, operations, steps);
   if (check.violation !== null) return false;
   return check.isDone ? true : null;
 }
 
-/** Why the operations of one object are not linearizable; null when they are, or the steps did not suffice. */
+/** The violation in one object's history. Null if it is linearizable or the step budget runs out. */
 export function violationOf(model: Model, operations: readonly Operation[], steps: number): Violation | null {
-  return judge(model, operations, steps).violation;
+  return checkObject(model, operations, steps).violation;
 }
 
-function judge(model: Model, operations: readonly Operation[], steps: number): KeyCheck {
+function checkObject(model: Model, operations: readonly Operation[], steps: number): KeyCheck {
   const check = new KeyCheck(model, operations);
   if (!check.isDone) check.run(steps);
   return check;
 }
 
-/** The operations object by object. Where items of a set are only asked for one by one, each item is an object. */
+/** Splits operations into independent objects. In a set that is never read whole, each item is an object. */
 export function partition(model: Model, operations: readonly Operation[]): Operation[][] {
   const parts = [...byKey(operations).values()];
   if (model !== 'set') return parts;
@@ -97,12 +100,12 @@ export function partition(model: Model, operations: readonly Operation[]): Opera
   });
 }
 
-/** True if anything at all depends on what came before it. */
+/** True if any operation's result depends on the state. */
 function isTested(operations: readonly Operation[]): boolean {
   return operations.some(
     (operation) =>
       isCertain(operation) &&
-      (isObserver(operation) ||
+      (isReadOnly(operation) ||
         ['cas', 'claim', 'take', 'acquire', 'release', 'transfer'].includes(operation.kind) ||
         (operation.kind === 'transact' && accessesOf(operation).some(({ kind }) => kind === 'read')) ||
         (operation.kind === 'increment' && typeof operation.out === 'number') ||
@@ -110,17 +113,20 @@ function isTested(operations: readonly Operation[]): boolean {
   );
 }
 
-/** Turns between the keys, each turn with twice the steps: a hard key does not hide an easy answer of another. */
-function dovetail(checks: readonly KeyCheck[], steps: number): Finding {
-  let open = checks;
-  let left = steps;
-  for (let turn = 1000; open.length > 0; turn *= 2) {
-    for (const check of open) {
-      left -= check.run(Math.min(turn, left));
+/**
+ * Searches the keys in turns, doubling the steps each round, so that a hard key cannot hide an easy
+ * violation.
+ */
+function searchInTurns(checks: readonly KeyCheck[], steps: number): LinearizabilityResult {
+  let pending = checks;
+  let stepsLeft = steps;
+  for (let turn = 1000; pending.length > 0; turn *= 2) {
+    for (const check of pending) {
+      stepsLeft -= check.run(Math.min(turn, stepsLeft));
       if (check.violation !== null) return violated(check.violation);
     }
-    open = open.filter(({ isDone, isExhausted }) => !isDone && !isExhausted);
-    if (left <= 0 && open.length > 0) break;
+    pending = pending.filter(({ isDone, isExhausted }) => !isDone && !isExhausted);
+    if (stepsLeft <= 0 && pending.length > 0) break;
   }
   const undecided = checks.filter(({ isDone }) => !isDone);
   if (undecided.length === 0) return { verdict: 'ok', reason: 'a valid order was found for every key' };
@@ -128,11 +134,11 @@ function dovetail(checks: readonly KeyCheck[], steps: number): Finding {
   return { verdict: 'unknown', reason: `undecided within ${steps} steps: key ${keys}` };
 }
 
-function violated(violation: Violation): Finding {
+function violated(violation: Violation): LinearizabilityResult {
   return { verdict: 'violated', reason: `no valid order exists for key ${violation.key}`, violation };
 }
 
-/** The check of one object: by the polynomial algorithm where it applies, by search otherwise. */
+/** Checks one object: with a polynomial algorithm if one applies, otherwise by search. */
 class KeyCheck {
   readonly key: string;
   readonly #model: Model;
@@ -149,7 +155,7 @@ class KeyCheck {
     if (this.#decide(model) || followHint(model, operations)) return;
     this.#isDone = false;
     const isRegister = (model === 'register' || model === 'kv') && !isText(model, operations);
-    const searched = isRegister ? withoutUselessWrites(operations) : operations;
+    const searched = isRegister ? withoutUnseenWrites(operations) : operations;
     this.#search = new Search(searched, machineFor(model, searched));
   }
 
@@ -165,7 +171,7 @@ class KeyCheck {
     return this.#violation;
   }
 
-  /** Searches on, and returns how many steps it took. */
+  /** Continues the search, and returns the number of steps used. */
   run(steps: number): number {
     const search = this.#search as Search;
     const before = search.steps;
@@ -195,13 +201,13 @@ class KeyCheck {
 
   #decideTransactions(): boolean {
     const verdict = orderTransactions(this.#operations);
-    // What one key shows is told in fewer words.
+    // Prefer a violation within one key, which has a shorter explanation.
     if (verdict.kind === 'ok' || this.#decideParts(singleKeysOf(this.#operations))) return true;
     if (verdict.kind === 'violated') this.#violate(verdict.evidence, null);
     return verdict.kind === 'violated';
   }
 
-  /** Looks for a part that shows by itself that there is no order. */
+  /** Looks for a single account or key that is not linearizable by itself. */
   #decideParts(parts: readonly SingleKey[]): boolean {
     for (const { model, operations } of parts) {
       const violation = violationOf(model, operations, PART_STEPS);

@@ -1,20 +1,20 @@
 import { textOf, type Operation } from './history.ts';
 
 /**
- * The knowledge of a key while a class goes on. `undecided`: it is not told who wrote what was read, or what was read
- * is forgotten; the whole check decides.
+ * The verdict on one key so far. `undecided`: a read could not be matched with one write, or that write was
+ * evicted, so only the full check can decide.
  */
 export type LiveVerdict =
   | { readonly kind: 'ok' | 'undecided' }
   | { readonly kind: 'violated'; readonly operations: readonly Operation[] };
 
-/** How many writes of a key are remembered at most: whoever sees an older value is left to the whole check. */
-const MOST_WRITES = 1024;
+/** The maximum number of writes kept per key. A read of an older value is left to the full check. */
+const MAX_WRITES = 1024;
 
-/** A write with those who read it: its earliest return and its latest call among them. */
+/** A write and its reads. `ended` is the one that returned first, and `began` the one called last. */
 type Zone = {
   readonly write: Operation | null;
-  /** When the write itself was over; Infinity while it is not. */
+  /** When the write itself returned; Infinity until then. */
   ret: number;
   version: string | undefined;
   ended: Operation | null;
@@ -25,21 +25,21 @@ const firstReturn = ({ ended, write }: Zone): number =>
   write === null ? -Infinity : (ended?.ret ?? Infinity);
 const lastCall = ({ began }: Zone): number => began?.call ?? -Infinity;
 
-/** One key of a history that grows. Its operations are told as `LiveCheck` says. */
+/** The incremental linearizability check of one register. `LiveCheck` describes how to feed it. */
 export class LiveKey {
   verdict: LiveVerdict;
   readonly #unwritten: Zone = { write: null, ret: -Infinity, version: undefined, ended: null, began: null };
   readonly #zones = new Map<string, Zone[]>([[textOf(null), [this.#unwritten]]]);
-  /** Every write's zone, in the order of the calls. */
+  /** The zone of every write, in call order. */
   #written: Zone[] = [];
-  /** The zones of which something has returned, by their earliest return: they enter at the end. */
+  /** The zones in which an operation has returned, sorted by first return. New ones are appended. */
   #entered: Zone[] = [];
-  /** The write that began last, among those that are over: everything that was over before it began is surely gone. */
+  /** The completed write that was called last. Any write that returned before that call is overwritten. */
   #latest: Operation | null = null;
-  /** By the line of a read that is under way, what was the latest when it began. */
+  /** For each pending read, by position: the value of `#latest` when the read was called. */
   readonly #latestAt = new Map<number, Operation>();
   #hasForgotten = false;
-  /** True once a version was given to one of several writes that may have made it. */
+  /** True once a version was attributed to one of several writes that could have produced it. */
   #hasGuessed = false;
 
   constructor(kind: 'ok' | 'undecided') {
@@ -70,7 +70,7 @@ export class LiveKey {
     const isNew = zone.ended === null;
     zone.ended ??= operation;
     if (zone.began === null || operation.call > zone.began.call) zone.began = operation;
-    // The unwritten value is there from the beginning of time.
+    // The initial value precedes every write.
     if (isNew && zone.write === null) this.#entered.unshift(zone);
     else if (isNew) this.#entered.push(zone);
     this.#compare(zone);
@@ -87,9 +87,9 @@ export class LiveKey {
   #remember(read: Operation): void {
     if (this.#latest === null) return;
     this.#latestAt.set(read.at, this.#latest);
-    // Writes without an answer are forgotten in the end: that only tells fewer values apart.
+    // Reads that never return are evicted eventually. That only makes equal values harder to tell apart.
     const [oldest] = this.#latestAt.keys();
-    if (this.#latestAt.size > MOST_WRITES && oldest !== undefined) this.#latestAt.delete(oldest);
+    if (this.#latestAt.size > MAX_WRITES && oldest !== undefined) this.#latestAt.delete(oldest);
   }
 
   #open(write: Operation): void {
@@ -99,16 +99,18 @@ export class LiveKey {
     if (others === undefined) this.#zones.set(value, [zone]);
     else others.push(zone);
     this.#written.push(zone);
-    if (this.#written.length > MOST_WRITES) this.#forget();
+    if (this.#written.length > MAX_WRITES) this.#forget();
   }
 
-  /** The zone of a write itself; null when it is forgotten, and then nobody has seen it. */
+  /** The zone of a write, or null if it was evicted. */
   #zoneOf(write: Operation): Zone | null {
     const zones = this.#zones.get(textOf(write.value)) ?? [];
     return zones.find((zone) => zone.write?.at === write.at) ?? null;
   }
 
-  /** The one zone that a read belongs to; null when there is none, or no telling which, as the verdict then says. */
+  /**
+   * The zone that a read belongs to. If there is none or it is ambiguous, sets the verdict and returns null.
+   */
   #zoneSeenBy(read: Operation): Zone | null {
     const zones = this.#zones.get(textOf(read.out)) ?? [];
     const latest = this.#latestAt.get(read.at) ?? null;
@@ -119,11 +121,12 @@ export class LiveKey {
     const since = latest?.call ?? -Infinity;
     const possible = zones.filter(({ write, ret }) => (write === null ? latest === null : ret >= since));
     const named = zones.filter((zone) => version !== undefined && zone.version === version);
-    const nameless = possible.filter((zone) => version === undefined || zone.version === undefined);
-    const [first, ...more] = named.length > 0 ? named : nameless;
+    const unversioned = possible.filter((zone) => version === undefined || zone.version === undefined);
+    const [first, ...more] = named.length > 0 ? named : unversioned;
     if (first !== undefined && more.length === 0) return first;
-    // Several writes without an answer may have made this version. The oldest one leaves the others the most room.
-    if (first !== undefined && version !== undefined && nameless.every(({ ret }) => ret === Infinity)) {
+    // Several pending writes could have produced this version. Choosing the oldest constrains the others
+    // least.
+    if (first !== undefined && version !== undefined && unversioned.every(({ ret }) => ret === Infinity)) {
       this.#hasGuessed = true;
       return first;
     }
@@ -135,7 +138,7 @@ export class LiveKey {
     return null;
   }
 
-  /** Two zones cannot be ordered when each began, at its latest, after the other had ended, at its earliest. */
+  /** Two zones conflict if each one's first return precedes the other's last call. */
   #compare(zone: Zone): void {
     const start = this.#firstAfter(firstReturn(zone));
     const before = this.#entered[start - 1];
@@ -167,18 +170,18 @@ export class LiveKey {
     return low;
   }
 
-  /** Drops the older half of the writes. Nobody should see them any more; who does is judged by the whole check. */
+  /** Evicts the older half of the writes. A later read of one of them is left to the full check. */
   #forget(): void {
     this.#hasForgotten = true;
-    const dropped = this.#written.slice(0, MOST_WRITES >> 1);
-    this.#written = this.#written.slice(MOST_WRITES >> 1);
-    const gone = new Set(dropped);
+    const dropped = this.#written.slice(0, MAX_WRITES >> 1);
+    this.#written = this.#written.slice(MAX_WRITES >> 1);
+    const evicted = new Set(dropped);
     for (const value of new Set(dropped.map(({ write }) => textOf(write?.value ?? null)))) {
-      const left = (this.#zones.get(value) ?? []).filter((zone) => !gone.has(zone));
+      const left = (this.#zones.get(value) ?? []).filter((zone) => !evicted.has(zone));
       if (left.length > 0) this.#zones.set(value, left);
       else this.#zones.delete(value);
     }
-    this.#entered = this.#entered.filter((zone) => !gone.has(zone));
+    this.#entered = this.#entered.filter((zone) => !evicted.has(zone));
   }
 
   #drop(zone: Zone): void {
@@ -190,7 +193,7 @@ export class LiveKey {
     this.#written = this.#written.filter((other) => other !== zone);
   }
 
-  /** Another guess might have explained it: then the whole check decides. */
+  /** After a guess, a different guess might have been valid, so the full check must decide. */
   #violate(operations: readonly Operation[]): void {
     if (this.#hasGuessed) this.#giveUp();
     else this.verdict = { kind: 'violated', operations };

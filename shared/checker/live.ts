@@ -1,27 +1,26 @@
 import { isCertain, type Operation } from './history.ts';
 import { LiveKey, type LiveVerdict } from './live-key.ts';
 
-/** How many keys are followed at most. */
-const MOST_KEYS = 256;
+/** The maximum number of keys tracked. Further keys are undecided. */
+const MAX_KEYS = 256;
 
 /**
- * Linearizability of registers while the history grows: the zones of Gibbons and Korach (`zones.ts`), kept sorted.
- * Give it every operation when it is called and when it returns, in the order in which that happens. A step takes
- * some comparisons, and memory is bounded. Equal values are told apart by their versions, and by those that were
- * surely overwritten; a key where that is not enough, or with compare-and-sets, is undecided.
+ * Checks registers for linearizability incrementally, by keeping Gibbons and Korach's zones (zones.ts)
+ * sorted. Report each call and each return in the order in which they happen. Each takes a few comparisons,
+ * and memory is bounded. Writes of equal values are told apart by version, or by ruling out overwritten ones.
+ * A key is undecided where that is not enough, or if it has compare-and-sets.
  */
 export class LiveCheck {
   readonly #keys = new Map<string, LiveKey>();
   readonly #others = new LiveKey('undecided');
 
-  /** An operation begins: from now on a write may be seen. */
+  /** Reports a call. From now on, a write may be visible. */
   called(operation: Operation): void {
     this.#of(operation.key).called(operation);
   }
 
   /**
-   * An operation is over, with its answer. An operation that never returns need not be told. Returns what its key is
-   * like now.
+   * Reports a return, and gives the key's current verdict. An operation that never returns needs no report.
    */
   returned(operation: Operation): LiveVerdict {
     const key = this.#of(operation.key);
@@ -29,7 +28,7 @@ export class LiveCheck {
     return key.verdict;
   }
 
-  /** A write certainly did not take place: nobody may see it. */
+  /** Reports a write that definitely had no effect, so no read may return its value. */
   failed(operation: Operation): LiveVerdict {
     const key = this.#of(operation.key);
     key.failed(operation);
@@ -39,7 +38,7 @@ export class LiveCheck {
   #of(name: string): LiveKey {
     const known = this.#keys.get(name);
     if (known !== undefined) return known;
-    if (this.#keys.size === MOST_KEYS) return this.#others;
+    if (this.#keys.size === MAX_KEYS) return this.#others;
     const key = new LiveKey('ok');
     this.#keys.set(name, key);
     return key;
@@ -47,10 +46,10 @@ export class LiveCheck {
 }
 
 /**
- * The return at which the history of a register broke, by playing it through; null when it did not, or when values
- * repeat and only the search can tell.
+ * Replays a register's history to find the return time at which it stopped being linearizable. Null if it
+ * never did, or if the incremental check cannot decide.
  */
-export function instantOfBreak(operations: readonly Operation[]): number | null {
+export function firstViolationTime(operations: readonly Operation[]): number | null {
   const live = new LiveCheck();
   const events = operations.flatMap((operation) => {
     const call = { at: operation.call, isReturn: 0, operation };

@@ -1,9 +1,12 @@
 import { isCertain, type Operation } from './history.ts';
 
-/** Which of the writes that had returned by a time began last: whatever returned before it began is surely gone. */
+/**
+ * Finds the last-called write among those completed by a given time. Any write that returned before that call
+ * has definitely been overwritten.
+ */
 export class Overwrites {
   readonly #returns: Float64Array;
-  /** By place in the order of returns, the write that began last so far. */
+  /** Entry i is the last-called write among the first i + 1 to return. */
   readonly #latest: Operation[] = [];
 
   constructor(writes: readonly Operation[]) {
@@ -16,7 +19,7 @@ export class Overwrites {
     }
   }
 
-  /** The write that began last among those that returned before a time; undefined when none had. */
+  /** The last-called write among those that returned before `time`, if any. */
   latestBefore(time: number): Operation | undefined {
     let low = 0;
     let high = this.#returns.length;

@@ -1,39 +1,39 @@
 import { textOf, type History, type Model, type Operation } from './history.ts';
 import { inferModel, prepare, type Numbered } from './prepare.ts';
 
-/** The operations on the keys that hold one kind of object, as they are judged. */
+/** The part of a history whose keys share one data type. */
 export type Part = {
-  /** Without the reads that returned several values side by side: no rule for single values speaks of them. */
+  /** Excludes reads that returned siblings, because the single-value models do not cover them. */
   readonly history: History;
-  /** Those reads, by their return. */
+  /** The reads that returned siblings, sorted by return time. */
   readonly plural: readonly Operation[];
 };
 
-/** Lines as one kind of object, told by the names of the operations where no model is given. Throws HistoryError. */
+/** Builds one part. Without a model, it is inferred from the operation names. Throws HistoryError. */
 export function partOf(lines: readonly Numbered[], model: Model | null = null): Part {
   const judged = lines.filter(isJudged);
-  const told = model ?? inferModel(judged);
+  const resolved = model ?? inferModel(judged);
   const history = prepare(
-    judged.filter((each) => !isPlural(each)),
-    told,
+    judged.filter((each) => !hasSiblings(each)),
+    resolved,
   );
-  const plural = prepare(judged.filter(isPlural), told).operations;
+  const plural = prepare(judged.filter(hasSiblings), resolved).operations;
   return { history, plural: [...plural].sort((a, b) => a.ret - b.ret) };
 }
 
 /**
- * Lines of keys that hold objects of several kinds, as runs of an application are: a part for each kind, told by what is
- * asked of each key. Money goes from key to key, so that a bank is all lines of banks.
- * Throws HistoryError.
+ * Splits a history with several data types, such as an application's run, into one part per type. Each key's
+ * type is inferred from its operations. Transfers span keys, so all bank lines form one part. Throws
+ * HistoryError.
  */
 export function partsOf(lines: readonly Numbered[]): Part[] {
   const judged = lines.filter(isJudged);
   const found = new Map<Model, Numbered[]>();
   const keys = [...byKey(judged).values()].map((part) => ({ part, named: inferModel(part) }));
-  const hasCounters = keys.some(({ named }) => named === 'counter');
-  for (const { part, named } of keys) {
-    const told = hasCounters && part.every(isReadOfZero) ? 'counter' : named;
-    const model = told === 'register' || told === 'append' ? 'kv' : told;
+  const hasCounters = keys.some(({ named: inferred }) => inferred === 'counter');
+  for (const { part, named: inferred } of keys) {
+    const resolved = hasCounters && part.every(isReadOfZero) ? 'counter' : inferred;
+    const model = resolved === 'register' || resolved === 'append' ? 'kv' : resolved;
     const others = found.get(model) ?? [];
     found.set(model, others);
     for (const line of part) others.push(line);
@@ -53,7 +53,7 @@ function byKey(lines: readonly Numbered[]): Map<string, Numbered[]> {
   return keys;
 }
 
-/** Beside other counters, a key with nothing but these is a counter that nobody has added to. */
+/** In a history with counters, a key whose reads all return 0 is taken for an untouched counter. */
 function isReadOfZero({ line: { op, status, out } }: Numbered): boolean {
   return op === 'read' && (status !== 'ok' || out === 0);
 }
@@ -62,6 +62,6 @@ function isJudged({ line }: Numbered): boolean {
   return line.judged !== false;
 }
 
-function isPlural({ line }: Numbered): boolean {
+function hasSiblings({ line }: Numbered): boolean {
   return line.siblings === true;
 }

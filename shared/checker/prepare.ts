@@ -3,11 +3,11 @@ import { keysOf, lookUp, type Table } from '../base/table.ts';
 import {
   byCall,
   HistoryError,
-  isObserver,
+  isReadOnly,
   textOf,
   type History,
   type HistoryLine,
-  type Kind,
+  type OperationKind,
   type Model,
   type Operation,
 } from './history.ts';
@@ -15,11 +15,11 @@ import { disambiguate } from './identities.ts';
 import { hasSameSteps, isTransaction } from './models/transactions.ts';
 import { hasLookalikes } from './lookalikes.ts';
 
-/** A line and where it stands. */
+/** A history line and its position in the file. */
 export type Numbered = { readonly at: number; readonly line: HistoryLine };
 
-/** Other people's names for the same things. */
-const KINDS: Readonly<Table<Kind>> = {
+/** Maps the operation names used by various tools to our kinds. */
+const KINDS: Readonly<Table<OperationKind>> = {
   read: 'read',
   get: 'read',
   write: 'write',
@@ -47,8 +47,8 @@ const KINDS: Readonly<Table<Kind>> = {
   txn: 'transact',
 };
 
-/** The operations that each model's object has. */
-const OFFERED: Readonly<Record<Model, readonly Kind[]>> = {
+/** The operations that each model supports. */
+const SUPPORTED_KINDS: Readonly<Record<Model, readonly OperationKind[]>> = {
   register: ['read', 'write', 'cas', 'claim'],
   kv: ['read', 'write', 'cas', 'claim', 'append'],
   append: ['read', 'write', 'append'],
@@ -60,8 +60,8 @@ const OFFERED: Readonly<Record<Model, readonly Kind[]>> = {
 };
 
 /**
- * Lines made ready to be judged: named alike, sorted by call, without those that say nothing. Throws HistoryError
- * for an operation that the model does not have or whose value makes no sense.
+ * Builds a `History`: normalises names, sorts by call time, and drops reads without a result. Throws
+ * HistoryError for an operation that the model does not support or whose value is malformed.
  */
 export function prepare(lines: readonly Numbered[], model: Model | null = null): History {
   const named = lines.map((numbered) => ({ numbered, kind: kindOf(numbered) }));
@@ -77,14 +77,14 @@ export function prepare(lines: readonly Numbered[], model: Model | null = null):
     const plain = toOperation(numbered, kind, chosen);
     const operation = isAlike ? { ...plain, alike } : plain;
     checkValue(operation, chosen);
-    if (tookNoPlace(operation)) failed.push(operation);
-    else if (operation.ret !== Infinity || !isObserver(operation)) operations.push(operation);
+    if (hadNoEffect(operation)) failed.push(operation);
+    else if (operation.ret !== Infinity || !isReadOnly(operation)) operations.push(operation);
   }
-  const told = chosen === 'register' || chosen === 'kv' ? disambiguate(operations) : operations;
-  return { model: chosen, operations: byCall(told), failed, size: lines.length };
+  const disambiguated = chosen === 'register' || chosen === 'kv' ? disambiguate(operations) : operations;
+  return { model: chosen, operations: byCall(disambiguated), failed, size: lines.length };
 }
 
-function kindOf({ at, line }: Numbered): Kind {
+function kindOf({ at, line }: Numbered): OperationKind {
   const kind = lookUp(KINDS, line.op);
   if (kind === undefined) {
     const known = keysOf(KINDS).join(', ');
@@ -98,8 +98,8 @@ export function inferModel(lines: readonly Numbered[]): Model {
   return modelOf(lines.map((numbered) => ({ numbered, kind: kindOf(numbered) })));
 }
 
-function modelOf(named: readonly { readonly numbered: Numbered; readonly kind: Kind }[]): Model {
-  const has = (...kinds: Kind[]) => named.some(({ kind }) => kinds.includes(kind));
+function modelOf(named: readonly { readonly numbered: Numbered; readonly kind: OperationKind }[]): Model {
+  const has = (...kinds: OperationKind[]) => named.some(({ kind }) => kinds.includes(kind));
   if (has('transact')) return 'txn';
   if (has('acquire', 'release')) return 'lock';
   if (has('transfer', 'open')) return 'bank';
@@ -107,7 +107,8 @@ function modelOf(named: readonly { readonly numbered: Numbered; readonly kind: K
   if (has('add', 'remove', 'contains')) return 'set';
   if (has('append')) return has('write', 'cas') ? 'kv' : 'append';
   const answers = named.flatMap(({ numbered: { line } }) => (line.status === 'ok' ? [line] : []));
-  // With nothing but reads, only the answers tell a bank or an empty set from a register that nobody wrote.
+  // With only reads, the results are all that distinguishes a bank or an empty set from an unwritten
+  // register.
   if (answers.length > 0 && named.every(({ kind }) => kind === 'read')) {
     if (answers.every(({ key, out }) => key === null && isBalances(out))) return 'bank';
     if (answers.every(({ value, out }) => value === null && Array.isArray(out) && out.length === 0))
@@ -117,14 +118,14 @@ function modelOf(named: readonly { readonly numbered: Numbered; readonly kind: K
   return keys.size > 1 ? 'kv' : 'register';
 }
 
-/** One line as the checkers see it, whatever became of it. Throws HistoryError. */
+/** Normalises one line, whatever its outcome. Throws HistoryError. */
 export function operationOf(numbered: Numbered, model: Model): Operation {
   return toOperation(numbered, kindOf(numbered), model);
 }
 
-function toOperation({ at, line }: Numbered, kind: Kind, model: Model): Operation {
+function toOperation({ at, line }: Numbered, kind: OperationKind, model: Model): Operation {
   const named = model === 'counter' && kind === 'add' ? 'increment' : kind;
-  if (!OFFERED[model].includes(named)) {
+  if (!SUPPORTED_KINDS[model].includes(named)) {
     throw new HistoryError(at, `${JSON.stringify(line.op)} is not an operation of the model ${model}`);
   }
   return {
@@ -140,45 +141,45 @@ function toOperation({ at, line }: Numbered, kind: Kind, model: Model): Operatio
   };
 }
 
-function valueOf({ op, value }: HistoryLine, kind: Kind): Json {
+function valueOf({ op, value }: HistoryLine, kind: OperationKind): Json {
   if (op === 'delete') return null;
   if (kind !== 'increment' && kind !== 'take') return value;
   const by = value ?? 1;
   return op.startsWith('dec') && typeof by === 'number' ? -by : by;
 }
 
-/** A compare-and-set that saw another value did take place: as a look. Anything else that failed did not. */
-function tookNoPlace({ line, kind }: Operation): boolean {
+/** A compare-and-set that found a different value still counts as a read. Any other failure had no effect. */
+function hadNoEffect({ line, kind }: Operation): boolean {
   return line.status === 'fail' && !(kind === 'cas' && line.out === false);
 }
 
 function checkValue({ kind, value, out, at, line }: Operation, model: Model): void {
-  const wrong = (message: string) => new HistoryError(at, message);
+  const invalid = (message: string) => new HistoryError(at, message);
   if (kind === 'transact' && !(isTransaction(value) && (out === null || isTransaction(out)))) {
-    throw wrong(
+    throw invalid(
       'the value and out of a txn must be lists such as [["r", "x", null], ["w", "y", 1], ["append", "z", 2]]',
     );
   }
   if (kind === 'cas' && !(Array.isArray(value) && value.length === 2)) {
-    throw wrong('the value of a cas must be [from, to]');
+    throw invalid('the value of a cas must be [from, to]');
   }
   if (kind === 'cas' && line.status === 'ok' && typeof out !== 'boolean' && out !== null) {
-    throw wrong('the out of a cas must be true or false');
+    throw invalid('the out of a cas must be true or false');
   }
   if (kind === 'increment' && !Number.isFinite(value))
-    throw wrong('the value of an increment must be a number');
+    throw invalid('the value of an increment must be a number');
   if (kind === 'take' && !(Number.isFinite(value) && (value as number) >= 0)) {
-    throw wrong('the value of a take must be a number, 0 or greater');
+    throw invalid('the value of a take must be a number, 0 or greater');
   }
   if (model === 'counter' && kind === 'write' && !Number.isFinite(value)) {
-    throw wrong('a counter must be set to a number');
+    throw invalid('a counter must be set to a number');
   }
   if (kind === 'transfer' && !isTransfer(value)) {
-    throw wrong('the value of a transfer must be {"from": account, "to": account, "amount": number}');
+    throw invalid('the value of a transfer must be {"from": account, "to": account, "amount": number}');
   }
   if (line.status !== 'ok') return;
   if (kind === 'transact' && !hasSameSteps(value, out)) {
-    throw wrong(
+    throw invalid(
       'the out of a txn must have the same steps as its value: only the values of reads may differ',
     );
   }
@@ -189,13 +190,13 @@ function checkValue({ kind, value, out, at, line }: Operation, model: Model): vo
     !Number.isFinite(out) &&
     !Array.isArray(out)
   ) {
-    throw wrong('a read of a counter must return a number');
+    throw invalid('a read of a counter must return a number');
   }
   if (model === 'set' && kind === 'read' && out !== null && !Array.isArray(out)) {
-    throw wrong('a read of a set must return a list');
+    throw invalid('a read of a set must return a list');
   }
   const balances = kind === 'open' ? value : model === 'bank' && kind === 'read' ? out : {};
-  if (!isBalances(balances)) throw wrong('balances must be {"account": number, …}');
+  if (!isBalances(balances)) throw invalid('balances must be {"account": number, …}');
 }
 
 function isTransfer(value: Json): boolean {
@@ -208,6 +209,6 @@ function isTransfer(value: Json): boolean {
 function isBalances(value: Json): boolean {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return false;
   const table = value as { readonly [account: string]: Json };
-  // Where several values stand side by side a read shows all of them.
+  // A read lists all values of an account that has siblings.
   return keysOf(table).every((account) => Number.isFinite(table[account]) || Array.isArray(table[account]));
 }

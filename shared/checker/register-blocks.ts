@@ -1,21 +1,21 @@
 import type { Json } from '../base/json.ts';
 import type { Certificate } from './certificate.ts';
 import { byCall, isCertain, textOf, type Operation } from './history.ts';
-import { valueWritten, withoutUselessWrites } from './models/register.ts';
+import { valueWritten, withoutUnseenWrites } from './models/register.ts';
 import { findSources, isWrite, proofOf, UNWRITTEN, type Sources } from './sources.ts';
 import { findConflict, type Block, type Conflict, type Member, type Precedence } from './zones.ts';
 
-/** `undecided`: values repeat, something was claimed, or a compare-and-set failed, and the search has to say. */
+/** `undecided`: repeated values, a claim or a failed compare-and-set require the general search. */
 export type RegisterVerdict =
   { readonly kind: 'ok' | 'undecided' } | { readonly kind: 'violated'; readonly certificate: Certificate };
 
-/** Decides the register of one key in O(n log n) when it is known who wrote what was read. */
+/** Checks one register in O(n log n), provided that each read can be matched with a single write. */
 export function decideRegister(operations: readonly Operation[]): RegisterVerdict {
-  // A claim may have found nothing, or its own value.
+  // A claim may have found either an empty key or its own value.
   if (operations.some(({ kind }) => kind === 'claim')) return { kind: 'undecided' };
-  // A compare-and-set that failed only looked: without it the history is, if anything, easier to explain.
-  const judged = withoutUselessWrites(operations.filter(({ kind, out }) => kind !== 'cas' || out !== false));
-  const found = findSources(judged);
+  // A failed compare-and-set only reads, so omitting it cannot create a violation.
+  const relevant = withoutUnseenWrites(operations.filter(({ kind, out }) => kind !== 'cas' || out !== false));
+  const found = findSources(relevant);
   if (found.kind === 'ambiguous') return { kind: 'undecided' };
   if (found.kind === 'nobody') {
     const chain = new Chains(found.sources);
@@ -24,17 +24,22 @@ export function decideRegister(operations: readonly Operation[]): RegisterVerdic
   const chain = new Chains(found.sources);
   const broken = chain.fault();
   if (broken !== null) return violated(broken);
-  const conflict = findConflict(blocksOf(judged, chain));
+  const conflict = findConflict(blocksOf(relevant, chain));
   if (conflict !== null) return violated(certificateOf(conflict, chain));
-  return { kind: operations.some((operation) => isDoubtful(operation, operations)) ? 'undecided' : 'ok' };
+  return {
+    kind: operations.some((operation) => isConstrainingFailure(operation, operations)) ? 'undecided' : 'ok',
+  };
 }
 
 function violated(certificate: Certificate): RegisterVerdict {
   return { kind: 'violated', certificate };
 }
 
-/** A compare-and-set that failed says nothing only when its value was never there at all. */
-function isDoubtful({ kind, value, out }: Operation, all: readonly Operation[]): boolean {
+/**
+ * True for a failed compare-and-set that constrains the order: the register held its expected value at some
+ * time.
+ */
+function isConstrainingFailure({ kind, value, out }: Operation, all: readonly Operation[]): boolean {
   if (kind !== 'cas' || out !== false) return false;
   const expected = textOf((value as [Json, Json])[0]);
   return (
@@ -45,7 +50,7 @@ function isDoubtful({ kind, value, out }: Operation, all: readonly Operation[]):
 function blocksOf(operations: readonly Operation[], chains: Chains): Block[] {
   const blocks = new Map<Operation | null, Member[]>();
   for (const operation of operations) {
-    // A write of unknown outcome that nobody saw need not have happened.
+    // A write with an unknown outcome that was never read need not have happened.
     if (!isCertain(operation) && !chains.isSeen(operation)) continue;
     const { root, level } = chains.placeOf(operation);
     const members = blocks.get(root);
@@ -64,14 +69,16 @@ function certificateOf({ kind, precedes }: Conflict, chains: Chains): Certificat
   return { kind, precedes, ...chains.arrowsOf(named) };
 }
 
-type Place = { readonly root: Operation | null; readonly level: number };
+type ChainPosition = { readonly root: Operation | null; readonly level: number };
 
-/** Each write followed by what saw it, and by the compare-and-set that replaced it, and so on. */
+/**
+ * The reads-from chains: a write, its readers, the compare-and-set that replaced it, its readers, and so on.
+ */
 class Chains {
   readonly #sources: Sources;
   readonly #hasCas: boolean;
   readonly #seen: Set<Operation | null>;
-  readonly #places = new Map<Operation, Place>();
+  readonly #places = new Map<Operation, ChainPosition>();
 
   constructor(sources: Sources) {
     this.#sources = sources;
@@ -83,7 +90,9 @@ class Chains {
     return this.#seen.has(operation);
   }
 
-  /** Two compare-and-sets that replaced the same write, or some that each waited for another: no order has these. */
+  /**
+   * Finds two compare-and-sets that replaced the same write, or a cycle of them. Neither can be linearized.
+   */
   fault(): Certificate | null {
     if (!this.#hasCas) return null;
     const replacedBy = new Map<Operation | null, Operation>();
@@ -102,36 +111,41 @@ class Chains {
     return this.#circle();
   }
 
-  placeOf(operation: Operation): Place {
-    // Writes stand at the roots, and what reads them right behind.
+  placeOf(operation: Operation): ChainPosition {
+    // Without compare-and-sets, every write is a root and its readers are on level 1.
     if (!this.#hasCas) {
       const source = this.#sources.get(operation);
       return source === undefined ? { root: operation, level: 0 } : { root: source, level: 1 };
     }
-    const way: Operation[] = [];
+    const path: Operation[] = [];
     let at: Operation | null = operation;
     while (at !== null && !this.#places.has(at) && this.#sources.has(at)) {
-      way.push(at);
+      path.push(at);
       at = this.#sources.get(at) ?? null;
     }
-    let place: Place = (at === null ? undefined : this.#places.get(at)) ?? { root: at, level: 0 };
-    for (const next of way.reverse()) {
+    let place: ChainPosition = (at === null ? undefined : this.#places.get(at)) ?? { root: at, level: 0 };
+    for (const next of path.reverse()) {
       place = { root: place.root, level: place.level + (next.kind === 'cas' ? 2 : 1) };
       this.#places.set(next, place);
     }
     return place;
   }
 
-  /** The operations that link two of a block: from each back to where they meet. Null stands for the beginning. */
+  /**
+   * The paths from two operations of a block back to their common ancestor. Null stands for the initial
+   * value.
+   */
   between(a: Operation | null, b: Operation | null): Operation[] {
-    const wayOfA = this.#wayBack(a);
-    const wayOfB = this.#wayBack(b);
-    const back = new Set(wayOfB);
-    const meeting = wayOfA.find((operation) => back.has(operation));
-    return [...upTo(wayOfA, meeting), ...upTo(wayOfB, meeting)];
+    const pathOfA = this.#wayBack(a);
+    const pathOfB = this.#wayBack(b);
+    const back = new Set(pathOfB);
+    const ancestor = pathOfA.find((operation) => back.has(operation));
+    return [...upTo(pathOfA, ancestor), ...upTo(pathOfB, ancestor)];
   }
 
-  /** The operations by call, each once, with what shows that they took place, and who of them read from whom. */
+  /**
+   * The given operations plus those that prove they took effect, in call order, with their reads-from edges.
+   */
   arrowsOf(named: readonly Operation[]): Pick<Certificate, 'operations' | 'readsFrom'> {
     const proofs = named.flatMap((operation) => proofOf(operation, this.#sources));
     const operations = byCall([...new Set([...named, ...proofs])]);
@@ -144,30 +158,30 @@ class Chains {
   }
 
   #circle(): Certificate | null {
-    const settled = new Set<Operation>();
+    const visited = new Set<Operation>();
     for (const start of this.#sources.keys()) {
-      const way = new Set<Operation>();
+      const path = new Set<Operation>();
       let at: Operation | null | undefined = start;
-      while (at != null && !settled.has(at) && !way.has(at)) {
-        way.add(at);
+      while (at != null && !visited.has(at) && !path.has(at)) {
+        path.add(at);
         at = this.#sources.get(at);
       }
-      if (at != null && way.has(at)) {
-        const operations = [...way];
+      if (at != null && path.has(at)) {
+        const operations = [...path];
         return { kind: 'circle', precedes: [], ...this.arrowsOf(operations.slice(operations.indexOf(at))) };
       }
-      for (const operation of way) settled.add(operation);
+      for (const operation of path) visited.add(operation);
     }
     return null;
   }
 
   #wayBack(operation: Operation | null): Operation[] {
-    const way: Operation[] = [];
-    for (let at: Operation | null = operation; at !== null; at = this.#sources.get(at) ?? null) way.push(at);
-    return way;
+    const path: Operation[] = [];
+    for (let at: Operation | null = operation; at !== null; at = this.#sources.get(at) ?? null) path.push(at);
+    return path;
   }
 }
 
-function upTo(way: readonly Operation[], end: Operation | undefined): readonly Operation[] {
-  return end === undefined ? way : way.slice(0, way.indexOf(end) + 1);
+function upTo(path: readonly Operation[], end: Operation | undefined): readonly Operation[] {
+  return end === undefined ? path : path.slice(0, path.indexOf(end) + 1);
 }

@@ -1,19 +1,22 @@
+// Availability, latency and divergence statistics of a run, for the cluster, each group and each partition
+// side.
+
 import type { Served } from './served.ts';
 
-/** How an operation went, as far as a scorecard counts it. Times are virtual milliseconds. */
+/** What the scorecard needs to know about an operation. Times are virtual milliseconds. */
 export type ScoredOperation = {
   readonly node: string;
   readonly invoked: number;
   readonly served: Served;
-  /** How long it took to succeed; null where it did not. */
+  /** Its latency, or null if it did not succeed. */
   readonly took: number | null;
-  /** A read of what had been overwritten before it began. */
+  /** A read of a value that was overwritten before the read began. */
   readonly isStale: boolean;
-  /** A write that was acknowledged and that no replica has kept. */
+  /** An acknowledged write that no replica has kept. */
   readonly isLost: boolean;
 };
 
-/** Nodes that could talk to each other, and whether clients among them could write. */
+/** A set of nodes that could reach each other, and whether their clients could write. */
 export type ScoredSide = {
   readonly nodes: readonly string[];
   readonly groups: readonly string[];
@@ -27,7 +30,7 @@ export type StableInterval = {
   readonly sides: readonly ScoredSide[];
   /** True when the same data could be written on more than one side. */
   readonly isSplit: boolean;
-  /** Keys of which replicas hold different versions, and keys with concurrent values. */
+  /** The number of keys on which replicas differ, and of keys with concurrent values. */
   readonly diverged: number;
   readonly conflicts: number;
 };
@@ -38,14 +41,13 @@ export type ScoredRun = {
   readonly groups: readonly { readonly name: string; readonly nodes: readonly string[] }[];
 };
 
-/**
- * How the operations of some nodes went, each counted once. Shares are from 0 to 1, and null where nothing was asked:
- * not tested.
- */
+/** Statistics for the operations of a set of nodes. Each operation is counted under one outcome. */
 export type Tally = Readonly<Record<Served, number>> & {
-  /** Succeeded in time, of all that nodes were asked that ran: without those that are `open` or `down`. */
+  /**
+   * The share that succeeded in time, from 0 to 1, not counting `open` and `down`. Null without any requests.
+   */
   readonly availability: number | null;
-  /** For operations that succeeded, virtual milliseconds, by nearest rank; null without any. */
+  /** Latency of successful operations (nearest rank), in virtual milliseconds. Null if none succeeded. */
   readonly median: number | null;
   readonly p99: number | null;
   readonly stale: number;
@@ -54,26 +56,29 @@ export type Tally = Readonly<Record<Served, number>> & {
 
 export type Interval = { readonly from: number; readonly until: number };
 
-/** Some nodes with their tally; `lasted`: how long they were a side, virtual milliseconds. */
+/**
+ * A named set of nodes with its tally. A side also has `lasted`: how long it existed, in virtual
+ * milliseconds.
+ */
 export type GroupTally = { readonly name: string; readonly nodes: readonly string[]; readonly tally: Tally };
 export type SideTally = GroupTally & { readonly lasted: number };
 
 export type Scorecard = {
   readonly everybody: Tally;
   readonly groups: readonly GroupTally[];
-  /** The sides that there were, in the order in which they came about. */
+  /** Every side that existed, in order of first appearance. */
   readonly sides: readonly SideTally[];
-  /** When nobody could write anywhere, and when the same data could be written on more than one side. */
+  /** When no side accepted writes, and when more than one side accepted writes to the same data. */
   readonly withoutQuorum: readonly Interval[];
   readonly splitBrain: readonly Interval[];
-  /** How long replicas differed at most, virtual milliseconds. */
+  /** The longest period in which replicas differed, in virtual milliseconds. */
   readonly longestDivergence: number;
-  /** Times at which the number of keys that differ changed, with the new number. */
+  /** The number of diverged keys, at each time that it changed. */
   readonly divergence: readonly { readonly at: number; readonly keys: number }[];
   readonly conflicts: { readonly opened: number; readonly merged: number };
 };
 
-/** Counts a run. */
+/** Computes the scorecard of a run. */
 export function score({ operations, intervals, groups }: ScoredRun): Scorecard {
   const diverged = intervalsOf(intervals, (interval) => interval.diverged > 0);
   return {
@@ -93,7 +98,7 @@ export function score({ operations, intervals, groups }: ScoredRun): Scorecard {
 
 /** The targets that a class sets in advance. Null: no target. */
 export type ServiceTargets = {
-  /** The least share of operations that succeed, from 0 to 1. */
+  /** The minimum share of successful operations, from 0 to 1. */
   readonly availability: number | null;
   /** How stale a read may be, virtual milliseconds. */
   readonly window: number | null;
@@ -108,12 +113,12 @@ export function availabilityResult({ availability }: Tally, promised: number): T
   return availability >= promised ? 'kept' : 'broken';
 }
 
-/** How many operations there were, whatever became of them. */
+/** The total number of operations, whatever their outcome. */
 export function countOf({ ok, fail, info, late, open, down }: Tally): number {
   return ok + fail + info + late + open + down;
 }
 
-/** All time during which something held. */
+/** The total duration of the intervals. */
 export function timeOf(intervals: readonly Interval[]): number {
   return intervals.reduce((sum, { from, until }) => sum + until - from, 0);
 }
@@ -127,22 +132,22 @@ function tallyOf(operations: readonly ScoredOperation[]): Tally {
     if (isLost) counts.lost++;
     if (took !== null) times.push(took);
   }
-  const asked = counts.ok + counts.fail + counts.info + counts.late;
+  const requests = counts.ok + counts.fail + counts.info + counts.late;
   times.sort((a, b) => a - b);
   return {
     ...counts,
-    availability: asked === 0 ? null : counts.ok / asked,
-    median: rank(times, 50),
-    p99: rank(times, 99),
+    availability: requests === 0 ? null : counts.ok / requests,
+    median: percentile(times, 50),
+    p99: percentile(times, 99),
   };
 }
 
 /** The nearest-rank percentile of sorted numbers. */
-function rank(sorted: readonly number[], percent: number): number | null {
+function percentile(sorted: readonly number[], percent: number): number | null {
   return sorted[Math.max(0, Math.ceil((percent * sorted.length) / 100) - 1)] ?? null;
 }
 
-/** An operation belongs to the side on which its node was when it was asked. */
+/** An operation counts for the side that its node was on when it was invoked. */
 function sidesOf(
   operations: readonly ScoredOperation[],
   intervals: readonly StableInterval[],
@@ -164,15 +169,15 @@ function sidesOf(
     );
     if (side !== undefined) found.get(side.nodes.join(' '))?.operations.push(operation);
   }
-  return [...found.values()].map(({ side, lasted, operations: asked }) => {
-    return { name: nameOf(side, groups), nodes: side.nodes, lasted, tally: tallyOf(asked) };
+  return [...found.values()].map(({ side, lasted, operations: requests }) => {
+    return { name: nameOf(side, groups), nodes: side.nodes, lasted, tally: tallyOf(requests) };
   });
 }
 
-/** A side by its groups, with how many of a group there are where it is not all of them. */
-function nameOf({ nodes, groups: on }: ScoredSide, groups: ScoredRun['groups']): string {
-  if (nodes.length === 1 || on.length === 0) return nodes.join(' + ');
-  const parts = on.map((name) => {
+/** Names a side after its groups, with a count for each group that is only partly on it. */
+function nameOf({ nodes, groups: sideGroups }: ScoredSide, groups: ScoredRun['groups']): string {
+  if (nodes.length === 1 || sideGroups.length === 0) return nodes.join(' + ');
+  const parts = sideGroups.map((name) => {
     const members = groups.find((group) => group.name === name)?.nodes ?? [];
     const here = members.filter((node) => nodes.includes(node));
     return here.length === members.length ? name : `${name} (${here.length} of ${members.length})`;
@@ -192,14 +197,14 @@ function intervalAt(intervals: readonly StableInterval[], at: number): StableInt
   return intervals[low - 1];
 }
 
-/** The times during which something held, those that touch joined. */
+/** The periods in which a condition held, with adjacent ones merged. */
 function intervalsOf(
   intervals: readonly StableInterval[],
-  holds: (interval: StableInterval) => boolean,
+  condition: (interval: StableInterval) => boolean,
 ): Interval[] {
   const found: { from: number; until: number }[] = [];
   for (const interval of intervals) {
-    if (!holds(interval) || interval.until === interval.from) continue;
+    if (!condition(interval) || interval.until === interval.from) continue;
     const last = found.at(-1);
     if (last !== undefined && last.until === interval.from) last.until = interval.until;
     else found.push({ from: interval.from, until: interval.until });

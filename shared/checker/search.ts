@@ -1,51 +1,54 @@
 import { spend } from '../base/work-budget.ts';
-import { isCertain, isObserver, type Operation } from './history.ts';
-import { Agenda } from './agenda.ts';
+import { isCertain, isReadOnly, type Operation } from './history.ts';
+import { PendingEvents } from './agenda.ts';
 import { Configurations } from './configurations.ts';
 import { DoneSet } from './done-set.ts';
 import { Frames } from './frames.ts';
-import { classesOf, REFUSED, type Machine } from './models/machine.ts';
+import { classesOf, REFUSED, type SequentialModel } from './models/machine.ts';
 
 /**
- * Looks for an order of the operations that their times allow and the object accepts: the search of Wing and Gong
- * (1993) with Lowe's memory of configurations (2017), in flat memory, with these reductions. Each is an exchange
- * argument: an order without the step left out exists whenever one with it does.
+ * The general linearizability search: Wing and Gong's backtracking (1993) with Lowe's cache of visited
+ * configurations (2017), in typed arrays. It adds the reductions below. Each rests on an exchange argument:
+ * if a valid order uses a skipped step, another valid order does not.
  *
- * R1 An operation that only looks, and may come next, does so at once; so does one whose effect nobody left minds.
- * R2 Operations of unknown outcome are optional: all is done when those that returned are.
- * R3 Of operations that do the same and may come next, the one that returned first does.
- * R4 A write of unknown outcome that the next operation overwrites need not have happened.
- * R5 A state from which some answer cannot come true any more is left at once (`Lookahead`).
- * R6 A state that was reached before with fewer of the operations of unknown outcome is left (`Configurations`).
+ * - R1: An eligible read-only operation is linearized at once, as is one that affects no remaining result.
+ * - R2: Operations with an unknown outcome are optional. The search succeeds once all others are placed.
+ * - R3: Of several equivalent eligible operations, only the one that returned first is tried.
+ * - R4: A write with an unknown outcome is never followed directly by an overwrite.
+ * - R5: A state in which a remaining result has become impossible is pruned (`Lookahead`).
+ * - R6: A state already reached with fewer unknown-outcome operations is pruned (`Configurations`).
  */
 export class Search {
-  readonly #machine: Machine;
-  readonly #agenda: Agenda;
+  readonly #machine: SequentialModel;
+  readonly #agenda: PendingEvents;
   readonly #classes: Int32Array;
   readonly #observers: Uint8Array;
   readonly #unknown: Uint8Array;
-  /** By operation its place in the order of returns, and the other way round. */
+  /** Each operation's rank by return time, and the inverse mapping. */
   readonly #ranks: Int32Array;
   readonly #byRank: Int32Array;
   readonly #done: DoneSet;
   readonly #seen: Configurations;
-  /** Operations in the order in which they were taken. */
+  /** The linearization so far. */
   readonly #order: Int32Array;
   #taken = 0;
   #certainLeft: number;
   readonly #frames: Frames;
-  /** By class, the rank of the candidate that stands for it while candidates are collected; -1 for none. */
+  /**
+   * Scratch space for `#collect`: the best rank in each equivalence class (-1 for none), and the classes
+   * seen.
+   */
   readonly #standing: Int32Array;
   readonly #stood: Int32Array;
   #steps = 0;
   #verdict: 'ok' | 'violated' | null = null;
 
-  /** The operations have to be sorted by call, and the machine be made for them. */
-  constructor(operations: readonly Operation[], machine: Machine) {
+  /** The operations must be sorted by call time, and `machine` must be built for them. */
+  constructor(operations: readonly Operation[], machine: SequentialModel) {
     this.#machine = machine;
-    this.#agenda = new Agenda(operations);
+    this.#agenda = new PendingEvents(operations);
     this.#classes = classesOf(operations);
-    this.#observers = Uint8Array.from(operations, (operation) => (isObserver(operation) ? 1 : 0));
+    this.#observers = Uint8Array.from(operations, (operation) => (isReadOnly(operation) ? 1 : 0));
     this.#unknown = Uint8Array.from(operations, (operation) => (isCertain(operation) ? 0 : 1));
     this.#byRank = byReturn(operations);
     this.#ranks = new Int32Array(operations.length);
@@ -61,17 +64,17 @@ export class Search {
     else this.#open(-1, machine.start);
   }
 
-  /** How many steps were tried so far. */
+  /** The number of steps taken so far. */
   get steps(): number {
     return this.#steps;
   }
 
-  /** True if it gave up because it would need too much memory. */
+  /** True if the search gave up at the memory limit. */
   get isExhausted(): boolean {
     return this.#seen.isFull;
   }
 
-  /** Searches on for a number of steps. Null when they did not suffice. */
+  /** Continues for at most `steps` steps. Returns null if still undecided. */
   run(steps: number): 'ok' | 'violated' | null {
     const end = this.#steps + steps;
     while (this.#verdict === null && this.#steps < end && !this.#seen.isFull) {
@@ -82,7 +85,7 @@ export class Search {
     return this.#verdict;
   }
 
-  /** Tries the next candidate of the innermost frame, or leaves it. */
+  /** Tries the top frame's next candidate, or backtracks if there is none. */
   #advance(): void {
     const rank = this.#frames.next();
     if (rank === -1) {
@@ -108,17 +111,17 @@ export class Search {
     return this.#seen.add(this.#done.row, length);
   }
 
-  /** Enters a state: takes what need not wait, and lists what may come next. */
+  /** Pushes a frame for a new state: applies R1, then collects the candidates. */
   #open(operation: number, state: number): void {
     const taken = this.#taken;
     const settled = this.#settle(state);
-    // R4: an operation of unknown outcome led here, and nobody has looked since.
+    // R4: the last operation has an unknown outcome, and nothing has read its effect.
     const isUnseen = operation !== -1 && this.#unknown[operation] === 1 && this.#taken === taken;
     this.#frames.enter(settled, operation === -1 ? 0 : taken - 1);
     this.#collect(settled, isUnseen ? this.#machine.overwrites : null);
   }
 
-  /** R1: takes all that may come next and need not wait, until there is nothing more; returns the state then. */
+  /** R1: linearizes operations that need no branching until none is left, and returns the resulting state. */
   #settle(start: number): number {
     const { next, head } = this.#agenda;
     let state = start;
@@ -130,7 +133,7 @@ export class Search {
       }
       state = this.#machine.step(state, entry);
       this.#take(entry);
-      // Its return may have been what held the others back, and is behind: begin again.
+      // Removing its return may have made later calls eligible, so rescan from the start.
       entry = next[head] as number;
     }
     return state;
@@ -142,19 +145,19 @@ export class Search {
     return this.#machine.step(state, operation) !== REFUSED;
   }
 
-  /** R3: what may come next, one for each class, those that returned first first. */
-  #collect(state: number, fruitless: Uint8Array | null): void {
+  /** R3: offers one eligible operation per equivalence class, earliest return first. */
+  #collect(state: number, skipped: Uint8Array | null): void {
     const { next, head } = this.#agenda;
     let classes = 0;
     for (let entry = next[head] as number; entry !== head; entry = next[entry] as number) {
       if (this.#agenda.isReturn(entry)) break;
-      if (fruitless !== null && fruitless[entry] === 1) continue;
+      if (skipped !== null && skipped[entry] === 1) continue;
       if (this.#machine.step(state, entry) === REFUSED) continue;
       const kind = this.#classes[entry] as number;
       const rank = this.#ranks[entry] as number;
-      const standing = this.#standing[kind] as number;
-      if (standing === -1) this.#stood[classes++] = kind;
-      if (standing === -1 || rank < standing) this.#standing[kind] = rank;
+      const bestRank = this.#standing[kind] as number;
+      if (bestRank === -1) this.#stood[classes++] = kind;
+      if (bestRank === -1 || rank < bestRank) this.#standing[kind] = rank;
     }
     for (let i = 0; i < classes; i++) {
       const kind = this.#stood[i] as number;
@@ -180,7 +183,7 @@ export class Search {
   }
 }
 
-/** The numbers of the operations in the order of their returns; those of unknown outcome last, by call. */
+/** The operation indexes sorted by return time. Unknown outcomes come last, in call order. */
 function byReturn(operations: readonly Operation[]): Int32Array {
   const returns = Float64Array.from(operations, ({ ret }) => ret);
   return Int32Array.from(operations.keys()).sort((a, b) => {

@@ -1,5 +1,5 @@
-/** A time during which the same nodes ran. Times follow each other without a gap. */
-type Watched = {
+/** An interval in which the same nodes were running. Intervals follow each other without gaps. */
+type ObservedInterval = {
   readonly from: number;
   readonly until: number;
   readonly sides: readonly { readonly nodes: readonly string[] }[];
@@ -9,10 +9,10 @@ type Watched = {
 export type ServedRequest = {
   readonly node: string;
   readonly invoked: number;
-  /** Null while nothing has come back. */
+  /** Null while there is no response. */
   readonly returned: number | null;
   readonly class: 'ok' | 'fail' | 'info';
-  /** It waits for somebody else by its nature, as for a lock: however long that takes says nothing. */
+  /** The request blocks by design, as on a lock, so it is never late. */
   readonly isPatient: boolean;
 };
 
@@ -21,35 +21,44 @@ export type Served =
   | 'ok'
   | 'fail'
   | 'info'
-  /** No answer within the time that people wait, whatever came later. */
+  /** No successful response within `ANSWER_MAX`, and no error. */
   | 'late'
-  /** Asked a moment ago: it does not count yet. */
+  /** Still pending and not yet late. It is not counted. */
   | 'open'
-  /** Its node did not run, or stopped before it could answer: the theorem speaks of nodes that run. It does not count. */
+  /**
+   * Its node was down, or crashed before responding. It is not counted: CAP availability covers only live
+   * nodes.
+   */
   | 'down';
 
-/** People wait so long for an answer, virtual milliseconds: the usual limit for keeping their attention (Nielsen, 1993). */
+/**
+ * How long a user waits for a response, in virtual milliseconds: the usual limit of attention (Nielsen,
+ * 1993).
+ */
 export const ANSWER_MAX = 10_000;
 
-/** A page may see so late that a node has stopped, virtual milliseconds. */
-const SEEN_LATE_MAX = 1000;
+/** How late a page may notice that a node has stopped, in virtual milliseconds. */
+const MAX_OBSERVATION_LAG = 1000;
 
 /**
  * Classifies each operation, in the order given. `intervals`: the observed states of the cluster; before the first, all
  * nodes count as running.
  */
-export function servedAs(operations: readonly ServedRequest[], intervals: readonly Watched[]): Served[] {
+export function servedAs(
+  operations: readonly ServedRequest[],
+  intervals: readonly ObservedInterval[],
+): Served[] {
   const end = operations.reduce(
     (time, { invoked, returned }) => Math.max(time, returned ?? invoked),
     intervals.at(-1)?.until ?? 0,
   );
   const unserved = operations.filter((operation) => !isServed(operation));
-  const stops = stopsOf(new Set(unserved.map(({ node }) => node)), intervals);
+  const outages = outagesOf(new Set(unserved.map(({ node }) => node)), intervals);
   return operations.map((operation): Served => {
     if (isServed(operation)) return 'ok';
     const { node, invoked, returned, class: outcome, isPatient } = operation;
-    const isStopped = (stops.get(node) ?? []).some(
-      ({ from, until }) => from <= triedUntil(operation) && until > invoked,
+    const isStopped = (outages.get(node) ?? []).some(
+      ({ from, until }) => from <= outageDeadline(operation) && until > invoked,
     );
     if (isStopped) return outcome === 'ok' && returned !== null ? 'ok' : 'down';
     if (returned !== null && outcome !== 'ok') return outcome;
@@ -61,22 +70,26 @@ function isServed({ invoked, returned, class: outcome, isPatient }: ServedReques
   return outcome === 'ok' && returned !== null && (isPatient || returned - invoked <= ANSWER_MAX);
 }
 
-/** Until when a stop of the node explains that an operation was not served. */
-function triedUntil({ invoked, returned, class: outcome }: ServedRequest): number {
+/** The latest time at which an outage of the node can begin and still explain the unserved request. */
+function outageDeadline({ invoked, returned, class: outcome }: ServedRequest): number {
   const until = Math.min(returned ?? Infinity, invoked + ANSWER_MAX);
-  // A node that is down refuses at once, and one that stops leaves nobody knowing: both at the very instant.
+  // An instant rejection or an unknown outcome coincides with the outage, which may be observed slightly
+  // later.
   const isSudden = outcome === 'info' ? returned === until : returned === invoked;
-  return isSudden ? until + SEEN_LATE_MAX : until;
+  return isSudden ? until + MAX_OBSERVATION_LAG : until;
 }
 
-type Stop = { readonly from: number; until: number };
+type Outage = { readonly from: number; until: number };
 
-/** The times during which each of these nodes did not run, in order; the last one may go on. */
-function stopsOf(nodes: ReadonlySet<string>, intervals: readonly Watched[]): Map<string, Stop[]> {
-  const stops = new Map<string, Stop[]>([...nodes].map((node) => [node, []]));
+/** The outages of each of these nodes, in order. The last one may be open-ended. */
+function outagesOf(
+  nodes: ReadonlySet<string>,
+  intervals: readonly ObservedInterval[],
+): Map<string, Outage[]> {
+  const outages = new Map<string, Outage[]>([...nodes].map((node) => [node, []]));
   intervals.forEach(({ from, until, sides }, index) => {
     const running = new Set(sides.flatMap((side) => side.nodes));
-    for (const [node, known] of stops) {
+    for (const [node, known] of outages) {
       if (running.has(node)) continue;
       const end = index === intervals.length - 1 ? Infinity : until;
       const last = known.at(-1);
@@ -84,5 +97,5 @@ function stopsOf(nodes: ReadonlySet<string>, intervals: readonly Watched[]): Map
       else known.push({ from, until: end });
     }
   });
-  return stops;
+  return outages;
 }

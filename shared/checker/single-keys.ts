@@ -1,20 +1,20 @@
 import { groupBy, type Model, type Operation } from './history.ts';
 import { accessesOf } from './models/transactions.ts';
 
-/** What transactions did to one key, each access as an operation of its own. */
+/** The accesses of all transactions to one key, each as a separate operation. */
 export type SingleKey = { readonly model: Model; readonly operations: readonly Operation[] };
 
-/** The places of a transaction's accesses lie between its own and the next one's. */
-const STEP = 1 / 1024;
+/** Gives each access a fractional position between its transaction's and the next one's. */
+const POSITION_STEP = 1 / 1024;
 
 /**
- * Splits transactions by key. Where the accesses to one key alone cannot be explained the transactions cannot either, and
- * that is found much faster. Their `at` has the place of the transaction as its whole part.
+ * Projects transactions onto single keys. If one key is not linearizable then neither are the transactions,
+ * and one key is much faster to check. The integer part of each `at` is the transaction's position.
  */
 export function singleKeysOf(operations: readonly Operation[]): SingleKey[] {
   const accesses = operations.flatMap((operation) =>
     accessesOf(operation).map(({ kind, key, value }, index): Operation => {
-      const at = operation.at + Math.min(index, 1023) * STEP;
+      const at = operation.at + Math.min(index, 1023) * POSITION_STEP;
       const [written, seen] = kind === 'read' ? [null, value] : [value, null];
       return { ...operation, at, kind, key, value: written, out: seen };
     }),

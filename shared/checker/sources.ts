@@ -3,88 +3,87 @@ import { groupBy, isCertain, textOf, type Operation } from './history.ts';
 import { valueSeenBy, valueWritten } from './models/register.ts';
 import { Overwrites } from './overwrites.ts';
 
-/** The write that each operation saw. Null stands for the unwritten value, which nobody wrote. */
+/** The reads-from relation: the write that each reader saw. Null stands for the initial value. */
 export type Sources = ReadonlyMap<Operation, Operation | null>;
 
 /**
- * `ambiguous`: equal values were written more than once, and time does not tell which of them was seen. `nobody`:
- * what the reader saw was never written, or every write of it was by then overwritten, as `evidence` shows.
+ * `ambiguous`: a value was written more than once, and the timing does not show which write was read.
+ * `nobody`: the value read was never written, or every write of it had been overwritten, as `evidence` shows.
  */
-export type SourcesFound =
+export type SourcesResult =
   | { readonly kind: 'known'; readonly sources: Sources }
   | { readonly kind: 'ambiguous' }
   | {
       readonly kind: 'nobody';
       readonly reader: Operation;
       readonly evidence: readonly Operation[];
-      /** The pairs of reader and write that are known, as far as it was asked. */
+      /** The part of the reads-from relation found so far. */
       readonly sources: Sources;
     };
 
-/** The unwritten value as a text. */
+/** The initial value in canonical form. */
 export const UNWRITTEN = textOf(null);
 
 /**
- * Finds for every read, and for every compare-and-set that took place, the one write that it can have seen. Where
- * several wrote that value, one comes into question unless it began after the read had ended, or was surely
- * overwritten before the read began.
+ * Matches every read and successful compare-and-set with the one write that it can have seen. If several
+ * writes have that value, it rules out those that began after the read ended or were definitely overwritten
+ * before it began.
  */
-export function findSources(operations: readonly Operation[]): SourcesFound {
+export function findSources(operations: readonly Operation[]): SourcesResult {
   const writes = operations.filter(isWrite);
   const byValue = groupBy(writes, (write) => textOf(valueWritten(write)));
-  const rivals = new Map<string, Writers>();
+  const writersByValue = new Map<string, Writers>();
   const overwrites = new Overwrites(writes);
   const sources = new Map<Operation, Operation | null>();
-  const waiting = operations.filter((operation) => isCertain(operation) && valueSeenBy(operation).length > 0);
-  const asked = new Set(waiting);
-  for (let reader = waiting.pop(); reader !== undefined; reader = waiting.pop()) {
+  const queue = operations.filter((operation) => isCertain(operation) && valueSeenBy(operation).length > 0);
+  const queued = new Set(queue);
+  for (let reader = queue.pop(); reader !== undefined; reader = queue.pop()) {
     const value = valueSeenBy(reader)[0] ?? UNWRITTEN;
     const writers = byValue.get(value) ?? [];
     let source: Operation | null | undefined = writers[0];
     if (writers.length !== 1 || value === UNWRITTEN || source === reader) {
-      const possible = rivals.get(value) ?? new Writers(writers);
-      rivals.set(value, possible);
-      const gone = overwrites.latestBefore(reader.call);
-      const found = possible.candidates(reader, value === UNWRITTEN, gone);
+      const possible = writersByValue.get(value) ?? new Writers(writers);
+      writersByValue.set(value, possible);
+      const overwrite = overwrites.latestBefore(reader.call);
+      const found = possible.candidates(reader, value === UNWRITTEN, overwrite);
       if (found.length > 1) return { kind: 'ambiguous' };
       const [candidate] = found;
       if (candidate === undefined) {
-        return { kind: 'nobody', reader, evidence: possible.evidence(gone), sources };
+        return { kind: 'nobody', reader, evidence: possible.evidence(overwrite), sources };
       }
       source = candidate;
     }
     assert(source !== undefined, 'a value that was written has a writer');
     sources.set(reader, source);
-    // An operation whose effect was seen has happened; a compare-and-set of unknown outcome that happened has seen
-    // something too.
-    if (source?.kind !== 'cas' || asked.has(source)) continue;
-    asked.add(source);
-    waiting.push(source);
+    // A compare-and-set with an unknown outcome that was read did take effect, so it needs a source too.
+    if (source?.kind !== 'cas' || queued.has(source)) continue;
+    queued.add(source);
+    queue.push(source);
   }
   return { kind: 'known', sources };
 }
 
 /**
- * The operations that prove that one of unknown outcome took place: who saw what it wrote, and who saw that, up to an
- * answer.
+ * Proves that an operation with an unknown outcome took effect, by a chain of readers up to one that
+ * returned.
  */
 export function proofOf(operation: Operation, sources: Sources): Operation[] {
   if (isCertain(operation)) return [];
-  // A reader stands before its source among the sources: the first one was not found by way of the operation itself.
+  // Readers are inserted before their sources, so the first reader does not depend on this operation.
   const reader = [...sources].find(([, source]) => source === operation)?.[0];
   return reader === undefined ? [] : [reader, ...proofOf(reader, sources)];
 }
 
-/** True if it changes the register, or may. */
+/** True if the operation changes the register, or may have. */
 export function isWrite({ kind, out }: Operation): boolean {
   return kind === 'write' || kind === 'claim' || (kind === 'cas' && out !== false);
 }
 
-/** All who wrote one value, by call. */
+/** All writes of one value, in call order. */
 class Writers {
   readonly #certain: readonly Operation[];
   readonly #unknown: readonly Operation[];
-  /** By place among the certain ones, the latest return up to there. */
+  /** Entry i is the latest return time among the first i + 1 completed writes. */
   readonly #latestReturns: Float64Array;
 
   constructor(writers: readonly Operation[]) {
@@ -95,14 +94,18 @@ class Writers {
   }
 
   /**
-   * The writes that the reader can have seen, at most two; `gone` is the last overwrite that was surely complete by
-   * then.
+   * Up to two writes that the reader can have seen. `overwrite` is the last-called write completed before it
+   * began.
    */
-  candidates(reader: Operation, isUnwritten: boolean, gone: Operation | undefined): (Operation | null)[] {
-    // A value that nobody wrote can only be the unwritten value, however late it was read.
+  candidates(
+    reader: Operation,
+    isUnwritten: boolean,
+    overwrite: Operation | undefined,
+  ): (Operation | null)[] {
+    // If no operation wrote the value, it can only be the initial value, however late it was read.
     if (this.#certain.length + this.#unknown.length === 0) return isUnwritten ? [null] : [];
-    const found: (Operation | null)[] = isUnwritten && gone === undefined ? [null] : [];
-    const since = gone?.call ?? -Infinity;
+    const found: (Operation | null)[] = isUnwritten && overwrite === undefined ? [null] : [];
+    const since = overwrite?.call ?? -Infinity;
     for (const writer of this.#unknown) {
       if (found.length < 2 && writer !== reader && writer.call <= reader.ret) found.push(writer);
     }
@@ -114,8 +117,8 @@ class Writers {
     return found;
   }
 
-  /** The operations that show that none of them can have been seen: themselves and what overwrote them. */
-  evidence(gone: Operation | undefined): Operation[] {
-    return [...this.#certain, ...this.#unknown, ...(gone === undefined ? [] : [gone])];
+  /** The proof that none of these writes can have been seen: the writes, and the one that overwrote them. */
+  evidence(overwrite: Operation | undefined): Operation[] {
+    return [...this.#certain, ...this.#unknown, ...(overwrite === undefined ? [] : [overwrite])];
   }
 }

@@ -1,17 +1,19 @@
+// Phrases for describing operations in the checker's explanations.
+
 import type { Json } from '../base/json.ts';
 import { isCertain, textOf, type Label, type Operation } from './history.ts';
 import { accessesOf, type Access } from './models/transactions.ts';
 import type { Transfer } from './models/bank.ts';
 
-/** A cut of the network, for a story to mention: when it was made and healed, and who was on which side. */
+/** A network partition: when it began and healed, and the clients on each side. */
 export type Cut = {
   readonly from: number;
-  /** Null while it lasts. */
+  /** Null if it has not healed. */
   readonly until: number | null;
   readonly sides: readonly (readonly Label[])[];
 };
 
-/** A client by its name. */
+/** The display name of the operation's client. */
 export function nameOf({ line: { client } }: Operation): string {
   if (client === null) return 'somebody';
   return typeof client === 'string' ? client : `client ${client}`;
@@ -21,7 +23,9 @@ export function seconds(time: number): string {
   return `${(time / 1000).toFixed(2)} s`;
 }
 
-/** A value in a sentence about an operation. A text has quotes where it would read like something else. */
+/**
+ * Formats a value for a sentence. Strings are quoted only if the history has lookalikes, such as 1 and "1".
+ */
 export function show(value: Json, { alike }: Pick<Operation, 'alike'>): string {
   if (value === null) return 'nothing';
   if (value === '') return '"" (an empty string)';
@@ -51,9 +55,9 @@ function verb(operation: Operation): string {
     case 'write':
       return value === null ? 'deleted it' : `wrote ${show(line.value, operation)}`;
     case 'claim':
-      return claimed(operation);
+      return describeClaim(operation);
     case 'cas': {
-      if (line.op !== 'cas') return claimed(operation);
+      if (line.op !== 'cas') return describeClaim(operation);
       const [from, to] = line.value as [Json, Json];
       return refused
         ? `did not find ${show(from, operation)}`
@@ -81,19 +85,19 @@ function verb(operation: Operation): string {
     }
     case 'transact':
       return `${accessesOf(operation)
-        .map((access) => accessed(access, operation))
+        .map((access) => describeAccess(access, operation))
         .join(', ')} in one transaction`;
     case 'open':
       return `opened the accounts with ${show(value, operation)}`;
   }
 }
 
-function accessed({ kind, label, value }: Access, operation: Operation): string {
+function describeAccess({ kind, label, value }: Access, operation: Operation): string {
   const verbs = { read: 'read', write: 'wrote', append: 'appended' } as const;
   return `${verbs[kind]} ${show(value, operation)} under ${show(label, operation)}`;
 }
 
-function claimed(operation: Operation): string {
+function describeClaim(operation: Operation): string {
   const { op, key, value } = operation.line;
   return op === 'hold'
     ? `took the lock ${key} for ${show(value, operation)}`

@@ -4,21 +4,21 @@ import { findConflict, type Block, type Member } from './zones.ts';
 
 export type TextVerdict =
   | { readonly kind: 'ok' | 'undecided' }
-  /** `evidence` cannot be ordered, even alone. */
+  /** `evidence` is a subset of the operations that is not linearizable by itself. */
   | { readonly kind: 'violated'; readonly evidence: readonly Operation[] };
 
 /**
- * Decides a list or text of one key in O(n log n), when every appended item is unique and every read can be taken
- * apart into items. A read then tells the order of all that it shows, so that a write, the appends after it and the
- * reads between them are one block (`zones.ts`). An append that nobody saw is a block by itself: it may stand
- * behind any other.
+ * Checks an appendable list or string in O(n log n), provided that appended items are unique and every read
+ * splits into items unambiguously. A read then reveals the order of its items, so a write, the appends after
+ * it and the reads between them form one block (zones.ts). An append that was never read is a block by
+ * itself.
  */
 export function decideText(operations: readonly Operation[]): TextVerdict {
   if (operations.some(({ kind }) => kind === 'cas')) return { kind: 'undecided' };
   const view = textViewOf(operations);
-  const judged = withoutEmptyStart(operations, view);
-  const tree = new Tree(judged, view);
-  const reads = judged.filter(({ kind }) => kind === 'read');
+  const relevant = withoutEmptyStart(operations, view);
+  const tree = new PrefixTree(relevant, view);
+  const reads = relevant.filter(({ kind }) => kind === 'read');
   const texts = new Map(reads.map((read) => [read, view.text(read.out)]));
   const sorted = [...reads].sort((a, b) => (texts.get(a) ?? '').length - (texts.get(b) ?? '').length);
   for (const read of sorted) {
@@ -31,7 +31,10 @@ export function decideText(operations: readonly Operation[]): TextVerdict {
   return { kind: 'violated', evidence: tree.evidenceFor(named) };
 }
 
-/** A write of nothing before all else changes nothing, but would be mistaken for the unwritten value. */
+/**
+ * Drops an initial write of the empty value. It changes nothing, but would be ambiguous with the initial
+ * value.
+ */
 function withoutEmptyStart(operations: readonly Operation[], view: TextView): readonly Operation[] {
   const first = operations.find(({ kind, value }) => kind === 'write' && view.text(value) === '');
   if (first === undefined || operations.some((other) => other !== first && other.call <= first.ret))
@@ -39,42 +42,42 @@ function withoutEmptyStart(operations: readonly Operation[], view: TextView): re
   return operations.filter((operation) => operation !== first);
 }
 
-/** A text that was seen: what made it out of the text before. */
-type Node = {
-  readonly parent: Node | null;
+/** A prefix of a value that was read. `maker` is the write or append that produced it from its parent. */
+type PrefixNode = {
+  readonly parent: PrefixNode | null;
   readonly maker: Operation | null;
   readonly text: string;
   readonly depth: number;
-  /** Which block it belongs to; that of the unwritten text is UNWRITTEN. */
+  /** The ID of its block. The block that starts from the initial value is UNWRITTEN. */
   readonly block: number;
-  /** A read that shows this text or a longer one. */
+  /** A read whose result has this prefix. */
   readonly shownBy: Operation;
-  child: Node | null;
+  child: PrefixNode | null;
 };
 
 const UNWRITTEN = 0;
 
-/** The texts that reads show, each below the one that it was appended to. */
-class Tree {
+/** The prefixes of all values read, each linked to the prefix that it extends. */
+class PrefixTree {
   readonly #operations: readonly Operation[];
   readonly #view: TextView;
-  readonly #starts: Items;
-  readonly #appends: Items;
-  readonly #nodes = new Map<Operation, Node>();
-  readonly #reads: { readonly read: Operation; readonly node: Node }[] = [];
-  /** The block that begins with the unwritten text; null while nobody has seen it. */
-  #unwritten: Node | null = null;
-  /** The node that the read before ended at: often a prefix of the next. */
-  #latest: Node | null = null;
+  readonly #starts: ItemIndex;
+  readonly #appends: ItemIndex;
+  readonly #nodes = new Map<Operation, PrefixNode>();
+  readonly #reads: { readonly read: Operation; readonly node: PrefixNode }[] = [];
+  /** The node of the initial value. Null until a read needs it. */
+  #unwritten: PrefixNode | null = null;
+  /** The node at which the previous read ended, which is often a prefix of the next read. */
+  #latest: PrefixNode | null = null;
 
   constructor(operations: readonly Operation[], view: TextView) {
     this.#operations = operations;
     this.#view = view;
-    this.#starts = new Items(operations, 'write', view.text);
-    this.#appends = new Items(operations, 'append', view.item);
+    this.#starts = new ItemIndex(operations, 'write', view.text);
+    this.#appends = new ItemIndex(operations, 'append', view.item);
   }
 
-  /** Finds what a read shows. Null when it fits with what is known. */
+  /** Splits a read's result into items and adds it to the tree. Returns null if it is consistent so far. */
   place(read: Operation, text: string): TextVerdict | null {
     if (this.#starts.isAmbiguous('') || this.#starts.at('', 0) !== null) return { kind: 'undecided' };
     let node = this.#latest !== null && text.startsWith(this.#latest.text) ? this.#latest : null;
@@ -87,7 +90,7 @@ class Tree {
       if (append !== null && start !== null) return { kind: 'undecided' };
       const found = append ?? start;
       if (found === null) return { kind: 'violated', evidence: this.evidenceFor([read]) };
-      const parent: Node | null = node ?? (append === null ? null : this.#unwrittenSeenBy(read));
+      const parent: PrefixNode | null = node ?? (append === null ? null : this.#unwrittenSeenBy(read));
       const next = this.#step(parent, found, read);
       if (next === null)
         return { kind: 'violated', evidence: this.evidenceFor(this.#fork(found.maker, read, parent)) };
@@ -116,7 +119,7 @@ class Tree {
     return [...blocks].map(([block, members]) => ({ members, isFirst: block === UNWRITTEN }));
   }
 
-  /** Operations with all that shows where they stand. */
+  /** Adds the reads and writes that establish the positions of the given operations. */
   evidenceFor(named: readonly Operation[]): Operation[] {
     const evidence = new Set(named);
     for (const operation of named) {
@@ -130,7 +133,7 @@ class Tree {
     return [...evidence];
   }
 
-  #unwrittenSeenBy(read: Operation): Node {
+  #unwrittenSeenBy(read: Operation): PrefixNode {
     this.#unwritten ??= {
       parent: null,
       maker: null,
@@ -143,12 +146,15 @@ class Tree {
     return this.#unwritten;
   }
 
-  /** The node of an item behind its parent; null when the item stands elsewhere, or another stands there. */
-  #step(parent: Node | null, { maker, text }: Item, read: Operation): Node | null {
+  /**
+   * Finds or creates the item's node under `parent`. Null if the item has another parent, or the parent
+   * another child.
+   */
+  #step(parent: PrefixNode | null, { maker, text }: Item, read: Operation): PrefixNode | null {
     const known = this.#nodes.get(maker);
     if (known !== undefined) return known.parent === parent ? known : null;
     if (parent !== null && parent.child !== null) return null;
-    const node: Node = {
+    const node: PrefixNode = {
       parent,
       maker,
       text: (parent?.text ?? '') + text,
@@ -162,13 +168,15 @@ class Tree {
     return node;
   }
 
-  /** Two reads show the same append behind different texts, or different appends behind the same. */
-  #fork(maker: Operation, read: Operation, parent: Node | null): Operation[] {
+  /** The two reads that show one append after different prefixes, or different appends after one prefix. */
+  #fork(maker: Operation, read: Operation, parent: PrefixNode | null): Operation[] {
     const other = this.#nodes.get(maker)?.shownBy ?? parent?.child?.shownBy;
     return other === undefined ? [read] : [read, other];
   }
 
-  /** Everybody whose items stand in what a read shows, as far as they can be told apart. */
+  /**
+   * The writes and appends whose items appear in a read's result, up to the first that cannot be identified.
+   */
   #makersIn(read: Operation): Operation[] {
     const text = this.#view.text(read.out);
     const makers: Operation[] = [];
@@ -184,8 +192,8 @@ class Tree {
 
 type Item = { readonly maker: Operation; readonly text: string };
 
-/** The items that writes or appends leave, to be found in a text. */
-class Items {
+/** An index of the strings that writes or appends produce, for splitting a read's result. */
+class ItemIndex {
   readonly #makers = new Map<string, Operation[]>();
   readonly #lengths: readonly number[];
 
@@ -202,12 +210,12 @@ class Items {
     return (this.#makers.get(text)?.length ?? 0) > 1;
   }
 
-  /** The one item that stands in the text at a position; null when there is none. */
+  /** The item that occurs in `text` at `position`, or null if none does. */
   at(text: string, position: number): Item | 'ambiguous' | null {
     let found: Item | null = null;
     for (const length of this.#lengths) {
       const item = text.slice(position, position + length);
-      // The end of the text cuts an item short.
+      // The text ends before an item of this length would.
       if (item.length < length) continue;
       const [maker, ...more] = this.#makers.get(item) ?? [];
       if (maker === undefined) continue;

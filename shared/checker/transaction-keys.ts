@@ -1,48 +1,55 @@
+// The per-key ordering constraints that transaction-order.ts uses.
+
 import type { Json } from '../base/json.ts';
 import { textOf } from './history.ts';
 import type { Access } from './models/transactions.ts';
 
-/** The part of one key in a transaction, by its number. */
-export type Part = {
+/** What one transaction does to one key. `owner` is the transaction's index. */
+export type KeyPart = {
   readonly owner: number;
-  /** The state that it found, as a key numbers its states; null where it did not look. */
+  /** The state that it read, in the key's own numbering. Null if it did not read the key. */
   readonly found: number | null;
-  /** What it wrote or appended, as texts. */
+  /** The values that it wrote or appended, in canonical form. */
   readonly changes: readonly string[];
 };
 
-/** One that has to come first. It may be that another order does without: then it `isCertain` not. */
-export type Obstacle = { readonly owner: number; readonly isCertain: boolean };
+/**
+ * A transaction that must be placed first. `isCertain` is false if another order might avoid the dependency.
+ */
+export type Dependency = { readonly owner: number; readonly isCertain: boolean };
 
-/** One key while transactions are put into an order. */
-export interface Key {
-  /** What of a part is not possible yet; null when it may come next. 'never': no order helps, as far as this key can tell. */
-  obstacle(part: Part): Obstacle | 'never' | null;
-  place(part: Part): void;
+/** The state of one key while transactions are being ordered. */
+export interface KeyState {
+  /**
+   * What blocks this part. Null if it can be placed next, and 'never' if no other transaction can unblock it.
+   */
+  obstacle(part: KeyPart): Dependency | 'never' | null;
+  place(part: KeyPart): void;
 }
 
-/** A key as all transactions together show it, and what each of them did there; null where that cannot be told. */
-export type Shown = { readonly key: Key; readonly parts: readonly Part[] };
+/** A key's state, and each transaction's part in it. */
+export type KeyAnalysis = { readonly key: KeyState; readonly parts: readonly KeyPart[] };
 
-/** The accesses of a transaction to one key, in their order. */
+/** One transaction's accesses to one key, in order. */
 export type Accesses = { readonly owner: number; readonly accesses: readonly Access[] };
 
-/** The one who contradicts itself: it read something else than it had just written. */
-export type Contradiction = { readonly liar: number };
+/** An internally inconsistent transaction: a read contradicts its own earlier read or write. */
+export type InternalAnomaly = { readonly liar: number };
 
-export function keyOf(all: readonly Accesses[]): Shown | Contradiction | null {
+/** Analyses the accesses to one key. Returns null if they are too ambiguous for this algorithm. */
+export function analyseKey(all: readonly Accesses[]): KeyAnalysis | InternalAnomaly | null {
   const kinds = new Set(all.flatMap(({ accesses }) => accesses.map(({ kind }) => kind)));
   const isList =
     kinds.has('append') || all.some(({ accesses }) => accesses.some(({ value }) => Array.isArray(value)));
-  if (!isList) return registerOf(all);
-  return kinds.has('write') ? null : listOf(all);
+  if (!isList) return analyseRegister(all);
+  return kinds.has('write') ? null : analyseList(all);
 }
 
-/** The transactions that found each state of a key and are not placed yet. */
-class Waiting {
+/** For each state of a key, the unplaced transactions that read it. */
+class PendingReaders {
   readonly #readers = new Map<number, Set<number>>();
 
-  constructor(parts: readonly Part[]) {
+  constructor(parts: readonly KeyPart[]) {
     for (const { owner, found } of parts) {
       if (found === null) continue;
       const readers = this.#readers.get(found) ?? new Set();
@@ -50,23 +57,23 @@ class Waiting {
     }
   }
 
-  /** Somebody other than `owner` who has still to find this state. */
+  /** An unplaced reader of this state, other than `owner`. */
   other(state: number, owner: number): number | null {
     for (const reader of this.#readers.get(state) ?? []) if (reader !== owner) return reader;
     return null;
   }
 
-  place({ owner, found }: Part): void {
+  place({ owner, found }: KeyPart): void {
     if (found !== null) this.#readers.get(found)?.delete(owner);
   }
 }
 
-/** A list: its states are its lengths, and the longest that anybody read has the order of the items. */
-function listOf(all: readonly Accesses[]): Shown | Contradiction | null {
+/** Analyses a list. Its states are its lengths, and the longest read gives the order of the items. */
+function analyseList(all: readonly Accesses[]): KeyAnalysis | InternalAnomaly | null {
   const itemsOf = (value: Json) => (Array.isArray(value) ? (value as readonly Json[]).map(textOf) : []);
   let longest: readonly string[] = [];
   const writers = new Map<string, number>();
-  const parts: Part[] = [];
+  const parts: KeyPart[] = [];
   for (const { owner, accesses } of all) {
     const changes: string[] = [];
     let found: number | null = null;
@@ -88,50 +95,50 @@ function listOf(all: readonly Accesses[]): Shown | Contradiction | null {
     }
     parts.push({ owner, found, changes });
   }
-  return { key: new List(longest, writers, new Waiting(parts)), parts };
+  return { key: new ListState(longest, writers, new PendingReaders(parts)), parts };
 }
 
-class List implements Key {
+class ListState implements KeyState {
   readonly #longest: readonly string[];
   readonly #places: ReadonlyMap<string, number>;
   readonly #writers: ReadonlyMap<string, number>;
-  readonly #waiting: Waiting;
+  readonly #waiting: PendingReaders;
   #length = 0;
 
-  constructor(longest: readonly string[], writers: ReadonlyMap<string, number>, waiting: Waiting) {
+  constructor(longest: readonly string[], writers: ReadonlyMap<string, number>, waiting: PendingReaders) {
     this.#longest = longest;
     this.#places = new Map(longest.map((item, place) => [item, place]));
     this.#writers = writers;
     this.#waiting = waiting;
   }
 
-  obstacle({ owner, found, changes }: Part): Obstacle | 'never' | null {
+  obstacle({ owner, found, changes }: KeyPart): Dependency | 'never' | null {
     if (found !== null && found !== this.#length) return this.#writerAt(this.#length, owner);
     for (const [index, change] of changes.entries()) {
       const length = this.#length + index;
       const reader = this.#waiting.other(length, owner);
       if (reader !== null) return { owner: reader, isCertain: true };
-      // What nobody has read comes after all that somebody has.
+      // Items that were never read come after all items that were.
       const place = this.#places.get(change) ?? Math.max(length, this.#longest.length);
       if (place !== length) return this.#writerAt(length, owner);
     }
     return null;
   }
 
-  place(part: Part): void {
+  place(part: KeyPart): void {
     this.#waiting.place(part);
     this.#length += part.changes.length;
   }
 
-  /** The one who appended the item at a place. */
-  #writerAt(place: number, owner: number): Obstacle | 'never' {
+  /** The transaction that appended the item at this index. */
+  #writerAt(place: number, owner: number): Dependency | 'never' {
     const writer = this.#writers.get(this.#longest[place] ?? '');
     return writer === undefined || writer === owner ? 'never' : { owner: writer, isCertain: true };
   }
 }
 
-/** A register: its states are numbers for its values, and nothing tells which of two writes came first. */
-function registerOf(all: readonly Accesses[]): Shown | Contradiction | null {
+/** Analyses a register. Its states are interned values, and reads do not reveal the order of two writes. */
+function analyseRegister(all: readonly Accesses[]): KeyAnalysis | InternalAnomaly | null {
   const numbers = new Map<string, number>([[textOf(null), 0]]);
   const numberOf = (text: string) => {
     const number = numbers.get(text) ?? numbers.size;
@@ -139,53 +146,59 @@ function registerOf(all: readonly Accesses[]): Shown | Contradiction | null {
     return number;
   };
   const writers = new Map<number, number>();
-  const parts: Part[] = [];
+  const parts: KeyPart[] = [];
   for (const { owner, accesses } of all) {
-    let own: string | null = null;
+    let ownWrite: string | null = null;
     let found: number | null = null;
     for (const { kind, value } of accesses) {
       const text = textOf(value);
       if (kind === 'write') {
-        own = text;
+        ownWrite = text;
         continue;
       }
-      if (own === null ? found !== null && found !== numberOf(text) : own !== text) return { liar: owner };
-      if (own === null) found = numberOf(text);
+      if (ownWrite === null ? found !== null && found !== numberOf(text) : ownWrite !== text)
+        return { liar: owner };
+      if (ownWrite === null) found = numberOf(text);
     }
-    if (own !== null) {
-      const state = numberOf(own);
+    if (ownWrite !== null) {
+      const state = numberOf(ownWrite);
       if (state === 0 || writers.has(state)) return null;
       writers.set(state, owner);
     }
-    parts.push({ owner, found, changes: own === null ? [] : [own] });
+    parts.push({ owner, found, changes: ownWrite === null ? [] : [ownWrite] });
   }
-  return { key: new Register(numbers, writers, new Waiting(parts)), parts };
+  return { key: new RegisterState(numbers, writers, new PendingReaders(parts)), parts };
 }
 
-class Register implements Key {
+class RegisterState implements KeyState {
   readonly #numbers: ReadonlyMap<string, number>;
   readonly #writers: ReadonlyMap<number, number>;
-  readonly #waiting: Waiting;
+  readonly #waiting: PendingReaders;
   #state = 0;
 
-  constructor(numbers: ReadonlyMap<string, number>, writers: ReadonlyMap<number, number>, waiting: Waiting) {
+  constructor(
+    numbers: ReadonlyMap<string, number>,
+    writers: ReadonlyMap<number, number>,
+    waiting: PendingReaders,
+  ) {
     this.#numbers = numbers;
     this.#writers = writers;
     this.#waiting = waiting;
   }
 
-  obstacle({ owner, found, changes }: Part): Obstacle | 'never' | null {
+  obstacle({ owner, found, changes }: KeyPart): Dependency | 'never' | null {
     if (found !== null && found !== this.#state) {
       const writer = this.#writers.get(found);
       return writer === undefined || writer === owner ? 'never' : { owner: writer, isCertain: true };
     }
     if (changes.length === 0) return null;
     const reader = this.#waiting.other(this.#state, owner);
-    // Nothing came before what was there at first. Any other write might have.
+    // The initial value precedes every write. Any other value could have been ordered after this write
+    // instead.
     return reader === null ? null : { owner: reader, isCertain: this.#state === 0 };
   }
 
-  place(part: Part): void {
+  place(part: KeyPart): void {
     this.#waiting.place(part);
     for (const change of part.changes) this.#state = this.#numbers.get(change) ?? 0;
   }

@@ -1,17 +1,24 @@
 import { isCertain, type Operation } from './history.ts';
 import { accessesOf, type Access } from './models/transactions.ts';
-import { keyOf, type Accesses, type Key, type Obstacle, type Part } from './transaction-keys.ts';
+import {
+  analyseKey,
+  type Accesses,
+  type KeyState,
+  type Dependency,
+  type KeyPart,
+} from './transaction-keys.ts';
 
-/** What the answers of transactions tell of their order. `evidence` has no order by itself. */
+/** The result of ordering transactions. `evidence` is a subset that has no valid order by itself. */
 export type TransactionVerdict =
   | { readonly kind: 'ok' | 'undecided' }
   | { readonly kind: 'violated'; readonly evidence: readonly Operation[] };
 
 /**
- * Puts transactions into an order that their times allow and that explains every answer, one after the other: next comes
- * one that finds what it found, and takes it from nobody who has still to find it. A list tells the order of its items, so
- * that each of those who cannot come next names one that has to come before: in the end they name each other, which is a
- * proof that there is no order (Adya 1999; Kingsbury and Alvaro 2020). Registers tell less, and may leave it undecided.
+ * Builds a serial order that respects real time, greedily. A transaction can go next if its reads match the
+ * current state and it overwrites nothing that an unplaced transaction has to read. A list reveals the order
+ * of its appends, so each blocked transaction depends on a specific other one, and a dependency cycle proves
+ * that no order exists (Adya 1999; Kingsbury and Alvaro 2020). Registers reveal less, and may leave it
+ * undecided.
  */
 export function orderTransactions(all: readonly Operation[]): TransactionVerdict {
   const operations = withoutUnseen(all);
@@ -21,17 +28,19 @@ export function orderTransactions(all: readonly Operation[]): TransactionVerdict
     for (const access of accessesOf(operation)) own.set(access.key, [...(own.get(access.key) ?? []), access]);
     for (const [key, accesses] of own) byKey.set(key, [...(byKey.get(key) ?? []), { owner, accesses }]);
   });
-  const needs: [Key, Part][][] = operations.map(() => []);
+  const needs: [KeyState, KeyPart][][] = operations.map(() => []);
   for (const accesses of byKey.values()) {
-    const shown = keyOf(accesses);
-    if (shown === null) return { kind: 'undecided' };
-    if ('liar' in shown) return { kind: 'violated', evidence: [operations[shown.liar] as Operation] };
-    for (const part of shown.parts) needs[part.owner]?.push([shown.key, part]);
+    const analysis = analyseKey(accesses);
+    if (analysis === null) return { kind: 'undecided' };
+    if ('liar' in analysis) return { kind: 'violated', evidence: [operations[analysis.liar] as Operation] };
+    for (const part of analysis.parts) needs[part.owner]?.push([analysis.key, part]);
   }
-  return new Row(operations, needs).fill();
+  return new SerialOrder(operations, needs).fill();
 }
 
-/** Without those of unknown outcome of which nobody saw anything: they need not have happened. */
+/**
+ * Drops transactions with an unknown outcome whose writes were never read, since they need not have happened.
+ */
 function withoutUnseen(operations: readonly Operation[]): Operation[] {
   const seen = new Set<string>();
   for (const operation of operations) {
@@ -48,34 +57,34 @@ function withoutUnseen(operations: readonly Operation[]): Operation[] {
   );
 }
 
-class Row {
+class SerialOrder {
   readonly #operations: readonly Operation[];
-  readonly #needs: readonly (readonly [Key, Part][])[];
+  readonly #needs: readonly (readonly [KeyState, KeyPart][])[];
   readonly #placed: Uint8Array;
 
-  /** The operations have to be sorted by call. */
-  constructor(operations: readonly Operation[], needs: readonly (readonly [Key, Part][])[]) {
+  /** The operations must be sorted by call time. */
+  constructor(operations: readonly Operation[], needs: readonly (readonly [KeyState, KeyPart][])[]) {
     this.#operations = operations;
     this.#needs = needs;
     this.#placed = new Uint8Array(operations.length);
   }
 
   fill(): TransactionVerdict {
-    /** Those that may come next by their times: nobody who is left returned before their call. */
-    let open: number[] = [];
+    /** The transactions that real time allows next: no unplaced transaction returned before their call. */
+    let eligible: number[] = [];
     let next = 0;
     for (let left = this.#operations.length; left > 0; left--) {
-      let end = open.reduce((time, each) => Math.min(time, this.#at(each).ret), Infinity);
+      let end = eligible.reduce((time, each) => Math.min(time, this.#at(each).ret), Infinity);
       for (; next < this.#operations.length && this.#at(next).call <= end; next++) {
-        open.push(next);
+        eligible.push(next);
         end = Math.min(end, this.#at(next).ret);
       }
-      const ready = open.filter((each) => this.#obstacle(each) === null);
-      if (ready.length === 0) return this.#stuck(open);
+      const ready = eligible.filter((each) => this.#obstacle(each) === null);
+      if (ready.length === 0) return this.#stuck(eligible);
       const first = ready.reduce((a, b) => (this.#at(b).ret < this.#at(a).ret ? b : a));
       for (const [key, part] of this.#needs[first] ?? []) key.place(part);
       this.#placed[first] = 1;
-      open = open.filter((each) => each !== first);
+      eligible = eligible.filter((each) => each !== first);
     }
     return { kind: 'ok' };
   }
@@ -84,9 +93,9 @@ class Row {
     return this.#operations[number] as Operation;
   }
 
-  /** One that has to come before; null when this one may come next. */
-  #obstacle(number: number): Obstacle | 'never' | null {
-    let found: Obstacle | 'never' | null = null;
+  /** A transaction that must be placed first, or null if this one can go next. */
+  #obstacle(number: number): Dependency | 'never' | null {
+    let found: Dependency | 'never' | null = null;
     for (const [key, part] of this.#needs[number] ?? []) {
       const obstacle = key.obstacle(part);
       if (obstacle === null) continue;
@@ -96,15 +105,15 @@ class Row {
     return found;
   }
 
-  /** Nobody may come next. Everybody names one that is before it, until one is named again. */
+  /** Every eligible transaction is blocked. Follows the dependencies in search of a cycle. */
   #stuck([start]: readonly number[]): TransactionVerdict {
-    const named: number[] = [];
+    const path: number[] = [];
     for (let at = start; at !== undefined;) {
-      const again = named.indexOf(at);
-      if (again >= 0) {
-        return { kind: 'violated', evidence: named.slice(again).map((each) => this.#at(each)) };
+      const cycleStart = path.indexOf(at);
+      if (cycleStart >= 0) {
+        return { kind: 'violated', evidence: path.slice(cycleStart).map((each) => this.#at(each)) };
       }
-      named.push(at);
+      path.push(at);
       const { call } = this.#at(at);
       const earlier = this.#operations.findIndex(({ ret }, each) => this.#placed[each] === 0 && ret < call);
       if (earlier >= 0) {

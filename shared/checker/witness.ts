@@ -1,56 +1,61 @@
-import { byCall, isObserver, textOf, type Model, type Operation } from './history.ts';
-import { instantOfBreak } from './live.ts';
+import { byCall, isReadOnly, textOf, type Model, type Operation } from './history.ts';
+import { firstViolationTime } from './live.ts';
 import { isLinearizable, violationOf, type Violation } from './linearizable.ts';
 import { valueSeenBy, valueWritten } from './models/register.ts';
 import { isWrite } from './sources.ts';
 
 /**
- * Operations that no order explains, as few as can be: with any one of them forgotten there is an order. A look is
- * forgotten by leaving it out; of what changes something it is forgotten when it happened, and whether.
+ * A minimal set of operations that is not linearizable: relaxing any one of them makes it linearizable. A
+ * relaxed read is omitted. A relaxed update may have happened at any time, or never.
  */
 export type Witness = {
   readonly operations: readonly Operation[];
-  /** Writes of values that the operations saw: named for the reader, though when they happened does not matter. */
+  /**
+   * The writes of the values that these operations read. They help the explanation, but their timing is
+   * irrelevant.
+   */
   readonly context: readonly Operation[];
-  /** When the history broke: up to any earlier time there is an order. */
+  /** When the violation occurred. Every earlier prefix of the history is linearizable. */
   readonly brokenAt: number;
-  /** False when the steps did not suffice to make it as small as can be. */
+  /** False if the step budget ran out while shrinking. */
   readonly isMinimal: boolean;
 };
 
-/** How many steps an explanation may take. */
+/** The base step budget for shrinking. Each successive check gets a smaller fraction of it. */
 const EXPLAIN_STEPS = 4_000_000;
 
-/** Finds when a history broke and the fewest operations that show it. */
+/** Finds the time of a violation and a minimal witness for it. */
 export function explain({ model, suspects, part, single }: Violation): Witness {
-  const budget = new Budget(model);
-  const shown = single === null ? null : explain(single);
-  const brokenAt = instantOf(part, shown?.operations ?? suspects, budget);
+  const checker = new BudgetedChecker(model);
+  const singleWitness = single === null ? null : explain(single);
+  const brokenAt = violationTime(part, singleWitness?.operations ?? suspects, checker);
   const known = upTo(part, brokenAt);
-  const closer = suspectsAt(brokenAt, known, model, shown);
-  const kept = shrink(known, closer, budget);
-  const names = new Map(part.map((operation) => [operation.at, operation]));
-  const original = (operation: Operation) => names.get(operation.at) ?? operation;
+  const initialSuspects = suspectsAt(brokenAt, known, model, singleWitness);
+  const kept = shrink(known, initialSuspects, checker);
+  const byPosition = new Map(part.map((operation) => [operation.at, operation]));
+  const original = (operation: Operation) => byPosition.get(operation.at) ?? operation;
   const operations = byCall(kept.map(original));
-  return { operations, context: contextOf(operations, part), brokenAt, isMinimal: budget.wasEnough };
+  return { operations, context: contextOf(operations, part), brokenAt, isMinimal: checker.wasEnough };
 }
 
-/** Few that are enough, for a start: what one account or key showed, unless all together broke before it. */
+/**
+ * The starting set for shrinking: one account's or key's witness, unless the whole history failed earlier.
+ */
 function suspectsAt(
   brokenAt: number,
   known: readonly Operation[],
   model: Model,
-  shown: Witness | null,
+  singleWitness: Witness | null,
 ): readonly Operation[] {
-  if (shown?.brokenAt === brokenAt) {
-    const lines = new Set(shown.operations.map(({ at }) => Math.floor(at)));
+  if (singleWitness?.brokenAt === brokenAt) {
+    const lines = new Set(singleWitness.operations.map(({ at }) => Math.floor(at)));
     return known.filter(({ at }) => lines.has(at));
   }
   return violationOf(model, known, EXPLAIN_STEPS)?.suspects ?? known;
 }
 
-/** Finds out whether a model's object can explain operations, within a number of steps that all questions share. */
-class Budget {
+/** Runs repeated linearizability checks with a decreasing step budget, and records whether any ran out. */
+class BudgetedChecker {
   wasEnough = true;
   readonly #model: Model;
   #questions = 0;
@@ -63,7 +68,7 @@ class Budget {
     return this.#model === 'register' || this.#model === 'kv';
   }
 
-  /** True if certainly no order explains them. */
+  /** True if the operations are definitely not linearizable. */
   isBroken(operations: readonly Operation[]): boolean {
     this.#questions++;
     const steps = Math.floor(EXPLAIN_STEPS / (8 + this.#questions));
@@ -74,63 +79,71 @@ class Budget {
 }
 
 /**
- * The first return by which the history was broken. A linearizable history was so at any time before, so that halving
- * finds it.
+ * The earliest return time at which the history is not linearizable. Linearizability is prefix-closed, so
+ * binary search finds it.
  */
-function instantOf(part: readonly Operation[], suspects: readonly Operation[], budget: Budget): number {
-  const played = budget.isRegister ? instantOfBreak(part) : null;
-  if (played !== null) return played;
+function violationTime(
+  part: readonly Operation[],
+  suspects: readonly Operation[],
+  checker: BudgetedChecker,
+): number {
+  const replayed = checker.isRegister ? firstViolationTime(part) : null;
+  if (replayed !== null) return replayed;
   const last = suspects.reduce((time, { ret }) => (ret === Infinity ? time : Math.max(time, ret)), -Infinity);
   const times = [...new Set(part.map(({ ret }) => ret))].filter((time) => time <= last).sort((a, b) => a - b);
   let low = 0;
   let high = times.length - 1;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (budget.isBroken(upTo(part, times[middle] as number))) high = middle;
+    if (checker.isBroken(upTo(part, times[middle] as number))) high = middle;
     else low = middle + 1;
   }
   return times[low] ?? last;
 }
 
-/** The history as it was known at a time: whatever had not returned may still happen or not. */
+/** The history as known at `time`. Updates still pending then have an unknown outcome. */
 export function upTo(operations: readonly Operation[], time: number): Operation[] {
   return operations.flatMap((operation) => {
     if (operation.call > time) return [];
     if (operation.ret <= time) return [operation];
-    return isObserver(operation) ? [] : [{ ...operation, ret: Infinity, out: null }];
+    return isReadOnly(operation) ? [] : [{ ...operation, ret: Infinity, out: null }];
   });
 }
 
-/** Leaves an operation out. A read disappears; a change remains as one that may have happened at any time. */
-function forgotten(operation: Operation): Operation[] {
-  return isObserver(operation) ? [] : [{ ...operation, call: -Infinity, ret: Infinity, out: null }];
+/** Relaxes an operation: a read is omitted, and an update may have happened at any time, or never. */
+function relaxed(operation: Operation): Operation[] {
+  return isReadOnly(operation) ? [] : [{ ...operation, call: -Infinity, ret: Infinity, out: null }];
 }
 
 /**
- * Forgets as many operations as can be, large groups first. An operation that is needed among many is needed among
- * fewer, so that one question for each that is left is enough.
+ * Relaxes as many operations as possible, large groups first. An operation that a set needs is also needed by
+ * its subsets, so one final check per operation is enough.
  */
-function shrink(known: readonly Operation[], suspects: readonly Operation[], budget: Budget): Operation[] {
+function shrink(
+  known: readonly Operation[],
+  suspects: readonly Operation[],
+  checker: BudgetedChecker,
+): Operation[] {
   let kept = new Set(suspects);
-  const isBroken = () => budget.isBroken(withOnly(known, kept));
-  // Where values repeat the suspects may need others beside them: those that wrote the same.
-  if (kept.size < known.length && !isBroken()) kept = new Set(known);
-  // Looks go first: an acknowledged write says more than that somebody saw it.
-  const order = [...kept].sort((a, b) => Number(isObserver(b)) - Number(isObserver(a)));
+  const isViolated = () => checker.isBroken(relaxAllBut(known, kept));
+  // With repeated values, the suspects alone may not suffice without the other writes of those values.
+  if (kept.size < known.length && !isViolated()) kept = new Set(known);
+  // Try dropping reads first: an acknowledged write explains more than a read of its value.
+  const order = [...kept].sort((a, b) => Number(isReadOnly(b)) - Number(isReadOnly(a)));
   for (let size = Math.ceil(order.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     for (let start = 0; start < order.length; start += size) {
       const group = order.slice(start, start + size).filter((each) => kept.has(each));
       for (const each of group) kept.delete(each);
-      if (group.length === 0 || isBroken()) continue;
+      if (group.length === 0 || isViolated()) continue;
       for (const each of group) kept.add(each);
     }
   }
   return known.filter((each) => kept.has(each));
 }
 
-/** The operations with all but some forgotten. */
-export function withOnly(known: readonly Operation[], kept: ReadonlySet<Operation>): Operation[] {
-  return byCall(known.flatMap((each) => (kept.has(each) ? [each] : forgotten(each))));
+/** Relaxes every operation that is not in `kept`. */
+export function relaxAllBut(known: readonly Operation[], kept: ReadonlySet<Operation>): Operation[] {
+  return byCall(known.flatMap((each) => (kept.has(each) ? [each] : relaxed(each))));
 }
 
 function contextOf(operations: readonly Operation[], part: readonly Operation[]): Operation[] {
@@ -139,7 +152,7 @@ function contextOf(operations: readonly Operation[], part: readonly Operation[])
   const writers = part.filter((each) => isWrite(each) && seen.has(textOf(valueWritten(each))));
   return writers.filter((writer) => {
     const value = textOf(valueWritten(writer));
-    const rivals = writers.filter((other) => textOf(valueWritten(other)) === value);
-    return rivals.length === 1 && !operations.includes(writer);
+    const sameValue = writers.filter((other) => textOf(valueWritten(other)) === value);
+    return sameValue.length === 1 && !operations.includes(writer);
   });
 }

@@ -1,24 +1,24 @@
 import type { Operation } from './history.ts';
 
 /**
- * Operations that must stand next to each other in any order of the history: a write, what read it, the
- * compare-and-set that replaced it, what read that … `levels` says how they follow each other.
+ * Operations that must be contiguous in any linearization: a write, its reads, the compare-and-set that
+ * replaced it, that one's reads, and so on. The members' levels give their order.
  */
 export type Block = {
   readonly members: readonly Member[];
-  /** True if it begins with the unwritten value, before everything else. */
+  /** True if the block starts from the initial value, and so precedes all others. */
   readonly isFirst: boolean;
 };
 
-/** Members of one level are in no particular order; each level comes after those below it. */
+/** Members on the same level are unordered. Each level follows all lower levels. */
 export type Member = { readonly operation: Operation; readonly level: number };
 
-/** One operation ended before another began. `ended` is null for the beginning of time, before which nothing began. */
+/** A real-time edge: `ended` returned before `began` was called. Null stands for the start of the history. */
 export type Precedence = { readonly ended: Operation | null; readonly began: Operation };
 
 /**
- * Why blocks cannot be put in an order. `order`: within a block a later operation ended before an earlier one
- * began. `blocks`: each of two blocks would have to come before the other.
+ * Why blocks cannot be ordered. `order`: within a block, a later operation returned before an earlier one was
+ * called. `blocks`: each of two blocks would have to precede the other.
  */
 export type Conflict = {
   readonly kind: 'order' | 'blocks';
@@ -26,11 +26,13 @@ export type Conflict = {
 };
 
 /**
- * Checks that blocks fit into the times of their operations, in O(n log n): a conflict, or null. Gibbons and Korach,
- * "Testing shared memories", SIAM J. Comput. 26(4), 1997, theorem 4.13 for a write and its reads; it holds for blocks
- * because all that it uses is that they are contiguous. A block must come before another exactly when its earliest
- * return is before the other's latest call, and two blocks are enough for any circle of such demands: of the blocks
- * in a circle the one whose latest call is last comes after all the others, the next of the circle too.
+ * Checks in O(n log n) that blocks can be ordered consistently with real time. Returns a conflict, or null.
+ *
+ * Gibbons and Korach, "Testing shared memories", SIAM J. Comput. 26(4), 1997, theorem 4.13, prove this for a
+ * write and its reads. It extends to blocks because the proof uses only their contiguity. One block must
+ * precede another exactly when its first return is before the other's last call. Every cycle of such
+ * constraints contains one of length two: the block with the latest last call follows all the others,
+ * including its successor in the cycle.
  */
 export function findConflict(blocks: readonly Block[]): Conflict | null {
   for (const block of blocks) {
@@ -43,7 +45,7 @@ export function findConflict(blocks: readonly Block[]): Conflict | null {
 function conflictWithin({ members }: Block): Conflict | null {
   if (members.length === 1) return null;
   const descending = [...members].sort((a, b) => b.level - a.level);
-  /** The earliest return on the levels above. */
+  /** The operation that returned first among the higher levels. */
   let above: Operation | null = null;
   let index = 0;
   while (index < descending.length) {
@@ -63,7 +65,7 @@ function conflictWithin({ members }: Block): Conflict | null {
   return null;
 }
 
-/** The part of a block that matters to the others: its earliest return and its latest call. */
+/** A block's first return and last call, which are all that matters to other blocks. */
 type Zone = {
   readonly firstReturn: number;
   readonly lastCall: number;
@@ -79,14 +81,17 @@ function zoneOf({ members, isFirst }: Block): Zone {
   return { firstReturn: ended.ret, lastCall: began.call, ended, began };
 }
 
-/** A forward zone has its earliest return before its latest call: the block occupies all the time between. */
+/**
+ * In a forward zone the first return precedes the last call, so the block occupies the whole interval between
+ * them.
+ */
 function conflictBetween(zones: readonly Zone[]): Conflict | null {
   const forward = zones
     .filter(({ firstReturn, lastCall }) => firstReturn < lastCall)
     .sort((a, b) => a.firstReturn - b.firstReturn || a.lastCall - b.lastCall);
   for (let i = 1; i < forward.length; i++) {
     const [a, b] = [forward[i - 1] as Zone, forward[i] as Zone];
-    // They are apart so far, so that the one before reaches furthest.
+    // The earlier zones are disjoint, so the previous one extends furthest.
     if (b.firstReturn < a.lastCall) return conflictOf(a, b);
   }
   for (const zone of zones) {
@@ -97,7 +102,7 @@ function conflictBetween(zones: readonly Zone[]): Conflict | null {
   return null;
 }
 
-/** The last zone, by its earliest return, of those that begin before a time. */
+/** The last forward zone that starts before `time`. */
 function lastBefore(forward: readonly Zone[], time: number): Zone | undefined {
   let low = 0;
   let high = forward.length;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { MODELS } from '../../shared/checker/history.ts';
 import { isLinearizable, partition, violationOf } from '../../shared/checker/linearizable.ts';
-import { explain, upTo, withOnly } from '../../shared/checker/witness.ts';
+import { explain, upTo, relaxAllBut } from '../../shared/checker/witness.ts';
 import {
   firstDisagreement,
   judgeLinearizable,
@@ -137,7 +137,8 @@ test('a witness is broken, and legal once any one of its operations is forgotten
       const lines = new Set(operations.map(({ at }) => at));
       const known = upTo(part, brokenAt);
       const witness = known.filter(({ at }) => lines.has(at));
-      const legal = (kept: typeof witness) => isLinearizable(model, withOnly(known, new Set(kept)), 100_000);
+      const legal = (kept: typeof witness) =>
+        isLinearizable(model, relaxAllBut(known, new Set(kept)), 100_000);
       expect(legal(witness), `seed ${seed}`).toBe(false);
       for (const left of witness) {
         expect(legal(witness.filter((each) => each !== left)), `seed ${seed} without line ${left.at}`).toBe(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { check } from '../../shared/checker/check.ts';
 import type { Operation } from '../../shared/checker/history.ts';
-import { collectionsOf, onlyCollections } from '../../shared/checker/weak/collections.ts';
+import { collectionsOf, restrictCollections } from '../../shared/checker/weak/collections.ts';
 import { contradictionOf } from '../../shared/checker/weak/contradiction.ts';
 import { relationsOf, type Relations } from '../../shared/checker/weak/relations.ts';
 import { visibilityContradiction } from '../../shared/checker/weak/visibility.ts';
@@ -44,8 +44,8 @@ test('so is the witness in sets and lists', () => {
       if (verdict !== 'violated') continue;
       seen.set(model, (seen.get(model) ?? 0) + 1);
       const contradicts = (kept: readonly Operation[]) =>
-        visibilityContradiction(onlyCollections(collections, new Set(kept)), model, BOUND).contradiction !==
-        null;
+        visibilityContradiction(restrictCollections(collections, new Set(kept)), model, BOUND)
+          .contradiction !== null;
       expect(contradicts(witness), `seed ${seed}, ${model}`).toBe(true);
       for (const left of witness) {
         const others = witness.filter((each) => each !== left);

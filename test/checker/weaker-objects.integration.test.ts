@@ -3,8 +3,8 @@ import { check, type Consistency } from '../../shared/checker/check.ts';
 import type { HistoryLine, Model, Operation } from '../../shared/checker/history.ts';
 import { additiveContradiction } from '../../shared/checker/weak/additive.ts';
 import type { Weaker } from '../../shared/checker/weak/contradiction.ts';
-import { onlyTally, talliesOf } from '../../shared/checker/weak/tallies.ts';
-import { onlyTokens, tokenContradiction, tokensOf } from '../../shared/checker/weak/tokens.ts';
+import { restrictTally, talliesOf } from '../../shared/checker/weak/tallies.ts';
+import { restrictTokens, tokenContradiction, tokensOf } from '../../shared/checker/weak/tokens.ts';
 import { OF_SUMS, prepareLines } from '../support/checker/agreement.ts';
 import { lockHistory } from '../support/checker/orders-by-force.ts';
 import { bankHistory, countHistory } from '../support/checker/sums-by-force.ts';
@@ -150,7 +150,7 @@ describe('the witness is broken, and legal once any one of its operations is for
         if (verdict !== 'violated') continue;
         seen.set(model, (seen.get(model) ?? 0) + 1);
         const contradicts = (kept: readonly Operation[]) => {
-          const { contradiction } = additiveContradiction(onlyTally(tally, new Set(kept)), model, BOUND);
+          const { contradiction } = additiveContradiction(restrictTally(tally, new Set(kept)), model, BOUND);
           return contradiction !== null && contradiction !== 'undecided';
         };
         expectSmallest(witness, contradicts, `seed ${seed}, ${model}`);
@@ -176,7 +176,7 @@ describe('the witness is broken, and legal once any one of its operations is for
         if (verdict !== 'violated') continue;
         seen.set(model, (seen.get(model) ?? 0) + 1);
         const contradicts = (kept: readonly Operation[]) =>
-          tokenContradiction(onlyTokens(tokens, new Set(kept)), model, BOUND).contradiction !== null;
+          tokenContradiction(restrictTokens(tokens, new Set(kept)), model, BOUND).contradiction !== null;
         expectSmallest(witness, contradicts, `seed ${seed}, ${model}`);
       }
     }

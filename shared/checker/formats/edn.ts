@@ -4,7 +4,7 @@ import { DEPTH_MAX, demandItems } from './limits.ts';
 import { isExact, longNumber } from './numbers.ts';
 import { endOfString } from './strings.ts';
 
-/** The word for nothing in our own exports: Knossos takes nil for an answer that nobody knows. */
+/** How our exports write an absent value. Knossos treats a read of nil as a read with an unknown result. */
 export const ABSENT = ':absent';
 
 /** Whitespace and commas, then a bracket, a character literal, or any other word. Matches no word at a string or comment. */
@@ -16,15 +16,17 @@ const ESCAPES: Readonly<Record<string, string>> = {
   ...{ '"': '"', '/': '/', '\\': '\\' },
 };
 
-/** A value of a file, and the line on which it begins. */
-export type Placed = { readonly line: number; readonly value: Json };
+/** A parsed value, and the line on which it begins. */
+export type ParsedValue = { readonly line: number; readonly value: Json };
 
 /**
- * Reads EDN (github.com/edn-format/edn), as Jepsen and Knossos write histories: one value after the other, or all of
- * them in one vector or list. A keyword is a text with its colon, and a plain name where it names a member; a set is a
- * sorted list; a tag is left out; a number that cannot be held exactly is a text of its digits. Throws HistoryError.
+ * Reads EDN (github.com/edn-format/edn) as Jepsen and Knossos write histories: a sequence of values, or one
+ * vector or list of them. A keyword becomes a string with its colon (without it as a map key), a set becomes
+ * a sorted array, tags are dropped, and a number that a double cannot hold exactly becomes a string. Throws
+ * HistoryError.
  *
- * The edn-data package (1.2.2) is no substitute: it rounds large integers and returns null for a truncated file.
+ * The edn-data package (1.2.2) is no substitute: it rounds large integers and returns null for a truncated
+ * file.
  */
 export class EdnReader {
   readonly #text: string;
@@ -37,9 +39,9 @@ export class EdnReader {
     this.#text = text;
   }
 
-  /** All values of the file, those of a single vector or list one by one. */
-  values(): Placed[] {
-    const found: Placed[] = [];
+  /** All top-level values. An enclosing vector or list is unwrapped. */
+  values(): ParsedValue[] {
+    const found: ParsedValue[] = [];
     let isOpen = false;
     for (let token = this.#next(); token !== null; token = this.#next()) {
       const line = this.#lineHere();
@@ -53,12 +55,12 @@ export class EdnReader {
     return found;
   }
 
-  /** The next value alone. */
+  /** Reads one value. */
   value(): Json {
     return this.#value(this.#need());
   }
 
-  /** What has not been read yet. */
+  /** The unread input. */
   rest(): string {
     return this.#text.slice(this.#at).trim();
   }
@@ -170,7 +172,7 @@ function unquote(token: string): string {
     );
 }
 
-/** Numbers first and ascending, so that equal sets are equal lists. */
+/** Sorts numbers first, in ascending order, so that equal sets become equal arrays. */
 function compareItems(a: Json, b: Json): number {
   if (typeof a === 'number') return typeof b === 'number' ? a - b : -1;
   if (typeof b === 'number') return 1;
@@ -186,9 +188,9 @@ function atom(word: string): Json {
   return isExact(digits) ? Number(digits) : longNumber(digits);
 }
 
-/** A member's name: without the colon of a keyword. */
+/** A map key as a property name. Keywords lose their colon. */
 function nameOf(key: Json): string {
-  // Without its quotes: each level of maps that are keys would double the backslashes before them.
+  // Avoid double quotes: each level of maps used as keys would double the backslashes that escape them.
   if (typeof key !== 'string') return textOf(key).replaceAll('"', "'");
   return key.startsWith(':') ? key.slice(1) : key;
 }

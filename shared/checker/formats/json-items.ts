@@ -2,18 +2,18 @@ import { isDeeper, type Json } from '../../base/json.ts';
 import { HistoryError } from '../history.ts';
 import type { Fields } from './events.ts';
 import { DEPTH_MAX, demandItems } from './limits.ts';
-import { withLongNumbersAsTexts } from './numbers.ts';
+import { quoteLongNumbers } from './numbers.ts';
 import { endOfString } from './strings.ts';
 
-/** An object of a file, and the line on which it begins. */
+/** A parsed object, and the line on which it begins. */
 export type Item = { readonly line: number; readonly value: Fields };
 
-/** The objects of a file with one a line, or else one after the other, or in one list. Throws HistoryError. */
+/** Reads JSON Lines, concatenated multi-line objects, or one array of objects. Throws HistoryError. */
 export function readJson(text: string): Item[] {
   const isList = /^\s*\[/.test(text);
   const [first = ''] = text.trimStart().split('\n', 1);
-  if (isList || !isWhole(first))
-    return pieces(text, isList ? 1 : 0).map(({ line, piece }) => itemOf(piece, line));
+  if (isList || !isCompleteLine(first))
+    return splitObjects(text, isList ? 1 : 0).map(({ line, piece }) => itemOf(piece, line));
   const items: Item[] = [];
   let line = 0;
   const rows = text.trimEnd().split('\n');
@@ -25,8 +25,8 @@ export function readJson(text: string): Item[] {
   return items;
 }
 
-/** False for the first line of an object that goes over several. */
-function isWhole(line: string): boolean {
+/** False for the first line of a multi-line object. */
+function isCompleteLine(line: string): boolean {
   const trimmed = line.trimEnd();
   return trimmed.length > 1 && !/[{[,]$/.test(trimmed);
 }
@@ -34,7 +34,7 @@ function isWhole(line: string): boolean {
 function itemOf(json: string, line: number): Item {
   let value: Json;
   try {
-    value = JSON.parse(withLongNumbersAsTexts(json)) as Json;
+    value = JSON.parse(quoteLongNumbers(json)) as Json;
   } catch {
     throw new HistoryError(line, 'is not JSON');
   }
@@ -46,11 +46,14 @@ function itemOf(json: string, line: number): Item {
   return { line, value: value as Fields };
 }
 
-/** The objects at a depth as they are written, with the lines on which they begin. */
-function pieces(text: string, depthOfItems: number): { readonly line: number; readonly piece: string }[] {
+/** Splits the text into the source of each object at the given depth, with the line on which it begins. */
+function splitObjects(
+  text: string,
+  depthOfItems: number,
+): { readonly line: number; readonly piece: string }[] {
   const found: { line: number; piece: string }[] = [];
-  let [line, depth, start, end, begun] = [1, 0, 0, 0, 1];
-  // Strings, brackets and line ends are all that it takes to find where an object ends.
+  let [line, depth, start, end, startLine] = [1, 0, 0, 0, 1];
+  // Strings, brackets and newlines are enough to find where an object ends.
   const tokens = /["[\]{}\n]/g;
   for (let match = tokens.exec(text); match !== null; match = tokens.exec(text)) {
     const { 0: token, index } = match;
@@ -62,14 +65,14 @@ function pieces(text: string, depthOfItems: number): { readonly line: number; re
     } else if (token === '{' || token === '[') {
       if (depth === depthOfItems) {
         if (!/^[\s,[]*$/.test(text.slice(end, index))) throw new HistoryError(line, 'is not JSON');
-        [start, begun] = [index, line];
+        [start, startLine] = [index, line];
       }
       depth++;
     } else if (token === '}' || token === ']') {
       depth--;
       if (depth === depthOfItems) {
         end = index + 1;
-        found.push({ line: begun, piece: text.slice(start, end) });
+        found.push({ line: startLine, piece: text.slice(start, end) });
         demandItems(found.length);
       }
     } else line++;

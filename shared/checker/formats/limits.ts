@@ -1,12 +1,12 @@
 import { HistoryError } from '../history.ts';
 
-/** How deep things may lie in each other. */
+/** The maximum nesting depth of a value. */
 export const DEPTH_MAX = 100;
 
-/** How many operations, or calls and returns, a history may have: judging them takes some 2 GB of memory. */
+/** The maximum number of operations or events in a history. Checking that many takes about 2 GB of memory. */
 const ITEMS_MAX = 1_000_000;
 
-/** Throws HistoryError for more items than are judged. */
+/** Throws HistoryError if `count` exceeds the limit. */
 export function demandItems(count: number): void {
   if (count > ITEMS_MAX)
     throw new HistoryError(null, `has more than ${ITEMS_MAX} operations: split it and check each part`);

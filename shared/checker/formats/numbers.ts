@@ -4,10 +4,10 @@ import { endOfString } from './strings.ts';
 const LONG = /[\d.]{16}|\d[eE][+-]?\d{3}/;
 
 /**
- * JSON in which every number that would lose digits when it is read, as whole numbers beyond 2^53 do, is a text of its
- * digits instead: two values stay two. The text ends in N, as EDN writes such numbers, so that it equals no other text.
+ * Quotes every JSON number that would lose digits when parsed, such as integers beyond 2^53, so that distinct
+ * values stay distinct. The string ends in N, like EDN's big integers, to set it apart from ordinary strings.
  */
-export function withLongNumbersAsTexts(json: string): string {
+export function quoteLongNumbers(json: string): string {
   if (!LONG.test(json)) return json;
   const tokens = /"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g;
   let result = '';
@@ -26,20 +26,20 @@ export function withLongNumbersAsTexts(json: string): string {
   return result + json.slice(copied);
 }
 
-/** The text that stands for a number that cannot be held exactly. */
+/** The string that represents a number that a double cannot hold exactly. */
 export function longNumber(digits: string): string {
   return `${digits}N`;
 }
 
-/** True for a text that `longNumber` made. */
+/** True for a string made by `longNumber`. */
 export function isLongNumber(text: unknown): boolean {
   return typeof text === 'string' && /^-?\d[\d.eE+-]*N$/.test(text);
 }
 
-/** Any 15 digits come back as they were. */
+/** Up to 15 digits always survive a round trip through a double. */
 const SHORT = /^-?[\d.]{1,15}$/;
 
-/** True if a number, read and written again, has the digits that it had. */
+/** True if the number survives a round trip through a double. */
 export function isExact(digits: string): boolean {
   return SHORT.test(digits) || significant(digits) === significant(String(Number(digits)));
 }

@@ -9,11 +9,14 @@ const FIELDS: readonly string[] = [
   ...['order', 'version', 'siblings', 'judged'],
 ];
 
-/** An operation out of the fields of its line (docs/reference/formats.md). Throws HistoryError, also for a field that there is not. */
+/**
+ * Parses a line in our own history format (docs/reference/formats.md). Throws HistoryError, also for unknown
+ * fields.
+ */
 export function ownLine(fields: Fields, at: number): HistoryLine {
-  const stranger = keysOf(fields).find((name) => !FIELDS.includes(name));
-  if (stranger !== undefined) {
-    throw new HistoryError(at, `unknown field ${stranger}; the fields are ${FIELDS.join(', ')}`);
+  const unknownField = keysOf(fields).find((name) => !FIELDS.includes(name));
+  if (unknownField !== undefined) {
+    throw new HistoryError(at, `unknown field ${unknownField}; the fields are ${FIELDS.join(', ')}`);
   }
   const { op, order, version, siblings, judged } = fields;
   if (typeof op !== 'string') throw new HistoryError(at, 'op is missing: read, write, cas …');
@@ -24,7 +27,7 @@ export function ownLine(fields: Fields, at: number): HistoryLine {
     throw new HistoryError(at, `returned at ${ret}, before its call at ${call}`);
   }
   const status = statusOf(fields.status, ret, at);
-  if (status === 'ok' && fields.out === undefined && ANSWERED.includes(op)) {
+  if (status === 'ok' && fields.out === undefined && OPS_WITH_RESULT.includes(op)) {
     throw new HistoryError(at, `out is missing: what the ${op} returned`);
   }
   if (order !== undefined && order !== null && typeof order !== 'number') {
@@ -49,7 +52,7 @@ export function ownLine(fields: Fields, at: number): HistoryLine {
   };
 }
 
-const ANSWERED: readonly string[] = ['read', 'get', 'contains', 'txn'];
+const OPS_WITH_RESULT: readonly string[] = ['read', 'get', 'contains', 'txn'];
 
 function labelOf(fields: Fields, name: string, at: number): Label {
   const label = fields[name] ?? null;

@@ -1,7 +1,9 @@
 import type { HistoryLine, Label } from '../history.ts';
 
-/** A call or a return to be written down. `index`: its line's place; `process`: a number, as other tools have it. */
-export type Event = {
+/**
+ * A call or a return to export. `index` is its line's position, and `process` a Jepsen-style process number.
+ */
+export type ExportedEvent = {
   readonly at: number;
   readonly line: HistoryLine;
   readonly index: number;
@@ -14,23 +16,23 @@ export type Event = {
  * process has at most one operation in flight and sends no more after an unknown outcome, so the client continues as a
  * new process.
  */
-export function eventsOf(lines: readonly HistoryLine[]): Event[] {
-  const events = lines.flatMap((line, index): Omit<Event, 'process'>[] => {
+export function eventsOf(lines: readonly HistoryLine[]): ExportedEvent[] {
+  const events = lines.flatMap((line, index): Omit<ExportedEvent, 'process'>[] => {
     const call = { at: line.call, line, index, type: 'invoke' } as const;
     return line.ret === null ? [call] : [call, { at: line.ret, line, index, type: line.status }];
   });
-  const isReturn = ({ type }: { readonly type: Event['type'] }) => Number(type !== 'invoke');
+  const isReturn = ({ type }: { readonly type: ExportedEvent['type'] }) => Number(type !== 'invoke');
   events.sort((a, b) => a.at - b.at || isReturn(a) - isReturn(b) || a.index - b.index);
   const numbers = new Map<number, number>();
   const free = new Map<Label, number[]>();
   let count = 0;
   return events.map((event) => {
     const { index, type, line } = event;
-    const own = free.get(line.client) ?? [];
-    free.set(line.client, own);
-    const process = numbers.get(index) ?? own.pop() ?? count++;
+    const idle = free.get(line.client) ?? [];
+    free.set(line.client, idle);
+    const process = numbers.get(index) ?? idle.pop() ?? count++;
     numbers.set(index, process);
-    if (type !== 'invoke' && type !== 'info') own.push(process);
+    if (type !== 'invoke' && type !== 'info') idle.push(process);
     return { ...event, process };
   });
 }

@@ -2,47 +2,47 @@ import { keysOf } from '../../base/table.ts';
 import type { Json } from '../../base/json.ts';
 import { textOf, type HistoryLine } from '../history.ts';
 import { ABSENT } from './edn.ts';
-import { eventsOf, type Event } from './processes.ts';
+import { eventsOf, type ExportedEvent } from './processes.ts';
 
 /**
- * The history as Jepsen writes it: one EDN map for each call and return, times in nanoseconds, and each value with its key,
- * `["x" 1]`, as `jepsen.independent` has them. What Jepsen has no place for stands in further members: with them `check`
- * comes to the same verdict as on the history itself.
+ * Exports a history in Jepsen's format: one EDN map per call and return, times in nanoseconds, and values as
+ * `["x" 1]` tuples as in `jepsen.independent`. Fields that Jepsen lacks are added as extra keys, so `check`
+ * reaches the same verdict on the export as on the original.
  *
- * For the registers of Knossos (knossos.model), a read of nil is one of which nobody knows the answer. So what is absent has
- * a word of its own there, and is written before all others.
+ * Knossos's registers (knossos.model) treat a read of nil as a read with an unknown result. An absent value
+ * is therefore exported as `:absent`, and an initial write of `:absent` is added.
  */
 export function toEdn(lines: readonly HistoryLine[]): string {
   const registers = registersFoundEmpty(lines);
   const start = lines.reduce((time, { call }) => Math.min(time, call), 0) - 1;
-  const openings = [...registers.values()].map((key): HistoryLine => {
+  const initialWrites = [...registers.values()].map((key): HistoryLine => {
     return { client: null, op: 'write', key, value: null, out: null, call: start, ret: start, status: 'ok' };
   });
-  return eventsOf([...openings, ...lines])
+  return eventsOf([...initialWrites, ...lines])
     .map((event, index) => {
-      const opening = event.index < openings.length ? ', :opening true' : '';
-      return `{:index ${index}, ${membersOf(event, registers).join(', ')}${opening}}\n`;
+      const opening = event.index < initialWrites.length ? ', :opening true' : '';
+      return `{:index ${index}, ${fieldsOf(event, registers).join(', ')}${opening}}\n`;
     })
     .join('');
 }
 
-/** The keys that are registers, and of which somebody read that they held nothing. */
+/** The register keys for which a read returned no value. */
 function registersFoundEmpty(lines: readonly HistoryLine[]): Map<string, HistoryLine['key']> {
-  const others = new Set(lines.filter(({ op }) => !REGISTER.includes(op)).map(({ key }) => textOf(key)));
+  const others = new Set(lines.filter(({ op }) => !REGISTER_OPS.includes(op)).map(({ key }) => textOf(key)));
   const empty = lines.filter(({ op, status, out }) => op === 'read' && status === 'ok' && out === null);
   const keys = empty.map(({ key }) => [textOf(key), key] as const);
   return new Map(keys.filter(([name]) => !others.has(name)));
 }
 
-const REGISTER: readonly string[] = ['read', 'write', 'delete', 'cas'];
+const REGISTER_OPS: readonly string[] = ['read', 'write', 'delete', 'cas'];
 
-function membersOf(event: Event, registers: ReadonlyMap<string, unknown>): string[] {
+function fieldsOf(event: ExportedEvent, registers: ReadonlyMap<string, unknown>): string[] {
   const { at, line, type, process } = event;
   const { client, op, key, out, order, version, siblings, judged } = line;
   const nothing = registers.has(textOf(key)) ? ABSENT : 'nil';
   const isRead = op === 'read' || op === 'get';
   const isAnswer = type !== 'invoke';
-  // A compare-and-set that saw another value failed, in Jepsen's words.
+  // Jepsen reports a compare-and-set that found a different value as `:fail`.
   const isMismatch = type === 'ok' && op === 'cas' && out === false;
   const value = isRead
     ? type === 'ok'
@@ -68,13 +68,13 @@ function membersOf(event: Event, registers: ReadonlyMap<string, unknown>): strin
   ];
 }
 
-/** The steps of a transaction as Elle has them: `[[:r "x" 1] [:append "y" 2]]`. */
+/** A transaction in Elle's notation: `[[:r "x" 1] [:append "y" 2]]`. */
 function transaction(value: Json): string {
   const steps = value as readonly (readonly [string, ...Json[]])[];
   return `[${steps.map(([name, ...rest]) => `[:${name} ${rest.map((each) => edn(each)).join(' ')}]`).join(' ')}]`;
 }
 
-/** Plain data as EDN. */
+/** Serialises a JSON value as EDN. */
 function edn(value: Json, nothing = 'nil'): string {
   if (value === null) return nothing;
   if (typeof value !== 'object') return JSON.stringify(value);

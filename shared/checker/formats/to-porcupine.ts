@@ -2,16 +2,18 @@ import { canonical, type Json } from '../../base/json.ts';
 import { textOf, type HistoryLine, type Label } from '../history.ts';
 import { eventsOf } from './processes.ts';
 
-/** A history for Porcupine, and the keys that it has no model for. */
-export type ForPorcupine = { readonly text: string; readonly left: readonly Label[] };
+/**
+ * A history in Porcupine's format. `left` lists the keys that were omitted because it has no model for them.
+ */
+export type PorcupineExport = { readonly text: string; readonly left: readonly Label[] };
 
 /**
- * The history as the key-value tests of Porcupine read it (porcupine_test.go): calls and returns without times. Their store
- * has `get`, `put` and `append` of texts, and an absent key holds an empty one; they pass over a line whose value is no text
- * in quotes, and know no operation that failed. So every value is a text here, two values are two texts, and what did not
- * take place is left out, with keys that are asked for anything else.
+ * Exports a history as Porcupine's key-value tests read it (porcupine_test.go): calls and returns without
+ * times. Their model has `get`, `put` and `append` on strings, and an absent key holds the empty string. They
+ * skip lines whose value is not a quoted string, and have no failed operations. So values are encoded as
+ * distinct strings, and failed operations and keys with other operations are omitted.
  */
-export function toPorcupine(lines: readonly HistoryLine[]): ForPorcupine {
+export function toPorcupine(lines: readonly HistoryLine[]): PorcupineExport {
   const byKey = new Map<string, HistoryLine[]>();
   for (const line of lines) {
     const part = byKey.get(textOf(line.key));
@@ -19,26 +21,26 @@ export function toPorcupine(lines: readonly HistoryLine[]): ForPorcupine {
     else part.push(line);
   }
   const parts = [...byKey.values()];
-  const isKnown = (part: readonly HistoryLine[]) =>
+  const isSupported = (part: readonly HistoryLine[]) =>
     part.every(({ op, judged }) => OPERATIONS.has(op) && judged !== false);
-  const told = parts.filter(isKnown).flatMap((part) => {
-    const describe = tellerFor(part);
-    // A read without an answer would be taken for one that found nothing.
+  const encoded = parts.filter(isSupported).flatMap((part) => {
+    const encode = encoderFor(part);
+    // A read without a result would be taken for a read of an absent key.
     const happened = part.filter(({ op, status }) => status === 'ok' || (status === 'info' && op !== 'read'));
     return happened.map((line) => ({
       ...line,
-      value: describe(line.value, line),
-      out: describe(line.out, line),
+      value: encode(line.value, line),
+      out: encode(line.out, line),
     }));
   });
-  const text = eventsOf(told).map(({ line, type, process }) => {
+  const text = eventsOf(encoded).map(({ line, type, process }) => {
     const f = OPERATIONS.get(line.op) ?? line.op;
     const value = f !== 'get' ? line.value : type === 'invoke' ? null : line.out;
     const key = JSON.stringify(line.key === null ? '' : String(line.key));
     const shown = value === null ? 'nil' : JSON.stringify(value);
     return `{:process ${process}, :type :${type}, :f :${f}, :key ${key}, :value ${shown}}\n`;
   });
-  const left = parts.filter((part) => !isKnown(part)).map(([line]) => line?.key ?? null);
+  const left = parts.filter((part) => !isSupported(part)).map(([line]) => line?.key ?? null);
   return { text: text.join(''), left };
 }
 
@@ -49,16 +51,16 @@ const OPERATIONS: ReadonlyMap<string, string> = new Map([
   ['append', 'append'],
 ]);
 
-/** How the values of one key are told. */
-function tellerFor(part: readonly HistoryLine[]): (value: Json, line: HistoryLine) => string {
-  if (!part.some(({ op }) => op === 'append')) return textFor;
+/** Chooses how to encode the values of one key as strings. */
+function encoderFor(part: readonly HistoryLine[]): (value: Json, line: HistoryLine) => string {
+  if (!part.some(({ op }) => op === 'append')) return encodeValue;
   const isText = (value: Json) => value === null || typeof value === 'string';
-  const isGrownText = part.every(({ value, out }) => isText(value) && isText(out));
-  return isGrownText ? (value) => (value as string | null) ?? '' : grownText;
+  const isAllStrings = part.every(({ value, out }) => isText(value) && isText(out));
+  return isAllStrings ? (value) => (value as string | null) ?? '' : encodeList;
 }
 
-/** A text as it is, unless it is empty or what another value looks like. */
-function textFor(value: Json): string {
+/** Keeps a string as it is, unless it is empty or could be confused with another value's JSON. */
+function encodeValue(value: Json): string {
   if (value === null) return '';
   return typeof value === 'string' && value !== '' && !isJson(value) ? value : canonical(value);
 }
@@ -72,8 +74,8 @@ function isJson(text: string): boolean {
   }
 }
 
-/** A list as the text that grows when its items are appended: each with a space after it. */
-function grownText(value: Json, { op }: HistoryLine): string {
+/** Encodes a list so that appending an item appends to the string: each item is followed by a space. */
+function encodeList(value: Json, { op }: HistoryLine): string {
   if (value === null) return '';
   if (op === 'append') return `${canonical(value)} `;
   return Array.isArray(value) ? value.map((item) => `${canonical(item)} `).join('') : canonical(value);

@@ -1,12 +1,12 @@
 import { canonical } from '../../base/json.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { Operation } from '../history.ts';
-import { Numbering, tabulate, type Machine } from './machine.ts';
+import { Numbering, tabulate, type SequentialModel } from './machine.ts';
 
 /**
- * The knowledge of an account: how much was in it `first`, what came in since less what went out (`moved`), and the
- * lowest that this ever was. Histories often do not say what was in an account at first; it is null until a read
- * tells, and must be less than `below`, if that is known.
+ * What is known about an account whose initial balance the history does not give. `first` is that balance,
+ * null until a read reveals it, and `below` an exclusive upper bound on it. `moved` is the net change since
+ * the start, and `lowest` the minimum that `moved` has reached.
  */
 type Account = {
   readonly first: number | null;
@@ -18,11 +18,11 @@ type Account = {
 type Accounts = Table<Account>;
 
 /**
- * A bank: `open` sets balances, `transfer` moves an amount and needs it to be there, `read` returns the balances of
- * all accounts or some. A transfer that returned false found too little money. Where nothing is opened, what was in
- * the accounts at first is unknown; where something is, all others were empty.
+ * The bank model. `open` sets balances, `transfer` moves an amount if the funds are there, and `read` returns
+ * some or all balances. A transfer that returned false found insufficient funds. If the history has an
+ * `open`, all other accounts start empty; otherwise the initial balances are unknown.
  */
-export function bankMachine(operations: readonly Operation[]): Machine {
+export function bankMachine(operations: readonly Operation[]): SequentialModel {
   if (operations.some(({ kind }) => kind === 'open')) return openedBank(operations);
   const untouched: Account = { first: null, moved: 0, lowest: 0, below: null };
   return tabulate<Accounts>(operations, {
@@ -35,8 +35,8 @@ export function bankMachine(operations: readonly Operation[]): Machine {
   });
 }
 
-/** A bank of which every balance is known: a state is the balances, in the order of the accounts' names. */
-function openedBank(operations: readonly Operation[]): Machine {
+/** A bank with known initial balances. A state is the array of balances, indexed by account number. */
+function openedBank(operations: readonly Operation[]): SequentialModel {
   const names = new Numbering();
   for (const { kind, value, out } of operations) {
     const balances = kind === 'open' ? value : kind === 'read' && out !== null ? out : {};
@@ -50,9 +50,9 @@ function openedBank(operations: readonly Operation[]): Machine {
     textOf: (balances) => balances.join(),
     apply(balances, { kind, value, out }) {
       if (kind === 'transfer') return pay(balances, value as Transfer, out !== false, names);
-      const told = (kind === 'open' ? value : out) as Table<number>;
+      const given = (kind === 'open' ? value : out) as Table<number>;
       const next = [...balances];
-      for (const name of keysOf(told)) next[names.of(name)] = told[name] ?? 0;
+      for (const name of keysOf(given)) next[names.of(name)] = given[name] ?? 0;
       if (kind === 'open') return next.some((balance) => balance < 0) ? null : next;
       return next.every((balance, account) => balance === balances[account]) ? balances : null;
     },
@@ -62,13 +62,13 @@ function openedBank(operations: readonly Operation[]): Machine {
 function pay(
   balances: readonly number[],
   { from, to, amount }: Transfer,
-  isDone: boolean,
+  succeeded: boolean,
   names: Numbering,
 ): readonly number[] | null {
   const [source, target] = [names.of(String(from)), names.of(String(to))];
-  const isCovered = (balances[source] ?? 0) >= amount;
-  if (!isDone) return isCovered ? null : balances;
-  if (!isCovered) return null;
+  const hasFunds = (balances[source] ?? 0) >= amount;
+  if (!succeeded) return hasFunds ? null : balances;
+  if (!hasFunds) return null;
   const next = [...balances];
   next[source] = (next[source] ?? 0) - amount;
   next[target] = (next[target] ?? 0) + amount;
@@ -84,11 +84,11 @@ export type Transfer = {
 function transfer(
   accounts: Accounts,
   { from, to, amount }: Transfer,
-  isDone: boolean,
+  succeeded: boolean,
   untouched: Account,
 ): Accounts | null {
   const [source, target] = [String(from), String(to)];
-  if (!isDone) return fallShort(accounts, source, amount, untouched);
+  if (!succeeded) return rejectTransfer(accounts, source, amount, untouched);
   const paid = move(accounts, source, -amount, untouched);
   return paid === null ? null : move(paid, target, amount, untouched);
 }
@@ -98,7 +98,7 @@ function read(accounts: Accounts, balances: Table<number>, untouched: Account): 
   for (const name of keysOf(balances)) {
     const account = lookUp(next, name) ?? untouched;
     const balance = balances[name] ?? 0;
-    // Several values side by side are no balance.
+    // Siblings (a list of concurrent values) are not a balance.
     if (typeof balance !== 'number') return null;
     const first = balance - account.moved;
     if (account.first === first) continue;
@@ -116,8 +116,13 @@ function move(accounts: Accounts, name: string, amount: number, untouched: Accou
   return { ...accounts, [name]: { ...account, moved, lowest } };
 }
 
-/** An account held less than an amount. */
-function fallShort(accounts: Accounts, name: string, amount: number, untouched: Account): Accounts | null {
+/** Applies a rejected transfer, which shows that the account held less than `amount`. */
+function rejectTransfer(
+  accounts: Accounts,
+  name: string,
+  amount: number,
+  untouched: Account,
+): Accounts | null {
   const account = lookUp(accounts, name) ?? untouched;
   if (account.first !== null) return account.first + account.moved < amount ? accounts : null;
   const below = Math.min(account.below ?? Infinity, amount - account.moved);
@@ -126,7 +131,7 @@ function fallShort(accounts: Accounts, name: string, amount: number, untouched: 
   return { ...accounts, [name]: { ...account, below } };
 }
 
-/** True if it can have held this at first and never less than nothing. */
+/** True if `first` is a possible initial balance: below the upper bound, and never overdrawn since. */
 function canStart({ lowest, below }: Account, first: number): boolean {
   return first + lowest >= 0 && (below === null || first < below);
 }

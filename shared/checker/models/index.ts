@@ -1,14 +1,14 @@
 import type { Model, Operation } from '../history.ts';
 import { bankMachine } from './bank.ts';
-import type { Machine } from './machine.ts';
+import type { SequentialModel } from './machine.ts';
 import { counterMachine, lockMachine } from './objects.ts';
 import { registerMachine } from './register.ts';
 import { setMachine } from './set.ts';
 import { textMachine } from './text.ts';
 import { transactionMachine } from './transactions.ts';
 
-/** The machine for the operations on one key. */
-export function machineFor(model: Model, operations: readonly Operation[]): Machine {
+/** Builds the sequential model for the operations on one key. */
+export function machineFor(model: Model, operations: readonly Operation[]): SequentialModel {
   switch (model) {
     case 'counter':
       return counterMachine(operations);
@@ -25,7 +25,7 @@ export function machineFor(model: Model, operations: readonly Operation[]): Mach
   }
 }
 
-/** True if the key holds a text or a list that grows, rather than a value that is replaced as a whole. */
+/** True if the key holds an appendable string or list rather than a register. */
 export function isText(model: Model, operations: readonly Operation[]): boolean {
   return model === 'append' || operations.some(({ kind }) => kind === 'append');
 }

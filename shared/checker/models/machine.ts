@@ -2,35 +2,35 @@ import { spend } from '../../base/work-budget.ts';
 import { textOf, type Operation } from '../history.ts';
 
 /**
- * The sequential object of one key, its states and operations numbered from 0: what the search steps through.
- * A machine is made for a list of operations and knows these alone.
+ * The sequential specification of one object, as a state machine for the search. States and operations are
+ * numbered from 0. Each instance is built for one list of operations, and accepts only their indexes.
  */
-export interface Machine {
+export interface SequentialModel {
   readonly start: number;
-  /** The state after an operation, or REFUSED when it cannot have returned what it did in this state. */
+  /** The state after an operation, or REFUSED if its recorded result is impossible in this state. */
   step(state: number, operation: number): number;
-  /** Finds what the operations that are left make impossible; null when the object offers no such short cut. */
+  /** Lets the search prune dead ends early. Null if the model has no such optimisation. */
   readonly lookahead: Lookahead | null;
-  /** Per operation 1 when it replaces the state whatever it was, and 0 otherwise. Null: none does. */
+  /** For each operation, 1 if it overwrites any state and 0 otherwise. Null if none does. */
   readonly overwrites: Uint8Array | null;
 }
 
 /** Tracks the remaining operations, so that the search can prune a state in which some result has become impossible. */
 export interface Lookahead {
   take(operation: number): void;
-  /** Undoes the last `take` that is not undone. */
+  /** Undoes the most recent `take`. */
   giveBack(operation: number): void;
-  /** True if after the step from `before` to `after` some answer that is left cannot be explained. */
+  /** True if the step from `before` to `after` makes the result of a remaining operation impossible. */
   isHopeless(before: number, after: number): boolean;
-  /** True if, before anything has happened, some answer can come true in no state at all. */
+  /** True if some result is impossible in every state reachable from `start`. */
   isImpossible(start: number): boolean;
-  /** True if the operation may as well take effect now as later: everything that is left agrees with it. */
+  /** True if the operation can be linearized now without affecting any remaining result. */
   isFree(operation: number): boolean;
 }
 
 export const REFUSED = -1;
 
-/** Numbers for texts, from 0 in the order in which they come. */
+/** Interns strings as consecutive integers from 0. */
 export class Numbering {
   readonly #numbers = new Map<string, number>();
 
@@ -51,7 +51,9 @@ export class Numbering {
   }
 }
 
-/** Operations that do and return the same have the same number: each may stand for another. */
+/**
+ * Numbers the equivalence classes: operations with the same kind, argument and result are interchangeable.
+ */
 export function classesOf(operations: readonly Operation[]): Int32Array {
   const numbering = new Numbering();
   return Int32Array.from(operations, ({ kind, value, out, client }) => {
@@ -60,22 +62,22 @@ export function classesOf(operations: readonly Operation[]): Int32Array {
   });
 }
 
-/** A sequential object as a person would write it down: a state of any form, and what each operation does to it. */
-export type Rules<State> = {
+/** A sequential specification in its natural form: any state type, and a transition function. */
+export type ModelRules<State> = {
   readonly start: State;
-  /** Equal for equal states only. */
+  /** A key that is equal exactly for equal states. */
   readonly textOf: (state: State) => string;
-  /** The next state, or null when the operation cannot have returned this. */
+  /** The next state, or null if the operation's recorded result is impossible. */
   readonly apply: (state: State, operation: Operation) => State | null;
-  /** Told every state when it is first met, in the order of the numbers. */
+  /** Called once for each new state, in numbering order. */
   readonly onState?: (state: State) => void;
 };
 
-/** How many steps are kept: a table of more than 2^24 entries is refused by the language. */
-const STEPS_KEPT = 2 ** 23;
+/** The size limit of the transition cache. V8 rejects a Map with more than 2^24 entries. */
+const MAX_CACHED_STEPS = 2 ** 23;
 
-/** A machine out of rules: states are numbered as they are met, and every step is worked out once. */
-export function tabulate<State>(operations: readonly Operation[], rules: Rules<State>): Machine {
+/** Builds a state machine from rules. States are numbered as they are reached, and transitions are cached. */
+export function tabulate<State>(operations: readonly Operation[], rules: ModelRules<State>): SequentialModel {
   const classes = classesOf(operations);
   const width = operations.length + 1;
   const numbering = new Numbering();
@@ -91,7 +93,7 @@ export function tabulate<State>(operations: readonly Operation[], rules: Rules<S
     }
     return number;
   };
-  const work = (state: number, operation: number): number => {
+  const computeStep = (state: number, operation: number): number => {
     const next = rules.apply(states[state] as State, operations[operation] as Operation);
     return next === null ? REFUSED : numberOf(next);
   };
@@ -100,12 +102,12 @@ export function tabulate<State>(operations: readonly Operation[], rules: Rules<S
     lookahead: null,
     overwrites: null,
     step(state, operation) {
-      const name = state * width + (classes[operation] ?? 0);
-      const known = steps.get(name);
+      const cacheKey = state * width + (classes[operation] ?? 0);
+      const known = steps.get(cacheKey);
       if (known !== undefined) return known;
-      const next = work(state, operation);
-      if (steps.size >= STEPS_KEPT) steps.clear();
-      steps.set(name, next);
+      const next = computeStep(state, operation);
+      if (steps.size >= MAX_CACHED_STEPS) steps.clear();
+      steps.set(cacheKey, next);
       return next;
     },
   };

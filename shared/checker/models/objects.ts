@@ -1,11 +1,11 @@
 import type { Operation } from '../history.ts';
-import { tabulate, type Machine } from './machine.ts';
+import { tabulate, type SequentialModel } from './machine.ts';
 
 /**
- * A counter that begins at 0. An increment that returned a number returned the new value, and so did a take, which
- * needs what it takes to be there. A write sets the counter. A list of values is none that it ever has.
+ * A counter that starts at 0. An increment or take that returns a number returns the new value, and a take
+ * requires the amount to be available. A write sets the counter. A read that returns siblings is never valid.
  */
-export function counterMachine(operations: readonly Operation[]): Machine {
+export function counterMachine(operations: readonly Operation[]): SequentialModel {
   return tabulate<number>(operations, {
     start: 0,
     textOf: String,
@@ -19,17 +19,17 @@ export function counterMachine(operations: readonly Operation[]): Machine {
   });
 }
 
-/** The holder of a lock, the empty text when nobody has it, and the last fencing token that was given out. */
+/** The lock's holder (the empty string if it is free), and the last fencing token issued. */
 type Lock = { readonly holder: string; readonly token: number };
 
 const FREE = '';
 
 /**
- * A lock that begins free. Its holder is a client: only the one that acquired it can release it, and nobody
- * acquires it twice. An answer of false means that it was held (acquire) or not one's own (release). Where an acquire
- * was told its fencing token, tokens grow with every holder.
+ * A non-reentrant lock that starts free, and that only its holder can release. A result of false means that
+ * the lock was held (acquire) or that the client was not the holder (release). Fencing tokens, if returned,
+ * must increase with each acquisition.
  */
-export function lockMachine(operations: readonly Operation[]): Machine {
+export function lockMachine(operations: readonly Operation[]): SequentialModel {
   return tabulate<Lock>(operations, {
     start: { holder: FREE, token: -Infinity },
     textOf: ({ holder, token }) => `${token} ${holder}`,

@@ -1,6 +1,6 @@
 import type { Json } from '../../base/json.ts';
 import { isCertain, textOf, type Operation } from '../history.ts';
-import { Numbering, REFUSED, type Machine, type Lookahead } from './machine.ts';
+import { Numbering, REFUSED, type SequentialModel, type Lookahead } from './machine.ts';
 
 const READ = 0;
 const WRITE = 1;
@@ -8,11 +8,13 @@ const CAS = 2;
 const FAILED_CAS = 3;
 const CLAIM = 4;
 
-/** The value that an operation on a register expects to find, and the one that it leaves behind. */
+/** The value that an operation expects to find and the value that it leaves, as interned numbers. */
 type Effect = { readonly kind: number; readonly from: number; readonly to: number };
 
-/** A register with read, write, compare-and-set and claim. A state is the number of a value; 0 is the unwritten one. */
-export function registerMachine(operations: readonly Operation[]): Machine {
+/**
+ * A register with read, write, compare-and-set and claim. A state is an interned value; 0 is the initial one.
+ */
+export function registerMachine(operations: readonly Operation[]): SequentialModel {
   const values = new Numbering();
   values.of(textOf(null));
   const numberOf = (value: Json) => values.of(textOf(value));
@@ -42,36 +44,40 @@ function effectOf({ kind, value, out }: Operation, numberOf: (value: Json) => nu
   return { kind: out === false ? FAILED_CAS : CAS, from: numberOf(from), to: numberOf(to) };
 }
 
-/** Counts who still has to see each value and who can still write it. A value needed that none can write must stay. */
+/**
+ * Counts the remaining readers and writers of each value. A value with readers but no writers must not be
+ * replaced.
+ */
 function lookaheadOf(
   operations: readonly Operation[],
   effects: readonly Effect[],
   values: number,
 ): Lookahead {
-  const needed = new Int32Array(values);
-  const makers = new Int32Array(values);
+  const readers = new Int32Array(values);
+  const writers = new Int32Array(values);
   const change = (operation: number, by: number) => {
     const { kind, from, to } = effects[operation] as Effect;
     const certain = isCertain(operations[operation] as Operation);
-    if ((kind === READ || kind === CAS) && certain) needed[from] = (needed[from] as number) + by;
-    if (kind === WRITE || kind === CAS || kind === CLAIM) makers[to] = (makers[to] as number) + by;
+    if ((kind === READ || kind === CAS) && certain) readers[from] = (readers[from] as number) + by;
+    if (kind === WRITE || kind === CAS || kind === CLAIM) writers[to] = (writers[to] as number) + by;
   };
   effects.forEach((_, operation) => change(operation, 1));
   return {
     take: (operation) => change(operation, -1),
     giveBack: (operation) => change(operation, 1),
-    isHopeless: (before, after) => before !== after && (needed[before] as number) > 0 && makers[before] === 0,
+    isHopeless: (before, after) =>
+      before !== after && (readers[before] as number) > 0 && writers[before] === 0,
     isImpossible: (start) =>
-      needed.some((count, value) => count > 0 && makers[value] === 0 && value !== start),
+      readers.some((count, value) => count > 0 && writers[value] === 0 && value !== start),
     isFree: () => false,
   };
 }
 
 /**
- * The operations without those of unknown outcome that cannot help: nobody saw what they would have written, and
- * no compare-and-set found its value missing.
+ * Drops the writes with an unknown outcome whose value was never seen, since they need not have happened.
+ * Drops none if a compare-and-set failed, because such a write could be the reason.
  */
-export function withoutUselessWrites(operations: readonly Operation[]): Operation[] {
+export function withoutUnseenWrites(operations: readonly Operation[]): Operation[] {
   let kept = [...operations];
   if (kept.every(isCertain) || kept.some(({ kind, out }) => kind === 'cas' && out === false)) return kept;
   for (;;) {
@@ -80,26 +86,26 @@ export function withoutUselessWrites(operations: readonly Operation[]): Operatio
     const isUseful = (operation: Operation) =>
       isCertain(operation) || seen.has(textOf(valueWritten(operation)));
     const useful = kept.filter(isUseful);
-    // Only a compare-and-set has seen something itself: without it others may be of no use either.
+    // A dropped compare-and-set may have been the only reader of another write, so repeat.
     const isDone = !kept.some((operation) => operation.kind === 'cas' && !isUseful(operation));
     if (isDone) return useful;
     kept = useful;
   }
 }
 
-/** The value that the operation must have found in the register, as a text; none when it did not look. */
+/** The value that the operation must have found, in canonical form. Empty if it read nothing. */
 export function valueSeenBy({ kind, value, out }: Operation): string[] {
   if (kind === 'read') return [textOf(out)];
   return kind === 'cas' && out !== false ? [textOf((value as [Json, Json])[0])] : [];
 }
 
-/** The value that it wrote, as its author wrote it down: without what tells equal values apart. */
+/** The written value as the history file gives it, without a version tag. */
 export function valueShown({ kind, line }: Operation): Json {
   if (line.op === 'delete') return null;
   return kind === 'cas' && line.op === 'cas' ? (line.value as [Json, Json])[1] : line.value;
 }
 
-/** The value that a write or a compare-and-set that took place left in the register. */
+/** The value that a write or a successful compare-and-set leaves in the register. */
 export function valueWritten({ kind, value }: Operation): Json {
   return kind === 'cas' ? (value as [Json, Json])[1] : value;
 }

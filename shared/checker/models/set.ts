@@ -1,9 +1,9 @@
 import type { Json } from '../../base/json.ts';
 import { textOf, type Operation } from '../history.ts';
-import { Numbering, tabulate, type Machine, type Lookahead } from './machine.ts';
+import { Numbering, tabulate, type SequentialModel, type Lookahead } from './machine.ts';
 
-/** A set that begins empty. A remove that returned false did not find its item; one that returned true did. */
-export function setMachine(operations: readonly Operation[]): Machine {
+/** A set that starts empty. A remove that returns a boolean reports whether the item was present. */
+export function setMachine(operations: readonly Operation[]): SequentialModel {
   const machine = tabulate<readonly string[]>(operations, {
     start: [],
     textOf: (items) => items.join('\n'),
@@ -30,10 +30,9 @@ function itemsOf(out: Json): string[] {
 }
 
 /**
- * Counts the operations that still have to find an item there or missing, and those that can still put it there or
- * take it away.
+ * For one item: how many remaining operations need it present or absent, and how many can add or remove it.
  */
-type Item = { present: number; absent: number; adds: number; removes: number };
+type ItemCounts = { present: number; absent: number; adds: number; removes: number };
 
 function lookaheadOf(operations: readonly Operation[]): Lookahead {
   const numbering = new Numbering();
@@ -41,11 +40,11 @@ function lookaheadOf(operations: readonly Operation[]): Lookahead {
   const reads = operations.map(({ kind, out }) => (kind === 'read' ? itemsOf(out) : []));
   for (const items of reads) for (const item of items) numbering.of(item);
   const seen = reads.map((items) => new Set(items.map((item) => numbering.of(item))));
-  const items: Item[] = Array.from({ length: numbering.size }, () => {
+  const items: ItemCounts[] = Array.from({ length: numbering.size }, () => {
     return { present: 0, absent: 0, adds: 0, removes: 0 };
   });
   let latest = -1;
-  const observe = (item: Item, isPresent: boolean, by: number) => {
+  const observe = (item: ItemCounts, isPresent: boolean, by: number) => {
     if (isPresent) item.present += by;
     else item.absent += by;
   };

@@ -1,19 +1,19 @@
 import type { Json } from '../../base/json.ts';
 import { isCertain, textOf, type Operation } from '../history.ts';
-import { tabulate, type Machine, type Lookahead } from './machine.ts';
+import { tabulate, type SequentialModel, type Lookahead } from './machine.ts';
 
 /**
- * A value that can be appended to, as one text: a list is its items, each as canonical JSON and a line feed, so
- * that "is a prefix of" means the same for lists and for texts. Unwritten is empty.
+ * Encodes an appendable value as a string, so that prefix tests work for lists and strings alike. A list
+ * becomes its items in canonical JSON, each followed by a newline. The initial value is the empty string.
  */
 export type TextView = {
-  /** The text that a write leaves, an append adds or a read returned. */
+  /** Encodes a whole value, as written or read. */
   readonly text: (value: Json) => string;
-  /** The text that an append of this value adds. */
+  /** Encodes the suffix that appending this value adds. */
   readonly item: (value: Json) => string;
 };
 
-/** Texts when everything appended and read is one, lists otherwise. */
+/** Treats the key as a string if all its values and results are strings, and as a list otherwise. */
 export function textViewOf(operations: readonly Operation[]): TextView {
   const isText = (value: Json) => typeof value === 'string' || value === null;
   const texts = operations.every(({ kind, value, out, ret }) => {
@@ -21,7 +21,7 @@ export function textViewOf(operations: readonly Operation[]): TextView {
     return kind === 'cas' ? (value as Json[]).every(isText) : isText(value);
   });
   const plain = (value: Json) => (typeof value === 'string' ? value : '');
-  // Appends alone do not tell texts from lists: without a list among the reads either way is right.
+  // Appends alone do not distinguish strings from lists. If no read returned a list, either encoding works.
   if (texts) return { text: plain, item: plain };
   const item = (value: Json) => `${textOf(value)}\n`;
   const text = (value: Json) => {
@@ -31,8 +31,8 @@ export function textViewOf(operations: readonly Operation[]): TextView {
   return { text, item };
 }
 
-/** A list or text with read, write, append and compare-and-set. */
-export function textMachine(operations: readonly Operation[]): Machine {
+/** A list or string with read, write, append and compare-and-set. */
+export function textMachine(operations: readonly Operation[]): SequentialModel {
   const view = textViewOf(operations);
   const states: string[] = [];
   const machine = tabulate<string>(operations, {
@@ -61,13 +61,13 @@ function applyTo(state: string, { kind, value, out }: Operation, view: TextView)
   }
 }
 
-/** Once nothing is left that replaces the text, it only grows: every read that is left must begin with it. */
+/** Once no overwrite remains, the value only grows, so it must be a prefix of every remaining read. */
 class PrefixLookahead implements Lookahead {
   readonly #reads: readonly (string | null)[];
   readonly #replaces: readonly boolean[];
   readonly #compares: boolean;
   readonly #states: readonly string[];
-  /** By state, the reads whose text begins with it. */
+  /** For each state, the reads that have it as a prefix. */
   readonly #extensions = new Map<number, Int32Array>();
   readonly #left: Uint8Array;
   #readsLeft = 0;
@@ -103,7 +103,7 @@ class PrefixLookahead implements Lookahead {
     return false;
   }
 
-  /** When nobody reads any more. A compare-and-set reads. */
+  /** True once no reads remain, provided that the history has no compare-and-set, which also reads. */
   isFree(): boolean {
     return this.#readsLeft === 0 && !this.#compares;
   }

@@ -1,15 +1,18 @@
 import type { Json } from '../../base/json.ts';
 import { isCertain, textOf, type Operation } from '../history.ts';
-import { Numbering, tabulate, type Machine } from './machine.ts';
+import { Numbering, tabulate, type SequentialModel } from './machine.ts';
 
-/** One thing that a transaction does, as Elle writes it: `["r", key, value]`, `["w", key, value]`, `["append", key, item]`. */
+/**
+ * One step of a transaction, in Elle's notation: `["r", key, value]`, `["w", key, value]` or `["append", key,
+ * item]`.
+ */
 export type Access = {
   readonly kind: 'read' | 'write' | 'append';
-  /** A text that is equal exactly when the keys are. */
+  /** The key in canonical form, for comparison. */
   readonly key: string;
-  /** The key as its author wrote it. */
+  /** The key as the history file gives it. */
   readonly label: Json;
-  /** What was read, null where nothing was there; or what was written or appended. */
+  /** The value read (null if absent), written or appended. */
   readonly value: Json;
 };
 
@@ -21,7 +24,7 @@ const KINDS: ReadonlyMap<Json, Access['kind']> = new Map([
   ['append', 'append'],
 ]);
 
-/** What a transaction did; reads of which nobody knows the answer are left out. */
+/** The steps of a transaction, without reads whose result is unknown. */
 export function accessesOf(operation: Operation): Access[] {
   const isAnswered = isCertain(operation) && Array.isArray(operation.out);
   return stepsOf(isAnswered ? operation.out : operation.value).filter(
@@ -29,14 +32,14 @@ export function accessesOf(operation: Operation): Access[] {
   );
 }
 
-/** The steps of a transaction as they stand in its value or its answer. */
+/** Parses the steps in a transaction's `value` or `out`. */
 export function stepsOf(value: Json): Access[] {
-  return (value as readonly (readonly Json[])[]).map(([name = null, key = null, item = null]) => {
-    return { kind: KINDS.get(name) ?? 'read', key: textOf(key), label: key, value: item };
+  return (value as readonly (readonly Json[])[]).map(([cacheKey = null, key = null, item = null]) => {
+    return { kind: KINDS.get(cacheKey) ?? 'read', key: textOf(key), label: key, value: item };
   });
 }
 
-/** True for the value or the answer of a transaction. */
+/** True if the value is a well-formed list of steps. */
 export function isTransaction(value: Json): boolean {
   const isStep = (step: Json) => Array.isArray(step) && step.length === 3 && KINDS.has(step[0] as Json);
   return Array.isArray(value) && value.every(isStep);
@@ -46,46 +49,43 @@ export function isTransaction(value: Json): boolean {
 export function hasSameSteps(call: Json, answer: Json): boolean {
   const requested = (steps: Json): string =>
     textOf(stepsOf(steps).map(({ kind, key, value }) => [kind, key, kind === 'read' ? null : value]));
-  // Without reads there is nothing to answer.
+  // A transaction without reads needs no result.
   if (answer === null) return stepsOf(call).every(({ kind }) => kind !== 'read');
   return requested(call) === requested(answer);
 }
 
-/** The number of what nobody has written. An empty list is the same. */
+/** The interned number of the initial value. The empty list has the same number. */
 const UNWRITTEN = 0;
 
-/**
- * Registers and lists by key, of which a transaction reads and changes several at one moment. A state is the number of what
- * each key holds.
- */
-export function transactionMachine(operations: readonly Operation[]): Machine {
+/** Registers and lists that transactions access atomically. A state holds the interned value of each key. */
+export function transactionMachine(operations: readonly Operation[]): SequentialModel {
   const accesses = new Map(operations.map((operation) => [operation, accessesOf(operation)]));
   const keys = new Numbering();
   for (const each of accesses.values()) for (const { key } of each) keys.of(key);
-  const held = new ValueNumbering();
+  const values = new ValueNumbering();
   return tabulate<readonly number[]>(operations, {
     start: Array.from({ length: keys.size }, () => UNWRITTEN),
     textOf: (state) => state.join(),
     apply(state, operation) {
       let next: number[] | null = null;
       for (const { kind, key, value } of accesses.get(operation) ?? []) {
-        const place = keys.of(key);
-        const before = (next ?? state)[place] ?? UNWRITTEN;
+        const index = keys.of(key);
+        const before = (next ?? state)[index] ?? UNWRITTEN;
         if (kind === 'read') {
-          if (held.numberOf(value) !== before) return null;
+          if (values.numberOf(value) !== before) return null;
           continue;
         }
-        const after = kind === 'write' ? held.numberOf(value) : held.appended(before, value);
+        const after = kind === 'write' ? values.numberOf(value) : values.appended(before, value);
         if (after === null) return null;
         next ??= [...state];
-        next[place] = after;
+        next[index] = after;
       }
       return next ?? state;
     },
   });
 }
 
-/** Numbers for what keys hold. */
+/** Interns the values of keys. */
 class ValueNumbering {
   readonly #numbers = new Numbering();
   readonly #texts: string[] = [];
@@ -99,15 +99,15 @@ class ValueNumbering {
     return this.#number(Array.isArray(value) && value.length === 0 ? 'null' : textOf(value));
   }
 
-  /** The list with one item more; null where there is no list. */
+  /** The number of the list with `item` appended, or null if `before` is not a list. */
   appended(before: number, item: Json): number | null {
-    const name = `${before} ${textOf(item)}`;
-    const known = this.#longer.get(name);
+    const cacheKey = `${before} ${textOf(item)}`;
+    const known = this.#longer.get(cacheKey);
     if (known !== undefined) return known;
     const text = this.#texts[before] ?? 'null';
     const start = text === 'null' ? '[' : text.startsWith('[') ? `${text.slice(0, -1)},` : null;
     const after = start === null ? null : this.#number(`${start}${textOf(item)}]`);
-    this.#longer.set(name, after);
+    this.#longer.set(cacheKey, after);
     return after;
   }
 

@@ -1,58 +1,62 @@
 import { isCertain, type Operation } from '../history.ts';
-import type { Answer } from './contradiction.ts';
-import { hasSumOf, Prefixes } from './prefixes.ts';
+import type { WeakResult } from './contradiction.ts';
+import { hasSumOf, PrefixSumSets } from './prefixes.ts';
 import type { Guarantee } from './sessions.ts';
 import {
   accountsOf,
   amountOf,
-  broken,
+  violatedBy,
   explains,
-  hasJointLooks,
-  looksOf,
+  hasJointObservations,
+  observationsOf,
   poolOfOthers,
-  spanOf,
-  together,
+  countRangeOf,
+  combineResults,
   unitOf,
 } from './shares.ts';
-import type { Tally } from './tallies.ts';
+import type { AdditiveHistory } from './tallies.ts';
 
 /**
- * Terry et al.: whoever looks knows the session's own changes (read your writes), all that it knew before (monotonic
- * reads), with every change all that its session had made (monotonic writes) or known (writes follow reads) before it.
- * Nobody knows of what the own session does later.
+ * Checks a session guarantee (Terry et al.) on a counter or bank. An observation must include:
+ * - read your writes: its session's earlier updates;
+ * - monotonic reads: everything that its session saw before;
+ * - monotonic writes: with each update, the earlier updates of that update's session;
+ * - writes follow reads: with each update, everything that the update's session had seen.
+ *
+ * It never includes its own session's later updates.
  */
-export function additiveSessions(tally: Tally, guarantee: Guarantee): Answer {
-  const found: Answer[] = accountsOf(tally).map((account) => {
+export function additiveSessions(tally: AdditiveHistory, guarantee: Guarantee): WeakResult {
+  const found: WeakResult[] = accountsOf(tally).map((account) => {
     switch (guarantee) {
       case 'read-your-writes':
-        return ownChanges(tally, account);
+        return readYourWrites(tally, account);
       case 'monotonic-reads':
-        return onwards(tally, account);
+        return monotonicReads(tally, account);
       case 'monotonic-writes':
-        return inOrder(tally, account);
+        return monotonicWrites(tally, account);
       case 'writes-follow-reads':
-        return behindLooks(tally, account);
+        return writesFollowReads(tally, account);
     }
   });
-  const isOfAllLooks = guarantee === 'monotonic-reads' || guarantee === 'writes-follow-reads';
+  const spansObservations = guarantee === 'monotonic-reads' || guarantee === 'writes-follow-reads';
   const looks = [...tally.looks.values()].flat();
-  const isOfSeveral = new Set(looks.map(({ account }) => account)).size > 1;
-  return together(found, hasJointLooks(tally) || (isOfAllLooks && isOfSeveral));
+  const hasSeveralAccounts = new Set(looks.map(({ account }) => account)).size > 1;
+  return combineResults(found, hasJointObservations(tally) || (spansObservations && hasSeveralAccounts));
 }
 
-function ownChanges(tally: Tally, account: string): Answer {
+function readYourWrites(tally: AdditiveHistory, account: string): WeakResult {
   let isTested = false;
-  let isOpen = false;
-  for (const own of tally.sessions) {
-    const pool = poolOfOthers(tally, own, account);
+  let isUndecided = false;
+  for (const session of tally.sessions) {
+    const pool = poolOfOthers(tally, session, account);
     const certain: Operation[] = [];
     let sum = tally.start(account);
-    for (const operation of own) {
-      for (const look of looksOf(tally, operation, account)) {
+    for (const operation of session) {
+      for (const observation of observationsOf(tally, operation, account)) {
         if (certain.length > 0) isTested = true;
-        const explained = explains(look, sum, pool);
-        if (explained === false) return broken([...certain, operation]);
-        if (explained === null) isOpen = true;
+        const explained = explains(observation, sum, pool);
+        if (explained === false) return violatedBy([...certain, operation]);
+        if (explained === null) isUndecided = true;
       }
       const amount = amountOf(tally, operation, account);
       if (amount === 0) continue;
@@ -61,110 +65,111 @@ function ownChanges(tally: Tally, account: string): Answer {
       else pool.add(amount);
     }
   }
-  return { isTested, contradiction: isOpen ? 'undecided' : null };
+  return { isTested, contradiction: isUndecided ? 'undecided' : null };
 }
 
-function onwards(tally: Tally, account: string): Answer {
+function monotonicReads(tally: AdditiveHistory, account: string): WeakResult {
   const exact = unitOf(tally, account);
   const { lowest, highest } = poolOfOthers(tally, [], account);
-  // Where all changes go one way the sum itself can only go on.
+  // If all updates have the same sign, the observed sum can only move in that direction.
   const unit = exact ?? (lowest === 0 ? 1 : highest === 0 ? -1 : null);
   let isTested = false;
-  let isOpen = false;
-  for (const own of tally.sessions) {
-    const pool = poolOfOthers(tally, own, account);
+  let isUndecided = false;
+  for (const session of tally.sessions) {
+    const pool = poolOfOthers(tally, session, account);
     let known = 0;
     let latest: Operation | null = null;
-    for (const operation of own) {
-      for (const look of looksOf(tally, operation, account)) {
+    for (const operation of session) {
+      for (const observation of observationsOf(tally, operation, account)) {
         if (latest !== null) isTested = true;
-        const explained = explains(look, tally.start(account), pool);
-        if (explained === false) return broken([operation]);
-        if (explained === null || (exact === null && latest !== null)) isOpen = true;
+        const explained = explains(observation, tally.start(account), pool);
+        if (explained === false) return violatedBy([operation]);
+        if (explained === null || (exact === null && latest !== null)) isUndecided = true;
         if (unit === null) continue;
-        const { least, most } = spanOf(look, tally.start(account), unit);
-        if (known > most) return broken([...(latest === null ? [] : [latest]), operation]);
+        const { least, most } = countRangeOf(observation, tally.start(account), unit);
+        if (known > most) return violatedBy([...(latest === null ? [] : [latest]), operation]);
         known = Math.max(known, least);
       }
-      if (looksOf(tally, operation, account).length > 0) latest = operation;
+      if (observationsOf(tally, operation, account).length > 0) latest = operation;
       pool.add(amountOf(tally, operation, account));
     }
   }
-  return { isTested, contradiction: isOpen ? 'undecided' : null };
+  return { isTested, contradiction: isUndecided ? 'undecided' : null };
 }
 
-function inOrder(tally: Tally, account: string): Answer {
-  const changesOf = (own: readonly Operation[]) => own.filter((each) => amountOf(tally, each, account) !== 0);
-  const isDemanded = tally.sessions.some((own) => changesOf(own).slice(0, -1).some(isCertain));
-  const prefixes = new Prefixes(tally, account);
+function monotonicWrites(tally: AdditiveHistory, account: string): WeakResult {
+  const changesOf = (session: readonly Operation[]) =>
+    session.filter((each) => amountOf(tally, each, account) !== 0);
+  const isConstrained = tally.sessions.some((session) => changesOf(session).slice(0, -1).some(isCertain));
+  const prefixes = new PrefixSumSets(tally, account);
   let isTested = false;
-  let isOpen = false;
-  for (const own of tally.sessions) {
-    if (!own.some((operation) => looksOf(tally, operation, account).length > 0)) continue;
-    isTested ||= isDemanded;
-    const known = unitOf(tally, account) === null ? prefixes.knownIn(own) : null;
-    const pool = poolOfOthers(tally, own, account);
-    for (const [place, operation] of own.entries()) {
-      for (const look of looksOf(tally, operation, account)) {
-        // When all have one amount, any number of them can be known in the order of the sessions.
-        const explained = explains(look, tally.start(account), pool);
-        if (explained === false) return broken([operation]);
+  let isUndecided = false;
+  for (const session of tally.sessions) {
+    if (!session.some((operation) => observationsOf(tally, operation, account).length > 0)) continue;
+    isTested ||= isConstrained;
+    const known = unitOf(tally, account) === null ? prefixes.knownIn(session) : null;
+    const pool = poolOfOthers(tally, session, account);
+    for (const [place, operation] of session.entries()) {
+      for (const observation of observationsOf(tally, operation, account)) {
+        // If all updates have the same amount, any number of them can be chosen in session order.
+        const explained = explains(observation, tally.start(account), pool);
+        if (explained === false) return violatedBy([operation]);
         if (unitOf(tally, account) !== null) continue;
         const sums = known?.[place];
-        if (sums === undefined) isOpen = true;
-        else if (!hasSumOf(look, tally.start(account), sums)) {
-          return broken([...tally.sessions.flatMap(changesOf), operation]);
+        if (sums === undefined) isUndecided = true;
+        else if (!hasSumOf(observation, tally.start(account), sums)) {
+          return violatedBy([...tally.sessions.flatMap(changesOf), operation]);
         }
       }
       pool.add(amountOf(tally, operation, account));
     }
   }
-  return { isTested, contradiction: isOpen ? 'undecided' : null };
+  return { isTested, contradiction: isUndecided ? 'undecided' : null };
 }
 
 /**
- * When all changes have the same amount, one order of them can be assumed of which every session knows a beginning. A
- * change then comes after as many others as its session had seen. There is such an order exactly when for every number,
- * more changes than that ask for no more.
+ * If all updates have the same amount, we can assume one order of them, of which every observation sees a
+ * prefix. Each update must follow as many others as its session had seen. Such an order exists exactly when,
+ * for every n below the largest count seen, more than n updates require at most n predecessors.
  */
-function behindLooks(tally: Tally, account: string): Answer {
+function writesFollowReads(tally: AdditiveHistory, account: string): WeakResult {
   const unit = unitOf(tally, account);
-  const demands = new Map<Operation, { readonly count: number; readonly by: Operation | null }>();
+  const requirements = new Map<Operation, { readonly count: number; readonly by: Operation | null }>();
   for (const change of tally.changes.keys()) {
-    if (amountOf(tally, change, account) !== 0) demands.set(change, { count: 0, by: null });
+    if (amountOf(tally, change, account) !== 0) requirements.set(change, { count: 0, by: null });
   }
   let most = { count: 0, by: null as Operation | null };
-  let isDemanded = false;
-  let isOpen = false;
-  for (const own of tally.sessions) {
-    const pool = poolOfOthers(tally, own, account);
+  let isConstrained = false;
+  let isUndecided = false;
+  for (const session of tally.sessions) {
+    const pool = poolOfOthers(tally, session, account);
     let latest = { count: 0, by: null as Operation | null };
-    let hasLooked = false;
-    for (const operation of own) {
-      for (const look of looksOf(tally, operation, account)) {
-        hasLooked = true;
-        const explained = explains(look, tally.start(account), pool);
-        if (explained === false) return broken([operation]);
-        if (explained === null || unit === null) isOpen = true;
+    let hasObserved = false;
+    for (const operation of session) {
+      for (const observation of observationsOf(tally, operation, account)) {
+        hasObserved = true;
+        const explained = explains(observation, tally.start(account), pool);
+        if (explained === false) return violatedBy([operation]);
+        if (explained === null || unit === null) isUndecided = true;
         if (unit === null) continue;
-        const { least } = spanOf(look, tally.start(account), unit);
+        const { least } = countRangeOf(observation, tally.start(account), unit);
         if (least > latest.count) latest = { count: least, by: operation };
         if (least > most.count) most = { count: least, by: operation };
       }
       const amount = amountOf(tally, operation, account);
       pool.add(amount);
       if (amount === 0) continue;
-      if (hasLooked) isDemanded = true;
-      demands.set(operation, latest);
+      if (hasObserved) isConstrained = true;
+      requirements.set(operation, latest);
     }
   }
-  const sorted = [...demands.values()].sort((a, b) => a.count - b.count);
+  const sorted = [...requirements.values()].sort((a, b) => a.count - b.count);
   for (let place = 0; place < most.count; place++) {
-    const demand = sorted[place];
-    if (demand !== undefined && demand.count <= place) continue;
-    const late = [...demands].filter(([, { count }]) => count > place);
+    const requirement = sorted[place];
+    if (requirement !== undefined && requirement.count <= place) continue;
+    const late = [...requirements].filter(([, { count }]) => count > place);
     const named = late.flatMap(([change, { by }]) => [change, ...(by === null ? [] : [by])]);
-    return broken([...named, ...(most.by === null ? [] : [most.by])]);
+    return violatedBy([...named, ...(most.by === null ? [] : [most.by])]);
   }
-  return { isTested: isDemanded, contradiction: isOpen ? 'undecided' : null };
+  return { isTested: isConstrained, contradiction: isUndecided ? 'undecided' : null };
 }

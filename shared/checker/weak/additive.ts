@@ -1,30 +1,32 @@
 import { byCall, isCertain, type Operation } from '../history.ts';
 import { additiveSessions } from './additive-sessions.ts';
-import type { Answer, Weaker } from './contradiction.ts';
+import type { WeakResult, Weaker } from './contradiction.ts';
 import { GUARANTEES } from './sessions.ts';
 import {
   accountsOf,
   amountOf,
-  broken,
+  violatedBy,
   explains,
-  hasJointLooks,
-  looksOf,
+  hasJointObservations,
+  observationsOf,
   poolOfOthers,
-  together,
+  combineResults,
 } from './shares.ts';
 import { Pool } from './sums.ts';
-import type { Tally } from './tallies.ts';
+import type { AdditiveHistory } from './tallies.ts';
 
 /**
- * Finds a contradiction to a weaker model in counters and banks, where a look tells how many changes its replica knew
- * of and not which: a model is kept when it can have been some that keep it. Exact where all changes of an account
- * are of one amount, and for what asks each look by itself, also where they are not; `undecided` otherwise. The
- * models that are about the past of the past are broken when a session guarantee is, and undecided when none is.
+ * Checks a weak model on a counter or bank. An observation reveals the sum of the updates that its replica
+ * had applied, but not which ones, so the model holds if some choice of updates satisfies it.
+ *
+ * The check is exact if all updates of an account have the same amount, or if the model constrains each
+ * observation separately. Otherwise it may be `undecided`. Causal and sequential consistency are violated if
+ * a session guarantee is, and undecided otherwise.
  */
-export function additiveContradiction(tally: Tally, model: Weaker, bound: number): Answer {
+export function additiveContradiction(tally: AdditiveHistory, model: Weaker, bound: number): WeakResult {
   switch (model) {
     case 'bounded-staleness':
-      return stale(tally, bound);
+      return boundedStaleness(tally, bound);
     case 'eventual':
       return converges(tally, bound);
     case 'sequential':
@@ -40,41 +42,43 @@ export function additiveContradiction(tally: Tally, model: Weaker, bound: number
   }
 }
 
-/** A look that lacks what had been acknowledged for longer than the bound. */
-function stale(tally: Tally, bound: number): Answer {
+/** Finds an observation that misses updates acknowledged more than `bound` earlier. */
+function boundedStaleness(tally: AdditiveHistory, bound: number): WeakResult {
   const kept = new Set(tally.sessions.flat());
-  const looking = byCall([...tally.looks.keys()]);
-  const found = accountsOf(tally).map((account): Answer => {
+  const observers = byCall([...tally.looks.keys()]);
+  const found = accountsOf(tally).map((account): WeakResult => {
     const amount = (operation: Operation) => amountOf(tally, operation, account);
-    const aging = [...tally.changes.keys()]
+    const byReturn = [...tally.changes.keys()]
       .filter((change) => kept.has(change) && isCertain(change))
       .sort((a, b) => a.ret - b.ret);
     const pool = poolOfOthers(tally, [], account);
     let old = 0;
     let sum = tally.start(account);
-    let isOpen = false;
-    for (const operation of looking) {
-      for (; old < aging.length && (aging[old] as Operation).ret < operation.call - bound; old++) {
-        pool.take(amount(aging[old] as Operation));
-        sum += amount(aging[old] as Operation);
+    let isUndecided = false;
+    for (const operation of observers) {
+      for (; old < byReturn.length && (byReturn[old] as Operation).ret < operation.call - bound; old++) {
+        pool.take(amount(byReturn[old] as Operation));
+        sum += amount(byReturn[old] as Operation);
       }
-      const looks = looksOf(tally, operation, account);
-      if (looks.length === 0) continue;
+      const observations = observationsOf(tally, operation, account);
+      if (observations.length === 0) continue;
       pool.take(amount(operation));
-      const explained = looks.map((look) => explains(look, sum, pool));
+      const explained = observations.map((observation) => explains(observation, sum, pool));
       pool.add(amount(operation));
       if (explained.includes(false)) {
-        return broken([...aging.slice(0, old).filter((each) => amount(each) !== 0), operation]);
+        return violatedBy([...byReturn.slice(0, old).filter((each) => amount(each) !== 0), operation]);
       }
-      if (explained.includes(null)) isOpen = true;
+      if (explained.includes(null)) isUndecided = true;
     }
-    return { isTested: tally.changes.size > 0, contradiction: isOpen ? 'undecided' : null };
+    return { isTested: tally.changes.size > 0, contradiction: isUndecided ? 'undecided' : null };
   });
-  return together(found, hasJointLooks(tally));
+  return combineResults(found, hasJointObservations(tally));
 }
 
-/** Reads after all was quiet for so long show the same, and all that was acknowledged. */
-function converges(tally: Tally, quiet: number): Answer {
+/**
+ * Reads that begin more than `quiet` after the last update must agree, and include every acknowledged update.
+ */
+function converges(tally: AdditiveHistory, quiet: number): WeakResult {
   const kept = tally.sessions.flat();
   const changes = kept.filter((operation) => tally.changes.has(operation));
   const last = changes.reduce(
@@ -86,21 +90,23 @@ function converges(tally: Tally, quiet: number): Answer {
   );
   if (late.length === 0 || changes.length === 0) return { isTested: false, contradiction: null };
   const known = new Set(kept);
-  const found = accountsOf(tally).map((account): Answer => {
+  const found = accountsOf(tally).map((account): WeakResult => {
     const pool = new Pool();
     let sum = tally.start(account);
     for (const change of tally.changes.keys()) {
       if (known.has(change) && isCertain(change)) sum += amountOf(tally, change, account);
       else pool.add(amountOf(tally, change, account));
     }
-    const looking = late.flatMap((read) => looksOf(tally, read, account).map((look) => ({ read, look })));
-    const [first] = looking;
+    const observers = late.flatMap((read) =>
+      observationsOf(tally, read, account).map((observation) => ({ read, look: observation })),
+    );
+    const [first] = observers;
     if (first === undefined) return { isTested: false, contradiction: null };
-    const other = looking.find(({ look }) => look.amount !== first.look.amount);
-    if (other !== undefined) return broken([first.read, other.read]);
+    const other = observers.find(({ look: observation }) => observation.amount !== first.look.amount);
+    if (other !== undefined) return violatedBy([first.read, other.read]);
     const explained = explains(first.look, sum, pool);
     if (explained === false) {
-      return broken([
+      return violatedBy([
         ...changes.filter((each) => isCertain(each) && amountOf(tally, each, account) !== 0),
         first.read,
       ]);
@@ -108,5 +114,5 @@ function converges(tally: Tally, quiet: number): Answer {
     return { isTested: true, contradiction: explained === null ? 'undecided' : null };
   });
   const isUnknown = [...tally.changes.keys()].some((change) => !known.has(change) || !isCertain(change));
-  return together(found, isUnknown && (hasJointLooks(tally) || found.length > 1));
+  return combineResults(found, isUnknown && (hasJointObservations(tally) || found.length > 1));
 }

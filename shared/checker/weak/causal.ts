@@ -1,119 +1,128 @@
 import { isCertain, type Operation } from '../history.ts';
 import { isWrite } from '../sources.ts';
 import { Graph } from './graph.ts';
-import { successions, type Relations } from './relations.ts';
+import { programOrderEdges, type Relations } from './relations.ts';
 
-/** Operations that contradict a weaker model, or null. */
+/** The operations that together violate a weak model, or null if there is no violation. */
 export type Contradiction = readonly Operation[] | null;
 
 /**
- * Causal consistency: no read returns what, as far as its causal past tells, was overwritten. An operation's causal
- * past is what its session did before, what it read, and what was before those. `convergent` asks for one order of
- * writes that all sessions agree on besides, which last-write-wins should give. The bad patterns CyclicCO,
- * WriteCOInitRead, WriteCORead and CyclicCF of Bouajjani et al., POPL 2017; O(n k) for k sessions.
+ * Checks causal consistency of registers: no read returns a value that is overwritten in its causal past.
+ * That past is the transitive closure of session order and reads-from. `convergent` also requires one order
+ * of writes that all sessions agree on, as last-write-wins should give. Detects the bad patterns CyclicCO,
+ * WriteCOInitRead, WriteCORead and CyclicCF of Bouajjani et al., POPL 2017, in O(n k) for k sessions.
  */
 export function causalContradiction(relations: Relations, convergent: boolean): Contradiction {
-  const known = found.get(relations) ?? findCausal(relations);
-  found.set(relations, known);
+  const known = cache.get(relations) ?? findCausal(relations);
+  cache.set(relations, known);
   return convergent ? known.convergent() : known.causal;
 }
 
-type Found = { readonly causal: Contradiction; readonly convergent: () => Contradiction };
+type CausalResult = { readonly causal: Contradiction; readonly convergent: () => Contradiction };
 
-/** Stricter models begin with the same. */
-const found = new WeakMap<Relations, Found>();
+/** Cached, because the stronger models start with the same check. */
+const cache = new WeakMap<Relations, CausalResult>();
 
-function findCausal(relations: Relations): Found {
+function findCausal(relations: Relations): CausalResult {
   const graph = causalGraph(relations);
   const past = pastOf(relations, graph);
-  const causal = past === null ? circleOf(relations, graph) : staleByPast(relations, past, graph);
+  const causal = past === null ? cycleOf(relations, graph) : overwrittenRead(relations, past, graph);
   let convergent: { readonly of: Contradiction } | null = null;
   return {
     causal,
     convergent: () => {
       if (causal !== null || past === null) return causal;
-      return (convergent ??= { of: conflictCircle(relations, past, graph) }).of;
+      return (convergent ??= { of: conflictCycle(relations, past, graph) }).of;
     },
   };
 }
-/** Null when the operations go round in a circle, and nothing is before anything. */
+/** Null if the causal order has a cycle. */
 function pastOf(relations: Relations, graph: CausalGraph): CausalPast | null {
   const order = graph.sorted();
   return order === null ? null : new CausalPast(relations, order, graph);
 }
 
-function circleOf({ operations }: Relations, graph: CausalGraph): Operation[] {
+function cycleOf({ operations }: Relations, graph: CausalGraph): Operation[] {
   return (graph.circle() ?? []).map((node) => operations[node] as Operation);
 }
 
-/** The operations with all by which each is in the past of the next. */
-function waysBetween(
+/** The chain, plus the operations on the causal path from each of its members to the next. */
+function withCausalPaths(
   chain: readonly Operation[],
   { operations, numbers }: Relations,
   graph: CausalGraph,
 ): Operation[] {
   const number = (operation: Operation | undefined) =>
     operation === undefined ? -1 : (numbers.get(operation) ?? -1);
-  const way = chain.flatMap((operation, index) => graph.way(number(operation), number(chain[index + 1])));
-  return [...new Set([...chain, ...way.map((node) => operations[node] as Operation)])];
+  const path = chain.flatMap((operation, index) => graph.way(number(operation), number(chain[index + 1])));
+  return [...new Set([...chain, ...path.map((node) => operations[node] as Operation)])];
 }
 
-/** An edge may carry who demands it: the read that has seen one write of two. */
+/** A conflict edge between two writes is labelled with the read that implies it. */
 type CausalGraph = Graph<Operation | null>;
 
-/** Sessions and who read from whom, as edges between the operations' numbers. */
+/** The graph of session order and reads-from, over operation indexes. */
 export function causalGraph({ operations, numbers, sources, sessions }: Relations): CausalGraph {
   const graph: CausalGraph = new Graph(operations.length);
   const add = (from: Operation, to: Operation) =>
     graph.add(numbers.get(from) as number, numbers.get(to) as number, null);
-  for (const session of sessions) for (const [before, after] of successions(session)) add(before, after);
+  for (const session of sessions)
+    for (const [before, after] of programOrderEdges(session)) add(before, after);
   for (const [reader, source] of sources) if (source !== null) add(source, reader);
   return graph;
 }
 
-/** WriteCOInitRead and WriteCORead: a newer write of the key is in the read's own past. */
-function staleByPast(relations: Relations, past: CausalPast, graph: CausalGraph): Contradiction {
+/** WriteCOInitRead and WriteCORead: the read's causal past contains a newer write of the key. */
+function overwrittenRead(relations: Relations, past: CausalPast, graph: CausalGraph): Contradiction {
   for (const [reader, source] of relations.sources) {
     for (const write of past.latestWrites(reader)) {
       if (write === source || write === reader) continue;
-      if (source === null) return waysBetween([write, reader], relations, graph);
-      if (past.includes(write, source)) return waysBetween([source, write, reader], relations, graph);
+      if (source === null) return withCausalPaths([write, reader], relations, graph);
+      if (past.includes(write, source)) return withCausalPaths([source, write, reader], relations, graph);
     }
   }
   return null;
 }
 
-/** CyclicCF: a write in the past of a read must be before the one that was read. */
-function conflictCircle(relations: Relations, past: CausalPast, graph: CausalGraph): Contradiction {
+/**
+ * CyclicCF: every other write of the key in a read's causal past must be ordered before the write that it
+ * read.
+ */
+function conflictCycle(relations: Relations, past: CausalPast, graph: CausalGraph): Contradiction {
   const { sources, numbers, operations } = relations;
-  const whole = causalGraph(relations);
+  const withConflicts = causalGraph(relations);
   for (const [reader, source] of sources) {
     if (source === null) continue;
     for (const write of past.latestWrites(reader)) {
       if (write === source || write === reader) continue;
-      whole.add(numbers.get(write) as number, numbers.get(source) as number, reader);
+      withConflicts.add(numbers.get(write) as number, numbers.get(source) as number, reader);
     }
   }
-  const circle = whole.circle();
-  if (circle === null) return null;
-  const named = circle.flatMap((node, index) => {
+  const cycle = withConflicts.circle();
+  if (cycle === null) return null;
+  const named = cycle.flatMap((node, index) => {
     const operation = operations[node] as Operation;
-    const reader = whole.why(node, circle[(index + 1) % circle.length] ?? 0) ?? null;
-    return reader === null ? [operation] : waysBetween([operation, reader], relations, graph);
+    const reader = withConflicts.why(node, cycle[(index + 1) % cycle.length] ?? 0) ?? null;
+    return reader === null ? [operation] : withCausalPaths([operation, reader], relations, graph);
   });
   return [...new Set(named)];
 }
 
-/** The causal past of each operation, as how many operations of each session. */
+/** The causal past of each operation, as a vector clock over sessions. */
 class CausalPast {
   readonly #relations: Relations;
   readonly #width: number;
-  /** By operation and session, how many of the session's operations are in its past or are itself. */
+  /**
+   * For each operation and session, how many of the session's operations are in its past, including itself.
+   */
   readonly #clocks: Int32Array;
-  /** By operation, its session and its place there, from 1. One of unknown outcome has a session of its own. */
+  /**
+   * Each operation's session, and its position there from 1. One with an unknown outcome gets its own
+   * session.
+   */
   readonly #session: Int32Array;
   readonly #place: Int32Array;
-  /** By session and key, the places of its writes, ascending, and who they were. */
+  /** For each session and key, the writes and their positions, in ascending order. */
   readonly #writes: Map<string, { places: number[]; writes: Operation[] }>[];
 
   constructor(relations: Relations, order: readonly number[], graph: CausalGraph) {
@@ -128,7 +137,7 @@ class CausalPast {
     for (const node of order) this.#spread(node, graph);
   }
 
-  /** True if `earlier` is before `later`, or is it. */
+  /** True if `earlier` is causally before `later`, or is the same operation. */
   includes(later: Operation, earlier: Operation): boolean {
     const { numbers } = this.#relations;
     const early = numbers.get(earlier) as number;
@@ -173,7 +182,7 @@ class CausalPast {
     this.#writes.push(writes);
   }
 
-  /** Hands what is known of an operation's past on to those that follow it. */
+  /** Merges an operation's vector clock into those of its successors. */
   #spread(node: number, graph: CausalGraph): void {
     const clocks = this.#clocks;
     const width = this.#width;
@@ -187,7 +196,7 @@ class CausalPast {
   }
 }
 
-/** How many of some ascending numbers are at most a limit. */
+/** The number of entries that are at most `limit`, by binary search. */
 function countUpTo(ascending: readonly number[], limit: number): number {
   let low = 0;
   let high = ascending.length;

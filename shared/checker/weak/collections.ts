@@ -1,3 +1,5 @@
+// Terms: a "put" is an add or an append, and a "look" is a read or a `contains`.
+
 import type { Json } from '../../base/json.ts';
 import {
   byCall,
@@ -12,48 +14,50 @@ import {
 import { isText } from '../models/index.ts';
 
 /**
- * The knowledge that a history of sets and lists gives without its clock. An item that one operation alone put there
- * tells who saw whom, as a unique value does in a register.
+ * The visibility relation of a history of sets and lists. An item that was put only once shows which
+ * operation a reader saw, as a unique value does in a register.
  */
 export type Collections = {
   readonly kind: 'known';
-  /** All that took place, by call. */
+  /** All operations that took effect, in call order. */
   readonly operations: readonly Operation[];
-  /** By look, the puts whose items it showed, in the order in which it showed them. */
+  /** For each look, the puts whose items it returned, in the order returned. */
   readonly shown: ReadonlyMap<Operation, readonly Operation[]>;
-  /** By look, the puts whose items it would have shown, had it known of them. */
+  /** For each look, the puts that it covers but whose items it did not return. */
   readonly lacking: ReadonlyMap<Operation, readonly Operation[]>;
-  /** The operations whose client and times count, by client. For all others it only counts who saw them. */
+  /**
+   * Each client's operations. A put that is in no session has no client or timing, and counts only as seen.
+   */
   readonly sessions: readonly (readonly Operation[])[];
-  /** True if the order in which a key's items are shown is that in which they were put there. */
+  /** True if the key is a list, whose reads reveal the order of the puts. */
   readonly isOrdered: (key: string) => boolean;
-  /** Why a history without a contradiction may be wrong all the same; null when it cannot. */
+  /** Why finding no contradiction would be inconclusive. Null if it would be conclusive. */
   readonly doubt: string | null;
 };
 
-export type CollectionsFound =
+export type CollectionsResult =
   | Collections
   | { readonly kind: 'undecided'; readonly reason: string }
   | { readonly kind: 'thin-air'; readonly witness: readonly Operation[] };
 
-/** Every model asks for the same. */
-const found = new WeakMap<History, CollectionsFound>();
+/** Cached, because every weak model needs the same result. */
+const cache = new WeakMap<History, CollectionsResult>();
 
 /**
- * Finds what was put into the sets and lists of a history, and who saw it. Items that were removed, or put there more
- * than once, say nothing: it is not told why they are missing, or whose they are.
+ * Finds the puts on a history's sets and lists, and which looks saw them. Items that were removed or put more
+ * than once are ignored, because their absence or origin is ambiguous.
  */
-export function collectionsOf(history: History): CollectionsFound {
-  const known = found.get(history);
+export function collectionsOf(history: History): CollectionsResult {
+  const known = cache.get(history);
   if (known !== undefined) return known;
   const collections = findCollections(history);
-  found.set(history, collections);
+  cache.set(history, collections);
   return collections;
 }
 
-function findCollections({ model, operations }: History): CollectionsFound {
+function findCollections({ model, operations }: History): CollectionsResult {
   const parts = [...byKey(operations)].filter(([, part]) => model === 'set' || isText(model, part));
-  if (parts.some(([, part]) => pairsOf(part) > MOST_PAIRS)) {
+  if (parts.some(([, part]) => pairsOf(part) > MAX_PAIRS)) {
     return { kind: 'undecided', reason: 'there are too many reads of too many items' };
   }
   const puts: Operation[] = [];
@@ -63,7 +67,7 @@ function findCollections({ model, operations }: History): CollectionsFound {
     if (part.some(({ kind }) => kind === 'write' || kind === 'cas')) {
       return { kind: 'undecided', reason: `the list under key ${key} was also replaced as a whole` };
     }
-    const items = new Items(part);
+    const items = new ItemIndex(part);
     doubt ??= items.doubt(key);
     puts.push(...items.puts.values());
     for (const look of part.filter(isLook)) {
@@ -77,27 +81,30 @@ function findCollections({ model, operations }: History): CollectionsFound {
   }
   const seen = new Set([...looks.values()].flat());
   const happened = puts.filter((put) => isCertain(put) || seen.has(put));
-  return { ...arrange(byCall([...happened, ...looks.keys()]), looks, happened), doubt };
+  return { ...buildRelation(byCall([...happened, ...looks.keys()]), looks, happened), doubt };
 }
 
-/** How many looks at how many items of one key are compared: each pair takes some bytes. */
-const MOST_PAIRS = 30_000_000;
+/** The limit on looks × updates for one key. Each pair takes a few bytes. */
+const MAX_PAIRS = 30_000_000;
 
 function pairsOf(part: readonly Operation[]): number {
   const looks = part.filter(isLook).length;
   return looks * (part.length - looks);
 }
 
-/** The same, with all forgotten but some operations and who saw what. */
-export function onlyCollections(collections: Collections, kept: ReadonlySet<Operation>): Collections {
+/**
+ * Restricts the relation to `kept`, for shrinking a witness. Other puts that they saw remain, without a
+ * session.
+ */
+export function restrictCollections(collections: Collections, kept: ReadonlySet<Operation>): Collections {
   const { shown, doubt } = collections;
   const looks = new Map([...shown].filter(([look]) => kept.has(look)));
   const puts = new Set([...[...kept].filter((each) => !isLook(each)), ...[...looks.values()].flat()]);
   const operations = byCall([...new Set([...puts, ...looks.keys()])]);
-  return { ...arrange(operations, looks, [...puts], kept), doubt };
+  return { ...buildRelation(operations, looks, [...puts], kept), doubt };
 }
 
-function arrange(
+function buildRelation(
   operations: readonly Operation[],
   shown: ReadonlyMap<Operation, readonly Operation[]>,
   puts: readonly Operation[],
@@ -107,8 +114,8 @@ function arrange(
   const lists = new Set(puts.filter(({ kind }) => kind === 'append').map(({ key }) => key));
   const lacking = [...shown].map(([look, puts]): [Operation, Operation[]] => {
     const known = new Set(puts);
-    const asked = (ofKey.get(look.key) ?? []).filter((put) => isAbout(look, put));
-    return [look, asked.filter((put) => !known.has(put))];
+    const covered = (ofKey.get(look.key) ?? []).filter((put) => covers(look, put));
+    return [look, covered.filter((put) => !known.has(put))];
   });
   return {
     kind: 'known',
@@ -120,38 +127,38 @@ function arrange(
   };
 }
 
-/** True if an operation looks at what is there. */
+/** True for a read or a `contains`. */
 export function isLook({ kind }: Operation): boolean {
   return kind === 'read' || kind === 'contains';
 }
 
-/** Operations by call, each once. */
-export function inTime(...operations: readonly Operation[]): Operation[] {
+/** Deduplicates operations and sorts them by call time. */
+export function uniqueByCall(...operations: readonly Operation[]): Operation[] {
   return byCall([...new Set(operations)]);
 }
 
-/** A read looks at all items of its key, a question for one only at that. */
-function isAbout({ kind, value }: Operation, put: Operation): boolean {
+/** A read covers every item of its key, and a `contains` only one. */
+function covers({ kind, value }: Operation, put: Operation): boolean {
   return kind === 'read' || textOf(value) === textOf(put.value);
 }
 
-/** The items of one key, and who put them there. */
-class Items {
-  /** By item, its only put. */
+/** The items of one key, and the puts that added them. */
+class ItemIndex {
+  /** The only put of each unambiguous item. */
   readonly puts = new Map<string, Operation>();
-  /** Items that say nothing, and all puts of each. */
+  /** The puts of each ambiguous item: one that was removed or put more than once. */
   readonly #loose = new Map<string, readonly Operation[]>();
-  /** True if a removal was answered: what it saw of its item is not asked here. */
+  /** True if a remove reported whether its item was present. This check does not use that result. */
   readonly #hasAnswers: boolean;
 
   constructor(part: readonly Operation[]) {
     this.#hasAnswers = part.some(({ kind, out }) => kind === 'remove' && typeof out === 'boolean');
     const removed = new Set(part.filter(({ kind }) => kind === 'remove').map(({ value }) => textOf(value)));
     const puts = part.filter(({ kind }) => kind === 'add' || kind === 'append');
-    for (const [item, makers] of groupBy(puts, ({ value }) => textOf(value))) {
-      const [put, ...others] = makers;
+    for (const [item, writers] of groupBy(puts, ({ value }) => textOf(value))) {
+      const [put, ...others] = writers;
       if (put !== undefined && others.length === 0 && !removed.has(item)) this.puts.set(item, put);
-      else this.#loose.set(item, makers);
+      else this.#loose.set(item, writers);
     }
   }
 
@@ -162,7 +169,9 @@ class Items {
     return `${item} was removed from key ${key} or added more than once, so reads cannot be matched to writes`;
   }
 
-  /** The puts of the items that a look showed; null when it showed what nobody can have put there. */
+  /**
+   * The puts of the items that a look returned. Null if it returned an item that was never put, or one twice.
+   */
   shownTo({ kind, value, out }: Operation): Operation[] | null {
     const items = (kind === 'read' ? itemsOf(out) : out === true ? [textOf(value)] : []).filter(
       (item) => !this.#loose.has(item),
@@ -171,10 +180,7 @@ class Items {
     return puts.length < items.length || new Set(puts).size < puts.length ? null : puts;
   }
 
-  /**
-   * The operations that show that a look showed what nobody can have put there: the look, and what was put there but
-   * once.
-   */
+  /** The witness of an impossible result: the look, plus the only put of an item that it returned twice. */
   evidence(look: Operation): Operation[] {
     const items = look.kind === 'read' ? itemsOf(look.out) : [];
     if (items.some((item) => !this.puts.has(item) && !this.#loose.has(item))) return [look];

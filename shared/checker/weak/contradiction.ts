@@ -5,27 +5,34 @@ import { sequentialContradiction } from './sequential.ts';
 import { sessionContradiction, type Guarantee } from './sessions.ts';
 import { eventualContradiction, stalenessContradiction } from './staleness.ts';
 
-/** All models but linearizability, the strictest first. */
+/** Every consistency model except linearizability, strongest first. */
 export type Weaker =
   'sequential' | 'causal-convergence' | 'causal' | Guarantee | 'bounded-staleness' | 'eventual';
 
-/** `isTested` is false when nothing could have broken the model. */
-export type Answer = { readonly isTested: boolean; readonly contradiction: Contradiction | 'undecided' };
+/**
+ * The result of a weak check. `isTested` is false if nothing in the history could have violated the model.
+ */
+export type WeakResult = { readonly isTested: boolean; readonly contradiction: Contradiction | 'undecided' };
 
-/** A step of the search for one order costs as much as so many of the search for a linearizable one. */
+/**
+ * One step of the sequential consistency search costs about this many steps of the linearizability search.
+ */
 export const STEP_COST = 300;
 
 /**
- * Finds a contradiction to a weaker model. `bound`: milliseconds that a read may be behind, or that replicas may
- * differ.
+ * Checks a weak model on registers. `bound` is how long a read may be stale or replicas may differ, in
+ * milliseconds.
  */
 export function contradictionOf(
   relations: Relations,
   model: Weaker,
   bound: number,
   steps: number = DEFAULT_STEPS,
-): Answer {
-  const tested = (contradiction: Answer['contradiction']): Answer => ({ isTested: true, contradiction });
+): WeakResult {
+  const tested = (contradiction: WeakResult['contradiction']): WeakResult => ({
+    isTested: true,
+    contradiction,
+  });
   switch (model) {
     case 'sequential':
       return tested(sequentialContradiction(relations, Math.floor(steps / STEP_COST)));

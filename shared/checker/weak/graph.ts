@@ -1,21 +1,21 @@
-/** How many nodes are asked for the shortest circle through them. */
-const MOST_LOOKS = 20;
+/** How many cycles are compared in search of a short one. */
+const MAX_CYCLES_TRIED = 20;
 
-/** A directed graph of numbered nodes. Each edge may carry why it is there. */
-export class Graph<Why = undefined> {
-  readonly #next: Map<number, Why>[];
+/** A directed graph over numbered nodes. Each edge carries a label that says why it exists. */
+export class Graph<Label = undefined> {
+  readonly #next: Map<number, Label>[];
 
   constructor(size: number) {
-    this.#next = Array.from({ length: size }, () => new Map<number, Why>());
+    this.#next = Array.from({ length: size }, () => new Map<number, Label>());
   }
 
-  add(from: number, to: number, why: Why): void {
+  add(from: number, to: number, why: Label): void {
     const edges = this.#next[from];
     if (edges !== undefined && !edges.has(to)) edges.set(to, why);
   }
 
-  /** Why there is an edge; undefined when there is none. */
-  why(from: number, to: number): Why | undefined {
+  /** The edge's label, or undefined if there is no such edge. */
+  why(from: number, to: number): Label | undefined {
     return this.#next[from]?.get(to);
   }
 
@@ -23,26 +23,26 @@ export class Graph<Why = undefined> {
     return this.#next[node]?.keys() ?? [];
   }
 
-  /** The nodes so that every edge leads onwards; null when there is a circle. */
+  /** A topological order of the nodes, or null if there is a cycle. */
   sorted(): number[] | null {
     const order = this.#peeled(this.#next);
     return order.length === this.#next.length ? order : null;
   }
 
-  /** A circle with no shorter one through its first node; null when there is none. */
+  /** A short cycle (the shortest through its first node), or null if the graph is acyclic. */
   circle(): number[] | null {
     let best: number[] | null = null;
-    let looks = 0;
+    let tried = 0;
     for (const start of this.#between()) {
-      const way = this.#wayBack(start, best?.length ?? Infinity);
-      if (way === null) continue;
-      best = way;
-      if (++looks === MOST_LOOKS || best.length === 2) break;
+      const path = this.#wayBack(start, best?.length ?? Infinity);
+      if (path === null) continue;
+      best = path;
+      if (++tried === MAX_CYCLES_TRIED || best.length === 2) break;
     }
     return best;
   }
 
-  /** The nodes on the shortest way from one node to another, without the two; empty when there is none. */
+  /** The inner nodes of the shortest path, in reverse order. Empty if there is no path. */
   way(from: number, to: number): number[] {
     const cameFrom = new Map<number, number>([[from, from]]);
     const queue = [from];
@@ -54,12 +54,12 @@ export class Graph<Why = undefined> {
         queue.push(next);
       }
     }
-    const way: number[] = [];
-    for (let at = cameFrom.get(to) ?? from; at !== from; at = cameFrom.get(at) as number) way.push(at);
-    return way;
+    const path: number[] = [];
+    for (let at = cameFrom.get(to) ?? from; at !== from; at = cameFrom.get(at) as number) path.push(at);
+    return path;
   }
 
-  /** The shortest way from a node back to itself; null when there is none of less than `limit` nodes. */
+  /** The shortest cycle through `start`, or null if none has fewer than `limit` nodes. */
   #wayBack(start: number, limit: number): number[] | null {
     const cameFrom = new Map<number, number>();
     const lengths = new Map([[start, 1]]);
@@ -70,9 +70,9 @@ export class Graph<Why = undefined> {
       if (length >= limit) return null;
       for (const next of this.successors(node)) {
         if (next === start) {
-          const way = [node];
-          for (let at = node; at !== start;) way.push((at = cameFrom.get(at) as number));
-          return way.reverse();
+          const path = [node];
+          for (let at = node; at !== start;) path.push((at = cameFrom.get(at) as number));
+          return path.reverse();
         }
         if (lengths.has(next)) continue;
         lengths.set(next, length + 1);
@@ -83,28 +83,32 @@ export class Graph<Why = undefined> {
     return null;
   }
 
-  /** Nodes behind a circle and before one: all that are in one, and few others. */
+  /**
+   * The nodes that are both reachable from a cycle and able to reach one: all nodes on cycles, and few
+   * others.
+   */
   #between(): number[] {
     const before = new Set(this.#peeled(this.#next));
     if (before.size === this.#next.length) return [];
-    const backwards = this.#next.map(() => new Map<number, unknown>());
+    const reversed = this.#next.map(() => new Map<number, unknown>());
     this.#next.forEach((edges, from) => {
-      for (const to of edges.keys()) backwards[to]?.set(from, undefined);
+      for (const to of edges.keys()) reversed[to]?.set(from, undefined);
     });
-    const behind = new Set(this.#peeled(backwards));
+    const behind = new Set(this.#peeled(reversed));
     return [...this.#next.keys()].filter((node) => !before.has(node) && !behind.has(node));
   }
 
-  /** The nodes to which no circle leads, each after all that lead to it. */
+  /** Kahn's algorithm: the nodes that no cycle reaches, in topological order. */
   #peeled(edges: readonly ReadonlyMap<number, unknown>[]): number[] {
-    const waitsFor = new Int32Array(edges.length);
-    for (const some of edges) for (const to of some.keys()) waitsFor[to] = (waitsFor[to] as number) + 1;
+    const inDegree = new Int32Array(edges.length);
+    for (const outgoing of edges)
+      for (const to of outgoing.keys()) inDegree[to] = (inDegree[to] as number) + 1;
     const order: number[] = [];
-    waitsFor.forEach((count, node) => void (count === 0 && order.push(node)));
+    inDegree.forEach((count, node) => void (count === 0 && order.push(node)));
     for (let i = 0; i < order.length; i++) {
       for (const to of edges[order[i] as number]?.keys() ?? []) {
-        waitsFor[to] = (waitsFor[to] as number) - 1;
-        if (waitsFor[to] === 0) order.push(to);
+        inDegree[to] = (inDegree[to] as number) - 1;
+        if (inDegree[to] === 0) order.push(to);
       }
     }
     return order;

@@ -1,43 +1,46 @@
 import { spend } from '../../base/work-budget.ts';
-import { byCall, byClient, isCertain, isObserver, type History, type Operation } from '../history.ts';
+import { byCall, byClient, isCertain, isReadOnly, type History, type Operation } from '../history.ts';
 import { partition } from '../linearizable.ts';
 import { machineFor } from '../models/index.ts';
-import { REFUSED, type Machine } from '../models/machine.ts';
-import { canComplete, type Layout } from './layout.ts';
+import { REFUSED, type SequentialModel } from '../models/machine.ts';
+import { canComplete, type OrderBuilder } from './layout.ts';
 import { openingsOf } from './tallies.ts';
 
 /**
- * Sequential consistency of any objects (Lamport 1979): one order of all operations, whatever the clock says, in which
- * every client's stand in its own order and every answer is right; what opened an object comes first. Tries the orders,
- * those near the clock's first, for a number of steps. Null when they did not suffice.
+ * Checks sequential consistency for any data types (Lamport 1979): one total order, regardless of real time,
+ * must respect each client's program order and explain every result. Initialisation comes first. The search
+ * tries orders close to real time first, and returns null if the step budget runs out.
  */
-export function hasOrder(histories: readonly History[], steps: number): boolean | null {
+export function hasSequentialOrder(histories: readonly History[], steps: number): boolean | null {
   return canComplete(new Interleaving(histories), steps);
 }
 
-/** An operation as the search sees it: its object, its number there, its client, and how many of that come before it. */
-type Piece = {
+/**
+ * An operation with its object, its index within that object, its client, and (`before`) the number of that
+ * client's earlier completed operations.
+ */
+type Entry = {
   readonly operation: Operation;
   readonly object: number;
   readonly index: number;
   readonly client: number;
   readonly before: number;
-  /** Its place among the operations of unknown outcome; -1 when its outcome is known. */
+  /** Its index among the operations with an unknown outcome, or -1 if it completed. */
   readonly optional: number;
 };
 
-/** An order of the operations of several objects. */
-class Interleaving implements Layout {
-  /** How far each client has come, the state of each object, and which operations of unknown outcome were used. */
+/** A partial interleaving of the clients' operations on several objects. */
+class Interleaving implements OrderBuilder {
+  /** Each client's progress, each object's state, and a bitset of the unknown-outcome operations used. */
   readonly row: Int32Array;
   readonly usedWords: number;
-  readonly #pieces: readonly Piece[];
-  readonly #machines: readonly Machine[];
-  /** By client, its certain operations in its order; and all of unknown outcome. */
+  readonly #pieces: readonly Entry[];
+  readonly #machines: readonly SequentialModel[];
+  /** Each client's completed operations in program order. `#optional` holds those with an unknown outcome. */
   readonly #sessions: readonly (readonly number[])[];
   readonly #optional: readonly number[];
   readonly #order: number[] = [];
-  /** By place in the order, the state that its object was in before. */
+  /** For each placed operation, its object's previous state, for undoing. */
   readonly #states: number[] = [];
   #left: number;
 
@@ -49,7 +52,7 @@ class Interleaving implements Layout {
     const places = new Map<Operation, readonly [object: number, index: number]>();
     const starts = parts.map(({ model, part }, object) => {
       const openings = new Set(openingsOf(model, part) ?? []);
-      const machine = this.#machines[object] as Machine;
+      const machine = this.#machines[object] as SequentialModel;
       let start = machine.start;
       part.forEach((each, index) => {
         if (openings.has(each)) start = machine.step(start, index);
@@ -57,14 +60,14 @@ class Interleaving implements Layout {
       });
       return start;
     });
-    this.#pieces = piecesOf(byCall([...places.keys()]), places);
+    this.#pieces = entriesOf(byCall([...places.keys()]), places);
     const clients = this.#pieces.reduce((count, { client }) => Math.max(count, client + 1), 0);
     const sessions: number[][] = Array.from({ length: clients }, () => []);
-    this.#pieces.forEach(({ client, optional }, piece) => {
-      if (optional === -1) sessions[client]?.push(piece);
+    this.#pieces.forEach(({ client, optional }, entry) => {
+      if (optional === -1) sessions[client]?.push(entry);
     });
     this.#sessions = sessions;
-    this.#optional = [...this.#pieces.keys()].filter((piece) => this.#pieces[piece]?.optional !== -1);
+    this.#optional = [...this.#pieces.keys()].filter((entry) => this.#pieces[entry]?.optional !== -1);
     this.#left = this.#pieces.length - this.#optional.length;
     this.usedWords = (this.#optional.length + 31) >> 5;
     this.row = new Int32Array(clients + parts.length + this.usedWords);
@@ -75,22 +78,22 @@ class Interleaving implements Layout {
     return this.#order.length;
   }
 
-  /** An operation of unknown outcome need not have happened. */
+  /** Operations with an unknown outcome need not be placed. */
   get isDone(): boolean {
     return this.#left === 0;
   }
 
   /**
-   * A look that may come now and changes nothing may as well come now. One at accounts of which nobody said what was in
-   * them does change something: it tells what that was.
+   * Places every eligible read that leaves the state unchanged. A read of an account with an unknown initial
+   * balance does change the model's state, because it fixes that balance.
    */
   takeLooks(): void {
     for (let found = true; found;) {
       found = false;
       for (const [client, session] of this.#sessions.entries()) {
         for (let next = session[this.row[client] as number]; next !== undefined;) {
-          const isIdle = this.#after(next) === this.row[this.#wordOf(next)];
-          if (!isObserver(this.#pieceOf(next).operation) || !isIdle) break;
+          const isUnchanged = this.#after(next) === this.row[this.#wordOf(next)];
+          if (!isReadOnly(this.#pieceOf(next).operation) || !isUnchanged) break;
           this.take(next);
           found = true;
           next = session[this.row[client] as number];
@@ -99,39 +102,39 @@ class Interleaving implements Layout {
     }
   }
 
-  /** Operations that change something and may come next, by call; those that may never have happened last. */
+  /** The operations that can go next, in call order, with unknown outcomes last. */
   candidates(): number[] {
     spend((this.#sessions.length + this.#optional.length / 4) / 4);
     const next = this.#sessions.flatMap((session, client) => session[this.row[client] as number] ?? []);
-    const certain = next.filter((piece) => this.#after(piece) !== REFUSED).sort((a, b) => a - b);
-    const optional = this.#optional.filter((piece) => {
-      const { client, before } = this.#pieceOf(piece);
-      if (this.#isUsed(piece) || (this.row[client] as number) < before) return false;
-      const state = this.#after(piece);
-      return state !== REFUSED && state !== this.row[this.#wordOf(piece)];
+    const certain = next.filter((entry) => this.#after(entry) !== REFUSED).sort((a, b) => a - b);
+    const optional = this.#optional.filter((entry) => {
+      const { client, before } = this.#pieceOf(entry);
+      if (this.#isUsed(entry) || (this.row[client] as number) < before) return false;
+      const state = this.#after(entry);
+      return state !== REFUSED && state !== this.row[this.#wordOf(entry)];
     });
     return [...certain, ...optional];
   }
 
-  take(piece: number): void {
-    const word = this.#wordOf(piece);
-    const state = this.#after(piece);
-    this.#order.push(piece);
+  take(entry: number): void {
+    const word = this.#wordOf(entry);
+    const state = this.#after(entry);
+    this.#order.push(entry);
     this.#states.push(this.row[word] as number);
     this.row[word] = state;
-    this.#move(piece, 1);
+    this.#move(entry, 1);
   }
 
   undoTo(count: number): void {
     while (this.#order.length > count) {
-      const piece = this.#order.pop() as number;
-      this.row[this.#wordOf(piece)] = this.#states.pop() as number;
-      this.#move(piece, -1);
+      const entry = this.#order.pop() as number;
+      this.row[this.#wordOf(entry)] = this.#states.pop() as number;
+      this.#move(entry, -1);
     }
   }
 
-  #move(piece: number, by: number): void {
-    const { client, optional } = this.#pieceOf(piece);
+  #move(entry: number, by: number): void {
+    const { client, optional } = this.#pieceOf(entry);
     if (optional === -1) {
       this.row[client] = (this.row[client] as number) + by;
       this.#left -= by;
@@ -141,34 +144,34 @@ class Interleaving implements Layout {
     this.row[word] = (this.row[word] as number) ^ (1 << (optional & 31));
   }
 
-  #isUsed(piece: number): boolean {
-    const { optional } = this.#pieceOf(piece);
+  #isUsed(entry: number): boolean {
+    const { optional } = this.#pieceOf(entry);
     return ((this.row[this.#usedWordOf(optional)] as number) & (1 << (optional & 31))) !== 0;
   }
 
-  /** The state of its object after a piece, if it came next. */
-  #after(piece: number): number {
-    const { object, index } = this.#pieceOf(piece);
-    return (this.#machines[object] as Machine).step(this.row[this.#wordOf(piece)] as number, index);
+  /** The state that the operation's object would have if the operation went next. */
+  #after(entry: number): number {
+    const { object, index } = this.#pieceOf(entry);
+    return (this.#machines[object] as SequentialModel).step(this.row[this.#wordOf(entry)] as number, index);
   }
 
-  #wordOf(piece: number): number {
-    return this.#sessions.length + this.#pieceOf(piece).object;
+  #wordOf(entry: number): number {
+    return this.#sessions.length + this.#pieceOf(entry).object;
   }
 
   #usedWordOf(optional: number): number {
     return this.row.length - this.usedWords + (optional >> 5);
   }
 
-  #pieceOf(piece: number): Piece {
-    return this.#pieces[piece] as Piece;
+  #pieceOf(entry: number): Entry {
+    return this.#pieces[entry] as Entry;
   }
 }
 
-function piecesOf(
+function entriesOf(
   operations: readonly Operation[],
   places: ReadonlyMap<Operation, readonly [object: number, index: number]>,
-): Piece[] {
+): Entry[] {
   const clients = new Map([...byClient(operations).keys()].map((client, number) => [client, number]));
   const counts = new Map<string, number>();
   let optional = 0;

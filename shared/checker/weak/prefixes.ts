@@ -1,16 +1,19 @@
 import { isCertain, type Operation } from '../history.ts';
 import { amountOf, poolOfOthers } from './shares.ts';
 import { Sums } from './sums.ts';
-import type { Look, Tally } from './tallies.ts';
+import type { Observation, AdditiveHistory } from './tallies.ts';
 
-/** Possible sums of an account when whoever knows of a change knows all that its session had made before. */
-export class Prefixes {
-  readonly #tally: Tally;
+/**
+ * The sums that an account can show under monotonic writes, where a reader sees a prefix of each session's
+ * updates.
+ */
+export class PrefixSumSets {
+  readonly #tally: AdditiveHistory;
   readonly #account: string;
   readonly #lowest: number;
   readonly #highest: number;
 
-  constructor(tally: Tally, account: string) {
+  constructor(tally: AdditiveHistory, account: string) {
     this.#tally = tally;
     this.#account = account;
     const all = poolOfOthers(tally, [], account);
@@ -18,7 +21,7 @@ export class Prefixes {
     this.#highest = all.highest;
   }
 
-  /** The sums that each operation of a session can have known; null when there are too many to tell. */
+  /** The sums that each operation of a session can have seen. Null if the range is too large to enumerate. */
   knownIn(session: readonly Operation[]): readonly Sums[] | null {
     if (!Sums.fit(this.#lowest, this.#highest)) return null;
     const { sessions, changes } = this.#tally;
@@ -29,11 +32,13 @@ export class Prefixes {
     return this.#walk(session, sums);
   }
 
-  /** The sums before each operation of a session, and after the last, with any number of its changes so far. */
+  /**
+   * The sums possible before each operation of a session and after the last, given any prefix of its updates.
+   */
   #walk(session: readonly Operation[], sums: Sums): Sums[] {
     const before: Sums[] = [];
     const known = sums.copy();
-    // With all certain changes so far: what is of unknown outcome comes behind these.
+    // The sums that include every completed update so far. Updates with an unknown outcome are optional.
     let whole = sums.copy();
     for (const operation of session) {
       before.push(known.copy());
@@ -51,8 +56,8 @@ export class Prefixes {
   }
 }
 
-/** True if one of some sums, with what was there at first, is what a look was told. */
-export function hasSumOf({ kind, amount }: Look, start: number, sums: Sums): boolean {
+/** True if the initial amount plus one of the sums satisfies the observation. */
+export function hasSumOf({ kind, amount }: Observation, start: number, sums: Sums): boolean {
   switch (kind) {
     case 'is':
       return sums.has(amount - start);

@@ -14,47 +14,48 @@ import { isText } from '../models/index.ts';
 import { isWrite, UNWRITTEN, type Sources } from '../sources.ts';
 
 /**
- * The knowledge that a history gives without its clock: who did what after what, and who read from whom. Known when
- * written values are unique under each key, which is what makes weaker models than linearizability decidable in
- * polynomial time (Bouajjani, Enea, Guerraoui and Hamza, POPL 2017).
+ * The session order and reads-from relation of a register history. Reads-from is known if each key's written
+ * values are unique, which makes causal consistency and weaker models decidable in polynomial time
+ * (Bouajjani, Enea, Guerraoui and Hamza, POPL 2017).
  */
 export type Relations = {
   readonly kind: 'known';
-  /** All that took place, by call; an operation's number is its place here. */
+  /** All operations that took effect, in call order. `numbers` gives each one's index. */
   readonly operations: readonly Operation[];
   readonly numbers: ReadonlyMap<Operation, number>;
   readonly sources: Sources;
-  /** Each client's operations in its order. One of unknown outcome that took place ends a session. */
+  /** Each client's operations in program order. One with an unknown outcome precedes no later operation. */
   readonly sessions: readonly (readonly Operation[])[];
-  /** Why a history without a contradiction may be wrong all the same; null when it cannot. */
+  /** Why finding no contradiction would be inconclusive. Null if it would be conclusive. */
   readonly doubt: string | null;
 };
 
-export type RelationsFound =
+export type RelationsResult =
   | Relations
   | { readonly kind: 'undecided'; readonly reason: string }
   | { readonly kind: 'thin-air'; readonly reader: Operation };
 
-/** Every model asks for the same. */
-const found = new WeakMap<History, RelationsFound>();
+/** Cached, because every weak model needs the same result. */
+const cache = new WeakMap<History, RelationsResult>();
 
 /**
- * Finds the relations of the registers in a history. A compare-and-set that failed says nothing here, nor does a read of
- * what was written more than once: without them a contradiction is still one, and its absence is a doubt.
+ * Computes the relations of a history's registers. It omits failed compare-and-sets and reads of values that
+ * were written more than once. A contradiction found without them is still valid, but omitting a read sets
+ * `doubt`.
  */
-export function relationsOf(history: History): RelationsFound {
-  const known = found.get(history);
+export function relationsOf(history: History): RelationsResult {
+  const known = cache.get(history);
   if (known !== undefined) return known;
   const relations = findRelations(history);
-  found.set(history, relations);
+  cache.set(history, relations);
   return relations;
 }
 
-/** Counters, banks, locks and sets are told by other means. */
-const REGISTERS: readonly Model[] = ['register', 'kv', 'append'];
+/** Counters, banks, locks and sets have their own checks. */
+const REGISTER_MODELS: readonly Model[] = ['register', 'kv', 'append'];
 
-function findRelations({ model, operations: all }: History): RelationsFound {
-  const operations = REGISTERS.includes(model)
+function findRelations({ model, operations: all }: History): RelationsResult {
+  const operations = REGISTER_MODELS.includes(model)
     ? [...byKey(all).values()].flatMap((part) => (isText(model, part) ? [] : part))
     : [];
   const claim = operations.find(({ kind }) => kind === 'claim');
@@ -67,29 +68,29 @@ function findRelations({ model, operations: all }: History): RelationsFound {
   const judged = operations.filter(({ kind, out }) => kind !== 'cas' || out !== false);
   const writers = groupBy(judged.filter(isWrite), (write) => `${write.key} ${textOf(valueWritten(write))}`);
   const sources = new Map<Operation, Operation | null>();
-  const silent = new Set<Operation>();
+  const ambiguousReads = new Set<Operation>();
   let doubt: string | null = null;
-  const waiting = judged.filter((operation) => isCertain(operation) && valueSeenBy(operation).length > 0);
-  for (let reader = waiting.pop(); reader !== undefined; reader = waiting.pop()) {
+  const queue = judged.filter((operation) => isCertain(operation) && valueSeenBy(operation).length > 0);
+  for (let reader = queue.pop(); reader !== undefined; reader = queue.pop()) {
     const value = valueSeenBy(reader)[0] ?? UNWRITTEN;
-    const makers = writers.get(`${reader.key} ${value}`) ?? [];
-    if (makers.length > 1 || (makers.length === 1 && value === UNWRITTEN)) {
+    const candidates = writers.get(`${reader.key} ${value}`) ?? [];
+    if (candidates.length > 1 || (candidates.length === 1 && value === UNWRITTEN)) {
       const reason = `${value} was written more than once under key ${reader.key}`;
       if (reader.kind !== 'read') return { kind: 'undecided', reason };
       doubt = reason;
-      silent.add(reader);
+      ambiguousReads.add(reader);
       continue;
     }
-    const source = makers[0] ?? null;
+    const source = candidates[0] ?? null;
     if (source === null && value !== UNWRITTEN) return { kind: 'thin-air', reader };
     sources.set(reader, source);
-    if (source?.kind === 'cas' && !isCertain(source) && !sources.has(source)) waiting.push(source);
+    if (source?.kind === 'cas' && !isCertain(source) && !sources.has(source)) queue.push(source);
   }
-  const telling = byCall(judged.filter((operation) => !silent.has(operation)));
-  return { ...arrange(telling, sources), doubt };
+  const usable = byCall(judged.filter((operation) => !ambiguousReads.has(operation)));
+  return { ...buildRelations(usable, sources), doubt };
 }
 
-function arrange(judged: readonly Operation[], sources: Sources): Omit<Relations, 'doubt'> {
+function buildRelations(judged: readonly Operation[], sources: Sources): Omit<Relations, 'doubt'> {
   const seen = new Set(sources.values());
   const operations = judged.filter((operation) => isCertain(operation) || seen.has(operation));
   const sessions = [...byClient(operations).values()];
@@ -102,8 +103,8 @@ function arrange(judged: readonly Operation[], sources: Sources): Omit<Relations
   };
 }
 
-/** Pairs of a session that follow each other directly. An operation of unknown outcome is before nothing. */
-export function successions(session: readonly Operation[]): [Operation, Operation][] {
+/** The edges of a session's program order. An operation with an unknown outcome has no outgoing edge. */
+export function programOrderEdges(session: readonly Operation[]): [Operation, Operation][] {
   const pairs: [Operation, Operation][] = [];
   let before: Operation | null = null;
   for (const operation of session) {

@@ -1,35 +1,35 @@
 import { spend } from '../../base/work-budget.ts';
-import { isObserver, type Operation } from '../history.ts';
+import { isReadOnly, type Operation } from '../history.ts';
 import { isWrite } from '../sources.ts';
 import { causalContradiction, causalGraph, type Contradiction } from './causal.ts';
 import type { Graph } from './graph.ts';
-import { canComplete, type Layout } from './layout.ts';
+import { canComplete, type OrderBuilder } from './layout.ts';
 import type { Relations } from './relations.ts';
 
-/** Beyond this the demands, a bit for every pair, would take more than 8 MB. */
-const MOST_OPERATIONS = 8000;
+/** Beyond this, the reachability matrix (one bit per pair) would exceed 8 MB. */
+const MAX_OPERATIONS = 8000;
 
 /**
- * Sequential consistency (Lamport 1979): one order of all operations, whatever the clock says, in which every client's
- * stand in its own order and every read returns the last write. Deciding it is NP-hard. Here what every such order
- * must have is derived until nothing more follows: a circle refutes it. Otherwise an order is looked for, for a
- * number of steps. `undecided` when neither came to an end.
+ * Checks sequential consistency of registers (Lamport 1979): one total order, regardless of real time, must
+ * respect each client's program order, with every read returning the latest write. The problem is NP-hard.
+ * This first derives the constraints that every such order must meet; a cycle among them is a violation.
+ * Otherwise it searches for an order, and returns `undecided` if the step budget runs out.
  */
 export function sequentialContradiction(relations: Relations, steps: number): Contradiction | 'undecided' {
   const causal = causalContradiction(relations, true);
   if (causal !== null) return causal;
-  if (relations.operations.length > MOST_OPERATIONS) return 'undecided';
+  if (relations.operations.length > MAX_OPERATIONS) return 'undecided';
   const graph = causalGraph(relations);
-  const circle = saturate(relations, graph);
-  if (circle !== null) return circle;
-  const found = canComplete(new ReadsFrom(relations, graph), steps);
+  const cycle = saturate(relations, graph);
+  if (cycle !== null) return cycle;
+  const found = canComplete(new RegisterOrder(relations, graph), steps);
   if (found === null) return 'undecided';
   return found ? null : [...relations.operations];
 }
 
 /**
- * A read of w with another write v of its key: v before the read puts v before w, and w before v puts the read
- * before v. Adds these edges until nothing more follows; a circle if one comes of it.
+ * Applies two rules until nothing changes, for a read r of write w and another write v of the same key: if v
+ * precedes r then v precedes w, and if w precedes v then r precedes v. Returns a cycle if one arises.
  */
 function saturate(
   { operations, numbers, sources }: Relations,
@@ -46,9 +46,9 @@ function saturate(
     spend(operations.length ** 2 / 100);
     const order = graph.sorted();
     if (order === null) return (graph.circle() ?? []).map((node) => operations[node] as Operation);
-    const reach = new Reach(operations.length, order, graph);
+    const reach = new Reachability(operations.length, order, graph);
     let isNew = false;
-    const demand = (from: number, to: number) => {
+    const requireOrder = (from: number, to: number) => {
       if (reach.has(from, to)) return;
       graph.add(from, to, null);
       isNew = true;
@@ -58,16 +58,16 @@ function saturate(
       const seen = source === null ? -1 : (numbers.get(source) as number);
       for (const write of writes.get(reader.key) ?? []) {
         if (write === seen || write === read) continue;
-        if (seen === -1 || reach.has(seen, write)) demand(read, write);
-        else if (reach.has(write, read)) demand(write, seen);
+        if (seen === -1 || reach.has(seen, write)) requireOrder(read, write);
+        else if (reach.has(write, read)) requireOrder(write, seen);
       }
     }
     if (!isNew) return null;
   }
 }
 
-/** Which nodes can be reached from which, as bits. */
-class Reach {
+/** The transitive closure of a graph, as a bit matrix. */
+class Reachability {
   readonly #width: number;
   readonly #bits: Int32Array;
 
@@ -94,19 +94,24 @@ class Reach {
   }
 }
 
-/** An order along the edges of a graph in which no write comes between another and its reads. */
-class ReadsFrom implements Layout {
-  /** A bit for each operation that has been laid out. */
+/**
+ * Builds a topological order in which no write comes between another write of its key and that write's reads.
+ */
+class RegisterOrder implements OrderBuilder {
+  /** A bitset of the placed operations. */
   readonly row: Int32Array;
   readonly usedWords = 0;
   readonly #operations: readonly Operation[];
   readonly #graph: Graph<Operation | null>;
   readonly #waitsFor: Int32Array;
-  /** By write, how many of its readers are still to come. */
+  /** For each write, the number of its readers not yet placed. */
   readonly #readers: Int32Array;
   readonly #sources: Int32Array;
   readonly #keys: readonly string[];
-  /** By key the write that is there now, the latest on top; -1 is the unwritten value. */
+  /**
+   * For each key, the stack of placed writes. -1 stands for the initial value, here and in `#sources` (-2: no
+   * read).
+   */
   readonly #values = new Map<string, number[]>();
   readonly #unwrittenReaders = new Map<string, number>();
   readonly #ready = new Set<number>();
@@ -143,14 +148,14 @@ class ReadsFrom implements Layout {
     for (let found = true; found;) {
       found = false;
       for (const node of this.#ready) {
-        if (!isObserver(this.#operations[node] as Operation) || !this.#fits(node)) continue;
+        if (!isReadOnly(this.#operations[node] as Operation) || !this.#fits(node)) continue;
         this.take(node);
         found = true;
       }
     }
   }
 
-  /** By call. */
+  /** In call order. */
   candidates(): number[] {
     return [...this.#ready].filter((node) => this.#fits(node)).sort((a, b) => a - b);
   }
@@ -185,7 +190,7 @@ class ReadsFrom implements Layout {
     }
   }
 
-  /** True if it finds what it saw, and overwrites nothing that somebody still has to see. */
+  /** True if the operation reads the current value, and overwrites none that an unplaced reader needs. */
   #fits(node: number): boolean {
     const key = this.#keys[node] as string;
     const now = this.#valuesOf(key).at(-1) ?? -1;

@@ -14,34 +14,36 @@ export const GUARANTEES = [
 export type Guarantee = (typeof GUARANTEES)[number];
 
 /**
- * Finds out whether each key's writes can be ordered so that a guarantee holds in every session. The order is the
- * store's own affair, not the clock's. Each session demands that some write come before another:
+ * Checks whether each key's writes have a version order under which a guarantee holds in every session. The
+ * store may choose that order regardless of real time. Each session constrains it:
  *
- * read your writes: what it wrote, before what it read later
- * monotonic reads: what it read, before what it read later
- * monotonic writes: what it wrote, before what it wrote later; and every session saw them in that order
- * writes follow reads: what it read, before what it wrote later; and every session saw them in that order
+ * - read your writes: a version that it wrote precedes one that it reads later;
+ * - monotonic reads: a version that it read precedes one that it reads later;
+ * - monotonic writes: its writes are in program order, and every session reads them in that order;
+ * - writes follow reads: a version that it read precedes its later writes, and every session reads them so.
  *
- * The guarantee is broken exactly when these demands go round in a circle. `isTested` is false when there are none.
+ * The guarantee is violated exactly when the constraints form a cycle. `isTested` is false if there are none.
  */
 export function sessionContradiction(
   { sources, sessions }: Relations,
   guarantee: Guarantee,
 ): { readonly isTested: boolean; readonly contradiction: Contradiction } {
-  const demands = new Demands(sources);
+  const constraints = new ConstraintGraph(sources);
   let isTested = false;
   const isAboutWrites = guarantee === 'monotonic-writes' || guarantee === 'writes-follow-reads';
   for (const session of sessions) {
     for (const operations of byKey(session).values()) {
-      if (demands.add(operations, guarantee)) isTested = true;
-      if (isAboutWrites) demands.add(operations, 'monotonic-reads');
+      if (constraints.add(operations, guarantee)) isTested = true;
+      if (isAboutWrites) constraints.add(operations, 'monotonic-reads');
     }
   }
-  return { isTested, contradiction: demands.contradiction() };
+  return { isTested, contradiction: constraints.contradiction() };
 }
 
-/** Which operations of a session make demands on which later ones: writes (true) or reads. */
-const SHAPES: Readonly<Record<Guarantee, readonly [fromWrite: boolean, toWrite: boolean]>> = {
+/**
+ * For each guarantee, whether the earlier and the later operation of a constraint are writes (true) or reads.
+ */
+const CONSTRAINT_ENDS: Readonly<Record<Guarantee, readonly [fromWrite: boolean, toWrite: boolean]>> = {
   'read-your-writes': [true, false],
   'monotonic-reads': [false, false],
   'monotonic-writes': [true, true],
@@ -49,10 +51,10 @@ const SHAPES: Readonly<Record<Guarantee, readonly [fromWrite: boolean, toWrite: 
 };
 
 /**
- * The demands as a graph. Its nodes are versions, and for every write a point of its session from which on all that
- * the session wrote so far is demanded: without these points there would be an edge for every pair.
+ * The constraints as a graph over versions. An auxiliary node after each write stands for all of the
+ * session's writes so far, which avoids an edge for every pair.
  */
-class Demands {
+class ConstraintGraph {
   readonly #sources: Sources;
   readonly #versions = new Map<Operation | null, number>();
   readonly #who: (Operation | null)[] = [];
@@ -61,21 +63,21 @@ class Demands {
   constructor(sources: Sources) {
     this.#sources = sources;
     for (const [reader, source] of sources) {
-      // A compare-and-set comes right behind what it replaced; nothing is before the unwritten value.
+      // A compare-and-set follows the version that it replaced.
       if (reader.kind === 'cas') this.#demand(source, reader, [reader]);
     }
   }
 
-  /** Adds what the operations of one session on one key demand; returns whether that was anything. */
+  /** Adds the constraints from one session's operations on one key. Returns whether there were any. */
   add(operations: readonly Operation[], guarantee: Guarantee): boolean {
-    const [fromWrite, toWrite] = SHAPES[guarantee];
+    const [fromWrite, toWrite] = CONSTRAINT_ENDS[guarantee];
     const before: Operation[] = [];
     const points: number[] = [];
     let isTested = false;
     for (const operation of operations) {
-      const suits = toWrite ? isWrite(operation) : this.#sources.has(operation);
+      const isTarget = toWrite ? isWrite(operation) : this.#sources.has(operation);
       const latest = before.at(-1);
-      if (suits && latest !== undefined) {
+      if (isTarget && latest !== undefined) {
         isTested = true;
         if (guarantee === 'read-your-writes') this.#demandAll(before, points, operation);
         else
@@ -98,10 +100,10 @@ class Demands {
       const unwritten = this.#versions.get(null);
       if (unwritten !== undefined && node !== unwritten) graph.add(unwritten, node, []);
     }
-    const circle = graph.circle();
-    if (circle === null) return null;
-    const named = circle.flatMap((node, index) => {
-      const why = graph.why(node, circle[(index + 1) % circle.length] as number) ?? [];
+    const cycle = graph.circle();
+    if (cycle === null) return null;
+    const named = cycle.flatMap((node, index) => {
+      const why = graph.why(node, cycle[(index + 1) % cycle.length] as number) ?? [];
       return [...why, ...[this.#who[node] ?? null].filter((each) => each !== null)];
     });
     return byCall([...new Set(named)]);
@@ -112,12 +114,14 @@ class Demands {
   }
 
   #demand(before: Operation | null, after: Operation | null, by: readonly Operation[]): void {
-    // An arrow from a write to itself goes without saying, unless it was read before it was written.
+    // Skip a self-edge, unless it means that a version was read before it was written.
     if (before === after && by.at(-1) !== after) return;
     this.#edges.push({ from: this.#node(before), to: this.#node(after), by });
   }
 
-  /** All that the session wrote comes before what it reads now, unless it reads that very write. */
+  /**
+   * Every version that the session wrote must precede the one that it now reads, except that version itself.
+   */
   #demandAll(written: readonly Operation[], points: readonly number[], reader: Operation): void {
     const version = this.#sources.get(reader) ?? null;
     const own = version === null ? -1 : written.lastIndexOf(version);
@@ -127,7 +131,7 @@ class Demands {
     for (const newer of written.slice(own + 1)) this.#demand(newer, version, [newer, reader]);
   }
 
-  /** A point behind a write and behind the point before. */
+  /** Adds an auxiliary node that follows a write and the previous auxiliary node. */
   #pointBehind(point: number | undefined, write: Operation): number {
     const next = this.#who.push(null) - 1;
     this.#edges.push({ from: this.#node(write), to: next, by: [write] });

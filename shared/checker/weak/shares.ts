@@ -1,22 +1,24 @@
-import { byCall, type Operation } from '../history.ts';
-import type { Answer } from './contradiction.ts';
-import { Pool } from './sums.ts';
-import type { Look, Tally } from './tallies.ts';
+// Helpers for the weak checks on counters and banks (additive.ts, additive-sessions.ts).
 
-/** How much an operation adds to an account; 0 when it is no change of it. */
-export function amountOf({ changes }: Tally, operation: Operation, account: string): number {
+import { byCall, type Operation } from '../history.ts';
+import type { WeakResult } from './contradiction.ts';
+import { Pool } from './sums.ts';
+import type { Observation, AdditiveHistory } from './tallies.ts';
+
+/** The amount that an operation adds to an account, or 0 if it does not affect it. */
+export function amountOf({ changes }: AdditiveHistory, operation: Operation, account: string): number {
   return changes.get(operation)?.get(account) ?? 0;
 }
 
-/** The accounts that a tally is about, each once. */
-export function accountsOf({ changes, looks }: Tally): string[] {
+/** The distinct accounts of a tally. */
+export function accountsOf({ changes, looks }: AdditiveHistory): string[] {
   const changed = [...changes.values()].flatMap((change) => [...change.keys()]);
-  const looked = [...looks.values()].flat().map(({ account }) => account);
-  return [...new Set([...changed, ...looked])];
+  const observed = [...looks.values()].flat().map(({ account }) => account);
+  return [...new Set([...changed, ...observed])];
 }
 
-/** The changes of an account by all but one session: each may be known to that session or not. */
-export function poolOfOthers(tally: Tally, session: readonly Operation[], account: string): Pool {
+/** The updates of an account from outside a session. The session may have seen any subset of them. */
+export function poolOfOthers(tally: AdditiveHistory, session: readonly Operation[], account: string): Pool {
   const own = new Set(session);
   const pool = new Pool();
   for (const change of tally.changes.keys()) {
@@ -25,23 +27,25 @@ export function poolOfOthers(tally: Tally, session: readonly Operation[], accoun
   return pool;
 }
 
-/** True if a look can be explained by a sum that was there and some of a pool; null when there are too many to tell. */
-export function explains(look: Look, sum: number, pool: Pool): boolean | null {
-  switch (look.kind) {
+/**
+ * True if `sum` plus a subset of the pool satisfies the observation. Null if there are too many sums to tell.
+ */
+export function explains(observation: Observation, sum: number, pool: Pool): boolean | null {
+  switch (observation.kind) {
     case 'at least':
-      return sum + pool.highest >= look.amount;
+      return sum + pool.highest >= observation.amount;
     case 'less than':
-      return sum + pool.lowest < look.amount;
+      return sum + pool.lowest < observation.amount;
     case 'is':
-      return pool.reaches(look.amount - sum);
+      return pool.reaches(observation.amount - sum);
   }
 }
 
 /**
- * The one amount of all changes of an account, where there is one. A look then tells how many of them it knew, and
- * which ones does not matter.
+ * The amount shared by all updates of an account, or null if they differ. With one amount, an observation
+ * reveals how many updates it saw, and it does not matter which.
  */
-export function unitOf(tally: Tally, account: string): number | null {
+export function unitOf(tally: AdditiveHistory, account: string): number | null {
   const amounts = new Set<number>();
   for (const change of tally.changes.values()) amounts.add(change.get(account) ?? 0);
   amounts.delete(0);
@@ -49,42 +53,52 @@ export function unitOf(tally: Tally, account: string): number | null {
   return others.length > 0 ? null : (unit ?? 1);
 }
 
-/** How many changes a look can have known, at least and at most. */
-export type Span = { readonly least: number; readonly most: number };
+/** The range of the number of updates that an observation can have seen. */
+export type CountRange = { readonly least: number; readonly most: number };
 
-/** A look as a number of changes of one amount. */
-export function spanOf({ kind, amount }: Look, start: number, unit: number): Span {
+/** Converts an observation into a number of updates of size `unit`. */
+export function countRangeOf({ kind, amount }: Observation, start: number, unit: number): CountRange {
   const count = (amount - start) / unit;
   if (kind === 'is') return { least: Number.isInteger(count) ? count : Infinity, most: count };
-  // To have at least so much takes many that add to it, or few that take from it.
-  const isMany = (kind === 'at least') === unit > 0;
-  if (isMany)
+  // A lower bound on the balance is a lower bound on the number of deposits, but an upper bound on
+  // withdrawals.
+  const isLowerBound = (kind === 'at least') === unit > 0;
+  if (isLowerBound)
     return { least: kind === 'at least' ? Math.ceil(count) : Math.floor(count) + 1, most: Infinity };
   return { least: 0, most: kind === 'at least' ? Math.floor(count) : Math.ceil(count) - 1 };
 }
 
-/** Puts together the answers for each account; `isOpen`: one choice has to explain the answers for several. */
-export function together(found: readonly Answer[], isOpen: boolean): Answer {
+/**
+ * Combines the per-account results. With `areCoupled`, one choice of updates must explain several accounts,
+ * so passing each is inconclusive.
+ */
+export function combineResults(found: readonly WeakResult[], areCoupled: boolean): WeakResult {
   const isTested = found.some((each) => each.isTested);
   const contradicted = found.find(
     ({ contradiction }) => contradiction !== null && contradiction !== 'undecided',
   );
   if (contradicted !== undefined) return contradicted;
-  const isUndecided = isOpen || found.some((each) => each.contradiction === 'undecided');
+  const isUndecided = areCoupled || found.some((each) => each.contradiction === 'undecided');
   return { isTested, contradiction: isUndecided ? 'undecided' : null };
 }
 
-/** True if somebody looked at several accounts at once. */
-export function hasJointLooks({ looks }: Tally): boolean {
-  return [...looks.values()].some((some) => new Set(some.map(({ account }) => account)).size > 1);
+/** True if an operation observed several accounts at once. */
+export function hasJointObservations({ looks }: AdditiveHistory): boolean {
+  return [...looks.values()].some(
+    (observations) => new Set(observations.map(({ account }) => account)).size > 1,
+  );
 }
 
-/** The looks of an operation at one account. */
-export function looksOf({ looks }: Tally, operation: Operation, account: string): Look[] {
-  return (looks.get(operation) ?? []).filter((look) => look.account === account);
+/** An operation's observations of one account. */
+export function observationsOf(
+  { looks }: AdditiveHistory,
+  operation: Operation,
+  account: string,
+): Observation[] {
+  return (looks.get(operation) ?? []).filter((observation) => observation.account === account);
 }
 
-/** Operations that contradict a model. */
-export function broken(operations: readonly Operation[]): Answer {
+/** The result for operations that violate a model. */
+export function violatedBy(operations: readonly Operation[]): WeakResult {
   return { isTested: true, contradiction: byCall([...new Set(operations)]) };
 }

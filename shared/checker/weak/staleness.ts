@@ -5,8 +5,8 @@ import type { Contradiction } from './causal.ts';
 import type { Relations } from './relations.ts';
 
 /**
- * Finds a read that returned a value which had been overwritten for longer than a bound, in milliseconds: another
- * write of the key began after that one had returned, and returned more than the bound before the read began.
+ * Finds a read that is staler than `bound` milliseconds: another write of the key began after the read's
+ * source returned, and itself returned more than `bound` before the read began.
  */
 export function stalenessContradiction({ operations, sources }: Relations, bound: number): Contradiction {
   for (const part of byKey(operations).values()) {
@@ -24,9 +24,9 @@ export function stalenessContradiction({ operations, sources }: Relations, bound
 }
 
 /**
- * Finds out whether replicas agree in the end: among the reads that began more than `quiet` milliseconds after the
- * last write of their key had returned, or was called when it never returned, all return the same, and nothing that
- * was surely overwritten. Not tested when there is no such read.
+ * Checks convergence. Reads that begin more than `quiet` milliseconds after their key's last write returned
+ * (or was called, if it never returned) must all return the same value, and not one that was definitely
+ * overwritten. `isTested` is false if there is no such read.
  */
 export function eventualContradiction(
   { operations, sources }: Relations,

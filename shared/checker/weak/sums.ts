@@ -1,13 +1,13 @@
-/** How many sums are told apart at most: beyond that it takes too long. */
-const MOST_SUMS = 1 << 20;
+/** The largest range of sums that is enumerated. More would take too long. */
+const MAX_SUM_RANGE = 1 << 20;
 
-/** Which sums some amounts can have, each of them in it or not: a bit for each sum (Bellman's subset sums). */
+/** The subset sums of some amounts, as a bitset (Bellman's dynamic programme). */
 export class Sums {
   readonly #bits: Uint32Array;
   readonly #lowest: number;
   readonly #highest: number;
 
-  /** Nothing yet, which is the sum 0; sums below `lowest` or above `highest` will never be asked for. */
+  /** Starts with only the empty sum, 0. Sums outside `lowest` to `highest` are never queried. */
   constructor(lowest: number, highest: number, bits: Uint32Array | null = null) {
     this.#lowest = lowest;
     this.#highest = highest;
@@ -15,9 +15,9 @@ export class Sums {
     if (bits === null) this.#bits[-lowest >>> 5] = 1 << (-lowest & 31);
   }
 
-  /** True if there is room for all sums between two. */
+  /** True if the range is small enough to enumerate. */
   static fit(lowest: number, highest: number): boolean {
-    return Number.isSafeInteger(lowest) && Number.isSafeInteger(highest) && highest - lowest < MOST_SUMS;
+    return Number.isSafeInteger(lowest) && Number.isSafeInteger(highest) && highest - lowest < MAX_SUM_RANGE;
   }
 
   has(sum: number): boolean {
@@ -26,13 +26,13 @@ export class Sums {
     return ((this.#bits[place >>> 5] as number) & (1 << (place & 31))) !== 0;
   }
 
-  /** True if there is one that is not less. */
+  /** True if some sum is at least `least`. */
   hasFrom(least: number): boolean {
     for (let sum = this.#highest; sum >= Math.max(least, this.#lowest); sum--) if (this.has(sum)) return true;
     return false;
   }
 
-  /** True if there is one that is less. */
+  /** True if some sum is less than `limit`. */
   hasBelow(limit: number): boolean {
     for (let sum = this.#lowest; sum < Math.min(limit, this.#highest + 1); sum++)
       if (this.has(sum)) return true;
@@ -43,14 +43,14 @@ export class Sums {
     return new Sums(this.#lowest, this.#highest, this.#bits.slice());
   }
 
-  /** An amount that may be in it or not. */
+  /** Adds an optional amount. */
   allow(amount: number): void {
     this.join(this.moved(amount));
   }
 
-  /** An amount, so many times at most. */
+  /** Adds an amount that may be included up to `count` times. */
   allowUpTo(count: number, amount: number): void {
-    // 1, 2, 4, … and the rest make up every number of times.
+    // Binary splitting: 1, 2, 4, … and the remainder combine to every count.
     for (let left = count, times = 1; left > 0; left -= times, times *= 2) {
       this.allow(Math.min(times, left) * amount);
     }
@@ -60,7 +60,7 @@ export class Sums {
     other.#bits.forEach((word, place) => (this.#bits[place] = (this.#bits[place] as number) | word));
   }
 
-  /** The sums with an amount in each of them. */
+  /** A copy with `amount` added to every sum. */
   moved(amount: number): Sums {
     const bits = new Uint32Array(this.#bits.length);
     const words = Math.floor(amount / 32);
@@ -74,7 +74,7 @@ export class Sums {
   }
 }
 
-/** Amounts of which each may be in a sum or not. */
+/** A multiset of amounts, any subset of which may be included in a sum. */
 export class Pool {
   readonly #counts = new Map<number, number>();
   #lowest = 0;
@@ -103,7 +103,7 @@ export class Pool {
     this.add(amount, -1);
   }
 
-  /** True if some of them make up a sum; null when there are too many to tell. */
+  /** True if a subset adds up to `sum`. Null if the range is too large to enumerate. */
   reaches(sum: number): boolean | null {
     if (!(sum >= this.#lowest && sum <= this.#highest)) return false;
     const [first, ...others] = this.#counts;

@@ -2,50 +2,50 @@ import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { byClient, byKey, isCertain, type History, type Model, type Operation } from '../history.ts';
 import type { Transfer } from '../models/bank.ts';
 
-/** The amount that an operation was told is in an account, without its own change. */
-export type Look = {
+/** What a result reveals about an account's balance before the operation's own update. */
+export type Observation = {
   readonly account: string;
   readonly kind: 'is' | 'at least' | 'less than';
   readonly amount: number;
 };
 
-/** By account, how much a change adds. */
+/** The amount that an update adds to each account. */
 export type Change = ReadonlyMap<string, number>;
 
 /**
- * The knowledge that a history of a counter or a bank gives without its clock: sums, each of the changes that whoever
- * answered knew of. Which these were it does not tell, so that a model is kept when some choice of them keeps it.
+ * A counter or bank history as updates and observations. Each observation is the sum of the updates that a
+ * replica had applied. It does not reveal which, so a model holds if some choice of updates satisfies it.
  */
-export type Tally = {
-  /** The amount in an account before any change. */
+export type AdditiveHistory = {
+  /** An account's initial amount. */
   readonly start: (account: string) => number;
-  /** All changes that took place or may have, by call. */
+  /** All updates that took effect or may have, in call order. */
   readonly changes: ReadonlyMap<Operation, Change>;
-  readonly looks: ReadonlyMap<Operation, readonly Look[]>;
-  /** The operations whose client and times count, by client. */
+  readonly looks: ReadonlyMap<Operation, readonly Observation[]>;
+  /** Each client's operations. An update that is in no session has no client or timing. */
   readonly sessions: readonly (readonly Operation[])[];
 };
 
-export type TalliesFound =
-  | { readonly kind: 'known'; readonly tallies: readonly Tally[] }
+export type TalliesResult =
+  | { readonly kind: 'known'; readonly tallies: readonly AdditiveHistory[] }
   | { readonly kind: 'undecided'; readonly reason: string };
 
-/** Every model asks for the same. */
-const found = new WeakMap<History, TalliesFound>();
+/** Cached, because every weak model needs the same result. */
+const cache = new WeakMap<History, TalliesResult>();
 
-/** The counters of a history, or its bank; none of other objects. */
-export function talliesOf(history: History): TalliesFound {
-  const known = found.get(history) ?? findTallies(history);
-  found.set(history, known);
+/** One tally for each counter of a history, or one for its bank. Empty for other data types. */
+export function talliesOf(history: History): TalliesResult {
+  const known = cache.get(history) ?? findTallies(history);
+  cache.set(history, known);
   return known;
 }
 
-function findTallies({ model, operations }: History): TalliesFound {
+function findTallies({ model, operations }: History): TalliesResult {
   if (model !== 'counter' && model !== 'bank') return { kind: 'known', tallies: [] };
-  const tallies: Tally[] = [];
+  const tallies: AdditiveHistory[] = [];
   for (const [key, part] of byKey(operations)) {
-    const tally = model === 'counter' ? counter(part) : bank(part);
-    if (tally !== null && !isWhole(tally))
+    const tally = model === 'counter' ? counterTally(part) : bankTally(part);
+    if (tally !== null && !hasIntegerAmounts(tally))
       return { kind: 'undecided', reason: 'amounts are not whole numbers' };
     if (tally === null) {
       const what = model === 'counter' ? `the counter ${key} was also set` : 'accounts were also opened';
@@ -56,8 +56,11 @@ function findTallies({ model, operations }: History): TalliesFound {
   return { kind: 'known', tallies };
 }
 
-/** The same, with all forgotten but some operations, and that there were changes. */
-export function onlyTally({ start, changes, looks, sessions }: Tally, kept: ReadonlySet<Operation>): Tally {
+/** Restricts a tally to `kept`, for shrinking a witness. The other updates remain, without a session. */
+export function restrictTally(
+  { start, changes, looks, sessions }: AdditiveHistory,
+  kept: ReadonlySet<Operation>,
+): AdditiveHistory {
   return {
     start,
     changes,
@@ -67,8 +70,8 @@ export function onlyTally({ start, changes, looks, sessions }: Tally, kept: Read
 }
 
 /**
- * The operations that opened accounts or set a counter before anything was done, when all of them were over before
- * any other began. Null when some were not.
+ * The operations that initialise a bank or counter. Null unless all returned before any other operation
+ * began.
  */
 export function openingsOf(model: Model, part: readonly Operation[]): readonly Operation[] | null {
   const kind = model === 'bank' ? 'open' : model === 'counter' ? 'write' : null;
@@ -77,35 +80,37 @@ export function openingsOf(model: Model, part: readonly Operation[]): readonly O
   return openings.every(({ ret }) => rest.every(({ call }) => ret < call)) ? openings : null;
 }
 
-/** The one account of a counter. */
-const COUNT = '';
-/** A value that no sum has: a read of several values, which no counter or account has. */
-const NEVER = Infinity;
+/** A counter is treated as a bank with this one account. */
+const COUNTER_ACCOUNT = '';
+/** An amount that no sum equals. It represents a read that returned siblings. */
+const IMPOSSIBLE_AMOUNT = Infinity;
 
-/** Null when it was set after the beginning. */
-function counter(part: readonly Operation[]): Tally | null {
+/** Null if the counter was set more than once, or after it came into use. */
+function counterTally(part: readonly Operation[]): AdditiveHistory | null {
   const sets = openingsOf('counter', part);
   const rest = part.filter(({ kind }) => kind !== 'write');
   if (sets === null || sets.length > 1) return null;
   const start = (sets[0]?.value ?? 0) as number;
-  return tallyOf(rest, () => start, changeOfCount, looksAtCount);
+  return tallyOf(rest, () => start, changeOfCount, observationsOfCount);
 }
 
 function changeOfCount({ kind, value }: Operation): Change | null {
   if (kind === 'read') return null;
-  return new Map([[COUNT, kind === 'take' ? -(value as number) : (value as number)]]);
+  return new Map([[COUNTER_ACCOUNT, kind === 'take' ? -(value as number) : (value as number)]]);
 }
 
-function looksAtCount({ kind, value, out }: Operation): Look[] {
-  const is = (amount: number): Look => ({ account: COUNT, kind: 'is', amount });
+function observationsOfCount({ kind, value, out }: Operation): Observation[] {
+  const is = (amount: number): Observation => ({ account: COUNTER_ACCOUNT, kind: 'is', amount });
   if (kind === 'read') return [is(numberOf(out ?? 0))];
   const by = (kind === 'take' ? -1 : 1) * (value as number);
-  const told = typeof out === 'number' ? [is(out - by)] : [];
-  return kind === 'take' ? [{ account: COUNT, kind: 'at least', amount: -by }, ...told] : told;
+  const observations = typeof out === 'number' ? [is(out - by)] : [];
+  return kind === 'take'
+    ? [{ account: COUNTER_ACCOUNT, kind: 'at least', amount: -by }, ...observations]
+    : observations;
 }
 
-/** Null when somebody opened accounts after the beginning, or nobody said what was in them. */
-function bank(part: readonly Operation[]): Tally | null {
+/** Null unless the accounts were opened, once each, before any other operation. */
+function bankTally(part: readonly Operation[]): AdditiveHistory | null {
   const openings = openingsOf('bank', part) ?? [];
   const rest = part.filter(({ kind }) => kind !== 'open');
   if (openings.length === 0) return null;
@@ -116,7 +121,7 @@ function bank(part: readonly Operation[]): Tally | null {
       balances.set(name, lookUp(value as Table<number>, name) ?? 0);
     }
   }
-  return tallyOf(rest, (account) => balances.get(account) ?? 0, changeOfBalances, looksAtBalances);
+  return tallyOf(rest, (account) => balances.get(account) ?? 0, changeOfBalances, observationsOfBalances);
 }
 
 function changeOfBalances({ kind, value, out }: Operation): Change | null {
@@ -129,7 +134,7 @@ function changeOfBalances({ kind, value, out }: Operation): Change | null {
   ]);
 }
 
-function looksAtBalances({ kind, value, out }: Operation): Look[] {
+function observationsOfBalances({ kind, value, out }: Operation): Observation[] {
   if (kind === 'read') {
     const shown = out as Table<number>;
     return keysOf(shown).map((account) => {
@@ -142,27 +147,29 @@ function looksAtBalances({ kind, value, out }: Operation): Look[] {
 
 function tallyOf(
   operations: readonly Operation[],
-  start: Tally['start'],
+  start: AdditiveHistory['start'],
   changeOf: (operation: Operation) => Change | null,
-  looksAt: (operation: Operation) => readonly Look[],
-): Tally {
+  observe: (operation: Operation) => readonly Observation[],
+): AdditiveHistory {
   const changes = new Map<Operation, Change>();
-  const looks = new Map<Operation, readonly Look[]>();
+  const looks = new Map<Operation, readonly Observation[]>();
   for (const operation of operations) {
     const change = changeOf(operation);
     if (change !== null) changes.set(operation, change);
-    const told = isCertain(operation) ? looksAt(operation) : [];
-    if (told.length > 0) looks.set(operation, told);
+    const observations = isCertain(operation) ? observe(operation) : [];
+    if (observations.length > 0) looks.set(operation, observations);
   }
   return { start, changes, looks, sessions: [...byClient(operations).values()] };
 }
 
-function isWhole({ changes, looks }: Tally): boolean {
-  const looked = [...looks.values()].flat().map(({ amount }) => amount);
+function hasIntegerAmounts({ changes, looks }: AdditiveHistory): boolean {
+  const observed = [...looks.values()].flat().map(({ amount }) => amount);
   const changed = [...changes.values()].flatMap((change) => [...change.values()]);
-  return [...looked, ...changed].every((amount) => amount === NEVER || Number.isSafeInteger(amount));
+  return [...observed, ...changed].every(
+    (amount) => amount === IMPOSSIBLE_AMOUNT || Number.isSafeInteger(amount),
+  );
 }
 
 function numberOf(value: Operation['out']): number {
-  return typeof value === 'number' ? value : NEVER;
+  return typeof value === 'number' ? value : IMPOSSIBLE_AMOUNT;
 }

@@ -1,26 +1,25 @@
 import { byCall, byClient, byKey, isCertain, type History, type Operation } from '../history.ts';
 import type { Contradiction } from './causal.ts';
-import type { Answer, Weaker } from './contradiction.ts';
+import type { WeakResult, Weaker } from './contradiction.ts';
 import { Graph } from './graph.ts';
-import { successions } from './relations.ts';
+import { programOrderEdges } from './relations.ts';
 
 /**
- * The knowledge that a history of locks gives without its clock: who got the lock with which fencing token. Tokens
- * grow with every holder (Kleppmann, "How to do distributed locking", 2016): whoever got one has seen all holders
- * before.
+ * The acquisitions in a lock history, with their fencing tokens. Tokens increase with each acquisition
+ * (Kleppmann, "How to do distributed locking", 2016), so a holder has seen all holders with smaller tokens.
  */
 export type Tokens = {
-  /** Those who got a lock and were told their token, by call. */
+  /** The successful acquisitions, in call order. */
   readonly holders: readonly Operation[];
-  /** Each client's operations in its order. */
+  /** Each client's acquisitions in program order. */
   readonly sessions: readonly (readonly Operation[])[];
 };
 
-export type TokensFound =
+export type TokensResult =
   ({ readonly kind: 'known' } & Tokens) | { readonly kind: 'undecided'; readonly reason: string };
 
-/** The tokens of a history of locks; none of other objects. */
-export function tokensOf({ model, operations }: History): TokensFound {
+/** Collects the tokens of a lock history. Empty for other data types. */
+export function tokensOf({ model, operations }: History): TokensResult {
   const holders =
     model === 'lock'
       ? operations.filter((each) => each.kind === 'acquire' && each.out !== false && isCertain(each))
@@ -31,8 +30,8 @@ export function tokensOf({ model, operations }: History): TokensFound {
   return { kind: 'known', holders, sessions: [...byClient(holders).values()] };
 }
 
-/** The same, with all forgotten but some operations. */
-export function onlyTokens({ holders, sessions }: Tokens, kept: ReadonlySet<Operation>): Tokens {
+/** Restricts the acquisitions to `kept`, for shrinking a witness. */
+export function restrictTokens({ holders, sessions }: Tokens, kept: ReadonlySet<Operation>): Tokens {
   return {
     holders: holders.filter((each) => kept.has(each)),
     sessions: sessions.map((session) => session.filter((each) => kept.has(each))),
@@ -40,34 +39,33 @@ export function onlyTokens({ holders, sessions }: Tokens, kept: ReadonlySet<Oper
 }
 
 /**
- * Finds a contradiction to a weaker model in locks with fencing tokens. To get a lock is to read the last token and
- * to write the next one, so that every session guarantee asks for the same: the tokens of a session grow. There is
- * nothing that could converge. That somebody else holds the lock is no matter of tokens: whether one order explains
- * that, too, is left undecided.
+ * Checks a weak model on locks with fencing tokens. An acquisition reads the last token and writes the next,
+ * so all session guarantees require the same: a session's tokens increase. Convergence does not apply. Tokens
+ * do not show mutual exclusion, so sequential consistency can be refuted here but not confirmed.
  */
-export function tokenContradiction(tokens: Tokens, model: Weaker, bound: number): Answer {
+export function tokenContradiction(tokens: Tokens, model: Weaker, bound: number): WeakResult {
   switch (model) {
     case 'eventual':
       return { isTested: false, contradiction: null };
     case 'bounded-staleness':
-      return stale(tokens, bound);
+      return boundedStaleness(tokens, bound);
     case 'causal':
       return causal(tokens);
     case 'causal-convergence': {
       const { isTested, contradiction } = causal(tokens);
-      return { isTested, contradiction: contradiction ?? givenTwice(tokens) };
+      return { isTested, contradiction: contradiction ?? duplicateToken(tokens) };
     }
     case 'sequential':
       return {
         isTested: true,
-        contradiction: causal(tokens).contradiction ?? givenTwice(tokens) ?? 'undecided',
+        contradiction: causal(tokens).contradiction ?? duplicateToken(tokens) ?? 'undecided',
       };
     default:
-      return growing(tokens);
+      return increasingTokens(tokens);
   }
 }
 
-function growing({ sessions }: Tokens): Answer {
+function increasingTokens({ sessions }: Tokens): WeakResult {
   let isTested = false;
   for (const session of sessions) {
     for (const own of byKey(session).values()) {
@@ -81,26 +79,27 @@ function growing({ sessions }: Tokens): Answer {
   return { isTested, contradiction: null };
 }
 
-/** Each session's operations come after one another, and every holder after all with a smaller token: no circle. */
-function causal({ holders, sessions }: Tokens): Answer {
+/** Program order together with token order must be acyclic. */
+function causal({ holders, sessions }: Tokens): WeakResult {
   const numbers = new Map(holders.map((holder, number) => [holder, number]));
   const graph = new Graph(holders.length);
   const add = (from: Operation, to: Operation) =>
     graph.add(numbers.get(from) ?? -1, numbers.get(to) ?? -1, undefined);
-  for (const session of sessions) for (const [before, after] of successions(session)) add(before, after);
+  for (const session of sessions)
+    for (const [before, after] of programOrderEdges(session)) add(before, after);
   for (const part of byKey(holders).values()) {
-    const groups = inGroups(part);
+    const groups = groupByToken(part);
     groups.forEach((group, place) => {
       for (const after of groups[place + 1] ?? []) for (const before of group) add(before, after);
     });
   }
-  const circle = graph.circle();
-  const contradiction = circle === null ? null : byCall(circle.map((node) => holders[node] as Operation));
+  const cycle = graph.circle();
+  const contradiction = cycle === null ? null : byCall(cycle.map((node) => holders[node] as Operation));
   return { isTested: holders.length > 1, contradiction };
 }
 
-/** Holders by their tokens, the smallest first: those of one group have the same. */
-function inGroups(part: readonly Operation[]): Operation[][] {
+/** Groups acquisitions by token, in ascending order. */
+function groupByToken(part: readonly Operation[]): Operation[][] {
   const groups: Operation[][] = [];
   for (const holder of [...part].sort((a, b) => tokenOf(a) - tokenOf(b))) {
     const last = groups.at(-1);
@@ -110,17 +109,17 @@ function inGroups(part: readonly Operation[]): Operation[][] {
   return groups;
 }
 
-/** One order of all has one holder for a token. */
-function givenTwice({ holders }: Tokens): Contradiction {
+/** In a total order, each token has only one holder. */
+function duplicateToken({ holders }: Tokens): Contradiction {
   for (const part of byKey(holders).values()) {
-    const two = inGroups(part).find((group) => group.length > 1);
+    const two = groupByToken(part).find((group) => group.length > 1);
     if (two !== undefined) return two.slice(0, 2);
   }
   return null;
 }
 
-/** Somebody got the lock with a token that had been overtaken for longer than the bound. */
-function stale({ holders }: Tokens, bound: number): Answer {
+/** Finds an acquisition whose token is no greater than one issued more than `bound` earlier. */
+function boundedStaleness({ holders }: Tokens, bound: number): WeakResult {
   let isTested = false;
   for (const part of byKey(holders).values()) {
     const byReturn = [...part].sort((a, b) => a.ret - b.ret);

@@ -1,25 +1,26 @@
 import { byCall, byKey, isCertain, type Operation } from '../history.ts';
 import type { Contradiction } from './causal.ts';
-import { inTime, isLook, type Collections } from './collections.ts';
-import type { Answer, Weaker } from './contradiction.ts';
+import { uniqueByCall, isLook, type Collections } from './collections.ts';
+import type { WeakResult, Weaker } from './contradiction.ts';
 import { Graph } from './graph.ts';
-import { successions } from './relations.ts';
+import { programOrderEdges } from './relations.ts';
 import { visibleSessions } from './visible-sessions.ts';
 
 /**
- * Finds a contradiction to a weaker model in sets and lists of items that were put there once: a look tells exactly
- * which puts its replica knew of, so that every model is decided in polynomial time, sequential consistency too.
+ * Checks a weak model on sets and lists of unique items (collections.ts defines "put" and "look"). A look
+ * reveals exactly which puts its replica had applied, so every model is decided in polynomial time, even
+ * sequential consistency.
  */
-export function visibilityContradiction(collections: Collections, model: Weaker, bound: number): Answer {
+export function visibilityContradiction(collections: Collections, model: Weaker, bound: number): WeakResult {
   switch (model) {
     case 'sequential':
-      return tested(circleOf(collections, orderGraph(collections, true)));
+      return tested(cycleOf(collections, orderGraph(collections, true)));
     case 'causal-convergence':
-      return tested(causal(collections) ?? circleOf(collections, orderGraph(collections, false)));
+      return tested(causal(collections) ?? cycleOf(collections, orderGraph(collections, false)));
     case 'causal':
       return tested(causal(collections));
     case 'bounded-staleness':
-      return tested(stale(collections, bound));
+      return tested(boundedStaleness(collections, bound));
     case 'eventual':
       return converges(collections, bound);
     default:
@@ -27,17 +28,18 @@ export function visibilityContradiction(collections: Collections, model: Weaker,
   }
 }
 
-function tested(contradiction: Contradiction): Answer {
+function tested(contradiction: Contradiction): WeakResult {
   return { isTested: true, contradiction };
 }
 
-/** The order in every session, by who saw whom, and why. */
+/** The graph of program order and visibility. */
 function causalGraph({ operations, sessions, shown }: Collections): Ordering {
   const graph = new Graph<Operation | null>(operations.length);
   const numbers = new Map(operations.map((operation, number) => [operation, number]));
   const add = (from: Operation, to: Operation, why: Operation | null = null) =>
     graph.add(numbers.get(from) ?? -1, numbers.get(to) ?? -1, why);
-  for (const own of sessions) for (const [before, after] of successions(own)) add(before, after);
+  for (const session of sessions)
+    for (const [before, after] of programOrderEdges(session)) add(before, after);
   for (const [look, puts] of shown) for (const put of puts) add(put, look);
   return { graph, numbers, add };
 }
@@ -49,10 +51,10 @@ type Ordering = {
 };
 
 /**
- * The arrows that one order for all must keep to: a list's own order, and (`inFull`) that each look comes before what
- * it lacks.
+ * Adds the constraints on a total order: each list's item order and, with `isSequential`, each look before
+ * the puts that it missed.
  */
-function orderGraph(collections: Collections, inFull: boolean): Ordering {
+function orderGraph(collections: Collections, isSequential: boolean): Ordering {
   const ordering = causalGraph(collections);
   const { shown, lacking, isOrdered } = collections;
   for (const [look, puts] of shown) {
@@ -62,28 +64,28 @@ function orderGraph(collections: Collections, inFull: boolean): Ordering {
         if (before !== undefined) ordering.add(before, put, look);
       });
     }
-    if (inFull) for (const put of lacking.get(look) ?? []) ordering.add(look, put);
+    if (isSequential) for (const put of lacking.get(look) ?? []) ordering.add(look, put);
   }
   return ordering;
 }
 
-function circleOf({ operations }: Collections, { graph }: Ordering): Contradiction {
-  const circle = graph.circle();
-  if (circle === null) return null;
-  const named = circle.flatMap((node, index) => {
-    const why = graph.why(node, circle[(index + 1) % circle.length] as number) ?? null;
+function cycleOf({ operations }: Collections, { graph }: Ordering): Contradiction {
+  const cycle = graph.circle();
+  if (cycle === null) return null;
+  const named = cycle.flatMap((node, index) => {
+    const why = graph.why(node, cycle[(index + 1) % cycle.length] as number) ?? null;
     return [operations[node] as Operation, ...(why === null ? [] : [why])];
   });
   return byCall([...new Set(named)]);
 }
 
-/** Causal: a look shows all puts in its past, and in a list none before what is in its own past. */
+/** Causal consistency: a look returns every put in its causal past, and a list's order respects causality. */
 function causal(collections: Collections): Contradiction {
   const { shown, lacking, isOrdered } = collections;
   const ordering = causalGraph(collections);
   const order = ordering.graph.sorted();
-  if (order === null) return circleOf(collections, ordering);
-  const past = new Past(collections, order, ordering);
+  if (order === null) return cycleOf(collections, ordering);
+  const past = new CausalPast(collections, order, ordering);
   const checked = new Map<string, readonly Operation[]>();
   for (const [look, puts] of shown) {
     const missing = lacking.get(look)?.find((put) => past.includes(look, put));
@@ -95,15 +97,15 @@ function causal(collections: Collections): Contradiction {
     for (let place = Math.max(start, 0); place < puts.length; place++) {
       const late = puts[place] as Operation;
       const early = puts.slice(0, place).find((put) => past.includes(put, late));
-      if (early !== undefined) return inTime(...past.way(late, early), look);
+      if (early !== undefined) return uniqueByCall(...past.way(late, early), look);
     }
     checked.set(look.key, puts);
   }
   return null;
 }
 
-/** Which puts are causally before each operation, as bits. */
-class Past {
+/** The puts in each operation's causal past, as a bit matrix. */
+class CausalPast {
   readonly #operations: readonly Operation[];
   readonly #ordering: Ordering;
   readonly #places: ReadonlyMap<Operation, number>;
@@ -126,11 +128,11 @@ class Past {
     return ((this.#bits[word] as number) & (1 << (place & 31))) !== 0;
   }
 
-  /** The two, and by which operations the one is in the past of the other. */
+  /** The two operations, and those on the causal path between them. */
   way(put: Operation, later: Operation): Operation[] {
     const { graph, numbers } = this.#ordering;
     const between = graph.way(numbers.get(put) ?? 0, numbers.get(later) ?? 0);
-    return inTime(put, ...between.map((node) => this.#operations[node] as Operation), later);
+    return uniqueByCall(put, ...between.map((node) => this.#operations[node] as Operation), later);
   }
 
   #spread(node: number): void {
@@ -148,18 +150,18 @@ class Past {
   }
 }
 
-/** A look lacks what had been put there for longer than the bound. */
-function stale({ lacking, sessions }: Collections, bound: number): Contradiction {
+/** Finds a look that misses a put acknowledged more than `bound` earlier. */
+function boundedStaleness({ lacking, sessions }: Collections, bound: number): Contradiction {
   const kept = new Set(sessions.flat());
   for (const [look, puts] of lacking) {
     const put = puts.find((each) => kept.has(each) && each.ret < look.call - bound);
-    if (put !== undefined) return inTime(put, look);
+    if (put !== undefined) return uniqueByCall(put, look);
   }
   return null;
 }
 
-/** Reads after all was quiet for so long show the same, and all that was put there. */
-function converges({ sessions, shown, lacking, isOrdered }: Collections, quiet: number): Answer {
+/** Reads that begin more than `quiet` after the last put must agree, and include every acknowledged put. */
+function converges({ sessions, shown, lacking, isOrdered }: Collections, quiet: number): WeakResult {
   let isTested = false;
   for (const part of byKey(sessions.flat()).values()) {
     const puts = part.filter((each) => !isLook(each));
@@ -171,14 +173,14 @@ function converges({ sessions, shown, lacking, isOrdered }: Collections, quiet: 
     const [one] = late;
     if (one === undefined || puts.length === 0) continue;
     isTested = true;
-    const textOf = (look: Operation) => {
-      const ats = (shown.get(look) ?? []).map(({ at }) => at);
-      return (isOrdered(look.key) ? ats : ats.sort((a, b) => a - b)).join();
+    const resultKey = (look: Operation) => {
+      const positions = (shown.get(look) ?? []).map(({ at }) => at);
+      return (isOrdered(look.key) ? positions : positions.sort((a, b) => a - b)).join();
     };
-    const other = late.find((look) => textOf(look) !== textOf(one));
-    if (other !== undefined) return tested(inTime(one, other));
+    const other = late.find((look) => resultKey(look) !== resultKey(one));
+    if (other !== undefined) return tested(uniqueByCall(one, other));
     const lost = lacking.get(one)?.find((put) => isCertain(put) && puts.includes(put));
-    if (lost !== undefined) return tested(inTime(lost, one));
+    if (lost !== undefined) return tested(uniqueByCall(lost, one));
   }
   return { isTested, contradiction: null };
 }

@@ -1,52 +1,56 @@
 import { byClient, byKey, isCertain, type Operation } from '../history.ts';
 import type { Contradiction } from './causal.ts';
-import { inTime, isLook, type Collections } from './collections.ts';
-import type { Answer } from './contradiction.ts';
+import { uniqueByCall, isLook, type Collections } from './collections.ts';
+import type { WeakResult } from './contradiction.ts';
 import type { Guarantee } from './sessions.ts';
 
-/** A put that has to be known to whoever knows what follows it, and by which operation of the session. */
-type Demand = { readonly put: Operation; readonly by: Operation };
+/** A put that must be visible, and the session's operation that made or saw it. */
+type Requirement = { readonly put: Operation; readonly by: Operation };
 
 /**
- * Terry et al. ask of every look that its replica knew certain puts: the session's own (read your writes), those it
- * had seen (monotonic reads), and for each put that it shows, those that the putting session had made (monotonic
- * writes) or seen before (writes follow reads). In a list these stand before it, too.
+ * Checks a session guarantee (Terry et al.) on sets and lists. A look must return:
+ * - read your writes: its session's earlier puts;
+ * - monotonic reads: the puts that its session saw before;
+ * - monotonic writes: with each put, the earlier puts of that put's session;
+ * - writes follow reads: with each put, the puts that its session had seen.
+ *
+ * For the last two, a list must also show the required puts first.
  */
-export function visibleSessions(collections: Collections, guarantee: Guarantee): Answer {
-  const isAboutPuts = guarantee === 'monotonic-writes' || guarantee === 'writes-follow-reads';
-  const isOfOwn = guarantee === 'read-your-writes' || guarantee === 'monotonic-writes';
+export function visibleSessions(collections: Collections, guarantee: Guarantee): WeakResult {
+  const constrainsPuts = guarantee === 'monotonic-writes' || guarantee === 'writes-follow-reads';
+  const requiresOwnPuts = guarantee === 'read-your-writes' || guarantee === 'monotonic-writes';
   let isTested = false;
   for (const part of byKey(collections.sessions.flat()).values()) {
     const looks = part.filter(isLook);
-    for (const own of byClient(part).values()) {
-      const demands: Demand[] = [];
-      const demanded = new Set<Operation>();
+    for (const session of byClient(part).values()) {
+      const requirements: Requirement[] = [];
+      const required = new Set<Operation>();
       const targets: { readonly of: Operation; readonly count: number }[] = [];
-      for (const operation of own) {
-        if (isLook(operation) !== isAboutPuts && demands.length > 0) {
-          targets.push({ of: operation, count: demands.length });
+      for (const operation of session) {
+        if (isLook(operation) !== constrainsPuts && requirements.length > 0) {
+          targets.push({ of: operation, count: requirements.length });
         }
-        if (!isCertain(operation) || isLook(operation) === isOfOwn) continue;
-        for (const put of isOfOwn ? [operation] : (collections.shown.get(operation) ?? [])) {
-          if (demanded.has(put)) continue;
-          demanded.add(put);
-          demands.push({ put, by: operation });
+        if (!isCertain(operation) || isLook(operation) === requiresOwnPuts) continue;
+        for (const put of requiresOwnPuts ? [operation] : (collections.shown.get(operation) ?? [])) {
+          if (required.has(put)) continue;
+          required.add(put);
+          requirements.push({ put, by: operation });
         }
       }
       if (targets.length > 0 && looks.length > 0) isTested = true;
-      const contradiction = isAboutPuts
-        ? first(looks, (look) => unmetBehindPuts(collections, demands, targets, look))
-        : first(targets, (target) => unmetByLook(collections, demands, target));
+      const contradiction = constrainsPuts
+        ? firstContradiction(looks, (look) => unmetByPuts(collections, requirements, targets, look))
+        : firstContradiction(targets, (target) => unmetByLook(collections, requirements, target));
       if (contradiction !== null) return { isTested, contradiction };
     }
   }
   return { isTested, contradiction: null };
 }
 
-/** A later operation of a session, and how many of the session's demands count for it. */
+/** A later operation of the session, to which the first `count` requirements apply. */
 type Target = { readonly of: Operation; readonly count: number };
 
-function first<T>(items: readonly T[], find: (item: T) => Contradiction): Contradiction {
+function firstContradiction<T>(items: readonly T[], find: (item: T) => Contradiction): Contradiction {
   for (const item of items) {
     const found = find(item);
     if (found !== null) return found;
@@ -54,21 +58,23 @@ function first<T>(items: readonly T[], find: (item: T) => Contradiction): Contra
   return null;
 }
 
-/** A look of the session itself that lacks what is demanded. */
+/** Checks whether one of the session's own looks misses a required put. */
 function unmetByLook(
   { lacking }: Collections,
-  demands: readonly Demand[],
+  requirements: readonly Requirement[],
   { of, count }: Target,
 ): Contradiction {
   const missing = new Set(lacking.get(of));
-  const demand = demands.slice(0, count).find(({ put }) => missing.has(put));
-  return demand === undefined ? null : inTime(demand.by, of);
+  const requirement = requirements.slice(0, count).find(({ put }) => missing.has(put));
+  return requirement === undefined ? null : uniqueByCall(requirement.by, of);
 }
 
-/** Anybody's look that shows a put of the session, and lacks what is demanded of that, or has it behind the put. */
-function unmetBehindPuts(
+/**
+ * Checks whether any client's look returns a put of the session without, or before, a put that it requires.
+ */
+function unmetByPuts(
   { shown, lacking, isOrdered }: Collections,
-  demands: readonly Demand[],
+  requirements: readonly Requirement[],
   targets: readonly Target[],
   look: Operation,
 ): Contradiction {
@@ -76,16 +82,16 @@ function unmetBehindPuts(
   const missing = new Set(lacking.get(look));
   const placeOf = (put: Operation): number => places.get(put) ?? -1;
   let next = 0;
-  let latest: Demand | undefined;
+  let latest: Requirement | undefined;
   for (const { of, count } of targets) {
     if (!places.has(of)) continue;
     for (; next < count; next++) {
-      const demand = demands[next] as Demand;
-      if (missing.has(demand.put)) return inTime(demand.by, of, look);
-      if (latest === undefined || placeOf(demand.put) > placeOf(latest.put)) latest = demand;
+      const requirement = requirements[next] as Requirement;
+      if (missing.has(requirement.put)) return uniqueByCall(requirement.by, of, look);
+      if (latest === undefined || placeOf(requirement.put) > placeOf(latest.put)) latest = requirement;
     }
     if (latest === undefined || !isOrdered(look.key)) continue;
-    if (placeOf(latest.put) > placeOf(of)) return inTime(latest.by, of, look);
+    if (placeOf(latest.put) > placeOf(of)) return uniqueByCall(latest.by, of, look);
   }
   return null;
 }

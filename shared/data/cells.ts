@@ -4,25 +4,24 @@ import { keysOf, lookUp, type Table } from '../base/table.ts';
 /** The value of one cell. */
 export type CellValue = string | number | boolean | null;
 
-/** One cell of a row, as Cassandra keeps it. */
+/** One cell of a row, as Cassandra stores it. */
 export type Cell = {
-  /** The write's timestamp, microseconds of the writer's clock. The higher one wins. */
+  /** The write timestamp, in microseconds of the writer's clock. The higher one wins. */
   readonly at: number;
   readonly value: CellValue;
-  /** A tombstone: when it was made, milliseconds of the writer's clock. Null where there is a value. */
+  /** For a tombstone, its deletion time in milliseconds of the writer's clock. Null for a live cell. */
   readonly deleted: number | null;
 };
 
 /**
- * A row: its cells by name. Names are paths: `/value`, `/items/"tea"`. A tombstone under a name that ends with a
- * slash covers everything below it: `/items/` a whole collection, `/` the row.
+ * A row's cells by name. Names are paths: `/value`, `/items/"tea"`. A tombstone whose name ends in a slash
+ * covers everything below it: `/items/` deletes a collection, and `/` the row.
  */
 export type Cells = Readonly<Table<Cell>>;
 
 /**
- * Both rows in one: of each cell the newer version, without what tombstones cover. Commutative, associative and
- * idempotent. This is last-write-wins, cell by cell: what loses is gone without a trace. When `b` tells nothing
- * new the result is `a` itself.
+ * Reconciles two rows by last-write-wins per cell, and drops the cells that tombstones cover. Commutative,
+ * associative and idempotent. Losing writes leave no trace. Returns `a` itself if `b` adds nothing.
  */
 export function mergeCells(a: Cells, b: Cells): Cells {
   const merged: Table<Cell> = { ...a };
@@ -43,16 +42,16 @@ export function mergeCells(a: Cells, b: Cells): Cells {
   return merged;
 }
 
-/** The row without tombstones made at or before a time: from here on nothing tells that there was a delete. */
+/** Removes the tombstones created at or before `until`. Afterwards nothing records those deletes. */
 export function purgeTombstones(cells: Cells, until: number): Cells {
-  const gone = keysOf(cells).filter((name) => isPurgeable(lookUp(cells, name), until));
-  if (gone.length === 0) return cells;
-  const left: Table<Cell> = { ...cells };
-  for (const name of gone) delete left[name];
-  return left;
+  const purgeable = keysOf(cells).filter((name) => isPurgeable(lookUp(cells, name), until));
+  if (purgeable.length === 0) return cells;
+  const remaining: Table<Cell> = { ...cells };
+  for (const name of purgeable) delete remaining[name];
+  return remaining;
 }
 
-/** The names of the cells that hold a value. */
+/** The names of the live cells. */
 export function liveNames(cells: Cells): string[] {
   return keysOf(cells).filter((name) => lookUp(cells, name)?.deleted === null);
 }
@@ -62,14 +61,17 @@ export function newestTimestamp(cells: Cells): number {
   return keysOf(cells).reduce((newest, name) => Math.max(newest, lookUp(cells, name)?.at ?? 0), 0);
 }
 
-/** Higher timestamp; at the same one a tombstone, then the larger value (Cassandra, db/rows/Cells.java). */
+/**
+ * The higher timestamp wins. On a tie, a tombstone wins, then the larger value (Cassandra,
+ * db/rows/Cells.java).
+ */
 function isNewer(a: Cell, b: Cell): boolean {
   if (a.at !== b.at) return a.at > b.at;
   if (a.deleted !== null || b.deleted !== null) return (a.deleted ?? -1) > (b.deleted ?? -1);
   return canonical(a.value) > canonical(b.value);
 }
 
-/** A tombstone also covers what was written in its own microsecond. */
+/** A tombstone also covers cells with the same timestamp. */
 function isCovered(cells: Cells, name: string, { at }: Cell): boolean {
   return ['/', name.slice(0, name.indexOf('/', 1) + 1)].some((cover) => {
     const tombstone = cover === name ? undefined : lookUp(cells, cover);

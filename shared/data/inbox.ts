@@ -1,21 +1,21 @@
 import { lookUp, type Table } from '../base/table.ts';
 
 /**
- * Messages that a receiver has taken, by sender: everything up to a number, and single ones after it. So that a
- * message that comes again, in whatever order, takes effect once (exactly-once effect).
+ * A receiver's deduplication state. For each sender, all sequence numbers through `upTo` have been received,
+ * plus those in `beyond`. This makes a message take effect once, however it is repeated or reordered.
  */
 export type Inbox = Table<{ readonly upTo: number; readonly beyond: readonly number[] }>;
 
-/** Notes a message. False: it was taken before. Numbers begin with 1. */
+/** Records a message, and returns false if it is a duplicate. Sequence numbers start at 1. */
 export function takeOnce(inbox: Inbox, sender: string, number: number): boolean {
   const { upTo, beyond } = lookUp(inbox, sender) ?? { upTo: 0, beyond: [] };
   if (number <= upTo || beyond.includes(number)) return false;
-  const taken = [...beyond, number].sort((a, b) => a - b);
+  const received = [...beyond, number].sort((a, b) => a - b);
   let end = upTo;
-  while (taken[0] === end + 1) {
-    taken.shift();
+  while (received[0] === end + 1) {
+    received.shift();
     end++;
   }
-  inbox[sender] = { upTo: end, beyond: taken };
+  inbox[sender] = { upTo: end, beyond: received };
   return true;
 }

@@ -2,10 +2,10 @@ import type { Json } from '../base/json.ts';
 import type { Version, Versions } from './versions.ts';
 
 /**
- * The one of concurrent versions that has the latest clock, ties by coordinator and count (DeCandia et al. 2007 §6,
- * "timestamp based reconciliation"). It is chosen from the merged set, so that copies agree in whatever order they
- * met. This is not a merge: the others were acknowledged and are silently gone, and whoever's clock is ahead wins
- * against later writes.
+ * Picks the sibling with the latest timestamp, breaking ties by coordinator and counter (DeCandia et al. 2007
+ * §6, "timestamp based reconciliation"). It chooses from the merged set, so replicas agree whatever the merge
+ * order. The other siblings were acknowledged but are silently discarded, and a fast clock beats writes that
+ * came later.
  */
 export function newestOf<V extends Json>(versions: Versions<V>): Versions<V> {
   if (versions.length < 2) return versions;

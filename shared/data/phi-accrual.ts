@@ -1,34 +1,36 @@
 /**
- * Phi-accrual failure detection (Hayashibara et al. 2004) as Cassandra has it (gms/FailureDetector.java): not
- * "alive" or "dead" but a degree of suspicion φ that grows while a peer is silent, faster where its heartbeats
- * used to come close together. Intervals are taken to be exponentially distributed, so that
- * φ = (time since the last heartbeat / mean interval) / ln 10.
+ * The phi accrual failure detector (Hayashibara et al. 2004), as in Cassandra (gms/FailureDetector.java). The
+ * suspicion level φ grows while a peer is silent, and faster if its heartbeats used to be frequent. Intervals
+ * are assumed to be exponentially distributed, so φ = (time since the last heartbeat / mean interval) / ln
+ * 10.
  *
- * Time is counted in rounds of whoever listens, so a listener that stands still suspects nobody. Everything is
- * in lists, an item a peer: in a large class that is most of what a node knows.
+ * Time is counted in the observer's own rounds, so a paused observer suspects nobody. The state is parallel
+ * arrays indexed by peer, for compactness: in a large class it is most of a node's state.
  */
 export type Arrivals = {
-  /** The round from which on intervals count, and the one of the last heartbeat. */
+  /** The round in which the sampling window starts, and the round of the last heartbeat. */
   readonly since: number[];
   readonly last: number[];
-  /** Rounds between the two in which none came. */
+  /** The number of rounds in the window without a heartbeat. */
   readonly missed: number[];
 };
 
-/** Peers that have all been heard in every round for a while. */
+/** The state for peers that have all sent a heartbeat in each recent round. */
 export function steadyArrivals(peers: number): Arrivals {
   const all = (value: number): number[] => new Array<number>(peers).fill(value);
-  return { since: all(-STEADY), last: all(0), missed: all(0) };
+  return { since: all(-STEADY_ROUNDS), last: all(0), missed: all(0) };
 }
 
-/** A peer that nothing was known of has been heard: suspicion grows slowly until more is known. */
+/** Records the first heartbeat of a new peer. Suspicion grows slowly until there are more samples. */
 export function firstArrival({ since, last, missed }: Arrivals, peer: number, round: number): void {
   since[peer] = round - FIRST_INTERVAL;
   last[peer] = round;
   missed[peer] = FIRST_INTERVAL - 1;
 }
 
-/** A heartbeat has arrived. Long silences do not count as intervals: they would make the detector patient. */
+/**
+ * Records a heartbeat. Long silences are not sampled, because they would make the detector slow to suspect.
+ */
 export function arrive(arrivals: Arrivals, peer: number, round: number): void {
   const { since, last, missed } = arrivals;
   const { from, until, gaps } = historyOf(arrivals, peer);
@@ -50,12 +52,12 @@ export function isSuspicious(arrivals: Arrivals, peer: number, round: number, th
 
 /** ln 10 in thousandths. */
 const LN_10 = 2303;
-/** The interval that the first heartbeat counts as, and the longest silence that counts as an interval, rounds. */
+/** The interval assumed for a first heartbeat, and the longest interval that is sampled, in rounds. */
 const FIRST_INTERVAL = 2;
 const INTERVAL_MAX = 2;
-/** Over how many rounds the mean is at most; then the older half is forgotten. */
+/** The maximum sampling window, in rounds. When it is exceeded, the window is halved. */
 const WINDOW = 1000;
-const STEADY = 10;
+const STEADY_ROUNDS = 10;
 
 function historyOf(
   { since, last, missed }: Arrivals,

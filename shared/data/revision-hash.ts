@@ -3,13 +3,13 @@ import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { Json } from '../base/json.ts';
 import { keysOf } from '../base/table.ts';
 
-/** The revision that an edit goes over: how long its history is, and its hash. */
+/** The revision that an edit is based on. */
 export type Parent = { readonly generation: number; readonly hash: string };
 
 /**
- * The hash of a new revision as CouchDB reckons it (couch_db.erl, `new_revid`), for a document `{"value": …}`: MD5 of
- * `[Deleted, Generation, Hash, Body, Attachments]` as Erlang writes terms down. Of two edits that are equally old the
- * higher hash wins, so with these hashes the same edit wins as at a real server.
+ * Computes a revision's hash as CouchDB does (couch_db.erl, `new_revid`) for a document `{"value": …}`: the
+ * MD5 of `[Deleted, Generation, Hash, Body, Attachments]` in Erlang's external term format. Between two edits
+ * of the same generation the higher hash wins, so the same edit wins here as on a real server.
  */
 export function revisionHash(parent: Parent | null, value: Json, deleted: boolean): string {
   const bytes = [131];
@@ -29,7 +29,7 @@ const [SMALL_INTEGER, INTEGER, FLOAT, ATOM, SMALL_TUPLE, NIL, STRING, LIST, BINA
   97, 98, 70, 100, 104, 106, 107, 108, 109, 110,
 ] as const;
 
-/** JSON as CouchDB's parser has it: `{[{<<"name">>, …}]}` for an object, and binaries for texts. */
+/** Encodes JSON as CouchDB represents it: `{[{<<"name">>, …}]}` for an object, and binaries for strings. */
 function writeTerm(bytes: number[], term: Json): void {
   if (typeof term === 'string') writeBinary(bytes, utf8ToBytes(term));
   else if (typeof term === 'number') writeNumber(bytes, term);
@@ -54,7 +54,7 @@ function isList(term: Json): term is readonly Json[] {
   return Array.isArray(term);
 }
 
-/** A list of bytes is a text to Erlang, and is written shorter. */
+/** Erlang encodes a list of bytes in the shorter string format. */
 function writeList(bytes: number[], items: readonly Json[]): void {
   const isText = items.every((item) => typeof item === 'number' && isByte(item));
   if (isText && items.length > 0 && items.length < 0x1_0000) {
@@ -89,7 +89,7 @@ function writeBinary(bytes: number[], binary: Uint8Array): void {
   for (const byte of binary) bytes.push(byte);
 }
 
-/** A tag and a number of 32 bits. */
+/** Writes a tag and a big-endian 32-bit integer. */
 function writeHead(bytes: number[], tag: number, count: number): void {
   bytes.push(tag, (count >>> 24) & 0xff, (count >>> 16) & 0xff, (count >>> 8) & 0xff, count & 0xff);
 }

@@ -2,41 +2,44 @@ import { freeze, type Json } from '../base/json.ts';
 import { revisionHash } from './revision-hash.ts';
 
 /**
- * CouchDB's revision tree (couch_key_tree.erl), kept as its leaves: each with the path that led to it and with its
- * body, as compaction leaves them. A revision is `N-hash`; the hash is of the parent and the content, so the same
- * edit made twice is one revision. Leaves are sorted, the winner first. Frozen: documents share what they share.
+ * CouchDB's revision tree (couch_key_tree.erl), stored as after compaction: only the leaves, each with its
+ * ancestry and body. A revision is `N-hash`, where the hash covers the parent and the content, so the same
+ * edit made twice gives one revision. Leaves are sorted with the winner first, and frozen so that documents
+ * can share them.
  */
 export type Revisions<V extends Json> = readonly Leaf<V>[];
 
 export type Leaf<V extends Json> = {
-  /** The generation of the leaf: the length of its path, as long as nothing was cut off. */
+  /** The leaf's depth in the tree. It equals the length of `path` unless that was truncated. */
   readonly generation: number;
-  /** The hashes of the path, the leaf's first. */
+  /** The hashes of the leaf and its ancestors, newest first. */
   readonly path: readonly string[];
   readonly deleted: boolean;
   readonly value: V;
 };
 
-/** How much of a path is kept (couch_db: revs_limit). A revision that branches off below is a conflict for ever. */
+/**
+ * The maximum ancestry kept (couch_db: revs_limit). A revision that branches off earlier always conflicts.
+ */
 const REVISIONS_MAX = 1000;
 
 export function revisionOf({ generation, path }: Leaf<Json>): string {
   return `${generation}-${path[0] ?? ''}`;
 }
 
-/** The leaf that every copy shows: live before deleted, then the longer history, then the higher hash. */
+/** The winning revision: live beats deleted, then the higher generation wins, then the higher hash. */
 export function winnerOf<V extends Json>(document: Revisions<V>): Leaf<V> | null {
   return document[0] ?? null;
 }
 
-/** The live leaves that do not win. Reads do not show them unless asked (`?conflicts=true`). */
+/** The losing live leaves. Reads show them only with `?conflicts=true`. */
 export function conflictsOf<V extends Json>(document: Revisions<V>): Leaf<V>[] {
   return document.slice(1).filter(({ deleted }) => !deleted);
 }
 
-/** True if the tree has that leaf's revision, as a leaf or on the way to one. */
+/** True if the tree contains the leaf's revision, as a leaf or as an ancestor. */
 export function knows(document: Revisions<Json>, leaf: Leaf<Json>): boolean {
-  return document.some((known) => isOn(known, leaf.generation, leaf.path[0] ?? ''));
+  return document.some((known) => hasRevision(known, leaf.generation, leaf.path[0] ?? ''));
 }
 
 /**
@@ -56,10 +59,13 @@ export function edit<V extends Json>(
   return { document: graft(document, leaf), leaf };
 }
 
-/** Takes a leaf as it is, with its path (`new_edits=false`): never refused. The same tree if it has it already. */
+/**
+ * Inserts a replicated revision with its ancestry (`new_edits=false`). Never fails. Returns the same tree if
+ * it is known.
+ */
 export function graft<V extends Json>(document: Revisions<V>, leaf: Leaf<V>): Revisions<V> {
   if (knows(document, leaf)) return document;
-  const others = document.filter(({ generation, path }) => !isOn(leaf, generation, path[0] ?? ''));
+  const others = document.filter(({ generation, path }) => !hasRevision(leaf, generation, path[0] ?? ''));
   return freeze([...others, leaf].sort(compareLeaves));
 }
 
@@ -74,7 +80,7 @@ function createLeaf<V extends Json>(base: Leaf<V> | null, value: V, deleted: boo
   return freeze({ generation, path: path.slice(0, REVISIONS_MAX), deleted, value });
 }
 
-function isOn({ generation, path }: Leaf<Json>, at: number, hash: string): boolean {
+function hasRevision({ generation, path }: Leaf<Json>, at: number, hash: string): boolean {
   return at <= generation && path[generation - at] === hash;
 }
 

@@ -10,10 +10,12 @@ import {
   type VectorClock,
 } from './vector-clock.ts';
 
-/** The data that a server keeps under a key: concurrent values, and every write that it has seen of the key. */
+/**
+ * A server's state for one key: its concurrent values, and a version vector of every write that it has seen.
+ */
 export type Siblings<V extends Json> = {
   readonly seen: VectorClock;
-  /** Ordered by the event that wrote them. */
+  /** Sorted by dot. */
   readonly values: readonly Sibling<V>[];
 };
 
@@ -21,22 +23,22 @@ export type Sibling<V extends Json> = { readonly dot: Event; readonly value: V }
 
 export const NO_SIBLINGS: Siblings<never> = { seen: {}, values: [] };
 
-/** How a server writes, and how two servers' copies meet. */
+/** How a server applies a write, and how two replicas merge. */
 export type SiblingRules = {
-  /** A write of a client that has seen `context`, numbered by `actor`. The new value is the one with the new dot. */
-  put<V extends Json>(held: Siblings<V>, context: VectorClock, value: V, actor: string): Siblings<V>;
+  /** Applies a write with the client's causal `context`. `actor` assigns the new value's dot. */
+  put<V extends Json>(current: Siblings<V>, context: VectorClock, value: V, actor: string): Siblings<V>;
   merge<V extends Json>(a: Siblings<V>, b: Siblings<V>): Siblings<V>;
 };
 
 /**
- * Dotted version vectors (Preguiça et al., arXiv 1011.5808; Riak's `dvv_enabled`): every value keeps the event
- * that wrote it. So a context that is a little old still removes the values that its client has seen, and there
- * are never more siblings than there were truly concurrent writes.
+ * Dotted version vectors (Preguiça et al., arXiv 1011.5808; Riak's `dvv_enabled`). Each value keeps the dot
+ * of the write that created it, so even a stale context replaces the values that its client saw. There are
+ * never more siblings than truly concurrent writes.
  */
 export const dotted: SiblingRules = {
-  put(held, context, value, actor) {
-    const rest = held.values.filter(({ dot }) => !covers(context, dot));
-    return addTo(rest, joinClocks(held.seen, context), value, actor);
+  put(current, context, value, actor) {
+    const rest = current.values.filter(({ dot }) => !covers(context, dot));
+    return addTo(rest, joinClocks(current.seen, context), value, actor);
   },
   merge(a, b) {
     if (a === b) return a;
@@ -49,13 +51,13 @@ export const dotted: SiblingRules = {
 };
 
 /**
- * Version vectors without dots: one clock for all values of a key. A context replaces everything or nothing,
- * so a client that has missed one write cannot even remove its own last value: siblings explode.
+ * Plain version vectors, with one clock for all values of a key. A context replaces all values or none, so a
+ * client that missed one write cannot even replace its own previous value. This causes sibling explosion.
  */
 export const undotted: SiblingRules = {
-  put(held, context, value, actor) {
-    const rest = descends(context, held.seen) ? [] : held.values;
-    return addTo(rest, joinClocks(held.seen, context), value, actor);
+  put(current, context, value, actor) {
+    const rest = descends(context, current.seen) ? [] : current.values;
+    return addTo(rest, joinClocks(current.seen, context), value, actor);
   },
   merge(a, b) {
     switch (compareClocks(a.seen, b.seen)) {
@@ -90,7 +92,7 @@ function sorted<V extends Json>(values: Sibling<V>[]): Sibling<V>[] {
   return values.sort((a, b) => compareDots(a.dot, b.dot));
 }
 
-/** An order of events: by actor, then by count. */
+/** Orders dots by actor, then by counter. */
 export function compareDots(a: Event, b: Event): number {
   if (a.actor !== b.actor) return a.actor < b.actor ? -1 : 1;
   return a.counter - b.counter;

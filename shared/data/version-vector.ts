@@ -1,29 +1,32 @@
 import { keysOf, lookUp, type Table } from '../base/table.ts';
 
 /**
- * Which writes of a key are in somebody's past: for every coordinator the counters of its writes.
+ * The causal past of a key's version: for each coordinator, the counters of its writes that were seen.
  *
- * DeCandia et al. 2007 §4.4 keep one number a coordinator, and so claim every smaller one as well. That loses
- * data: two people who have not seen each other write through the same coordinator, get n1:1 and n1:2, and the
- * second seems to descend from the first. So a vector remembers which smaller counters were *not* seen (a
- * "version vector with exceptions", Malkhi and Terry 2005). Where the paper's numbers are right, both agree.
+ * DeCandia et al. 2007 §4.4 keep one counter per coordinator, which implies all smaller ones. That loses
+ * data: two concurrent writes through one coordinator get n1:1 and n1:2, and the second appears to descend
+ * from the first. So this vector also records the smaller counters that were *not* seen (a "version vector
+ * with exceptions", Malkhi and Terry 2005). The two agree whenever there are no gaps.
  */
-export type VersionVector = Table<Seen>;
+export type VersionVector = Table<CounterRange>;
 
-/** The counters of one coordinator: those above `after` up to `counter`, but for the missing ones. */
-export type Seen = {
+/** The counters seen from one coordinator: those above `after` and up to `counter`, except `missing`. */
+export type CounterRange = {
   readonly after: number;
   readonly counter: number;
-  /** Ascending, between the two. */
+  /** In ascending order. */
   readonly missing: readonly number[];
-  /** The coordinator's clock at its latest write here, for truncation. */
+  /** The coordinator's clock at the latest of these writes, used for truncation. */
   readonly stamp: number;
 };
 
-/** One write: the coordinator that took it, and its count of writes of this key. Never used twice. */
+/** Identifies one write by its coordinator and that coordinator's counter for the key. Never reused. */
 export type Dot = { readonly node: string; readonly counter: number };
 
-/** How many gaps are remembered. Beyond it the oldest knowledge goes, as with truncation: see there. */
+/**
+ * The maximum number of gaps kept. Beyond it the oldest counters are forgotten, with the same effect as
+ * `truncate`.
+ */
 const MISSING_MAX = 64;
 
 export function contains(vector: Readonly<VersionVector>, dot: Dot): boolean {
@@ -31,13 +34,13 @@ export function contains(vector: Readonly<VersionVector>, dot: Dot): boolean {
   return seen !== undefined && isSeen(seen, dot.counter);
 }
 
-/** The vector and one write more. */
+/** Adds one write to a vector. */
 export function withDot(vector: Readonly<VersionVector>, dot: Dot, stamp: number): VersionVector {
   const only = { after: dot.counter - 1, counter: dot.counter, missing: [], stamp };
   return join(vector, { [dot.node]: only });
 }
 
-/** Everything that is in one of the two. */
+/** The union of two vectors. */
 export function join(a: Readonly<VersionVector>, b: Readonly<VersionVector>): VersionVector {
   const joined: VersionVector = { ...a };
   for (const node of keysOf(b)) {
@@ -49,9 +52,9 @@ export function join(a: Readonly<VersionVector>, b: Readonly<VersionVector>): Ve
 }
 
 /**
- * At most `max` coordinators, without those whose latest write is the oldest (§4.4: about ten; ties by name). A
- * coordinator that is forgotten counts as never seen. That can make a version look concurrent with its own ancestor,
- * a false conflict that somebody has to merge; it can never make a version disappear.
+ * Keeps the `max` coordinators that wrote most recently (about ten in §4.4), breaking ties by name. A dropped
+ * coordinator counts as never seen. That can make a version appear concurrent with its ancestor, a false
+ * conflict that a client must merge, but it can never lose a version.
  */
 export function truncate(vector: Readonly<VersionVector>, max: number): VersionVector {
   const nodes = keysOf(vector);
@@ -62,21 +65,21 @@ export function truncate(vector: Readonly<VersionVector>, max: number): VersionV
   return kept;
 }
 
-/** `n1:2 n3:1`: the latest write of every coordinator. */
+/** Formats the highest counter of each coordinator, as `n1:2 n3:1`. */
 export function describeVector(vector: Readonly<VersionVector>): string {
   return keysOf(vector)
     .map((node) => `${node}:${lookUp(vector, node)?.counter ?? 0}`)
     .join(' ');
 }
 
-function isSeen(seen: Seen, counter: number): boolean {
+function isSeen(seen: CounterRange, counter: number): boolean {
   return counter > seen.after && counter <= seen.counter && !seen.missing.includes(counter);
 }
 
-function joinSeen(a: Seen, b: Seen): Seen {
+function joinSeen(a: CounterRange, b: CounterRange): CounterRange {
   const [low, high] = a.counter < b.counter ? [a, b] : [b, a];
   const stamp = a.counter === b.counter ? Math.max(a.stamp, b.stamp) : high.stamp;
-  // Both reach down to the lower bottom now; what neither saw in between is missing.
+  // The union starts at the lower bound of the two. Counters above it that neither has seen are gaps.
   const after = Math.min(a.after, b.after);
   if (low.counter >= high.after && low.missing.length + high.missing.length === 0) {
     return { after, counter: high.counter, missing: [], stamp };

@@ -1,29 +1,28 @@
 import type { Json } from '../base/json.ts';
 import { contains, describeVector, type Dot, join, type VersionVector, withDot } from './version-vector.ts';
 
-/** One written value of a key, and what its writer had seen of that key (DeCandia et al. 2007 §4.4). */
+/** One version of a key, with the causal context of the write that created it (DeCandia et al. 2007 §4.4). */
 export type Version<V extends Json> = {
-  /** The write itself. */
+  /** Identifies the write. */
   readonly dot: Dot;
-  /** The context of the write: every write that this one supersedes. */
+  /** The write's context: every write that it supersedes. */
   readonly past: Readonly<VersionVector>;
   readonly value: V;
-  /** A tombstone: a delete is a write like any other, or an old copy would bring the value back. */
+  /** A tombstone. A delete must be a version too, or a stale replica would resurrect the value. */
   readonly deleted: boolean;
   /** The coordinator's clock. */
   readonly at: number;
 };
 
-/** The versions kept under a key, of which none supersedes another, ordered by dot. Several: siblings. */
+/** The versions of a key, sorted by dot. None supersedes another, so several are siblings. */
 export type Versions<V extends Json> = readonly Version<V>[];
 
 /**
- * The versions of both that nothing in either supersedes: what the paper calls syntactic reconciliation.
- * Commutative, associative and idempotent, so it does not matter in which order copies meet. When `b` tells
- * nothing new the result is `a` itself.
+ * Syntactic reconciliation, in the paper's terms: keeps the versions that no other version supersedes.
+ * Commutative, associative and idempotent. Returns `a` itself if `b` adds nothing.
  *
- * Within `a` and within `b` nothing is superseded already, so only the two are compared with each other; when
- * a whole class writes to one key there are hundreds of siblings.
+ * Each argument is already reconciled, so only pairs across the two are compared. That matters when a whole
+ * class writes to one key and there are hundreds of siblings.
  */
 export function mergeVersions<V extends Json>(a: Versions<V>, b: Versions<V>): Versions<V> {
   if (a === b) return a;
@@ -33,24 +32,26 @@ export function mergeVersions<V extends Json>(a: Versions<V>, b: Versions<V>): V
   return [...left, ...fresh].sort(byDot);
 }
 
-/** The writes that someone has seen who has seen these versions. A write with this context supersedes them all. */
+/**
+ * The causal context of a client that has read these versions. A write with this context supersedes them all.
+ */
 export function contextOf<V extends Json>(versions: Versions<V>): VersionVector {
   let context: VersionVector = {};
   for (const { past, dot, at } of versions) context = withDot(join(context, past), dot, at);
   return context;
 }
 
-/** `n1:2,n3:1`: names the versions themselves. Copies with equal labels hold the same. */
+/** The versions' dots, as `n1:2,n3:1`. Replicas with equal labels hold the same versions. */
 export function labelOf<V extends Json>(versions: Versions<V>): string {
   return versions.map(({ dot }) => `${dot.node}:${dot.counter}`).join(',');
 }
 
-/** The version vectors for people: `n1:2 n3:1`, siblings with a bar between them. */
+/** Formats the version vectors for display, as `n1:2 n3:1`, with a bar between siblings. */
 export function describeVersions<V extends Json>(versions: Versions<V>): string {
   return describeEach(versions, (version) => describeVector(contextOf([version])));
 }
 
-/** A text for each sibling, with bars between them; of many only the first few. */
+/** Describes each sibling, separated by bars. A long list is abbreviated. */
 export function describeEach<V extends Json>(
   versions: Versions<V>,
   describe: (version: Version<V>) => string,

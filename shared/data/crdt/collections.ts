@@ -4,8 +4,8 @@ import { type LwwRegister, mergeLww } from './lww-register.ts';
 import { drop, type ObservedRemove, put } from './observed-remove.ts';
 
 /**
- * An add-wins set of plain values. An item that is added and removed concurrently is in it afterwards, because
- * the remover cannot have seen that addition; what nobody has seen here cannot be removed here.
+ * An add-wins observed-remove set. A remove affects only the adds that its replica has observed, so an item
+ * that is added and removed concurrently remains.
  */
 export type OrSet<V extends Json> = ObservedRemove<V>;
 
@@ -17,7 +17,7 @@ export function removeItem<V extends Json>(set: OrSet<V>, item: V): OrSet<V> {
   return drop(set, canonical(item));
 }
 
-/** The items, in the order of their texts. */
+/** The items, sorted by their canonical JSON. */
 export function itemsOf<V extends Json>({ names }: OrSet<V>): V[] {
   return keysOf(names).flatMap((name) => {
     const dots = lookUp(names, name) ?? {};
@@ -39,12 +39,13 @@ export function isOn({ names }: Flag): boolean {
 }
 
 /**
- * A map of last-writer-wins registers whose fields are removed by observation: a field that is removed and
- * updated concurrently stays, with the update (update wins).
+ * An update-wins map of last-writer-wins registers. A field that is updated and removed concurrently remains.
  */
 export type CrdtMap<V extends Json> = ObservedRemove<LwwRegister<V>>;
 
-/** The timestamp decides even against what was here: a writer whose clock is behind is not heard. */
+/**
+ * Timestamps decide even against the local value, so an update from a writer with a slow clock is ignored.
+ */
 export function updateField<V extends Json>(
   map: CrdtMap<V>,
   field: string,
@@ -52,15 +53,15 @@ export function updateField<V extends Json>(
   actor: string,
 ): CrdtMap<V> {
   const name = canonical(field);
-  const held = registerIn(map, name);
-  return put(map, name, held === null ? register : mergeLww(held, register), actor);
+  const current = registerIn(map, name);
+  return put(map, name, current === null ? register : mergeLww(current, register), actor);
 }
 
 export function removeField<V extends Json>(map: CrdtMap<V>, field: string): CrdtMap<V> {
   return drop(map, canonical(field));
 }
 
-/** The fields in the order of their names. */
+/** The fields, sorted by name. */
 export function fieldsOf<V extends Json>(map: CrdtMap<V>): [field: string, value: V][] {
   return keysOf(map.names).flatMap((name) => {
     const register = registerIn(map, name);
@@ -68,7 +69,7 @@ export function fieldsOf<V extends Json>(map: CrdtMap<V>): [field: string, value
   });
 }
 
-/** The same without anything in it, having seen all of it: what a delete leaves. */
+/** Removes all entries but keeps the causal context, as a delete does. */
 export function emptied<P extends Json>({ seen }: ObservedRemove<P>): ObservedRemove<P> {
   return { seen, names: {} };
 }

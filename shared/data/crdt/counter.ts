@@ -1,17 +1,17 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 
 /**
- * State-based counters (Shapiro, Preguiça, Baquero, Zawirski, INRIA RR-7506, 2011, sections 3.1.1 and 3.1.3).
- * A G-counter only grows: each actor counts for itself, the value is the sum, and copies merge by the maximum.
+ * A state-based grow-only counter (Shapiro, Preguiça, Baquero, Zawirski, INRIA RR-7506, 2011, sections 3.1.1
+ * and 3.1.3). Each actor has its own count. The value is their sum, and a merge takes the maximum per actor.
  */
 export type GCounter = Readonly<Table<number>>;
 
-/** Two G-counters, one for what came and one for what went. It may fall below zero: it cannot guard a stock. */
+/** Two G-counters, for increments and decrements. It can go negative, so it cannot enforce a stock limit. */
 export type PnCounter = { readonly up: GCounter; readonly down: GCounter };
 
 export const ZERO: PnCounter = { up: {}, down: {} };
 
-/** `by` is not negative. */
+/** `by` must not be negative. */
 export function grow(counter: GCounter, actor: string, by: number): GCounter {
   return by === 0 ? counter : { ...counter, [actor]: (lookUp(counter, actor) ?? 0) + by };
 }

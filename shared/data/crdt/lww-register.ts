@@ -2,18 +2,18 @@ import type { Json } from '../../base/json.ts';
 import { canonical } from '../../base/json.ts';
 
 /**
- * A last-writer-wins register (Shapiro et al. 2011, section 3.2.1): of two values the one with the later
- * timestamp stays. Copies agree, and all other writes are lost without a trace; a clock that is ahead wins
- * against writes that came after it.
+ * A last-writer-wins register (Shapiro et al. 2011, section 3.2.1). Replicas converge on the value with the
+ * latest timestamp, and all other writes are silently lost. A writer with a fast clock beats writes that
+ * really came later.
  */
 export type LwwRegister<V extends Json> = {
   readonly value: V;
-  /** The writer's clock, ms. */
+  /** The writer's clock, in milliseconds. */
   readonly at: number;
   readonly writer: string;
 };
 
-/** The later one. Ties by writer, then by value, so that it is the same whichever comes first. */
+/** The later register. Ties are broken by writer, then by value, so that the merge is commutative. */
 export function mergeLww<R extends LwwRegister<Json>>(a: R, b: R): R {
   return isLater(b, a) ? b : a;
 }

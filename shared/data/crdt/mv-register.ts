@@ -2,14 +2,14 @@ import { canonical, type Json } from '../../base/json.ts';
 import { compareClocks, incremented, joinClocks, type VectorClock } from '../vector-clock.ts';
 
 /**
- * A multi-value register (Shapiro et al. 2011, section 3.2.2): values with vector clocks of which none has seen
- * another. Concurrent writes are all kept, and a later write that has seen them ends the conflict. The clocks
- * detect the conflict; somebody else must resolve it.
+ * A multi-value register (Shapiro et al. 2011, section 3.2.2): values whose vector clocks are pairwise
+ * concurrent. It keeps all concurrent writes until a later write supersedes them. The clocks detect a
+ * conflict, and the application must resolve it.
  */
 export type MvRegister<V extends Json> = readonly MvVersion<V>[];
 export type MvVersion<V extends Json> = { readonly value: V; readonly clock: VectorClock };
 
-/** One value, written by somebody who has seen all that is in `register`. */
+/** Writes a value that supersedes every version in `register`. */
 export function writeMv<V extends Json>(register: MvRegister<V>, value: V, actor: string): MvRegister<V> {
   return [{ value, clock: incremented(contextOfMv(register), actor) }];
 }
@@ -18,7 +18,9 @@ export function contextOfMv<V extends Json>(register: MvRegister<V>): VectorCloc
   return register.reduce<VectorClock>((seen, { clock }) => joinClocks(seen, clock), {});
 }
 
-/** The versions of both that no other has seen. When `b` tells nothing new the result is `a` itself. */
+/**
+ * The versions of both registers that no other version supersedes. Returns `a` itself if `b` adds nothing.
+ */
 export function mergeMv<V extends Json>(a: MvRegister<V>, b: MvRegister<V>): MvRegister<V> {
   const fresh = b.filter(({ clock }) => !a.some((known) => isCovered(clock, known.clock)));
   if (fresh.length === 0) return a;

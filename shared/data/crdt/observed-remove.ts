@@ -3,41 +3,41 @@ import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { countOf, incremented, joinClocks, type VectorClock } from '../vector-clock.ts';
 
 /**
- * The part that add-wins sets, enable-wins flags and update-wins maps have in common (Bieniusa et al., INRIA
- * RR-8083, 2012, "an optimized conflict-free replicated set"): each name has the dots of the additions that
- * nobody has removed, with what each of them says, and `seen` tells removed dots from unknown ones, so that no
- * tombstones are needed.
+ * The core of add-wins sets, enable-wins flags and update-wins maps (Bieniusa et al., INRIA RR-8083, 2012,
+ * "An optimized conflict-free replicated set"). Each name maps to the dots of its surviving adds, with their
+ * payloads. The causal context `seen` distinguishes removed dots from unknown ones, so no tombstones are
+ * needed.
  */
 export type ObservedRemove<P extends Json> = {
   readonly seen: VectorClock;
   readonly names: Readonly<Table<Dots<P>>>;
 };
 
-/** The value that each addition put there, by its dot `n1:2`. */
+/** The payload of each add, keyed by its dot, such as `n1:2`. */
 export type Dots<P extends Json> = Readonly<Table<P>>;
 
 export const NOTHING: ObservedRemove<never> = { seen: {}, names: {} };
 
-/** A new addition takes the place of those of this name that were here. */
+/** Adds a name with a new dot, which replaces the name's observed dots. */
 export function put<P extends Json>(
-  held: ObservedRemove<P>,
+  state: ObservedRemove<P>,
   name: string,
   payload: P,
   actor: string,
 ): ObservedRemove<P> {
-  const seen = incremented(held.seen, actor);
+  const seen = incremented(state.seen, actor);
   const dots = { [`${actor}:${countOf(seen, actor)}`]: payload };
-  return { seen, names: { ...held.names, [name]: dots } };
+  return { seen, names: { ...state.names, [name]: dots } };
 }
 
-/** Removes the additions that were here; one that is not known here survives. */
-export function drop<P extends Json>(held: ObservedRemove<P>, name: string): ObservedRemove<P> {
-  const names = { ...held.names };
+/** Removes the name's observed dots. An add that this replica has not seen survives a later merge. */
+export function drop<P extends Json>(state: ObservedRemove<P>, name: string): ObservedRemove<P> {
+  const names = { ...state.names };
   delete names[name];
-  return { seen: held.seen, names };
+  return { seen: state.seen, names };
 }
 
-/** A dot stays if both have it, or if the one that lacks it has never seen it. */
+/** A dot survives if both sides have it, or if the side without it has never seen it. */
 export function mergeObserved<P extends Json>(a: ObservedRemove<P>, b: ObservedRemove<P>): ObservedRemove<P> {
   if (a === b) return a;
   const names: Table<Dots<P>> = {};

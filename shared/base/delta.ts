@@ -56,11 +56,11 @@ type Patched = { readonly before: unknown; readonly delta: Delta; readonly after
  * delta is malformed or does not fit, as can happen with a damaged or hostile file.
  */
 export function patch(before: unknown, delta: Delta): unknown {
-  return patchBeside(before, delta, undefined);
+  return patchWithNeighbour(before, delta, undefined);
 }
 
 /** `neighbour`: the patch at this path in the previous array item. What the two shared and change alike stays shared. */
-function patchBeside(before: unknown, delta: Delta, neighbour: Patched | undefined): unknown {
+function patchWithNeighbour(before: unknown, delta: Delta, neighbour: Patched | undefined): unknown {
   if (!isRecord(delta)) throw new RangeError('invalid delta: expected an object');
   if (neighbour?.delta === delta && neighbour.before === before) return neighbour.after;
   switch (delta.is) {
@@ -102,7 +102,7 @@ function changeMembers(
     const oldValue = lookUp(before, key);
     const delta = changes[key] as Delta;
     if (last.before !== oldValue || last.delta !== delta || !Object.isFrozen(oldValue)) {
-      last.after = patchBeside(oldValue, delta, memberOf(neighbour, key));
+      last.after = patchWithNeighbour(oldValue, delta, memberOf(neighbour, key));
       last.before = oldValue;
       last.delta = delta;
     }
@@ -137,7 +137,7 @@ function changeItems(before: unknown, delta: Delta & { is: 'items' }): unknown {
       throw new RangeError('invalid delta: array index out of range');
     }
     const [old, expanded] = [after[index], expandDitto(item, previous?.delta)];
-    after[index] = patchBeside(old, expanded, previous);
+    after[index] = patchWithNeighbour(old, expanded, previous);
     previous = { before: old, delta: expanded, after: after[index] };
   }
   for (const item of tail) after.push(item);

@@ -4,7 +4,7 @@
  * those loops lie many calls deep; that is safe, since all work under a budget is synchronous.
  */
 
-/** `place`: the part of the input that was being worked on. */
+/** `place` names the part of the input that was being processed. */
 export class BudgetExceeded extends Error {
   override readonly name = 'BudgetExceeded';
   readonly place: string;
@@ -21,7 +21,7 @@ type Budget = { left: number; place: string; readonly onPlace: PlaceListener };
 
 let current: Budget = { left: Infinity, place: '', onPlace: () => undefined };
 
-/** Runs `work` under a budget of its own. `onPlace` is told of every `markPlace`. Throws BudgetExceeded. */
+/** Runs `work` under its own budget, and calls `onPlace` for every `markPlace`. Throws BudgetExceeded. */
 export function withBudget<T>(units: number, work: () => T, onPlace = current.onPlace): T {
   const outer = current;
   current = { left: units, place: '', onPlace };
@@ -32,7 +32,10 @@ export function withBudget<T>(units: number, work: () => T, onPlace = current.on
   }
 }
 
-/** Throws BudgetExceeded, unless it is called outside `withBudget`. */
+/**
+ * Charges the current budget, and throws BudgetExceeded if it is exhausted. Outside `withBudget` there is no
+ * limit.
+ */
 export function spend(units: number): void {
   current.left -= units;
   if (current.left < 0) throw new BudgetExceeded(current.place);

@@ -3,7 +3,7 @@ import { digest } from '../base/digest.ts';
 import type { NodeState } from './node.ts';
 import type { StepEnvironment, Effects, Input, Protocol, Shape } from './protocol.ts';
 
-let every = 0;
+let auditInterval = 0;
 
 /**
  * Audits each node's durable state on one input in every `inputs`; 0, the default, disables this. It catches a replica
@@ -12,7 +12,7 @@ let every = 0;
  * tests enable it.
  */
 export function auditDisks(inputs: number): void {
-  every = inputs;
+  auditInterval = inputs;
 }
 
 /** Runs one step of a node's replica, with an audit if one is due. */
@@ -22,7 +22,8 @@ export function step(
   input: Input<Shape>,
   env: StepEnvironment,
 ): Effects<Shape> {
-  if (every === 0 || node.inputs % every !== 0) return protocol.step(node.replica, input, env);
+  if (auditInterval === 0 || node.inputs % auditInterval !== 0)
+    return protocol.step(node.replica, input, env);
   const before = digest(protocol.durable(node.replica));
   const effects = protocol.step(node.replica, input, env);
   const isSame = effects.saves || digest(protocol.durable(node.replica)) === before;

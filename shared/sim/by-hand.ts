@@ -2,7 +2,7 @@ import { assert } from '../base/assert.ts';
 import { clone } from '../base/json.ts';
 import { step } from './audit.ts';
 import { DECISION_WINDOW, type Decision, type Move, type OpenDecision } from './decision.ts';
-import type { PendingDecision, NodeDefinition, NodeHost, NodeState, Queued } from './node.ts';
+import type { PendingDecision, NodeDefinition, NodeHost, NodeState, QueuedInput } from './node.ts';
 import type { StepEnvironment, Input, Output, Shape } from './protocol.ts';
 
 /** The replica timer that closes an open decision. No protocol has a timer of this name. */
@@ -23,8 +23,8 @@ export function openDecisionOf(node: NodeState): OpenDecision | null {
 }
 
 /**
- * A choice as its node is given it: `sell`, or `sell#2` for the decision at index 2. It is one string because frames have
- * one field for it.
+ * Encodes a choice as the node's input: `sell`, or `sell#2` for the decision at index 2. It is one string
+ * because frames have a single field for it.
  */
 export function encodeChoice(node: NodeState, decision: string, option: string): string {
   const index = openDecisionsOf(node).findIndex(({ id }) => id === decision);
@@ -55,7 +55,7 @@ export class ByHandStep {
   readonly #host: NodeHost;
   readonly #at: number;
   readonly #outputs: Output<Shape>[] = [];
-  #queue: Queued[] = [];
+  #queue: QueuedInput[] = [];
   #isOverloaded = false;
 
   /** `at`: true virtual time. */

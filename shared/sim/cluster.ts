@@ -115,9 +115,9 @@ export class Cluster {
   }
 
   /** Crashes a node, or only its server. Operations queued while it was paused must still appear in the history. */
-  crash(slot: Slot, how: Crash): void {
+  crash(slot: Slot, extent: Crash): void {
     const hadServer = slot.node.up;
-    this.#wake(slot, { kind: 'crash', ...how });
+    this.#wake(slot, { kind: 'crash', ...extent });
     // The client outlived the server and had its own connections.
     if (!hadServer) this.#resetAll(slot);
   }

@@ -8,7 +8,7 @@ export class ConnectionRules {
   readonly lanes: number;
   readonly #streams: Setup['protocol']['streams'];
   readonly #knobs: object;
-  /** Null where every node talks to every other. */
+  /** The hubs' indexes, or null if every node talks to every other. */
   readonly #hubs: ReadonlySet<number> | null;
 
   constructor({ protocol, knobs, nodes }: Setup) {
@@ -19,7 +19,7 @@ export class ConnectionRules {
     this.#knobs = knobs;
   }
 
-  /** Whether a node talks to all others, and keeps connections to those that do the same. */
+  /** Whether a node talks to all others. Hubs keep connections to each other. */
   isHub(node: number): boolean {
     return this.#hubs?.has(node) ?? true;
   }

@@ -9,14 +9,14 @@ export const DecisionId = v.pipe(v.string(), v.minLength(1), v.maxLength(200));
 
 /** A branch in a protocol that a person may take in place of the protocol's rule. */
 export type Decision = {
-  /** `serve`, `vote`: one of the system's `decisions`. */
+  /** One of the system's `decisions`, such as `serve` or `vote`. */
   readonly kind: string;
   /** Distinguishes it from the node's other decisions of the same kind. */
   readonly about: string;
   readonly options: readonly string[];
   /** The option that the protocol takes by itself. */
   readonly rule: string;
-  /** What the node knows, as data. Screens put it into words. */
+  /** What the node knows, as data for the screens to describe. */
   readonly facts: { readonly [name: string]: Json };
 };
 
@@ -38,6 +38,6 @@ export type Move = Decision & {
   readonly opened: number;
   readonly at: number;
   readonly option: string;
-  /** `rule`: nobody chose in time. */
+  /** `rule` means that nobody chose in time. */
   readonly by: 'hand' | 'rule';
 };

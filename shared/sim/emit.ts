@@ -6,10 +6,10 @@ export const EMIT_LIMITS = {
   lines: 200,
   lineLength: 8192,
   notes: 20,
-  /** Of a note, a version or the reason for an exit. */
+  /** The length of a note, a version or an exit reason. */
   textLength: 300,
   copies: 20,
-  /** Of a copy that is a list. */
+  /** The number of items in a copy that is a list. */
   items: 100,
 };
 
@@ -20,7 +20,7 @@ const Copy = v.strictObject({
   value: v.union([Value, v.pipe(v.array(Value), v.maxLength(EMIT_LIMITS.items))]),
   version: Text,
 });
-/** What a program says that it stores under a key. Only pictures use it. */
+/** The value that a program reports for a key. It is used only for display. */
 export type Copy = v.InferOutput<typeof Copy>;
 
 const ProgramOutput = v.strictObject({

@@ -14,7 +14,7 @@ export type Delivery = {
 };
 
 /** A timer fires, unless it has since been reset or cancelled. */
-export type Alarm = {
+export type TimerEvent = {
   readonly kind: 'timer';
   readonly at: number;
   readonly node: number;
@@ -34,7 +34,7 @@ export type Retry = {
 /** The idle streams that are due retransmit their keepalives. */
 type IdleRetry = { readonly kind: 'idle-retry'; readonly at: number };
 
-export type QueuedEvent = Delivery | Alarm | Retry | IdleRetry;
+export type QueuedEvent = Delivery | TimerEvent | Retry | IdleRetry;
 
 /** The event queue as plain data, in processing order. */
 export type EventQueueState = readonly QueuedEvent[];
@@ -46,7 +46,7 @@ export type EventQueueState = readonly QueuedEvent[];
 export class EventQueue {
   #calendar = new BucketQueue<QueuedEvent>();
   /** The current alarm of each running timer, by node, owner and name. */
-  readonly #running: readonly Readonly<Record<Owner, Map<string, Alarm>>>[];
+  readonly #running: readonly Readonly<Record<Owner, Map<string, TimerEvent>>>[];
 
   constructor(nodes: number) {
     this.#running = Array.from({ length: nodes }, () => ({ replica: new Map(), driver: new Map() }));
@@ -61,9 +61,9 @@ export class EventQueue {
   }
 
   setTimer(node: number, owner: Owner, timer: string, at: number): void {
-    const alarm: Alarm = { kind: 'timer', at, node, owner, timer };
-    this.#running[node]?.[owner].set(timer, alarm);
-    this.#calendar.put(at, alarm);
+    const event: TimerEvent = { kind: 'timer', at, node, owner, timer };
+    this.#running[node]?.[owner].set(timer, event);
+    this.#calendar.put(at, event);
   }
 
   cancelTimer(node: number, owner: Owner, timer: string): void {
@@ -120,8 +120,8 @@ export class EventQueue {
     }
   }
 
-  #isRunning(alarm: Alarm): boolean {
-    return this.#running[alarm.node]?.[alarm.owner].get(alarm.timer) === alarm;
+  #isRunning(event: TimerEvent): boolean {
+    return this.#running[event.node]?.[event.owner].get(event.timer) === event;
   }
 }
 

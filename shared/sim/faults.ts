@@ -149,27 +149,27 @@ export class Faults {
   }
 
   #cut(command: NetworkCommand & { kind: Cut['kind'] }, now: number, leader: () => NodeId | null): void {
-    const how = {
+    const modifiers = {
       ...('traffic' in command && command.traffic !== undefined ? { traffic: command.traffic } : {}),
       ...('flap' in command && command.flap !== undefined ? { flap: { ...command.flap, since: now } } : {}),
     };
     switch (command.kind) {
       case 'cut':
-        this.#add((id) => ({ id, kind: 'cut', links: linksOf(command), healed: [], ...how }));
+        this.#add((id) => ({ id, kind: 'cut', links: linksOf(command), healed: [], ...modifiers }));
         return;
       case 'isolate': {
         const node = command.node === LEADER ? leader() : command.node;
         // There may be no leader at this moment, and so nothing to isolate.
-        if (node !== null) this.#add((id) => ({ id, kind: 'isolate', node, healed: [], ...how }));
+        if (node !== null) this.#add((id) => ({ id, kind: 'isolate', node, healed: [], ...modifiers }));
         return;
       }
       case 'shape': {
         const { shape, sides = 3, nodes = this.#nodes } = command;
-        this.#add((id) => ({ id, kind: 'shape', shape, sides, nodes, healed: [], ...how }));
+        this.#add((id) => ({ id, kind: 'shape', shape, sides, nodes, healed: [], ...modifiers }));
         return;
       }
       case 'sever':
-        this.#add((id) => ({ id, kind: 'sever', pairs: command.pairs, healed: [], ...how }));
+        this.#add((id) => ({ id, kind: 'sever', pairs: command.pairs, healed: [], ...modifiers }));
         return;
       default:
         unreachable(command);

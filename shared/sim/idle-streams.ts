@@ -1,12 +1,12 @@
 import { firstRetryAt, type Backoff } from './streams.ts';
 
 /**
- * The streams that lost a keepalive to the same cut, and have had nothing else to send. They all retransmit at the same
- * times, so they share one record. `links`: each encoded as from × node count + to, in ascending order.
+ * The streams that lost a keepalive to the same cut and have had nothing else to send. They retransmit at the
+ * same times, so they share one record. `links` are encoded as from × node count + to, in ascending order.
  */
 export type IdleStall = Backoff & { readonly lane: number; readonly links: Set<number> };
 
-/** `ranges`: the links, as the first and the length of each run of consecutive ones. */
+/** `ranges` is the run-length encoding of `links`. */
 export type IdleStreamsState = readonly (Omit<IdleStall, 'links'> & {
   readonly ranges: readonly (readonly [first: number, length: number])[];
 })[];

@@ -17,7 +17,7 @@ export type NetworkState = FaultsState & {
 };
 
 /** The outcome of sending a message: why it was lost, or an arrival time for each copy. */
-export type Delivery = 'cut' | 'loss' | readonly number[];
+export type SendOutcome = 'cut' | 'loss' | readonly number[];
 
 /** A cut that flaps, or that blocks only one kind of message. */
 type PartialCut = { readonly cut: Cut; readonly links: ReadonlySet<number> };
@@ -88,7 +88,7 @@ export class Network {
     return !this.isCut(one, other, 'replicas', now) && !this.isCut(other, one, 'replicas', now);
   }
 
-  /** `origin`, and the nodes to which some traffic from it gets, directly or through others. */
+  /** `origin` and every node that some traffic from it can reach, directly or indirectly. */
   reachableFrom(origin: number, now: number): Set<number> {
     const reached = new Set([origin]);
     const others = Array.from({ length: this.#size }, (_, node) => node);
@@ -126,7 +126,7 @@ export class Network {
    * Decides whether and when message `number` of node `from` arrives. The random draws depend only on sender, receiver
    * and number, so the arrival time reveals nothing about events elsewhere.
    */
-  send(from: number, to: number, number: number, traffic: Traffic, now: number): Delivery {
+  send(from: number, to: number, number: number, traffic: Traffic, now: number): SendOutcome {
     if (this.isCut(from, to, traffic, now)) return 'cut';
     const link = from * this.#size + to;
     const quality = this.#quality.size === 0 ? this.#base : (this.#quality.get(link) ?? this.#base);

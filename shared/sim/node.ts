@@ -14,7 +14,7 @@ export interface NodeDefinition {
   readonly nodes: readonly NodeId[];
   /** The nodes that run but are not initially cluster members. Default: none. */
   readonly spares?: readonly NodeId[];
-  /** The kinds of decision that people make in place of the protocol's rule; none unless given. */
+  /** The kinds of decision that people make instead of the protocol's rule. Default: none. */
   readonly byHand?: readonly string[];
 }
 
@@ -56,24 +56,24 @@ export type NodeState = {
   pending: string[];
   replica: object;
   driver: object;
-  /** The content of the disk while the node is down. */
+  /** The disk's contents while the node is down. */
   durable: unknown;
 };
 
 /** An input with its random number. */
-export type Queued = { readonly input: Input<Shape>; readonly random: number };
+export type QueuedInput = { readonly input: Input<Shape>; readonly random: number };
 
 /** A replica that is stopped at a decision. */
 export type PendingDecision = {
   open: OpenDecision;
-  /** The step's further decisions, if they are independent and therefore open too. */
+  /** The step's other decisions, if they are independent and so are open at the same time. */
   others?: OpenDecision[];
-  /** The node's clock at the first attempt: a rerun must arrive at the same decisions. */
+  /** The node's clock at the first attempt, so that a rerun reaches the same decisions. */
   readonly now: number;
   /** The decisions already made in this step. */
   readonly answers: string[];
   /** The input that led to the decision, then those that arrived since. */
-  queue: Queued[];
+  queue: QueuedInput[];
 };
 
 /** The content of a message that one node sends another across a link. */

@@ -115,7 +115,9 @@ export const OPERATION_FIELDS: Readonly<
 export const MERGE_ITEMS_MAX = 200;
 export const Items = v.pipe(v.array(Value), v.maxLength(MERGE_ITEMS_MAX));
 
-/** The merge of a set. An item in neither list was added after the choice was made, and stays. */
+/**
+ * A `merge` of a set: the items to keep and to drop. An item in neither list was added later, and is kept.
+ */
 export const ItemChoice = v.strictObject({ keep: Items, drop: Items });
 export type ItemChoice = v.InferOutput<typeof ItemChoice>;
 
@@ -128,7 +130,7 @@ export const Request = v.strictObject({
   expected: v.optional(Value),
   /** The destination: a key for `transfer`, a node for `reshard`. */
   to: v.optional(Name),
-  /** What a `merge` of a set has in place of a `value`. */
+  /** Replaces `value` in a `merge` of a set. */
   items: v.optional(ItemChoice),
   options: v.optional(Options),
 });
@@ -161,7 +163,7 @@ export type Result = {
   /** CouchDB's losing leaf revisions. */
   readonly conflicts?: readonly string[];
   readonly version?: string;
-  /** The version's time in milliseconds, where the later timestamp wins. Absent before engine 10. */
+  /** The version's timestamp in milliseconds, in last-write-wins systems. Absent before engine 10. */
   readonly timestamp?: number;
   readonly revision?: number;
   /** For a conditional write: whether it was applied. If not, `value` is the value that was found. */

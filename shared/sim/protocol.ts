@@ -1,3 +1,6 @@
+// The interface that every simulated system implements for its replicas. driver.ts has the one for its
+// clients.
+
 import type { Table } from '../base/table.ts';
 import type { StoppedPart } from './command.ts';
 import type { Decision, Move } from './decision.ts';
@@ -52,7 +55,7 @@ export type Output<P extends Shape> =
   | { readonly kind: 'cancel-timer'; readonly timer: P['timer'] }
   | { readonly kind: 'reply'; readonly to: NodeId; readonly id: number; readonly reply: P['reply'] }
   | { readonly kind: 'mark'; readonly mark: Mark }
-  /** Hands a line to the node's program, which runs outside the engine. Null: the program's timer is due. */
+  /** Sends a line to the node's program, which runs outside the engine. Null means that its timer is due. */
   | { readonly kind: 'pipe'; readonly line: string | null }
   /** Closes a connection: its queued messages are lost and the peer is notified. The next message reconnects. */
   | { readonly kind: 'close'; readonly to: NodeId; readonly lane: number }
@@ -81,7 +84,7 @@ export type Mark = {
 };
 
 export type MarkName =
-  /** This replica became leader (of its group or shard); it entered or left another role. */
+  /** `leader`: this replica became leader of its group or shard. `role`: it entered or left another role. */
   | 'leader'
   | 'role'
   /** The membership changed. */
@@ -89,7 +92,7 @@ export type MarkName =
   /** The process aborted. */
   | 'halt'
   | 'commit'
-  /** An unacknowledged suffix of a log was dropped; acknowledged writes were discarded. */
+  /** `truncate`: an unacknowledged log suffix was dropped. `rollback`: acknowledged writes were discarded. */
   | 'truncate'
   | 'rollback'
   | 'conflict'
@@ -97,15 +100,15 @@ export type MarkName =
   | 'hint'
   | 'handoff'
   | 'repair'
-  /** A failure detector changed its mind about a peer. */
+  /** A failure detector started or stopped suspecting a peer. */
   | 'suspect'
   | 'trust'
   /** A shard has a new owner. */
   | 'failover'
-  /** A session or lease was granted; it expired. */
+  /** A session or lease was granted, or expired. */
   | 'lease'
   | 'expire'
-  /** A transaction was prepared; it was aborted. */
+  /** A transaction was prepared, or aborted. */
   | 'prepare'
   | 'abort'
   /** A decision that was left to a person has taken effect. */
@@ -119,7 +122,7 @@ export interface StepEnvironment {
   readonly now: number;
   /** A fresh uint32. More are derived from it with `draw(random, i)`. */
   readonly random: number;
-  /** Only where decisions are made by hand: gives the option to take. */
+  /** Returns the option to take. Present only if decisions are made by hand. */
   readonly choose?: ((decision: Decision) => string) | undefined;
 }
 
@@ -145,11 +148,11 @@ export type ReplicaView = {
   readonly members?: MembersView;
   /** The latest writes in its log, oldest first, where the system shows them. */
   readonly log?: readonly LogView[];
-  /** Writes that it keeps for replicas that it could not reach. */
+  /** Hinted writes that it stores for unreachable replicas. */
   readonly hints?: readonly HintView[];
-  /** Writes that it has promised to apply if it is told to, in systems without a log. */
+  /** Prepared writes that await a commit decision, in systems without a log. */
   readonly prepared?: readonly PreparedView[];
-  /** Its part in an atomic commit that is not over. */
+  /** Its state in an unfinished atomic commit. */
   readonly transaction?: TransactionView;
   /** The leases that it has granted as a lock service, by lock. */
   readonly leases?: Table<LeaseView>;
@@ -159,7 +162,7 @@ export type ReplicaView = {
   readonly hub?: HubView;
   /** As a hub: how many nodes it serves. */
   readonly attached?: number;
-  /** How many of its own writes have not come back from a relay. */
+  /** How many of its own writes a relay has not yet confirmed. */
   readonly unconfirmed?: number;
   /** For a node with several stores: the view of each, by its name. */
   readonly parts?: Table<ReplicaView>;
@@ -179,7 +182,7 @@ export type LogView = {
   readonly index?: number;
 };
 
-/** The values of a key, kept for its replica `owner`. None: a deletion. */
+/** A hint: the values of a key, stored for the replica `owner`. No values means a delete. */
 export type HintView = { readonly key: string; readonly owner: NodeId; readonly values: DataView['values'] };
 
 export type PreparedView = Pick<LogView, 'key' | 'value'>;
@@ -189,7 +192,7 @@ export type TransactionView = {
   readonly votes?: { readonly have: number; readonly of: number };
   /** As a coordinator: it has decided to commit, and not every participant has confirmed. */
   readonly isCommitting?: boolean;
-  /** As a participant that voted yes: it waits for the decision, or has guessed it. */
+  /** As a participant that voted yes: it is waiting for the decision, or has made a heuristic one. */
   readonly doubt?: 'wait' | 'commit' | 'abort';
 };
 
@@ -206,9 +209,12 @@ export type MembersView = {
 
 /** One stored version of a key. */
 export type VersionView = {
-  /** As a client is told it in `Result.version`. It stays the same while the version is replicated and committed. */
+  /**
+   * The ID that clients see in `Result.version`. It does not change as the version is replicated and
+   * committed.
+   */
   readonly id: string;
-  /** The node that took the write, if the store keeps that. */
+  /** The node that accepted the write, if the store records it. */
   readonly author?: NodeId;
 };
 
@@ -219,7 +225,7 @@ export type DataView = {
   readonly version: string;
   /** One for each of `values`. Absent before engine 10, and where `version` is the ID and no author is known. */
   readonly versions?: readonly VersionView[];
-  /** The writer's clock in milliseconds, where the later timestamp wins. */
+  /** The writer's clock in milliseconds, in last-write-wins systems. */
   readonly timestamp?: number;
   /** The store's revision at the key's last change, where revisions order the keys. */
   readonly revision?: number;
@@ -282,8 +288,8 @@ export interface Protocol<P extends Shape = Shape> {
   /** Absent if all messages are connectionless, so that a partition drops them. */
   readonly streams?: StreamsOf<P>;
   /**
-   * In a cluster where only a few nodes talk to all others: those nodes. Only they have `streams` to each other, and
-   * only they notice when another node dies. Absent or empty: every node is one.
+   * The hubs, in a cluster where only they talk to all nodes. Only hubs have `streams` to each other, and
+   * only they notice when another node dies. If absent or empty, every node is a hub.
    */
   hubs?(nodes: readonly NodeId[], knobs: P['knobs']): readonly NodeId[];
   /** The timer that the `timeout` command fires, in systems where a user can trigger an election. */
@@ -293,17 +299,20 @@ export interface Protocol<P extends Shape = Shape> {
    */
   init(config: Config<P['knobs']>, durable: P['durable'] | null): P['state'];
   step(state: P['state'], input: Input<P>, env: StepEnvironment): Effects<P>;
-  /** Only where a program outside the engine does the work: turns what it printed into outputs. */
+  /** Converts an external program's output into replica outputs. Only for systems that run such a program. */
   emit?(state: P['state'], output: ProgramOutput): readonly Output<P>[];
   /** Whether a step with this input may call `choose`. Only such steps can be suspended, which costs a state copy. */
   mayDecide?(state: P['state'], input: Input<P>): boolean;
-  /** No decision of a step depends on another one of that step, so all of them can be open at once. */
+  /** The decisions within a step do not depend on each other, so all can be open at once. */
   readonly hasIndependentDecisions?: true;
   /** The state on disk, which survives a crash. A step that changes it must set `saves`. */
   durable(state: P['state']): P['durable'];
   /** Freezes the immutable parts of a deserialised state, such as log entries, so that copies share them. */
   freeze?(state: P['state']): void;
-  /** Given `onlyKey`, it may leave the other keys out of `data` and `facts`. The engine asks for that before writes. */
+  /**
+   * Given `onlyKey`, it may omit other keys from `data` and `facts`. The engine requests such a view before
+   * writes.
+   */
   view(state: P['state'], onlyKey?: string): ReplicaView;
   describeMessage(message: P['message']): string;
   describeState(state: P['state']): string;

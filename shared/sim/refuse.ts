@@ -39,13 +39,13 @@ export function refuse(world: CommandContext, command: ClusterCommand | EmitComm
       const duplicate = nodes.find((node, index) => nodes.indexOf(node) !== index);
       if (duplicate !== undefined) return `nodes: ${duplicate} is named twice`;
       const shape = refuseShape(command.shape, nodes.length, command.sides ?? 3);
-      return unknownAmong(world, 'nodes', nodes) ?? (shape === null ? null : `shape: ${shape}`);
+      return unknownNodes(world, 'nodes', nodes) ?? (shape === null ? null : `shape: ${shape}`);
     }
     case 'sever': {
       const selfLink = command.pairs.find(([from, to]) => from === to);
       if (selfLink !== undefined)
         return `pairs: a node has no link to itself, and ${selfLink[0]} is named twice`;
-      return unknownAmong(world, 'pairs', command.pairs.flat());
+      return unknownNodes(world, 'pairs', command.pairs.flat());
     }
     case 'heal':
       if (command.between === null) return null;
@@ -79,7 +79,7 @@ export function refuse(world: CommandContext, command: ClusterCommand | EmitComm
     case 'timeout':
       return unknownNode(world, 'node', command.node) ?? refuseTimeout(world, command.node);
     case 'group':
-      return unknownAmong(world, 'nodes', command.nodes);
+      return unknownNodes(world, 'nodes', command.nodes);
     case 'move':
       return unknownNode(world, 'node', command.node);
     default:
@@ -135,11 +135,11 @@ function refusePause(world: CommandContext, node: NodeId): string | null {
 }
 
 function unknownSide(world: CommandContext, field: string, side: Side): string | null {
-  if ('nodes' in side) return unknownAmong(world, field, side.nodes);
+  if ('nodes' in side) return unknownNodes(world, field, side.nodes);
   return lookUp(world.groups, side.group) === undefined ? `${field}: there is no group ${side.group}` : null;
 }
 
-function unknownAmong(world: CommandContext, field: string, nodes: readonly NodeId[]): string | null {
+function unknownNodes(world: CommandContext, field: string, nodes: readonly NodeId[]): string | null {
   for (const node of nodes) {
     const refusal = unknownNode(world, field, node);
     if (refusal !== null) return refusal;

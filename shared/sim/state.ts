@@ -22,5 +22,5 @@ export type ClusterState = {
   readonly ledger: LedgerState;
 };
 
-/** A whole world as plain data: a checkpoint. */
+/** A whole world as plain data: a checkpoint. `wholeSince` is when the last partition healed. */
 export type WorldState = ClusterState & { readonly wholeSince: number | null };

@@ -36,17 +36,17 @@ export class Transport {
     this.#rules = new ConnectionRules(setup);
   }
 
-  /** Whether two nodes ever talk to each other. */
+  /** Whether two nodes ever exchange messages. */
   areInTouch(one: number, other: number): boolean {
     return one !== other && (this.#rules.isHub(one) || this.#rules.isHub(other));
   }
 
   send(from: number, to: number, number: number, body: Body, now: number): void {
-    const flows =
+    const isUnobstructed =
       this.#streams.flow(from, to) &&
       this.#network.isOpen(from, to) &&
       !this.#idle.has(this.#network.link(from, to));
-    if (!flows) {
+    if (!isUnobstructed) {
       const lane = this.#rules.laneOf(body);
       if (lane !== null && !this.#canSendNow(from, to, lane, now)) {
         this.#enqueue(
@@ -140,14 +140,14 @@ export class Transport {
   }
 
   /**
-   * Applies a change to the links. If it cuts a link between two `up` nodes, each connection's next keepalive is lost,
-   * so retransmissions start from then at the latest.
+   * Applies a change to the links. If it cuts a link between two `up` nodes, each connection's next keepalive
+   * is lost, so retransmissions start then at the latest.
    */
   changeLinks(change: () => void, up: readonly number[], now: number): void {
     const hubs = this.#rules.hasBeat ? up.filter((node) => this.#rules.isHub(node)) : [];
-    const whole = this.#network.wholeLinks(hubs, now);
+    const connected = this.#network.wholeLinks(hubs, now);
     change();
-    const cut = whole.filter((link) => !this.#network.isConnected(...this.#network.endsOf(link), now));
+    const cut = connected.filter((link) => !this.#network.isConnected(...this.#network.endsOf(link), now));
     for (let lane = 0; lane < this.#rules.lanes; lane++) {
       const next = this.#rules.beatAfter(now, lane);
       const links = cut.filter((link) => this.#isHealthy(link, lane));
@@ -231,7 +231,7 @@ export class Transport {
     this.#idle.load(state.idle);
   }
 
-  /** A stream's stall. An idle stream gets a record of its own here, because the caller may change it. */
+  /** A stream's stall, if any. An idle stream gets its own record here, because the caller may change it. */
   #find(from: number, to: number, lane: number): Stalled | undefined {
     const link = this.#network.link(from, to);
     const idle = this.#idle.find(link, lane);
@@ -316,14 +316,14 @@ export class Transport {
    */
   #opened(from: number, to: number, lane: number, now: number): void {
     if (this.#rules.isOneWay(lane)) return;
-    const back = this.#streams.find(to, from, lane);
-    if (back === undefined) this.#streams.reopen(to, from, lane);
-    else if (back.isDead) {
-      this.#drop(back, now);
+    const reverse = this.#streams.find(to, from, lane);
+    if (reverse === undefined) this.#streams.reopen(to, from, lane);
+    else if (reverse.isDead) {
+      this.#drop(reverse, now);
       this.#notifyClosed(from, to, lane, now);
-    } else if (back.isNew) {
-      back.retryAt = now;
-      this.#schedule(back);
+    } else if (reverse.isNew) {
+      reverse.retryAt = now;
+      this.#schedule(reverse);
     }
   }
 

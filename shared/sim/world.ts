@@ -1,3 +1,11 @@
+// Entry point of the simulation kernel. Start at `World`. The rest of the folder:
+// - What a system implements: protocol.ts (its replicas) and driver.ts (its clients).
+// - What a run accepts: setup.ts, command.ts and operation.ts, validated by refuse.ts.
+// - The event loop: cluster.ts and event-queue.ts. ledger.ts records the history.
+// - One node: node.ts (state), take-input.ts and node-step.ts. mirror.ts replays a node in a student's
+//   browser.
+// - The network: faults.ts and network.ts (links), transport.ts and streams.ts (TCP connections).
+
 import { assert } from '../base/assert.ts';
 import { digest } from '../base/digest.ts';
 import { clone } from '../base/json.ts';
@@ -123,7 +131,7 @@ export class World {
     return openDecisionOf(this.#cluster.slot(id).node);
   }
 
-  /** All that are open at a node, answered or not. */
+  /** All of a node's open decisions, answered or not. */
   decisions(id: NodeId): readonly OpenDecision[] {
     return openDecisionsOf(this.#cluster.slot(id).node);
   }
@@ -212,7 +220,7 @@ export class World {
     assert(refusal === null, `a refused command is applied: ${refusal ?? ''}`);
     const cluster = this.#cluster;
     if (command.kind === 'emit') {
-      // Observers see the messages that result. The command is nobody's action.
+      // No `command` event is reported, because no person acted. Observers see only the resulting messages.
       cluster.input(cluster.slot(command.node), { kind: 'emit', output: command.output });
       return;
     }

@@ -28,7 +28,7 @@ export type AvailableDriverState = {
 
 type Output = DriverOutput<AvailableDriverShape>;
 
-/** The client of a textbook AP store asks the nearest node, its own, and always gets an answer. */
+/** The client of a textbook AP store. It sends every request to its local node, which always responds. */
 export const availableDriver: Driver<AvailableDriverShape> = {
   init: ({ self }) => ({ self, pending: {}, requests: 0 }),
   step,
@@ -69,12 +69,17 @@ function step(state: AvailableDriverState, input: DriverInput<AvailableDriverSha
   }
 }
 
-/** A reader gets all siblings, and the single one as `value`, too; a writer the version, and what a change made. */
+/**
+ * A read returns all siblings, and also `value` if there is at most one. A write returns its version, and a
+ * read-modify-write also the new value.
+ */
 function resultOf(operation: Operation, { values, version, ...timestamp }: AvailableReply): Result {
-  const text = version === null ? {} : { version, ...timestamp };
+  const versionFields = version === null ? {} : { version, ...timestamp };
   const edit = editOf(operation);
   if (edit === null) {
-    return values.length > 1 ? { values, ...text } : { values, value: values[0] ?? null, ...text };
+    return values.length > 1
+      ? { values, ...versionFields }
+      : { values, value: values[0] ?? null, ...versionFields };
   }
-  return mustRead(edit) ? { value: values[0] ?? null, ...text } : text;
+  return mustRead(edit) ? { value: values[0] ?? null, ...versionFields } : versionFields;
 }

@@ -25,28 +25,33 @@ import { applyEdit, describeEdit, describeStored, type Edit } from './edit.ts';
  */
 const BREAKER = { peersMax: 32, probes: 4, slowdown: 3 };
 
-/** How a store that always answers deals with conflicting writes: by timestamps, or by vector clocks. */
-export type MeetingRules<Held extends Json> = {
+/**
+ * How an AP store versions its values and resolves conflicts: by timestamps or by vector clocks. `Held` is
+ * the state stored for one key.
+ */
+export type ConflictRules<Held extends Json> = {
   readonly name: string;
-  /** The data under a key after a write at this node; `null` value: deleted. */
+  /** The key's state after a local write. A null `value` is a delete. */
   write(held: Held | null, value: Stored, node: NodeId, clock: Clock): Held;
-  /** Copies of two nodes meet. The first itself when the second tells nothing new. */
+  /** Merges a replicated state into the local one. Returns `held` itself if `arrived` adds nothing. */
   merge(held: Held, arrived: Held): Held;
-  /** The values that a reader gets: one, or siblings. */
+  /** The values that a read returns: none, one, or siblings. */
   valuesIn(held: Held): readonly Stored[];
   /** The version of each of those values. */
   versionsIn(held: Held): readonly VersionView[];
   describe(held: Held): string;
-  /** A version as the fields of a row, which is how relays send it. */
+  /** Serialises the state as the fields of a row, for relays to send. */
   pack(held: Held): readonly Json[];
   unpack(fields: readonly Json[]): Held;
-  /** Only where timestamps decide. */
+  /** Present only for last-write-wins. */
   timestampOf?(held: Held): number;
-  /** The words for two copies that met and of which neither was the later one; null when that was not so. */
+  /** Describes the conflict that a merge found, or returns null if there was none. */
   conflictIn(before: Held, arrived: Held, after: Held): string | null;
 };
 
-/** The time at the node, and whether it goes on from later times that the node has seen (a hybrid logical clock). */
+/**
+ * The node's time. With `isHybrid`, timestamps also advance past those already seen (a hybrid logical clock).
+ */
 export type Clock = { readonly now: number; readonly isHybrid: boolean };
 
 export interface AvailableShape<Held extends Json> extends Shape {
@@ -68,17 +73,19 @@ export type AvailableState<Held extends Json> = {
   /** Absent unless clocks are hybrid. */
   readonly isHybrid?: true;
   readonly disk: AvailableDisk<Held>;
-  /** True while the timer for another try runs: only while somebody owes an answer. */
+  /** True while the retry timer is running. It runs only while some write is unacknowledged. */
   retrying: boolean;
-  /** While the circuit breaker is open: the peers that were tried last. Empty once one of them has answered. */
+  /** While the circuit breaker is open: the peers probed last. Empty once one of them has responded. */
   probed?: readonly NodeId[];
 };
 
 export type AvailableDisk<Held extends Json> = {
-  /** The name under which this disk writes: a lost one must not number its writes again. */
+  /**
+   * The writer ID of this disk. A replacement disk gets a new one, so that version numbers are never reused.
+   */
   readonly writer: string;
   readonly data: Readonly<Table<Held>>;
-  /** The replication queue: for each key, the peers that have not confirmed it yet. */
+  /** The replication queue: for each key, the peers that have not acknowledged it. */
   readonly owed: Table<NodeId[]>;
 };
 
@@ -99,14 +106,15 @@ export type AvailableReply = {
 type StepContext<Held extends Json> = StepContextOf<AvailableShape<Held>>;
 
 /**
- * The AP store of introductions to the CAP theorem: every node has everything, writes to itself, says yes, and tells
- * the others afterwards, again and again until they have it. `rules` say what happens when two copies meet.
+ * The AP store from introductions to the CAP theorem. Every node holds all data, acknowledges a write
+ * locally, and replicates it asynchronously, retrying until each peer acknowledges. `rules` resolve
+ * conflicts.
  */
 export function availableStore<Held extends Json & object>(
-  rules: MeetingRules<Held>,
+  rules: ConflictRules<Held>,
 ): Protocol<AvailableShape<Held>> {
   const handlers: Handlers<AvailableShape<Held>, StepContext<Held>> = {
-    start: keepTrying,
+    start: scheduleRetry,
     message: (ctx, from, message) => {
       if (message.kind === 'confirm') onConfirm(ctx, from, message.key, message.label);
       else onReplicate(rules, ctx, from, message.key, message.held);
@@ -159,9 +167,9 @@ export function nodeOfWriter(writer: string): NodeId {
   return writer.split('#')[0] ?? writer;
 }
 
-/** What a node holds under a key after its own client's edit. */
-export function edited<Held extends Json>(
-  rules: MeetingRules<Held>,
+/** A key's state after a local client's edit. */
+export function applyLocalEdit<Held extends Json>(
+  rules: ConflictRules<Held>,
   before: Held | undefined,
   edit: Edit,
   writer: string,
@@ -171,8 +179,8 @@ export function edited<Held extends Json>(
   return freeze(rules.write(before ?? null, value, writer, clock));
 }
 
-export function answerWith<Held extends Json>(
-  rules: MeetingRules<Held>,
+export function replyFor<Held extends Json>(
+  rules: ConflictRules<Held>,
   held: Held | undefined,
 ): AvailableReply {
   if (held === undefined) return { values: [], version: null };
@@ -180,7 +188,7 @@ export function answerWith<Held extends Json>(
 }
 
 /** Null for a tombstone. */
-export function viewOfHeld<Held extends Json>(rules: MeetingRules<Held>, held: Held): DataView | null {
+export function viewOfHeld<Held extends Json>(rules: ConflictRules<Held>, held: Held): DataView | null {
   const values = rules.valuesIn(held);
   if (values.length === 0) return null;
   return {
@@ -191,12 +199,12 @@ export function viewOfHeld<Held extends Json>(rules: MeetingRules<Held>, held: H
   };
 }
 
-function timestampIn<Held extends Json>(rules: MeetingRules<Held>, held: Held): Pick<DataView, 'timestamp'> {
+function timestampIn<Held extends Json>(rules: ConflictRules<Held>, held: Held): Pick<DataView, 'timestamp'> {
   return rules.timestampOf === undefined ? {} : { timestamp: rules.timestampOf(held) };
 }
 
 export function describeEntries<Held extends Json>(
-  rules: MeetingRules<Held>,
+  rules: ConflictRules<Held>,
   entries: readonly (readonly [key: string, held: Held])[],
 ): string {
   return entries.map(([key, held]) => describeHeld(rules, key, held)).join('; ') || 'empty';
@@ -212,7 +220,7 @@ export function describeAvailableReply({ values, version }: AvailableReply): str
 }
 
 function onRequest<Held extends Json>(
-  rules: MeetingRules<Held>,
+  rules: ConflictRules<Held>,
   ctx: StepContext<Held>,
   from: NodeId,
   id: number,
@@ -222,20 +230,20 @@ function onRequest<Held extends Json>(
   const { key } = request;
   if (request.kind === 'edit') {
     const clock = { now: ctx.now, isHybrid: ctx.state.isHybrid === true };
-    const held = edited(rules, lookUp(disk.data, key), request.edit, disk.writer, clock);
+    const held = applyLocalEdit(rules, lookUp(disk.data, key), request.edit, disk.writer, clock);
     setMember(disk.data, key, held);
     const peers = nodes.filter((peer) => peer !== self);
     if (peers.length > 0) disk.owed[key] = peers;
     save(ctx);
     const message = { kind: 'replicate', key, held } as const;
     for (const peer of peers) send(ctx, peer, message);
-    keepTrying(ctx);
+    scheduleRetry(ctx);
   }
-  reply(ctx, from, id, answerWith(rules, lookUp(disk.data, key)));
+  reply(ctx, from, id, replyFor(rules, lookUp(disk.data, key)));
 }
 
 function onReplicate<Held extends Json>(
-  rules: MeetingRules<Held>,
+  rules: ConflictRules<Held>,
   ctx: StepContext<Held>,
   from: NodeId,
   key: string,
@@ -253,7 +261,7 @@ function onReplicate<Held extends Json>(
   send(ctx, from, { kind: 'confirm', key, label: digest(arrived) });
 }
 
-/** A peer has a key, unless it was written again meanwhile. */
+/** Handles a peer's acknowledgement. It is ignored if the key has changed since. */
 function onConfirm<Held extends Json>(
   ctx: StepContext<Held>,
   from: NodeId,
@@ -282,7 +290,8 @@ function onRetry<Held extends Json>(ctx: StepContext<Held>): void {
     state.probed = Array.from({ length: BREAKER.probes }, (_, i) => pick(i));
   } else delete state.probed;
   for (const peer of peers) {
-    // What was not confirmed in time has failed, and its connection with it: a new one works as soon as the link does.
+    // Reconnect after a missed acknowledgement. A new connection works as soon as the link heals, without
+    // TCP's backoff.
     close(ctx, peer);
     if (state.probed?.includes(peer) === false) continue;
     const keys = queues[peer] ?? [];
@@ -291,10 +300,10 @@ function onRetry<Held extends Json>(ctx: StepContext<Held>): void {
       if (held !== undefined) send(ctx, peer, { kind: 'replicate', key, held });
     }
   }
-  keepTrying(ctx);
+  scheduleRetry(ctx);
 }
 
-function keepTrying<Held extends Json>(ctx: StepContext<Held>): void {
+function scheduleRetry<Held extends Json>(ctx: StepContext<Held>): void {
   const { state } = ctx;
   if (state.retrying || keysOf(state.disk.owed).length === 0) return;
   state.retrying = true;
@@ -315,7 +324,7 @@ function queueFacts(owed: Readonly<Table<readonly NodeId[]>>): ReplicaView['fact
   return keysOf(queues).map((peer) => [`not confirmed by ${peer}`, (queues[peer] ?? []).join(', ')]);
 }
 
-function describeHeld<Held extends Json>(rules: MeetingRules<Held>, key: string, held: Held): string {
+function describeHeld<Held extends Json>(rules: ConflictRules<Held>, key: string, held: Held): string {
   const values = rules.valuesIn(held).map(describeStored).join(' | ') || 'deleted';
   return `${key}=${values} (${rules.describe(held)})`;
 }

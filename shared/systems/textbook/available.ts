@@ -2,7 +2,9 @@ import { availableDriver } from './available-driver.ts';
 import { hubKnobs, refuseHubKnobs } from '../common/hubs/knobs.ts';
 import type { RunnableSystem, SideMember, SideStatus } from '../system.ts';
 
-/** The common part of the stores in which every node says yes by itself. */
+/**
+ * What the textbook AP stores have in common. available-replica.ts and available-driver.ts implement them.
+ */
 export const availableSystem: Pick<
   RunnableSystem,
   | 'label'

@@ -3,7 +3,7 @@ import { canonical } from '../../base/json.ts';
 import type { ItemChoice, Operation, Stored, Value } from '../../sim/operation.ts';
 import { mergedValue, withItem, withoutItem } from '../common/cart.ts';
 
-/** A write to a store that knows values only: a set or a count is read, changed and written whole. */
+/** A write to a store with opaque values. Sets and counters are updated by read-modify-write. */
 export type Edit =
   | { readonly kind: 'set'; readonly value: Value }
   | { readonly kind: 'delete' }
@@ -12,7 +12,7 @@ export type Edit =
   | { readonly kind: 'remove'; readonly item: Value }
   | { readonly kind: 'increment'; readonly by: number };
 
-/** The edit that an operation asks for; null when it only reads. */
+/** The edit that an operation requests, or null for a read. */
 export function editOf({ kind, value = null, items }: Operation): Edit | null {
   switch (kind) {
     case 'write':
@@ -31,14 +31,13 @@ export function editOf({ kind, value = null, items }: Operation): Edit | null {
   }
 }
 
-/** True if the outcome depends on what is there. */
+/** True if the result depends on the current value. */
 export function mustRead(edit: Edit): boolean {
   return edit.kind !== 'set' && edit.kind !== 'delete';
 }
 
 /**
- * The value to be written, given the values that are there: none, one, or siblings, of which sets are united and counts
- * the largest taken.
+ * Computes the value to write from the current ones. Siblings are merged: sets by union, counters by maximum.
  */
 export function applyEdit(values: readonly Stored[], edit: Edit): Stored {
   switch (edit.kind) {

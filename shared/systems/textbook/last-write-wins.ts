@@ -2,7 +2,10 @@ import { lastWriteWinsStore } from './meetings.ts';
 import { availableSystem } from './available.ts';
 import type { RunnableSystem } from '../system.ts';
 
-/** An AP store of twenty lines, as introductions to the CAP theorem write it. */
+/**
+ * The twenty-line AP store from introductions to the CAP theorem. available.ts has what it shares with
+ * vector-clock.ts, and meetings.ts has its conflict rules.
+ */
 export const lastWriteWins: RunnableSystem = {
   ...availableSystem,
   id: 'last-write-wins',

@@ -1,22 +1,25 @@
+// The conflict rules of the two textbook AP stores.
+
 import { equal } from '../../base/json.ts';
 import { type LwwRegister, mergeLww } from '../../data/crdt/lww-register.ts';
 import { contextOfMv, mergeMv, type MvRegister, writeMv } from '../../data/crdt/mv-register.ts';
 import { describeClock, type VectorClock } from '../../data/vector-clock.ts';
 import type { Stored } from '../../sim/operation.ts';
-import { nodeOfWriter, type MeetingRules } from './available-replica.ts';
+import { nodeOfWriter, type ConflictRules } from './available-replica.ts';
 import { availableStoreWithRelays } from './relays/protocol.ts';
 
 const describeStamp = ({ at, writer }: LwwRegister<Stored>): string => `${at} by ${writer}`;
 
 /**
- * Last write wins: the larger `time.time()` stays. The textbook's `max` leaves ties to the order of arrival; here
- * they go by the writer's name, or the copies would not agree.
+ * Last write wins, by the textbook's `time.time()`. Its `max` breaks ties by arrival order, which would let
+ * replicas diverge, so ties are broken by writer name here.
  */
-const lastWriteWins: MeetingRules<LwwRegister<Stored>> = {
+const lastWriteWins: ConflictRules<LwwRegister<Stored>> = {
   name: 'textbook last write wins',
   write: (held, value, writer, { now, isHybrid }) => {
     if (held === null) return { value, at: now, writer };
-    // Kulkarni et al., "Logical Physical Clocks" (2014): a write is later than whatever its node has seen.
+    // Kulkarni et al., "Logical Physical Clocks" (2014): a write is later than any version of the key that
+    // its node has.
     const at = isHybrid ? Math.max(now, held.at + 1) : now;
     return mergeLww(held, { value, at, writer });
   },
@@ -35,10 +38,10 @@ const lastWriteWins: MeetingRules<LwwRegister<Stored>> = {
 };
 
 /**
- * Vector clocks: writes that have not seen each other are kept side by side. The clock is the node's, not the
- * writer's: a write supersedes everything its node has received, seen by the writer or not.
+ * Vector clocks keep concurrent writes as siblings. The context is the node's, not the client's: a write
+ * supersedes every version that its node has received, whether or not the client read it.
  */
-const vectorClocks: MeetingRules<MvRegister<Stored>> = {
+const vectorClocks: ConflictRules<MvRegister<Stored>> = {
   name: 'textbook vector clocks',
   write: (held, value, writer) => writeMv(held ?? [], value, writer),
   merge: mergeMv,

@@ -4,7 +4,7 @@ import type { Driver, DriverInput, DriverOutput, DriverShape } from '../../sim/d
 import type { NodeId, Operation, Outcome, Stored } from '../../sim/operation.ts';
 import { applyEdit, describeStored, type Edit, editOf, mustRead } from './edit.ts';
 import {
-  describeHeld,
+  describeVersionedValue,
   describeVersion,
   isLater,
   type QuorumStoreKnobs,
@@ -24,23 +24,23 @@ export interface QuorumDriverShape extends DriverShape {
 
 export type QuorumDriverState = {
   readonly self: NodeId;
-  /** `nodes[:replication_factor]`: the same for every key. */
+  /** The textbook's `nodes[:replication_factor]`, the same for every key. */
   readonly replicas: readonly NodeId[];
   readonly knobs: QuorumStoreKnobs;
-  /** Operations under way, by the number of the request that is out for them. */
+  /** Pending operations, by the ID of their current request. */
   readonly pending: Table<Pending>;
   requests: number;
 };
 
-/** An operation on its way through the replicas, one after the other. */
+/** An operation that contacts the replicas one at a time, in a read pass, a write pass, or both. */
 type Pending = {
   readonly operation: Operation;
   readonly pass:
     | { readonly kind: 'read' }
     | { readonly kind: 'write'; readonly value: Stored; readonly version: Version | null };
-  /** How many replicas have been asked in this pass, this one among them. */
+  /** How many replicas this pass has contacted, including the current one. */
   readonly asked: number;
-  /** How many of them have answered, and the latest version among their answers. */
+  /** How many have responded, and the newest version in their responses. */
   readonly answers: number;
   readonly latest: VersionedValue | null;
 };
@@ -51,10 +51,9 @@ type Output = DriverOutput<QuorumDriverShape>;
 export const CANNOT_GUARANTEE = 'Cannot guarantee consistency';
 
 /**
- * The textbook's CP store, line by line: a write goes to the first N nodes one after the other, each of which
- * may take a second, and succeeds if a majority of N took it; a read asks them in the same way and returns the
- * highest version. Nothing undoes a write that fell short: the error says that it failed, and it may be read
- * later all the same.
+ * The textbook's CP store, followed line by line. A write goes to the first N nodes in turn, with a timeout
+ * for each, and succeeds if a majority accepts it. A read does the same and returns the highest version. A
+ * write that misses the quorum is not rolled back, so it may be read later although the client got an error.
  */
 export const quorumStoreDriver: Driver<QuorumDriverShape> = {
   init: ({ self, nodes, knobs }) => ({
@@ -71,7 +70,7 @@ export const quorumStoreDriver: Driver<QuorumDriverShape> = {
   describeRequest: (request) => (request.kind === 'read' ? `read ${request.key}` : describeWrite(request)),
   describeReply: (reply) =>
     reply.kind === 'value'
-      ? describeHeld('it', reply.held)
+      ? describeVersionedValue('it', reply.held)
       : `written as version ${describeVersion(reply.version)}`,
 };
 
@@ -111,7 +110,7 @@ function onReply(state: QuorumDriverState, id: string, reply: StoreReply): Outpu
   const held = reply.kind === 'value' ? reply.held : null;
   const isNew = held !== null && (pending.latest === null || isLater(held.version, pending.latest.version));
   const latest = isNew ? held : pending.latest;
-  const next = goOn(state, { ...pending, answers: pending.answers + 1, latest });
+  const next = continuePass(state, { ...pending, answers: pending.answers + 1, latest });
   return [{ kind: 'cancel-timer', timer: `wait-${id}` }, ...next];
 }
 
@@ -119,10 +118,10 @@ function onTimeout(state: QuorumDriverState, id: string): Output[] {
   const pending = lookUp(state.pending, id);
   if (pending === undefined) return [];
   delete state.pending[id];
-  return goOn(state, pending);
+  return continuePass(state, pending);
 }
 
-function goOn(state: QuorumDriverState, pending: Pending): Output[] {
+function continuePass(state: QuorumDriverState, pending: Pending): Output[] {
   return pending.asked < state.replicas.length ? askNext(state, pending) : endPass(state, pending);
 }
 
@@ -137,7 +136,7 @@ function askNext(state: QuorumDriverState, pending: Pending): Output[] {
   ];
 }
 
-/** All N were tried: was that a majority? */
+/** Ends a pass once all N replicas have been tried, and checks for a majority. */
 function endPass(state: QuorumDriverState, { operation, pass, answers, latest }: Pending): Output[] {
   const majority = Math.floor(state.replicas.length / 2) + 1;
   const edit = editOf(operation);
@@ -150,9 +149,9 @@ function endPass(state: QuorumDriverState, { operation, pass, answers, latest }:
     const version = latest === null ? {} : { version: describeVersion(latest.version) };
     return finish(operation, { class: 'ok', result: { value: latest?.value ?? null, ...version } });
   }
-  const shown = edit !== null && mustRead(edit) ? { value: pass.value } : {};
+  const valueField = edit !== null && mustRead(edit) ? { value: pass.value } : {};
   const version = pass.version === null ? {} : { version: describeVersion(pass.version) };
-  return finish(operation, { class: 'ok', result: { ...shown, ...version } });
+  return finish(operation, { class: 'ok', result: { ...valueField, ...version } });
 }
 
 function startWrite(

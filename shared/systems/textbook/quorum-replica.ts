@@ -28,7 +28,7 @@ export type QuorumStoreKnobs = {
   readonly replicationFactor: number;
   readonly timeoutMs: number;
   /**
-   * The one that numbers versions: the writer, one above the highest that a majority tells it; or each node for itself.
+   * Who assigns versions: the writer, as one more than the highest in a majority, or each node independently.
    */
   readonly versions: 'writer' | 'node';
 };
@@ -37,12 +37,12 @@ export type QuorumStoreState = { readonly data: Table<VersionedValue>; readonly 
 
 export type VersionedValue = { readonly value: Stored; readonly version: Version };
 
-/** Ties of writers that were given the same number are decided by name. */
+/** The writer's name breaks ties between equal numbers. */
 export type Version = { readonly number: number; readonly writer: NodeId };
 
 export type StoreRequest =
   | { readonly kind: 'read'; readonly key: string }
-  /** `version` null: the node numbers the write itself. */
+  /** If `version` is null, the node assigns one itself. */
   | {
       readonly kind: 'write';
       readonly key: string;
@@ -55,15 +55,15 @@ export type StoreReply =
   | { readonly kind: 'written'; readonly version: Version };
 
 /**
- * One node of the textbook's CP store: it keeps a value with a version for each key and talks to clients only. The
- * algorithm is all in the client. The textbook gives no way for nodes to catch up with each other: one that has missed
- * a write lacks it until the key is written again.
+ * A replica of the textbook's CP store. It stores a versioned value per key and talks only to clients, which
+ * run the algorithm. The textbook has no anti-entropy, so a replica that misses a write is stale until the
+ * key is written again.
  */
 export const quorumStore: Protocol<QuorumStoreShape> = {
   name: 'textbook quorum',
   channel: 'stream',
   connections: false,
-  // Nodes have nothing to say to each other.
+  // Replicas exchange no messages.
   streams: { lanes: 0, lane: () => null },
   init: ({ self }: Config<QuorumStoreKnobs>, durable) => ({ self, data: durable ?? {} }),
   step,
@@ -71,11 +71,11 @@ export const quorumStore: Protocol<QuorumStoreShape> = {
   view: ({ data }, onlyKey) => {
     const shown: Table<DataView> = {};
     for (const key of selectKeys(data, onlyKey)) {
-      const held = lookUp(data, key);
-      if (held === undefined || held.value === null) continue;
-      const [id, author] = [describeVersion(held.version), held.version.writer];
+      const stored = lookUp(data, key);
+      if (stored === undefined || stored.value === null) continue;
+      const [id, author] = [describeVersion(stored.version), stored.version.writer];
       shown[key] = {
-        values: [held.value],
+        values: [stored.value],
         version: id,
         ...(author === '' ? {} : { versions: [{ id, author }] }),
       };
@@ -85,7 +85,7 @@ export const quorumStore: Protocol<QuorumStoreShape> = {
   describeMessage: () => 'nothing',
   describeState: ({ data }) =>
     keysOf(data)
-      .map((key) => describeHeld(key, lookUp(data, key) ?? null))
+      .map((key) => describeVersionedValue(key, lookUp(data, key) ?? null))
       .join('; ') || 'empty',
 };
 
@@ -98,10 +98,10 @@ export function describeVersion({ number, writer }: Version): string {
   return writer === '' ? String(number) : `${number} by ${writer}`;
 }
 
-export function describeHeld(key: string, held: VersionedValue | null): string {
-  return held === null
+export function describeVersionedValue(key: string, stored: VersionedValue | null): string {
+  return stored === null
     ? `${key}=nothing`
-    : `${key}=${describeStored(held.value)} (version ${describeVersion(held.version)})`;
+    : `${key}=${describeStored(stored.value)} (version ${describeVersion(stored.version)})`;
 }
 
 function step(
@@ -116,13 +116,13 @@ function step(
 
 function onRequest(ctx: StepContext, from: NodeId, id: number, request: StoreRequest): void {
   const { data } = ctx.state;
-  const held = lookUp(data, request.key) ?? null;
+  const stored = lookUp(data, request.key) ?? null;
   if (request.kind === 'read') {
-    reply(ctx, from, id, { kind: 'value', held });
+    reply(ctx, from, id, { kind: 'value', held: stored });
     return;
   }
-  const version = request.version ?? { number: (held?.version.number ?? 0) + 1, writer: '' };
-  if (held === null || isLater(version, held.version)) {
+  const version = request.version ?? { number: (stored?.version.number ?? 0) + 1, writer: '' };
+  if (stored === null || isLater(version, stored.version)) {
     data[request.key] = { value: request.value, version };
     save(ctx);
   }

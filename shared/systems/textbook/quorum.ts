@@ -5,7 +5,10 @@ import type { Knobs, SideMember, SideStatus, RunnableSystem } from '../system.ts
 
 const TEXTBOOK = 'the textbook code';
 
-/** A CP store of twenty lines, as introductions to the CAP theorem write it. docs/reference/systems/quorum.md has the code in words. */
+/**
+ * The twenty-line CP store from introductions to the CAP theorem. The algorithm is in quorum-driver.ts, and
+ * the storage in quorum-replica.ts. docs/reference/systems/quorum.md describes the textbook's code.
+ */
 export const quorum: RunnableSystem = {
   id: 'quorum',
   family: 'textbook',

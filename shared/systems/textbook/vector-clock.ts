@@ -2,7 +2,10 @@ import { vectorClockStore } from './meetings.ts';
 import { availableSystem } from './available.ts';
 import type { RunnableSystem } from '../system.ts';
 
-/** The same AP store as `last-write-wins`, with vector clocks in place of timestamps. */
+/**
+ * The same AP store as last-write-wins.ts, with vector clocks instead of timestamps. meetings.ts has its
+ * conflict rules.
+ */
 export const vectorClock: RunnableSystem = {
   ...availableSystem,
   id: 'vector-clock',

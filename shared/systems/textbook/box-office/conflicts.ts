@@ -7,7 +7,7 @@ import { discard, ownerOf, publish, releaseHold, store } from './replication.ts'
 import type { Dispute, StepContext, Update, Version } from './types.ts';
 
 const REVIEW_MS = 1000;
-/** After this many attempts the rule decides, so that every dispute ends. */
+/** After this many attempts the rule decides, so that every dispute terminates. */
 const ATTEMPTS_MAX = 5;
 
 export function onUpdate(ctx: StepContext, from: NodeId, { number, key, version, order }: Update): void {
@@ -22,7 +22,7 @@ function merge(ctx: StepContext, from: NodeId, key: string, theirs: Version): vo
   if (mine?.generation !== theirs.generation) {
     if (theirs.generation > (mine?.generation ?? 0)) store(ctx, key, theirs);
   } else if (mine.order === null || theirs.order === null) {
-    // A sale beats a plain write; of two plain writes the later one wins.
+    // A sale beats a plain write. Between two plain writes, the later one wins.
     if (mine.order === null && (theirs.order !== null || isEarlier(mine, theirs))) store(ctx, key, theirs);
   } else if (mine.merge === 'ask-until-agreed' || theirs.merge === 'ask-until-agreed') {
     if (mine.order !== theirs.order || lookUp(disputes, key) !== undefined)
@@ -42,12 +42,12 @@ function noteReport(ctx: StepContext, from: NodeId, seat: string, sale: Version)
   save(ctx);
 }
 
-/** On the full second, so that all nodes choose at the same time. */
+/** Fires on a whole second, so that all nodes choose at the same time. */
 export function scheduleReview(ctx: StepContext): void {
   if (keysOf(ctx.state.disk.disputes).length > 0) setTimer(ctx, 'review', REVIEW_MS - (ctx.now % REVIEW_MS));
 }
 
-/** Chooses again wherever another node has reported a different sale, and reports that choice in turn. */
+/** Decides again for each seat where another node reported a different sale, and publishes the choice. */
 export function reviewDisputes(ctx: StepContext): void {
   const { data, disputes } = ctx.state.disk;
   for (const seat of keysOf(disputes)) {
@@ -79,7 +79,7 @@ function review(ctx: StepContext, seat: string, dispute: Dispute, mine: Version)
   publish(ctx, seat, kept, kept.order);
 }
 
-/** Two sales of one seat: by the rule the earlier one stands. */
+/** Chooses between two sales of one seat. The rule keeps the earlier one. */
 function resolveSales(
   ctx: StepContext,
   seat: string,
@@ -90,14 +90,14 @@ function resolveSales(
   const rule = isEarlier(theirs, mine) ? 'theirs' : 'mine';
   if (ownerOf(mine) === ownerOf(theirs)) return rule;
   const isAutomatic = theirs.merge === 'automatic' || (retry?.attempt ?? 1) > ATTEMPTS_MAX;
-  // A retry lists the sale that leads first, at every node.
+  // On a retry, every node lists the sale with more support first.
   const lead = retry === undefined ? 1 : retry.mine.length - retry.theirs.length;
   const isOutvoted = lead < 0 || (lead === 0 && rule === 'theirs');
   const option = isAutomatic
     ? rule
     : choose(ctx, rule, () => ({
         kind: 'merge',
-        // A dispute can bring up the same sale again.
+        // A dispute can raise the same sale again, so its decision ID includes the time.
         about:
           lookUp(ctx.state.disk.disputes, seat) === undefined
             ? (theirs.order ?? '')

@@ -22,7 +22,7 @@ export interface BoxOfficeDriverShape extends DriverShape {
   readonly reply: BoxOfficeReply;
 }
 
-/** A customer at the counter of one node, who waits as long as it takes. */
+/** A customer at the local node's counter. Requests have no timeout. */
 export const boxOfficeDriver: Driver<BoxOfficeDriverShape> = {
   init: ({ self }) => ({ self, open: {}, requests: 0 }),
   step,

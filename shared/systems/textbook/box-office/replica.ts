@@ -11,12 +11,12 @@ import { abandonOrders, requestHolds, decideQueue, hold, onAnswer, openOrder } f
 import type { BoxOfficeRequest, BoxOfficeShape, BoxOfficeState, Message, StepContext } from './types.ts';
 
 /**
- * Every node sells the same seats. It asks all nodes to hold a seat, and decides on whatever answers it has half a second
- * later. Sales and other writes reach the other nodes asynchronously.
+ * Every node sells the same seats. It asks all nodes to hold a seat, and decides half a second later on the
+ * responses that it has. Sales and other writes are replicated asynchronously.
  */
 export const boxOfficeProtocol: Protocol<BoxOfficeShape> = {
   name: 'box office',
-  // In order, so that a request for a hold cannot overtake its release.
+  // Ordered delivery, so that a release cannot overtake the request for its hold.
   channel: 'stream',
   connections: false,
   init: ({ self, nodes, knobs }, durable) => {

@@ -6,7 +6,7 @@ import type { StepContext, Update, Version } from './types.ts';
 
 const RETRY_MS = 1000;
 
-/** The value of a key: for a seat, its customer. Null where there is none. */
+/** The value of a key, which for a seat is its customer. Null if there is none. */
 export function ownerOf(version: Version | undefined): Stored {
   return valueOf(version?.entry ?? undefined);
 }
@@ -28,12 +28,13 @@ export function releaseHold(ctx: StepContext, seat: string, order: string): void
   save(ctx);
 }
 
-/** Tells every other node, until each has acknowledged. */
+/** Sends an update to every other node, and retries until each acknowledges it. */
 export function publish(ctx: StepContext, key: string, version: Version | null, order: string | null): void {
   const { self, nodes, disk } = ctx.state;
   const update: Update = { kind: 'update', number: ++disk.updates, key, version, order };
   const waiting = nodes.filter((node) => node !== self);
-  // A later write says all that an earlier one said. The end of an order must arrive, because it releases a hold.
+  // A plain write supersedes earlier plain writes of the key. An order's result must arrive, to release its
+  // holds.
   if (order === null)
     disk.outbox = disk.outbox.filter(({ update: old }) => old.order !== null || old.key !== key);
   if (waiting.length > 0) disk.outbox.push({ update, waiting });

@@ -6,12 +6,15 @@ import { ERRORS, takenBy } from './errors.ts';
 import { ownerOf, publish, releaseHold, store } from './replication.ts';
 import type { BoxOfficeKnobs, HoldAnswer, Order, Reservation, StepContext, Version } from './types.ts';
 
-/** How long a node collects answers before it decides, and how long a customer who is asked to wait does so. */
+/**
+ * How long a node collects responses before deciding, and how long a waiting customer waits for the next
+ * attempt.
+ */
 const ANSWER_MS = 500;
 const WAIT_MS = 3000;
 const WAITS_MAX = 2;
 
-/** A customer arrives: every node is asked to hold the seat. */
+/** Opens an order for a new customer, and asks every node to hold the seat. */
 export function openOrder(ctx: StepContext, id: number, { key, value, rule, merge }: Reservation): void {
   const { self, disk } = ctx.state;
   const name = `${self}/${id}`;
@@ -47,7 +50,7 @@ export function requestHolds(ctx: StepContext, name: string): void {
   setTimer(ctx, `decide ${name}`, ANSWER_MS);
 }
 
-/** A node holds a free seat for one order at a time. */
+/** Grants a hold on a free seat to one order at a time. */
 export function hold(ctx: StepContext, seat: string, order: string, customer: Value): HoldAnswer {
   const { data, holds } = ctx.state.disk;
   const version = lookUp(data, seat);
@@ -72,21 +75,21 @@ export function onAnswer(ctx: StepContext, from: NodeId, answer: HoldAnswer): vo
 }
 
 /**
- * The time for an order's answers is up. Orders that are due at the same moment are decided in the same step, so that a
- * person can serve the whole queue without waiting for other nodes. A second order for a seat depends on the first, and
- * is left to its own timer.
+ * Decides an order whose response deadline has passed. Other orders with the same deadline are decided in the
+ * same step, so that a person can serve the whole queue without waiting for other nodes. A second order for
+ * the same seat depends on the first, and is left to its own timer.
  */
 export function decideQueue(ctx: StepContext, first: string): void {
   const { orders } = ctx.state.disk;
   const head = lookUp(orders, first);
   if (head === undefined) return;
-  const behind = keysOf(orders).flatMap((name) => {
+  const alsoDue = keysOf(orders).flatMap((name) => {
     const order = lookUp(orders, name);
     return order?.due === head.due ? [{ name, order }] : [];
   });
   const seats = [head.seat];
   decideOrder(ctx, first, head);
-  for (const { name, order } of behind.sort((a, b) => a.order.id - b.order.id)) {
+  for (const { name, order } of alsoDue.sort((a, b) => a.order.id - b.order.id)) {
     if (seats.includes(order.seat)) continue;
     seats.push(order.seat);
     cancelTimer(ctx, `decide ${name}`);
@@ -94,7 +97,7 @@ export function decideQueue(ctx: StepContext, first: string): void {
   }
 }
 
-/** Sells, refuses, or asks again later. */
+/** Sells, refuses, or retries later. */
 function decideOrder(ctx: StepContext, name: string, order: Order): void {
   const { id, seat, waits } = order;
   const facts = factsOf(ctx, order);
@@ -144,10 +147,10 @@ function optionByRule(facts: FactsOf<'serve'>, knobs: BoxOfficeKnobs): OptionOf<
   if (soldTo !== null) return 'refuse';
   if (allowsSale(policy ?? (knobs.prefers === 'availability' ? 'unopposed' : 'majority'), facts))
     return 'sell';
-  // A prescribed rule says what to do about silence.
-  const isPatient =
+  // A rule prescribed by the request already covers silent nodes, so it does not wait for them.
+  const shouldWait =
     no.length > 0 ? knobs.waits !== 'never' : knobs.waits === 'for-answers' && policy === undefined;
-  return isPatient && waits < WAITS_MAX ? 'wait' : 'refuse';
+  return shouldWait && waits < WAITS_MAX ? 'wait' : 'refuse';
 }
 
 function allowsSale(rule: SaleRule, { yes, no, silent }: FactsOf<'serve'>): boolean {
@@ -156,7 +159,7 @@ function allowsSale(rule: SaleRule, { yes, no, silent }: FactsOf<'serve'>): bool
   return yes.length > others || (rule === 'unopposed' && no.length === 0);
 }
 
-/** After a restart the customers are gone, and other nodes may still hold seats for them. */
+/** After a restart the customers are gone, but other nodes may still hold seats for them. */
 export function abandonOrders(ctx: StepContext): void {
   const { orders } = ctx.state.disk;
   for (const name of keysOf(orders)) {
@@ -186,7 +189,10 @@ function closeOrder(ctx: StepContext, name: string, seat: string, sale: Version 
   publish(ctx, seat, sale, name);
 }
 
-/** Selling a seat that is sold does not replace the first sale: the two conflict. */
+/**
+ * A second sale of a seat keeps the first one's generation, so the two conflict instead of one replacing the
+ * other.
+ */
 function generationOfSale(version: Version | undefined): number {
   if (version === undefined) return 1;
   return version.order === null ? version.generation + 1 : version.generation;

@@ -24,9 +24,9 @@ export type Reservation = {
 
 /** One node's copy of a key. */
 export type Version = {
-  /** Null: deleted. */
+  /** Null for a deleted key. */
   readonly entry: Entry | null;
-  /** Counts the changes of the key. Two sales of one generation are a double booking. */
+  /** Counts the key's changes. Two sales with the same generation are a double booking. */
   readonly generation: number;
   readonly at: number;
   readonly by: NodeId;
@@ -36,34 +36,34 @@ export type Version = {
   readonly merge?: MergeMode;
 };
 
-/** A seat whose copies may differ. */
+/** The state of an unresolved double booking. */
 export type Dispute = {
   attempts: number;
-  /** By node: the sale that it has reported since the last attempt. */
+  /** The sale that each node has reported since the last attempt. */
   reports: Table<Version>;
 };
 
-/** A customer who waits at this node. */
+/** A pending reservation at this node. */
 export type Order = {
-  /** The request's id, for the reply. */
+  /** The request ID, for the reply. */
   readonly id: number;
   readonly seat: string;
   readonly customer: Value;
-  /** The nodes that hold the seat for this order, and those that cannot. */
+  /** The nodes that granted the hold, and those that refused it. */
   readonly yes: NodeId[];
   readonly no: NodeId[];
-  /** The seat's owner, if one of them knows of one. */
+  /** The seat's owner, if a response named one. */
   soldTo: Stored;
   /** The generation that a sale would have. */
   generation: number;
   waits: number;
-  /** When the time for answers is up, by this node's clock; null while the customer is asked to wait. */
+  /** The response deadline on this node's clock. Null while the customer waits for the next attempt. */
   due: number | null;
   readonly rule: SaleRule | null;
   readonly merge: MergeMode;
 };
 
-/** A new version of a key, the end of an order, or both. It is sent until it is acknowledged. */
+/** A key's new version, the end of an order, or both. It is resent until acknowledged. */
 export type Update = {
   readonly kind: 'update';
   readonly number: number;
@@ -89,9 +89,9 @@ export type Message =
 
 export type Disk = {
   readonly data: Table<Version>;
-  /** By seat: the orders whose sales of the present generation this node has discarded. */
+  /** For each seat, the orders whose sales in the current generation this node has discarded. */
   readonly discarded: Table<string[]>;
-  /** By seat: the order that it is held for. */
+  /** For each seat, the order that holds it. */
   readonly holds: Table<string>;
   readonly orders: Table<Order>;
   readonly disputes: Table<Dispute>;

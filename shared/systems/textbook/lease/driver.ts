@@ -4,13 +4,19 @@ import type { Driver, DriverInput, DriverOutput } from '../../../sim/driver.ts';
 import type { Operation, Outcome } from '../../../sim/operation.ts';
 import { commandOf, resultOf } from '../../common/store-client.ts';
 import { describeCommand, describeStored, STORE_ERRORS } from '../../common/store-words.ts';
-import { placesOf } from './replica.ts';
-import type { LeaseDriverShape, LeaseDriverState, LeaseReply, LeaseRequest, OpenUse } from './types.ts';
+import { rolesOf } from './replica.ts';
+import type {
+  LeaseDriverShape,
+  LeaseDriverState,
+  LeaseReply,
+  LeaseRequest,
+  PendingOperation,
+} from './types.ts';
 
 type Output = DriverOutput<LeaseDriverShape>;
 
-/** How often a client asks again, and how long it does so without any answer. Milliseconds. */
-const ASK_EVERY = 1000;
+/** The retry interval for lock requests, and the timeout without any response, in milliseconds. */
+const RETRY_INTERVAL_MS = 1000;
 const TIMEOUT_MS = 5000;
 
 export const LEASE_ERRORS = {
@@ -20,15 +26,16 @@ export const LEASE_ERRORS = {
 } as const;
 
 /**
- * A client of the lock service. It keeps its lease alive every third of it, and shows its newest token with every
- * write. Until it unlocks it believes that it holds the lock: that is the mistake the token is for.
+ * A client of the lock service. It renews its lease after each third of the duration, and sends its newest
+ * fencing token with every read and write. It assumes that it holds the lock until it unlocks, which is the
+ * mistake that fencing guards against.
  */
 export const leaseDriver: Driver<LeaseDriverShape> = {
   init: ({ self, nodes, knobs, incarnation }) => ({
     self,
     incarnation,
     knobs,
-    ...placesOf(nodes),
+    ...rolesOf(nodes),
     requests: 0,
     open: {},
     held: {},
@@ -78,7 +85,7 @@ function startOperation(state: LeaseDriverState, operation: Operation): Output[]
   return sendRequest(state, { operation, request, id: 0, silence: 0 });
 }
 
-function sendRequest(state: LeaseDriverState, open: OpenUse): Output[] {
+function sendRequest(state: LeaseDriverState, open: PendingOperation): Output[] {
   const { operation, request } = open;
   state.open[operation.id] = open;
   open.id = ++state.requests;
@@ -88,7 +95,7 @@ function sendRequest(state: LeaseDriverState, open: OpenUse): Output[] {
     {
       kind: 'set-timer',
       timer: `ask-${operation.id}`,
-      after: request.kind === 'use' ? TIMEOUT_MS : ASK_EVERY,
+      after: request.kind === 'use' ? TIMEOUT_MS : RETRY_INTERVAL_MS,
     },
   ];
 }
@@ -97,7 +104,7 @@ function onReply(state: LeaseDriverState, id: number, reply: LeaseReply): Output
   const open = keysOf(state.open)
     .map((name) => state.open[name])
     .find((candidate) => candidate?.id === id);
-  // A renewal's answer changes nothing: whoever sleeps does not hear it either.
+  // Replies to renewals are ignored, as a paused client would not see them either.
   if (open === undefined) return [];
   const { operation } = open;
   switch (reply.kind) {
@@ -113,7 +120,7 @@ function onReply(state: LeaseDriverState, id: number, reply: LeaseReply): Output
     case 'released':
       return finish(state, operation.id, { class: 'ok', result: {} });
     case 'expired':
-      // Asked again, it may have been released by the first request.
+      // On a retry, the first request may already have released the lock.
       if (open.silence > 0) return finish(state, operation.id, { class: 'ok', result: {} });
       return finish(state, operation.id, { class: 'fail', error: LEASE_ERRORS.notHeld });
     case 'used':
@@ -140,7 +147,7 @@ function onTimer(state: LeaseDriverState, timer: string): Output[] {
   }
   const open = lookUp(state.open, name);
   if (open === undefined) return [];
-  open.silence += open.request.kind === 'use' ? TIMEOUT_MS : ASK_EVERY;
+  open.silence += open.request.kind === 'use' ? TIMEOUT_MS : RETRY_INTERVAL_MS;
   if (open.silence < TIMEOUT_MS) return sendRequest(state, open);
   const outcome = open.operation.kind === 'read' ? 'fail' : 'info';
   return finish(state, name, { class: outcome, error: LEASE_ERRORS.noAnswer });
@@ -150,7 +157,7 @@ function keepAlive({ knobs }: LeaseDriverState, lock: string): Output {
   return { kind: 'set-timer', timer: `renew-${lock}`, after: Math.floor(knobs.leaseMs / 3) };
 }
 
-/** A client that restarts is another: it does not know what it held. */
+/** A restarted client gets a new identity, because it has forgotten its locks. */
 function holderOf({ self, incarnation }: LeaseDriverState): string {
   return incarnation === 1 ? self : `${self}#${incarnation}`;
 }

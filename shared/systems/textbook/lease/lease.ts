@@ -1,12 +1,15 @@
 import { LEASE_ERRORS, leaseDriver } from './driver.ts';
-import { leaseService, placesOf } from './replica.ts';
+import { leaseService, rolesOf } from './replica.ts';
 import { STORE_ERRORS } from '../../common/store-words.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import type { SideMember, SideStatus, RunnableSystem } from '../../system.ts';
 
 const SOURCE = 'Kleppmann, "How to do distributed locking", 2016';
 
-/** A lock that is a lease, and a resource that checks its token, or does not. */
+/**
+ * A lease-based lock with optional fencing tokens. replica.ts has the lock service and the resource, and
+ * driver.ts the client.
+ */
 export const lease: RunnableSystem = {
   id: 'lease',
   family: 'textbook',
@@ -69,7 +72,7 @@ export const lease: RunnableSystem = {
 };
 
 function judge(members: readonly SideMember[], nodes: readonly NodeId[]): SideStatus {
-  const { service, resource } = placesOf(nodes);
+  const { service, resource } = rolesOf(nodes);
   const has = (node: NodeId) => members.some((member) => member.node === node);
   if (has(service) && has(resource))
     return {

@@ -10,21 +10,21 @@ import type { Lease, LeaseKnobs, LeaseReply, LeaseRequest, LeaseShape, LeaseStat
 type StepContext = StepContextOf<LeaseShape>;
 
 /**
- * A lock service and a resource that its lock is to guard, on two nodes (Kleppmann, "How to do distributed locking",
- * 2016). A lock is a lease: it ends by the clock of the service, whatever its holder does or believes. So with every
- * lease comes a token that grows, and the resource refuses a token older than one it has seen. Without that check a
- * holder that slept too long writes over its successor.
+ * A lock service and the resource that it guards, on two nodes (Kleppmann, "How to do distributed locking",
+ * 2016). A lock is a lease, which expires by the service's clock whether or not its holder notices. Each
+ * lease therefore has an increasing fencing token, and the resource rejects writes with a token older than
+ * one it has seen. Without that check, a holder that paused too long overwrites its successor's work.
  */
 export const leaseService: Protocol<LeaseShape> = {
   name: 'lease',
   channel: 'stream',
   connections: false,
-  // Nodes have nothing to say to each other.
+  // Replicas exchange no messages.
   streams: { lanes: 0, lane: () => null },
   init: ({ self, nodes, knobs }: Config<LeaseKnobs>, durable) => ({
     self,
     knobs,
-    ...placesOf(nodes),
+    ...rolesOf(nodes),
     disk: durable ?? { leases: {}, tokens: 0, data: {}, writers: {}, seen: 0 },
   }),
   step,
@@ -56,8 +56,8 @@ export const leaseService: Protocol<LeaseShape> = {
   },
 };
 
-/** The first node has the locks, the second the resource; one node alone has both. */
-export function placesOf(nodes: readonly NodeId[]): { service: NodeId; resource: NodeId } {
+/** The first node is the lock service and the second the resource. A single node is both. */
+export function rolesOf(nodes: readonly NodeId[]): { service: NodeId; resource: NodeId } {
   const [service = '', resource = service] = nodes;
   return { service, resource };
 }
@@ -73,7 +73,7 @@ function onRequest(ctx: StepContext, from: NodeId, id: number, request: LeaseReq
   if (answer !== null) reply(ctx, from, id, answer);
 }
 
-/** Null: what was asked is not here. */
+/** Returns null if this node does not have the role that the request needs. */
 function serve(ctx: StepContext, request: LeaseRequest): LeaseReply | null {
   const { self, service, resource } = ctx.state;
   switch (request.kind) {
@@ -81,9 +81,9 @@ function serve(ctx: StepContext, request: LeaseRequest): LeaseReply | null {
       return self === service ? acquire(ctx, request.lock, request.holder) : null;
     case 'renew':
     case 'release':
-      return self === service ? endOrRenew(ctx, request) : null;
+      return self === service ? releaseOrRenew(ctx, request) : null;
     case 'use':
-      return self === resource ? use(ctx, request) : null;
+      return self === resource ? accessResource(ctx, request) : null;
     default:
       return unreachable(request);
   }
@@ -103,8 +103,8 @@ function acquire(ctx: StepContext, lock: string, holder: string): LeaseReply {
   return { kind: 'granted', token };
 }
 
-/** A lease that ran out may be renewed as long as nobody else has asked for the lock. */
-function endOrRenew(
+/** An expired lease can still be renewed if no other client has acquired the lock. */
+function releaseOrRenew(
   ctx: StepContext,
   { kind, lock, token }: LeaseRequest & { kind: 'renew' | 'release' },
 ): LeaseReply {
@@ -118,7 +118,7 @@ function endOrRenew(
   return kind === 'release' ? { kind: 'released' } : { kind: 'granted', token };
 }
 
-function use(ctx: StepContext, { command, token }: LeaseRequest & { kind: 'use' }): LeaseReply {
+function accessResource(ctx: StepContext, { command, token }: LeaseRequest & { kind: 'use' }): LeaseReply {
   const { disk, knobs, resource } = ctx.state;
   if (isWrite(command) && token !== null && token < disk.seen) {
     if (knobs.checkTokens) {

@@ -4,7 +4,6 @@ import type { DriverShape } from '../../../sim/driver.ts';
 import type { Shape } from '../../../sim/protocol.ts';
 import type { Command, Effect, Entry } from '../../common/store.ts';
 
-/** A lock service and a resource: the types of protocol and driver, gathered. */
 export interface LeaseShape extends Shape {
   readonly knobs: LeaseKnobs;
   readonly state: LeaseState;
@@ -16,44 +15,46 @@ export interface LeaseShape extends Shape {
 }
 
 export type LeaseKnobs = {
-  /** How long a lock is its holder's without a word from it, by the lock service's clock. Milliseconds. */
+  /** How long a lease lasts without renewal, in milliseconds on the lock service's clock. */
   readonly leaseMs: number;
-  /** The resource refuses a token older than one it has seen. */
+  /** Whether the resource rejects writes with a token older than one it has seen. */
   readonly checkTokens: boolean;
 };
 
 export type LeaseState = {
   readonly self: NodeId;
   readonly knobs: LeaseKnobs;
-  /** The node of the lock service, and that of the resource. */
+  /** The nodes that run the lock service and the resource. */
   readonly service: NodeId;
   readonly resource: NodeId;
   readonly disk: LeaseDisk;
 };
 
 export type LeaseDisk = {
-  /** The lock service's part: who has which lock, and how many tokens were given. */
+  /** The lock service's state: the lease on each lock, and the number of tokens issued. */
   readonly leases: Table<Lease>;
   tokens: number;
-  /** The resource's part: what it holds, by key the token of the last writer that had one, and the newest of all. */
+  /**
+   * The resource's state: its data, the token of each key's last fenced write, and the highest token seen.
+   */
   readonly data: Table<Entry>;
   readonly writers: Table<number>;
   seen: number;
 };
 
-/** A client that asks again for what it has gets the same lease. */
+/** Acquiring is idempotent: the holder gets the same lease again. */
 export type Lease = { readonly holder: string; readonly token: number; readonly until: number };
 
 export type LeaseRequest =
   | { readonly kind: 'acquire'; readonly lock: string; readonly holder: string }
   | { readonly kind: 'renew' | 'release'; readonly lock: string; readonly token: number }
-  /** `token` null: the client holds no lock. */
+  /** `token` is null if the client holds no lock. */
   | { readonly kind: 'use'; readonly command: Command; readonly token: number | null };
 
 export type LeaseReply =
   | { readonly kind: 'granted'; readonly token: number }
   | { readonly kind: 'held' }
-  /** The answer to a release; and to a release or renewal of what is no longer this client's. */
+  /** `expired` answers a release or renewal of a lease that the client no longer holds. */
   | { readonly kind: 'released' | 'expired' }
   | { readonly kind: 'used'; readonly value: Stored; readonly applied: boolean }
   | { readonly kind: 'error'; readonly reason: (Effect & { kind: 'error' })['reason'] }
@@ -74,17 +75,17 @@ export type LeaseDriverState = {
   readonly service: NodeId;
   readonly resource: NodeId;
   requests: number;
-  /** Operations under way, by id. */
-  readonly open: Table<OpenUse>;
+  /** Pending operations, by operation ID. */
+  readonly open: Table<PendingOperation>;
   /** The tokens of the locks that this client believes it holds. */
   readonly held: Table<number>;
 };
 
-export type OpenUse = {
+export type PendingOperation = {
   readonly operation: Operation;
   readonly request: LeaseRequest;
-  /** The number of the request that is out for it. */
+  /** The ID of its current request. */
   id: number;
-  /** How long nobody has answered, milliseconds. */
+  /** The time without a response, in milliseconds. */
   silence: number;
 };

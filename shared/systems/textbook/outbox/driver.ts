@@ -22,7 +22,7 @@ export type OutboxDriverState = {
   requests: number;
 };
 
-/** The application at its own node's store: it always gets an answer. */
+/** An application that uses its local node's store, which always responds. */
 export const outboxDriver: Driver<OutboxDriverShape> = {
   init: ({ self }) => ({ self, open: {}, requests: 0 }),
   step,

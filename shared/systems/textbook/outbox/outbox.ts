@@ -6,7 +6,10 @@ import type { RunnableSystem } from '../../system.ts';
 
 const SOURCE = 'Richardson, "Pattern: Transactional outbox", microservices.io';
 
-/** Services that tell each other of what they have done: order and event in one write, a relay, and numbers. */
+/**
+ * The transactional outbox pattern, with deduplicating receivers. replica.ts has the protocol, and driver.ts
+ * the client.
+ */
 export const outbox: RunnableSystem = {
   ...availableSystem,
   id: 'outbox',

@@ -34,11 +34,11 @@ export interface OutboxShape extends Shape {
 }
 
 export type OutboxKnobs = {
-  /** How often the relay sends again what was not confirmed. Milliseconds. */
+  /** The relay's retry interval for unacknowledged events, in milliseconds. */
   readonly retryMs: number;
-  /** True if events are kept in the same store, and the same write, as what they tell of. */
+  /** Whether an event is stored atomically with the change that it announces. */
   readonly outbox: boolean;
-  /** True if receivers know events again by their numbers. */
+  /** Whether receivers drop duplicate events, by sequence number. */
   readonly deduplicate: boolean;
 };
 
@@ -51,16 +51,18 @@ export type OutboxState = {
 };
 
 export type OutboxDisk = {
-  /** The name under which this disk numbers its events: a lost one must not give numbers again. */
+  /**
+   * The sender ID of this disk. A replacement disk gets a new one, so that sequence numbers are never reused.
+   */
   readonly writer: string;
   events: number;
   readonly data: Table<Entry>;
-  /** By receiver: the events that it has not confirmed, oldest first. */
+  /** For each receiver, its unacknowledged events, oldest first. */
   readonly outbox: Table<readonly OutboxEvent[]>;
   readonly inbox: Inbox;
 };
 
-/** That something was done, as an instruction to do it, too: a like, an order, a message. */
+/** A change, such as a like or an order, as a command for the receivers to apply. */
 export type OutboxEvent = { readonly writer: string; readonly number: number; readonly command: Command };
 
 export type OutboxMessage =
@@ -70,14 +72,14 @@ export type OutboxMessage =
 type StepContext = StepContextOf<OutboxShape>;
 
 /**
- * A transactional outbox: a change and the events that tell others of it are one write to one store. A relay sends
- * the events until they are confirmed, also after a crash; receivers know those that come twice by their numbers.
- * Each event takes effect everywhere, once; in which order, nobody says. Without the outbox an event is sent once, and
- * gone with the message; without the numbers an event whose confirmation is lost counts twice.
+ * A transactional outbox: a change and the events that announce it are written atomically to one store. A
+ * relay resends events until they are acknowledged, even after a crash, and receivers drop duplicates by
+ * sequence number. Each event takes effect exactly once on every node, in no particular order. Without the
+ * outbox, a lost message loses the event. Without deduplication, a lost acknowledgement applies it twice.
  */
 export const outboxStore: Protocol<OutboxShape> = {
   name: 'outbox',
-  // Each event stands alone, as a request does that is given up without an answer: what a cut loses is the lesson.
+  // Events are independent requests with no transport-level retry, so that a partition visibly loses them.
   channel: 'datagram',
   connections: false,
   init: ({ self, nodes, knobs, incarnation }: Config<OutboxKnobs>, durable) => {
@@ -109,7 +111,7 @@ export const outboxStore: Protocol<OutboxShape> = {
 };
 
 const handlers: Handlers<OutboxShape, StepContext> = {
-  start: keepRelaying,
+  start: scheduleRelay,
   message: onMessage,
   timer: onRelayTimer,
   request: onRequest,
@@ -123,13 +125,13 @@ function step(state: OutboxState, input: Input<OutboxShape>, env: StepEnvironmen
 
 function onRequest(ctx: StepContext, from: NodeId, id: number, command: Command): void {
   const { others, disk, knobs } = ctx.state;
-  const effect = carryOut(disk, command);
+  const effect = applyCommand(disk, command);
   if (isWrite(command) && effect.kind === 'done') {
     const event: OutboxEvent = { writer: disk.writer, number: ++disk.events, command };
     if (knobs.outbox) for (const peer of others) disk.outbox[peer] = [...(disk.outbox[peer] ?? []), event];
     save(ctx);
     for (const peer of others) send(ctx, peer, { kind: 'event', event });
-    keepRelaying(ctx);
+    scheduleRelay(ctx);
   }
   reply(ctx, from, id, effect);
 }
@@ -143,7 +145,7 @@ function onEvent(ctx: StepContext, from: NodeId, event: OutboxEvent): void {
   const { self, disk, knobs } = ctx.state;
   const isNew = takeOnce(disk.inbox, event.writer, event.number);
   if (isNew || !knobs.deduplicate) {
-    carryOut(disk, event.command);
+    applyCommand(disk, event.command);
     if (!isNew) mark(ctx, 'conflict', `${self} carries out ${describeEvent(event)} again`);
     save(ctx);
   } else mark(ctx, 'repair', `${self} knows ${describeEvent(event)} already`);
@@ -153,9 +155,9 @@ function onEvent(ctx: StepContext, from: NodeId, event: OutboxEvent): void {
 function onConfirm(ctx: StepContext, from: NodeId, number: number): void {
   const { outbox } = ctx.state.disk;
   const waiting = lookUp(outbox, from);
-  const left = waiting?.filter((event) => event.number !== number) ?? [];
-  if (waiting === undefined || left.length === waiting.length) return;
-  if (left.length > 0) outbox[from] = left;
+  const remaining = waiting?.filter((event) => event.number !== number) ?? [];
+  if (waiting === undefined || remaining.length === waiting.length) return;
+  if (remaining.length > 0) outbox[from] = remaining;
   else delete outbox[from];
   save(ctx);
 }
@@ -167,18 +169,18 @@ function onRelayTimer(ctx: StepContext, timer: OutboxShape['timer']): void {
   for (const peer of keysOf(state.disk.outbox)) {
     for (const event of lookUp(state.disk.outbox, peer) ?? []) send(ctx, peer, { kind: 'event', event });
   }
-  keepRelaying(ctx);
+  scheduleRelay(ctx);
 }
 
-function keepRelaying(ctx: StepContext): void {
+function scheduleRelay(ctx: StepContext): void {
   const { state } = ctx;
   if (state.relaying || keysOf(state.disk.outbox).length === 0) return;
   state.relaying = true;
   setTimer(ctx, 'relay', state.knobs.retryMs);
 }
 
-/** A command that does not go with what is under its key here changes nothing. */
-function carryOut({ data }: OutboxDisk, command: Command): Effect {
+/** Applies a command. One that does not match the type of the key's value changes nothing. */
+function applyCommand({ data }: OutboxDisk, command: Command): Effect {
   const effect = execute(data, command);
   if (effect.kind === 'error' || effect.entry === undefined) return effect;
   if (effect.entry === null) delete data[command.key];

@@ -1,3 +1,5 @@
+// The view of a primary or replica, and one-line descriptions of its state and messages.
+
 import { unreachable } from '../../../base/assert.ts';
 import { canonical } from '../../../base/json.ts';
 import { keysOf, lookUp, selectKeys, type Table } from '../../../base/table.ts';
@@ -6,7 +8,6 @@ import { execute, valueOf, type Entry } from '../../common/store.ts';
 import { isPrimary } from './step-context.ts';
 import type { Message, PrimaryState, Reply, Request } from './types.ts';
 
-/** A node as it looks from outside. */
 export function view(state: PrimaryState, onlyKey?: string): ReplicaView {
   const { durable, holders, self, replicas } = state;
   const data: Table<DataView> = {};
@@ -40,7 +41,6 @@ function preparedOf({ durable: { prepared, data } }: PrimaryState): PreparedView
   });
 }
 
-/** One line about a message between nodes. */
 export function describeMessage(message: Message): string {
   switch (message.kind) {
     case 'heartbeat':
@@ -68,19 +68,16 @@ export function describeMessage(message: Message): string {
   }
 }
 
-/** One line about a node. */
 export function describeState(state: PrimaryState): string {
   const { term, changes, data } = state.durable;
   const role = isPrimary(state) ? 'primary' : `follows ${term.primary}`;
   return `${role} in epoch ${term.epoch}, ${changes} changes: ${describeData(data)}`;
 }
 
-/** One line about what a client asks. */
 export function describeRequest({ command, anyCopy }: Request): string {
   return `${command.kind} ${command.key}${anyCopy ? ' of any copy' : ''}`;
 }
 
-/** One line about what it is told. */
 export function describeReply(reply: Reply): string {
   switch (reply.kind) {
     case 'done':

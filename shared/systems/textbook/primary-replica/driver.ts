@@ -15,9 +15,13 @@ export interface PrimaryDriverShape extends DriverShape {
   readonly reply: Reply;
 }
 
-export type PrimaryDriverState = { readonly self: NodeId; requests: number; readonly open: Table<Open> };
+export type PrimaryDriverState = {
+  readonly self: NodeId;
+  requests: number;
+  readonly open: Table<PendingOperation>;
+};
 
-type Open = {
+type PendingOperation = {
   readonly operation: Operation;
   readonly command: Command;
   request: number;
@@ -25,11 +29,11 @@ type Open = {
   redirects: number;
 };
 
-/** How long a client waits for an answer, and how often it lets itself be sent on. */
+/** The request timeout, and the maximum number of redirects to follow. */
 const TIMEOUT_MS = 5000;
 const REDIRECTS_MAX = 3;
 
-/** The client's errors. Textbooks have none for these; they are ours. */
+/** The client's error messages. They are our own, since textbooks give none. */
 export const CLIENT_ERRORS = {
   noAnswer: 'no answer from the primary',
   lost: 'connection to the primary lost',
@@ -39,8 +43,8 @@ export const CLIENT_ERRORS = {
 type Output = DriverOutput<PrimaryDriverShape>;
 
 /**
- * The textbook's client: it asks the node it sits at, which knows who is primary and sends it on there. Reads
- * are answered by the node itself if it has a copy, unless they must be of the primary. It tries nothing twice.
+ * The textbook client. It sends requests to its local node, which redirects them to the primary. A local
+ * replica serves reads itself, unless they require the primary. The client never retries.
  */
 export const primaryDriver: Driver<PrimaryDriverShape> = {
   init: ({ self }) => ({ self, requests: 0, open: {} }),
@@ -61,17 +65,17 @@ function step(state: PrimaryDriverState, input: DriverInput<PrimaryDriverShape>)
     case 'reply':
       return onReply(state, input.id, input.reply);
     case 'timer': {
-      const open = input.timer.startsWith('wait-')
+      const pending = input.timer.startsWith('wait-')
         ? lookUp(state.open, input.timer.slice('wait-'.length))
         : undefined;
-      return open === undefined ? [] : fail(state, open, CLIENT_ERRORS.noAnswer);
+      return pending === undefined ? [] : fail(state, pending, CLIENT_ERRORS.noAnswer);
     }
     case 'disconnected':
       return keysOf(state.open).flatMap((id) => {
-        const open = state.open[id];
-        if (open?.asked !== input.from) return [];
-        if (input.refused === undefined) return fail(state, open, CLIENT_ERRORS.lost);
-        return finish(state, open, { class: 'fail', error: primaryDriver.refused(state.self) });
+        const pending = state.open[id];
+        if (pending?.asked !== input.from) return [];
+        if (input.refused === undefined) return fail(state, pending, CLIENT_ERRORS.lost);
+        return finish(state, pending, { class: 'fail', error: primaryDriver.refused(state.self) });
       });
     default:
       return unreachable(input);
@@ -80,45 +84,48 @@ function step(state: PrimaryDriverState, input: DriverInput<PrimaryDriverShape>)
 
 function startOperation(state: PrimaryDriverState, operation: Operation): Output[] {
   const command = commandOf(operation);
-  const open: Open = { operation, command, request: 0, asked: state.self, redirects: 0 };
-  state.open[operation.id] = open;
+  const pending: PendingOperation = { operation, command, request: 0, asked: state.self, redirects: 0 };
+  state.open[operation.id] = pending;
   return [
     { kind: 'set-timer', timer: `wait-${operation.id}`, after: TIMEOUT_MS },
-    sendRequest(state, open, state.self),
+    sendRequest(state, pending, state.self),
   ];
 }
 
-function sendRequest(state: PrimaryDriverState, open: Open, to: NodeId): Output {
-  open.request = ++state.requests;
-  open.asked = to;
-  const request: Request = { command: open.command, anyCopy: open.operation.options?.['from'] !== 'primary' };
-  return { kind: 'request', to, id: open.request, request };
+function sendRequest(state: PrimaryDriverState, pending: PendingOperation, to: NodeId): Output {
+  pending.request = ++state.requests;
+  pending.asked = to;
+  const request: Request = {
+    command: pending.command,
+    anyCopy: pending.operation.options?.['from'] !== 'primary',
+  };
+  return { kind: 'request', to, id: pending.request, request };
 }
 
 function onReply(state: PrimaryDriverState, id: number, reply: Reply): Output[] {
   const name = keysOf(state.open).find((candidate) => state.open[candidate]?.request === id);
-  const open = name === undefined ? undefined : state.open[name];
-  if (open === undefined) return [];
+  const pending = name === undefined ? undefined : state.open[name];
+  if (pending === undefined) return [];
   switch (reply.kind) {
     case 'done':
-      return finish(state, open, { class: 'ok', result: resultOf(open.operation, reply) });
+      return finish(state, pending, { class: 'ok', result: resultOf(pending.operation, reply) });
     case 'redirect':
-      if (++open.redirects <= REDIRECTS_MAX) return [sendRequest(state, open, reply.to)];
-      return finish(state, open, { class: 'fail', error: CLIENT_ERRORS.noPrimary });
+      if (++pending.redirects <= REDIRECTS_MAX) return [sendRequest(state, pending, reply.to)];
+      return finish(state, pending, { class: 'fail', error: CLIENT_ERRORS.noPrimary });
     case 'error':
-      return finish(state, open, { class: reply.class, error: reply.error });
+      return finish(state, pending, { class: reply.class, error: reply.error });
     default:
       return unreachable(reply);
   }
 }
 
-/** Nobody has answered: a read has failed, of a write nobody knows. */
-function fail(state: PrimaryDriverState, open: Open, error: string): Output[] {
-  return finish(state, open, { class: isWrite(open.command) ? 'info' : 'fail', error });
+/** Ends an operation without a response. A read has failed; a write's outcome is unknown. */
+function fail(state: PrimaryDriverState, pending: PendingOperation, error: string): Output[] {
+  return finish(state, pending, { class: isWrite(pending.command) ? 'info' : 'fail', error });
 }
 
-function finish(state: PrimaryDriverState, open: Open, outcome: Outcome): Output[] {
-  const { id } = open.operation;
+function finish(state: PrimaryDriverState, pending: PendingOperation, outcome: Outcome): Output[] {
+  const { id } = pending.operation;
   delete state.open[id];
   return [
     { kind: 'cancel-timer', timer: `wait-${id}` },

@@ -1,3 +1,7 @@
+// Primary-backup replication. Start at replica.ts, which dispatches messages. writes.ts has the write path,
+// roles.ts heartbeats, failover and resynchronisation, and driver.ts the client. single-copy.ts reuses them
+// without replicas.
+
 import { CLIENT_ERRORS, primaryDriver } from './driver.ts';
 import { primary } from './replica.ts';
 import { ERRORS } from './writes.ts';
@@ -6,7 +10,7 @@ import type { Knobs, SideMember, SideStatus, RunnableSystem } from '../../system
 
 const OURS = 'our own choice';
 
-/** One primary and its replicas, as textbooks draw them for a bank. */
+/** One primary and its replicas, as in the textbook's bank example. */
 export const primaryReplica: RunnableSystem = {
   id: 'primary-replica',
   family: 'textbook',
@@ -142,7 +146,7 @@ function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: 
     const text = 'The primary is unreachable: writes fail, and reads from replicas may be stale.';
     return { state: 'no-quorum', leader, text };
   }
-  const needed = neededFor(knobs, nodes.length);
+  const needed = acksNeeded(knobs, nodes.length);
   if (members.length - 1 < needed) {
     const text = `${leader} is primary and reaches ${members.length - 1} of the ${needed} replicas it needs: writes fail.`;
     return { state: 'no-quorum', leader, text };
@@ -150,12 +154,12 @@ function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: 
   return { state: 'quorum', leader, text: `Writes are accepted; ${leader} is primary.` };
 }
 
-function neededFor(knobs: Knobs, nodes: number): number {
+function acksNeeded(knobs: Knobs, nodes: number): number {
   if (knobs['mode'] === 'asynchronous') return 0;
   return knobs['mode'] === 'synchronous' ? nodes - 1 : Math.min(Number(knobs['acks']), nodes - 1);
 }
 
-/** Of several that think they are, the one of the latest epoch. */
+/** The primary among these nodes. If several claim the role, the one with the highest epoch. */
 function primaryOf(members: readonly SideMember[]): NodeId | null {
   let found: SideMember | null = null;
   for (const member of members) {

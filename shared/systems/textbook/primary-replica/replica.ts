@@ -3,17 +3,27 @@ import { keysOf } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../../sim/protocol.ts';
 import { describeMessage, describeState, view } from './describe.ts';
-import { beat, follow, lags, onCatchUp, onCopy, onStand, onVote, onWatch, watch } from './roles.ts';
+import {
+  sendHeartbeat,
+  adoptTerm,
+  lags,
+  onCatchUp,
+  onSnapshot,
+  onVoteRequest,
+  onVote,
+  onFailoverTimer,
+  resetFailoverTimer,
+} from './roles.ts';
 import { save, send, dispatchInput, type Handlers } from '../../common/step-context.ts';
-import { isPrimary, mark, put, sameTerm, type StepContext } from './step-context.ts';
+import { isPrimary, mark, applyChange, sameTerm, type StepContext } from './step-context.ts';
 import type { Durable, Message, PrimaryKnobs, PrimaryShape, PrimaryState, Timer } from './types.ts';
 import { onPrepare, onPrepared, onPrepareTimeout, onRequest } from './writes.ts';
 
 /**
- * One primary and its replicas, as in the textbook's bank: the primary prepares a write at its replicas, commits
- * when enough have promised, and gives up otherwise. The lesson: safety takes three things together, promises of
- * enough replicas, a majority's choice of the one with the most data, and epochs that fence off the old primary.
- * Each can be left out.
+ * Primary-backup replication, as in the textbook's bank example. The primary prepares a write on its
+ * replicas, commits once enough have acknowledged, and aborts otherwise. Safety needs three things together:
+ * enough acknowledgements, a majority election of the most up-to-date replica, and epochs that fence off the
+ * old primary. The settings can turn off the first two.
  */
 export const primary: Protocol<PrimaryShape> = {
   name: 'primary',
@@ -28,7 +38,7 @@ export const primary: Protocol<PrimaryShape> = {
   describeState,
 };
 
-/** A single copy at the first node, which all others ask. */
+/** The same protocol with a single copy on the first node. All other nodes redirect to it. */
 export const single: Protocol<PrimaryShape> = {
   ...primary,
   name: 'single',
@@ -74,7 +84,7 @@ function init(
   };
 }
 
-/** The last sign of life is enough. */
+/** Only the latest queued heartbeat, heartbeat reply or catch-up request needs to be sent. */
 function repeats({ kind }: Message, earlier: Message): boolean {
   return kind === earlier.kind && (kind === 'heartbeat' || kind === 'heartbeat-ok' || kind === 'catch-up');
 }
@@ -97,52 +107,53 @@ function start(ctx: StepContext): void {
   const { state, now } = ctx;
   state.heardAt = now;
   if (!isPrimary(state)) {
-    watch(ctx);
+    resetFailoverTimer(ctx);
     return;
   }
   for (const node of state.holders) if (node !== state.self) state.replicas[node] = now;
   if (state.holders.length > 1) mark(ctx, 'leader', 'is the primary');
-  beat(ctx);
+  sendHeartbeat(ctx);
 }
 
 function onTimer(ctx: StepContext, timer: Timer): void {
   if (timer === 'heartbeat') {
-    if (isPrimary(ctx.state)) beat(ctx);
-  } else if (timer === 'watch') onWatch(ctx);
+    if (isPrimary(ctx.state)) sendHeartbeat(ctx);
+  } else if (timer === 'watch') onFailoverTimer(ctx);
   else if (timer.startsWith('prepare-')) onPrepareTimeout(ctx, Number(timer.slice('prepare-'.length)));
 }
 
 function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
-  if (message.kind === 'stand') onStand(ctx, from, message);
+  if (message.kind === 'stand') onVoteRequest(ctx, from, message);
   else if (message.kind === 'vote') onVote(ctx, from, message.epoch);
   else if (message.kind === 'catch-up') {
     if (isPrimary(ctx.state)) onCatchUp(ctx, from);
-  } else if (message.kind === 'heartbeat-ok' || message.kind === 'prepared') onAnswer(ctx, from, message);
-  else onOrder(ctx, from, message);
+  } else if (message.kind === 'heartbeat-ok' || message.kind === 'prepared')
+    onReplicaResponse(ctx, from, message);
+  else onPrimaryMessage(ctx, from, message);
 }
 
-/** A replica answers its primary; or says, to one that was replaced, in which term. */
-function onAnswer(
+/** Handles a replica's response. A newer term in it tells a deposed primary to step down. */
+function onReplicaResponse(
   ctx: StepContext,
   from: NodeId,
   message: Message & { kind: 'heartbeat-ok' | 'prepared' },
 ): void {
   const { state } = ctx;
-  follow(ctx, message.term);
+  adoptTerm(ctx, message.term);
   if (!isPrimary(state) || !sameTerm(message.term, state.durable.term)) return;
   state.replicas[from] = ctx.now;
   if (message.kind === 'prepared') onPrepared(ctx, from, message.id);
 }
 
-/** Takes a message that only a primary sends. One that was replaced is told so, and not obeyed. */
-function onOrder(
+/** Handles a message from a primary. A deposed primary is ignored and told the current term. */
+function onPrimaryMessage(
   ctx: StepContext,
   from: NodeId,
   message: Message & { kind: 'heartbeat' | 'prepare' | 'abort' | 'commit' | 'copy' },
 ): void {
   const { state } = ctx;
   const { durable } = state;
-  follow(ctx, message.term);
+  adoptTerm(ctx, message.term);
   if (!sameTerm(message.term, durable.term)) {
     send(ctx, from, { kind: 'heartbeat-ok', term: durable.term });
     return;
@@ -151,14 +162,14 @@ function onOrder(
   if (!state.holders.includes(state.self)) return;
   switch (message.kind) {
     case 'heartbeat':
-      watch(ctx);
+      resetFailoverTimer(ctx);
       send(ctx, from, { kind: 'heartbeat-ok', term: durable.term });
       if (lags(state, message.term, message.changes) || durable.latest < message.begun)
         send(ctx, from, { kind: 'catch-up' });
-      else forgetPromises(ctx, message.pending);
+      else dropAbortedWrites(ctx, message.pending);
       return;
     case 'prepare':
-      // A candidate is measured by its latest promise alone, so none may be missing before it.
+      // Elections compare only the last prepared ID, so a replica must not have gaps before it.
       if (!sameTerm(durable.history, message.term) || durable.latest < message.id - 1)
         send(ctx, from, { kind: 'catch-up' });
       else onPrepare(ctx, from, message);
@@ -171,19 +182,19 @@ function onOrder(
       if (lags(state, message.term, message.changes - 1)) send(ctx, from, { kind: 'catch-up' });
       else if (durable.changes === message.changes - 1) {
         delete durable.prepared[String(message.id)];
-        put(ctx, message.key, message.entry);
+        applyChange(ctx, message.key, message.entry);
       }
       return;
     case 'copy':
-      onCopy(ctx, from, message);
+      onSnapshot(ctx, from, message);
       return;
     default:
       unreachable(message);
   }
 }
 
-/** Writes that the primary no longer waits for were given up: it has said so, or crashed. */
-function forgetPromises(ctx: StepContext, pending: readonly number[]): void {
+/** Drops prepared writes that the primary no longer has pending, because it aborted them or crashed. */
+function dropAbortedWrites(ctx: StepContext, pending: readonly number[]): void {
   const { prepared } = ctx.state.durable;
   for (const id of keysOf(prepared)) {
     if (pending.includes(Number(id))) continue;

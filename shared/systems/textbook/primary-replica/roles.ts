@@ -1,36 +1,49 @@
+// Heartbeats, failure detection, elections, and resynchronising a replica with its primary.
+
 import { canonical } from '../../../base/json.ts';
 import { keysOf, lookUp, type Table } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import { execute, type Entry } from '../../common/store.ts';
 import { close, save, send, setTimer } from '../../common/step-context.ts';
-import { isLater, isPrimary, mark, put, sameTerm, sendAll, type StepContext } from './step-context.ts';
+import {
+  isLater,
+  isPrimary,
+  mark,
+  applyChange,
+  sameTerm,
+  sendAll,
+  type StepContext,
+} from './step-context.ts';
 import type { Message, PrimaryState, Term } from './types.ts';
-import { giveUpAll, pendingIds } from './writes.ts';
+import { abortAllWrites, pendingIds } from './writes.ts';
 
-/** Replicas that come later among the nodes wait this much longer, so that not all stand at once. Milliseconds. */
-const STAGGER = 300;
+/**
+ * The extra failover timeout per position in the node list, in milliseconds, so that candidates do not start
+ * together.
+ */
+const STAGGER_MS = 300;
 
-/** Somebody is primary in a later term: this node follows, and throws away what it alone has. */
-export function follow(ctx: StepContext, term: Term): void {
+/** Adopts a later term, if `term` is one. A deposed primary aborts its pending writes. */
+export function adoptTerm(ctx: StepContext, term: Term): void {
   const { state } = ctx;
   const { durable } = state;
   if (!isLater(state, term, durable.term)) return;
   const wasPrimary = isPrimary(state);
-  // In its own term: in the new one the same number can be a write of the new primary.
-  if (wasPrimary) giveUpAll(ctx);
+  // Abort under the old term: in the new one, the same IDs may belong to the new primary's writes.
+  if (wasPrimary) abortAllWrites(ctx);
   durable.term = term;
   save(ctx);
   state.votes = null;
   state.heardAt = ctx.now;
   if (wasPrimary) mark(ctx, 'role', `is replaced as primary by ${term.primary}`);
-  watch(ctx);
+  resetFailoverTimer(ctx);
 }
 
-/** A replica's turn to look whether its primary is still there. */
-export function onWatch(ctx: StepContext): void {
+/** The failover timer: starts an election if the primary has been silent for too long. */
+export function onFailoverTimer(ctx: StepContext): void {
   const { state, now } = ctx;
   if (isPrimary(state) || state.knobs.failover === 'manual') return;
-  watch(ctx);
+  resetFailoverTimer(ctx);
   if (now - state.heardAt < state.knobs.failoverAfter) return;
   const epoch = Math.max(state.durable.term.epoch, state.durable.votedEpoch) + 1;
   state.durable.votedEpoch = epoch;
@@ -38,16 +51,17 @@ export function onWatch(ctx: StepContext): void {
   state.votes = { [state.self]: true };
   mark(ctx, 'suspect', `no longer hears ${state.durable.term.primary}`);
   if (state.knobs.majority) {
-    sendAll(ctx, { kind: 'stand', epoch, history: state.durable.history, reached: reached(state) });
+    sendAll(ctx, { kind: 'stand', epoch, history: state.durable.history, reached: lastWriteId(state) });
   }
   promoteIfElected(ctx);
 }
 
 /**
- * Votes for a replica that has no less than this one, unless the primary is heard. From then on it obeys no earlier
- * one: what it promised there would be missing at the replica, which may be told late that it was elected.
+ * Votes for a candidate that is at least as up to date, unless the primary is still heard. The voter then
+ * ignores earlier terms: a write that it acknowledged there would be missing on the candidate, which may
+ * learn of its election late.
  */
-export function onStand(
+export function onVoteRequest(
   ctx: StepContext,
   from: NodeId,
   { epoch, history, reached: theirs }: Message & { kind: 'stand' },
@@ -57,7 +71,7 @@ export function onStand(
   const hearsPrimary = isPrimary(state) || now - state.heardAt < state.knobs.failoverAfter;
   if (hearsPrimary || epoch <= Math.max(durable.votedEpoch, durable.term.epoch)) return;
   const isBehind = sameTerm(history, durable.history)
-    ? theirs < reached(state)
+    ? theirs < lastWriteId(state)
     : isLater(state, durable.history, history);
   if (isBehind) return;
   durable.votedEpoch = epoch;
@@ -73,7 +87,7 @@ export function onVote(ctx: StepContext, from: NodeId, epoch: number): void {
   promoteIfElected(ctx);
 }
 
-/** Sends everything: data, and what is prepared and may yet be committed. */
+/** Sends a full snapshot: the data, and the prepared writes that may still commit. */
 export function onCatchUp(ctx: StepContext, to: NodeId): void {
   const { term, changes, begun, data } = ctx.state.durable;
   const { pending } = ctx.state;
@@ -86,36 +100,36 @@ export function onCatchUp(ctx: StepContext, to: NodeId): void {
   send(ctx, to, { kind: 'copy', term, changes, begun, data: { ...data }, prepared });
 }
 
-/** Takes over the primary's data in place of its own, and promises what is prepared. */
-export function onCopy(ctx: StepContext, from: NodeId, copy: Message & { kind: 'copy' }): void {
+/** Replaces this replica's data with the primary's snapshot, and acknowledges the prepared writes in it. */
+export function onSnapshot(ctx: StepContext, from: NodeId, snapshot: Message & { kind: 'copy' }): void {
   const { durable } = ctx.state;
-  const isOld = copy.changes < durable.changes || copy.begun < durable.latest;
-  if (sameTerm(durable.history, copy.term) && isOld) return;
-  if (!sameTerm(durable.history, copy.term)) {
-    const lost = keysOf({ ...durable.data, ...copy.data }).filter(
+  const isOld = snapshot.changes < durable.changes || snapshot.begun < durable.latest;
+  if (sameTerm(durable.history, snapshot.term) && isOld) return;
+  if (!sameTerm(durable.history, snapshot.term)) {
+    const lost = keysOf({ ...durable.data, ...snapshot.data }).filter(
       (key) =>
-        lookUp(durable.data, key) !== undefined && textAt(durable.data, key) !== textAt(copy.data, key),
+        lookUp(durable.data, key) !== undefined && textAt(durable.data, key) !== textAt(snapshot.data, key),
     );
     if (lost.length > 0) mark(ctx, 'rollback', `drops its own ${lost.join(', ')} for the data of ${from}`);
   }
-  durable.history = copy.term;
-  durable.changes = copy.changes;
-  durable.latest = copy.begun;
-  durable.data = { ...copy.data };
+  durable.history = snapshot.term;
+  durable.changes = snapshot.changes;
+  durable.latest = snapshot.begun;
+  durable.data = { ...snapshot.data };
   for (const id of keysOf(durable.prepared)) delete durable.prepared[id];
-  for (const id of keysOf(copy.prepared)) {
-    const command = copy.prepared[id];
+  for (const id of keysOf(snapshot.prepared)) {
+    const command = snapshot.prepared[id];
     if (command === undefined) continue;
     durable.prepared[id] = command;
-    send(ctx, from, { kind: 'prepared', term: copy.term, id: Number(id) });
+    send(ctx, from, { kind: 'prepared', term: snapshot.term, id: Number(id) });
   }
   save(ctx);
 }
 
-export function watch(ctx: StepContext): void {
+export function resetFailoverTimer(ctx: StepContext): void {
   const { state } = ctx;
   if (state.knobs.failover === 'manual') return;
-  const stagger = state.holders.indexOf(state.self) * STAGGER;
+  const stagger = state.holders.indexOf(state.self) * STAGGER_MS;
   setTimer(ctx, 'watch', state.knobs.failoverAfter + stagger);
 }
 
@@ -129,22 +143,22 @@ function promoteIfElected(ctx: StepContext): void {
   durable.term = { epoch: durable.votedEpoch, primary: state.self };
   durable.history = durable.term;
   durable.begun = durable.latest;
-  // Commands that were prepared may have been acknowledged: they are kept.
+  // Apply the prepared writes, because the old primary may have acknowledged them to clients.
   for (const id of pendingIds(durable.prepared)) {
     const command = lookUp(durable.prepared, String(id));
     delete durable.prepared[String(id)];
     const effect = command === undefined ? null : execute(durable.data, command);
     if (command === undefined || effect?.kind !== 'done' || effect.entry === undefined) continue;
-    put(ctx, command.key, effect.entry);
+    applyChange(ctx, command.key, effect.entry);
   }
   for (const node of holders) if (node !== state.self && node !== old) state.replicas[node] = now;
   save(ctx);
   mark(ctx, 'leader', `takes over as primary from ${old}`);
-  beat(ctx);
+  sendHeartbeat(ctx);
 }
 
-/** Shows everybody that the primary is there, and how far it is. */
-export function beat(ctx: StepContext): void {
+/** Sends a heartbeat with the primary's position to all nodes, and schedules the next. */
+export function sendHeartbeat(ctx: StepContext): void {
   const { nodes, self, durable, pending } = ctx.state;
   const { term, changes, begun } = durable;
   const message: Message = { kind: 'heartbeat', term, changes, begun, pending: pendingIds(pending) };
@@ -154,8 +168,8 @@ export function beat(ctx: StepContext): void {
 }
 
 /**
- * Over a connection that was silent for too long a replica would hear of a heal late. PostgreSQL closes such ones, too
- * (`wal_sender_timeout`).
+ * Closes the connections to silent replicas, because TCP's backoff would delay their recovery after a
+ * partition. PostgreSQL does the same (`wal_sender_timeout`).
  */
 function closeSilent(ctx: StepContext): void {
   const { self, holders, replicas, knobs } = ctx.state;
@@ -170,12 +184,15 @@ function textAt(data: Readonly<Table<Entry>>, key: string): string {
   return canonical(lookUp(data, key) ?? null);
 }
 
-/** The latest write that this node has done or promised. Without promises writes are counted by what they changed. */
-function reached({ durable }: PrimaryState): number {
+/**
+ * The last write that this node applied or prepared. Asynchronous writes have no IDs, so changes are counted
+ * too.
+ */
+function lastWriteId({ durable }: PrimaryState): number {
   return Math.max(durable.latest, durable.changes);
 }
 
-/** True if a replica lacks something that its primary has. */
+/** True if this replica is behind its primary, or has data from another term. */
 export function lags({ durable }: PrimaryState, term: Term, changes: number): boolean {
   return !sameTerm(durable.history, term) || durable.changes < changes;
 }

@@ -3,7 +3,10 @@ import { single } from './replica.ts';
 import { ERRORS } from './writes.ts';
 import type { SideMember, SideStatus, RunnableSystem } from '../../system.ts';
 
-/** What "CA" can only mean: one machine has the data. There is nothing to partition, and nothing to fall back on. */
+/**
+ * The only thing that "CA" can mean: one machine holds the data, with no replicas to disagree or to fail over
+ * to.
+ */
 export const singleCopy: RunnableSystem = {
   id: 'single-copy',
   family: 'textbook',

@@ -22,14 +22,17 @@ export function sameTerm(a: Term, b: Term): boolean {
   return a.epoch === b.epoch && a.primary === b.primary;
 }
 
-/** True if `a` comes after `b`: by epoch, and in one epoch the primary that comes first among the nodes. */
+/**
+ * True if term `a` supersedes `b`: it has a higher epoch, or the same epoch and a primary earlier in the node
+ * list.
+ */
 export function isLater(state: PrimaryState, a: Term, b: Term): boolean {
   if (a.epoch !== b.epoch) return a.epoch > b.epoch;
   return state.holders.indexOf(a.primary) < state.holders.indexOf(b.primary);
 }
 
-/** Puts one change into the data. */
-export function put(ctx: StepContext, key: string, entry: Entry | null): void {
+/** Applies one change to the data. */
+export function applyChange(ctx: StepContext, key: string, entry: Entry | null): void {
   const { durable } = ctx.state;
   if (entry === null) delete durable.data[key];
   else durable.data[key] = entry;

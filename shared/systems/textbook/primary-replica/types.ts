@@ -14,42 +14,42 @@ export interface PrimaryShape extends Shape {
 }
 
 export type PrimaryKnobs = {
-  /** Before a write is acknowledged: all replicas have it, `acks` of them have it, or nobody else. */
+  /** Which replicas must have a write before it is acknowledged: all, `acks` of them, or none. */
   readonly mode: 'synchronous' | 'semi-synchronous' | 'asynchronous';
   readonly acks: number;
-  /** With `automatic` replicas replace a primary that they do not hear. */
+  /** With `automatic`, replicas replace a primary that they cannot hear. */
   readonly failover: 'manual' | 'automatic';
-  /** True if a majority of all nodes has to agree to that. */
+  /** Whether a failover needs the votes of a majority. */
   readonly majority: boolean;
   readonly heartbeat: number;
-  /** How long a replica waits for its primary, and a primary for its replicas. Milliseconds. */
+  /** How long a primary or replica may be silent before it counts as down, in milliseconds. */
   readonly failoverAfter: number;
   readonly prepareTimeout: number;
 };
 
 export type Timer = 'heartbeat' | 'watch' | `prepare-${number}`;
 
-/** How far a history is. The greater epoch has it; of one epoch the node that comes first. */
+/** A primary's period of office. Without majority elections, two primaries can have the same epoch. */
 export type Term = { readonly epoch: number; readonly primary: NodeId };
 
 export type Durable = {
   term: Term;
-  /** The latest epoch in which this node voted or stood. */
+  /** The latest epoch in which this node voted or was a candidate. */
   votedEpoch: number;
-  /** The history that the data is of, and how many changes of it are in. */
+  /** The term that the data belongs to, and the number of changes applied. */
   history: Term;
   changes: number;
-  /** The latest write of that history that this node has done or promised. None is missing before it. */
+  /** The ID of the last write that this node applied or prepared. It has no gaps before that. */
   latest: number;
-  /** The latest write that this node has begun as the primary of that history. */
+  /** The ID of the last write that this node started as primary. */
   begun: number;
   data: Table<Entry>;
-  /** Commands that the primary is about to carry out, by their ids there: promised, and not yet done. */
+  /** Writes that are prepared but not yet committed, by their ID at the primary. */
   readonly prepared: Table<Command>;
 };
 
-/** A write that waits for replicas. */
-export type Pending = {
+/** A write that awaits the replicas' acknowledgements. */
+export type PendingWrite = {
   readonly to: NodeId;
   readonly request: number;
   readonly command: Command;
@@ -59,21 +59,21 @@ export type Pending = {
 export type PrimaryState = {
   readonly self: NodeId;
   readonly nodes: readonly NodeId[];
-  /** The nodes with a copy; all others only send clients on. */
+  /** The nodes that store the data. The others only redirect clients. */
   readonly holders: readonly NodeId[];
   readonly knobs: PrimaryKnobs;
   readonly durable: Durable;
-  /** When a node last heard the primary. */
+  /** When this node last heard from the primary. */
   heardAt: number;
-  /** When the primary last heard each replica. */
+  /** On the primary: when it last heard from each replica. */
   readonly replicas: Table<number>;
-  readonly pending: Table<Pending>;
-  /** Votes for this node while it stands. */
+  readonly pending: Table<PendingWrite>;
+  /** The votes received while this node is a candidate. */
   votes: Table<true> | null;
 };
 
 export type Message =
-  /** `pending`: the writes that are still prepared; replicas forget all others. */
+  /** `pending` lists the writes still awaiting commit. Replicas drop any others that they have prepared. */
   | {
       readonly kind: 'heartbeat';
       readonly term: Term;
@@ -88,7 +88,7 @@ export type Message =
   | {
       readonly kind: 'commit';
       readonly term: Term;
-      /** The prepared write that this is, if it was prepared. */
+      /** The ID of the prepared write, or 0 if it needed no prepare phase. */
       readonly id: number;
       readonly changes: number;
       readonly key: string;
@@ -103,11 +103,11 @@ export type Message =
       readonly data: Readonly<Table<Entry>>;
       readonly prepared: Readonly<Table<Command>>;
     }
-  /** `reached`: the latest write that was done or promised. */
+  /** A vote request. `reached` is the candidate's last applied or prepared write. */
   | { readonly kind: 'stand'; readonly epoch: number; readonly history: Term; readonly reached: number }
   | { readonly kind: 'vote'; readonly epoch: number };
 
-/** `anyCopy`: the answer may be old. */
+/** `anyCopy` allows a replica to serve the read, which may then be stale. */
 export type Request = { readonly command: Command; readonly anyCopy: boolean };
 
 export type Reply =

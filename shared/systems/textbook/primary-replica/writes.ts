@@ -3,16 +3,16 @@ import type { NodeId } from '../../../sim/operation.ts';
 import { execute, isWrite, type Command } from '../../common/store.ts';
 import { STORE_ERRORS } from '../../common/store-words.ts';
 import { reply, save, send, setTimer } from '../../common/step-context.ts';
-import { isPrimary, put, sendAll, type StepContext } from './step-context.ts';
-import type { Message, Pending, PrimaryState, Reply, Request } from './types.ts';
+import { isPrimary, applyChange, sendAll, type StepContext } from './step-context.ts';
+import type { Message, PendingWrite, PrimaryState, Reply, Request } from './types.ts';
 
-/** The errors of the textbook's code, and ours where it has none. */
+/** The textbook's error message, plus our own for the cases that it omits. */
 export const ERRORS = {
   unavailable: 'Service temporarily unavailable. Please try again.',
   ...STORE_ERRORS,
 } as const;
 
-/** A client asks this node: the primary does everything, a replica answers reads of any copy. */
+/** Handles a client request. The primary serves all requests, and a replica serves `anyCopy` reads. */
 export function onRequest(
   ctx: StepContext,
   to: NodeId,
@@ -27,15 +27,15 @@ export function onRequest(
   }
   const needed = acksNeeded(state);
   if (!isWrite(command) || needed === 0) {
-    reply(ctx, to, request, carryOut(ctx, command, 0));
+    reply(ctx, to, request, commit(ctx, command, 0));
     return;
   }
   if (reachable(state, ctx.now) < needed) {
-    // Nothing has been begun: the write is certainly not done.
+    // Nothing has been sent yet, so the write has definitely failed.
     reply(ctx, to, request, { kind: 'error', class: 'fail', error: ERRORS.unavailable });
     return;
   }
-  // Kept on the disk: after a restart the same number would stand for another write.
+  // Persisted, so that IDs are not reused after a restart.
   const id = ++state.durable.begun;
   save(ctx);
   state.pending[String(id)] = { to, request, command, acks: {} };
@@ -43,7 +43,7 @@ export function onRequest(
   setTimer(ctx, `prepare-${id}`, state.knobs.prepareTimeout);
 }
 
-/** A replica promises to write what the primary will say. */
+/** A replica stores the write durably and acknowledges it. */
 export function onPrepare(
   ctx: StepContext,
   from: NodeId,
@@ -61,30 +61,32 @@ export function onPrepared(ctx: StepContext, from: NodeId, id: number): void {
   const pending = lookUp(state.pending, String(id));
   if (pending === undefined) return;
   pending.acks[from] = true;
-  settle(ctx);
+  commitReady(ctx);
 }
 
-/** Too few replicas have promised: the write is given up, though one of them may yet be promoted with it. */
+/**
+ * Aborts a write with too few acknowledgements. A replica that prepared it may still apply it if promoted.
+ */
 export function onPrepareTimeout(ctx: StepContext, id: number): void {
   const pending = lookUp(ctx.state.pending, String(id));
   if (pending === undefined) return;
-  giveUp(ctx, id, pending);
-  settle(ctx);
+  abortWrite(ctx, id, pending);
+  commitReady(ctx);
 }
 
-/** The ids of the writes that wait, in the order in which they came. */
+/** The IDs of the pending writes, in arrival order. */
 export function pendingIds(pending: object): number[] {
   return keysOf(pending)
     .map(Number)
     .sort((a, b) => a - b);
 }
 
-/** This node is no primary any more: nobody can tell what becomes of the writes that wait. */
-export function giveUpAll(ctx: StepContext): void {
+/** Aborts all pending writes when the primary is deposed. Their outcome is unknown. */
+export function abortAllWrites(ctx: StepContext): void {
   const { pending } = ctx.state;
   for (const id of keysOf(pending)) {
     const waiting = pending[id];
-    if (waiting !== undefined) giveUp(ctx, Number(id), waiting);
+    if (waiting !== undefined) abortWrite(ctx, Number(id), waiting);
   }
 }
 
@@ -100,36 +102,36 @@ export function acksNeeded({ knobs, holders }: PrimaryState): number {
   }
 }
 
-/** Replicas heard from lately. */
+/** The number of replicas heard from recently. */
 export function reachable({ replicas, knobs }: PrimaryState, now: number): number {
   return keysOf(replicas).filter((node) => now - (replicas[node] ?? 0) <= knobs.failoverAfter).length;
 }
 
-/** Commits what enough replicas have promised, in the order of the promises: a later primary would do the same. */
-function settle(ctx: StepContext): void {
+/** Commits the writes that have enough acknowledgements, in ID order, as a promoted replica would. */
+function commitReady(ctx: StepContext): void {
   const { state } = ctx;
   for (const id of pendingIds(state.pending)) {
     const pending = lookUp(state.pending, String(id));
     if (pending === undefined || keysOf(pending.acks).length < acksNeeded(state)) return;
-    end(ctx, id);
-    reply(ctx, pending.to, pending.request, carryOut(ctx, pending.command, id));
+    removePending(ctx, id);
+    reply(ctx, pending.to, pending.request, commit(ctx, pending.command, id));
   }
 }
 
-function giveUp(ctx: StepContext, id: number, { to, request }: Pending): void {
+function abortWrite(ctx: StepContext, id: number, { to, request }: PendingWrite): void {
   const { durable, knobs } = ctx.state;
-  end(ctx, id);
+  removePending(ctx, id);
   sendAll(ctx, { kind: 'abort', term: durable.term, id });
   const outcome = knobs.failover === 'automatic' ? 'info' : 'fail';
   reply(ctx, to, request, { kind: 'error', class: outcome, error: ERRORS.unavailable });
 }
 
-function end(ctx: StepContext, id: number): void {
+function removePending(ctx: StepContext, id: number): void {
   delete ctx.state.pending[String(id)];
   ctx.outputs.push({ kind: 'cancel-timer', timer: `prepare-${id}` });
 }
 
-function carryOut(ctx: StepContext, command: Command, id: number): Reply {
+function commit(ctx: StepContext, command: Command, id: number): Reply {
   const { durable } = ctx.state;
   const effect = execute(durable.data, command);
   if (id > 0) {
@@ -137,7 +139,7 @@ function carryOut(ctx: StepContext, command: Command, id: number): Reply {
     save(ctx);
   }
   if (effect.kind === 'done' && effect.entry !== undefined) {
-    put(ctx, command.key, effect.entry);
+    applyChange(ctx, command.key, effect.entry);
     const { term, changes } = durable;
     sendAll(ctx, { kind: 'commit', term, id, changes, key: command.key, entry: effect.entry });
   } else if (id > 0) sendAll(ctx, { kind: 'abort', term: durable.term, id });

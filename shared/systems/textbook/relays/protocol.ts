@@ -3,13 +3,16 @@ import type { Protocol } from '../../../sim/protocol.ts';
 import { describeKeys } from '../../common/hubs/messages.ts';
 import { sharedTableViewer } from '../../common/hubs/shared-table.ts';
 import { withHubs } from '../../common/hubs/with-hubs.ts';
-import { availableStore, viewOfHeld, type MeetingRules } from '../available-replica.ts';
+import { availableStore, viewOfHeld, type ConflictRules } from '../available-replica.ts';
 import { relayRole } from './relay.ts';
 import { relayedRole } from './relayed.ts';
 import type { Upload } from './rows.ts';
 
-/** An available store whose nodes can replicate through a few relays, as CouchDB's mobile clients do. */
-export function availableStoreWithRelays<Held extends Json & object>(rules: MeetingRules<Held>): Protocol {
+/**
+ * An AP store whose nodes can replicate through a few relays, as CouchDB's mobile clients do. relay.ts
+ * implements a relay, and relayed.ts a node attached to one.
+ */
+export function availableStoreWithRelays<Held extends Json & object>(rules: ConflictRules<Held>): Protocol {
   const viewData = sharedTableViewer<Held>((held) => viewOfHeld(rules, held));
   return withHubs(availableStore(rules), {
     hub: relayRole(rules, viewData),

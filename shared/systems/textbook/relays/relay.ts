@@ -30,18 +30,21 @@ import {
   type StepContextOf,
 } from '../../common/step-context.ts';
 import {
-  answerWith,
+  replyFor,
   describeEntries,
-  edited,
+  applyLocalEdit,
   writerName,
   type AvailableKnobs,
   type AvailableReply,
   type AvailableRequest,
-  type MeetingRules,
+  type ConflictRules,
 } from '../available-replica.ts';
 import { mergeRows, rowOf, type Upload } from './rows.ts';
 
-/** A new disk numbers its changes above those of any earlier one, so that an old cursor gets all of them. */
+/**
+ * A replacement disk numbers its changes above those of any earlier disk, so that an old cursor receives all
+ * of them.
+ */
 const POSITIONS_PER_INCARNATION = 1_000_000_000;
 
 interface RelayShape<Held extends Json> extends Shape {
@@ -59,7 +62,7 @@ type RelayDisk<Held extends Json> = {
   /** The key of each change to the copy, in order. The first has the position `start + 1`. */
   readonly changes: string[];
   readonly start: number;
-  /** How far it has read the feed of each other relay. */
+  /** Its position in each other relay's feed. */
   readonly cursors: Table<number>;
 };
 
@@ -78,7 +81,7 @@ type Context<Held extends Json> = StepContextOf<RelayShape<Held>>;
  * other relays subscribe to it, so a write spreads along any chain of working links.
  */
 export function relayRole<Held extends Json & object>(
-  rules: MeetingRules<Held>,
+  rules: ConflictRules<Held>,
   viewData: (copy: SharedTable<Held>) => ReplicaView['data'],
 ): NodeRole<RelayShape<Held>> {
   const handlers: Handlers<RelayShape<Held>, Context<Held>> = {
@@ -102,10 +105,10 @@ export function relayRole<Held extends Json & object>(
       const { key } = request;
       if (request.kind === 'edit') {
         const clock = { now: ctx.now, isHybrid };
-        const held = edited(rules, valueAt(disk.copy, key), request.edit, disk.writer, clock);
+        const held = applyLocalEdit(rules, valueAt(disk.copy, key), request.edit, disk.writer, clock);
         accept(rules, ctx, [rowOf(rules, key, held)]);
       }
-      reply(ctx, from, id, answerWith(rules, valueAt(disk.copy, key)));
+      reply(ctx, from, id, replyFor(rules, valueAt(disk.copy, key)));
     },
   };
   return {
@@ -146,9 +149,12 @@ function followPeers<Held extends Json>(ctx: Context<Held>, kind: 'subscribe' | 
   for (const peer of peers) send(ctx, peer, { kind, after: lookUp(disk.cursors, peer) ?? 0 });
 }
 
-/** New writes go to the other relays at once, so that they wait for only one batch on their way to any node. */
+/**
+ * Merges new writes and forwards them to the other relays at once, so they wait for at most one batch
+ * interval.
+ */
 function accept<Held extends Json>(
-  rules: MeetingRules<Held>,
+  rules: ConflictRules<Held>,
   ctx: Context<Held>,
   rows: readonly Row[],
 ): void {
@@ -159,7 +165,7 @@ function accept<Held extends Json>(
 }
 
 function onBatch<Held extends Json>(
-  rules: MeetingRules<Held>,
+  rules: ConflictRules<Held>,
   ctx: Context<Held>,
   from: NodeId,
   batch: Batch,
@@ -171,7 +177,11 @@ function onBatch<Held extends Json>(
   save(ctx);
 }
 
-function merge<Held extends Json>(rules: MeetingRules<Held>, ctx: Context<Held>, rows: readonly Row[]): void {
+function merge<Held extends Json>(
+  rules: ConflictRules<Held>,
+  ctx: Context<Held>,
+  rows: readonly Row[],
+): void {
   const { self, disk } = ctx.state;
   disk.copy = mergeRows(rules, disk.copy, rows, (key, before, arrived, after) => {
     if (after === before) return;
@@ -183,7 +193,7 @@ function merge<Held extends Json>(rules: MeetingRules<Held>, ctx: Context<Held>,
 }
 
 function changesOf<Held extends Json>(
-  rules: MeetingRules<Held>,
+  rules: ConflictRules<Held>,
   { copy, changes, start }: RelayDisk<Held>,
 ): FeedSource {
   return {

@@ -37,19 +37,22 @@ import {
   type StepContextOf,
 } from '../../common/step-context.ts';
 import {
-  answerWith,
+  replyFor,
   describeEntries,
-  edited,
+  applyLocalEdit,
   viewOfHeld,
   writerName,
   type AvailableKnobs,
   type AvailableReply,
   type AvailableRequest,
-  type MeetingRules,
+  type ConflictRules,
 } from '../available-replica.ts';
 import { mergeRows, rowOf, type Upload } from './rows.ts';
 
-/** Many nodes may hold what their relay lacks, so on average one in this many sends it per heartbeat. */
+/**
+ * Many nodes may have data that their relay lacks, so on average only one in this many uploads it per
+ * heartbeat.
+ */
 const REPAIR_ODDS = 4;
 
 interface RelayedShape<Held extends Json> extends Shape {
@@ -63,11 +66,14 @@ interface RelayedShape<Held extends Json> extends Shape {
 
 type RelayedDisk<Held extends Json> = {
   readonly writer: string;
-  /** What relays have sent. It excludes the node's unconfirmed writes, so that a relay's nodes can share it. */
+  /**
+   * The data received from relays. It excludes unconfirmed local writes, so that a relay's nodes can share
+   * it.
+   */
   copy: SharedTable<Held>;
-  /** The node's own writes, until they come back in a batch. Replaced, never changed. */
+  /** Local writes that have not yet come back in a batch. The table is replaced, never mutated. */
   unconfirmed: Readonly<Table<Held>>;
-  /** How far it has read each relay's feed. */
+  /** Its position in each relay's feed. */
   readonly cursors: Table<number>;
 };
 
@@ -81,9 +87,12 @@ type Context<Held extends Json> = StepContextOf<RelayedShape<Held>>;
 
 type Viewer<Held> = (copy: SharedTable<Held>) => ReplicaView['data'];
 
-/** A replica that accepts writes on its own, sends them to one relay, and gets everybody else's from that relay. */
+/**
+ * A replica that accepts writes locally, uploads them to one relay, and receives all other writes from that
+ * relay.
+ */
 export function relayedRole<Held extends Json & object>(
-  rules: MeetingRules<Held>,
+  rules: ConflictRules<Held>,
   viewData: Viewer<Held>,
 ): NodeRole<RelayedShape<Held>> {
   const mergeBatch = oncePerCopy<Held, Batch>((copy, { rows = [] }) => mergeRows(rules, copy, rows));
@@ -103,7 +112,8 @@ export function relayedRole<Held extends Json & object>(
       dropConfirmed(rules, disk);
       save(ctx);
     } else if (batch.through === cursor && batch.digest !== undefined && batch.digest !== digest(disk.copy)) {
-      // The node has all that this relay has, and more: an earlier relay crashed or was cut off before passing it on.
+      // The node has data that this relay lacks: an earlier relay crashed or was partitioned before
+      // forwarding it.
       if (below(ctx.random, REPAIR_ODDS) === 0) send(ctx, from, uploadOf(disk.copy));
     }
   }
@@ -123,13 +133,13 @@ export function relayedRole<Held extends Json & object>(
       const { key } = request;
       if (request.kind === 'edit') {
         const clock = { now: ctx.now, isHybrid };
-        const held = edited(rules, heldAt(rules, disk, key), request.edit, disk.writer, clock);
+        const held = applyLocalEdit(rules, heldAt(rules, disk, key), request.edit, disk.writer, clock);
         disk.unconfirmed = freeze({ ...disk.unconfirmed, [key]: held });
         dropConfirmed(rules, disk);
         save(ctx);
         upload(rules, ctx, [key]);
       }
-      reply(ctx, from, id, answerWith(rules, heldAt(rules, disk, key)));
+      reply(ctx, from, id, replyFor(rules, heldAt(rules, disk, key)));
     },
   };
 
@@ -172,7 +182,7 @@ function cursorsOf<Held extends Json>({ state }: Context<Held>): CursorAt {
 }
 
 function heldAt<Held extends Json>(
-  rules: MeetingRules<Held>,
+  rules: ConflictRules<Held>,
   { copy, unconfirmed }: RelayedDisk<Held>,
   key: string,
 ): Held | undefined {
@@ -180,13 +190,16 @@ function heldAt<Held extends Json>(
   return relayed === undefined || own === undefined ? (relayed ?? own) : rules.merge(relayed, own);
 }
 
-/** The keys with unconfirmed writes, and what the node holds under them. */
-function ownEntries<Held extends Json>(rules: MeetingRules<Held>, disk: RelayedDisk<Held>): [string, Held][] {
+/** The keys with unconfirmed writes, and their merged local state. */
+function ownEntries<Held extends Json>(
+  rules: ConflictRules<Held>,
+  disk: RelayedDisk<Held>,
+): [string, Held][] {
   return keysOf(disk.unconfirmed).map((key) => [key, heldAt(rules, disk, key) as Held]);
 }
 
 /** A write is confirmed once the relayed copy contains it, or a version that supersedes it. */
-function dropConfirmed<Held extends Json>(rules: MeetingRules<Held>, disk: RelayedDisk<Held>): void {
+function dropConfirmed<Held extends Json>(rules: ConflictRules<Held>, disk: RelayedDisk<Held>): void {
   for (const key of keysOf(disk.unconfirmed)) {
     if (heldAt(rules, disk, key) !== valueAt(disk.copy, key)) continue;
     const { [key]: _confirmed, ...rest } = disk.unconfirmed;
@@ -195,7 +208,7 @@ function dropConfirmed<Held extends Json>(rules: MeetingRules<Held>, disk: Relay
 }
 
 function upload<Held extends Json>(
-  rules: MeetingRules<Held>,
+  rules: ConflictRules<Held>,
   ctx: Context<Held>,
   keys: readonly string[],
 ): void {
@@ -209,7 +222,7 @@ function upload<Held extends Json>(
 
 /** A node's `data`: the shared view of its relayed copy, or a private one while it has unconfirmed writes. */
 function diskViewer<Held extends Json>(
-  rules: MeetingRules<Held>,
+  rules: ConflictRules<Held>,
   viewData: Viewer<Held>,
 ): (disk: RelayedDisk<Held>) => ReplicaView['data'] {
   type Data = ReplicaView['data'];

@@ -1,18 +1,21 @@
 import type { Json } from '../../../base/json.ts';
 import type { Row } from '../../common/hubs/messages.ts';
 import { valueAt, withChanges, type SharedTable } from '../../common/hubs/shared-table.ts';
-import type { MeetingRules } from '../available-replica.ts';
+import type { ConflictRules } from '../available-replica.ts';
 
 /** Versions that a node sends to its relay. */
 export type Upload = { readonly kind: 'upload'; readonly rows: readonly Row[] };
 
-export function rowOf<Held extends Json>(rules: MeetingRules<Held>, key: string, held: Held): Row {
+export function rowOf<Held extends Json>(rules: ConflictRules<Held>, key: string, held: Held): Row {
   return [key, ...rules.pack(held)];
 }
 
-/** Merges rows with distinct keys into a copy. `onMerge` is called for each, with `after === before` if it is no news. */
+/**
+ * Merges rows with distinct keys into a copy. Calls `onMerge` for each, with `after === before` if nothing
+ * changed.
+ */
 export function mergeRows<Held extends Json>(
-  rules: MeetingRules<Held>,
+  rules: ConflictRules<Held>,
   copy: SharedTable<Held>,
   rows: readonly Row[],
   onMerge?: (key: string, before: Held | undefined, arrived: Held, after: Held) => void,

@@ -13,7 +13,7 @@ import type {
   TwoPhaseState,
 } from './types.ts';
 
-/** Phase one: everybody whose account changes is asked to promise it. */
+/** Phase one: sends a prepare request to every node that owns one of the accounts. */
 export function onTransfer(
   ctx: StepContext,
   to: NodeId,
@@ -47,10 +47,10 @@ export function onVoteYes(ctx: StepContext, participant: NodeId, transaction: Tr
   open.votes[participant] = true;
   if (crashesAt(ctx, open.crash, 'after-one-vote')) return;
   if (!open.participants.every((each) => lookUp(open.votes, each))) return;
-  if (!crashesAt(ctx, open.crash, 'before-deciding')) conclude(ctx, transaction, open, null);
+  if (!crashesAt(ctx, open.crash, 'before-deciding')) decideOutcome(ctx, transaction, open, null);
 }
 
-/** One no is enough. `voter`: null where silence counts as a no. */
+/** A single no vote ends the voting. `voter` is null if a timeout or a crash counts as the no. */
 export function onVoteNo(
   ctx: StepContext,
   transaction: TransactionId,
@@ -58,15 +58,15 @@ export function onVoteNo(
   voter: NodeId | null = null,
 ): void {
   const open = lookUp(ctx.state.open, transaction);
-  if (open !== undefined) conclude(ctx, transaction, open, { reason, voter });
+  if (open !== undefined) decideOutcome(ctx, transaction, open, { reason, voter });
 }
 
-/** No vote is a no. */
+/** A missing vote counts as no. */
 export function onVoteTimeout(ctx: StepContext, transaction: TransactionId): void {
   onVoteNo(ctx, transaction, ERRORS.voteTimeout);
 }
 
-/** The process of a participant died. A promise that has arrived is on its disk; none other will come. */
+/** A participant crashed. A yes vote already received is durable; otherwise the transaction must abort. */
 export function onParticipantLost(ctx: StepContext, participant: NodeId): void {
   const { open } = ctx.state;
   for (const transaction of keysOf(open)) {
@@ -76,22 +76,26 @@ export function onParticipantLost(ctx: StepContext, participant: NodeId): void {
   }
 }
 
-/** Sends the decision to the participants that have not confirmed it, until all have. */
+/**
+ * Phase two: sends the commit to the participants that have not acknowledged it, and retries until all have.
+ */
 export function sendDecision(ctx: StepContext, transaction: TransactionId): void {
   const { durable, knobs } = ctx.state;
-  const unconfirmed = lookUp(durable.decided, transaction);
-  if (unconfirmed === undefined) return;
+  const unacknowledged = lookUp(durable.decided, transaction);
+  if (unacknowledged === undefined) return;
   setTimer(ctx, `tell-${transaction}`, knobs.retryAfter);
-  for (const participant of unconfirmed) sendMessage(ctx, participant, { kind: 'commit', transaction });
+  for (const participant of unacknowledged) sendMessage(ctx, participant, { kind: 'commit', transaction });
 }
 
-/** When all have confirmed, nobody is in doubt any more, and the coordinator may forget the transaction. */
+/**
+ * Once all participants have acknowledged, none is in doubt, and the coordinator can forget the transaction.
+ */
 export function onAck(ctx: StepContext, participant: NodeId, transaction: TransactionId): void {
   const { decided } = ctx.state.durable;
   const before = lookUp(decided, transaction);
   if (before?.includes(participant) !== true) return;
-  const unconfirmed = before.filter((each) => each !== participant);
-  if (unconfirmed.length > 0) decided[transaction] = unconfirmed;
+  const unacknowledged = before.filter((each) => each !== participant);
+  if (unacknowledged.length > 0) decided[transaction] = unacknowledged;
   else {
     delete decided[transaction];
     cancelTimer(ctx, `tell-${transaction}`);
@@ -99,14 +103,17 @@ export function onAck(ctx: StepContext, participant: NodeId, transaction: Transa
   save(ctx);
 }
 
-/** The coordinator's knowledge. A transaction that is not in its log was never committed, or is over. */
+/**
+ * The coordinator's answer to a decision request. Presumed abort: no record means aborted, or fully
+ * acknowledged.
+ */
 export function knowledgeOf({ open, durable }: TwoPhaseState, transaction: TransactionId): Knowledge {
   if (lookUp(durable.decided, transaction) !== undefined) return 'committed';
   return lookUp(open, transaction) === undefined ? 'aborted' : 'unknown';
 }
 
-/** By the rule a transaction commits unless something speaks against it. */
-function conclude(
+/** Decides the outcome. The rule commits unless `against` gives a reason to abort. */
+function decideOutcome(
   ctx: StepContext,
   transaction: TransactionId,
   open: OpenTransaction,
@@ -123,11 +130,11 @@ function conclude(
   else abort(ctx, transaction, open, against?.reason ?? ERRORS.rolledBack);
 }
 
-/** The commit point: with this record on disk the transaction is committed, whoever crashes now. */
+/** The commit point: once this record is on disk, the transaction is committed whatever crashes. */
 function commit(ctx: StepContext, transaction: TransactionId, open: OpenTransaction): void {
   const { state } = ctx;
   const { participants, crash } = open;
-  close(ctx, transaction);
+  closeVoting(ctx, transaction);
   state.durable.decided[transaction] = participants;
   save(ctx);
   mark(ctx, 'commit', `${state.self} decides to commit ${transaction}`);
@@ -141,15 +148,15 @@ function commit(ctx: StepContext, transaction: TransactionId, open: OpenTransact
   sendDecision(ctx, transaction);
 }
 
-/** Nothing is written: whoever asks later finds no record, and takes that for an abort. */
+/** Presumed abort writes no record. A participant that asks later is told that the transaction aborted. */
 function abort(ctx: StepContext, transaction: TransactionId, open: OpenTransaction, reason: string): void {
-  close(ctx, transaction);
+  closeVoting(ctx, transaction);
   mark(ctx, 'abort', `${ctx.state.self} aborts ${transaction}: ${reason}`);
   for (const participant of open.participants) sendMessage(ctx, participant, { kind: 'abort', transaction });
   reply(ctx, open.to, open.request, { kind: 'error', error: reason });
 }
 
-function close(ctx: StepContext, transaction: TransactionId): void {
+function closeVoting(ctx: StepContext, transaction: TransactionId): void {
   delete ctx.state.open[transaction];
   cancelTimer(ctx, `vote-${transaction}`);
 }
@@ -159,7 +166,7 @@ function refusalOf({ from, to, amount }: Request & { kind: 'transfer' }): string
   return amount > 0 ? null : notAnAmount(amount);
 }
 
-/** Crashes if this is where the coordinator was to crash. */
+/** Halts the process if this is the crash point that the request asked for. */
 function crashesAt(ctx: StepContext, wanted: CrashPoint | null, here: CrashPoint): boolean {
   if (wanted !== here) return false;
   ctx.outputs.push({

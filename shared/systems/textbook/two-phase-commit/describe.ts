@@ -1,12 +1,14 @@
+// The view of a two-phase commit node, and one-line descriptions of its state and messages.
+
 import { unreachable } from '../../../base/assert.ts';
 import { canonical } from '../../../base/json.ts';
 import { keysOf, lookUp, selectKeys, type Table } from '../../../base/table.ts';
 import type { DataView, ReplicaView, TransactionView } from '../../../sim/protocol.ts';
 import { valueOf } from '../../common/store.ts';
 import { lockHolder } from './locks.ts';
-import type { Branch, Knowledge, Message, Move, Reply, Request, TwoPhaseState } from './types.ts';
+import type { Branch, Knowledge, Message, BalanceChange, Reply, Request, TwoPhaseState } from './types.ts';
 
-/** A node as it looks from outside. A key that is locked says so where others have a version. */
+/** A key's lock status is shown in place of a version. */
 export function view(state: TwoPhaseState, onlyKey?: string): ReplicaView {
   const { durable, open, self, nodes, knobs, waiting } = state;
   const data: Table<DataView> = {};
@@ -46,7 +48,7 @@ export function view(state: TwoPhaseState, onlyKey?: string): ReplicaView {
   };
 }
 
-/** Of several transactions in the same phase, the first. */
+/** If several transactions are in the same phase, shows the first. */
 function transactionOf({ open, durable: { prepared, decided } }: TwoPhaseState): TransactionView {
   const voting = lookUp(open, keysOf(open)[0] ?? '');
   const branch = lookUp(prepared, keysOf(prepared)[0] ?? '');
@@ -57,7 +59,6 @@ function transactionOf({ open, durable: { prepared, decided } }: TwoPhaseState):
   };
 }
 
-/** One line about a message between nodes. */
 export function describeMessage(message: Message): string {
   const { transaction } = message;
   switch (message.kind) {
@@ -82,7 +83,6 @@ export function describeMessage(message: Message): string {
   }
 }
 
-/** One line about a node. */
 export function describeState(state: TwoPhaseState): string {
   const { durable } = state;
   const data = keysOf(durable.data).map((key) => `${key}=${canonical(valueOf(lookUp(durable.data, key)))}`);
@@ -93,7 +93,6 @@ export function describeState(state: TwoPhaseState): string {
   return [data.length === 0 ? 'no data' : data.join(', '), ...prepared, ...decided].join('; ');
 }
 
-/** One line about what a client asks. */
 export function describeRequest(request: Request): string {
   if (request.kind === 'command') return `${request.command.kind} ${request.command.key}`;
   const { from, to, amount, crash } = request;
@@ -101,7 +100,6 @@ export function describeRequest(request: Request): string {
   return `transfer ${amount} from ${from} to ${to}${point}`;
 }
 
-/** One line about what it is told. */
 export function describeReply(reply: Reply): string {
   if (reply.kind === 'error') return reply.error;
   return reply.applied ? canonical(reply.value) : `not applied, found ${canonical(reply.value)}`;
@@ -119,7 +117,7 @@ function roleOf({ open, durable }: TwoPhaseState): string {
   return keysOf(durable.prepared).length > 0 ? 'in doubt' : 'shard';
 }
 
-function describeMove({ key, by }: Move): string {
+function describeMove({ key, by }: BalanceChange): string {
   return `${key} ${by < 0 ? '' : '+'}${by}`;
 }
 

@@ -22,15 +22,15 @@ export type TwoPhaseDriverState = {
   readonly nodes: readonly NodeId[];
   readonly knobs: TwoPhaseKnobs;
   requests: number;
-  /** Operations under way, by the number of their request. */
+  /** Pending operations, by request ID. */
   readonly open: Table<{ readonly operation: Operation; readonly asked: NodeId }>;
 };
 
 type Output = DriverOutput<TwoPhaseDriverShape>;
 
 /**
- * The client: it knows which node has a key and asks that one, wherever it is; a transfer it hands to the coordinator.
- * It tries nothing twice. An operation that gets no answer may have been done, unless it was a read.
+ * The client. It sends a single-key command to the key's owner, and a transfer to the coordinator. It never
+ * retries. Without a response, a read has failed and any other operation has an unknown outcome.
  */
 export const twoPhaseDriver: Driver<TwoPhaseDriverShape> = {
   init: ({ self, nodes, knobs }) => ({ self, nodes, knobs, requests: 0, open: {} }),
@@ -51,14 +51,14 @@ function step(state: TwoPhaseDriverState, input: DriverInput<TwoPhaseDriverShape
     case 'reply':
       return finish(state, String(input.id), (operation) => outcomeOf(operation, input.reply));
     case 'timer':
-      return finish(state, input.timer.slice('wait-'.length), withoutAnswer);
+      return finish(state, input.timer.slice('wait-'.length), outcomeWithoutReply);
     case 'disconnected':
       if (input.refused !== undefined) {
         const error = twoPhaseDriver.refused(state.self);
         return finish(state, String(input.refused), () => ({ class: 'fail', error }));
       }
       return keysOf(state.open).flatMap((id) =>
-        lookUp(state.open, id)?.asked === input.from ? finish(state, id, withoutAnswer) : [],
+        lookUp(state.open, id)?.asked === input.from ? finish(state, id, outcomeWithoutReply) : [],
       );
     default:
       return unreachable(input);
@@ -70,14 +70,14 @@ function startOperation(state: TwoPhaseDriverState, operation: Operation): Outpu
   const id = ++state.requests;
   const isTransfer = operation.kind === 'transfer';
   const coordinator = knobs.coordinator === 'first' ? (nodes[0] ?? self) : self;
-  const asked = isTransfer ? coordinator : ownerOf(operation.key, nodes);
+  const target = isTransfer ? coordinator : ownerOf(operation.key, nodes);
   const request: Request = isTransfer
     ? transferOf(operation)
     : { kind: 'command', command: commandOf(operation) };
-  state.open[String(id)] = { operation, asked };
+  state.open[String(id)] = { operation, asked: target };
   return [
     { kind: 'set-timer', timer: `wait-${id}`, after: knobs.answerTimeout },
-    { kind: 'request', to: asked, id, request },
+    { kind: 'request', to: target, id, request },
   ];
 }
 
@@ -98,7 +98,7 @@ function amountOf({ value = null }: Operation): Result {
   return { value: integerOf(value) };
 }
 
-function withoutAnswer(operation: Operation): Outcome {
+function outcomeWithoutReply(operation: Operation): Outcome {
   const isRead = operation.kind !== 'transfer' && !isWrite(commandOf(operation));
   return { class: isRead ? 'fail' : 'info', error: ERRORS.lost };
 }

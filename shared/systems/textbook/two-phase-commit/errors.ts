@@ -1,9 +1,8 @@
 import { STORE_ERRORS } from '../../common/store-words.ts';
 
 /**
- * The errors, in the words of a real resource manager that takes part in two-phase commit and of its client: MySQL's
- * (MySQL 8.0 Error Message Reference, errors 1205, 3572, 1402, 1613 and 2013). Errors that only the store of the
- * textbook knows have words of ours.
+ * The error messages of a real XA resource manager and its client, MySQL (MySQL 8.0 Error Message Reference,
+ * errors 1205, 3572, 1402, 1613 and 2013). Errors specific to the textbook's store have our own wording.
  */
 export const ERRORS = {
   lockTimeout: 'Lock wait timeout exceeded; try restarting transaction',

@@ -3,7 +3,7 @@ import { cancelTimer, setTimer } from '../../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { TransactionId, TwoPhaseState, Work } from './types.ts';
 
-/** The transaction that has locked a key: it is prepared here, and nobody has decided it. */
+/** The transaction that holds a key's lock: one that is prepared here and has no heuristic decision. */
 export function lockHolder({ durable }: TwoPhaseState, key: string): TransactionId | null {
   const holds = (id: TransactionId): boolean => {
     const branch = lookUp(durable.prepared, id);
@@ -12,7 +12,7 @@ export function lockHolder({ durable }: TwoPhaseState, key: string): Transaction
   return keysOf(durable.prepared).find(holds) ?? null;
 }
 
-export function isFree(state: TwoPhaseState, work: Work): boolean {
+export function areKeysUnlocked(state: TwoPhaseState, work: Work): boolean {
   return keysNeeded(work).every((key) => lockHolder(state, key) === null);
 }
 
@@ -23,13 +23,13 @@ export function waitForLocks(ctx: StepContext, work: Work): void {
   setTimer(ctx, `lock-${id}`, state.knobs.lockTimeout);
 }
 
-/** The first that need not wait any longer; null when all must. */
-export function takeFree(ctx: StepContext): Work | null {
-  const next = ctx.state.waiting.find(({ work }) => isFree(ctx.state, work));
+/** Dequeues the first waiting work whose keys are all unlocked, if any. */
+export function takeUnblocked(ctx: StepContext): Work | null {
+  const next = ctx.state.waiting.find(({ work }) => areKeysUnlocked(ctx.state, work));
   return next === undefined ? null : stopWaiting(ctx, next.id);
 }
 
-/** Takes one out of the line; null when it is not there. */
+/** Removes an entry from the lock queue. Returns null if it is not there. */
 export function stopWaiting(ctx: StepContext, id: number): Work | null {
   const { state } = ctx;
   const found = state.waiting.find((waiting) => waiting.id === id);
@@ -39,8 +39,8 @@ export function stopWaiting(ctx: StepContext, id: number): Work | null {
   return found.work;
 }
 
-/** The place in line of a transaction that has not been voted on for want of a lock. */
-export function waitOf({ waiting }: TwoPhaseState, transaction: TransactionId): number | null {
+/** The queue entry of a prepare request that is waiting for a lock, if any. */
+export function lockWaitOf({ waiting }: TwoPhaseState, transaction: TransactionId): number | null {
   const found = waiting.find(
     ({ work }) => work.kind === 'prepare' && work.message.transaction === transaction,
   );

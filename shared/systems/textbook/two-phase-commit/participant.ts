@@ -5,11 +5,11 @@ import { execute, integerOf } from '../../common/store.ts';
 import { cancelTimer, choose, mark, reply, save, setTimer } from '../../common/step-context.ts';
 import type { AccountFacts } from '../../decisions.ts';
 import { ERRORS, insufficientFunds } from './errors.ts';
-import { isFree, stopWaiting, takeFree, waitForLocks, waitOf } from './locks.ts';
+import { areKeysUnlocked, stopWaiting, takeUnblocked, waitForLocks, lockWaitOf } from './locks.ts';
 import { sendMessage, type StepContext } from './step-context.ts';
 import type { Branch, Message, TransactionId, TwoPhaseState, Work } from './types.ts';
 
-/** A coordinator asks for this node's vote. */
+/** Handles a prepare request, which may be a duplicate. */
 export function onPrepare(
   ctx: StepContext,
   coordinator: NodeId,
@@ -21,14 +21,14 @@ export function onPrepare(
   if (outcome === 'aborted') voteNo(ctx, coordinator, transaction, ERRORS.rolledBack);
   else if (lookUp(state.durable.prepared, transaction) !== undefined) {
     sendMessage(ctx, coordinator, { kind: 'vote-yes', transaction });
-  } else if (outcome === undefined && waitOf(state, transaction) === null) {
+  } else if (outcome === undefined && lockWaitOf(state, transaction) === null) {
     admit(ctx, { kind: 'prepare', coordinator, message });
   }
 }
 
-/** Does what needs keys: at once, when their locks are free, or not at all. */
+/** Runs the work if its keys are unlocked. Otherwise it fails or queues, depending on `whenLocked`. */
 export function admit(ctx: StepContext, work: Work): void {
-  if (isFree(ctx.state, work)) carryOut(ctx, work);
+  if (areKeysUnlocked(ctx.state, work)) runWork(ctx, work);
   else if (ctx.state.knobs.whenLocked === 'fail') refuse(ctx, work, ERRORS.locked);
   else waitForLocks(ctx, work);
 }
@@ -38,7 +38,7 @@ export function onLockTimeout(ctx: StepContext, id: number): void {
   if (work !== null) refuse(ctx, work, ERRORS.lockTimeout);
 }
 
-/** The coordinator has decided to commit. A transaction that is not prepared here was committed here before. */
+/** Handles a commit decision. If the transaction is not prepared here, this is normally a duplicate. */
 export function onCommit(ctx: StepContext, coordinator: NodeId, transaction: TransactionId): void {
   const { prepared, outcomes } = ctx.state.durable;
   const outcome = lookUp(outcomes, transaction);
@@ -46,16 +46,16 @@ export function onCommit(ctx: StepContext, coordinator: NodeId, transaction: Tra
   if (branch !== undefined) commitBranch(ctx, transaction, branch);
   else if (ctx.choose === undefined)
     assert(outcome !== 'aborted', `${transaction} is committed and was aborted`);
-  // A person can commit without this node's yes.
-  else if (outcome !== 'committed') reportBreach(ctx, transaction, 'aborted', 'committed');
+  // A person acting as coordinator can commit without this node's yes vote.
+  else if (outcome !== 'committed') reportHeuristicDamage(ctx, transaction, 'aborted', 'committed');
   sendMessage(ctx, coordinator, { kind: 'ack', transaction });
 }
 
-/** The coordinator has given the transaction up, so that nobody will ever ask for a vote again. */
+/** Handles an abort decision. No prepare request can follow it, so the node forgets the transaction. */
 export function onAbort(ctx: StepContext, transaction: TransactionId): void {
   const { prepared, outcomes } = ctx.state.durable;
   assert(lookUp(outcomes, transaction) !== 'committed', `${transaction} is aborted and was committed`);
-  const wait = waitOf(ctx.state, transaction);
+  const wait = lockWaitOf(ctx.state, transaction);
   if (wait !== null) stopWaiting(ctx, wait);
   const branch = lookUp(prepared, transaction);
   if (branch !== undefined) abortBranch(ctx, transaction, branch);
@@ -64,20 +64,20 @@ export function onAbort(ctx: StepContext, transaction: TransactionId): void {
   save(ctx);
 }
 
-/** Carries out what was promised and frees the accounts. */
+/** Applies the prepared changes and releases the locks. */
 export function commitBranch(ctx: StepContext, transaction: TransactionId, branch: Branch): void {
-  if (branch.heuristic === 'abort') reportBreach(ctx, transaction, 'aborted', 'committed');
+  if (branch.heuristic === 'abort') reportHeuristicDamage(ctx, transaction, 'aborted', 'committed');
   if (branch.heuristic === null) apply(ctx.state, branch);
   ctx.state.durable.outcomes[transaction] = 'committed';
   endBranch(ctx, transaction);
 }
 
 export function abortBranch(ctx: StepContext, transaction: TransactionId, branch: Branch): void {
-  if (branch.heuristic === 'commit') reportBreach(ctx, transaction, 'committed', 'aborted');
+  if (branch.heuristic === 'commit') reportHeuristicDamage(ctx, transaction, 'committed', 'aborted');
   endBranch(ctx, transaction);
 }
 
-/** In doubt for too long: the node decides for itself, and may be wrong (XA's heuristic decision). */
+/** After too long in doubt, the node may decide unilaterally, and may be wrong (XA's heuristic decision). */
 export function onHeuristic(ctx: StepContext, transaction: TransactionId): void {
   const { durable, knobs, self, waiting } = ctx.state;
   const branch = lookUp(durable.prepared, transaction);
@@ -101,19 +101,19 @@ export function onHeuristic(ctx: StepContext, transaction: TransactionId): void 
   if (guess === 'commit') apply(ctx.state, branch);
   durable.prepared[transaction] = { ...branch, heuristic: guess };
   save(ctx);
-  const deed = guess === 'commit' ? 'commits' : 'aborts';
-  mark(ctx, guess, `${self} ${deed} ${transaction} without knowing what was decided`);
-  letOthersIn(ctx);
+  const verb = guess === 'commit' ? 'commits' : 'aborts';
+  mark(ctx, guess, `${self} ${verb} ${transaction} without knowing what was decided`);
+  runUnblockedWork(ctx);
 }
 
-/** How long the node bears not to know. */
+/** Limits the time in doubt, if a heuristic decision is possible. */
 export function setHeuristicTimer(ctx: StepContext, transaction: TransactionId): void {
   const { heuristic, heuristicAfter } = ctx.state.knobs;
   const mayGuess = heuristic !== 'never' || ctx.choose !== undefined;
   if (mayGuess) setTimer(ctx, `heuristic-${transaction}`, heuristicAfter);
 }
 
-function carryOut(ctx: StepContext, work: Work): void {
+function runWork(ctx: StepContext, work: Work): void {
   if (work.kind === 'prepare') {
     vote(ctx, work.coordinator, work.message);
     return;
@@ -131,7 +131,9 @@ function carryOut(ctx: StepContext, work: Work): void {
   reply(ctx, work.to, work.request, { kind: 'done', value: effect.value, applied: effect.applied });
 }
 
-/** Yes is a promise on disk, kept through crashes: from here on only the coordinator's decision frees the accounts. */
+/**
+ * A yes vote is durable and survives crashes. The accounts then stay locked until the transaction is decided.
+ */
 function vote(ctx: StepContext, coordinator: NodeId, message: Message & { kind: 'prepare' }): void {
   const { transaction, participants, moves } = message;
   const accounts: AccountFacts[] = [];
@@ -170,7 +172,7 @@ function voteNo(ctx: StepContext, coordinator: NodeId, transaction: TransactionI
   sendMessage(ctx, coordinator, { kind: 'vote-no', transaction, reason });
 }
 
-/** The balance of an account, or why it has none. */
+/** An account's balance, or an error message. */
 function balanceOf({ durable, knobs }: TwoPhaseState, key: string): number | string {
   const entry = lookUp(durable.data, key);
   if (entry === undefined) return knobs.openingBalance;
@@ -195,13 +197,18 @@ function endBranch(ctx: StepContext, transaction: TransactionId): void {
   save(ctx);
   cancelTimer(ctx, `doubt-${transaction}`);
   cancelTimer(ctx, `heuristic-${transaction}`);
-  letOthersIn(ctx);
+  runUnblockedWork(ctx);
 }
 
-function letOthersIn(ctx: StepContext): void {
-  for (let work = takeFree(ctx); work !== null; work = takeFree(ctx)) carryOut(ctx, work);
+function runUnblockedWork(ctx: StepContext): void {
+  for (let work = takeUnblocked(ctx); work !== null; work = takeUnblocked(ctx)) runWork(ctx, work);
 }
 
-function reportBreach(ctx: StepContext, transaction: TransactionId, own: string, real: string): void {
+function reportHeuristicDamage(
+  ctx: StepContext,
+  transaction: TransactionId,
+  own: string,
+  real: string,
+): void {
   mark(ctx, 'conflict', `${ctx.state.self} ${own} ${transaction} for itself; the others ${real} it`);
 }

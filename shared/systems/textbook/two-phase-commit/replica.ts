@@ -35,10 +35,10 @@ import type {
 } from './types.ts';
 
 /**
- * Two-phase commit with presumed abort (Gray 1978; Mohan, Lindsay and Obermarck 1986) over shards without copies:
- * every key is at one node, and a transfer changes two of them together or not at all. The lesson: all or nothing
- * holds whoever crashes, but who has promised and hears no decision must wait, with its accounts locked. It is
- * atomicity and nothing else: each account is gone while its node is.
+ * Two-phase commit with presumed abort (Gray 1978; Mohan, Lindsay and Obermarck 1986) over unreplicated
+ * shards. Each key lives on one node, and a transfer changes two keys atomically whatever crashes. The price
+ * is blocking: a prepared participant that hears no decision must wait with its accounts locked. There is no
+ * fault tolerance, so an account is unavailable while its node is down.
  */
 export const twoPhaseCommit: Protocol<TwoPhaseShape> = {
   name: 'two-phase-commit',
@@ -47,7 +47,7 @@ export const twoPhaseCommit: Protocol<TwoPhaseShape> = {
   streams: { lanes: 1, lane: () => 0, repeats },
   init,
   step,
-  // Whatever frees a lock may let a waiting vote in.
+  // Any step that releases a lock may unblock a vote.
   mayDecide: () => true,
   durable: (state) => state.durable,
   view,
@@ -72,7 +72,7 @@ function init(
   };
 }
 
-/** Whoever asks or tells again says nothing new. */
+/** A retransmission supersedes the queued original. */
 function repeats({ kind, transaction }: Message, earlier: Message): boolean {
   return kind === earlier.kind && transaction === earlier.transaction;
 }
@@ -101,13 +101,16 @@ function step(
     local: [],
   };
   dispatchInput(ctx, input, handlers);
-  for (let said = ctx.local.shift(); said !== undefined && !ctx.isOver; said = ctx.local.shift()) {
-    onMessage(ctx, state.self, said);
+  for (let message = ctx.local.shift(); message !== undefined && !ctx.isOver; message = ctx.local.shift()) {
+    onMessage(ctx, state.self, message);
   }
   return ctx;
 }
 
-/** Decisions are told again, and promises asked about. All other transactions that were under way are aborted. */
+/**
+ * Crash recovery: resends commit decisions and asks about prepared transactions. All others are presumed
+ * aborted.
+ */
 function recover(ctx: StepContext): void {
   const { decided, prepared } = ctx.state.durable;
   for (const transaction of keysOf(decided)) sendDecision(ctx, transaction);
@@ -126,9 +129,9 @@ function onTimer(ctx: StepContext, timer: Timer): void {
   else if (name === 'lock') onLockTimeout(ctx, Number(id));
 }
 
-function onRequest(ctx: StepContext, to: NodeId, request: number, asked: Request): void {
-  if (asked.kind === 'transfer') onTransfer(ctx, to, request, asked);
-  else admit(ctx, { kind: 'command', to, request, command: asked.command });
+function onRequest(ctx: StepContext, to: NodeId, request: number, body: Request): void {
+  if (body.kind === 'transfer') onTransfer(ctx, to, request, body);
+  else admit(ctx, { kind: 'command', to, request, command: body.command });
 }
 
 function onMessage(ctx: StepContext, from: NodeId, message: Message): void {

@@ -3,9 +3,9 @@ import { send, type StepContextOf } from '../../common/step-context.ts';
 import type { Message, TwoPhaseShape } from './types.ts';
 
 export type StepContext = StepContextOf<TwoPhaseShape> & {
-  /** The process has crashed: nothing more happens. */
+  /** True once the process has halted, which stops the delivery of local messages. */
   isOver: boolean;
-  /** Said by this node to itself. */
+  /** Messages from this node to itself, delivered within the same step. */
   readonly local: Message[];
 };
 

@@ -2,15 +2,15 @@ import { lookUp } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import { mark, save, setTimer } from '../../common/step-context.ts';
 import { knowledgeOf } from './coordinator.ts';
-import { stopWaiting, waitOf } from './locks.ts';
+import { stopWaiting, lockWaitOf } from './locks.ts';
 import { abortBranch, commitBranch } from './participant.ts';
 import { sendMessage, type StepContext } from './step-context.ts';
 import type { Knowledge, Message, TransactionId } from './types.ts';
 
 /**
- * In doubt: the participant has promised and does not know the decision, so it may decide nothing and keeps the
- * accounts locked. It asks the coordinator; with cooperative termination also the other participants, one of which
- * may know, or have not voted (Bernstein, Hadzilacos and Goodman 1987, section 7.4).
+ * The termination protocol. A prepared participant that does not know the decision is in doubt, and keeps its
+ * locks. It asks the coordinator and, with cooperative termination, the other participants. One of them may
+ * know the decision, or may not have voted yet (Bernstein, Hadzilacos and Goodman 1987, section 7.4).
  */
 export function onDoubt(ctx: StepContext, transaction: TransactionId): void {
   const { durable, knobs, self } = ctx.state;
@@ -52,13 +52,13 @@ export function onDecisionResponse(
   }
 }
 
-/** A node that has not voted promises never to vote yes: then both may give up, whatever the coordinator does. */
+/** A participant that has not voted commits itself to voting no, so the asker can safely abort. */
 function knowledgeOfPeer(ctx: StepContext, transaction: TransactionId): Knowledge {
   const { durable } = ctx.state;
   const outcome = lookUp(durable.outcomes, transaction);
   if (outcome !== undefined) return outcome;
   if (lookUp(durable.prepared, transaction) !== undefined) return 'unknown';
-  const wait = waitOf(ctx.state, transaction);
+  const wait = lockWaitOf(ctx.state, transaction);
   if (wait !== null) stopWaiting(ctx, wait);
   durable.outcomes[transaction] = 'aborted';
   save(ctx);

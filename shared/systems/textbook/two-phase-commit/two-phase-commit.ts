@@ -1,3 +1,7 @@
+// Two-phase commit. Start at replica.ts, which dispatches to coordinator.ts, participant.ts (with locks.ts)
+// and termination.ts, the protocol for in-doubt participants. shards.ts places the keys, and driver.ts is the
+// client.
+
 import { twoPhaseDriver } from './driver.ts';
 import { ERRORS } from './errors.ts';
 import { ownerOf } from './shards.ts';
@@ -8,7 +12,7 @@ import type { SideMember, SideStatus, RunnableSystem } from '../../system.ts';
 
 const OURS = 'our own choice';
 
-/** Transfers over shards that have no copies: all or nothing, and blocked by one crash. */
+/** Atomic transfers across unreplicated shards, which a single crash can block. */
 export const twoPhaseCommitSystem: RunnableSystem = {
   id: 'two-phase-commit',
   family: 'textbook',

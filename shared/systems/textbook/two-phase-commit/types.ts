@@ -14,27 +14,27 @@ export interface TwoPhaseShape extends Shape {
 }
 
 export type TwoPhaseKnobs = {
-  /** The coordinator of a transfer: the node that was asked, or the first one for all. */
+  /** Which node coordinates a transfer: the one that received it, or always the first. */
   readonly coordinator: 'asked' | 'first';
   /** What happens to an operation that finds a key locked. */
   readonly whenLocked: 'wait' | 'fail';
-  /** How long one waits for a lock, and a coordinator for votes. Milliseconds. */
+  /** How long to wait for a lock, and how long a coordinator waits for votes, in milliseconds. */
   readonly lockTimeout: number;
   readonly voteTimeout: number;
-  /** How often what has not been confirmed or answered is said again. Milliseconds. */
+  /** The retry interval for commit decisions and decision requests, in milliseconds. */
   readonly retryAfter: number;
-  /** How long a client waits. Milliseconds. */
+  /** The client's timeout, in milliseconds. */
   readonly answerTimeout: number;
-  /** True if a participant in doubt also asks the other participants. */
+  /** Whether an in-doubt participant also asks the other participants. */
   readonly cooperative: boolean;
-  /** The decision of a participant that has been in doubt for `heuristicAfter` milliseconds. */
+  /** What a participant decides after being in doubt for `heuristicAfter` milliseconds. */
   readonly heuristic: 'never' | 'commit' | 'abort';
   readonly heuristicAfter: number;
-  /** The balance of an account that nobody has written. */
+  /** The balance of an account that was never written. */
   readonly openingBalance: number;
 };
 
-/** Where a coordinator can be made to crash, in the order of the protocol. */
+/** The points at which a coordinator can be made to crash, in protocol order. */
 export const CRASH_POINTS = [
   'before-prepare',
   'after-one-vote',
@@ -44,7 +44,7 @@ export const CRASH_POINTS = [
 ] as const;
 export type CrashPoint = (typeof CRASH_POINTS)[number];
 
-/** Names its coordinator, the life of it in which it began, and its number there: `n1-1-7`. */
+/** The coordinator, its incarnation and a sequence number: `n1-1-7`. */
 export type TransactionId = string;
 
 export type Timer =
@@ -54,16 +54,16 @@ export type Timer =
   | `heuristic-${TransactionId}`
   | `lock-${number}`;
 
-/** One account's part of a transfer. */
-export type Move = { readonly key: string; readonly by: number };
+/** The change to one account in a transfer. */
+export type BalanceChange = { readonly key: string; readonly by: number };
 
-/** A participant's part of a transaction that it has promised to carry out if told so: PREPARED in its log. */
+/** A participant's prepared part of a transaction: the PREPARED record in its log. */
 export type Branch = {
   readonly coordinator: NodeId;
   readonly participants: readonly NodeId[];
-  /** The balances that the accounts will hold. They are locked as long as nothing is decided. */
+  /** The accounts' balances after a commit. These accounts are locked until there is a decision. */
   readonly balances: Readonly<Table<number>>;
-  /** The decision that this node has made for itself, without knowing. Then nothing is locked any more. */
+  /** The node's heuristic decision, if it has made one. That releases the locks. */
   readonly heuristic: 'commit' | 'abort' | null;
 };
 
@@ -71,21 +71,21 @@ export type Durable = {
   readonly data: Table<Entry>;
   readonly prepared: Table<Branch>;
   /**
-   * How transactions ended here. Committed ones stay for good: a question about one may be late, and a node that
-   * knew nothing of it would take it for one that it has not voted on. Aborted are those that this node has promised
-   * another not to vote for, until the coordinator has given them up.
+   * How transactions ended here. Commits are kept forever: otherwise a late decision request would be
+   * answered with `not-voted`. An abort records a promise to a peer not to vote yes, and is kept until the
+   * coordinator aborts.
    */
   readonly outcomes: Table<'committed' | 'aborted'>;
   /**
-   * Transactions that this node as coordinator has decided to commit, and who has not confirmed yet. Aborts are not
-   * written down: a transaction that is not here was aborted, or is over.
+   * The coordinator's commit records, with the participants that have not acknowledged. Aborts are not
+   * logged, so a transaction without a record was aborted or is finished.
    */
   readonly decided: Table<readonly NodeId[]>;
 };
 
-/** A transaction that its coordinator has not decided. */
+/** A transaction whose coordinator is still collecting votes. */
 export type OpenTransaction = {
-  /** The node that asked, and the number of the request. */
+  /** The client's node and request ID, for the reply. */
   readonly to: NodeId;
   readonly request: number;
   readonly participants: readonly NodeId[];
@@ -93,7 +93,7 @@ export type OpenTransaction = {
   readonly crash: CrashPoint | null;
 };
 
-/** Work that needs keys that are not locked. */
+/** A command or prepare request, which can run only while its keys are unlocked. */
 export type Work =
   | { readonly kind: 'command'; readonly to: NodeId; readonly request: number; readonly command: Command }
   | {
@@ -109,14 +109,17 @@ export type TwoPhaseState = {
   readonly incarnation: number;
   readonly durable: Durable;
   readonly open: Table<OpenTransaction>;
-  /** How many transactions this node has begun in this life. */
+  /** The number of transactions started in this incarnation. */
   transactions: number;
-  /** Work that waits for locks, in the order in which it came. */
+  /** The lock queue, in arrival order. */
   waiting: readonly { readonly id: number; readonly work: Work }[];
   waits: number;
 };
 
-/** `unknown`: not decided yet, as far as the asked one knows. `not-voted`: it has not voted, and now never will. */
+/**
+ * An answer to a decision request. `unknown`: the node knows no decision. `not-voted`: it will never vote
+ * yes.
+ */
 export type Knowledge = 'committed' | 'aborted' | 'unknown' | 'not-voted';
 
 export type Message =
@@ -124,7 +127,7 @@ export type Message =
       readonly kind: 'prepare';
       readonly transaction: TransactionId;
       readonly participants: readonly NodeId[];
-      readonly moves: readonly Move[];
+      readonly moves: readonly BalanceChange[];
     }
   | { readonly kind: 'vote-no'; readonly transaction: TransactionId; readonly reason: string }
   | {
@@ -154,5 +157,5 @@ export type Request =
 
 export type Reply =
   | { readonly kind: 'done'; readonly value: Stored; readonly applied: boolean }
-  /** Certainly nothing was done. */
+  /** The request definitely had no effect. */
   | { readonly kind: 'error'; readonly error: string };

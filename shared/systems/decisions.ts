@@ -1,3 +1,5 @@
+// The protocol decisions that students can make by hand, and the facts shown with each.
+
 import type { Decision } from '../sim/decision.ts';
 import type { NodeId, Stored, Value } from '../sim/operation.ts';
 
@@ -13,7 +15,7 @@ export type AccountFacts = { readonly key: string; readonly balance: number; rea
 /** The last entry of a Raft log: the length of the log, and the term in which that entry was written. */
 export type LogFacts = { readonly index: number; readonly term: number };
 
-/** The votes that have come in. Together they are all who were asked. */
+/** The votes so far. The three lists together are all the nodes that were asked. */
 type Votes = {
   readonly yes: readonly NodeId[];
   readonly no: readonly NodeId[];
@@ -26,7 +28,10 @@ type BranchFacts = {
   readonly accounts: readonly AccountFacts[];
 };
 
-/** Every kind of decision that a system leaves to people: its options, and the facts that the node has. */
+/**
+ * Every kind of decision that a system can leave to people, with its options and the facts that the node
+ * knows.
+ */
 type Decisions = {
   /** Box office: a customer wants a seat. The node's own answer is among the votes. */
   serve: {
@@ -34,11 +39,11 @@ type Decisions = {
     facts: Votes & {
       readonly seat: string;
       readonly customer: Value;
-      /** The seat's owner, if this node or one that answered knows of one. */
+      /** The seat's owner, if this node or a responding node knows of one. */
       readonly soldTo: Stored;
       /** How often this customer has been asked to wait. */
       readonly waits: number;
-      /** The rule that the request prescribes. It leaves one option. */
+      /** The rule that the request prescribes, which leaves only one option. */
       readonly policy?: SaleRule;
     };
   };
@@ -61,7 +66,10 @@ type Decisions = {
   prepare: { option: 'yes' | 'no'; facts: BranchFacts };
   /** Two-phase commit: the coordinator has all votes, a no, or a timeout. */
   outcome: { option: 'commit' | 'abort'; facts: Votes & { readonly transaction: string } };
-  /** Two-phase commit: a participant voted yes and has heard no outcome. `blocked`: requests that wait for locks. */
+  /**
+   * Two-phase commit: a participant voted yes and is in doubt. `blocked` counts the requests waiting for
+   * locks.
+   */
   doubt: { option: 'wait' | 'commit' | 'abort'; facts: BranchFacts & { readonly blocked: number } };
   /** Raft: a candidate asks for this node's vote. */
   vote: {
@@ -93,7 +101,7 @@ export type KnownDecision = {
   };
 }[DecisionKind];
 
-/** An open decision or a move, typed so that a `switch` on its kind narrows its facts. */
+/** Casts an open or applied decision so that a `switch` on its kind narrows its facts. */
 export function known<D extends Decision>(decision: D): Omit<D, keyof KnownDecision> & KnownDecision {
   return decision as unknown as Omit<D, keyof KnownDecision> & KnownDecision;
 }

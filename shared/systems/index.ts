@@ -1,3 +1,8 @@
+// The registry of simulated systems. Each has a folder whose entry file is named after it, and implements
+// `RunnableSystem` (system.ts). common/ holds shared building blocks, textbook/ the simplified systems,
+// stores/ the combination of several systems in one cluster, and program/ the nodes that run a student's
+// program.
+
 import { cassandra } from './cassandra/cassandra.ts';
 import { couchdb } from './couchdb/couchdb.ts';
 import { dynamo } from './dynamo/dynamo.ts';

@@ -5,11 +5,11 @@ import type { OperationKind, OptionValue, OperationRequest, Value } from '../sim
 export type OperationOption = {
   readonly name: string;
   readonly kinds: readonly OperationKind[];
-  /** One sentence on what it changes. */
+  /** One sentence that explains its effect. */
   readonly text: string;
 } & OptionDomain;
 
-/** The values that an option may hold. `default` null: the option is absent unless asked for. */
+/** The values that an option accepts. A null `default` means that the option is absent unless given. */
 export type OptionDomain =
   | {
       readonly kind: 'choice';
@@ -23,7 +23,7 @@ export type OptionDomain =
       readonly unit: string;
       readonly default: number | null;
     }
-  /** Any single value: what a condition compares with. */
+  /** Any scalar, such as the operand of a condition. */
   | { readonly kind: 'value'; readonly default: null }
   /** Named fields, all of them required. */
   | {
@@ -32,7 +32,7 @@ export type OptionDomain =
       readonly default: null;
     };
 
-/** Why an operation's options do not go with a system, naming the field; null when they do. */
+/** Why an operation's options are invalid for a system, naming the field; null if they are valid. */
 export function refuseOptions(
   system: { readonly id: string; readonly options: readonly OperationOption[] },
   { kind, options = {} }: OperationRequest,
@@ -73,9 +73,9 @@ function refuseRecord({ fields }: OptionDomain & { kind: 'record' }, value: Opti
   if (!isRecord(value)) {
     return `: ${JSON.stringify(value)} is not an object with ${names.join(', ')}`;
   }
-  const stranger = keysOf(value).find((name) => !names.includes(name));
-  if (stranger !== undefined)
-    return `.${stranger}: there is no such field; the fields are ${names.join(', ')}`;
+  const unknownField = keysOf(value).find((name) => !names.includes(name));
+  if (unknownField !== undefined)
+    return `.${unknownField}: there is no such field; the fields are ${names.join(', ')}`;
   for (const field of fields) {
     const given = lookUp(value, field.name);
     if (given === undefined) return `.${field.name}: is missing`;

@@ -9,7 +9,7 @@ import type { OperationOption } from './options.ts';
 /** A system setting that a teacher can change, with the real system's default and its source. */
 export type Knob = {
   readonly name: string;
-  /** One sentence on what it changes. */
+  /** One sentence that explains its effect. */
   readonly text: string;
   /** Where the default is documented. */
   readonly source: string;
@@ -33,12 +33,12 @@ export type Knobs = Table<number | boolean | string>;
 /** A literal error of the real client. */
 export type ErrorEntry = { readonly error: string; readonly when: string; readonly class: 'fail' | 'info' };
 
-/** How an application uses `cas` to take a free key, such as a seat. An error is given by a part of its text. */
+/** How an application uses `cas` to claim a free key, such as a seat. Errors are matched by substring. */
 export type ClaimRules = {
   readonly options?: Options;
-  /** Errors that mean that the condition did not hold, where the client does not report that as a result. */
+  /** Errors that mean the condition failed, for clients that do not report this as a result. */
   readonly conditionErrors?: readonly string[];
-  /** Errors after which the same request may succeed at once. */
+  /** Errors after which an immediate retry may succeed. */
   readonly retryErrors?: readonly string[];
 };
 
@@ -64,7 +64,7 @@ export interface System {
   readonly id: string;
   readonly family: Family;
   readonly title: string;
-  /** One sentence for the person who chooses. */
+  /** One sentence for the system picker. */
   readonly summary: string;
   /** The customary CAP label, always shown as "usually called …", and the PACELC classification. */
   readonly label: string;
@@ -76,12 +76,15 @@ export interface System {
   readonly kinds: readonly OperationKind[];
   readonly options: readonly OperationOption[];
   readonly errors: readonly ErrorEntry[];
-  /** Absent if a plain `cas` will do, and before engine 10, where an application reads the key first. */
+  /**
+   * Absent if a plain `cas` is enough. Also absent before engine 10, where applications read the key first.
+   */
   readonly claims?: ClaimRules;
   readonly hasLeader: boolean;
   /**
-   * True if a program outside the engine does the work. Its output is recorded and cannot react to a change, so such a
-   * run can only be replayed as it was. What its nodes store, and which sides accept writes, is unknown.
+   * True if the nodes run a program outside the engine. Its output is recorded and cannot react to a change,
+   * so such a run can only be replayed unchanged. The engine does not know what its nodes store or which
+   * sides accept writes.
    */
   readonly isExternal?: true;
   /** True if it keeps conflicting versions, and so also takes `merge` requests. */

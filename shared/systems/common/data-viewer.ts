@@ -2,16 +2,16 @@ import { trackedDigest } from '../../base/digest.ts';
 import { keysOf, selectKeys, type Table } from '../../base/table.ts';
 import type { DataView } from '../../sim/protocol.ts';
 
-/** A smaller table is cheaper to describe than to track. */
+/** Below this many keys, rebuilding the view is cheaper than tracking a digest. */
 const SHARED_KEYS_MIN = 16;
 const SHARED_VIEWS_MAX = 32;
 
 type SharedView = { readonly digest: string; readonly data: Table<DataView> };
 
 /**
- * Returns a function that gives a replica's table as a view's `data`. Large tables with equal content get the same
- * object, so a cluster is described and compared once per different copy, not once per node. The tables must be changed
- * only with `setMember`. `describe` returns null for a tombstone.
+ * Returns a function that converts a replica's table into a view's `data`. Large tables with equal content
+ * share one result, so a cluster is described and compared once per distinct copy instead of once per node.
+ * The tables must be changed only with `setMember`. `describe` returns null for a tombstone.
  */
 export function dataViewer<T extends object>(
   describe: (stored: T) => DataView | null,

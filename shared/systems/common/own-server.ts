@@ -11,8 +11,9 @@ export type Unanswered<Pending> = {
 };
 
 /**
- * Removes and returns the requests in `pending` (keyed by request ID) that end because a single-server client's server
- * has died. A refused request certainly had no effect; the outcome of one in progress is unknown.
+ * For a client that uses only its local server: removes and returns the requests in `pending` (keyed by
+ * request ID) that end because the server died. A refused request had no effect; one in progress has an
+ * unknown outcome.
  */
 export function takeUnanswered<Pending>(
   pending: Table<Pending>,

@@ -85,7 +85,7 @@ export function close<P extends Shape>(ctx: StepContextOf<P>, to: NodeId, lane =
   ctx.outputs.push({ kind: 'close', to, lane });
 }
 
-/** `term`: the term or epoch it belongs to, where the protocol has one. */
+/** Logs an event for the timeline. `term` is its term or epoch, if the protocol has one. */
 export function mark<P extends Shape>(
   ctx: StepContextOf<P>,
   name: MarkName,
@@ -96,8 +96,8 @@ export function mark<P extends Shape>(
 }
 
 /**
- * A branch that a person may take in place of the rule. `describe` is called only in runs with decisions by hand. The
- * protocol's step context must include the environment's `choose`.
+ * A decision that a person may make instead of the rule. `describe` is called only if decisions are made by
+ * hand. The protocol's step context must include the environment's `choose`.
  */
 export function choose<K extends DecisionKind>(
   ctx: StepEnvironment,

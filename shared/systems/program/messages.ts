@@ -2,7 +2,7 @@ import type { NodeId } from '../../sim/operation.ts';
 
 /* Maelstrom's messages: one JSON object per line, with `src`, `dest` and `body`. */
 
-/** A message, request or reply, as the text that was printed. */
+/** A message, request or reply, as the line that the program printed. */
 export type Line = { readonly text: string };
 
 export type Fields = Readonly<Record<string, unknown>>;
@@ -11,7 +11,7 @@ export type Fields = Readonly<Record<string, unknown>>;
 export type Route =
   | { readonly kind: 'peer'; readonly to: NodeId }
   | { readonly kind: 'client'; readonly at: NodeId; readonly id: number }
-  /** The reply to `init`, which nobody waits for. */
+  /** The reply to `init`, which is not needed. */
   | { readonly kind: 'ignored' }
   | { readonly kind: 'invalid'; readonly problem: string };
 
@@ -24,7 +24,7 @@ export function initLine(self: NodeId, nodes: readonly NodeId[]): string {
   return JSON.stringify({ src: INIT_CLIENT, dest: self, body });
 }
 
-/** The name of the client at a node: `c1` at the first. */
+/** The name of a node's client: `c1` for the first node. */
 export function clientAt(node: NodeId, nodes: readonly NodeId[]): string {
   return `c${nodes.indexOf(node) + 1}`;
 }

@@ -1,3 +1,6 @@
+// Runs students' programs as nodes, using Maelstrom's protocol. replica.ts pipes messages to and from the
+// program, driver.ts is the client, and messages.ts parses and routes the program's output.
+
 import type { RunnableSystem } from '../system.ts';
 import { client, CLIENT_TIMEOUT_MS, SERVICES, TIMEOUT_ERROR } from './driver.ts';
 import { relay } from './replica.ts';

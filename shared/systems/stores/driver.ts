@@ -1,9 +1,9 @@
 import type { Table } from '../../base/table.ts';
 import type { Driver, DriverInput, DriverOutput, DriverShape } from '../../sim/driver.ts';
 import type { StepEnvironment, Config } from '../../sim/protocol.ts';
-import { eachStore, MAIN, named, partOf, tag, untag, type Stores, type Tagged } from './parts.ts';
+import { perStore, MAIN, withStoreName, partOf, tag, untag, type Stores, type Tagged } from './parts.ts';
 
-/** One driver out of those of all stores; `storeFor`: which of them has a key. */
+/** Combines the drivers of all stores into one. `storeFor` returns the name of the store that holds a key. */
 export function storesDriver(stores: Stores, storeFor: (key: string) => string): Driver {
   const { names } = stores;
   const driverIn = (name: string): Driver => stores.system(name).driver;
@@ -13,14 +13,14 @@ export function storesDriver(stores: Stores, storeFor: (key: string) => string):
     input: DriverInput<DriverShape>,
     env: StepEnvironment,
   ): DriverOutput<DriverShape>[] => {
-    const place = names.indexOf(name);
+    const storeIndex = names.indexOf(name);
     return driverIn(name)
       .step(partOf(state, name), input, env)
       .map((output): DriverOutput<DriverShape> => {
         switch (output.kind) {
           case 'request': {
-            // Each driver numbers its own requests: the number tells them apart for all.
-            const id = output.id * names.length + place;
+            // Each driver numbers its requests independently, so encode the store's index in the ID.
+            const id = output.id * names.length + storeIndex;
             return { ...output, id, request: { store: name, request: output.request } };
           }
           case 'set-timer':
@@ -36,7 +36,7 @@ export function storesDriver(stores: Stores, storeFor: (key: string) => string):
     interrupted: driverIn(MAIN).interrupted,
     outlivesServer: names.every((name) => driverIn(name).outlivesServer === true),
     init: (config: Config<object>) =>
-      eachStore(names, (name) => driverIn(name).init({ ...config, knobs: stores.knobs(name, config.knobs) })),
+      perStore(names, (name) => driverIn(name).init({ ...config, knobs: stores.knobs(name, config.knobs) })),
     step: (state, input, env) => {
       const states = state as Table<object>;
       switch (input.kind) {
@@ -64,11 +64,11 @@ export function storesDriver(stores: Stores, storeFor: (key: string) => string):
     },
     describeRequest: (tagged) => {
       const { store, request } = tagged as Tagged<{ request: object }>;
-      return named(store, driverIn(store).describeRequest(request));
+      return withStoreName(store, driverIn(store).describeRequest(request));
     },
     describeReply: (tagged) => {
       const { store, reply } = tagged as Tagged<{ reply: object }>;
-      return named(store, driverIn(store).describeReply(reply));
+      return withStoreName(store, driverIn(store).describeReply(reply));
     },
   };
 }

@@ -2,26 +2,26 @@ import { assert } from '../../base/assert.ts';
 import { lookUp, type Table } from '../../base/table.ts';
 import type { RunnableSystem } from '../system.ts';
 
-/** The main store's name: it has all keys that belong to no other. */
+/** The name of the main store, which holds every key that no other store claims. */
 export const MAIN = '';
 
-/** The stores of a cluster: what a protocol or driver over all of them has to know. */
+/** The stores of a cluster, as the combined protocol and driver see them. */
 export interface Stores {
-  /** The main one first. */
+  /** The main store comes first. */
   readonly names: readonly string[];
   system(name: string): RunnableSystem;
-  /** The settings of a store; `main`: those of the main one. */
+  /** A store's settings. `main` is the main store's, which the kernel passes in. */
   knobs(name: string, main: object): object;
 }
 
-/** What replicas and drivers of a store say, with the name of the store. */
+/** A message, request or reply, tagged with its store's name. */
 export type Tagged<T> = { readonly store: string } & T;
 
-/** One thing for each store. */
-export function eachStore<T>(names: readonly string[], make: (name: string) => T): Table<T> {
-  const made: Table<T> = {};
-  for (const name of names) made[name] = make(name);
-  return made;
+/** Builds a table with one entry per store. */
+export function perStore<T>(names: readonly string[], make: (name: string) => T): Table<T> {
+  const entries: Table<T> = {};
+  for (const name of names) entries[name] = make(name);
+  return entries;
 }
 
 export function partOf<T>(parts: Table<T>, name: string): T {
@@ -30,7 +30,7 @@ export function partOf<T>(parts: Table<T>, name: string): T {
   return part;
 }
 
-/** A timer's name among those of all stores. */
+/** Prefixes a timer's name with its store, to make it unique. */
 export function tag(store: string, timer: string): string {
   return `${store}/${timer}`;
 }
@@ -40,7 +40,7 @@ export function untag(timer: string): [store: string, timer: string] {
   return [timer.slice(0, end), timer.slice(end + 1)];
 }
 
-/** A text of a store: that of the main one stands alone. */
-export function named(store: string, text: string): string {
+/** Prefixes a description with its store's name, except for the main store. */
+export function withStoreName(store: string, text: string): string {
   return store === MAIN ? text : `${store}: ${text}`;
 }

@@ -9,10 +9,12 @@ import type {
   ReplicaView,
   Shape,
 } from '../../sim/protocol.ts';
-import { eachStore, named, partOf, tag, untag, type Stores, type Tagged } from './parts.ts';
+import { perStore, withStoreName, partOf, tag, untag, type Stores, type Tagged } from './parts.ts';
 import { sharedLanes, sharedStreams, type Lanes } from './streams.ts';
 
-/** One protocol out of those of all stores: messages, timers and requests say which of them they belong to. */
+/**
+ * Combines the protocols of all stores into one. Messages, timers and requests are tagged with their store.
+ */
 export function storesProtocol(stores: Stores): Protocol {
   const { names } = stores;
   const protocolIn = (name: string): Protocol => stores.system(name).protocol;
@@ -32,7 +34,7 @@ export function storesProtocol(stores: Stores): Protocol {
     connections: names.some((name) => protocolIn(name).connections),
     ...(lanes.count === 0 ? {} : { streams: sharedStreams(stores, lanes) }),
     init: (config, durable) =>
-      eachStore(names, (name) =>
+      perStore(names, (name) =>
         protocolIn(name).init(
           { ...config, knobs: stores.knobs(name, config.knobs) },
           durable === null ? null : partOf(durable as Table<object>, name),
@@ -68,15 +70,17 @@ export function storesProtocol(stores: Stores): Protocol {
       }
     },
     durable: (state) =>
-      eachStore(names, (name) => protocolIn(name).durable(partOf(state as Table<object>, name)) as object),
-    view: (state) => merge(names, (name) => protocolIn(name).view(partOf(state as Table<object>, name))),
+      perStore(names, (name) => protocolIn(name).durable(partOf(state as Table<object>, name)) as object),
+    view: (state) => mergeViews(names, (name) => protocolIn(name).view(partOf(state as Table<object>, name))),
     describeMessage: (tagged) => {
       const { store, message } = tagged as Tagged<{ message: object }>;
-      return named(store, protocolIn(store).describeMessage(message));
+      return withStoreName(store, protocolIn(store).describeMessage(message));
     },
     describeState: (state) =>
       names
-        .map((name) => named(name, protocolIn(name).describeState(partOf(state as Table<object>, name))))
+        .map((name) =>
+          withStoreName(name, protocolIn(name).describeState(partOf(state as Table<object>, name))),
+        )
         .join('; '),
   };
 }
@@ -91,7 +95,7 @@ function tagOutput(store: string, output: Output<Shape>, lanes: Lanes): Output<S
     case 'cancel-timer':
       return { ...output, timer: tag(store, output.timer) };
     case 'mark':
-      return { ...output, mark: { ...output.mark, text: named(store, output.mark.text) } };
+      return { ...output, mark: { ...output.mark, text: withStoreName(store, output.mark.text) } };
     case 'close':
       return { ...output, lane: lanes.tag(store, output.lane) };
     case 'pipe':
@@ -100,9 +104,9 @@ function tagOutput(store: string, output: Output<Shape>, lanes: Lanes): Output<S
   }
 }
 
-/** One view of several replicas; `parts` keeps them apart for the judge of each store. */
-function merge(names: readonly string[], viewIn: (name: string) => ReplicaView): ReplicaView {
-  const parts = eachStore(names, viewIn);
+/** Merges the views of a node's replicas. `parts` keeps the originals for each store's `judge`. */
+function mergeViews(names: readonly string[], viewIn: (name: string) => ReplicaView): ReplicaView {
+  const parts = perStore(names, viewIn);
   const views = names.map((name) => partOf(parts, name));
   const leading = views.find(({ role }) => role === 'leader') ?? views[0];
   assert(leading !== undefined, 'there is no store');
@@ -113,7 +117,7 @@ function merge(names: readonly string[], viewIn: (name: string) => ReplicaView):
     leader: leading.leader,
     data: Object.assign({}, ...views.map(({ data }) => data)) as ReplicaView['data'],
     facts: names.flatMap((name) =>
-      partOf(parts, name).facts.map(([label, text]) => [named(name, label), text] as const),
+      partOf(parts, name).facts.map(([label, text]) => [withStoreName(name, label), text] as const),
     ),
     log: views.flatMap(({ log = [] }) => log),
     hints: views.flatMap(({ hints = [] }) => hints),

@@ -1,25 +1,27 @@
+// Runs several systems in one cluster. Start at `withStores`. replica.ts, driver.ts and streams.ts multiplex
+// the stores' protocols, clients and connections, using the tags in parts.ts.
+
 import { assert } from '../../base/assert.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { isAboutNode, type NodeId } from '../../sim/operation.ts';
 import { storesDriver } from './driver.ts';
-import { MAIN, named, type Stores } from './parts.ts';
+import { MAIN, withStoreName, type Stores } from './parts.ts';
 import { storesProtocol } from './replica.ts';
 import type { KeyService, Knobs, SideMember, SideStatus, RunnableSystem } from '../system.ts';
 
-/** A further store in the same cluster, for the keys that begin with its name and a slash. */
+/** An additional store in the cluster. It holds the keys that start with its name and a slash. */
 export type Store = { readonly system: RunnableSystem; readonly knobs: Knobs };
 
-/** Which store a key belongs to: `stock/lamp` to `stock`, if there is one of that name. */
+/**
+ * The store that holds a key: `stock` for `stock/lamp` if that store exists, and otherwise the main store.
+ */
 export function storeName(stores: Table<unknown>, key: string): string {
   const end = key.indexOf('/');
   const name = end < 0 ? MAIN : key.slice(0, end);
   return lookUp(stores, name) === undefined ? MAIN : name;
 }
 
-/**
- * Several systems in one cluster: every node runs a replica and a driver of each. To the kernel they are one system,
- * whose messages, timers and requests say which store they belong to.
- */
+/** Combines several systems into one for the kernel. Every node runs a replica and a driver of each. */
 export function withStores(main: RunnableSystem, stores: Table<Store>): RunnableSystem {
   const all: Stores = {
     names: [MAIN, ...keysOf(stores)],
@@ -30,7 +32,7 @@ export function withStores(main: RunnableSystem, stores: Table<Store>): Runnable
   const systems = all.names.map((name) => all.system(name));
   return {
     ...main,
-    // Whose members they would be is not said by a node's name.
+    // Membership and leadership operations name only a node, so their store would be ambiguous.
     kinds: main.kinds.filter((kind) => !isAboutNode(kind)),
     decisions: [],
     protocol: storesProtocol(all),
@@ -39,7 +41,7 @@ export function withStores(main: RunnableSystem, stores: Table<Store>): Runnable
     hasLeader: systems.some(({ hasLeader }) => hasLeader),
     systemFor: (key) => all.system(storeFor(key)),
     judge: (members, nodes, knobs) =>
-      combine(all.names, (name) => {
+      combineStatuses(all.names, (name) => {
         const inStore = membersIn(name, members);
         return all.system(name).judge(inStore, nodes, all.knobs(name, knobs) as Knobs);
       }),
@@ -51,9 +53,9 @@ export function withStores(main: RunnableSystem, stores: Table<Store>): Runnable
       const name = storeFor(key);
       const system = all.system(name);
       const inStore = membersIn(name, members);
-      const knobsThere = all.knobs(name, knobs) as Knobs;
-      if (system.judgeKey !== undefined) return system.judgeKey(key, inStore, nodes, knobsThere);
-      return works(system.judge(inStore, nodes, knobsThere)) ? 'read-write' : 'none';
+      const storeKnobs = all.knobs(name, knobs) as Knobs;
+      if (system.judgeKey !== undefined) return system.judgeKey(key, inStore, nodes, storeKnobs);
+      return isAvailable(system.judge(inStore, nodes, storeKnobs)) ? 'read-write' : 'none';
     },
   };
 }
@@ -62,20 +64,20 @@ function membersIn(name: string, members: readonly SideMember[]): SideMember[] {
   return members.map(({ node, view }) => ({ node, view: lookUp(view.parts ?? {}, name) ?? view }));
 }
 
-/** What a side can do when its stores can do different things. */
-function combine(names: readonly string[], statusIn: (name: string) => SideStatus): SideStatus {
+/** Combines the stores' statuses for one side of a partition. It is `partly` if only some are available. */
+function combineStatuses(names: readonly string[], statusIn: (name: string) => SideStatus): SideStatus {
   const statuses = names.map((name) => ({ name, status: statusIn(name) }));
   const first = statuses[0]?.status;
   assert(first !== undefined, 'there is no store');
-  const isAlike = statuses.every(({ status }) => works(status) === works(first));
+  const isUniform = statuses.every(({ status }) => isAvailable(status) === isAvailable(first));
   const leader: NodeId | null = statuses.find(({ status }) => status.leader !== null)?.status.leader ?? null;
   return {
-    state: isAlike ? first.state : 'partly',
+    state: isUniform ? first.state : 'partly',
     leader,
-    text: statuses.map(({ name, status }) => named(name, status.text)).join(' '),
+    text: statuses.map(({ name, status }) => withStoreName(name, status.text)).join(' '),
   };
 }
 
-function works({ state }: SideStatus): boolean {
+function isAvailable({ state }: SideStatus): boolean {
   return state === 'quorum' || state === 'serving';
 }

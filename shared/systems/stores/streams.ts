@@ -2,10 +2,10 @@ import { impossible } from '../../base/assert.ts';
 import type { Shape, StreamsOf } from '../../sim/protocol.ts';
 import type { Stores, Tagged } from './parts.ts';
 
-/** The connections of several stores between the same two nodes: each store has its own. */
+/** Numbers the connections between two nodes across all stores. Each store has its own. */
 export interface Lanes {
   readonly count: number;
-  /** The lane that a store's lane is among those of all stores. */
+  /** Maps a store's lane number to the combined numbering. */
   tag(store: string, lane: number): number;
   untag(lane: number): [store: string, lane: number];
 }

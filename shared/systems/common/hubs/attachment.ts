@@ -25,18 +25,18 @@ export type Attachment = {
   readonly hubs: readonly NodeId[];
   readonly home: NodeId;
   hub: NodeId;
-  /** As the hub last reported it. */
+  /** The leader that the hub last reported. */
   leader?: NodeId | null;
   ticks: number;
   /** Ticks since the hub was last heard, up to `SILENT_TICKS`. */
   quietTicks: number;
   /** Ticks since it last reported a leader. */
   leaderlessTicks: number;
-  /** How many hubs the current search has probed, starting at home. */
+  /** How many hubs the current search has probed, starting with the home hub. */
   probed: number;
 };
 
-/** The position up to which a node has a hub's changes. */
+/** Returns the node's position in a hub's change feed. */
 export type CursorAt = (hub: NodeId) => number;
 
 export function createAttachment({ self, nodes, knobs }: Config<HubKnobs>): Attachment {
@@ -96,7 +96,7 @@ export function onOffer(
   send(ctx, from, { kind: 'subscribe', after: cursorAt(from) });
 }
 
-/** Gives up on the current hub and starts to look for one. */
+/** Marks the current hub as failed, and starts to search for another. */
 export function loseHub(ctx: HubContext, attachment: Attachment): void {
   if (!isAnswering(attachment)) return;
   attachment.quietTicks = SILENT_TICKS;
@@ -126,7 +126,7 @@ function search(ctx: HubContext, attachment: Attachment): void {
   probeNext(ctx, attachment);
 }
 
-/** All nodes of one home try the hubs in the same order, so they stay together. */
+/** Nodes with the same home hub try the hubs in the same order, so they fail over together. */
 function probeNext(ctx: HubContext, attachment: Attachment): void {
   const { hubs, home } = attachment;
   if (attachment.probed === hubs.length) return;

@@ -6,21 +6,21 @@ import type { NodeId } from '../../../sim/operation.ts';
 import { send, setTimer } from '../step-context.ts';
 import type { Batch, FeedMessage, HubContext, HubStatus, Row } from './messages.ts';
 
-/*
- * A hub's side of the link to its attached nodes. Nothing is acknowledged: each batch names the position that it
- * follows, and a subscriber that finds a gap subscribes again from its own cursor.
+/**
+ * A hub's change feed for its attached nodes. Batches are not acknowledged: each names the position that it
+ * follows, and a subscriber that finds a gap resubscribes from its own cursor.
  */
 
 export const FEED_TIMER = 'feed';
 const BATCH_MS = 200;
-/** These count batch intervals, so that a clock that jumps changes nothing. */
+/** These count batch intervals instead of clock time, so clock jumps do not affect them. */
 export const HEARTBEAT_TICKS = 5;
 const EXPIRY_TICKS = 25;
 
 type Subscriber = {
   /** The position up to which changes have been sent. */
   cursor: number;
-  /** The tick by which it gets a heartbeat, unless it gets changes. */
+  /** The tick at which its next heartbeat is due, unless it gets changes first. */
   heartbeatAt: number;
   expiresAt: number;
 };
@@ -87,7 +87,10 @@ export function announceStatus({ subscribers }: Feed): void {
   for (const node of keysOf(subscribers)) (subscribers[node] as Subscriber).heartbeatAt = 0;
 }
 
-/** Sends those of `nodes` that subscribe what they lack. Subscribers at the same position get the same object. */
+/**
+ * Sends pending changes or a due heartbeat to the subscribers among `nodes`. Equal cursors share one batch
+ * object.
+ */
 export function publish(ctx: HubContext, feed: Feed, source: FeedSource, nodes: readonly NodeId[]): void {
   const batches = new Map<number, Batch>();
   for (const node of nodes) {
@@ -105,12 +108,14 @@ export function publish(ctx: HubContext, feed: Feed, source: FeedSource, nodes: 
   }
 }
 
-/** The subscribers that are not hubs themselves. */
+/** The number of subscribers that are not hubs. */
 export function countAttached({ subscribers }: Feed, hubs: readonly NodeId[]): number {
   return unorderedKeysOf(subscribers).length - hubs.filter((hub) => Object.hasOwn(subscribers, hub)).length;
 }
 
-/** A subscriber's part: whether a batch continues its copy. After a gap, it asks for the missing changes. */
+/**
+ * Called by a subscriber: true if the batch extends its copy. After a gap, it requests the missing changes.
+ */
 export function continuesFrom(ctx: HubContext, cursor: number, hub: NodeId, batch: Batch): boolean {
   if (batch.after <= cursor) return batch.through > cursor;
   send(ctx, hub, { kind: 'subscribe', after: cursor });

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../sim/operation.ts';
 
-/** The settings that decide a cluster's shape. Engines before 10, and other systems, have neither. */
+/** The settings that determine the hub topology. Absent before engine 10, and in systems without hubs. */
 export type HubKnobs = { readonly hubs?: unknown; readonly minorityNodes?: unknown };
 
 /** The nodes to which all others attach: etcd's members, or a store's relays. None if every node is a full member. */

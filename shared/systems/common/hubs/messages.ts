@@ -7,7 +7,7 @@ import type { StepContextOf } from '../step-context.ts';
 /** A key, and the fields of its new version in an order that the system defines. */
 export type Row = readonly [key: string, ...fields: Json[]];
 
-/** The leader that a hub knows. Null if it knows none; absent in a leaderless system. */
+/** The leader according to a hub. Null if it knows none; absent in a leaderless system. */
 export type HubStatus = { readonly leader?: NodeId | null };
 
 /** The changes between two positions of a hub's feed. Without any, it is a heartbeat. */
@@ -16,11 +16,13 @@ export type Batch = HubStatus & {
   readonly after: number;
   readonly through: number;
   readonly rows?: readonly Row[];
-  /** Only in a heartbeat: the digest of the hub's copy, where subscribers compare theirs with it. */
+  /** Only in a heartbeat: the digest of the hub's copy, in systems whose subscribers check for divergence. */
   readonly digest?: string;
 };
 
-/** `resubscribe` renews a subscription. If that has not expired, its cursor stays, as batches may be in flight. */
+/**
+ * `resubscribe` renews a subscription. An unexpired one keeps its cursor, because batches may be in flight.
+ */
 export type Subscribe = { readonly kind: 'subscribe' | 'resubscribe'; readonly after: number };
 
 /** The messages that hubs receive. */

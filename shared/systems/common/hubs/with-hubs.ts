@@ -1,8 +1,12 @@
+// Hubs let a system scale to a lecture hall: a few hub nodes replicate with each other, and every other node
+// attaches to one of them. Start here. layout.ts assigns nodes to hubs, feed.ts is the hub's side of the
+// link, attachment.ts the node's side, and shared-table.ts lets nodes with equal data share memory.
+
 import type { Config, Protocol, Shape } from '../../../sim/protocol.ts';
 import { hubsOf, type HubKnobs } from './layout.ts';
 import { describeHubMessage, isHubMessage } from './messages.ts';
 
-/** The code of one kind of node. */
+/** The protocol functions for one kind of node. */
 export type NodeRole<P extends Shape = Shape> = Pick<
   Protocol<P>,
   'init' | 'step' | 'mayDecide' | 'durable' | 'freeze' | 'view' | 'describeState'
@@ -20,21 +24,22 @@ export interface HubDesign {
 }
 
 /**
- * A protocol that runs as `full` unless the setting `hubs` is given. Like clients' requests, the messages between hubs
- * and attached nodes are lost in a partition: their connections time out long before TCP would deliver them.
+ * A protocol that behaves as `full` unless `hubs` is set. Like client requests, messages between hubs and
+ * attached nodes are lost in a partition, because their connections time out long before TCP would deliver
+ * them.
  */
 export function withHubs(full: Protocol, design: HubDesign): Protocol {
   const { streams } = full;
   const roleOf = (state: object): NodeRole =>
     'attachment' in state ? design.attached : 'feed' in state ? design.hub : full;
-  const isOwn = ({ kind }: Message): boolean => design.messageKinds.includes(kind);
+  const isDesignMessage = ({ kind }: Message): boolean => design.messageKinds.includes(kind);
   return {
     ...full,
     ...(streams !== undefined && {
       streams: {
         ...streams,
         lane: (message: Message, knobs) =>
-          isHubMessage(message) || isOwn(message) ? null : streams.lane(message, knobs),
+          isHubMessage(message) || isDesignMessage(message) ? null : streams.lane(message, knobs),
       },
     }),
     hubs: hubsOf,
@@ -51,7 +56,7 @@ export function withHubs(full: Protocol, design: HubDesign): Protocol {
     describeState: (state) => roleOf(state).describeState(state),
     describeMessage: (message: Message) => {
       if (isHubMessage(message)) return describeHubMessage(message);
-      return isOwn(message) ? design.describeMessage(message) : full.describeMessage(message);
+      return isDesignMessage(message) ? design.describeMessage(message) : full.describeMessage(message);
     },
   };
 }

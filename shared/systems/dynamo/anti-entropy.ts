@@ -12,24 +12,24 @@ import {
 } from '../../data/merkle.ts';
 import { labelOf } from '../../data/versions.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { ANTI_ENTROPY } from './constants.ts';
+import { ANTI_ENTROPY_MS } from './constants.ts';
 import { expectAnswer, isDown } from './detector.ts';
 import { ownersOf } from './places.ts';
 import { positionOf } from '../common/ring.ts';
-import { keep } from './storage.ts';
+import { storeVersions } from './storage.ts';
 import { mark, send, setTimer } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
-import type { Copies, QuorumState } from './types.ts';
+import type { KeyVersions, QuorumState } from './types.ts';
 
 /**
- * Replica synchronization (DeCandia et al. 2007 §4.7): what neither hints nor reads have repaired is found by
- * comparing Merkle trees with another owner. The paper keeps a tree for each key range; here the two build one
- * tree over the keys that both own, which covers the same keys. Nobody remembers anything between messages:
- * each compares what it is shown with its tree of that moment, so a lost message costs no more than a round.
+ * Replica synchronization (DeCandia et al. 2007 §4.7): comparing Merkle trees with another owner finds what
+ * hinted handoff and read repair missed. The paper keeps one tree per key range; here each pair builds one
+ * tree over the keys that both own, which is equivalent. The exchange is stateless: each message is compared
+ * with the receiver's current tree, so a lost message costs only one round.
  */
 export function onAntiEntropy(ctx: StepContext): void {
   const { state } = ctx;
-  setTimer(ctx, 'anti-entropy', ANTI_ENTROPY);
+  setTimer(ctx, 'anti-entropy', ANTI_ENTROPY_MS);
   const peers = coOwners(state);
   const peer = peers[below(ctx.random, Math.max(1, peers.length))];
   if (peer === undefined) return;
@@ -37,11 +37,14 @@ export function onAntiEntropy(ctx: StepContext): void {
   expectAnswer(ctx, peer);
 }
 
-/** The other side shows a level of its tree: show the children of what differs, or at the leaves the keys. */
+/**
+ * Handles one level of a peer's tree. Replies with the children of differing nodes or, at the leaves, with
+ * the keys.
+ */
 export function onTree(ctx: StepContext, from: NodeId, level: number, hashes: MerkleHashes): void {
   const tree = treeWith(ctx.state, from);
   const nodes = differing(tree, level, hashes);
-  // A root is always answered: the silence of a peer that agrees would look like that of one that is down.
+  // Always reply to a root, or a peer that is in sync would look like one that is down.
   if (nodes.length === 0 && level > 0) return;
   if (level < LEAF_LEVEL) {
     send(ctx, from, { kind: 'tree', level: level + 1, hashes: childrenOf(tree, level, nodes) });
@@ -51,23 +54,26 @@ export function onTree(ctx: StepContext, from: NodeId, level: number, hashes: Me
   send(ctx, from, { kind: 'leaves', buckets: nodes, entries, answer: false });
 }
 
-/** The other side's keys in the buckets that differ: merge them, and give it the result in return. */
+/**
+ * Merges a peer's keys from the differing buckets and, unless they are a reply, sends back the merged result.
+ */
 export function onLeaves(
   ctx: StepContext,
   from: NodeId,
   buckets: readonly number[],
-  entries: readonly (readonly [key: string, versions: Copies])[],
-  answer: boolean,
+  entries: readonly (readonly [key: string, versions: KeyVersions])[],
+  isReply: boolean,
 ): void {
   const { state } = ctx;
   for (const [key, versions] of entries) {
-    if (keep(ctx, key, versions, null)) mark(ctx, 'repair', `${state.self} learns ${key} from ${from}`);
+    if (storeVersions(ctx, key, versions, null))
+      mark(ctx, 'repair', `${state.self} learns ${key} from ${from}`);
   }
-  if (answer) return;
+  if (isReply) return;
   send(ctx, from, { kind: 'leaves', buckets, entries: entriesIn(state, from, buckets), answer: true });
 }
 
-/** Healthy nodes that own a key which this node owns and has. */
+/** The healthy nodes that also own a key stored here. */
 function coOwners(state: QuorumState): NodeId[] {
   const peers = new Set<NodeId>();
   for (const key of keysOf(state.durable.data)) {
@@ -87,11 +93,11 @@ function treeWith(state: QuorumState, peer: NodeId): MerkleTree {
   );
 }
 
-function entriesIn(state: QuorumState, peer: NodeId, buckets: readonly number[]): [string, Copies][] {
+function entriesIn(state: QuorumState, peer: NodeId, buckets: readonly number[]): [string, KeyVersions][] {
   return sharedWith(state, peer).filter(([key]) => buckets.includes(bucketOf(positionOf(key))));
 }
 
-function sharedWith(state: QuorumState, peer: NodeId): [string, Copies][] {
+function sharedWith(state: QuorumState, peer: NodeId): [string, KeyVersions][] {
   const { data } = state.durable;
   return keysOf(data)
     .filter((key) => ownersOf(state, key).includes(peer))

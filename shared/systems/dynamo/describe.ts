@@ -4,7 +4,7 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import { LEAF_LEVEL } from '../../data/merkle.ts';
 import { describeVector } from '../../data/version-vector.ts';
 import { describeEach, describeVersions } from '../../data/versions.ts';
-import type { Copies, Copy, Message, QuorumState, Reply, Request } from './types.ts';
+import type { KeyVersions, KeyVersion, Message, QuorumState, Reply, Request } from './types.ts';
 import type { Stored } from '../../sim/operation.ts';
 
 export function describeMessage(message: Message): string {
@@ -79,13 +79,15 @@ export function describeReply(reply: Reply): string {
   }
 }
 
-/** `x=1 (n1:1), y=2|3 (n1:1 | n2:1)`, then what is kept for others and who is thought down. */
+/**
+ * Formats the data as `x=1 (n1:1); y=2 | 3 (n1:1 | n2:1)`, followed by the hints and the peers marked down.
+ */
 export function describeState(state: QuorumState): string {
   const { data, hints } = state.durable;
   const parts = keysOf(data).map((key) => describeCopies(key, lookUp(data, key) ?? []));
   for (const owner of keysOf(hints)) {
-    const shelf = lookUp(hints, owner) ?? {};
-    const kept = keysOf(shelf).map((key) => describeCopies(key, lookUp(shelf, key) ?? []));
+    const hinted = lookUp(hints, owner) ?? {};
+    const kept = keysOf(hinted).map((key) => describeCopies(key, lookUp(hinted, key) ?? []));
     parts.push(`for ${owner}: ${kept.join(', ')}`);
   }
   const down = keysOf(state.down);
@@ -101,16 +103,16 @@ function describeTree(level: number, count: number): string {
     : `compare trees: level ${level}, ${count} hashes`;
 }
 
-function describeCopies(key: string, versions: Copies): string {
+function describeCopies(key: string, versions: KeyVersions): string {
   return `${key}=${describeValues(versions)}`;
 }
 
-function describeValues(versions: Copies): string {
+function describeValues(versions: KeyVersions): string {
   if (versions.length === 0) return 'nothing';
   return `${describeEach(versions, describeCopy)} (${describeVersions(versions)})`;
 }
 
-function describeCopy(copy: Copy): string {
+function describeCopy(copy: KeyVersion): string {
   return copy.deleted ? 'deleted' : describeValue(copy.value);
 }
 

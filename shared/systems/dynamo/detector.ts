@@ -1,14 +1,14 @@
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { TICK } from './constants.ts';
+import { TICK_MS } from './constants.ts';
 import { setTimer } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { QuorumState } from './types.ts';
 
 /**
- * Failure detection is a local opinion (DeCandia et al. 2007 §4.8.3): a peer that does not answer this node is
- * down for this node, whatever others hear from it, until it answers a probe. Hearing from a peer is not enough:
- * over a link that is dead one way its messages arrive and ours do not.
+ * Failure detection is local (DeCandia et al. 2007 §4.8.3): a node marks a peer down if the peer does not
+ * respond to it, whatever other nodes observe. Only a response clears the mark. Other messages do not,
+ * because a link may work in just one direction.
  */
 export function isDown(state: QuorumState, peer: NodeId): boolean {
   return lookUp(state.down, peer) !== undefined;
@@ -18,25 +18,25 @@ export function suspect(ctx: StepContext, peer: NodeId): void {
   const { state } = ctx;
   if (isDown(state, peer)) return;
   state.down[peer] = ctx.now;
-  keepTicking(ctx);
+  scheduleTick(ctx);
 }
 
-/** A peer has answered. True when it had been thought down. */
-export function clear(state: QuorumState, peer: NodeId): boolean {
+/** Records a response from a peer. Returns true if it had been marked down. */
+export function markUp(state: QuorumState, peer: NodeId): boolean {
   delete state.unanswered[peer];
   if (!isDown(state, peer)) return false;
   delete state.down[peer];
   return true;
 }
 
-/** Notes that an answer is due from a peer: without one it is thought down at the tick after next. */
+/** Expects a response from a peer. Without one, the peer is marked down at the second tick from now. */
 export function expectAnswer(ctx: StepContext, peer: NodeId): void {
   ctx.state.unanswered[peer] ??= 0;
-  keepTicking(ctx);
+  scheduleTick(ctx);
 }
 
-export function keepTicking(ctx: StepContext): void {
+export function scheduleTick(ctx: StepContext): void {
   if (ctx.state.ticking) return;
   ctx.state.ticking = true;
-  setTimer(ctx, 'tick', TICK);
+  setTimer(ctx, 'tick', TICK_MS);
 }

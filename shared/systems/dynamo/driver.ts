@@ -9,7 +9,7 @@ import { distinctValues, mergedValue, unionOf, withItem, withoutItem } from '../
 import { takeUnanswered } from '../common/own-server.ts';
 import { describeReply, describeRequest } from './describe.ts';
 import { REFUSED } from './step-context.ts';
-import type { Copies, QuorumKnobs, Reply, Request } from './types.ts';
+import type { KeyVersions, QuorumKnobs, Reply, Request } from './types.ts';
 
 export interface DynamoDriverShape extends DriverShape {
   readonly knobs: QuorumKnobs;
@@ -21,14 +21,14 @@ export interface DynamoDriverShape extends DriverShape {
 
 export type DynamoDriverState = {
   readonly self: NodeId;
-  /** For each key, the versions that the person at this node has seen: their last read, or their own write after it. */
+  /** Each key's causal context for this user: from their last read, or their own later write. */
   readonly contexts: Table<Readonly<VersionVector>>;
-  /** Operations under way, by the number of the request that is out for them. */
+  /** Pending operations, by the ID of their current request. */
   readonly pending: Table<Pending>;
   requests: number;
 };
 
-/** `written`: the value that the put carries; null while the get before it is out. */
+/** `written` is the value of the put, and null during the preceding get. */
 type Pending = {
   readonly operation: Operation;
   readonly written: Stored | null;
@@ -38,11 +38,11 @@ type Pending = {
 type Output = DriverOutput<DynamoDriverShape>;
 
 /**
- * Dynamo's client library with the application on top of it (DeCandia et al. 2007 §4.1, §4.4). It asks the node it sits
- * at, like a service that is told of one storage node by its load balancer. A put carries the context of what the
- * person has seen: what they have not seen survives beside it as a sibling. A person who has seen nothing of a key gets
- * it first, as the cart does; when even that fails, the put goes out with an empty context, because an add to the cart
- * is never to be turned away.
+ * Dynamo's client library and the application that uses it (DeCandia et al. 2007 §4.1, §4.4). It sends
+ * requests to its local node, as if routed there by a load balancer. A put carries the user's context, so
+ * versions that they have not seen survive as siblings. Without a context it reads first, as the shopping
+ * cart does. If that read fails, it writes with an empty context, because an add to the cart must never be
+ * rejected.
  */
 export const dynamoDriver: Driver<DynamoDriverShape> = {
   init: ({ self }) => ({ self, contexts: {}, pending: {}, requests: 0 }),
@@ -112,7 +112,7 @@ function onReply(state: DynamoDriverState, id: number, reply: Reply): Output[] {
 function onFound(
   state: DynamoDriverState,
   operation: Operation,
-  versions: Copies,
+  versions: KeyVersions,
   context: Readonly<VersionVector>,
 ): Output[] {
   const item = operation.value ?? null;
@@ -133,7 +133,10 @@ function onFound(
   }
 }
 
-/** Without the get a write goes on with an empty context; a removal or merge has nothing to work on, and ends. */
+/**
+ * Handles a failure. After a failed get, a write continues with an empty context, but a remove or merge
+ * cannot.
+ */
 function onRefused(
   state: DynamoDriverState,
   { operation, stage }: Pending,
@@ -164,15 +167,15 @@ function sendRequest(state: DynamoDriverState, pending: Pending, request: Reques
   return [{ kind: 'request', to: state.self, id, request }];
 }
 
-/** All concurrent values; the single one as `value`, too, which is null when there is nothing. */
-function readResult(versions: Copies): { values: Stored[]; value?: Stored; version?: string } {
+/** Returns all siblings. If there is at most one, it is also returned as `value` (null for none). */
+function readResult(versions: KeyVersions): { values: Stored[]; value?: Stored; version?: string } {
   const values = distinctValues(versions);
   const version = versions.length === 0 ? {} : { version: describeVersions(versions) };
   if (values.length > 1) return { values, ...version };
   return { values, value: values[0] ?? null, ...version };
 }
 
-/** After a change to a cart: the cart that was written. */
+/** The result of a cart update: the cart that was written. */
 function cartOf({ operation, written }: Pending): { value?: readonly Value[] } {
   const changesCart = ['add', 'remove', 'merge'].includes(operation.kind);
   return changesCart && Array.isArray(written) ? { value: written as readonly Value[] } : {};

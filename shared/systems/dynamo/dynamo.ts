@@ -1,6 +1,11 @@
+// Dynamo, after DeCandia et al., SOSP 2007. Start at replica.ts, which dispatches every input:
+// - Requests: forward.ts finds a coordinator, put.ts and get.ts coordinate, and places.ts picks the nodes.
+// - Repair: hints.ts (hinted handoff) and anti-entropy.ts (Merkle trees). storage.ts merges versions.
+// - The cluster: detector.ts (failure detection) and membership.ts. driver.ts is the client.
+
 import type { NodeId } from '../../sim/operation.ts';
 import { dynamoDriver } from './driver.ts';
-import { quorum } from './replica.ts';
+import { dynamoProtocol } from './replica.ts';
 import { MEMBERSHIP_ERRORS } from './membership.ts';
 import { placement, rangesOf } from '../common/ring.ts';
 import {
@@ -13,7 +18,9 @@ import {
 
 const PAPER = 'DeCandia et al., SOSP 2007';
 
-/** Amazon's internal store of 2007, not the DynamoDB service: that one elects leaders. */
+/**
+ * Amazon's internal store of 2007. The DynamoDB service (../dynamodb) is a different, leader-based system.
+ */
 export const dynamo: RunnableSystem = {
   id: 'dynamo',
   family: 'any',
@@ -22,7 +29,7 @@ export const dynamo: RunnableSystem = {
     'Always writable: any W healthy nodes can accept a write (sloppy quorum), and conflicting versions are kept as siblings.',
   label: 'AP',
   pacelc: 'PA/EL',
-  protocol: quorum,
+  protocol: dynamoProtocol,
   driver: dynamoDriver,
   knobs: [
     {
@@ -81,7 +88,7 @@ export const dynamo: RunnableSystem = {
   canMerge: true,
   kinds: ['read', 'write', 'delete', 'add', 'remove', 'join', 'leave'],
   options: [],
-  // The paper gives no error texts; these are ours.
+  // The paper gives no error messages, so these are ours.
   errors: [
     {
       error: 'quorum not reached: W=2, acks=1',
@@ -130,17 +137,17 @@ export const dynamo: RunnableSystem = {
   placement: (key, nodes, knobs) => placement(key, nodes, Number(knobs['n'])),
 };
 
-/** Availability is by key: with stand-ins any nodes do, without them it depends on how many owners are here. */
+/** With a sloppy quorum, any nodes will do. With a strict one, each key range needs enough of its owners. */
 function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: Knobs): SideStatus {
-  const here = new Set(members.filter(({ view }) => view.role !== 'spare').map(({ node }) => node));
+  const present = new Set(members.filter(({ view }) => view.role !== 'spare').map(({ node }) => node));
   const [r, w] = [Number(knobs['r']), Number(knobs['w'])];
   if (knobs['sloppy'] === true) {
-    const count = here.size;
+    const count = present.size;
     const text = `a write needs ${w} nodes and a read ${r}, any will do; ${count} ${count === 1 ? 'is' : 'are'} here`;
     return { state: stateOf([count >= w, count >= r]), leader: null, text };
   }
   const ranges = rangesOf(latestVoters(members, nodes), Number(knobs['n'])).map(
-    (owners) => owners.filter((owner) => here.has(owner)).length,
+    (owners) => owners.filter((owner) => present.has(owner)).length,
   );
   const writable = ranges.filter((owners) => owners >= w).length;
   const readable = ranges.filter((owners) => owners >= r).length;
@@ -149,11 +156,11 @@ function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: 
     writable === readable
       ? `can write and read ${writable} ${whole}`
       : `can write ${writable} and read ${readable} ${whole}`;
-  const able = [writable, readable].flatMap((count) => [count > 0, count === ranges.length]);
-  return { state: stateOf(able), leader: null, text };
+  const capabilities = [writable, readable].flatMap((count) => [count > 0, count === ranges.length]);
+  return { state: stateOf(capabilities), leader: null, text };
 }
 
-function stateOf(able: readonly boolean[]): SideStatus['state'] {
-  if (able.every(Boolean)) return 'serving';
-  return able.some(Boolean) ? 'partly' : 'down';
+function stateOf(capabilities: readonly boolean[]): SideStatus['state'] {
+  if (capabilities.every(Boolean)) return 'serving';
+  return capabilities.some(Boolean) ? 'partly' : 'down';
 }

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../sim/operation.ts';
-import { OUTCOME_WAIT, PEER_WAIT, ROUNDS_MAX } from './constants.ts';
+import { OUTCOME_TIMEOUT_MS, PEER_TIMEOUT_MS, ROUNDS_MAX } from './constants.ts';
 import { suspect } from './detector.ts';
 import { placesOf } from './places.ts';
 import { startPut } from './put.ts';
@@ -8,10 +8,10 @@ import { endWork, nextId, NO_ANSWER, respond, type StepContext } from './step-co
 import type { Requester, ForwardWork, PutRequest, Reply } from './types.ts';
 
 /**
- * Finds the coordinator of a write: one of the first N healthy nodes of its key, this one if it is among them
- * (DeCandia et al. 2007 §4.5, §6.4). A coordinator that does not take the write is thought down, and the next
- * one is asked. The silent one may have carried it out all the same, its answer lost on the way: then the value
- * exists in two versions, and until somebody merges them one can outlive the other's successor.
+ * Routes a write to a coordinator: one of the first N healthy nodes for its key, preferably this one
+ * (DeCandia et al. 2007 §4.5, §6.4). A coordinator that does not accept in time is marked down, and the next
+ * is tried. The first may still have executed the write. The value then exists as two siblings, and one can
+ * outlive the other's successor until a client merges them.
  */
 export function routePut(ctx: StepContext, requester: Requester & { kind: 'driver' }, put: PutRequest): void {
   const places = placesOf(ctx.state, put.key);
@@ -26,26 +26,26 @@ export function routePut(ctx: StepContext, requester: Requester & { kind: 'drive
   forward(ctx, work, coordinator);
 }
 
-/** Another node asks this one to coordinate. It does, whatever it thinks itself of who is first. */
+/** Coordinates a forwarded write, even if this node would have chosen another coordinator. */
 export function onForward(ctx: StepContext, from: NodeId, id: string, put: PutRequest): void {
   send(ctx, from, { kind: 'taken', id });
   startPut(ctx, { kind: 'node', node: from, id }, put);
 }
 
-export function onTaken(ctx: StepContext, from: NodeId, work: ForwardWork): void {
+export function onForwardAccepted(ctx: StepContext, from: NodeId, work: ForwardWork): void {
   if (work.taken || from !== work.asked.at(-1)) return;
   work.taken = true;
-  setTimer(ctx, `wait-${work.id}`, OUTCOME_WAIT);
+  setTimer(ctx, `wait-${work.id}`, OUTCOME_TIMEOUT_MS);
 }
 
 export function onOutcome(ctx: StepContext, from: NodeId, work: ForwardWork, reply: Reply): void {
-  // A coordinator given up on tells of success only: that counts, whoever it comes from.
+  // From an earlier coordinator that timed out, accept a success but ignore a failure.
   if (from !== work.asked.at(-1) && reply.kind === 'refused') return;
   respond(ctx, { ...work.asker, doubtful: work.asked.length > 1 }, reply);
   endWork(ctx, work);
 }
 
-export function onForwardWait(ctx: StepContext, work: ForwardWork): void {
+export function onForwardTimeout(ctx: StepContext, work: ForwardWork): void {
   const silent = work.asked.at(-1);
   if (silent !== undefined && !work.taken) suspect(ctx, silent);
   const places = placesOf(ctx.state, work.put.key);
@@ -66,5 +66,5 @@ export function onForwardWait(ctx: StepContext, work: ForwardWork): void {
 function forward(ctx: StepContext, work: ForwardWork, to: NodeId): void {
   work.asked.push(to);
   send(ctx, to, { kind: 'forward', id: work.id, put: work.put });
-  setTimer(ctx, `wait-${work.id}`, PEER_WAIT);
+  setTimer(ctx, `wait-${work.id}`, PEER_TIMEOUT_MS);
 }

@@ -1,18 +1,19 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import { contextOf, describeVersions, labelOf, mergeVersions } from '../../data/versions.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { PEER_WAIT, ROUNDS_MAX } from './constants.ts';
+import { PEER_TIMEOUT_MS, ROUNDS_MAX } from './constants.ts';
 import { suspect } from './detector.ts';
-import { answers, isWaiting, ownersOf, placesOf, refill } from './places.ts';
-import { held, keep, resolve } from './storage.ts';
+import { countResponses, isWaiting, ownersOf, placesOf, addStandIns } from './places.ts';
+import { localVersions, storeVersions, resolve } from './storage.ts';
 import { mark, send, setTimer } from '../common/step-context.ts';
 import { endWork, nextId, respond, type StepContext } from './step-context.ts';
-import type { Requester, Copies, GetWork, Place } from './types.ts';
+import type { Requester, KeyVersions, GetWork, ReplicaSlot } from './types.ts';
 
 /**
- * Coordinates a read (DeCandia et al. 2007 §4.5): asks the N places of the key, answers at R with every version
- * that none of the others supersedes, then waits a little for the rest and repairs who was behind (§5). Any
- * node coordinates reads: only writes need one of the first N, for the version that it makes (§6.4).
+ * Coordinates a read (DeCandia et al. 2007 §4.5). It queries the key's N replicas and, after R responses,
+ * returns all causally unrelated versions. It then waits briefly for the rest, and repairs stale replicas
+ * (§5). Any node can coordinate a read; only a write needs one of the first N, which creates the new version
+ * (§6.4).
  */
 export function startGet(ctx: StepContext, requester: Requester, key: string): void {
   const { state } = ctx;
@@ -34,18 +35,18 @@ export function startGet(ctx: StepContext, requester: Requester, key: string): v
   };
   state.work[work.id] = work;
   sendRequest(ctx, work, places);
-  proceed(ctx, work);
+  checkQuorum(ctx, work);
 }
 
-export function onGot(ctx: StepContext, from: NodeId, work: GetWork, versions: Copies): void {
+export function onGetResponse(ctx: StepContext, from: NodeId, work: GetWork, versions: KeyVersions): void {
   const place = work.places.find(({ node }) => node === from);
   if (place === undefined || place.state === 'answered') return;
   place.state = 'answered';
   work.found[from] = versions;
-  proceed(ctx, work);
+  checkQuorum(ctx, work);
 }
 
-export function onGetWait(ctx: StepContext, work: GetWork): void {
+export function onGetTimeout(ctx: StepContext, work: GetWork): void {
   for (const place of work.places) {
     if (place.state !== 'waiting') continue;
     place.state = 'silent';
@@ -53,33 +54,33 @@ export function onGetWait(ctx: StepContext, work: GetWork): void {
   }
   if (!work.told && work.rounds < ROUNDS_MAX) {
     work.rounds++;
-    sendRequest(ctx, work, refill(ctx.state, work.key, work.places));
+    sendRequest(ctx, work, addStandIns(ctx.state, work.key, work.places));
   }
-  proceed(ctx, work);
+  checkQuorum(ctx, work);
 }
 
-function sendRequest(ctx: StepContext, work: GetWork, places: readonly Place[]): void {
+function sendRequest(ctx: StepContext, work: GetWork, places: readonly ReplicaSlot[]): void {
   const { state } = ctx;
   for (const place of places) {
     if (place.node === state.self) {
-      work.found[state.self] = held(state, work.key);
+      work.found[state.self] = localVersions(state, work.key);
       place.state = 'answered';
     } else send(ctx, place.node, { kind: 'get', id: work.id, key: work.key });
   }
-  if (isWaiting(places)) setTimer(ctx, `wait-${work.id}`, PEER_WAIT);
+  if (isWaiting(places)) setTimer(ctx, `wait-${work.id}`, PEER_TIMEOUT_MS);
 }
 
-function proceed(ctx: StepContext, work: GetWork): void {
+function checkQuorum(ctx: StepContext, work: GetWork): void {
   const { knobs } = ctx.state;
-  const replies = answers(work.places);
+  const replies = countResponses(work.places);
   if (!work.told && replies >= knobs.r) {
     work.told = true;
     const all = allFound(work);
-    // The context covers what the resolver hides, too: the next write ends the conflict.
+    // The context includes versions that the resolver hides, so the next write resolves the conflict.
     respond(ctx, work.asker, { kind: 'found', versions: resolve(knobs, all), context: contextOf(all) });
   }
   if (isWaiting(work.places)) return;
-  if (work.told) repair(ctx, work);
+  if (work.told) readRepair(ctx, work);
   else {
     const error = `quorum not reached: R=${knobs.r}, replies=${replies}`;
     respond(ctx, work.asker, { kind: 'refused', class: 'fail', error });
@@ -87,8 +88,8 @@ function proceed(ctx: StepContext, work: GetWork): void {
   endWork(ctx, work);
 }
 
-/** Read repair: owners that answered with less than all there is get the rest. */
-function repair(ctx: StepContext, work: GetWork): void {
+/** Read repair: sends the merged versions to each owner whose response was stale. */
+function readRepair(ctx: StepContext, work: GetWork): void {
   const { self } = ctx.state;
   const { key, found } = work;
   const all = allFound(work);
@@ -97,13 +98,13 @@ function repair(ctx: StepContext, work: GetWork): void {
     const known = lookUp(found, owner);
     if (known === undefined || labelOf(known) === label) continue;
     mark(ctx, 'repair', `${self} repairs ${key} at ${owner} (${describeVersions(all)})`);
-    if (owner === self) keep(ctx, key, all, null);
+    if (owner === self) storeVersions(ctx, key, all, null);
     else send(ctx, owner, { kind: 'repair', key, versions: all });
   }
 }
 
-function allFound(work: GetWork): Copies {
-  let all: Copies = [];
+function allFound(work: GetWork): KeyVersions {
+  let all: KeyVersions = [];
   for (const node of keysOf(work.found)) all = mergeVersions(all, lookUp(work.found, node) ?? []);
   return all;
 }

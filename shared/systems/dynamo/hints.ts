@@ -2,15 +2,15 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import { labelOf } from '../../data/versions.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { HINTS_PER_TICK, PROBES_PER_TICK } from './constants.ts';
-import { expectAnswer, isDown, keepTicking, suspect } from './detector.ts';
-import { dropHint, keep } from './storage.ts';
+import { expectAnswer, isDown, scheduleTick, suspect } from './detector.ts';
+import { dropHint, storeVersions } from './storage.ts';
 import { close, mark, send } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
-import type { Copies, QuorumState } from './types.ts';
+import type { KeyVersions, QuorumState } from './types.ts';
 
 /**
- * The second hand of a replica: suspects are probed, and hints go to owners that are not suspected (hinted
- * handoff, DeCandia et al. 2007 §4.6). It runs only while there is something to do.
+ * A replica's periodic work: it probes the peers marked down, and delivers hints to healthy owners (hinted
+ * handoff, DeCandia et al. 2007 §4.6). The timer runs only while there is work.
  */
 export function onTick(ctx: StepContext): void {
   const { state } = ctx;
@@ -24,21 +24,21 @@ export function onTick(ctx: StepContext): void {
   }
   probe(ctx);
   for (const owner of keysOf(state.durable.hints)) if (!isDown(state, owner)) handOff(ctx, owner);
-  if (hasCares(state)) keepTicking(ctx);
+  if (hasBackgroundWork(state)) scheduleTick(ctx);
 }
 
-/** Offers an owner what this node has kept for it. */
+/** Sends an owner a batch of the hints stored for it. */
 export function handOff(ctx: StepContext, owner: NodeId): void {
   if (ctx.state.keepsHints) return;
-  const shelf = lookUp(ctx.state.durable.hints, owner) ?? {};
-  for (const key of keysOf(shelf).slice(0, HINTS_PER_TICK)) {
-    send(ctx, owner, { kind: 'hand-off', key, versions: lookUp(shelf, key) ?? [] });
+  const hinted = lookUp(ctx.state.durable.hints, owner) ?? {};
+  for (const key of keysOf(hinted).slice(0, HINTS_PER_TICK)) {
+    send(ctx, owner, { kind: 'hand-off', key, versions: lookUp(hinted, key) ?? [] });
     expectAnswer(ctx, owner);
   }
 }
 
-export function onHandOff(ctx: StepContext, from: NodeId, key: string, versions: Copies): void {
-  if (keep(ctx, key, versions, null)) {
+export function onHandOff(ctx: StepContext, from: NodeId, key: string, versions: KeyVersions): void {
+  if (storeVersions(ctx, key, versions, null)) {
     mark(ctx, 'handoff', `${ctx.state.self} gets ${key} back from ${from}`);
   }
   send(ctx, from, { kind: 'hand-off-ok', key, label: labelOf(versions) });
@@ -48,25 +48,25 @@ export function onHandOffOk(ctx: StepContext, from: NodeId, key: string, label: 
   dropHint(ctx, from, key, label);
 }
 
-/** True if anybody has to be probed, waited for or given a hint. */
-export function hasCares({ down, unanswered, durable, keepsHints }: QuorumState): boolean {
+/** True if there are peers to probe, responses to await or hints to deliver. */
+export function hasBackgroundWork({ down, unanswered, durable, keepsHints }: QuorumState): boolean {
   const hints = keepsHints ? {} : durable.hints;
   return [down, unanswered, hints].some((table) => keysOf(table).length > 0);
 }
 
 /**
- * Pings some suspects, each time those next in the order of names, and each over a new connection: how long an old one
- * would go on waiting says nothing about the peer.
+ * Pings the next few peers that are marked down, in name order. Each ping uses a new connection, because
+ * TCP's backoff on an old one would delay it even if the peer is reachable again.
  */
 function probe(ctx: StepContext): void {
   const { state } = ctx;
   const suspects = keysOf(state.down);
   const later = suspects.filter((peer) => peer > state.probed);
   const earlier = suspects.filter((peer) => peer <= state.probed);
-  const turnOf = [...later, ...earlier].slice(0, PROBES_PER_TICK);
-  for (const peer of turnOf) {
+  const batch = [...later, ...earlier].slice(0, PROBES_PER_TICK);
+  for (const peer of batch) {
     close(ctx, peer);
     send(ctx, peer, { kind: 'ping' });
   }
-  state.probed = turnOf.at(-1) ?? state.probed;
+  state.probed = batch.at(-1) ?? state.probed;
 }

@@ -2,16 +2,16 @@ import type { NodeId } from '../../sim/operation.ts';
 import { isDown } from './detector.ts';
 import { ringOf } from './membership.ts';
 import { placement, walk } from '../common/ring.ts';
-import type { Place, QuorumState } from './types.ts';
+import type { ReplicaSlot, QuorumState } from './types.ts';
 
 /**
- * The nodes that take part in an operation (DeCandia et al. 2007 §4.5, §4.6). Each of the N owners of a key has a
- * place. With a sloppy quorum the place of an owner that is down goes to the next healthy node of the walk, so that the
- * operation involves the first N healthy nodes; with a strict one it stays empty.
+ * The nodes that take part in an operation (DeCandia et al. 2007 §4.5, §4.6): one place for each of the key's
+ * N owners. With a sloppy quorum, the next healthy node on the ring stands in for an owner that is down, so
+ * the operation uses the first N healthy nodes. With a strict quorum, that owner is omitted.
  */
-export function placesOf(state: QuorumState, key: string): Place[] {
+export function placesOf(state: QuorumState, key: string): ReplicaSlot[] {
   const owners = ownersOf(state, key);
-  const places: Place[] = [];
+  const places: ReplicaSlot[] = [];
   for (const owner of owners) {
     const node = isHealthy(state, owner) ? owner : standIn(state, key, [...owners, ...nodesOf(places)]);
     if (node !== null) places.push({ owner, node, state: 'waiting' });
@@ -20,43 +20,43 @@ export function placesOf(state: QuorumState, key: string): Place[] {
 }
 
 /**
- * Gives the places whose node has stayed silent to further healthy nodes. New places are added to the list: the
- * silent ones stay, because their nodes may answer late.
+ * Appends a new stand-in for each owner whose nodes have all timed out, and returns the new places. The old
+ * ones stay in the list, because their nodes may still respond.
  */
-export function refill(state: QuorumState, key: string, places: Place[]): Place[] {
+export function addStandIns(state: QuorumState, key: string, places: ReplicaSlot[]): ReplicaSlot[] {
   const owners = ownersOf(state, key);
-  const filled: Place[] = [];
+  const added: ReplicaSlot[] = [];
   for (const owner of owners) {
-    const here = places.filter((place) => place.owner === owner);
-    if (here.length === 0 || here.some((place) => place.state !== 'silent')) continue;
+    const forOwner = places.filter((place) => place.owner === owner);
+    if (forOwner.length === 0 || forOwner.some((place) => place.state !== 'silent')) continue;
     const node = standIn(state, key, [...owners, ...nodesOf(places)]);
     if (node === null) continue;
-    const place: Place = { owner, node, state: 'waiting' };
+    const place: ReplicaSlot = { owner, node, state: 'waiting' };
     places.push(place);
-    filled.push(place);
+    added.push(place);
   }
-  return filled;
+  return added;
 }
 
 /**
- * How many copies are certain: answered places of different owners. Two stand-ins for the same owner will both
- * hand their copy to that owner, and then there is one; so they count once.
+ * The number of acknowledgements that count towards W: one per owner. Two stand-ins for the same owner count
+ * once, because handoff will leave only one copy.
  */
-export function copiesMade(places: readonly Place[]): number {
+export function countAcks(places: readonly ReplicaSlot[]): number {
   const owners = places.filter((place) => place.state === 'answered').map((place) => place.owner);
   return new Set(owners).size;
 }
 
-/** How many nodes have answered. */
-export function answers(places: readonly Place[]): number {
+/** The number of nodes that have responded. */
+export function countResponses(places: readonly ReplicaSlot[]): number {
   return places.filter((place) => place.state === 'answered').length;
 }
 
-export function isWaiting(places: readonly Place[]): boolean {
+export function isWaiting(places: readonly ReplicaSlot[]): boolean {
   return places.some((place) => place.state === 'waiting');
 }
 
-/** The key's owners, down or not. */
+/** The key's first N nodes on the ring, healthy or not. */
 export function ownersOf(state: QuorumState, key: string): NodeId[] {
   return placement(key, ringOf(state), state.knobs.n);
 }
@@ -73,6 +73,6 @@ function isHealthy(state: QuorumState, node: NodeId): boolean {
   return node === state.self || !isDown(state, node);
 }
 
-function nodesOf(places: readonly Place[]): NodeId[] {
+function nodesOf(places: readonly ReplicaSlot[]): NodeId[] {
   return places.map((place) => place.node);
 }

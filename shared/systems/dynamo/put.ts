@@ -2,24 +2,24 @@ import { lookUp } from '../../base/table.ts';
 import { truncate, withDot } from '../../data/version-vector.ts';
 import { labelOf } from '../../data/versions.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { LATE_WAIT, PEER_WAIT, ROUNDS_MAX, VECTOR_MAX } from './constants.ts';
+import { LATE_ACK_WAIT_MS, PEER_TIMEOUT_MS, ROUNDS_MAX, VECTOR_MAX } from './constants.ts';
 import { suspect } from './detector.ts';
-import { copiesMade, isWaiting, placesOf, refill } from './places.ts';
-import { dropHint, keep } from './storage.ts';
+import { countAcks, isWaiting, placesOf, addStandIns } from './places.ts';
+import { dropHint, storeVersions } from './storage.ts';
 import { save, send, setTimer } from '../common/step-context.ts';
 import { endWork, nextId, respond, type StepContext } from './step-context.ts';
-import type { Requester, Copy, Place, PutRequest, PutWork } from './types.ts';
+import type { Requester, KeyVersion, ReplicaSlot, PutRequest, PutWork } from './types.ts';
 
 /**
- * Coordinates a write (DeCandia et al. 2007 §4.5): makes the version, has it kept in the N places of its key,
- * and reports success once W of them have it. Nothing is ever taken back: a write that misses W stays wherever
- * it has arrived and may turn up later.
+ * Coordinates a write (DeCandia et al. 2007 §4.5): creates the version, sends it to the key's N replicas, and
+ * reports success once W have stored it. There is no rollback, so a write that misses W stays where it
+ * arrived and may be read later.
  */
 export function startPut(ctx: StepContext, requester: Requester, put: PutRequest): void {
   const { state } = ctx;
   const places = placesOf(state, put.key);
   if (places.length < state.knobs.w) {
-    // Refused before anything is kept or sent: certainly not done.
+    // Nothing has been stored or sent, so the write has definitely failed.
     const error = `quorum not reached: W=${state.knobs.w}, healthy=${places.length}`;
     respond(ctx, requester, { kind: 'refused', class: 'fail', error });
     return;
@@ -36,7 +36,7 @@ export function startPut(ctx: StepContext, requester: Requester, put: PutRequest
   };
   state.work[work.id] = work;
   sendRequest(ctx, work, places);
-  proceed(ctx, work);
+  checkQuorum(ctx, work);
 }
 
 export function onPutOk(ctx: StepContext, from: NodeId, work: PutWork): void {
@@ -44,11 +44,11 @@ export function onPutOk(ctx: StepContext, from: NodeId, work: PutWork): void {
   if (place === undefined || place.state === 'answered') return;
   if (place.state === 'silent' && place.owner === from) cancelHints(ctx, work, from);
   place.state = 'answered';
-  proceed(ctx, work);
+  checkQuorum(ctx, work);
 }
 
-/** A node that is silent is thought down; the next healthy nodes get a chance. */
-export function onPutWait(ctx: StepContext, work: PutWork): void {
+/** Marks the silent nodes as down, and tries the next healthy ones. */
+export function onPutTimeout(ctx: StepContext, work: PutWork): void {
   if (!isWaiting(work.places)) {
     endWork(ctx, work);
     return;
@@ -60,27 +60,27 @@ export function onPutWait(ctx: StepContext, work: PutWork): void {
   }
   if (work.rounds < ROUNDS_MAX) {
     work.rounds++;
-    sendRequest(ctx, work, refill(ctx.state, work.key, work.places));
+    sendRequest(ctx, work, addStandIns(ctx.state, work.key, work.places));
   }
-  proceed(ctx, work);
+  checkQuorum(ctx, work);
 }
 
-/** A copy asked of this replica, by itself or by another that coordinates. */
-export function onPut(ctx: StepContext, key: string, version: Copy, standInFor: NodeId | null): void {
-  keep(ctx, key, [version], standInFor);
+/** Stores a version for a coordinator, which may be this node. */
+export function onPut(ctx: StepContext, key: string, version: KeyVersion, standInFor: NodeId | null): void {
+  storeVersions(ctx, key, [version], standInFor);
 }
 
 /**
- * The version of a write: a dot of this node's own, on top of what the writer had seen. The count is on disk
- * before anybody hears of the version; counted from memory it would start again after a crash, and the same dot
- * would name two values, of which copies keep whichever they met first.
+ * Creates a write's version: a new dot from this node, with the client's context as its past. The counter is
+ * persisted before the version is sent. Otherwise a crash could reuse a dot for a different value, and each
+ * replica would keep whichever it received first.
  */
-function createVersion(ctx: StepContext, put: PutRequest): Copy {
+function createVersion(ctx: StepContext, put: PutRequest): KeyVersion {
   const { writer, counters } = ctx.state.durable;
   const counter = (lookUp(counters, put.key) ?? 0) + 1;
   counters[put.key] = counter;
   save(ctx);
-  // The new dot is one entry of the vector, so the past may have one less.
+  // Truncate the other coordinators' entries, leaving room for this node's.
   const own = lookUp(put.context, writer);
   const others = { ...put.context };
   delete others[writer];
@@ -95,8 +95,8 @@ function createVersion(ctx: StepContext, put: PutRequest): Copy {
   };
 }
 
-/** This node's own copy comes first, so that one write to disk goes before all messages. */
-function sendRequest(ctx: StepContext, work: PutWork, places: readonly Place[]): void {
+/** Stores the local copy first, so that one disk write precedes all the messages. */
+function sendRequest(ctx: StepContext, work: PutWork, places: readonly ReplicaSlot[]): void {
   const { self } = ctx.state;
   const { id, key, version } = work;
   for (const place of places) {
@@ -108,16 +108,16 @@ function sendRequest(ctx: StepContext, work: PutWork, places: readonly Place[]):
     if (place.node === self) continue;
     send(ctx, place.node, { kind: 'put', id, key, version, standInFor: standInFor(place) });
   }
-  if (isWaiting(places)) setTimer(ctx, `wait-${id}`, PEER_WAIT);
+  if (isWaiting(places)) setTimer(ctx, `wait-${id}`, PEER_TIMEOUT_MS);
 }
 
-function standInFor({ owner, node }: Place): NodeId | null {
+function standInFor({ owner, node }: ReplicaSlot): NodeId | null {
   return node === owner ? null : owner;
 }
 
-function proceed(ctx: StepContext, work: PutWork): void {
+function checkQuorum(ctx: StepContext, work: PutWork): void {
   const { w } = ctx.state.knobs;
-  const acks = copiesMade(work.places);
+  const acks = countAcks(work.places);
   const { dot, past, at } = work.version;
   if (!work.told && acks >= w) {
     work.told = true;
@@ -129,11 +129,11 @@ function proceed(ctx: StepContext, work: PutWork): void {
     work.told = true;
     respond(ctx, work.asker, { kind: 'refused', class: 'info', error });
   }
-  if (work.places.some(({ state }) => state === 'silent')) setTimer(ctx, `wait-${work.id}`, LATE_WAIT);
+  if (work.places.some(({ state }) => state === 'silent')) setTimer(ctx, `wait-${work.id}`, LATE_ACK_WAIT_MS);
   else endWork(ctx, work);
 }
 
-/** An owner thought down has the write after all: those who keep it for that owner need not. */
+/** An owner acknowledged late, so its stand-ins can drop their hints. */
 function cancelHints(ctx: StepContext, work: PutWork, owner: NodeId): void {
   const { key, places, version } = work;
   const label = labelOf([version]);

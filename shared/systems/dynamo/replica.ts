@@ -4,28 +4,28 @@ import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
 import { onAntiEntropy, onLeaves, onTree } from './anti-entropy.ts';
-import { ANTI_ENTROPY } from './constants.ts';
+import { ANTI_ENTROPY_MS } from './constants.ts';
 import { describeMessage, describeState } from './describe.ts';
-import { clear, keepTicking } from './detector.ts';
-import { onForward, onForwardWait, onOutcome, onTaken, routePut } from './forward.ts';
-import { onGetWait, onGot, startGet } from './get.ts';
-import { handOff, hasCares, onHandOff, onHandOffOk, onTick } from './hints.ts';
-import { changeMembers, drawRing, isMember, keepGossiping, onChanges, onGossip } from './membership.ts';
-import { onPut, onPutOk, onPutWait } from './put.ts';
-import { dropHint, held, keep } from './storage.ts';
+import { markUp, scheduleTick } from './detector.ts';
+import { onForward, onForwardTimeout, onOutcome, onForwardAccepted, routePut } from './forward.ts';
+import { onGetTimeout, onGetResponse, startGet } from './get.ts';
+import { handOff, hasBackgroundWork, onHandOff, onHandOffOk, onTick } from './hints.ts';
+import { changeMembers, recomputeRing, isMember, scheduleGossip, onChanges, onGossip } from './membership.ts';
+import { onPut, onPutOk, onPutTimeout } from './put.ts';
+import { dropHint, localVersions, storeVersions } from './storage.ts';
 import { send, setTimer, dispatchInput, type Handlers } from '../common/step-context.ts';
 import { REFUSED, respond, type StepContext } from './step-context.ts';
 import type { Durable, Message, QuorumKnobs, QuorumShape, QuorumState, Request, Timer } from './types.ts';
 import { view } from './view.ts';
 
 /**
- * A ring of equal replicas with N copies of each key, read and write quorums R and W, and version vectors:
- * Dynamo, after DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007.
+ * A leaderless ring with N replicas per key, read and write quorums R and W, and version vectors, after
+ * DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007.
  *
- * The lesson: a write is never turned away while W nodes can be found, whoever they are, so both sides of a
- * partition go on and disagree. The versions know that they are concurrent; merging them is the reader's job.
+ * A write succeeds as long as any W nodes are reachable, so both sides of a partition stay available and
+ * diverge. Version vectors detect the concurrent versions, and the reading client must merge them.
  */
-export const quorum: Protocol<QuorumShape> = {
+export const dynamoProtocol: Protocol<QuorumShape> = {
   name: 'quorum',
   channel: 'stream',
   connections: false,
@@ -57,28 +57,27 @@ function init(config: Config<QuorumKnobs>, durable: Durable | null): QuorumState
     probed: '',
     ticking: false,
   };
-  if (state.durable.changes !== undefined) drawRing(state);
+  if (state.durable.changes !== undefined) recomputeRing(state);
   return state;
 }
 
 /**
- * The node's name is also the name under which it counts its writes, until it loses its disk: the count is gone
- * then, and numbers that others know would be given out again. So an empty disk found at a later start counts
- * under a name of its own, `n1#2`.
+ * A node normally versions its writes under its own name. Losing the disk loses its counters, which it must
+ * not reuse, so a disk that is empty at a later start gets a new writer ID such as `n1#2`.
  */
 function emptyDisk({ self, incarnation }: Config<QuorumKnobs>): Durable {
   const writer = incarnation > 1 ? `${self}#${incarnation}` : self;
   return { writer, counters: {}, data: {}, hints: {} };
 }
 
-/** Where nobody has answered yet, the last word on the same matter is enough. */
+/** A queued gossip or Merkle tree message is superseded by the next of its kind. */
 function repeats({ kind }: Message, earlier: Message): boolean {
   return kind === earlier.kind && (kind === 'changes' || kind === 'tree');
 }
 
 const handlers: Handlers<QuorumShape, StepContext> = {
   start: onStart,
-  message: hear,
+  message: receive,
   timer: onTimer,
   request: onRequest,
 };
@@ -90,13 +89,13 @@ function step(state: QuorumState, input: Input<QuorumShape>, env: StepEnvironmen
 }
 
 function onStart(ctx: StepContext): void {
-  setTimer(ctx, 'anti-entropy', 1 + below(ctx.random, ANTI_ENTROPY));
-  if (hasCares(ctx.state)) keepTicking(ctx);
-  keepGossiping(ctx);
+  setTimer(ctx, 'anti-entropy', 1 + below(ctx.random, ANTI_ENTROPY_MS));
+  if (hasBackgroundWork(ctx.state)) scheduleTick(ctx);
+  scheduleGossip(ctx);
 }
 
-function hear(ctx: StepContext, from: NodeId, message: Message): void {
-  if (isAnswer(message) && clear(ctx.state, from)) handOff(ctx, from);
+function receive(ctx: StepContext, from: NodeId, message: Message): void {
+  if (isResponse(message) && markUp(ctx.state, from)) handOff(ctx, from);
   onMessage(ctx, from, message);
 }
 
@@ -113,21 +112,21 @@ function onTimer(ctx: StepContext, timer: Timer): void {
   if (timer === 'tick') onTick(ctx);
   else if (timer === 'anti-entropy') onAntiEntropy(ctx);
   else if (timer === 'gossip') onGossip(ctx);
-  else onWait(ctx, timer.slice('wait-'.length));
+  else onWorkTimeout(ctx, timer.slice('wait-'.length));
 }
 
-function onWait(ctx: StepContext, id: string): void {
+function onWorkTimeout(ctx: StepContext, id: string): void {
   const work = lookUp(ctx.state.work, id);
   if (work === undefined) return;
   switch (work.kind) {
     case 'put':
-      onPutWait(ctx, work);
+      onPutTimeout(ctx, work);
       return;
     case 'get':
-      onGetWait(ctx, work);
+      onGetTimeout(ctx, work);
       return;
     case 'forward':
-      onForwardWait(ctx, work);
+      onForwardTimeout(ctx, work);
       return;
     default:
       unreachable(work);
@@ -142,7 +141,12 @@ function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
       send(ctx, from, { kind: 'put-ok', id: message.id, key: message.key });
       return;
     case 'get':
-      send(ctx, from, { kind: 'got', id: message.id, key: message.key, versions: held(state, message.key) });
+      send(ctx, from, {
+        kind: 'got',
+        id: message.id,
+        key: message.key,
+        versions: localVersions(state, message.key),
+      });
       return;
     case 'forward':
       onForward(ctx, from, message.id, message.put);
@@ -151,10 +155,10 @@ function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
     case 'got':
     case 'taken':
     case 'outcome':
-      onAnswer(ctx, from, message);
+      onWorkResponse(ctx, from, message);
       return;
     case 'repair':
-      keep(ctx, message.key, message.versions, null);
+      storeVersions(ctx, message.key, message.versions, null);
       return;
     case 'hand-off':
       onHandOff(ctx, from, message.key, message.versions);
@@ -184,19 +188,19 @@ function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   }
 }
 
-type Answer = Extract<Message, { kind: 'put-ok' | 'got' | 'taken' | 'outcome' }>;
+type WorkResponse = Extract<Message, { kind: 'put-ok' | 'got' | 'taken' | 'outcome' }>;
 
-/** Answers to work that has ended, or that was begun before a crash, find nothing. */
-function onAnswer(ctx: StepContext, from: NodeId, answer: Answer): void {
+/** Responses to work that has finished, or that began before a crash, are ignored. */
+function onWorkResponse(ctx: StepContext, from: NodeId, answer: WorkResponse): void {
   const work = lookUp(ctx.state.work, answer.id);
   if (answer.kind === 'put-ok' && work?.kind === 'put') onPutOk(ctx, from, work);
-  if (answer.kind === 'got' && work?.kind === 'get') onGot(ctx, from, work, answer.versions);
-  if (answer.kind === 'taken' && work?.kind === 'forward') onTaken(ctx, from, work);
+  if (answer.kind === 'got' && work?.kind === 'get') onGetResponse(ctx, from, work, answer.versions);
+  if (answer.kind === 'taken' && work?.kind === 'forward') onForwardAccepted(ctx, from, work);
   if (answer.kind === 'outcome' && work?.kind === 'forward') onOutcome(ctx, from, work, answer.reply);
 }
 
-/** True if a message shows that the sender hears this node: it is said only in return. */
-function isAnswer(message: Message): boolean {
+/** True for a response, which proves that the sender can hear this node. */
+function isResponse(message: Message): boolean {
   switch (message.kind) {
     case 'put-ok':
     case 'got':

@@ -3,7 +3,9 @@ import type { Requester, QuorumShape, QuorumState, Reply, Work } from './types.t
 
 export type StepContext = StepContextOf<QuorumShape>;
 
-/** An id for new work. It carries the incarnation, so that answers to work before a crash fit nothing. */
+/**
+ * A new work ID. It includes the incarnation, so that responses to work from before a crash match nothing.
+ */
 export function nextId(state: QuorumState): string {
   state.started++;
   return `${state.incarnation}.${state.started}`;
@@ -14,19 +16,22 @@ export function endWork(ctx: StepContext, work: Work): void {
   ctx.outputs.push({ kind: 'cancel-timer', timer: `wait-${work.id}` });
 }
 
-/** The error at a node that is down, or no member. */
+/** The error from a node that is down or not a member. */
 export const REFUSED = 'connection refused';
 
-/** The error for a writer when a node that was to coordinate has not said how it went. */
+/** The error when a forwarded write's coordinator does not report the outcome. */
 export const NO_ANSWER = 'no answer from the coordinator';
 
-/** Sends the outcome to the requester. If doubt remains, a definite failure becomes "unknown". */
+/**
+ * Sends the outcome to the requester. If an earlier coordinator may have executed the write, `fail` becomes
+ * `info`.
+ */
 export function respond(ctx: StepContext, requester: Requester, answer: Reply): void {
   if (requester.kind === 'node') {
     send(ctx, requester.node, { kind: 'outcome', id: requester.id, reply: answer });
     return;
   }
   const isDoubtful = requester.doubtful && answer.kind === 'refused' && answer.class === 'fail';
-  const doubted: Reply = isDoubtful ? { kind: 'refused', class: 'info', error: NO_ANSWER } : answer;
-  reply(ctx, requester.node, requester.id, doubted);
+  const adjusted: Reply = isDoubtful ? { kind: 'refused', class: 'info', error: NO_ANSWER } : answer;
+  reply(ctx, requester.node, requester.id, adjusted);
 }

@@ -2,34 +2,39 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import { newestOf } from '../../data/last-write-wins.ts';
 import { describeVersions, labelOf, mergeVersions } from '../../data/versions.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { keepTicking } from './detector.ts';
+import { scheduleTick } from './detector.ts';
 import { mark, save } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
-import type { Copies, QuorumRules, QuorumState } from './types.ts';
+import type { KeyVersions, QuorumRules, QuorumState } from './types.ts';
 
 /**
- * Keeps copies of a key: as an owner, or for an owner that is down. True when something was new. Nothing is
- * overwritten: what arrives is merged with what is there, so order and repetition do not matter.
+ * Stores versions of a key, as its owner or as a hint for `standInFor`. Returns true if any was new. Versions
+ * are merged rather than overwritten, so their order and duplicates do not matter.
  */
-export function keep(ctx: StepContext, key: string, versions: Copies, standInFor: NodeId | null): boolean {
+export function storeVersions(
+  ctx: StepContext,
+  key: string,
+  versions: KeyVersions,
+  standInFor: NodeId | null,
+): boolean {
   const { state } = ctx;
   const { data, hints } = state.durable;
-  const shelf = standInFor === null ? data : (hints[standInFor] ??= {});
-  const before = lookUp(shelf, key) ?? [];
+  const table = standInFor === null ? data : (hints[standInFor] ??= {});
+  const before = lookUp(table, key) ?? [];
   const after = mergeVersions(before, versions);
   if (after === before) return false;
-  shelf[key] = after;
+  table[key] = after;
   save(ctx);
   if (standInFor !== null) {
     mark(ctx, 'hint', `${state.self} keeps ${key} for ${standInFor}`);
-    keepTicking(ctx);
+    scheduleTick(ctx);
   }
-  markMeeting(ctx, key, before, after);
+  logConflict(ctx, key, before, after);
   return true;
 }
 
-/** Everything this node has of a key. Copies that it keeps for others count too, or stand-ins could not serve reads. */
-export function held(state: QuorumState, key: string): Copies {
+/** All versions of a key on this node. Hints are included, so that stand-ins can serve reads. */
+export function localVersions(state: QuorumState, key: string): KeyVersions {
   const { data, hints } = state.durable;
   let versions = lookUp(data, key) ?? [];
   for (const owner of keysOf(hints)) {
@@ -39,24 +44,24 @@ export function held(state: QuorumState, key: string): Copies {
   return versions;
 }
 
-/** Throws a hint away, if it is still what the label says: the owner has it. */
+/** Deletes a delivered hint, unless it has changed since `label` was computed. */
 export function dropHint(ctx: StepContext, owner: NodeId, key: string, label: string): boolean {
   const { hints } = ctx.state.durable;
-  const shelf = lookUp(hints, owner);
-  const kept = shelf === undefined ? undefined : lookUp(shelf, key);
-  if (shelf === undefined || kept === undefined || labelOf(kept) !== label) return false;
-  delete shelf[key];
-  if (keysOf(shelf).length === 0) delete hints[owner];
+  const table = lookUp(hints, owner);
+  const kept = table === undefined ? undefined : lookUp(table, key);
+  if (table === undefined || kept === undefined || labelOf(kept) !== label) return false;
+  delete table[key];
+  if (keysOf(table).length === 0) delete hints[owner];
   save(ctx);
   return true;
 }
 
-/** The versions of a key that a reader gets to see. */
-export function resolve(knobs: QuorumRules, versions: Copies): Copies {
+/** The versions that a reader sees under the configured resolver. */
+export function resolve(knobs: QuorumRules, versions: KeyVersions): KeyVersions {
   return knobs.resolver === 'last-write-wins' ? newestOf(versions) : versions;
 }
 
-function markMeeting(ctx: StepContext, key: string, before: Copies, after: Copies): void {
+function logConflict(ctx: StepContext, key: string, before: KeyVersions, after: KeyVersions): void {
   const { self, knobs } = ctx.state;
   if (after.length > 1 && after.length > before.length) {
     const outcome =

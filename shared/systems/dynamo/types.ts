@@ -16,79 +16,88 @@ export interface QuorumShape extends Shape {
 }
 
 export type QuorumKnobs = QuorumRules & {
-  /** True if stand-ins hand back what they keep. */
+  /** Whether stand-ins deliver their hints to the owners. */
   readonly hintedHandoff: boolean;
 };
 
-/** How many answers count, and what they come to. */
+/** The quorum sizes and the conflict resolver. */
 export type QuorumRules = {
-  /** Copies of a key, and how many of them a read and a write wait for. */
+  /** The replication factor, and the read and write quorums. */
   readonly n: number;
   readonly r: number;
   readonly w: number;
-  /** True if healthy nodes further along the ring stand in for owners that are down. */
+  /** Whether healthy nodes further along the ring stand in for owners that are down. */
   readonly sloppy: boolean;
-  /** The way in which concurrent versions are read. */
+  /** How a read resolves concurrent versions. */
   readonly resolver: 'siblings' | 'last-write-wins';
 };
 
-export type Copy = Version<Stored>;
-export type Copies = Versions<Stored>;
+export type KeyVersion = Version<Stored>;
+export type KeyVersions = Versions<Stored>;
 
-/** That a node has joined or left, and when it was asked for, milliseconds. */
-export type Change = { readonly joined: boolean; readonly at: number };
-/** The latest change of each node that has joined or left. */
-export type Changes = Readonly<Table<Change>>;
+/** A node's join or departure, and the time of the command in milliseconds. */
+export type MembershipChange = { readonly joined: boolean; readonly at: number };
+/** The latest membership change of each node. */
+export type MembershipChanges = Readonly<Table<MembershipChange>>;
 
-/** Members that are about nodes that come and go are there only where they do: other runs keep the states they had. */
+/** The membership fields are absent unless a run uses them, so that other runs keep their state digests. */
 export type QuorumState = {
   readonly self: NodeId;
   readonly nodes: readonly NodeId[];
-  /** The members at the beginning, where not all nodes are; those now, and those before the latest change. */
+  /**
+   * `members`: the initial members, if some nodes are spares. `ring` and `before`: the current and previous
+   * members.
+   */
   readonly members?: readonly NodeId[];
   ring?: readonly NodeId[];
   before?: readonly NodeId[];
-  /** True while the timer for gossip runs: once there is something to tell. */
+  /** True while the gossip timer is running, which it does once there is a membership change. */
   gossiping?: boolean;
   readonly knobs: QuorumRules;
-  /** Absent unless stand-ins keep for good what they were given for others. */
+  /** Set if hinted handoff is off, so that stand-ins keep their hints forever. */
   readonly keepsHints?: true;
   readonly incarnation: number;
   readonly durable: Durable;
-  /** Work that this node coordinates or has forwarded, by id. */
+  /** The requests that this node is coordinating or has forwarded, by ID. */
   readonly work: Table<Work>;
-  /** Numbers the work. */
+  /** The counter for work IDs. */
   started: number;
-  /** Peers this node takes to be down, and since when by its own clock. Nobody else's opinion counts. */
+  /** The peers that this node has marked down, and when, by its own clock. */
   readonly down: Table<number>;
-  /** Peers that owe an answer outside of any work, and for how many ticks. */
+  /** The peers with an outstanding anti-entropy or handoff response, and for how many ticks. */
   readonly unanswered: Table<number>;
-  /** The last suspect probed; with many suspects they take turns. */
+  /** The last peer probed, for the rotation. */
   probed: NodeId;
-  /** True while the tick timer runs: only while there is somebody to probe or a hint to hand back. */
+  /** True while the tick timer is running. */
   ticking: boolean;
 };
 
 export type Durable = {
-  /** The name under which this disk counts its writes. */
+  /** The ID under which this disk versions its writes. */
   readonly writer: string;
-  /** How many writes of each key were coordinated here. Must never go back, or two writes share a dot. */
+  /**
+   * The number of writes coordinated here for each key. It must never decrease, or two writes would share a
+   * dot.
+   */
   readonly counters: Table<number>;
-  /** Copies of the keys this node owns. */
-  readonly data: Table<Copies>;
-  /** Copies held for others, by owner and key: §4.6 keeps them in a separate local database. */
-  readonly hints: Table<Table<Copies>>;
-  changes?: Table<Change>;
+  /** The versions of the keys that this node owns. */
+  readonly data: Table<KeyVersions>;
+  /** Hinted replicas, by owner and key. §4.6 keeps them in a separate local database. */
+  readonly hints: Table<Table<KeyVersions>>;
+  changes?: Table<MembershipChange>;
 };
 
-/** The recipient of a piece of work's outcome. */
+/** Who receives the outcome of a request: a client, or the node that forwarded it. */
 export type Requester =
-  /** `doubtful`: another coordinator may have carried the write out already, so nothing is certainly undone. */
+  /** `doubtful`: an earlier coordinator may have executed the write, so a failure is not definite. */
   | { readonly kind: 'driver'; readonly node: NodeId; readonly id: number; readonly doubtful: boolean }
   | { readonly kind: 'node'; readonly node: NodeId; readonly id: string };
 
-/** One place of a key: the owner it belongs to, who was asked to fill it, and what came of that. */
-export type Place = {
+/**
+ * One of a request's N replicas: its intended `owner`, the `node` actually contacted, and that node's
+ * response.
+ */
+export type ReplicaSlot = {
   readonly owner: NodeId;
   readonly node: NodeId;
   state: 'waiting' | 'answered' | 'silent';
@@ -100,10 +109,13 @@ export type PutWork = {
   readonly id: string;
   readonly asker: Requester;
   readonly key: string;
-  readonly version: Copy;
-  readonly places: Place[];
+  readonly version: KeyVersion;
+  readonly places: ReplicaSlot[];
   rounds: number;
-  /** True once the requester has the outcome. The work continues: late replies still count for hints and repair. */
+  /**
+   * True once the outcome has been sent. The work continues, because late responses matter for hints and
+   * repair.
+   */
   told: boolean;
 };
 export type GetWork = {
@@ -111,9 +123,9 @@ export type GetWork = {
   readonly id: string;
   readonly asker: Requester;
   readonly key: string;
-  readonly places: Place[];
-  /** The copies that each node that answered holds. */
-  readonly found: Table<Copies>;
+  readonly places: ReplicaSlot[];
+  /** The versions that each responding node returned. */
+  readonly found: Table<KeyVersions>;
   rounds: number;
   told: boolean;
 };
@@ -122,7 +134,7 @@ export type ForwardWork = {
   readonly id: string;
   readonly asker: Requester & { readonly kind: 'driver' };
   readonly put: PutRequest;
-  /** Everybody asked to coordinate so far; the last one is being waited for. */
+  /** The coordinators tried so far. The last is the current one. */
   readonly asked: NodeId[];
   taken: boolean;
 };
@@ -132,55 +144,57 @@ export type PutRequest = {
   readonly key: string;
   readonly value: Stored;
   readonly deleted: boolean;
-  /** The versions of this key that the writer has seen. */
+  /** The versions of this key that the client has seen. */
   readonly context: Readonly<VersionVector>;
 };
 export type Request =
   | { readonly kind: 'get'; readonly key: string }
   | PutRequest
-  /** An administrator's word on who is a member. */
+  /** An administrator's membership command. */
   | { readonly kind: 'change'; readonly node: NodeId; readonly joins: boolean };
 
 export type Reply =
-  | { readonly kind: 'found'; readonly versions: Copies; readonly context: Readonly<VersionVector> }
+  | { readonly kind: 'found'; readonly versions: KeyVersions; readonly context: Readonly<VersionVector> }
   | { readonly kind: 'stored'; readonly context: Readonly<VersionVector> }
   | { readonly kind: 'changed' }
   | { readonly kind: 'refused'; readonly class: 'fail' | 'info'; readonly error: string };
 
 export type Message =
-  /** Keep this version: as an owner, or for an owner that is down. */
+  /** Stores a version, as its owner or as a hint for `standInFor`. */
   | {
       readonly kind: 'put';
       readonly id: string;
       readonly key: string;
-      readonly version: Copy;
+      readonly version: KeyVersion;
       readonly standInFor: NodeId | null;
     }
   | { readonly kind: 'put-ok'; readonly id: string; readonly key: string }
   | { readonly kind: 'get'; readonly id: string; readonly key: string }
-  | { readonly kind: 'got'; readonly id: string; readonly key: string; readonly versions: Copies }
-  /** Coordinate this write: I am not among the first nodes of its key. */
+  | { readonly kind: 'got'; readonly id: string; readonly key: string; readonly versions: KeyVersions }
+  /**
+   * Asks the receiver to coordinate a write, because the sender is not among the key's first N healthy nodes.
+   */
   | { readonly kind: 'forward'; readonly id: string; readonly put: PutRequest }
   | { readonly kind: 'taken'; readonly id: string }
   | { readonly kind: 'outcome'; readonly id: string; readonly reply: Reply }
-  /** Read repair: a read has shown that you lack these. */
-  | { readonly kind: 'repair'; readonly key: string; readonly versions: Copies }
-  /** Yours: I kept it while you were away. */
-  | { readonly kind: 'hand-off'; readonly key: string; readonly versions: Copies }
+  /** Read repair: the merged versions, for a replica whose response was stale. */
+  | { readonly kind: 'repair'; readonly key: string; readonly versions: KeyVersions }
+  /** Hinted handoff: delivers a hint to its owner. */
+  | { readonly kind: 'hand-off'; readonly key: string; readonly versions: KeyVersions }
   | { readonly kind: 'hand-off-ok'; readonly key: string; readonly label: string }
-  /** The owner has it after all: no need to hand it off. */
+  /** Cancels a hint, because its owner acknowledged the write late. */
   | { readonly kind: 'drop-hint'; readonly owner: NodeId; readonly key: string; readonly label: string }
-  /** Nodes that have joined and left, as far as the sender knows; and what the other knows in return. */
-  | { readonly kind: 'changes'; readonly changes: Changes; readonly answer: boolean }
+  /** Membership gossip. With `answer`, it is the reply to the peer's gossip. */
+  | { readonly kind: 'changes'; readonly changes: MembershipChanges; readonly answer: boolean }
   | { readonly kind: 'ping' }
   | { readonly kind: 'pong' }
-  /** Anti-entropy: hashes of one level of the tree over the keys that both own. */
+  /** Anti-entropy: the hashes of one level of the Merkle tree over the keys that both nodes own. */
   | { readonly kind: 'tree'; readonly level: number; readonly hashes: MerkleHashes }
   | {
       readonly kind: 'leaves';
       readonly buckets: readonly number[];
-      readonly entries: readonly (readonly [key: string, versions: Copies])[];
-      /** True if this answers the other's leaves: then nothing more is to be said. */
+      readonly entries: readonly (readonly [key: string, versions: KeyVersions])[];
+      /** True for the reply to the peer's `leaves`, which ends the exchange. */
       readonly answer: boolean;
     };
 

@@ -3,9 +3,9 @@ import { describeVersions } from '../../data/versions.ts';
 import type { DataView, HintView, ReplicaView } from '../../sim/protocol.ts';
 import { isMember, ringOf } from './membership.ts';
 import { resolve } from './storage.ts';
-import type { Copies, QuorumState } from './types.ts';
+import type { KeyVersions, QuorumState } from './types.ts';
 
-/** A replica as it looks from outside: its own keys as data, what it keeps for others as a fact. */
+/** A replica's view: the keys that it owns as data, and its hints and the peers marked down as facts. */
 export function view(state: QuorumState, onlyKey?: string): ReplicaView {
   const { data, hints } = state.durable;
   const shown: Table<DataView> = {};
@@ -16,16 +16,16 @@ export function view(state: QuorumState, onlyKey?: string): ReplicaView {
       shown[key] = { values, version: describeVersions(versions), ...siblingsIn(versions) };
   }
   const facts: [string, string][] = [];
-  const kept: HintView[] = [];
+  const hintViews: HintView[] = [];
   for (const owner of keysOf(hints)) {
-    const shelf = lookUp(hints, owner) ?? {};
-    facts.push([`kept for ${owner}`, keysOf(shelf).join(', ')]);
-    for (const key of keysOf(shelf))
-      kept.push({ key, owner, values: liveValues(resolve(state.knobs, lookUp(shelf, key) ?? [])) });
+    const hinted = lookUp(hints, owner) ?? {};
+    facts.push([`kept for ${owner}`, keysOf(hinted).join(', ')]);
+    for (const key of keysOf(hinted))
+      hintViews.push({ key, owner, values: liveValues(resolve(state.knobs, lookUp(hinted, key) ?? [])) });
   }
   const down = keysOf(state.down);
   if (down.length > 0) facts.push(['thought down', down.join(', ')]);
-  const plain = { term: null, leader: null, data: shown, facts, hints: kept };
+  const plain = { term: null, leader: null, data: shown, facts, hints: hintViews };
   const { changes } = state.durable;
   if (changes === undefined && state.members === undefined) return { role: 'replica', ...plain };
   const times = keysOf(changes ?? {}).map((node) => lookUp(changes ?? {}, node)?.at ?? 0);
@@ -34,13 +34,13 @@ export function view(state: QuorumState, onlyKey?: string): ReplicaView {
   return { role, ...plain, members: { version, voters: ringOf(state) } };
 }
 
-function siblingsIn(versions: Copies): Pick<DataView, 'versions'> {
+function siblingsIn(versions: KeyVersions): Pick<DataView, 'versions'> {
   if (versions.length === 1) return {};
   return {
     versions: versions.filter(({ deleted }) => !deleted).map((one) => ({ id: describeVersions([one]) })),
   };
 }
 
-function liveValues(versions: Copies): DataView['values'] {
+function liveValues(versions: KeyVersions): DataView['values'] {
   return versions.filter(({ deleted }) => !deleted).map(({ value }) => value);
 }

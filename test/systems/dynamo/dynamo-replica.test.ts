@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { canonical, equal } from '../../../shared/base/json.ts';
 import { describeVector } from '../../../shared/data/version-vector.ts';
 import { placement } from '../../../shared/systems/common/ring.ts';
-import { quorum } from '../../../shared/systems/dynamo/replica.ts';
+import { dynamoProtocol } from '../../../shared/systems/dynamo/replica.ts';
 import type { QuorumKnobs, QuorumShape, QuorumState } from '../../../shared/systems/dynamo/types.ts';
 import type { Input, Protocol } from '../../../shared/sim/protocol.ts';
 import { fuzz } from '../../support/fuzz.ts';
@@ -10,23 +10,23 @@ import { DEFAULT_KNOBS, quorumFuzz } from './quorum-fuzz.ts';
 
 /** The protocol with every rule of the contract checked at every step. */
 const careful: Protocol<QuorumShape> = {
-  ...quorum,
+  ...dynamoProtocol,
   step(state, input, env) {
     freeze(input);
     const twin = JSON.parse(JSON.stringify(state)) as QuorumState;
-    const before = canonical(quorum.durable(state));
-    const { saves, outputs } = quorum.step(state, input, env);
+    const before = canonical(dynamoProtocol.durable(state));
+    const { saves, outputs } = dynamoProtocol.step(state, input, env);
     claim(
-      equal(quorum.step(twin, input, env).outputs, outputs) && equal(twin, state),
+      equal(dynamoProtocol.step(twin, input, env).outputs, outputs) && equal(twin, state),
       'state is plain data',
       input,
     );
-    const isChanged = canonical(quorum.durable(state)) !== before;
+    const isChanged = canonical(dynamoProtocol.durable(state)) !== before;
     claim(!isChanged || saves, 'a change is on disk before it is told', input);
-    claim(/^[^\n]+$/.test(quorum.describeState(state)), 'a state is one line', input);
+    claim(/^[^\n]+$/.test(dynamoProtocol.describeState(state)), 'a state is one line', input);
     for (const output of outputs) {
       if (output.kind !== 'send') continue;
-      claim(/^[^\n]+$/.test(quorum.describeMessage(output.message)), 'a message is one line', input);
+      claim(/^[^\n]+$/.test(dynamoProtocol.describeMessage(output.message)), 'a message is one line', input);
     }
     return { saves, outputs };
   },
@@ -44,7 +44,7 @@ function freeze(value: unknown): void {
 
 function boot(self: string, size: number, knobs: Partial<QuorumKnobs> = {}): QuorumState {
   const nodes = Array.from({ length: size }, (_, i) => `n${i + 1}`);
-  return quorum.init(
+  return dynamoProtocol.init(
     { self, nodes, members: nodes, knobs: { ...DEFAULT_KNOBS, ...knobs }, incarnation: 1 },
     null,
   );
@@ -65,17 +65,17 @@ describe('the contract of a replica', () => {
   test('a timer of work that has ended does nothing', () => {
     const state = boot('n1', 4);
     const before = canonical(state);
-    expect(quorum.step(state, { kind: 'timer', timer: 'wait-1.9' }, { now: 5, random: 1 }).outputs).toEqual(
-      [],
-    );
+    expect(
+      dynamoProtocol.step(state, { kind: 'timer', timer: 'wait-1.9' }, { now: 5, random: 1 }).outputs,
+    ).toEqual([]);
     expect(canonical(state)).toBe(before);
   });
 
   test('an answer to work from before a crash fits nothing', () => {
-    const state = quorum.init({ ...configOf(boot('n1', 4)), incarnation: 2 }, null);
+    const state = dynamoProtocol.init({ ...configOf(boot('n1', 4)), incarnation: 2 }, null);
     const message = { kind: 'put-ok', id: '1.1', key: 'order' } as const;
     expect(
-      quorum.step(state, { kind: 'message', from: 'n2', message }, { now: 5, random: 1 }).outputs,
+      dynamoProtocol.step(state, { kind: 'message', from: 'n2', message }, { now: 5, random: 1 }).outputs,
     ).toEqual([]);
   });
 });
@@ -96,7 +96,7 @@ describe('coordinating a write', () => {
       deleted: false,
       context: { ...context, n1: { after: 0, counter: 1, missing: [], stamp: 1 } },
     } as const;
-    quorum.step(state, { kind: 'request', from: 'n1', id: 1, request }, { now: 500, random: 1 });
+    dynamoProtocol.step(state, { kind: 'request', from: 'n1', id: 1, request }, { now: 500, random: 1 });
     const [version] = state.durable.data['order'] ?? [];
     expect(describeVector(version?.past ?? {})).toBe(
       'm15:1 m16:1 m17:1 m18:1 m19:1 m20:1 m21:1 m22:1 m23:1 n1:1',
@@ -106,7 +106,7 @@ describe('coordinating a write', () => {
   test('a node that is not among the first N healthy hands the write to the first', () => {
     const state = boot('n4', 4);
     const request = { kind: 'put', key: 'order', value: 'tea', deleted: false, context: {} } as const;
-    const { outputs } = quorum.step(
+    const { outputs } = dynamoProtocol.step(
       state,
       { kind: 'request', from: 'n4', id: 1, request },
       { now: 5, random: 1 },
@@ -115,7 +115,7 @@ describe('coordinating a write', () => {
       { to: 'n1', message: { kind: 'forward' } },
     ]);
     // n1 does not take it and is thought down: now n4 is the third healthy node, and coordinates in its place.
-    const next = quorum.step(state, { kind: 'timer', timer: 'wait-1.1' }, { now: 305, random: 1 });
+    const next = dynamoProtocol.step(state, { kind: 'timer', timer: 'wait-1.1' }, { now: 305, random: 1 });
     expect(Object.keys(state.durable.hints)).toEqual(['n1']);
     expect(next.outputs.filter(({ kind }) => kind === 'send')).toMatchObject([
       { to: 'n2', message: { kind: 'put', standInFor: null } },
@@ -131,14 +131,18 @@ describe('coordinating a write', () => {
       );
       expect(key).toBeDefined();
       const request = { kind: 'put', key: key ?? '', value: 'tea', deleted: false, context: {} } as const;
-      quorum.step(state, { kind: 'request', from: 'n4', id: 1, request }, { now: 5, random: 1 });
+      dynamoProtocol.step(state, { kind: 'request', from: 'n4', id: 1, request }, { now: 5, random: 1 });
       if (coordinators === 2)
-        quorum.step(state, { kind: 'timer', timer: 'wait-1.1' }, { now: 305, random: 1 });
+        dynamoProtocol.step(state, { kind: 'timer', timer: 'wait-1.1' }, { now: 305, random: 1 });
       const work = state.work['1.1'];
       const from = work?.kind === 'forward' ? (work.asked.at(-1) ?? '') : '';
       const reply = { kind: 'refused', class: 'fail', error: 'quorum not reached: W=2, healthy=1' } as const;
       const message = { kind: 'outcome', id: '1.1', reply } as const;
-      const { outputs } = quorum.step(state, { kind: 'message', from, message }, { now: 400, random: 1 });
+      const { outputs } = dynamoProtocol.step(
+        state,
+        { kind: 'message', from, message },
+        { now: 400, random: 1 },
+      );
       return outputs.flatMap((output) => (output.kind === 'reply' ? [output.reply] : []));
     });
     expect(outcomes).toMatchObject([[{ class: 'fail' }], [{ class: 'info' }]]);

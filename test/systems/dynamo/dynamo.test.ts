@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { describeVersions } from '../../../shared/data/versions.ts';
-import type { Copies } from '../../../shared/systems/dynamo/types.ts';
+import type { KeyVersions } from '../../../shared/systems/dynamo/types.ts';
 import { rangesOf } from '../../../shared/systems/common/ring.ts';
 import { World } from '../../../shared/sim/world.ts';
 import { dynamo } from '../../../shared/systems/dynamo/dynamo.ts';
@@ -176,7 +176,7 @@ describe('faults', () => {
     cluster.start('n1', 'write', 'order', 'tea');
     cluster.start('n4', 'write', 'order', 'milk');
     cluster.pass(2000);
-    expect(describeVersions(cluster.disk('n1').data['order'] as Copies)).toBe('n1:1 | n1:2');
+    expect(describeVersions(cluster.disk('n1').data['order'] as KeyVersions)).toBe('n1:1 | n1:2');
     expect(cluster.request('n2', 'read', 'order').result?.values).toEqual(['milk', 'tea']);
   });
 

@@ -4,8 +4,8 @@ import { contains } from '../../../shared/data/version-vector.ts';
 import { ringOf } from '../../../shared/systems/dynamo/membership.ts';
 import { placement } from '../../../shared/systems/common/ring.ts';
 import type {
-  Copies,
-  Copy,
+  KeyVersions,
+  KeyVersion,
   Durable,
   QuorumKnobs,
   QuorumState,
@@ -94,7 +94,10 @@ class QuorumInvariants implements Invariants {
   readonly #world: World;
   readonly #knobs: QuorumKnobs;
   /** Every version that ever was at a node, by key and dot. */
-  readonly #known = new Map<string, { readonly text: string; readonly key: string; readonly copy: Copy }>();
+  readonly #known = new Map<
+    string,
+    { readonly text: string; readonly key: string; readonly copy: KeyVersion }
+  >();
   readonly #checked = new WeakSet<object>();
   /** Operations without an outcome so far, and how many have been asked. */
   #open: OperationRecord[] = [];
@@ -164,7 +167,7 @@ class QuorumInvariants implements Invariants {
   }
 
   /** Versions are never changed in place, so what has been checked once is still right. */
-  #checkShelf(node: NodeId, shelf: Readonly<Table<Copies>>): void {
+  #checkShelf(node: NodeId, shelf: Readonly<Table<KeyVersions>>): void {
     for (const key of keysOf(shelf)) {
       const versions = shelf[key] ?? [];
       if (this.#checked.has(versions)) continue;
@@ -178,7 +181,7 @@ class QuorumInvariants implements Invariants {
   }
 
   /** A dot names one write for ever, and its value is one that somebody asked for. */
-  #meet(key: string, copy: Copy): void {
+  #meet(key: string, copy: KeyVersion): void {
     const id = `${key} ${copy.dot.node}:${copy.dot.counter}`;
     const text = canonical(copy);
     const known = this.#known.get(id);
@@ -189,7 +192,7 @@ class QuorumInvariants implements Invariants {
       throw new Violation('dots are not reused', `${id} is ${known.text} and ${text}`);
   }
 
-  #checkAsked(key: string, { value, deleted }: Copy): void {
+  #checkAsked(key: string, { value, deleted }: KeyVersion): void {
     if (deleted) return;
     const asked = new Set(
       this.#world.operations.filter((operation) => operation.key === key).map(({ value: item }) => item),
@@ -220,7 +223,7 @@ class QuorumInvariants implements Invariants {
   }
 
   /** The versions an operation made: several when its write was handed to a second coordinator. */
-  #dotsOf({ key, value }: OperationRecord): Copy[] {
+  #dotsOf({ key, value }: OperationRecord): KeyVersion[] {
     const holding = [...this.#known.values()]
       .filter((known) => known.key === key)
       .map(({ copy }) => copy)
@@ -234,11 +237,11 @@ function isAcknowledged({ kind, class: outcome }: OperationRecord): boolean {
   return outcome === 'ok' && (kind === 'write' || kind === 'add');
 }
 
-function covers(versions: Copies, copy: Copy): boolean {
+function covers(versions: KeyVersions, copy: KeyVersion): boolean {
   return versions.some((version) => ['same', 'after'].includes(compareVersions(version, copy)));
 }
 
-function checkConcurrent(node: NodeId, key: string, versions: Copies): void {
+function checkConcurrent(node: NodeId, key: string, versions: KeyVersions): void {
   for (const [i, a] of versions.entries()) {
     for (const b of versions.slice(i + 1)) {
       const order = compareVersions(a, b);
@@ -253,8 +256,8 @@ function diskOf(world: World, id: NodeId): Durable {
 }
 
 /** What a node keeps, as an owner and for others. */
-function heldBy({ data, hints }: Durable): [key: string, versions: Copies][] {
+function heldBy({ data, hints }: Durable): [key: string, versions: KeyVersions][] {
   return [data, ...keysOf(hints).map((owner) => hints[owner] ?? {})].flatMap((shelf) =>
-    keysOf(shelf).map((key): [string, Copies] => [key, shelf[key] ?? []]),
+    keysOf(shelf).map((key): [string, KeyVersions] => [key, shelf[key] ?? []]),
   );
 }

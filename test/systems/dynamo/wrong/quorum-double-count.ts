@@ -1,11 +1,11 @@
 import { lookUp } from '../../../../shared/base/table.ts';
-import { quorum } from '../../../../shared/systems/dynamo/replica.ts';
+import { dynamoProtocol } from '../../../../shared/systems/dynamo/replica.ts';
 import type { QuorumShape } from '../../../../shared/systems/dynamo/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
 /** Wrong: a stand-in's answer fills its own place and one more. */
 export const doubleCount: Protocol<QuorumShape> = {
-  ...quorum,
+  ...dynamoProtocol,
   step(state, input, env) {
     if (input.kind === 'message' && input.message.kind === 'put-ok') {
       const work = lookUp(state.work, input.message.id);
@@ -14,6 +14,6 @@ export const doubleCount: Protocol<QuorumShape> = {
       const other = places.find(({ node, state: answer }) => node !== input.from && answer !== 'answered');
       if (standsIn && other !== undefined) other.state = 'answered';
     }
-    return quorum.step(state, input, env);
+    return dynamoProtocol.step(state, input, env);
   },
 };

@@ -1,13 +1,13 @@
 import { keysOf } from '../../../../shared/base/table.ts';
-import { quorum } from '../../../../shared/systems/dynamo/replica.ts';
+import { dynamoProtocol } from '../../../../shared/systems/dynamo/replica.ts';
 import type { QuorumShape } from '../../../../shared/systems/dynamo/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
 /** Wrong: when copies meet after a partition an owner keeps one, as if the other had been superseded. */
 export const dropsSibling: Protocol<QuorumShape> = {
-  ...quorum,
+  ...dynamoProtocol,
   step(state, input, env) {
-    const effects = quorum.step(state, input, env);
+    const effects = dynamoProtocol.step(state, input, env);
     if (input.kind !== 'message' || !['hand-off', 'repair', 'leaves'].includes(input.message.kind))
       return effects;
     const { data } = state.durable;

@@ -1,17 +1,17 @@
 import { keysOf } from '../../../../shared/base/table.ts';
 import { ringOf } from '../../../../shared/systems/dynamo/membership.ts';
-import { quorum } from '../../../../shared/systems/dynamo/replica.ts';
+import { dynamoProtocol } from '../../../../shared/systems/dynamo/replica.ts';
 import type { QuorumShape } from '../../../../shared/systems/dynamo/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
 /** Wrong: what a node does not own any more, because somebody joins or leaves, is thrown away and not handed over. */
 export const forgetsHandoff: Protocol<QuorumShape> = {
-  ...quorum,
+  ...dynamoProtocol,
   step(state, input, env) {
     const { hints } = state.durable;
     const ring = ringOf(state);
     const kept = structuredClone(hints);
-    const effects = quorum.step(state, input, env);
+    const effects = dynamoProtocol.step(state, input, env);
     if (ringOf(state).join() === ring.join()) return effects;
     for (const owner of keysOf(hints)) delete hints[owner];
     for (const owner of keysOf(kept)) hints[owner] = kept[owner] ?? {};

@@ -2,17 +2,21 @@ import { unreachable } from '../../base/assert.ts';
 import type { StreamsOf } from '../../sim/protocol.ts';
 import type { DynamoDbShape, Message } from './types.ts';
 
-/** The connections between two nodes: of replicas of a partition, of a router, and between Regions. */
+/**
+ * The three connections between two nodes: for a partition's replicas, for request routers, and between
+ * Regions.
+ */
 export const REPLICAS = 0;
 export const ROUTERS = 1;
 export const REGIONS = 2;
 
-/** How long a node may take to answer. Milliseconds, ours. */
-export const ANSWER_MS = 1000;
+/** The response timeout in milliseconds. It is our choice. */
+export const RESPONSE_TIMEOUT_MS = 1000;
 
 /**
- * Amazon publishes nothing about its connections. Assumed is what clients of HTTP usually do: a node that has waited in
- * vain closes the connection and opens another, so that nothing is done long after it was asked for.
+ * Amazon does not document its connections, so we assume what HTTP clients usually do: after a timeout, a
+ * node closes the connection and opens a new one. A request therefore cannot take effect long after it was
+ * sent.
  */
 export const streams: StreamsOf<DynamoDbShape> = { lanes: 3, lane: laneOf, repeats };
 
@@ -40,7 +44,7 @@ function laneOf({ kind }: Message): number {
   }
 }
 
-/** The last heartbeat is enough. */
+/** Only the latest queued heartbeat, or heartbeat reply, of a group needs to be sent. */
 function repeats({ kind, group }: Message, earlier: Message): boolean {
   return (
     kind === earlier.kind && group === earlier.group && (kind === 'heartbeat' || kind === 'heartbeat-ok')

@@ -40,7 +40,7 @@ export function describeReply(reply: Reply): string {
   }
 }
 
-/** `p1 r0 leads, ballot 3: x=1, y=2 (not on a majority)`. */
+/** Formats each group as `p1 r0 leader, ballot 3: x=1, y=2 (not known to be on a majority)`. */
 export function describeState(state: DynamoDbState): string {
   const parts = keysOf(state.groups).map((id) => {
     const group = lookUp(state.groups, id);

@@ -16,7 +16,7 @@ export interface DynamoDbDriverShape extends DriverShape {
 
 export type DynamoDbDriverState = {
   readonly self: NodeId;
-  /** Operations under way, by the number of their last attempt. */
+  /** Pending operations, by the request ID of their latest attempt. */
   readonly pending: Table<Pending>;
   requests: number;
 };
@@ -24,15 +24,18 @@ export type DynamoDbDriverState = {
 type Pending = {
   readonly operation: Operation;
   readonly attempts: number;
-  /** True if an earlier attempt may have been done. */
+  /** True if an earlier attempt may have taken effect. */
   readonly doubtful: boolean;
 };
 
 type Output = DriverOutput<DynamoDbDriverShape>;
 
-/** AWS SDK, standard retry mode: three attempts; the pause before the second, which doubles (Programming.Errors). */
+/**
+ * The AWS SDK's standard retry mode: three attempts, with an initial backoff that doubles
+ * (Programming.Errors).
+ */
 const ATTEMPTS_MAX = 3;
-const PAUSE_MS = 50;
+const BACKOFF_MS = 50;
 
 /** The literal errors, as `code: message` (developer guide, Programming.Errors). */
 export const CONDITION_FAILED = 'ConditionalCheckFailedException: The conditional request failed';
@@ -44,9 +47,9 @@ export const INTERNAL_ERROR = 'InternalServerError: DynamoDB could not process y
 export const UNAVAILABLE = 'ServiceUnavailable: DynamoDB is currently unavailable.';
 
 /**
- * An AWS SDK at a node, whose endpoint is that node's request router. Server errors (500, 503) are tried again, also
- * when the first attempt may have been done: what is not idempotent (ADD) then counts twice, and a condition may fail
- * because of one's own first attempt.
+ * An AWS SDK client whose endpoint is its local request router. It retries server errors (500, 503) even if
+ * the earlier attempt may have taken effect. A non-idempotent update (ADD) can then apply twice, and a
+ * condition can fail because of the client's own earlier attempt.
  */
 export const dynamoDbDriver: Driver<DynamoDbDriverShape> = {
   init: ({ self }) => ({ self, pending: {}, requests: 0 }),
@@ -73,7 +76,7 @@ function step(state: DynamoDbDriverState, input: DriverInput<DynamoDbDriverShape
     }
     case 'disconnected':
       return takeUnanswered(state.pending, input, state.self, dynamoDbDriver).flatMap(
-        ({ pending, outcome }) => tryAgain(state, pending, outcome.class === 'info', outcome.error),
+        ({ pending, outcome }) => retry(state, pending, outcome.class === 'info', outcome.error),
       );
     case 'start':
       return [];
@@ -98,22 +101,27 @@ function onReply(state: DynamoDbDriverState, id: number, reply: Reply): Output[]
     case 'wrong-type':
       return fail(pending, WRONG_TYPE);
     case 'unavailable':
-      return tryAgain(state, pending, false, UNAVAILABLE);
+      return retry(state, pending, false, UNAVAILABLE);
     case 'internal-error':
-      return tryAgain(state, pending, true, INTERNAL_ERROR);
+      return retry(state, pending, true, INTERNAL_ERROR);
     default:
       return unreachable(reply);
   }
 }
 
-/** After an error of the server or of the connection. `mayBeDone`: the attempt may have been carried out. */
-function tryAgain(state: DynamoDbDriverState, pending: Pending, mayBeDone: boolean, error: string): Output[] {
+/** Schedules a retry after a server or connection error, or fails after the last attempt. */
+function retry(
+  state: DynamoDbDriverState,
+  pending: Pending,
+  mayHaveApplied: boolean,
+  error: string,
+): Output[] {
   const { operation, attempts } = pending;
-  const doubtful = pending.doubtful || (mayBeDone && operation.kind !== 'read');
+  const doubtful = pending.doubtful || (mayHaveApplied && operation.kind !== 'read');
   if (attempts === ATTEMPTS_MAX) return fail({ ...pending, doubtful }, error);
-  const again = ++state.requests;
-  state.pending[String(again)] = { operation, attempts: attempts + 1, doubtful };
-  return [{ kind: 'set-timer', timer: `retry-${again}`, after: PAUSE_MS * 2 ** (attempts - 1) }];
+  const retryId = ++state.requests;
+  state.pending[String(retryId)] = { operation, attempts: attempts + 1, doubtful };
+  return [{ kind: 'set-timer', timer: `retry-${retryId}`, after: BACKOFF_MS * 2 ** (attempts - 1) }];
 }
 
 function fail({ operation, doubtful }: Pending, error: string): Output[] {
@@ -127,8 +135,8 @@ function sendRequest(state: DynamoDbDriverState, pending: Pending): Output[] {
 }
 
 function requestOf({ kind, key, value = null, expected = null, options = {} }: Operation): Request {
-  const asked = lookUp(options, 'condition');
-  const condition = typeof asked === 'object' && asked !== null ? undefined : asked;
+  const option = lookUp(options, 'condition');
+  const condition = typeof option === 'object' && option !== null ? undefined : option;
   const conditional = condition === undefined ? {} : { condition };
   const update = { kind: 'update', key, ...conditional } as const;
   switch (kind) {

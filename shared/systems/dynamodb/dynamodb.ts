@@ -1,3 +1,8 @@
+// DynamoDB, after Elhemali et al., USENIX ATC 2022. Start at replica.ts, which dispatches every input:
+// - Requests: driver.ts (the SDK), router.ts (the request router), serve.ts (the storage node), items.ts.
+// - Multi-Paxos in each partition's replication group: election.ts, leader.ts and group.ts.
+// - Layout: placement.ts assigns partitions and Regions, and regions.ts replicates global tables.
+
 import { CONDITION_FAILED, dynamoDbDriver, WRITE_CONFLICT } from './driver.ts';
 import { dynamoDb as protocol } from './replica.ts';
 import { groupsOf, partitionOf, regionsOf } from './placement.ts';
@@ -11,7 +16,7 @@ const PAPER = 'Elhemali et al., USENIX ATC 2022';
 const GUIDE = 'DynamoDB developer guide, global tables';
 const WRITES = ['write', 'delete', 'add', 'remove', 'increment'] as const;
 
-/** Amazon DynamoDB, the service: not the system of the Dynamo paper. */
+/** The Amazon DynamoDB service. The Dynamo paper (../dynamo) describes a different system. */
 export const dynamodb: RunnableSystem = {
   id: 'dynamodb',
   family: 'majority',
@@ -127,7 +132,9 @@ export const dynamodb: RunnableSystem = {
     serviceOf(partitionOf(key, Number(knobs['partitions'])), members, nodes, knobs),
 };
 
-/** The replicas of the key's partition, the preferred leader first; of a global table, Region by Region. */
+/**
+ * The replicas of the key's partition, with the preferred leader first. A global table lists them by Region.
+ */
 function placement(key: string, nodes: readonly NodeId[], knobs: Knobs): readonly NodeId[] {
   const groups = groupsOf({ nodes, knobs: layoutOf(knobs) });
   const partition = `p${partitionOf(key, Number(knobs['partitions']))}`;
@@ -137,14 +144,14 @@ function placement(key: string, nodes: readonly NodeId[], knobs: Knobs): readonl
 }
 
 function statusOf(services: readonly KeyService[], count: number): SideStatus {
-  const full = services.filter((service) => service === 'read-write').length;
-  const some = services.filter((service) => service === 'read').length;
-  const text = `${full} of ${count} partitions have a majority of their replicas here; ${some} more can be read, perhaps stale`;
-  const state = full === count ? 'serving' : full + some > 0 ? 'partly' : 'down';
+  const writable = services.filter((service) => service === 'read-write').length;
+  const readOnly = services.filter((service) => service === 'read').length;
+  const text = `${writable} of ${count} partitions have a majority of their replicas here; ${readOnly} more can be read, perhaps stale`;
+  const state = writable === count ? 'serving' : writable + readOnly > 0 ? 'partly' : 'down';
   return { state, leader: null, text };
 }
 
-/** The best that any of the Regions present can do with a partition. */
+/** The best service that any Region on this side can give for a partition. */
 function serviceOf(
   partition: number,
   members: readonly SideMember[],
@@ -159,10 +166,10 @@ function serviceOf(
   for (const id of keysOf(groups)) {
     const [name, region] = id.split(' r');
     if (name !== `p${partition}`) continue;
-    const isAsked = region === undefined || regions[Number(region)]?.some((node) => here.includes(node));
+    const hasClients = region === undefined || regions[Number(region)]?.some((node) => here.includes(node));
     const replicas = groups[id] ?? [];
     const present = replicas.filter((replica) => here.includes(replica)).length;
-    if (isAsked !== true || present === 0) continue;
+    if (hasClients !== true || present === 0) continue;
     if (2 * present > replicas.length) return 'read-write';
     best = 'read';
   }

@@ -3,16 +3,24 @@ import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { close, mark, save, send } from '../common/step-context.ts';
 import { REPLICAS } from './connections.ts';
-import { adopt, diskOf, faithfulTicks, keep, leaderOf, majorityOf, sendToOthers } from './group.ts';
-import { heartbeat, propose } from './leader.ts';
-import { shipAll } from './regions.ts';
+import {
+  adoptBallot,
+  diskOf,
+  leaseGuardTicks,
+  acceptItems,
+  leaderOf,
+  majorityOf,
+  sendToOthers,
+} from './group.ts';
+import { sendHeartbeat, propose } from './leader.ts';
+import { replicateAll } from './regions.ts';
 import type { Group, Item, StepContext } from './types.ts';
 
 /**
- * Decides who leads a partition (Elhemali et al. 2022, sections 3 and 5.2). A leader has a lease that its heartbeats
- * renew; a replica that hears nothing first asks the others whether they do, so that a bad link of its own deposes
- * nobody. Nobody agrees to another leader before the lease of the last one it heard must have run out: the new one need
- * not wait for anything else.
+ * A follower's tick, which starts an election after a timeout (Elhemali et al. 2022, sections 3 and 5.2). A
+ * leader renews its lease with heartbeats. A replica that hears none first asks the others whether they do (a
+ * pre-vote), so that its own bad link cannot depose a healthy leader. No replica supports a candidate until
+ * the old leader's lease must have expired, so the new leader need not wait for that.
  */
 export function tickFollower(ctx: StepContext, group: Group): void {
   group.silent++;
@@ -25,12 +33,12 @@ export function tickFollower(ctx: StepContext, group: Group): void {
   if (group.agreed.length >= majorityOf(group)) prepare(ctx, group);
 }
 
-export function onMayI(ctx: StepContext, from: NodeId, group: Group): void {
-  if (group.role === 'leader' || group.silent < faithfulTicks(ctx.state)) return;
+export function onPreVoteRequest(ctx: StepContext, from: NodeId, group: Group): void {
+  if (group.role === 'leader' || group.silent < leaseGuardTicks(ctx.state)) return;
   send(ctx, from, { kind: 'go-ahead', group: group.id });
 }
 
-export function onGoAhead(ctx: StepContext, from: NodeId, group: Group): void {
+export function onPreVote(ctx: StepContext, from: NodeId, group: Group): void {
   if (group.role !== 'asking' || group.agreed.includes(from)) return;
   group.agreed = [...group.agreed, from];
   if (group.agreed.length >= majorityOf(group)) prepare(ctx, group);
@@ -42,9 +50,9 @@ export function onPrepare(ctx: StepContext, from: NodeId, group: Group, ballot: 
     send(ctx, from, { kind: 'outdated', group: group.id, ballot: disk.ballot });
     return;
   }
-  // It may have heard the old leader again since it was asked.
-  if (group.role === 'leader' || group.silent < faithfulTicks(ctx.state)) return;
-  adopt(ctx, group, ballot);
+  // It may have heard from the old leader again since the pre-vote.
+  if (group.role === 'leader' || group.silent < leaseGuardTicks(ctx.state)) return;
+  adoptBallot(ctx, group, ballot);
   send(ctx, from, { kind: 'promise', group: group.id, ballot, items: acceptedOf(ctx, group) });
 }
 
@@ -58,11 +66,11 @@ export function onPromise(
   const disk = diskOf(ctx.state, group);
   if (group.role !== 'candidate' || ballot !== disk.ballot || group.agreed.includes(from)) return;
   group.agreed = [...group.agreed, from];
-  keep(ctx, group, items);
-  if (group.agreed.length >= majorityOf(group)) lead(ctx, group);
+  acceptItems(ctx, group, items);
+  if (group.agreed.length >= majorityOf(group)) becomeLeader(ctx, group);
 }
 
-/** At most so many ticks more than two pass until a replica that got no leave to lead asks again. */
+/** A failed election is retried after two ticks, plus a random number below this. */
 const RETRY_TICKS = 3;
 
 function prepare(ctx: StepContext, group: Group): void {
@@ -75,13 +83,14 @@ function prepare(ctx: StepContext, group: Group): void {
   group.role = 'candidate';
   group.agreed = [state.self];
   sendToOthers(ctx, group, { kind: 'prepare', group: group.id, ballot });
-  if (majorityOf(group) === 1) lead(ctx, group);
+  if (majorityOf(group) === 1) becomeLeader(ctx, group);
 }
 
 /**
- * Items that any of a majority had accepted may have been chosen: the new leader proposes all of them again as its own.
+ * Any item that a member of the majority accepted may have been chosen, so the new leader proposes them all
+ * again.
  */
-function lead(ctx: StepContext, group: Group): void {
+function becomeLeader(ctx: StepContext, group: Group): void {
   const { state } = ctx;
   const disk = diskOf(state, group);
   group.role = 'leader';
@@ -91,13 +100,13 @@ function lead(ctx: StepContext, group: Group): void {
   group.sequence = 0;
   state.leaders[group.id] = state.self;
   mark(ctx, 'lease', `${state.self} leads ${group.id}, under ballot ${disk.ballot}`);
-  heartbeat(ctx, group);
+  sendHeartbeat(ctx, group);
   for (const key of keysOf(disk.items)) {
     const accepted = lookUp(disk.items, key)?.accepted;
     if (accepted !== undefined) propose(ctx, group, key, accepted, null);
   }
   group.synced = group.sequence;
-  shipAll(ctx, group);
+  replicateAll(ctx, group);
 }
 
 function acceptedOf(ctx: StepContext, group: Group): Table<Item> {

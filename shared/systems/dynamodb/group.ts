@@ -5,7 +5,7 @@ import { mark, save, send } from '../common/step-context.ts';
 import { membersOf } from './placement.ts';
 import type { DurableGroup, DynamoDbState, Group, Item, Message, StepContext } from './types.ts';
 
-/** A replica of a partition as it is when its node starts. */
+/** A node's initial volatile state in one partition's replication group. */
 export function createGroup(id: string, members: readonly NodeId[]): Group {
   return {
     id,
@@ -30,7 +30,7 @@ export function diskOf({ durable }: DynamoDbState, { id }: Pick<Group, 'id'>): D
   return (durable.groups[id] ??= { ballot: 0, items: {} });
 }
 
-/** Ballots are dealt round: each belongs to one member, so two never lead under one. */
+/** Ballots are assigned to members round-robin, so two leaders never share one. */
 export function leaderOf({ members }: Group, ballot: number): NodeId {
   return members[ballot % members.length] ?? '';
 }
@@ -39,20 +39,22 @@ export function majorityOf({ members }: Group): number {
   return Math.floor(members.length / 2) + 1;
 }
 
-/** Ticks for which a replica keeps to a leader that it heard: no less than that leader's lease can last. */
-export function faithfulTicks({ knobs }: DynamoDbState): number {
+/**
+ * How many ticks after hearing a leader a replica refuses other candidates. It outlasts that leader's lease.
+ */
+export function leaseGuardTicks({ knobs }: DynamoDbState): number {
   return knobs.leaseHeartbeats + 2;
 }
 
 /** Randomises the election timeout, so that replicas do not campaign at the same time. */
-export function drawTimeout(ctx: StepContext, group: Group): void {
+export function resetElectionTimeout(ctx: StepContext, group: Group): void {
   const own = draw(ctx.random, group.members.indexOf(ctx.state.self));
-  group.patience = faithfulTicks(ctx.state) + below(own, faithfulTicks(ctx.state));
+  group.patience = leaseGuardTicks(ctx.state) + below(own, leaseGuardTicks(ctx.state));
   group.silent = 0;
 }
 
-/** Sends a message, to this node itself within the step. */
-export function post(ctx: StepContext, to: NodeId, message: Message): void {
+/** Sends a message. One addressed to this node is delivered within the same step. */
+export function deliver(ctx: StepContext, to: NodeId, message: Message): void {
   if (to === ctx.state.self) ctx.inbox.push(message);
   else send(ctx, to, message);
 }
@@ -61,8 +63,8 @@ export function sendToOthers(ctx: StepContext, group: Group, message: Message): 
   for (const member of group.members) if (member !== ctx.state.self) send(ctx, member, message);
 }
 
-/** Adopts a higher ballot. A leader under a lower one leads no more. */
-export function adopt(ctx: StepContext, group: Group, ballot: number): void {
+/** Adopts a higher ballot, and steps down if this node was leading. */
+export function adoptBallot(ctx: StepContext, group: Group, ballot: number): void {
   const disk = diskOf(ctx.state, group);
   if (ballot <= disk.ballot) return;
   stepDown(ctx, group, 'another leads now');
@@ -70,7 +72,7 @@ export function adopt(ctx: StepContext, group: Group, ballot: number): void {
   save(ctx);
 }
 
-/** Items that were proposed and are not on a majority stay where they are: nobody can say whether they will count. */
+/** Becomes a follower. Uncommitted items stay on disk, and a later leader may or may not commit them. */
 export function stepDown(ctx: StepContext, group: Group, reason: string): void {
   if (group.role === 'leader') mark(ctx, 'expire', `${ctx.state.self} leads ${group.id} no more: ${reason}`);
   group.role = 'follower';
@@ -80,16 +82,16 @@ export function stepDown(ctx: StepContext, group: Group, reason: string): void {
   group.confirmed = 0;
   clear(group.missing);
   clear(group.unshipped);
-  drawTimeout(ctx, group);
+  resetElectionTimeout(ctx, group);
 }
 
-/** Up to which sequence of its ballot everything is on a majority. */
-export function throughOf(group: Group): number {
+/** The leader's commit point: every sequence number up to this one is on a majority. */
+export function committedThrough(group: Group): number {
   return (group.pending[0]?.sequence ?? group.sequence + 1) - 1;
 }
 
-/** Keeps items, the later ones under each key; under an equal or lower ballot than promised nothing else comes. */
-export function keep(ctx: StepContext, group: Group, items: Table<Item>): void {
+/** Stores accepted items, keeping the one with the higher ballot and sequence number for each key. */
+export function acceptItems(ctx: StepContext, group: Group, items: Table<Item>): void {
   const { items: kept } = diskOf(ctx.state, group);
   for (const key of keysOf(items)) {
     const item = lookUp(items, key);
@@ -100,8 +102,8 @@ export function keep(ctx: StepContext, group: Group, items: Table<Item>): void {
   }
 }
 
-/** Everything of this ballot up to there is on a majority: reads may see it. */
-export function learn(ctx: StepContext, group: Group, ballot: number, through: number): void {
+/** Marks this ballot's items up to `through` as committed, which makes them visible to reads. */
+export function learnCommitted(ctx: StepContext, group: Group, ballot: number, through: number): void {
   const { items } = diskOf(ctx.state, group);
   for (const key of keysOf(items)) {
     const { accepted, committed } = items[key] ?? {};
@@ -120,7 +122,7 @@ export function groupAt(state: DynamoDbState, id: string): Group | undefined {
   return lookUp(state.groups, id);
 }
 
-/** Where a router or another Region looks for the leader: whom it believes in first. */
+/** A group's members in the order to try them, starting with the last known leader. */
 export function candidatesFor(state: DynamoDbState, group: string): NodeId[] {
   const members = membersOf(group, state);
   const known = lookUp(state.leaders, group);

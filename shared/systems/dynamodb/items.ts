@@ -3,15 +3,15 @@ import { equal } from '../../base/json.ts';
 import type { Stored } from '../../sim/operation.ts';
 import type { Item, Update } from './types.ts';
 
-/** The value under a key as clients see it: null where there is none. */
+/** An item's value as clients see it, or null if it is absent or deleted. */
 export function valueOf(item: Item | null | undefined): Stored {
   return item == null || item.deleted ? null : item.value;
 }
 
-export type Changed = { readonly value: Stored; readonly deleted: boolean };
+export type UpdateResult = { readonly value: Stored; readonly deleted: boolean };
 
-/** The effect of an update on an item; null where it meets a value of the wrong type. */
-export function change(before: Stored, update: Update): Changed | null {
+/** Applies an update to a value. Returns null if the value has the wrong type. */
+export function applyUpdate(before: Stored, update: Update): UpdateResult | null {
   switch (update.kind) {
     case 'put':
       return { value: update.value, deleted: false };
@@ -26,7 +26,7 @@ export function change(before: Stored, update: Update): Changed | null {
       const items = before ?? [];
       if (typeof items !== 'object') return null;
       const others = items.filter((item) => !equal(item, update.item));
-      // A set without items is no value: the attribute is gone.
+      // DynamoDB has no empty sets, so removing the last item removes the attribute.
       if (update.kind === 'delete-item') return { value: others, deleted: others.length === 0 };
       return { value: others.length < items.length ? items : [...items, update.item], deleted: false };
     }
@@ -35,7 +35,7 @@ export function change(before: Stored, update: Update): Changed | null {
   }
 }
 
-/** Between Regions the later clock wins, and of equal ones the higher Region. */
+/** Last writer wins between Regions, with ties going to the higher Region number. */
 export function winsOver(a: Item, b: Item | undefined): boolean {
   if (b === undefined) return true;
   return a.at !== b.at ? a.at > b.at : a.region > b.region;

@@ -2,44 +2,48 @@ import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { save, send } from '../common/step-context.ts';
 import {
-  adopt,
+  adoptBallot,
   diskOf,
   isLater,
-  keep,
-  learn,
+  acceptItems,
+  learnCommitted,
   majorityOf,
   stepDown,
   sendToOthers,
-  throughOf,
+  committedThrough,
 } from './group.ts';
 import type { Requester, Group, Item, Message, StepContext } from './types.ts';
 
-/** A round of heartbeats. One that a majority answers keeps the lease for some ticks from when it was sent. */
-export function heartbeat(ctx: StepContext, group: Group): void {
+/**
+ * Sends a round of heartbeats. A majority of acknowledgements extends the lease from the time it was sent.
+ */
+export function sendHeartbeat(ctx: StepContext, group: Group): void {
   const { ballot } = diskOf(ctx.state, group);
-  const [tick, through] = [++group.tick, throughOf(group)];
+  const [tick, through] = [++group.tick, committedThrough(group)];
   const round = { tick, at: ctx.now, acks: [ctx.state.self] };
   group.rounds = [...group.rounds.slice(-ctx.state.knobs.leaseHeartbeats), round];
   sendToOthers(ctx, group, { kind: 'heartbeat', group: group.id, ballot, tick, through });
-  confirm(group);
+  renewLease(group);
 }
 
 export function tickLeader(ctx: StepContext, group: Group): void {
-  if (group.tick > LEASE_BEGINS_TICKS && group.tick > group.confirmed + ctx.state.knobs.leaseHeartbeats) {
+  if (group.tick > FIRST_LEASE_TICKS && group.tick > group.confirmed + ctx.state.knobs.leaseHeartbeats) {
     stepDown(ctx, group, 'its lease has run out');
     return;
   }
-  heartbeat(ctx, group);
+  sendHeartbeat(ctx, group);
   for (const member of keysOf(group.missing)) resend(ctx, group, member);
 }
 
 /**
- * True if this leader may answer for the partition alone: its lease lasts, and what its predecessors left is on a
- * majority again. The clock is looked at besides the ticks: a node that was paused comes back with its ticks late.
+ * True if this leader may serve requests: its lease is valid, and the items inherited from earlier leaders
+ * are committed. It checks the clock as well as the ticks, because ticks do not advance while a node is
+ * paused.
  */
 export function hasLease(ctx: StepContext, group: Group): boolean {
   const { leaseHeartbeats, heartbeatMs } = ctx.state.knobs;
-  if (group.role !== 'leader' || group.confirmed === 0 || throughOf(group) < group.synced) return false;
+  if (group.role !== 'leader' || group.confirmed === 0 || committedThrough(group) < group.synced)
+    return false;
   if (majorityOf(group) === 1) return true;
   return (
     group.tick <= group.confirmed + leaseHeartbeats &&
@@ -58,38 +62,38 @@ export function onHeartbeatOk(
   group.rounds = group.rounds.map((round) =>
     round.tick === tick && !round.acks.includes(from) ? { ...round, acks: [...round.acks, from] } : round,
   );
-  confirm(group);
+  renewLease(group);
 }
 
 type FromLeader = Extract<Message, { readonly kind: 'heartbeat' | 'accept' }>;
 
-/** A replica hears its leader, or tells one of the past about the present. */
-export function onLeader(ctx: StepContext, from: NodeId, group: Group, message: FromLeader): void {
+/** Handles a heartbeat or accept from a leader. A leader with an old ballot is told the current one. */
+export function onLeaderMessage(ctx: StepContext, from: NodeId, group: Group, message: FromLeader): void {
   const { state } = ctx;
   const { ballot } = diskOf(state, group);
   if (message.ballot < ballot) {
     send(ctx, from, { kind: 'outdated', group: group.id, ballot });
     return;
   }
-  adopt(ctx, group, message.ballot);
+  adoptBallot(ctx, group, message.ballot);
   group.role = 'follower';
   group.silent = 0;
   state.leaders[group.id] = from;
   if (message.kind === 'accept') {
-    keep(ctx, group, message.items);
+    acceptItems(ctx, group, message.items);
     const sequences: Table<number> = {};
     for (const key of keysOf(message.items)) {
       sequences[key] = lookUp(message.items, key)?.sequence ?? 0;
     }
-    learn(ctx, group, message.ballot, message.through);
+    learnCommitted(ctx, group, message.ballot, message.through);
     send(ctx, from, { kind: 'accepted', group: group.id, ballot: message.ballot, sequences });
   } else {
-    learn(ctx, group, message.ballot, message.through);
+    learnCommitted(ctx, group, message.ballot, message.through);
     send(ctx, from, { kind: 'heartbeat-ok', group: group.id, ballot: message.ballot, tick: message.tick });
   }
 }
 
-/** Gives an item the next number, keeps it here and sends it to the others. */
+/** Assigns an item the next sequence number, stores it locally, and sends it to the other replicas. */
 export function propose(
   ctx: StepContext,
   group: Group,
@@ -107,12 +111,12 @@ export function propose(
   for (const member of group.members) {
     if (member !== state.self) (group.missing[member] ??= {})[key] = sequence;
   }
-  const through = throughOf(group);
+  const through = committedThrough(group);
   sendToOthers(ctx, group, { kind: 'accept', group: group.id, ballot, through, items: { [key]: accepted } });
   commit(ctx, group);
 }
 
-/** A member has an item, and with it everything earlier under its key. */
+/** Handles an acknowledgement, which also covers all earlier proposals for the same keys. */
 export function onAccepted(
   ctx: StepContext,
   from: NodeId,
@@ -134,12 +138,12 @@ export function onAccepted(
   commit(ctx, group);
 }
 
-/** A new leader has this long until its first heartbeats must have been answered. */
-const LEASE_BEGINS_TICKS = 3;
-/** How many items a message carries at most. */
-const BATCH = 50;
+/** How many ticks a new leader has to get its first heartbeat acknowledged. */
+const FIRST_LEASE_TICKS = 3;
+/** The maximum number of items in one message. */
+const BATCH_SIZE = 50;
 
-function confirm(group: Group): void {
+function renewLease(group: Group): void {
   for (const { tick, at, acks } of group.rounds) {
     if (tick <= group.confirmed || acks.length < majorityOf(group)) continue;
     group.confirmed = tick;
@@ -166,10 +170,16 @@ function commit(ctx: StepContext, group: Group): void {
 function resend(ctx: StepContext, group: Group, member: NodeId): void {
   const { ballot, items } = diskOf(ctx.state, group);
   const batch: Table<Item> = {};
-  for (const key of keysOf(group.missing[member] ?? {}).slice(0, BATCH)) {
+  for (const key of keysOf(group.missing[member] ?? {}).slice(0, BATCH_SIZE)) {
     const kept = lookUp(items, key);
     if (kept !== undefined) batch[key] = kept.accepted;
   }
   if (keysOf(batch).length === 0) return;
-  send(ctx, member, { kind: 'accept', group: group.id, ballot, through: throughOf(group), items: batch });
+  send(ctx, member, {
+    kind: 'accept',
+    group: group.id,
+    ballot,
+    through: committedThrough(group),
+    items: batch,
+  });
 }

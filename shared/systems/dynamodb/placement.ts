@@ -9,14 +9,14 @@ type Layout = {
 };
 
 const SEED = 0x64796e61;
-/** Three replicas of a partition, in three Availability Zones (Elhemali et al. 2022, section 3). */
+/** A partition has three replicas, in three Availability Zones (Elhemali et al. 2022, section 3). */
 const REPLICAS = 3;
 
 export function partitionOf(key: string, partitions: number): number {
   return streamSeed(SEED, key) % partitions;
 }
 
-/** The Regions: consecutive blocks of nodes, as equal as can be. */
+/** The nodes of each Region: consecutive blocks of nearly equal size. */
 export function regionsOf({ nodes, knobs }: Layout): NodeId[][] {
   const count = knobs.mode === 'region' ? 1 : knobs.regions;
   return Array.from({ length: count }, (_, region) =>
@@ -31,14 +31,14 @@ export function regionOf(node: NodeId, layout: Layout): number {
   return regionsOf(layout).findIndex((members) => members.includes(node));
 }
 
-/** The group that serves a key to clients of a Region. With strong consistency it is one for all Regions. */
+/** The replication group that serves a key in a Region. With strong consistency, all Regions share one. */
 export function groupOf(key: string, region: number, { knobs }: Layout): string {
   const partition = partitionOf(key, knobs.partitions);
   return knobs.mode === 'global-strong' ? `p${partition}` : `p${partition} r${region}`;
 }
 
 /** The same partition's group in another Region. */
-export function groupElsewhere(group: string, region: number): string {
+export function groupInRegion(group: string, region: number): string {
   return `${group.split(' ')[0] ?? ''} r${region}`;
 }
 
@@ -46,7 +46,7 @@ export function regionOfGroup(group: string): number {
   return Number(group.split(' r')[1] ?? '0');
 }
 
-/** Every group with its members, the preferred leader first. */
+/** The members of every group, with the preferred leader first. */
 export function groupsOf(layout: Layout): Readonly<Record<string, readonly NodeId[]>> {
   const { nodes, knobs } = layout;
   const { mode, regions, partitions } = knobs;
@@ -59,7 +59,7 @@ export function membersOf(group: string, layout: Layout): readonly NodeId[] {
   return lookUp(groupsOf(layout), group) ?? [];
 }
 
-/** Worked out once for a cluster: a pure function of its layout. */
+/** Caches the groups of the last layout, of which they are a pure function. */
 let latest: { readonly name: string; readonly groups: Record<string, readonly NodeId[]> } = {
   name: '',
   groups: {},

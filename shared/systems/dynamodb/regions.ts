@@ -1,54 +1,60 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { close, mark, send } from '../common/step-context.ts';
-import { ANSWER_MS, REGIONS } from './connections.ts';
-import { candidatesFor, diskOf, post } from './group.ts';
+import { RESPONSE_TIMEOUT_MS, REGIONS } from './connections.ts';
+import { candidatesFor, diskOf, deliver } from './group.ts';
 import { winsOver } from './items.ts';
 import { hasLease, propose } from './leader.ts';
-import { groupElsewhere, membersOf, regionOfGroup } from './placement.ts';
+import { groupInRegion, membersOf, regionOfGroup } from './placement.ts';
 import type { Group, Item, StepContext } from './types.ts';
 
 /**
- * Global tables with eventual consistency: every Region sends what it has written to all others, again and again until
- * it is confirmed, and of two writes to an item the later clock wins in every Region. The other is dropped, and nobody
- * is told: neither who wrote it nor a log.
+ * Global tables with eventual consistency. Each Region replicates its writes to all others, and retries until
+ * they are acknowledged. Conflicts are resolved by last writer wins. The losing write is dropped without any
+ * error or log entry that its client could see.
  */
-export function ship(ctx: StepContext, group: Group, key: string, item: Item): void {
+export function replicateToRegions(ctx: StepContext, group: Group, key: string, item: Item): void {
   for (const region of otherRegions(ctx, group)) {
     (group.unshipped[String(region)] ??= {})[key] = item.at;
     if (ctx.state.regionLag !== undefined) continue;
-    const elsewhere = groupElsewhere(group.id, region);
-    const [target] = candidatesFor(ctx.state, elsewhere);
-    if (target !== undefined) post(ctx, target, { kind: 'replicate', group: elsewhere, key, item });
+    const remoteGroup = groupInRegion(group.id, region);
+    const [target] = candidatesFor(ctx.state, remoteGroup);
+    if (target !== undefined) deliver(ctx, target, { kind: 'replicate', group: remoteGroup, key, item });
   }
 }
 
-/** A new leader does not know what its predecessor had sent: it sends everything that its Region wrote. */
-export function shipAll(ctx: StepContext, group: Group): void {
+/**
+ * A new leader does not know what its predecessor had replicated, so it resends every item that its Region
+ * wrote.
+ */
+export function replicateAll(ctx: StepContext, group: Group): void {
   const { items } = diskOf(ctx.state, group);
   const own = regionOfGroup(group.id);
   for (const key of keysOf(items)) {
     const item = lookUp(items, key)?.accepted;
-    if (item !== undefined && item.region === own) ship(ctx, group, key, item);
+    if (item !== undefined && item.region === own) replicateToRegions(ctx, group, key, item);
   }
 }
 
-/** Items that were not confirmed go out again, to one member after the other: any of them may lead there now. */
-export function shipAgain(ctx: StepContext, group: Group): void {
+/**
+ * Sends the unacknowledged items that are due, to a different member each tick, since any may be the leader
+ * there.
+ */
+export function retryReplication(ctx: StepContext, group: Group): void {
   const { items } = diskOf(ctx.state, group);
   const isDue = (at: number): boolean => ctx.now - at >= (ctx.state.regionLag ?? 0);
   for (const region of otherRegions(ctx, group)) {
-    const elsewhere = groupElsewhere(group.id, region);
+    const remoteGroup = groupInRegion(group.id, region);
     const unshipped = group.unshipped[String(region)] ?? {};
-    const members = membersOf(elsewhere, ctx.state);
+    const members = membersOf(remoteGroup, ctx.state);
     const target = members[group.tick % Math.max(1, members.length)];
     const due = keysOf(unshipped).filter((key) => isDue(lookUp(unshipped, key) ?? 0));
-    const isOverdue = due.some((key) => isDue((lookUp(unshipped, key) ?? 0) + ANSWER_MS));
+    const isOverdue = due.some((key) => isDue((lookUp(unshipped, key) ?? 0) + RESPONSE_TIMEOUT_MS));
     if (target !== undefined && isOverdue) close(ctx, target, REGIONS);
-    for (const key of due.slice(0, BATCH)) {
+    for (const key of due.slice(0, BATCH_SIZE)) {
       const item = lookUp(items, key)?.accepted;
       if (target !== undefined && item !== undefined) {
-        send(ctx, target, { kind: 'replicate', group: elsewhere, key, item });
+        send(ctx, target, { kind: 'replicate', group: remoteGroup, key, item });
       }
     }
   }
@@ -66,19 +72,19 @@ export function onReplicate(ctx: StepContext, from: NodeId, group: Group, key: s
   if (before !== undefined && before.region !== item.region) {
     mark(ctx, 'conflict', `${self} drops ${key} of Region ${item.region + 1}: what it has is later`);
   }
-  confirmReplica(ctx, group, key, requester);
+  acknowledgeReplication(ctx, group, key, requester);
 }
 
-/** Tells the other Region that its write, or a later one, is on a majority here. */
-export function confirmReplica(
+/** Acknowledges to the other Region that its write is committed here, or was superseded. */
+export function acknowledgeReplication(
   ctx: StepContext,
   group: Group,
   key: string,
   { node, at, region }: { readonly node: NodeId; readonly at: number; readonly region: number },
 ): void {
   const own = regionOfGroup(group.id);
-  const origin = groupElsewhere(group.id, region);
-  post(ctx, node, { kind: 'replicated', group: origin, key, at, region: own });
+  const origin = groupInRegion(group.id, region);
+  deliver(ctx, node, { kind: 'replicated', group: origin, key, at, region: own });
 }
 
 export function onReplicated(
@@ -87,13 +93,13 @@ export function onReplicated(
   group: Group,
   { key, at, region }: { readonly key: string; readonly at: number; readonly region: number },
 ): void {
-  ctx.state.leaders[groupElsewhere(group.id, region)] = from;
+  ctx.state.leaders[groupInRegion(group.id, region)] = from;
   const unshipped: Table<number> = group.unshipped[String(region)] ?? {};
   const waiting = lookUp(unshipped, key);
   if (waiting !== undefined && waiting <= at) delete unshipped[key];
 }
 
-const BATCH = 50;
+const BATCH_SIZE = 50;
 
 function otherRegions({ state }: StepContext, group: Group): number[] {
   const { mode, regions } = state.knobs;

@@ -6,13 +6,13 @@ import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../si
 import { save, setTimer, dispatchInput, type Handlers } from '../common/step-context.ts';
 import { streams } from './connections.ts';
 import { describeMessage, describeState } from './describe.ts';
-import { onGoAhead, onMayI, onPrepare, onPromise, tickFollower } from './election.ts';
-import { adopt, createGroup, drawTimeout, groupAt } from './group.ts';
-import { heartbeat, onAccepted, onHeartbeatOk, onLeader, tickLeader } from './leader.ts';
+import { onPreVote, onPreVoteRequest, onPrepare, onPromise, tickFollower } from './election.ts';
+import { adoptBallot, createGroup, resetElectionTimeout, groupAt } from './group.ts';
+import { sendHeartbeat, onAccepted, onHeartbeatOk, onLeaderMessage, tickLeader } from './leader.ts';
 import { groupsOf } from './placement.ts';
-import { onReplicate, onReplicated, shipAgain } from './regions.ts';
+import { onReplicate, onReplicated, retryReplication } from './regions.ts';
 import { onAnswer, onNodeDied, onNotLeader, onRouteTimer, route } from './router.ts';
-import { onAsk, onCommitted } from './serve.ts';
+import { onRoutedRequest, onCommitted } from './serve.ts';
 import type {
   Durable,
   DynamoDbKnobs,
@@ -26,12 +26,13 @@ import type {
 import { view } from './view.ts';
 
 /**
- * Amazon DynamoDB, the service (Elhemali et al. 2022), which shares little more than a name with the paper of 2007:
- * partitions of three replicas, each with a leader that has a lease and orders all writes (Multi-Paxos, here item by
- * item), and request routers before them. No siblings, no vector clocks.
+ * The Amazon DynamoDB service (Elhemali et al. 2022), which shares little but its name with the 2007 paper.
+ * Each partition has three replicas and a leader with a lease, which orders all writes by Multi-Paxos (here
+ * per item). Request routers sit in front. There are no siblings and no vector clocks.
  *
- * The lesson is in its three modes. One Region: writes need a majority, reads say whether they do. Global tables:
- * every Region goes on alone and the later clock wins; or one order for all Regions, and their distance in every write.
+ * It has three modes. In one Region, writes need a majority, and each read chooses its consistency. In a
+ * global table, either each Region writes independently and the last writer wins, or all Regions share one
+ * order and every write pays the latency between them.
  */
 export const dynamoDb: Protocol<DynamoDbShape> = {
   name: 'dynamodb',
@@ -60,7 +61,7 @@ function init(config: Config<DynamoDbKnobs>, durable: Durable | null): DynamoDbS
     if (!members.includes(self)) continue;
     const group = createGroup(id, members);
     state.groups[id] = group;
-    // A class begins with a table that has been there for a while: everybody has promised ballot 0 to the first.
+    // The table starts out established: every replica has promised ballot 0 to the first member.
     if (incarnation === 1 && members[0] === self) group.role = 'leader';
   }
   return state;
@@ -89,12 +90,12 @@ function step(
     committed: [],
   };
   dispatchInput(ctx, input, handlers);
-  settle(ctx);
+  drainLocalEvents(ctx);
   return ctx;
 }
 
-/** Handles what the step itself has caused: commits, and this node's messages to itself. */
-function settle(ctx: StepContext): void {
+/** Processes the commits and the messages to this node that the step produced. */
+function drainLocalEvents(ctx: StepContext): void {
   while (ctx.committed.length > 0 || ctx.inbox.length > 0) {
     const committed = ctx.committed.shift();
     if (committed !== undefined) onCommitted(ctx, committed);
@@ -110,9 +111,9 @@ function onStart(ctx: StepContext): void {
   for (const id of groups) {
     const group = lookUp(state.groups, id);
     if (group === undefined) continue;
-    drawTimeout(ctx, group);
+    resetElectionTimeout(ctx, group);
     state.durable.groups[id] ??= { ballot: 0, items: {} };
-    if (group.role === 'leader') heartbeat(ctx, group);
+    if (group.role === 'leader') sendHeartbeat(ctx, group);
   }
   if (groups.length > 0) setTimer(ctx, 'tick', 1 + below(ctx.random, state.knobs.heartbeatMs));
 }
@@ -129,7 +130,7 @@ function onTick(ctx: StepContext): void {
     const group = lookUp(state.groups, id);
     if (group?.role === 'leader') {
       tickLeader(ctx, group);
-      shipAgain(ctx, group);
+      retryReplication(ctx, group);
     } else if (group !== undefined) tickFollower(ctx, group);
   }
 }
@@ -137,7 +138,7 @@ function onTick(ctx: StepContext): void {
 function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   switch (message.kind) {
     case 'ask':
-      onAsk(ctx, from, message);
+      onRoutedRequest(ctx, from, message);
       return;
     case 'answer':
       onAnswer(ctx, from, message.id, message.group, message.reply);
@@ -157,10 +158,10 @@ type GroupMessage = Exclude<Message, { readonly kind: 'ask' | 'answer' | 'not-le
 function onGroupMessage(ctx: StepContext, from: NodeId, group: Group, message: GroupMessage): void {
   switch (message.kind) {
     case 'may-i':
-      onMayI(ctx, from, group);
+      onPreVoteRequest(ctx, from, group);
       return;
     case 'go-ahead':
-      onGoAhead(ctx, from, group);
+      onPreVote(ctx, from, group);
       return;
     case 'prepare':
       onPrepare(ctx, from, group, message.ballot);
@@ -169,11 +170,11 @@ function onGroupMessage(ctx: StepContext, from: NodeId, group: Group, message: G
       onPromise(ctx, from, group, message.ballot, message.items);
       return;
     case 'outdated':
-      adopt(ctx, group, message.ballot);
+      adoptBallot(ctx, group, message.ballot);
       return;
     case 'heartbeat':
     case 'accept':
-      onLeader(ctx, from, group, message);
+      onLeaderMessage(ctx, from, group, message);
       return;
     case 'heartbeat-ok':
       onHeartbeatOk(ctx, from, group, message.ballot, message.tick);

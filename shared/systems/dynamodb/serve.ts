@@ -2,53 +2,62 @@ import { equal } from '../../base/json.ts';
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { mark } from '../common/step-context.ts';
-import { diskOf, groupAt, leaderOf, post } from './group.ts';
-import { change, valueOf } from './items.ts';
+import { diskOf, groupAt, leaderOf, deliver } from './group.ts';
+import { applyUpdate, valueOf } from './items.ts';
 import { hasLease, propose } from './leader.ts';
 import { regionOfGroup } from './placement.ts';
-import { confirmReplica, ship } from './regions.ts';
-import type { Committed, Group, Message, Reply, Request, StepContext } from './types.ts';
+import { acknowledgeReplication, replicateToRegions } from './regions.ts';
+import type { CommittedProposal, Group, Message, Reply, Request, StepContext } from './types.ts';
 
-type Ask = Extract<Message, { readonly kind: 'ask' }>;
+type RoutedRequestMessage = Extract<Message, { readonly kind: 'ask' }>;
 
 /**
- * A storage node is asked. Eventually consistent reads are answered by any replica from what it knows to be on a
- * majority; everything else only by the leader, and only while its lease lasts.
+ * Handles a routed request at a storage node. Any replica serves an eventually consistent read from its
+ * committed items. All other requests need the leader, with a valid lease.
  */
-export function onAsk(ctx: StepContext, from: NodeId, { id, group: name, region, request }: Ask): void {
+export function onRoutedRequest(
+  ctx: StepContext,
+  from: NodeId,
+  { id, group: name, region, request }: RoutedRequestMessage,
+): void {
   const group = groupAt(ctx.state, name);
   if (group === undefined) return;
   const { key } = request;
   const { items } = diskOf(ctx.state, group);
-  const answer = (reply: Reply): void => post(ctx, from, { kind: 'answer', group: name, id, reply });
+  const answer = (reply: Reply): void => deliver(ctx, from, { kind: 'answer', group: name, id, reply });
   if (request.kind === 'get' && !request.consistent) {
     answer({ kind: 'item', value: valueOf(lookUp(items, key)?.committed) });
   } else if (!hasLease(ctx, group)) {
-    post(ctx, from, { kind: 'not-leader', group: name, id, leader: believed(ctx, group) });
+    deliver(ctx, from, { kind: 'not-leader', group: name, id, leader: leaderHint(ctx, group) });
   } else if (request.kind === 'get') {
     answer({ kind: 'item', value: valueOf(lookUp(items, key)?.committed) });
   } else {
-    const refusal = update(ctx, from, group, id, region, request);
+    const refusal = proposeUpdate(ctx, from, group, id, region, request);
     if (refusal !== null) answer(refusal);
   }
 }
 
-/** A proposal is on a majority: whoever asked is told, and other Regions hear of it. */
-export function onCommitted(ctx: StepContext, { group, pending }: Committed): void {
+/**
+ * A proposal has committed: responds to the requester, and replicates a client's write to the other Regions.
+ */
+export function onCommitted(ctx: StepContext, { group, pending }: CommittedProposal): void {
   const { asker: requester, item, key } = pending;
   if (requester === null) return;
   if (requester.kind === 'region') {
-    confirmReplica(ctx, group, key, requester);
+    acknowledgeReplication(ctx, group, key, requester);
     return;
   }
   mark(ctx, 'commit', `${ctx.state.self}: ${key} is on a majority of ${group.id}`);
   const reply = { kind: 'done', value: valueOf(item) } as const;
-  post(ctx, requester.node, { kind: 'answer', group: group.id, id: requester.id, reply });
-  ship(ctx, group, key, item);
+  deliver(ctx, requester.node, { kind: 'answer', group: group.id, id: requester.id, reply });
+  replicateToRegions(ctx, group, key, item);
 }
 
-/** Null: it is proposed, and answered when it is on a majority. */
-function update(
+/**
+ * Proposes an update, which is answered once it commits. Returns an error reply if it is rejected, and
+ * otherwise null.
+ */
+function proposeUpdate(
   ctx: StepContext,
   from: NodeId,
   group: Group,
@@ -57,7 +66,7 @@ function update(
   request: Extract<Request, { readonly kind: 'update' }>,
 ): Reply | null {
   const { key, condition } = request;
-  // In a table that is one for all Regions: two of them write the same item at once.
+  // With multi-Region strong consistency: another Region's write of this item is still pending.
   const isContended = group.pending.some(
     ({ key: busy, asker: requester }) =>
       busy === key && requester?.kind === 'router' && requester.region !== region,
@@ -65,7 +74,7 @@ function update(
   if (isContended) return { kind: 'write-conflict' };
   const before = lookUp(diskOf(ctx.state, group).items, key)?.accepted;
   if (condition !== undefined && !equal(valueOf(before), condition)) return { kind: 'condition-failed' };
-  const changed = change(valueOf(before), request.update);
+  const changed = applyUpdate(valueOf(before), request.update);
   if (changed === null) return { kind: 'wrong-type' };
   const at = Math.max(ctx.now, (before?.at ?? ctx.now - 1) + 1);
   const item = { ...changed, at, region: regionOfGroup(group.id), ballot: 0, sequence: 0 };
@@ -73,8 +82,8 @@ function update(
   return null;
 }
 
-/** The replica that this one takes for the leader; null where it leads itself without a lease, or has heard nobody. */
-function believed(ctx: StepContext, group: Group): NodeId | null {
+/** The leader to suggest to the router. Null unless this replica is following another node. */
+function leaderHint(ctx: StepContext, group: Group): NodeId | null {
   const leader = leaderOf(group, diskOf(ctx.state, group).ballot);
   return leader === ctx.state.self || group.role !== 'follower' ? null : leader;
 }

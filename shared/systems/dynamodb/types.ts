@@ -14,24 +14,24 @@ export interface DynamoDbShape extends Shape {
 }
 
 export type StepContext = StepContextOf<DynamoDbShape> & {
-  /** Messages of this node to itself, and those that have come onto a majority: both are taken up within the step. */
+  /** This node's messages to itself, and newly committed proposals. Both are processed within the step. */
   readonly inbox: Message[];
-  readonly committed: Committed[];
+  readonly committed: CommittedProposal[];
 };
 
-export type Committed = { readonly group: Group; readonly pending: Pending };
+export type CommittedProposal = { readonly group: Group; readonly pending: Proposal };
 
 export type DynamoDbKnobs = DynamoDbRules & {
-  /** How long a change waits before it is sent to other Regions. Milliseconds. */
+  /** How long a change waits before it is replicated to other Regions, in milliseconds. */
   readonly regionLagMs: number;
 };
 
-/** How a table is laid out, and how its leaders keep their leases. */
+/** The table's layout and lease settings. */
 export type DynamoDbRules = {
   readonly mode: 'region' | 'global-eventual' | 'global-strong';
   readonly regions: number;
   readonly partitions: number;
-  /** How often a leader renews its lease, and for how many of these it lasts. */
+  /** The interval between lease renewals, and the lease's duration in such intervals. */
   readonly heartbeatMs: number;
   readonly leaseHeartbeats: number;
 };
@@ -40,37 +40,37 @@ export type DynamoDbState = {
   readonly self: NodeId;
   readonly nodes: readonly NodeId[];
   readonly knobs: DynamoDbRules;
-  /** Absent where changes are sent to other Regions at once. Milliseconds. */
+  /** In milliseconds. Absent if changes are replicated to other Regions immediately. */
   readonly regionLag?: number;
   readonly durable: Durable;
-  /** The part that this node plays in each replication group that it is in. */
+  /** This node's state in each replication group that it belongs to. */
   readonly groups: Table<Group>;
-  /** Requests that this node routes, by number. */
-  readonly routed: Table<Routed>;
-  /** The leader of each group as far as this node's router knows. */
+  /** The requests that this node's router is handling, by ID. */
+  readonly routed: Table<RoutedRequest>;
+  /** The router's cache of each group's leader. */
   readonly leaders: Table<NodeId>;
   numbers: number;
 };
 
 export type Durable = { readonly groups: Table<DurableGroup> };
 
-/** The data that a storage node keeps of a partition. */
+/** A storage node's durable state for one partition. */
 export type DurableGroup = {
-  /** The highest ballot it has promised. A ballot names its leader: see `leaderOf`. */
+  /** The highest ballot promised. A ballot determines its leader: see `leaderOf`. */
   ballot: number;
   readonly items: Table<StoredItems>;
 };
 
-/** The latest accepted item, and the latest known to be on a majority, which eventually consistent reads see. */
+/** A key's latest accepted item, and the latest known to be committed, which reads return. */
 export type StoredItems = { readonly accepted: Item; readonly committed: Item | null };
 
 export type Item = {
   readonly value: Stored;
   readonly deleted: boolean;
-  /** The leader's clock in milliseconds, and its Region: between Regions the later one wins. */
+  /** The leader's timestamp in milliseconds, and its Region, for last writer wins between Regions. */
   readonly at: number;
   readonly region: number;
-  /** The ballot and number under which it was proposed: within a group the higher one is the later. */
+  /** The ballot and sequence number of the proposal, which order the items within a group. */
   readonly ballot: number;
   readonly sequence: number;
 };
@@ -79,30 +79,34 @@ export type Group = {
   readonly id: string;
   readonly members: readonly NodeId[];
   role: 'follower' | 'asking' | 'candidate' | 'leader';
-  /** Ticks since a leader was heard; and after how many this replica asks to lead. */
+  /** The ticks since a leader was last heard, and the count at which this replica starts an election. */
   silent: number;
   patience: number;
-  /** Replicas that have agreed to what this one asks for. */
+  /** The replicas that have granted its current pre-vote or prepare request. */
   agreed: readonly NodeId[];
-  /** For a leader: its ticks, the last that a majority has confirmed, and the clock when that tick was sent. */
+  /**
+   * On a leader: its current tick, the last tick that a majority acknowledged, and when that one was sent.
+   */
   tick: number;
   confirmed: number;
   confirmedAt: number;
-  rounds: readonly Round[];
+  rounds: readonly HeartbeatRound[];
   sequence: number;
-  /** The sequence up to which inherited items must be on a majority before it serves. */
+  /**
+   * The sequence number of the last inherited item. The leader serves requests only once that has committed.
+   */
   synced: number;
-  /** Proposals that are not on a majority yet, in order. */
-  pending: readonly Pending[];
-  /** Items that each member has not confirmed: keys with the sequence of the item. */
+  /** The uncommitted proposals, in order. */
+  pending: readonly Proposal[];
+  /** For each member, the keys and sequence numbers that it has not acknowledged. */
   readonly missing: Table<Table<number>>;
-  /** Items that other Regions have not confirmed, by Region: keys with the item's clock. */
+  /** For each other Region, the keys and timestamps that it has not acknowledged. */
   readonly unshipped: Table<Table<number>>;
 };
 
-export type Round = { readonly tick: number; readonly at: number; readonly acks: readonly NodeId[] };
+export type HeartbeatRound = { readonly tick: number; readonly at: number; readonly acks: readonly NodeId[] };
 
-export type Pending = {
+export type Proposal = {
   readonly sequence: number;
   readonly key: string;
   readonly item: Item;
@@ -115,17 +119,17 @@ export type Requester =
   | { readonly kind: 'router'; readonly node: NodeId; readonly id: number; readonly region: number }
   | { readonly kind: 'region'; readonly node: NodeId; readonly at: number; readonly region: number };
 
-export type Routed = {
+export type RoutedRequest = {
   readonly node: NodeId;
   readonly request: number;
   readonly asked: Request;
   readonly group: string;
-  /** The node that was asked and has not answered. */
+  /** The replica whose response is awaited. */
   waitingFor: NodeId | null;
-  /** Which members are still to be tried in this round, and how many rounds were made. */
+  /** The members still to try in this round, and the number of rounds so far. */
   untried: readonly NodeId[];
   rounds: number;
-  /** True if somebody has not answered: then one round is enough. */
+  /** True once a replica has failed to respond. No further round is then started. */
   silence: boolean;
 };
 
@@ -137,7 +141,7 @@ export type Update =
 
 export type Request =
   | { readonly kind: 'get'; readonly key: string; readonly consistent: boolean }
-  /** `condition`: the value that must be there, null for none; absent: no condition. */
+  /** `condition` is the value that the item must have, or null if it must not exist. */
   | {
       readonly kind: 'update';
       readonly key: string;
@@ -151,16 +155,16 @@ export type Reply =
   | { readonly kind: 'condition-failed' }
   | { readonly kind: 'write-conflict' }
   | { readonly kind: 'wrong-type' }
-  /** Nobody leads the partition here: certainly not done. */
+  /** No replica could serve the request, so it definitely had no effect. */
   | { readonly kind: 'unavailable' }
-  /** No answer in time: a write may have happened. */
+  /** A write timed out, and may have taken effect. */
   | { readonly kind: 'internal-error' };
 
 export type Message = { readonly group: string } & (
   | { readonly kind: 'may-i' | 'go-ahead' }
   | { readonly kind: 'prepare'; readonly ballot: number }
   | { readonly kind: 'promise'; readonly ballot: number; readonly items: Table<Item> }
-  /** A higher ballot is promised already. */
+  /** Rejects a message, because this higher or equal ballot has been promised. */
   | { readonly kind: 'outdated'; readonly ballot: number }
   | {
       readonly kind: 'accept';

@@ -5,7 +5,7 @@ import { valueOf } from './items.ts';
 import { regionOf } from './placement.ts';
 import type { DynamoDbState } from './types.ts';
 
-/** A storage node as it looks from outside: what its eventually consistent reads would show. */
+/** A storage node's view. Its data is what an eventually consistent read would return. */
 export function view(state: DynamoDbState, onlyKey?: string): ReplicaView {
   const { self, knobs } = state;
   const data: Table<DataView> = {};

@@ -3,26 +3,26 @@ import type { NodeId, Operation, Outcome } from '../../sim/operation.ts';
 import { callWithTimeout, type ClientContext } from './client.ts';
 import type { Cluster } from './cluster.ts';
 import { formerCluster, latestVersion, refuseJob } from './examine.ts';
-import { type Job, jobFor, type Step } from './job.ts';
+import { type Job, createJob, type JobStep } from './job.ts';
 import { JOB_ERRORS } from './job-errors.ts';
 import { batchesOf, tasksOf, withoutPartitions, withPartitions } from './plan.ts';
 import { requestOf } from './job-requests.ts';
 import type { Reply } from './types.ts';
 
 /**
- * An administrator at this node, who does in one go what Voldemort's documentation says is to be done step by step. A
- * new server is made known to all without partitions; `voldemort-rebalance` moves partitions in batches, and for each
- * of them all servers change, or go back; a node that has none left is taken out. Every server must answer, and what
- * breaks off half-way is for people to put right (client/rebalance/RebalanceController.java;
- * client/protocol/admin/AdminClient.java, rebalanceStateChange).
+ * Starts a join or leave, automating the manual steps in Voldemort's documentation. A new server is first
+ * added to cluster.xml without partitions. `voldemort-rebalance` then moves partitions in batches, and for
+ * each batch all servers switch or roll back. Finally, a node without partitions is removed. Every server
+ * must respond, and a change that fails halfway needs manual repair
+ * (client/rebalance/RebalanceController.java; client/protocol/admin/AdminClient.java, rebalanceStateChange).
  */
 export function startJob(ctx: ClientContext, operation: Operation): void {
-  const job = jobFor(operation, ctx.state.nodes);
+  const job = createJob(operation, ctx.state.nodes);
   (ctx.state.jobs ??= {})[operation.id] = job;
   askNext(ctx, job);
 }
 
-/** A server has answered, or has not (`reply` null). */
+/** Handles a server's reply, or its failure to respond (a null `reply`). */
 export function onJobAnswer(ctx: ClientContext, id: string, node: NodeId, reply: Reply | null): void {
   const job = lookUp(ctx.state.jobs ?? {}, id);
   if (job === undefined) return;
@@ -31,26 +31,24 @@ export function onJobAnswer(ctx: ClientContext, id: string, node: NodeId, reply:
   if (isDone) job.done.push(node);
   if (job.step === 'steal') onStealAnswer(ctx, job, reply);
   else if (job.step === 'bootstrap' && reply?.kind === 'metadata' && reply.metadata.cluster !== null)
-    check(ctx, job, reply.metadata.cluster);
-  else if (!isDone && mustAllAnswer(job.step)) onSilence(ctx, job, node);
+    checkMetadata(ctx, job, reply.metadata.cluster);
+  else if (!isDone && mustAllAnswer(job.step)) onServerFailed(ctx, job, node);
   else askNext(ctx, job);
 }
 
-/** The pause is over, or it is time to ask again how it goes. */
+/** The proxy pause is over, or it is time to poll a fetch again. */
 export function onJobTimer(ctx: ClientContext, id: string): void {
   const job = lookUp(ctx.state.jobs ?? {}, id);
   if (job?.step === 'pause') job.step = 'steal';
   if (job?.step === 'steal') requestTask(ctx, job);
 }
 
-/**
- * The time that a server may take to answer a tool: AdminClientConfig.java, admin_connection_timeout_sec. Milliseconds.
- */
-const ADMIN_TIMEOUT = 60_000;
-/** How often a tool asks how it goes. */
-const POLL = 1000;
+/** The admin client's timeout in milliseconds (AdminClientConfig.java, admin_connection_timeout_sec). */
+const ADMIN_TIMEOUT_MS = 60_000;
+/** The interval for polling a fetch's status, in milliseconds. */
+const POLL_INTERVAL_MS = 1000;
 
-function sweep(ctx: ClientContext, job: Job, step: Step, targets: readonly NodeId[]): void {
+function startStep(ctx: ClientContext, job: Job, step: JobStep, targets: readonly NodeId[]): void {
   Object.assign(job, { step, targets, asked: 0, done: [] });
   askNext(ctx, job);
 }
@@ -58,7 +56,7 @@ function sweep(ctx: ClientContext, job: Job, step: Step, targets: readonly NodeI
 function askNext(ctx: ClientContext, job: Job): void {
   const node = job.targets[job.asked];
   if (node === undefined) {
-    onSwept(ctx, job);
+    onStepDone(ctx, job);
     return;
   }
   job.asked++;
@@ -67,39 +65,39 @@ function askNext(ctx: ClientContext, job: Job): void {
 
 function sendRequest(ctx: ClientContext, job: Job, node: NodeId): void {
   const { id } = job.operation;
-  callWithTimeout(ctx, { node, purpose: 'job', job: id }, requestOf(job, node), ADMIN_TIMEOUT);
+  callWithTimeout(ctx, { node, purpose: 'job', job: id }, requestOf(job, node), ADMIN_TIMEOUT_MS);
 }
 
-function mustAllAnswer(step: Step): boolean {
+function mustAllAnswer(step: JobStep): boolean {
   return ['check', 'interim', 'change', 'farewell', 'repair', 'restore'].includes(step);
 }
 
-/** A server has not done what all must do. */
-function onSilence(ctx: ClientContext, job: Job, node: NodeId): void {
+/** A server failed in a step that every server must complete. */
+function onServerFailed(ctx: ClientContext, job: Job, node: NodeId): void {
   switch (job.step) {
     case 'check':
-      end(ctx, job, { class: 'fail', error: JOB_ERRORS.silent(node) });
+      endJob(ctx, job, { class: 'fail', error: JOB_ERRORS.silent(node) });
       return;
     case 'interim':
     case 'farewell':
       job.error = JOB_ERRORS.unreachable(node);
-      set(ctx, job, 'revert', job.done, job.fallback);
+      pushCluster(ctx, job, 'revert', job.done, job.fallback);
       return;
     case 'change':
       job.error = JOB_ERRORS.change(job.batch, node);
       job.version++;
-      sweep(ctx, job, 'rollback', job.done);
+      startStep(ctx, job, 'rollback', job.done);
       return;
     default:
-      end(ctx, job, { class: 'info', error: JOB_ERRORS.unreachable(node) });
+      endJob(ctx, job, { class: 'info', error: JOB_ERRORS.unreachable(node) });
   }
 }
 
-/** All have been asked. */
-function onSwept(ctx: ClientContext, job: Job): void {
+/** The step has been tried on all its target servers. */
+function onStepDone(ctx: ClientContext, job: Job): void {
   switch (job.step) {
     case 'bootstrap':
-      end(ctx, job, { class: 'fail', error: JOB_ERRORS.noServers });
+      endJob(ctx, job, { class: 'fail', error: JOB_ERRORS.noServers });
       return;
     case 'check':
       runJob(ctx, job);
@@ -108,27 +106,30 @@ function onSwept(ctx: ClientContext, job: Job): void {
       startBatch(ctx, job);
       return;
     case 'change':
-      onChanged(ctx, job);
+      onBatchSwitched(ctx, job);
       return;
     case 'farewell':
-      finish(ctx, job, job.setting.nodes);
+      completeJob(ctx, job, job.setting.nodes);
       return;
     case 'revert':
     case 'rollback':
     case 'undo':
-      end(ctx, job, { class: 'info', error: job.error });
+      endJob(ctx, job, { class: 'info', error: job.error });
       return;
     default:
-      end(ctx, job, { class: 'ok', result: {} });
+      endJob(ctx, job, { class: 'ok', result: {} });
   }
 }
 
-/** All that are in cluster.xml must answer, and who is to come in; to put things right, every machine. */
-function check(ctx: ClientContext, job: Job, current: Cluster): void {
+/**
+ * Fetches the metadata of every server in cluster.xml and of the node named. A `clear-rebalance` asks every
+ * machine.
+ */
+function checkMetadata(ctx: ClientContext, job: Job, current: Cluster): void {
   const { nodes } = ctx.state;
   job.clusters = [current];
   const isAsked = (node: NodeId): boolean => current.nodes.includes(node) || node === job.operation.key;
-  sweep(ctx, job, 'check', isRepair(job) ? nodes : nodes.filter(isAsked));
+  startStep(ctx, job, 'check', isClearRebalance(job) ? nodes : nodes.filter(isAsked));
 }
 
 function runJob(ctx: ClientContext, job: Job): void {
@@ -136,16 +137,16 @@ function runJob(ctx: ClientContext, job: Job): void {
   const { kind, key } = job.operation;
   const [current = job.setting] = job.clusters;
   job.version = latestVersion(job.found);
-  if (isRepair(job)) {
+  if (isClearRebalance(job)) {
     const former = formerCluster(job.found) ?? current;
-    const isTold = (node: NodeId): boolean =>
+    const isTarget = (node: NodeId): boolean =>
       former.nodes.includes(node) || Boolean(lookUp(job.found, node)?.cluster);
-    set(ctx, job, 'restore', nodes.filter(isTold), former);
+    pushCluster(ctx, job, 'restore', nodes.filter(isTarget), former);
     return;
   }
   const refusal = refuseJob(job, current, knobs.n);
   if (refusal !== null) {
-    end(ctx, job, { class: 'fail', error: refusal });
+    endJob(ctx, job, { class: 'fail', error: refusal });
     return;
   }
   if (kind === 'leave') {
@@ -156,7 +157,7 @@ function runJob(ctx: ClientContext, job: Job): void {
   const interim = { ...current, nodes: nodes.filter((node) => [...current.nodes, key].includes(node)) };
   plan(job, interim, withPartitions(interim, key));
   job.fallback = current;
-  set(ctx, job, 'interim', interim.nodes, interim);
+  pushCluster(ctx, job, 'interim', interim.nodes, interim);
 }
 
 function plan(job: Job, current: Cluster, final: Cluster): void {
@@ -171,16 +172,18 @@ function startBatch(ctx: ClientContext, job: Job): void {
   if (after !== undefined) {
     Object.assign(job, { tasks: tasksOf(before, after, ctx.state.knobs.n), task: 0, isBegun: false });
     job.version++;
-    sweep(ctx, job, 'change', before.nodes);
+    startStep(ctx, job, 'change', before.nodes);
   } else if (kind === 'leave') {
     job.fallback = before;
     const nodes = before.nodes.filter((node) => node !== key);
-    set(ctx, job, 'farewell', before.nodes, { ...before, nodes });
-  } else finish(ctx, job, before.nodes);
+    pushCluster(ctx, job, 'farewell', before.nodes, { ...before, nodes });
+  } else completeJob(ctx, job, before.nodes);
 }
 
-/** Requests of clients are answered with the help of the donors already (RebalanceController.java, proxyPause). */
-function onChanged(ctx: ClientContext, job: Job): void {
+/**
+ * All servers have switched, and proxy to the donors during a pause (RebalanceController.java, proxyPause).
+ */
+function onBatchSwitched(ctx: ClientContext, job: Job): void {
   if (job.tasks.length === 0) {
     job.batch++;
     startBatch(ctx, job);
@@ -196,7 +199,7 @@ function requestTask(ctx: ClientContext, job: Job): void {
   if (task !== undefined) sendRequest(ctx, job, task.stealer);
   else if (job.failed.length > 0) {
     job.error = JOB_ERRORS.tasks(job.batch, job.failed);
-    sweep(ctx, job, 'undo', job.clusters[job.batch]?.nodes ?? []);
+    startStep(ctx, job, 'undo', job.clusters[job.batch]?.nodes ?? []);
   } else {
     job.batch++;
     startBatch(ctx, job);
@@ -207,7 +210,7 @@ function onStealAnswer(ctx: ClientContext, job: Job, reply: Reply | null): void 
   const status = reply?.kind === 'stealing' ? reply.status : 'failed';
   job.isBegun = true;
   if (status === 'running') {
-    ctx.outputs.push({ kind: 'set-timer', timer: `job-${job.operation.id}`, after: POLL });
+    ctx.outputs.push({ kind: 'set-timer', timer: `job-${job.operation.id}`, after: POLL_INTERVAL_MS });
     return;
   }
   const task = job.tasks[job.task];
@@ -217,24 +220,30 @@ function onStealAnswer(ctx: ClientContext, job: Job, reply: Reply | null): void 
   requestTask(ctx, job);
 }
 
-function set(ctx: ClientContext, job: Job, step: Step, targets: readonly NodeId[], cluster: Cluster): void {
+function pushCluster(
+  ctx: ClientContext,
+  job: Job,
+  step: JobStep,
+  targets: readonly NodeId[],
+  cluster: Cluster,
+): void {
   job.setting = { ...cluster, version: ++job.version };
-  sweep(ctx, job, step, targets);
+  startStep(ctx, job, step, targets);
 }
 
-function finish(ctx: ClientContext, job: Job, nodes: readonly NodeId[]): void {
-  if (job.operation.options?.['repairJob'] === true) sweep(ctx, job, 'repair', nodes);
-  else end(ctx, job, { class: 'ok', result: {} });
+function completeJob(ctx: ClientContext, job: Job, nodes: readonly NodeId[]): void {
+  if (job.operation.options?.['repairJob'] === true) startStep(ctx, job, 'repair', nodes);
+  else endJob(ctx, job, { class: 'ok', result: {} });
 }
 
-function isRepair({ operation }: Job): boolean {
+function isClearRebalance({ operation }: Job): boolean {
   return operation.options?.['command'] === 'clear-rebalance';
 }
 
-function end(ctx: ClientContext, { operation }: Job, outcome: Outcome): void {
+function endJob(ctx: ClientContext, { operation }: Job, outcome: Outcome): void {
   delete ctx.state.jobs?.[operation.id];
   ctx.outputs.push({ kind: 'finish', id: operation.id, outcome });
 }
 
-/** RebalanceController.java, PROXY_PAUSE_IN_SECONDS. */
+/** In seconds (RebalanceController.java, PROXY_PAUSE_IN_SECONDS). */
 export const PROXY_PAUSE = 300;

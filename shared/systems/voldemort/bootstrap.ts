@@ -1,13 +1,14 @@
 import { call, type ClientContext } from './client.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import type { Ended } from './pipeline.ts';
+import type { StageResult } from './pipeline.ts';
 import type { Task } from './task.ts';
 
 /**
- * A client asks one bootstrap server after the other for cluster.xml: when it is made, and when a server tells that what
- * it has is not right any more, not before (client/DefaultStoreClient.java; client/AbstractStoreClientFactory.java).
+ * Fetches cluster.xml from the first bootstrap server that has it. A client does this only at startup and
+ * when a server reports that its metadata is invalid (client/DefaultStoreClient.java;
+ * client/AbstractStoreClientFactory.java).
  */
-export function bootstrap(ctx: ClientContext, task: Task, tried: readonly NodeId[] = []): Ended | null {
+export function bootstrap(ctx: ClientContext, task: Task, tried: readonly NodeId[] = []): StageResult | null {
   const node = ctx.state.nodes.find((one) => !tried.includes(one));
   if (node === undefined) {
     return { kind: 'failed', class: 'fail', error: 'No available bootstrap servers found!' };

@@ -1,3 +1,5 @@
+// The client's state, and its requests to servers with their timeouts and failure detection.
+
 import { lookUp, type Table } from '../../base/table.ts';
 import type { VectorClock } from '../../data/vector-clock.ts';
 import type { DriverOutput, DriverShape } from '../../sim/driver.ts';
@@ -8,7 +10,7 @@ import {
   type Detector,
   isAvailable,
   timeoutFor,
-  PROBE,
+  PROBE_INTERVAL_MS,
   recordFailure,
   recordSuccess,
   recover,
@@ -27,38 +29,43 @@ export interface VoldemortDriverShape extends DriverShape {
 
 export type Timer = 'probe' | `call-${number}` | `job-${string}`;
 
-/** Members that are about nodes that come and go are there only where they do: other runs keep the states they had. */
+/** The membership fields are absent unless a run uses them, so that other runs keep their state digests. */
 export type ClientState = {
   readonly self: NodeId;
   readonly nodes: readonly NodeId[];
-  /** The nodes that founded the cluster, where not all have. */
+  /** The initial members, if some nodes are spares. */
   readonly members?: readonly NodeId[];
-  /** cluster.xml as this client was told of it last; undefined: the first one. It is not told of changes. */
+  /**
+   * The cluster.xml from the last bootstrap; absent for the initial one. Clients are not notified of changes.
+   */
   cluster?: Cluster;
-  /** True if it has started anew and must first ask for cluster.xml. */
+  /** True after a restart, until the client has bootstrapped. */
   isNew?: boolean;
-  /** The jobs that administrators at this node have under way, by the id of their operation. */
+  /** The admin jobs running at this node, by operation ID. */
   jobs?: Table<Job>;
   readonly knobs: VoldemortKnobs;
   readonly detector: Detector;
-  /** Operations under way, by their id. */
+  /** Pending data operations, by operation ID. */
   readonly tasks: Table<Task>;
-  /** Requests without an answer, by number. */
+  /** Outstanding requests, by request ID. */
   readonly calls: Table<Call>;
   requests: number;
-  /** For each key the clock of what was read here last. */
+  /** For each key, the vector clock that this client last read or wrote. */
   readonly read: Table<VectorClock>;
   probing: boolean;
 };
 
 export type Call = { readonly node: NodeId } &
-  /** `refreshes`: those of the task by then. Answers to earlier requests are of no more use. */
+  /**
+   * `refreshes` is the task's count when the request was sent. Replies from before a metadata refresh are
+   * ignored.
+   */
   (
     | { readonly purpose: 'task'; readonly task: string; readonly refreshes?: number }
-    /** For cluster.xml. `tried`: nodes that did not have it. */
+    /** A request for cluster.xml. `tried` lists the nodes that did not supply it. */
     | { readonly purpose: 'bootstrap'; readonly task: string; readonly tried: readonly NodeId[] }
     | { readonly purpose: 'job'; readonly job: string }
-    /** A slop on its way to a node that will keep it. `tried`: nodes that did not take it. */
+    /** A request to store a slop. `tried` lists the nodes that failed to store it. */
     | {
         readonly purpose: 'slop';
         readonly owner: NodeId;
@@ -69,14 +76,14 @@ export type Call = { readonly node: NodeId } &
     | { readonly purpose: 'repair' | 'probe' }
   );
 
-/** A client's state, its clock and its outputs so far in one step. */
+/** The context of one client step. */
 export type ClientContext = {
   readonly state: ClientState;
   readonly now: number;
   readonly outputs: DriverOutput<VoldemortDriverShape>[];
 };
 
-/** Asks a server. An answer, a reset connection or the timeout ends the call. */
+/** Sends a request to a server. It ends with a reply, a connection reset or a timeout. */
 export function call(ctx: ClientContext, call: Call, request: Request): void {
   const { detector, knobs } = ctx.state;
   callWithTimeout(ctx, call, request, timeoutFor(detector, call.node, knobs.routingTimeout));
@@ -95,31 +102,33 @@ export function callWithTimeout(
   outputs.push({ kind: 'request', to: call.node, id, request });
 }
 
-/** Ends a call with its answer; undefined when it has ended already. */
-export function answered(ctx: ClientContext, id: number): Call | undefined {
-  const done = endCall(ctx, id);
-  if (done === undefined || done.purpose === 'job') return done;
-  if (done.purpose === 'probe') recover(ctx.state.detector, done.node);
-  else recordSuccess(ctx.state.detector, done.node, ctx.now);
-  return done;
+/**
+ * Ends a call that got a reply, and updates the failure detector. Returns undefined if it had already ended.
+ */
+export function completeCall(ctx: ClientContext, id: number): Call | undefined {
+  const ended = endCall(ctx, id);
+  if (ended === undefined || ended.purpose === 'job') return ended;
+  if (ended.purpose === 'probe') recover(ctx.state.detector, ended.node);
+  else recordSuccess(ctx.state.detector, ended.node, ctx.now);
+  return ended;
 }
 
-/** Ends a call without an answer. The failure detector hears of it. */
-export function failed(ctx: ClientContext, id: number): Call | undefined {
-  const done = endCall(ctx, id);
-  if (done === undefined || done.purpose === 'probe' || done.purpose === 'job') return done;
-  if (recordFailure(ctx.state.detector, done.node, ctx.now)) keepProbing(ctx);
-  return done;
+/** Ends a call that got no reply, and updates the failure detector. */
+export function failCall(ctx: ClientContext, id: number): Call | undefined {
+  const ended = endCall(ctx, id);
+  if (ended === undefined || ended.purpose === 'probe' || ended.purpose === 'job') return ended;
+  if (recordFailure(ctx.state.detector, ended.node, ctx.now)) scheduleProbe(ctx);
+  return ended;
 }
 
-/** Asks the servers that were given up whether they are back, for as long as there are any. */
+/** Pings the servers that are marked unavailable, and repeats while there are any. */
 export function onProbeTimer(ctx: ClientContext): void {
   const { state } = ctx;
   state.probing = false;
   for (const node of state.nodes) {
     if (!isAvailable(state.detector, node)) call(ctx, { node, purpose: 'probe' }, { kind: 'ping' });
   }
-  keepProbing(ctx);
+  scheduleProbe(ctx);
 }
 
 /** The preference list of a key. */
@@ -129,14 +138,14 @@ export function ownersOf({ nodes, members, cluster, knobs }: ClientState, key: s
   return preferenceList(cluster, founders, key, knobs.n);
 }
 
-/** Every server that has partitions, in the order in which they are met from the key on. */
+/** Every server that has partitions, in ring order from the key. */
 export function serversFrom({ nodes, members, cluster }: ClientState, key: string): Iterable<NodeId> {
   const founders = members ?? nodes;
   if (cluster === undefined) return walk(key, founders);
   return preferenceList(cluster, founders, key, cluster.nodes.length);
 }
 
-/** The owners that the client takes to be available, or the error of there being too few. */
+/** The owners that the client considers available, or an error message if there are too few. */
 export function availableOwners(state: ClientState, key: string, required: number): NodeId[] | string {
   const owners = ownersOf(state, key);
   const up = owners.filter((node) => isAvailable(state.detector, node));
@@ -147,15 +156,15 @@ export function availableOwners(state: ClientState, key: string, required: numbe
 }
 
 function endCall({ state, outputs }: ClientContext, id: number): Call | undefined {
-  const done = lookUp(state.calls, String(id));
-  if (done === undefined) return undefined;
+  const ended = lookUp(state.calls, String(id));
+  if (ended === undefined) return undefined;
   delete state.calls[String(id)];
   outputs.push({ kind: 'cancel-timer', timer: `call-${id}` });
-  return done;
+  return ended;
 }
 
-function keepProbing({ state, outputs }: ClientContext): void {
+function scheduleProbe({ state, outputs }: ClientContext): void {
   if (state.probing || state.nodes.every((node) => isAvailable(state.detector, node))) return;
   state.probing = true;
-  outputs.push({ kind: 'set-timer', timer: 'probe', after: PROBE });
+  outputs.push({ kind: 'set-timer', timer: 'probe', after: PROBE_INTERVAL_MS });
 }

@@ -2,15 +2,18 @@ import { unreachable } from '../../base/assert.ts';
 import type { StreamsOf } from '../../sim/protocol.ts';
 import type { Message, VoldemortShape } from './types.ts';
 
-/** The connections between two servers: to push slops, to get what a donor has of a key, and to fetch partitions. */
+/**
+ * The three connections between two servers: for pushing slops, proxying to a donor, and fetching partitions.
+ */
 export const SLOPS = 0;
 export const PROXIES = 1;
 export const FETCHES = 2;
 
 /**
- * A server is a client to others, and closes a connection on which an answer is overdue
- * (store/socket/clientrequest/ClientRequestExecutor.java, `checkTimeout`). To slops and partitions that applies after a
- * day; but it must have connected within a minute (client/protocol/admin/AdminClientConfig.java).
+ * A server acts as a client of its peers, and closes a connection whose response is overdue
+ * (store/socket/clientrequest/ClientRequestExecutor.java, `checkTimeout`). For slops and partitions that
+ * timeout is a day, but the connection must open within a minute
+ * (client/protocol/admin/AdminClientConfig.java).
  */
 export const streams: StreamsOf<VoldemortShape> = {
   lanes: 3,
@@ -27,7 +30,7 @@ function laneOf({ kind }: Message): number | null {
     case 'proxy-got':
       return PROXIES;
     case 'proxy-put':
-      // Each has a connection of its own, which is closed after five seconds: hardly any is left after a heal.
+      // Connectionless here: each real proxy put has its own connection, which times out after five seconds.
       return null;
     case 'fetch':
     case 'fetched':

@@ -1,72 +1,75 @@
 import { lookUp, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 
-/** The record of the servers that a client had trouble with. */
-export type Detector = { readonly servers: Table<Server> };
+/** A client's failure detector, with statistics for each server. */
+export type Detector = { readonly servers: Table<ServerStats> };
 
-export type Server = {
-  /** When the present interval of counting began, milliseconds. */
+export type ServerStats = {
+  /** The start of the current counting interval, in milliseconds. */
   since: number;
   total: number;
   successes: number;
-  /** Connections that could not be opened. */
+  /** The number of failed connection attempts. */
   refused: number;
-  /** True if a connection is open: then trouble shows as a silence, and otherwise when one is opened. */
+  /**
+   * Whether a connection is open. That decides which timeout applies, and whether a failure counts as
+   * `refused`.
+   */
   connected: boolean;
   available: boolean;
 };
 
 /**
- * The client's threshold failure detector (cluster/failuredetector/ThresholdFailureDetector.java): a server is
- * given up when less than 95 % of at least 30 requests within five minutes have succeeded, or when ten times no
- * connection could be opened; it is back when it answers one of the probes every ten seconds. Until then every
- * request pays the full timeout.
+ * The threshold failure detector (cluster/failuredetector/ThresholdFailureDetector.java). A server is marked
+ * unavailable if under 95% of at least 30 requests in five minutes succeed, or if ten connection attempts
+ * fail. It recovers when it answers a probe, sent every ten seconds. Until it is marked, every request waits
+ * for a timeout.
  */
 export function isAvailable({ servers }: Detector, node: NodeId): boolean {
   return lookUp(servers, node)?.available ?? true;
 }
 
-/** How long a request may take: less when a connection has to be opened first. */
+/** The timeout for a request, which is shorter if a connection must be opened first. */
 export function timeoutFor({ servers }: Detector, node: NodeId, socketTimeout: number): number {
   return (lookUp(servers, node)?.connected ?? true) ? socketTimeout : CONNECTION_TIMEOUT;
 }
 
-/** A server has answered. */
 export function recordSuccess(detector: Detector, node: NodeId, now: number): void {
-  const server = serverOf(detector, node, now);
+  const server = statsOf(detector, node, now);
   server.connected = true;
   server.total++;
   server.successes++;
 }
 
-/** A request has failed. True when the server is given up because of it. */
+/** Records a failed request. Returns true if it makes the server unavailable. */
 export function recordFailure(detector: Detector, node: NodeId, now: number): boolean {
-  const server = serverOf(detector, node, now);
+  const server = statsOf(detector, node, now);
   if (!server.connected) server.refused++;
   server.connected = false;
   server.total++;
-  const isPoor = server.total >= REQUESTS_MIN && server.successes * 100 < SUCCESSES_MIN * server.total;
-  if (!server.available || (!isPoor && server.refused < REFUSED_MAX)) return false;
+  const isBelowThreshold =
+    server.total >= REQUESTS_MIN && server.successes * 100 < SUCCESSES_MIN * server.total;
+  if (!server.available || (!isBelowThreshold && server.refused < REFUSED_MAX)) return false;
   server.available = false;
   return true;
 }
 
-/** A probe was answered: counting begins anew. */
+/** A probe was answered, so the server is available again with fresh statistics. */
 export function recover(detector: Detector, node: NodeId): void {
   delete detector.servers[node];
 }
 
 const REQUESTS_MIN = 30;
-/** Percent. */
+/** A percentage. */
 const SUCCESSES_MIN = 95;
 const REFUSED_MAX = 10;
-/** Milliseconds. */
+/** In milliseconds. */
 const INTERVAL = 300_000;
 const CONNECTION_TIMEOUT = 500;
-/** How often servers that were given up are probed, milliseconds. */
-export const PROBE = 10_000;
+/** The interval for probing unavailable servers, in milliseconds. */
+export const PROBE_INTERVAL_MS = 10_000;
 
-function serverOf({ servers }: Detector, node: NodeId, now: number): Server {
+function statsOf({ servers }: Detector, node: NodeId, now: number): ServerStats {
   const server = (servers[node] ??= {
     since: now,
     total: 0,

@@ -14,27 +14,27 @@ import {
 import { onJobAnswer, onJobTimer, startJob } from './administrator.ts';
 import { bootstrap } from './bootstrap.ts';
 import {
-  answered,
+  completeCall,
   type Call,
   type ClientState,
   type ClientContext,
-  failed,
+  failCall,
   onProbeTimer,
   type Timer,
   type VoldemortDriverShape,
 } from './client.ts';
 import { describeReply, describeRequest, describeValue } from './describe.ts';
 import { onSlopFailed } from './handoff.ts';
-import { type Ended, onResponse, startAgain, startDelete, startGet, startPut } from './pipeline.ts';
-import { createTask, isUpdate, mayBeWritten, type Task } from './task.ts';
+import { type StageResult, onResponse, restartStage, startDelete, startGet, startPut } from './pipeline.ts';
+import { createTask, isReadModifyWrite, mayBeWritten, type Task } from './task.ts';
 import type { Reply, Versioned } from './types.ts';
 import { clockOf, concurrentOf, itemsOf, resolve, unionOf, versionText } from './versions.ts';
 import { mergedValue } from '../common/cart.ts';
 
 /**
- * Voldemort's Java client (client/DefaultStoreClient.java). A put without a version reads the versions first; a
- * change to a set is an update that reads, changes, writes, and begins again if somebody was quicker, three
- * times at most.
+ * Voldemort's Java client (client/DefaultStoreClient.java). A put without a version reads the current
+ * versions first. A set update or compare-and-set is an optimistic read-modify-write, attempted up to three
+ * times.
  */
 export const voldemortDriver: Driver<VoldemortDriverShape> = {
   init: ({ self, nodes, members, incarnation, knobs }) => ({
@@ -58,9 +58,9 @@ export const voldemortDriver: Driver<VoldemortDriverShape> = {
   describeReply,
 };
 
-/** How often an update is tried. */
+/** The maximum number of attempts for a read-modify-write. */
 const ATTEMPTS_MAX = 3;
-/** How often an operation may meet a server whose cluster.xml is another than the client's. */
+/** The maximum number of metadata refreshes in one operation. */
 const REFRESHES_MAX = 3;
 
 function step(
@@ -75,8 +75,8 @@ function step(
       else startTask(ctx, input.operation);
       break;
     case 'reply':
-      if (input.reply.kind === 'unreachable') onCallEnded(ctx, failed(ctx, input.id), null);
-      else onCallEnded(ctx, answered(ctx, input.id), input.reply);
+      if (input.reply.kind === 'unreachable') onCallEnded(ctx, failCall(ctx, input.id), null);
+      else onCallEnded(ctx, completeCall(ctx, input.id), input.reply);
       break;
     case 'timer':
       onTimer(ctx, input.timer);
@@ -95,7 +95,7 @@ function step(
 function onTimer(ctx: ClientContext, timer: Timer): void {
   if (timer === 'probe') onProbeTimer(ctx);
   else if (timer.startsWith('job-')) onJobTimer(ctx, timer.slice('job-'.length));
-  else onCallEnded(ctx, failed(ctx, Number(timer.slice('call-'.length))), null);
+  else onCallEnded(ctx, failCall(ctx, Number(timer.slice('call-'.length))), null);
 }
 
 function startTask(ctx: ClientContext, operation: Operation): void {
@@ -105,12 +105,12 @@ function startTask(ctx: ClientContext, operation: Operation): void {
   else proceed(ctx, task, startOperation(ctx, task));
 }
 
-/** `put(key, Versioned)` goes out at once, over the version read last; everything else reads first. */
-function startOperation(ctx: ClientContext, task: Task): Ended | null {
+/** `put(key, Versioned)` writes immediately over the version last read. Every other operation reads first. */
+function startOperation(ctx: ClientContext, task: Task): StageResult | null {
   const { kind, key, value = null, options } = task.operation;
   const read = lookUp(ctx.state.read, key);
   if (kind === 'write' && options?.['versioned'] === true && read !== undefined) {
-    return startPut(ctx, task, version(read, value));
+    return startPut(ctx, task, unstampedVersion(read, value));
   }
   return startGet(ctx, task);
 }
@@ -125,49 +125,52 @@ function onCallEnded(ctx: ClientContext, call: Call | undefined, reply: Reply | 
   else if (call.refreshes === task.refreshes) proceed(ctx, task, onResponse(ctx, task, call.node, reply));
 }
 
-/** The client has cluster.xml anew, or asks the next server for it, or has asked all in vain. */
+/**
+ * Handles a bootstrap reply: tries the next server, or stores cluster.xml and starts or resumes the
+ * operation.
+ */
 function onBootstrap(
   ctx: ClientContext,
   task: Task,
   call: Call & { purpose: 'bootstrap' },
   reply: Reply | null,
-): Ended | null {
+): StageResult | null {
   if (reply?.kind !== 'metadata' || reply.metadata.cluster === null)
     return bootstrap(ctx, task, [...call.tried, call.node]);
   ctx.state.cluster = reply.metadata.cluster;
   delete ctx.state.isNew;
   const { refreshes } = task;
   if (refreshes === undefined) return startOperation(ctx, task);
-  if (refreshes < REFRESHES_MAX) return startAgain(ctx, task);
+  if (refreshes < REFRESHES_MAX) return restartStage(ctx, task);
   return { kind: 'failed', class: 'fail', error: `${REFRESHES_MAX} metadata refresh attempts failed.` };
 }
 
-/** The server's process died: whatever it was asked has failed. */
+/** A server crashed, so all requests to it have failed. */
 function onDisconnected(ctx: ClientContext, node: NodeId): void {
   for (const id of keysOf(ctx.state.calls)) {
-    if (lookUp(ctx.state.calls, id)?.node === node) onCallEnded(ctx, failed(ctx, Number(id)), null);
+    if (lookUp(ctx.state.calls, id)?.node === node) onCallEnded(ctx, failCall(ctx, Number(id)), null);
   }
 }
 
-function proceed(ctx: ClientContext, task: Task, ended: Ended | null): void {
+function proceed(ctx: ClientContext, task: Task, ended: StageResult | null): void {
   for (let next = ended; next !== null;) next = onStageEnded(ctx, task, next);
-  // Late answers still tell for whom slops must be kept.
+  // Keep a finished task while replies are outstanding, because a late failure needs a slop.
   if (task.told && task.waiting.length === 0) delete ctx.state.tasks[task.operation.id];
 }
 
-function onStageEnded(ctx: ClientContext, task: Task, ended: Ended): Ended | null {
+function onStageEnded(ctx: ClientContext, task: Task, ended: StageResult): StageResult | null {
   switch (ended.kind) {
     case 'got':
-      return onGot(ctx, task, ended.versions);
+      return onVersionsRead(ctx, task, ended.versions);
     case 'written':
       finish(ctx, task, { class: 'ok', result: resultOf(ctx.state, task) });
       return null;
     case 'obsolete':
-      if (isUpdate(task) && !mayBeWritten(task) && task.attempts < ATTEMPTS_MAX) {
+      if (isReadModifyWrite(task) && !mayBeWritten(task) && task.attempts < ATTEMPTS_MAX) {
         task.attempts++;
         return startGet(ctx, task);
       }
-      // An owner that was asked before and stayed silent may have taken the write all the same.
+      // An owner that timed out earlier may still have applied the write.
       finish(ctx, task, { class: mayBeWritten(task) ? 'info' : 'fail', error: ended.error });
       return null;
     case 'outdated':
@@ -181,15 +184,15 @@ function onStageEnded(ctx: ClientContext, task: Task, ended: Ended): Ended | nul
   }
 }
 
-/** The versions are here: that is the answer, or what the write builds on. */
-function onGot(ctx: ClientContext, task: Task, found: readonly Versioned[]): Ended | null {
+/** The read stage has finished: returns its result, or starts the write that depends on it. */
+function onVersionsRead(ctx: ClientContext, task: Task, found: readonly Versioned[]): StageResult | null {
   const { kind, key, value: item = null } = task.operation;
   const versions = resolve(found, ctx.state.knobs.resolver);
   const [only] = versions;
   const clock = clockOf(versions);
   if (kind === 'merge') {
     const values = concurrentOf(found).map(({ value }) => value);
-    return startPut(ctx, task, version(clock, mergedValue(values, task.operation)));
+    return startPut(ctx, task, unstampedVersion(clock, mergedValue(values, task.operation)));
   }
   if (versions.length > 1) {
     const values = versions.map((one) => `[${describeValue(one.value)}, ${versionText(one)}]`).join(', ');
@@ -205,18 +208,18 @@ function onGot(ctx: ClientContext, task: Task, found: readonly Versioned[]): End
       });
       return null;
     case 'write':
-      return startPut(ctx, task, version(clock, item));
+      return startPut(ctx, task, unstampedVersion(clock, item));
     case 'delete':
       if (only !== undefined) return startDelete(ctx, task, clock);
       finish(ctx, task, { class: 'ok', result: {} });
       return null;
     case 'add':
-      return startPut(ctx, task, version(clock, unionOf([only?.value ?? null, item])));
+      return startPut(ctx, task, unstampedVersion(clock, unionOf([only?.value ?? null, item])));
     case 'remove':
       return startPut(
         ctx,
         task,
-        version(
+        unstampedVersion(
           clock,
           itemsOf(only?.value ?? null).filter((other) => other !== item),
         ),
@@ -228,24 +231,32 @@ function onGot(ctx: ClientContext, task: Task, found: readonly Versioned[]): End
   }
 }
 
-/** `putIfNotObsolete`: the client compares, the master refuses what was overwritten meanwhile. */
-function compareAndSet(ctx: ClientContext, task: Task, found: Stored, clock: VectorClock): Ended | null {
+/**
+ * `putIfNotObsolete`: the client compares the values, and the master rejects the write if the version has
+ * changed.
+ */
+function compareAndSet(
+  ctx: ClientContext,
+  task: Task,
+  found: Stored,
+  clock: VectorClock,
+): StageResult | null {
   const { value = null, expected = null } = task.operation;
-  if (canonical(found) === canonical(expected)) return startPut(ctx, task, version(clock, value));
+  if (canonical(found) === canonical(expected)) return startPut(ctx, task, unstampedVersion(clock, value));
   finish(ctx, task, { class: 'ok', result: { applied: false, value: found } });
   return null;
 }
 
-function version(clock: VectorClock, value: Stored): Versioned {
+function unstampedVersion(clock: VectorClock, value: Stored): Versioned {
   return { clock, at: 0, value };
 }
 
 function resultOf({ read }: ClientState, { operation, write }: Task): Result {
   if (write === null || 'deleted' in write) return {};
   read[operation.key] = write.clock;
-  const shown = { version: describeClock(write.clock) };
-  if (operation.kind === 'cas') return { applied: true, ...shown };
-  return operation.kind === 'write' ? shown : { value: write.value, ...shown };
+  const versionField = { version: describeClock(write.clock) };
+  if (operation.kind === 'cas') return { applied: true, ...versionField };
+  return operation.kind === 'write' ? versionField : { value: write.value, ...versionField };
 }
 
 function finish(ctx: ClientContext, task: Task, outcome: Outcome): void {

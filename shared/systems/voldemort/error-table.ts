@@ -2,9 +2,9 @@ import { JOB_ERRORS } from './job-errors.ts';
 import type { ErrorEntry } from '../system.ts';
 
 /**
- * The errors that Voldemort's client throws and its tools print, with names for numbers. Those of
- * the client are in store/routed/action/*.java, store/bdb/BdbStorageEngine.java and client/DefaultStoreClient.java; of
- * the last ones see job-errors.ts.
+ * The errors that Voldemort's client throws and its tools print, with node names in place of node IDs. The
+ * client's come from store/routed/action/*.java, store/bdb/BdbStorageEngine.java and
+ * client/DefaultStoreClient.java. job-errors.ts has the sources of the tools' errors.
  */
 export const voldemortErrors: readonly ErrorEntry[] = [
   {

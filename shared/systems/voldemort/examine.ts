@@ -4,9 +4,10 @@ import type { Job } from './job.ts';
 import { JOB_ERRORS } from './job-errors.ts';
 
 /**
- * Why nothing may be moved (`vadmin meta check`; client/rebalance/RebalanceController.java, validateClusterForRebalance;
- * utils/RebalanceUtils.java): servers have different cluster.xml files or are fetching something, or there is nothing to
- * do, or too few nodes would be left. Null: it may.
+ * Why a rebalance cannot start, or null if it can (`vadmin meta check`;
+ * client/rebalance/RebalanceController.java, validateClusterForRebalance; utils/RebalanceUtils.java). The
+ * servers must agree on cluster.xml and not be rebalancing, there must be something to change, and enough
+ * nodes must remain.
  */
 export function refuseJob({ operation, found }: Job, current: Cluster, n: number): string | null {
   const { kind, key } = operation;
@@ -21,9 +22,9 @@ export function refuseJob({ operation, found }: Job, current: Cluster, n: number
 }
 
 /**
- * The cluster.xml of before a batch that has failed: what a server has that still has partitions to fetch; or else what a
- * server has that did not go back when others did; or else the one that most have. Machines that do not belong to the
- * cluster have no say.
+ * The cluster.xml from before a failed batch. It prefers the source cluster of a server that is still
+ * rebalancing, then that of a server that missed the rollback, then the most common layout. Non-members are
+ * ignored.
  */
 export function formerCluster(found: Job['found']): Cluster | undefined {
   const servers = keysOf(found).flatMap((node) => {
@@ -33,17 +34,17 @@ export function formerCluster(found: Job['found']): Cluster | undefined {
   const support = (layout: Cluster): number =>
     servers.filter(({ cluster }) => isSameLayout(cluster, layout)).length;
   const stealer = servers.find(({ isRebalancing }) => isRebalancing);
-  const missed = servers.find(
+  const missedRollback = servers.find(
     ({ source, cluster }) => source !== null && !isSameLayout(source, cluster) && support(source) > 0,
   );
-  const usual = servers.reduce<Cluster | undefined>(
+  const mostCommon = servers.reduce<Cluster | undefined>(
     (best, { cluster }) => (best === undefined || support(cluster) > support(best) ? cluster : best),
     undefined,
   );
-  return stealer?.source ?? missed?.source ?? usual;
+  return stealer?.source ?? missedRollback?.source ?? mostCommon;
 }
 
-/** The highest version of cluster.xml that any of them has. */
+/** The highest cluster.xml version among the servers' replies. */
 export function latestVersion(found: Job['found']): number {
   return Math.max(0, ...keysOf(found).map((node) => lookUp(found, node)?.cluster?.version ?? 0));
 }

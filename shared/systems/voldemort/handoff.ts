@@ -4,26 +4,27 @@ import { isAvailable } from './detector.ts';
 import type { Task } from './task.ts';
 
 /**
- * Hinted handoff (store/slop/HintedHandoff.java): once a write has its quorum, the client asks another node to
- * keep it for each owner that missed it. That node may be an owner too (HandoffToAnyStrategy.java). These slops count for no quorum; of a write that failed there are none.
+ * Hinted handoff (store/slop/HintedHandoff.java). Once a write has its quorum, the client stores a slop
+ * (Voldemort's name for a hint) on another node for each owner that missed it. That node may also be an owner
+ * (HandoffToAnyStrategy.java). Slops never count towards a quorum, and a failed write creates none.
  */
 export function handOff(ctx: ClientContext, task: Task, owners: readonly NodeId[]): void {
   const { write, operation } = task;
   if (write === null || !ctx.state.knobs.hintedHandoff) return;
-  for (const owner of owners) keepSomewhere(ctx, { owner, key: operation.key, write, tried: [] });
+  for (const owner of owners) sendSlop(ctx, { owner, key: operation.key, write, tried: [] });
 }
 
-/** The node that was to keep a slop has not answered: the next one is asked. */
+/** The node chosen for a slop did not respond, so the next is tried. */
 export function onSlopFailed(
   ctx: ClientContext,
   { owner, key, write, tried, node }: Call & { purpose: 'slop' },
 ): void {
-  keepSomewhere(ctx, { owner, key, write, tried: [...tried, node] });
+  sendSlop(ctx, { owner, key, write, tried: [...tried, node] });
 }
 
 type StoredHint = Omit<Call & { purpose: 'slop' }, 'node' | 'purpose'>;
 
-function keepSomewhere(ctx: ClientContext, slop: StoredHint): void {
+function sendSlop(ctx: ClientContext, slop: StoredHint): void {
   const { state } = ctx;
   const { owner, key, write, tried } = slop;
   for (const node of serversFrom(state, key)) {

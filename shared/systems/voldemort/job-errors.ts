@@ -2,9 +2,9 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { StealTask } from './plan.ts';
 
 /**
- * The words that the tools print, with names for numbers: RebalanceController.java, AdminClient.java,
- * RebalanceUtils.java, SocketPool.java and AdminCommandMeta.java; the first two are ours, as the real tools would find
- * nothing to do.
+ * The admin tools' error messages, with node names in place of node IDs (RebalanceController.java,
+ * AdminClient.java, RebalanceUtils.java, SocketPool.java and AdminCommandMeta.java). The first two are ours:
+ * the real tools would just find nothing to do.
  */
 export const JOB_ERRORS = {
   member: (node: NodeId) => `${node} has partitions already`,

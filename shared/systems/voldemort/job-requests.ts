@@ -3,7 +3,7 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { Job } from './job.ts';
 import type { Request } from './types.ts';
 
-/** The request of a tool to a server in a step. */
+/** The request that the job's current step sends to a server. */
 export function requestOf(job: Job, node: NodeId): Request {
   const { step, setting, clusters, batch, isBegun } = job;
   const [before = setting, after = setting] = clusters.slice(batch);

@@ -4,57 +4,66 @@ import type { Cluster } from './cluster.ts';
 import type { StealTask } from './plan.ts';
 import type { Metadata } from './types.ts';
 
-/** The steps of an administrator, one server after the other, on the way to another cluster.xml. */
-export type Step =
-  /** The tool is told of the cluster by the first server that answers; then all are asked what they have and do. */
+/** The steps of a join or leave (administrator.ts). Each contacts its servers one at a time. */
+export type JobStep =
+  /** Get cluster.xml from the first server that responds, then check every server's metadata. */
   | 'bootstrap'
   | 'check'
-  /** A new server is made known, without partitions. */
+  /** Add the new server to cluster.xml, without partitions. */
   | 'interim'
-  /** A batch: all servers change, and after a pause partitions are fetched. */
+  /** For each batch: switch all servers, pause, and have the new owners (stealers) fetch their partitions. */
   | 'change'
   | 'pause'
   | 'steal'
-  /** A node that has no partitions any more is taken out; and servers delete what is not theirs. */
+  /**
+   * Remove the emptied node from cluster.xml. Optionally, have the servers delete keys that they no longer
+   * own.
+   */
   | 'farewell'
   | 'repair'
-  /** Instead of all that: the cluster.xml of before a change that failed is set everywhere. */
+  /**
+   * For `clear-rebalance`, instead of the above: restore the cluster.xml from before a failed change
+   * everywhere.
+   */
   | 'restore'
-  /** A cluster.xml that was set at some servers is taken back, a batch by those that had changed, or by all. */
+  /**
+   * After a failure. `revert` undoes `interim` or `farewell`, `rollback` a partial `change`, and `undo` a
+   * failed `steal`.
+   */
   | 'revert'
   | 'rollback'
   | 'undo';
 
 export type Job = {
   readonly operation: Operation;
-  step: Step;
-  /** The servers that the step is for, how many of them were asked, and who has done it. */
+  step: JobStep;
+  /** The step's servers, how many have been contacted, and those that succeeded. */
   targets: readonly NodeId[];
   asked: number;
   done: NodeId[];
-  /** The answers of the servers. */
+  /** The metadata that each server returned. */
   readonly found: Table<Metadata>;
   /** The highest version of cluster.xml that any server can have. */
   version: number;
-  /** cluster.xml that is being set, and what is set again if that fails. */
+  /** The cluster.xml being set, and the one to restore if that fails. */
   setting: Cluster;
   fallback: Cluster;
-  /** cluster.xml before the first batch, and after each. */
+  /** The cluster.xml before the first batch and after each batch. */
   clusters: readonly Cluster[];
-  /** The batch that is on, and what is to be fetched in it. */
+  /** The index of the current batch, and its fetch tasks. */
   batch: number;
   tasks: readonly StealTask[];
-  /** The state of the tasks: which is on, whether it was begun, which have failed. */
+  /** The index of the current task, whether it has started, and the tasks that have failed. */
   task: number;
   isBegun: boolean;
   failed: StealTask[];
-  /** The error with which it ends when all that can be is taken back. */
+  /** The error to report once the rollback has finished. */
   error: string;
 };
 
-const NOTHING: Cluster = { version: 0, nodes: [], owners: [] };
+const EMPTY_CLUSTER: Cluster = { version: 0, nodes: [], owners: [] };
 
-export function jobFor(operation: Operation, targets: readonly NodeId[]): Job {
+export function createJob(operation: Operation, targets: readonly NodeId[]): Job {
   return {
     operation,
     step: 'bootstrap',
@@ -63,8 +72,8 @@ export function jobFor(operation: Operation, targets: readonly NodeId[]): Job {
     done: [],
     found: {},
     version: 0,
-    setting: NOTHING,
-    fallback: NOTHING,
+    setting: EMPTY_CLUSTER,
+    fallback: EMPTY_CLUSTER,
     clusters: [],
     batch: 0,
     tasks: [],

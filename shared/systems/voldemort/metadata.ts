@@ -1,37 +1,45 @@
+// A server's metadata: its cluster.xml and its rebalancing state.
+
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { cancelTimer, mark, save } from '../common/step-context.ts';
-import { type Cluster, foundedBy, partitionsAt, preferenceList, replicatingPartitions } from './cluster.ts';
+import {
+  type Cluster,
+  initialCluster,
+  partitionsAt,
+  preferenceList,
+  replicatingPartitions,
+} from './cluster.ts';
 import { partitionOf } from '../common/ring.ts';
 import type { AdminRequest, Durable, KeyRequest, Reply, StepContext, VoldemortState } from './types.ts';
 
-/** The cluster.xml of this server; null where it belongs to no cluster and was never told of one. */
+/** This server's cluster.xml. Null for a spare that has never been given one. */
 export function clusterOf(state: VoldemortState): Cluster | null {
   const { durable, self } = state;
   if (durable.cluster !== undefined) return durable.cluster;
   const founders = foundersOf(state);
-  return founders.includes(self) ? foundedBy(founders) : null;
+  return founders.includes(self) ? initialCluster(founders) : null;
 }
 
-/** True if a server runs here. */
+/** True if this node is in its own cluster.xml, and so runs a server. */
 export function isMember(state: VoldemortState): boolean {
   const { durable, self } = state;
   return (durable.cluster?.nodes ?? foundersOf(state)).includes(self);
 }
 
-/** The members at the beginning: where they lie on the ring are the partitions. */
+/** The initial members, whose ring positions define the partitions. */
 export function foundersOf({ members, nodes }: VoldemortState): readonly NodeId[] {
   return members ?? nodes;
 }
 
-/** The nodes that keep a key, by a cluster.xml. */
+/** A key's owners according to the given cluster.xml. */
 export function ownersBy(cluster: Cluster, state: VoldemortState, key: string): NodeId[] {
   return preferenceList(cluster, foundersOf(state), key, state.knobs.n);
 }
 
 /**
- * Why a client may not ask this server for a key (store/StoreUtils.java, assertValidMetadata). Null: it may; all may
- * until the first change.
+ * The error for a key that this server does not own, or null (store/StoreUtils.java, assertValidMetadata).
+ * Before the first cluster.xml change, members accept every key.
  */
 export function refuseKey(state: VoldemortState, { key }: KeyRequest): Reply | null {
   const { self, knobs, durable } = state;
@@ -43,25 +51,27 @@ export function refuseKey(state: VoldemortState, { key }: KeyRequest): Reply | n
   return { kind: 'invalid-metadata', error };
 }
 
-/** The answer of a machine that belongs to no cluster. */
+/** The reply from a machine that is not a cluster member. */
 export const NOT_RUNNING: Reply = { kind: 'unreachable', error: 'Connection refused' };
 
-/** A tool sets cluster.xml, and may end what a rebalance has left (`vadmin meta set`, `meta clear-rebalance`). */
+/**
+ * Sets cluster.xml, and optionally clears the rebalancing state (`vadmin meta set`, `meta clear-rebalance`).
+ */
 export function setCluster(
   ctx: StepContext,
   { cluster, clearRebalance }: AdminRequest & { kind: 'set-cluster' },
 ): void {
   const { state } = ctx;
-  change(ctx, cluster);
+  storeCluster(ctx, cluster);
   if (clearRebalance) {
-    forgetFetches(ctx, keysOf(state.fetches ?? {}));
+    cancelFetches(ctx, keysOf(state.fetches ?? {}));
     setRebalancing(ctx, null);
   }
 }
 
 /**
- * A change of cluster.xml and of what this server is to fetch, both or none (server/rebalance/Rebalancer.java,
- * rebalanceStateChange). Until it has fetched all it is REBALANCING_MASTER_SERVER.
+ * Atomically changes cluster.xml and this server's fetch tasks (server/rebalance/Rebalancer.java,
+ * rebalanceStateChange). The server is a REBALANCING_MASTER_SERVER until all its tasks are done.
  */
 export function changeState(
   ctx: StepContext,
@@ -70,17 +80,19 @@ export function changeState(
   const { state } = ctx;
   const donors = tasks.map(({ donor }) => donor);
   const before = state.durable.rebalancing?.tasks ?? [];
-  const twice = before.find(({ donor }) => donors.includes(donor));
-  if (twice !== undefined && !rollback) {
-    const error = `Could not add steal information since a plan for the same donor node ${twice.donor} already exists`;
+  const duplicate = before.find(({ donor }) => donors.includes(donor));
+  if (duplicate !== undefined && !rollback) {
+    const error = `Could not add steal information since a plan for the same donor node ${duplicate.donor} already exists`;
     return { kind: 'refused', error };
   }
-  change(ctx, { ...cluster, version: (clusterOf(state)?.version ?? 0) + 1 });
+  storeCluster(ctx, { ...cluster, version: (clusterOf(state)?.version ?? 0) + 1 });
   const after = rollback ? before.filter(({ donor }) => !donors.includes(donor)) : [...before, ...tasks];
-  forgetFetches(ctx, donors);
-  // When all goes back because something could not be fetched, nobody tells those that still have to fetch.
-  const isLeft = rollback && donors.length === 0 && before.length > 0;
-  if (!isLeft) setRebalancing(ctx, rollback && after.length === 0 ? null : { source, tasks: after });
+  cancelFetches(ctx, donors);
+  // A rollback after a failed fetch names no tasks, so servers with unfinished tasks stay in the rebalancing
+  // state.
+  const staysRebalancing = rollback && donors.length === 0 && before.length > 0;
+  if (!staysRebalancing)
+    setRebalancing(ctx, rollback && after.length === 0 ? null : { source, tasks: after });
   return DONE;
 }
 
@@ -89,31 +101,32 @@ export function isRebalancing({ durable }: VoldemortState): boolean {
   return (durable.rebalancing?.tasks.length ?? 0) > 0;
 }
 
-/** Sets what is left to fetch; null: nothing, and nothing to go back to. */
+/** Sets the remaining fetch tasks and the source cluster. Null clears both. */
 export function setRebalancing(ctx: StepContext, rebalancing: Durable['rebalancing'] | null): void {
   const { durable, self } = ctx.state;
-  const was = isRebalancing(ctx.state);
+  const wasRebalancing = isRebalancing(ctx.state);
   if (rebalancing) durable.rebalancing = rebalancing;
   else delete durable.rebalancing;
   save(ctx);
-  const is = isRebalancing(ctx.state);
-  if (was !== is) mark(ctx, 'role', `${self} is ${is ? 'REBALANCING_MASTER_SERVER' : 'NORMAL_SERVER'}`);
+  const isRebalancingNow = isRebalancing(ctx.state);
+  if (wasRebalancing !== isRebalancingNow)
+    mark(ctx, 'role', `${self} is ${isRebalancingNow ? 'REBALANCING_MASTER_SERVER' : 'NORMAL_SERVER'}`);
 }
 
 /**
- * The server that one that is rebalancing has to ask for a key: the one that was in its place before, if that is
- * another.
+ * While rebalancing: the key's donor, which previously held this server's replica position. Null if there is
+ * none.
  */
 export function donorOf(state: VoldemortState, key: string): NodeId | null {
   const { durable, self } = state;
   const { rebalancing, cluster } = durable;
   if (rebalancing === undefined || cluster === undefined || !isRebalancing(state)) return null;
-  const place = ownersBy(cluster, state, key).indexOf(self);
-  const donor = ownersBy(rebalancing.source, state, key)[place];
+  const replicaIndex = ownersBy(cluster, state, key).indexOf(self);
+  const donor = ownersBy(rebalancing.source, state, key)[replicaIndex];
   return donor === undefined || donor === self ? null : donor;
 }
 
-function forgetFetches(ctx: StepContext, donors: readonly NodeId[]): void {
+function cancelFetches(ctx: StepContext, donors: readonly NodeId[]): void {
   const { fetches } = ctx.state;
   for (const donor of donors) {
     if (fetches === undefined || lookUp(fetches, donor) === undefined) continue;
@@ -124,7 +137,7 @@ function forgetFetches(ctx: StepContext, donors: readonly NodeId[]): void {
 
 const DONE: Reply = { kind: 'done' };
 
-function change(ctx: StepContext, cluster: Cluster): void {
+function storeCluster(ctx: StepContext, cluster: Cluster): void {
   const { durable, self } = ctx.state;
   durable.cluster = cluster;
   save(ctx);

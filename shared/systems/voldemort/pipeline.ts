@@ -7,23 +7,23 @@ import type { Task } from './task.ts';
 import type { Reply, Request, Versioned } from './types.ts';
 import { concurrentOf } from './versions.ts';
 
-/** How a stage of an operation ended. */
-export type Ended =
+/** The result of one stage of an operation. */
+export type StageResult =
   | { readonly kind: 'got'; readonly versions: readonly Versioned[] }
   | { readonly kind: 'written' }
-  /** Somebody has written the key since it was read. */
+  /** The key has been written since it was read. */
   | { readonly kind: 'obsolete'; readonly error: string }
-  /** A server is no owner of the key by its own cluster.xml: the client's is another. */
+  /** A server does not own the key according to its cluster.xml, which differs from the client's. */
   | { readonly kind: 'outdated' }
   | { readonly kind: 'failed'; readonly class: 'fail' | 'info'; readonly error: string };
 
 /**
- * The client is the coordinator (store/routed/PipelineRoutedStore.java). A get asks as many owners as preferred,
- * all at once, and further ones one after the other while too few have answered.
+ * Starts a get, with the client as coordinator (store/routed/PipelineRoutedStore.java). It queries the
+ * preferred number of owners in parallel, then further owners one at a time while too few have responded.
  */
-export function startGet(ctx: ClientContext, task: Task): Ended | null {
+export function startGet(ctx: ClientContext, task: Task): StageResult | null {
   const { requiredReads, preferredReads } = ctx.state.knobs;
-  const refusal = enter(ctx, task, 'get', requiredReads);
+  const refusal = beginStage(ctx, task, 'get', requiredReads);
   if (refusal !== null) return refusal;
   const wanted = Math.max(requiredReads, preferredReads);
   for (const node of task.nodes.slice(0, wanted))
@@ -32,37 +32,46 @@ export function startGet(ctx: ClientContext, task: Task): Ended | null {
 }
 
 /**
- * A put goes to one owner after the other until one takes it: the master, whose count in the clock grows. The
- * version made so goes to all the others at once. Nothing is taken back from those who have it if they are too few.
+ * Starts a put. It tries the owners one at a time until one accepts. That owner is the master, and its entry
+ * in the vector clock is incremented. The version then goes to the remaining owners in parallel. A put that
+ * misses its quorum is not rolled back.
  */
-export function startPut(ctx: ClientContext, task: Task, base: Versioned): Ended | null {
-  const refusal = enter(ctx, task, 'put', ctx.state.knobs.requiredWrites);
+export function startPut(ctx: ClientContext, task: Task, base: Versioned): StageResult | null {
+  const refusal = beginStage(ctx, task, 'put', ctx.state.knobs.requiredWrites);
   if (refusal !== null) return refusal;
   task.base = base;
   return askNextMaster(ctx, task);
 }
 
-/** A delete asks all owners at once. */
-export function startDelete(ctx: ClientContext, task: Task, clock: VectorClock): Ended | null {
-  const refusal = enter(ctx, task, 'delete', ctx.state.knobs.requiredWrites);
+/** Starts a delete, which goes to all available owners in parallel. */
+export function startDelete(ctx: ClientContext, task: Task, clock: VectorClock): StageResult | null {
+  const refusal = beginStage(ctx, task, 'delete', ctx.state.knobs.requiredWrites);
   if (refusal !== null) return refusal;
   task.write = { deleted: clock };
   for (const node of task.nodes) sendRequest(ctx, task, node, { kind: 'delete', key: keyOf(task), clock });
   return null;
 }
 
-/** An owner has answered a task, or has not (`reply` null). Its result ends the stage. */
-export function onResponse(ctx: ClientContext, task: Task, node: NodeId, reply: Reply | null): Ended | null {
+/**
+ * Handles an owner's reply, or its failure to respond (a null `reply`). Returns the result if the stage has
+ * ended.
+ */
+export function onResponse(
+  ctx: ClientContext,
+  task: Task,
+  node: NodeId,
+  reply: Reply | null,
+): StageResult | null {
   if (!task.waiting.includes(node)) return null;
   task.waiting = task.waiting.filter((other) => other !== node);
-  if (reply?.kind === 'invalid-metadata') return task.told ? null : giveUp(task);
+  if (reply?.kind === 'invalid-metadata') return task.told ? null : onInvalidMetadata(task);
   if (task.stage === 'get') return onGetResponse(ctx, task, node, reply);
   if (task.stage === 'put' && task.master === null) return onMasterResponse(ctx, task, node, reply);
   return onWriteResponse(ctx, task, node, reply);
 }
 
-/** Begins a stage anew, with what it was begun with. */
-export function startAgain(ctx: ClientContext, task: Task): Ended | null {
+/** Restarts the current stage with its original arguments. */
+export function restartStage(ctx: ClientContext, task: Task): StageResult | null {
   const { stage, base, write } = task;
   if (stage === 'put' && base !== null) return startPut(ctx, task, base);
   if (stage === 'delete' && write !== null && 'deleted' in write)
@@ -70,15 +79,23 @@ export function startAgain(ctx: ClientContext, task: Task): Ended | null {
   return startGet(ctx, task);
 }
 
-/** One such answer is the end of the stage, whatever others have done (store/routed/action/AbstractAction.java). */
-function giveUp(task: Task): Ended {
+/**
+ * One invalid-metadata reply ends the stage, whatever other owners did
+ * (store/routed/action/AbstractAction.java).
+ */
+function onInvalidMetadata(task: Task): StageResult {
   const { stage, master, failed } = task;
   if (stage === 'delete' || master !== null || failed.length > 0) task.isDoubtful = true;
   task.waiting = [];
   return { kind: 'outdated' };
 }
 
-function onGetResponse(ctx: ClientContext, task: Task, node: NodeId, reply: Reply | null): Ended | null {
+function onGetResponse(
+  ctx: ClientContext,
+  task: Task,
+  node: NodeId,
+  reply: Reply | null,
+): StageResult | null {
   if (reply?.kind === 'versions') {
     task.successes++;
     task.found[node] = reply.versions;
@@ -87,17 +104,17 @@ function onGetResponse(ctx: ClientContext, task: Task, node: NodeId, reply: Repl
   const { requiredReads } = ctx.state.knobs;
   if (task.successes >= requiredReads) {
     const versions = concurrentOf(keysOf(task.found).flatMap((from) => lookUp(task.found, from) ?? []));
-    repairReaders(ctx, task, versions);
+    readRepair(ctx, task, versions);
     return { kind: 'got', versions };
   }
   const next = task.nodes[task.asked];
-  if (next === undefined) return tooFew('get', requiredReads, task.successes, 'fail');
+  if (next === undefined) return quorumFailure('get', requiredReads, task.successes, 'fail');
   sendRequest(ctx, task, next, { kind: 'get', key: keyOf(task) });
   return null;
 }
 
-/** Read repair: owners that answered without one of the versions get it. Nobody waits for that. */
-function repairReaders(ctx: ClientContext, task: Task, versions: readonly Versioned[]): void {
+/** Asynchronous read repair: sends each responding owner the versions that it lacked. */
+function readRepair(ctx: ClientContext, task: Task, versions: readonly Versioned[]): void {
   for (const node of keysOf(task.found)) {
     const known = lookUp(task.found, node) ?? [];
     for (const versioned of versions) {
@@ -107,7 +124,7 @@ function repairReaders(ctx: ClientContext, task: Task, versions: readonly Versio
   }
 }
 
-function askNextMaster(ctx: ClientContext, task: Task): Ended | null {
+function askNextMaster(ctx: ClientContext, task: Task): StageResult | null {
   const node = task.nodes[task.asked];
   const { base } = task;
   if (base === null || node === undefined) {
@@ -120,7 +137,12 @@ function askNextMaster(ctx: ClientContext, task: Task): Ended | null {
   return null;
 }
 
-function onMasterResponse(ctx: ClientContext, task: Task, node: NodeId, reply: Reply | null): Ended | null {
+function onMasterResponse(
+  ctx: ClientContext,
+  task: Task,
+  node: NodeId,
+  reply: Reply | null,
+): StageResult | null {
   if (reply?.kind === 'obsolete') return { kind: 'obsolete', error: reply.error };
   if (reply === null) {
     task.failed.push(node);
@@ -134,29 +156,35 @@ function onMasterResponse(ctx: ClientContext, task: Task, node: NodeId, reply: R
       sendRequest(ctx, task, other, { kind: 'put', key: keyOf(task), versioned: write, repair: false });
     }
   }
-  return judgeWrite(ctx, task);
+  return checkWriteQuorum(ctx, task);
 }
 
-/** An owner that has a newer version already has overwritten this one: that counts as taken. */
-function onWriteResponse(ctx: ClientContext, task: Task, node: NodeId, reply: Reply | null): Ended | null {
+/** An owner that already has a newer version counts as a success. */
+function onWriteResponse(
+  ctx: ClientContext,
+  task: Task,
+  node: NodeId,
+  reply: Reply | null,
+): StageResult | null {
   if (reply !== null) task.successes++;
   else if (task.told) handOff(ctx, task, [node]);
   else task.failed.push(node);
-  return task.told ? null : judgeWrite(ctx, task);
+  return task.told ? null : checkWriteQuorum(ctx, task);
 }
 
 /**
- * The routing timeout counts from the beginning of the put: when the search for a master has used it up, nobody
- * waits for the others.
+ * Checks a write's quorum. The routing timeout runs from the start of the put, so if finding a master used it
+ * up, the client does not wait for the other owners.
  */
-function judgeWrite(ctx: ClientContext, task: Task): Ended | null {
+function checkWriteQuorum(ctx: ClientContext, task: Task): StageResult | null {
   const { requiredWrites, preferredWrites, routingTimeout } = ctx.state.knobs;
   const wanted = Math.min(Math.max(requiredWrites, preferredWrites), task.nodes.length - task.failed.length);
   const isLate = ctx.now - task.started >= routingTimeout;
   if (task.waiting.length > 0 && !isLate && (task.successes < requiredWrites || task.successes < wanted))
     return null;
   task.told = true;
-  if (task.successes < requiredWrites) return tooFew(task.stage, requiredWrites, task.successes, 'info');
+  if (task.successes < requiredWrites)
+    return quorumFailure(task.stage, requiredWrites, task.successes, 'info');
   handOff(ctx, task, [
     ...ownersOf(ctx.state, keyOf(task)).filter((owner) => !task.nodes.includes(owner)),
     ...task.failed,
@@ -164,7 +192,12 @@ function judgeWrite(ctx: ClientContext, task: Task): Ended | null {
   return { kind: 'written' };
 }
 
-function enter(ctx: ClientContext, task: Task, stage: Task['stage'], required: number): Ended | null {
+function beginStage(
+  ctx: ClientContext,
+  task: Task,
+  stage: Task['stage'],
+  required: number,
+): StageResult | null {
   const nodes = availableOwners(ctx.state, keyOf(task), required);
   if (typeof nodes === 'string') return { kind: 'failed', class: 'fail', error: nodes };
   Object.assign(task, {
@@ -189,7 +222,12 @@ function sendRequest(ctx: ClientContext, task: Task, node: NodeId, request: Requ
   call(ctx, { node, purpose: 'task', task: operation.id, ...round }, request);
 }
 
-function tooFew(what: string, required: number, successes: number, kind: 'fail' | 'info'): Ended {
+function quorumFailure(
+  what: string,
+  required: number,
+  successes: number,
+  kind: 'fail' | 'info',
+): StageResult {
   return {
     kind: 'failed',
     class: kind,

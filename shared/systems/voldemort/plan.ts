@@ -1,7 +1,10 @@
 import type { NodeId } from '../../sim/operation.ts';
 import { type Cluster, partitionsAt, replicasOf } from './cluster.ts';
 
-/** The keys that one server fetches from another: all of some partitions (client/rebalance/RebalanceTaskInfo.java). */
+/**
+ * The partitions that one server (the stealer) fetches from another
+ * (client/rebalance/RebalanceTaskInfo.java).
+ */
 export type StealTask = {
   readonly stealer: NodeId;
   readonly donor: NodeId;
@@ -9,20 +12,23 @@ export type StealTask = {
 };
 
 /**
- * The final cluster.xml of an expansion: the new node is given partitions by those that have most, far from each other.
- * The real tool looks for a good one by chance (tools/Repartitioner.java).
+ * The final cluster.xml of an expansion. The new node takes widely spaced partitions from the nodes that have
+ * the most. The real tool uses a randomised search (tools/Repartitioner.java).
  */
 export function withPartitions(interim: Cluster, node: NodeId): Cluster {
   const owners = [...interim.owners];
   const share = Math.floor(owners.length / interim.nodes.length);
   for (let count = 0; count < share; count++) {
-    const richest = fewestOrMost(interim.nodes, owners, -1);
-    owners[farthestOf(partitionsAt({ ...interim, owners }, richest), owners, node)] = node;
+    const fullest = fewestOrMost(interim.nodes, owners, -1);
+    owners[farthestOf(partitionsAt({ ...interim, owners }, fullest), owners, node)] = node;
   }
   return { ...interim, owners };
 }
 
-/** The final cluster.xml before a node is taken out: its partitions are dealt to those that have fewest. */
+/**
+ * The final cluster.xml before a node is removed. Each of its partitions goes to the node that has the
+ * fewest.
+ */
 export function withoutPartitions(current: Cluster, node: NodeId): Cluster {
   const owners = [...current.owners];
   const others = current.nodes.filter((other) => other !== node);
@@ -31,8 +37,8 @@ export function withoutPartitions(current: Cluster, node: NodeId): Cluster {
 }
 
 /**
- * The cluster.xml files from the current to the final one, both included: with each, at most so many more primary
- * partitions have changed hands, stealer by stealer (client/rebalance/RebalancePlan.java).
+ * The cluster.xml files from `current` to `final`, inclusive. Each moves at most `size` more primary
+ * partitions, stealer by stealer (client/rebalance/RebalancePlan.java).
  */
 export function batchesOf(current: Cluster, final: Cluster, size: number): Cluster[] {
   const moved = final.nodes.flatMap((node) =>
@@ -49,17 +55,17 @@ export function batchesOf(current: Cluster, final: Cluster, size: number): Clust
 }
 
 /**
- * The fetches that lead from one cluster.xml to another (client/rebalance/RebalanceBatchPlan.java): a server that
- * becomes the n-th replica of a partition fetches it from the n-th replica it had, and one that has it already fetches
- * nothing. So what only those replicas have that stay in another place, or go, does not come along.
+ * The fetches for one batch (client/rebalance/RebalanceBatchPlan.java). A server that becomes a partition's
+ * n-th replica fetches it from the previous n-th replica, unless it was already a replica. Writes that only
+ * the other replicas have are therefore not copied.
  */
 export function tasksOf(before: Cluster, after: Cluster, n: number): StealTask[] {
   const tasks: { stealer: NodeId; donor: NodeId; partitions: number[] }[] = [];
   for (const partition of after.owners.keys()) {
-    const had = replicasOf(before.owners, partition, n);
-    for (const [place, stealer] of replicasOf(after.owners, partition, n).entries()) {
-      const donor = had[place];
-      if (donor === undefined || had.includes(stealer)) continue;
+    const previous = replicasOf(before.owners, partition, n);
+    for (const [replicaIndex, stealer] of replicasOf(after.owners, partition, n).entries()) {
+      const donor = previous[replicaIndex];
+      if (donor === undefined || previous.includes(stealer)) continue;
       const task = tasks.find((other) => other.stealer === stealer && other.donor === donor);
       if (task === undefined) tasks.push({ stealer, donor, partitions: [partition] });
       else task.partitions.push(partition);
@@ -68,13 +74,13 @@ export function tasksOf(before: Cluster, after: Cluster, n: number): StealTask[]
   return tasks;
 }
 
-/** The node with the fewest partitions, or with `sign` -1 the most; of several the first. */
+/** The first node with the fewest partitions, or with the most if `sign` is -1. */
 function fewestOrMost(nodes: readonly NodeId[], owners: readonly NodeId[], sign: 1 | -1): NodeId {
   const count = (node: NodeId): number => sign * owners.filter((owner) => owner === node).length;
   return nodes.reduce((best, node) => (count(node) < count(best) ? node : best));
 }
 
-/** The partition that is farthest from all that a node has; the first, if there are several. */
+/** The first candidate partition that is farthest on the ring from those that the node owns. */
 function farthestOf(candidates: readonly number[], owners: readonly NodeId[], node: NodeId): number {
   const count = owners.length;
   const taken = [...owners.keys()].filter((partition) => owners[partition] === node);

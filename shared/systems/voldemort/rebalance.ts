@@ -8,8 +8,8 @@ import { put } from './storage.ts';
 import type { AdminRequest, Message, Reply, StepContext } from './types.ts';
 
 /**
- * A tool has this server fetch what a plan says, and asks how it goes (server/rebalance/Rebalancer.java,
- * rebalanceNode). Only the plan is on disk: who restarts fetches no more, and stays in its state.
+ * Starts a fetch task, or reports its status (server/rebalance/Rebalancer.java, rebalanceNode). Only the plan
+ * is durable: a server that restarts stops fetching, but stays in the rebalancing state.
  */
 export function onSteal(ctx: StepContext, { task, again }: AdminRequest & { kind: 'steal' }): Reply {
   const { state } = ctx;
@@ -26,7 +26,7 @@ export function onSteal(ctx: StepContext, { task, again }: AdminRequest & { kind
   return { kind: 'stealing', status: 'running' };
 }
 
-/** The donor gives all that it has of some partitions, and keeps it. */
+/** The donor sends its data for the requested partitions, and keeps its own copy. */
 export function onFetch(ctx: StepContext, from: NodeId, partitions: readonly number[]): void {
   const { state } = ctx;
   const { data } = state.durable;
@@ -37,7 +37,7 @@ export function onFetch(ctx: StepContext, from: NodeId, partitions: readonly num
   send(ctx, from, { kind: 'fetched', partitions, entries });
 }
 
-/** Keys that have come are kept beside what clients have written meanwhile; versions that are older are ignored. */
+/** Merges fetched keys with what clients have written meanwhile. Obsolete versions are ignored. */
 export function onFetched(
   ctx: StepContext,
   donor: NodeId,
@@ -52,17 +52,16 @@ export function onFetched(
   fetch.status = 'done';
   cancelTimer(ctx, `steal-${donor}`);
   mark(ctx, 'handoff', `${state.self} has fetched ${partitions.length} partitions from ${donor}`);
-  const left = rebalancing.tasks.filter((task) => task.donor !== donor);
-  setRebalancing(ctx, left.length > 0 ? { ...rebalancing, tasks: left } : null);
+  const remaining = rebalancing.tasks.filter((task) => task.donor !== donor);
+  setRebalancing(ctx, remaining.length > 0 ? { ...rebalancing, tasks: remaining } : null);
 }
 
-/** The donor was not heard of for too long. */
 export function onFetchTimeout(ctx: StepContext, donor: NodeId): void {
   close(ctx, donor, FETCHES);
   onFetchFailed(ctx, donor);
 }
 
-/** The connection to the donor is gone. */
+/** The fetch has timed out, or its connection was lost. */
 export function onFetchFailed(ctx: StepContext, donor: NodeId): void {
   const fetch = lookUp(ctx.state.fetches ?? {}, donor);
   if (fetch?.status !== 'running') return;
@@ -70,17 +69,17 @@ export function onFetchFailed(ctx: StepContext, donor: NodeId): void {
   cancelTimer(ctx, `steal-${donor}`);
 }
 
-/** Deletes what belongs to others by the cluster.xml of this server (`vadmin repair-job`). */
-export function repair(ctx: StepContext): void {
+/** Deletes the keys that this server does not own according to its cluster.xml (`vadmin repair-job`). */
+export function runRepairJob(ctx: StepContext): void {
   const { state } = ctx;
   const { data, cluster } = state.durable;
   if (cluster === undefined || !isMember(state)) return;
-  const foreign = keysOf(data).filter((key) => !ownersBy(cluster, state, key).includes(state.self));
-  if (foreign.length === 0) return;
-  for (const key of foreign) delete data[key];
+  const unowned = keysOf(data).filter((key) => !ownersBy(cluster, state, key).includes(state.self));
+  if (unowned.length === 0) return;
+  for (const key of unowned) delete data[key];
   save(ctx);
-  mark(ctx, 'truncate', `${state.self} deletes what is not its own: ${foreign.join(', ')}`);
+  mark(ctx, 'truncate', `${state.self} deletes what is not its own: ${unowned.join(', ')}`);
 }
 
-/** Milliseconds. The real one waits for its admin socket: a minute to open it, and a day for what comes over it. */
+/** In milliseconds. The real admin socket allows a minute to connect and a day for the transfer. */
 const FETCH_TIMEOUT = 60_000;

@@ -5,12 +5,11 @@ import { cancelTimer, close, mark, reply, send, setTimer } from '../common/step-
 import { PROXIES } from './connections.ts';
 import { donorOf, ownersBy, refuseKey } from './metadata.ts';
 import { put, remove } from './storage.ts';
-import type { KeyRequest, Proxied, StepContext, Versioned } from './types.ts';
+import type { KeyRequest, ProxiedRequest, StepContext, Versioned } from './types.ts';
 
 /**
- * The answer to a client that asks for a key. While this server fetches partitions it has the versions of a key that it
- * does not have from who was in its place, and keeps them, before it answers a get or takes a put; deletes are only its
- * own (store/rebalancing/RedirectingStore.java).
+ * Serves a client's request for a key. A rebalancing server that lacks the key first fetches and stores the
+ * donor's versions, before a get or a put. Deletes are only local (store/rebalancing/RedirectingStore.java).
  */
 export function onKeyRequest(ctx: StepContext, from: NodeId, id: number, request: KeyRequest): void {
   const { state } = ctx;
@@ -21,27 +20,26 @@ export function onKeyRequest(ctx: StepContext, from: NodeId, id: number, request
   }
   const donor = request.kind === 'delete' ? null : donorOf(state, request.key);
   if (donor === null || lookUp(state.durable.data, request.key) !== undefined) serve(ctx, from, id, request);
-  else sendRequest(ctx, { from, id, request, donor });
+  else proxyToDonor(ctx, { from, id, request, donor });
 }
 
 export function onProxyGot(ctx: StepContext, number: number, versions: readonly Versioned[]): void {
-  const proxied = take(ctx, number);
+  const proxied = takeProxied(ctx, number);
   if (proxied === undefined) return;
   const { from, id, request } = proxied;
   for (const version of versions) put(ctx, request.key, version);
   serve(ctx, from, id, request);
 }
 
-/** The donor is silent. */
 export function onProxyTimeout(ctx: StepContext, number: number): void {
   const proxied = lookUp(ctx.state.proxied ?? {}, String(number));
   if (proxied !== undefined) close(ctx, proxied.donor, PROXIES);
   onProxyFailed(ctx, number);
 }
 
-/** The donor will not answer. */
+/** Fails a proxied request whose donor is unreachable. */
 function onProxyFailed(ctx: StepContext, number: number): void {
-  const proxied = take(ctx, number);
+  const proxied = takeProxied(ctx, number);
   if (proxied === undefined) return;
   const error = `Failed to reach proxy node ${proxied.donor}`;
   reply(ctx, proxied.from, proxied.id, { kind: 'unreachable', error });
@@ -54,7 +52,7 @@ export function onDonorDied(ctx: StepContext, donor: NodeId): void {
   }
 }
 
-function sendRequest(ctx: StepContext, proxied: Proxied): void {
+function proxyToDonor(ctx: StepContext, proxied: ProxiedRequest): void {
   const { state } = ctx;
   const number = (state.proxies ?? 0) + 1;
   state.proxies = number;
@@ -63,7 +61,7 @@ function sendRequest(ctx: StepContext, proxied: Proxied): void {
   send(ctx, proxied.donor, { kind: 'proxy-get', id: number, key: proxied.request.key });
 }
 
-function take(ctx: StepContext, number: number): Proxied | undefined {
+function takeProxied(ctx: StepContext, number: number): ProxiedRequest | undefined {
   const { proxied = {} } = ctx.state;
   const found = lookUp(proxied, String(number));
   if (found === undefined) return undefined;
@@ -95,7 +93,9 @@ function serve(ctx: StepContext, from: NodeId, id: number, request: KeyRequest):
   }
 }
 
-/** A donor that is no owner any more is told of every put, so that all can go back; nobody waits for that. */
+/**
+ * Forwards each put asynchronously to a donor that is no longer an owner, so that a rollback loses no writes.
+ */
 function notifyDonor(ctx: StepContext, key: string, versioned: Versioned): void {
   const { state } = ctx;
   const donor = donorOf(state, key);
@@ -104,5 +104,5 @@ function notifyDonor(ctx: StepContext, key: string, versioned: Versioned): void 
   send(ctx, donor, { kind: 'proxy-put', key, versioned });
 }
 
-/** socket.timeout.ms of a server, milliseconds. */
+/** A server's socket.timeout.ms. */
 const SOCKET_TIMEOUT = 5000;

@@ -6,9 +6,9 @@ import { reply, send, dispatchInput, type Handlers } from '../common/step-contex
 import { FETCHES, streams } from './connections.ts';
 import { describeMessage, describeState } from './describe.ts';
 import { changeState, clusterOf, isMember, isRebalancing, NOT_RUNNING, setCluster } from './metadata.ts';
-import { onFetch, onFetched, onFetchFailed, onFetchTimeout, onSteal, repair } from './rebalance.ts';
+import { onFetch, onFetched, onFetchFailed, onFetchTimeout, onSteal, runRepairJob } from './rebalance.ts';
 import { onDonorDied, onKeyRequest, onProxyGot, onProxyTimeout } from './redirect.ts';
-import { dropSlops, keepPushing, keepSlop, onSlopTimer, takeSlops } from './slops.ts';
+import { dropSlops, schedulePush, storeSlop, onSlopTimer, applySlops } from './slops.ts';
 import { put } from './storage.ts';
 import type {
   AdminRequest,
@@ -24,10 +24,10 @@ import type {
 import { view } from './view.ts';
 
 /**
- * A Voldemort server: it keeps versions of keys side by side and refuses what it has seen already. It knows of no
- * quorum: coordination is the client's (see the driver), so what counts in a partition is which side the *client* is
- * on. By itself a server only pushes slops, writes kept for another node. Other servers are known to it from what an
- * administrator has told it, in cluster.xml.
+ * A Voldemort server. It stores concurrent versions of each key, and rejects obsolete ones. It knows nothing
+ * of quorums: the client coordinates (driver.ts), so availability in a partition depends on the *client's*
+ * side. Its only background job is pushing slops, the writes that it stores for other nodes. It learns of
+ * other servers only through the cluster.xml that an administrator gives it.
  */
 export const voldemort: Protocol<VoldemortShape> = {
   name: 'voldemort',
@@ -57,7 +57,7 @@ function init(
 }
 
 const handlers: Handlers<VoldemortShape, StepContext> = {
-  start: keepPushing,
+  start: schedulePush,
   message: onMessage,
   timer: onTimer,
   request: onRequest,
@@ -97,7 +97,7 @@ function onRequest(ctx: StepContext, from: NodeId, id: number, request: Request)
       onKeyRequest(ctx, from, id, request);
       return;
     case 'slop':
-      if (isMember(ctx.state)) keepSlop(ctx, request.owner, request.key, request.write);
+      if (isMember(ctx.state)) storeSlop(ctx, request.owner, request.key, request.write);
       reply(ctx, from, id, isMember(ctx.state) ? { kind: 'done' } : NOT_RUNNING);
       return;
     case 'ping':
@@ -127,14 +127,14 @@ function onAdminRequest(ctx: StepContext, request: AdminRequest): Reply {
   switch (request.kind) {
     case 'set-cluster':
       setCluster(ctx, request);
-      keepPushing(ctx);
+      schedulePush(ctx);
       return { kind: 'done' };
     case 'change-state':
       return changeState(ctx, request);
     case 'steal':
       return onSteal(ctx, request);
     case 'repair-job':
-      repair(ctx);
+      runRepairJob(ctx);
       return { kind: 'done' };
     default:
       return unreachable(request);
@@ -145,7 +145,7 @@ function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   const { data } = ctx.state.durable;
   switch (message.kind) {
     case 'push':
-      takeSlops(ctx, from, message.slops);
+      applySlops(ctx, from, message.slops);
       return;
     case 'pushed':
       dropSlops(ctx, from, message.ids);

@@ -7,20 +7,20 @@ import { clusterOf, isMember } from './metadata.ts';
 import { put, remove } from './storage.ts';
 import type { Slop, StepContext } from './types.ts';
 
-export function keepSlop(ctx: StepContext, owner: NodeId, key: string, write: Slop['write']): void {
+export function storeSlop(ctx: StepContext, owner: NodeId, key: string, write: Slop['write']): void {
   const { self, durable } = ctx.state;
   const slops = lookUp(durable.slops, owner) ?? [];
   if (slops.some((slop) => slop.key === key && canonical(slop.write) === canonical(write))) return;
   durable.slops[owner] = [...slops, { id: ++durable.kept, key, write }];
   save(ctx);
   mark(ctx, 'hint', `${self} keeps a slop for ${owner}: ${key}`);
-  keepPushing(ctx);
+  schedulePush(ctx);
 }
 
 /**
- * The slop pusher: all there is goes out, over new connections, and what arrives is forgotten here. Every five minutes. Slops for a node that
- * has left are forgotten, too, and a node that has left pushes nothing
- * (server/scheduler/slop/StreamingSlopPusherJob.java).
+ * The slop pusher, which by default runs every five minutes. It sends each owner all its slops over a new
+ * connection, and they are deleted once acknowledged. Slops for a node that has left are dropped, and a node
+ * that has left pushes nothing (server/scheduler/slop/StreamingSlopPusherJob.java).
  */
 export function onSlopTimer(ctx: StepContext): void {
   const { state } = ctx;
@@ -38,17 +38,17 @@ export function onSlopTimer(ctx: StepContext): void {
         slops.map(({ id }) => id),
       );
   }
-  keepPushing(ctx);
+  schedulePush(ctx);
 }
 
-export function keepPushing(ctx: StepContext): void {
+export function schedulePush(ctx: StepContext): void {
   const { state } = ctx;
   if (state.pushing || keysOf(state.durable.slops).length === 0 || !isMember(state)) return;
   state.pushing = true;
   setTimer(ctx, 'slops', state.knobs.slopInterval);
 }
 
-export function takeSlops(ctx: StepContext, from: NodeId, slops: readonly Slop[]): void {
+export function applySlops(ctx: StepContext, from: NodeId, slops: readonly Slop[]): void {
   for (const { key, write } of slops) {
     if ('deleted' in write) remove(ctx, key, write.deleted);
     else if (put(ctx, key, write) === null) {
@@ -61,9 +61,9 @@ export function takeSlops(ctx: StepContext, from: NodeId, slops: readonly Slop[]
 export function dropSlops(ctx: StepContext, owner: NodeId, ids: readonly number[]): void {
   const { slops } = ctx.state.durable;
   const before = lookUp(slops, owner) ?? [];
-  const left = before.filter(({ id }) => !ids.includes(id));
-  if (left.length === before.length) return;
-  if (left.length > 0) slops[owner] = left;
+  const remaining = before.filter(({ id }) => !ids.includes(id));
+  if (remaining.length === before.length) return;
+  if (remaining.length > 0) slops[owner] = remaining;
   else delete slops[owner];
   save(ctx);
 }

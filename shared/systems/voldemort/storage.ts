@@ -6,7 +6,10 @@ import { describeVersions } from './describe.ts';
 import type { StepContext, Versioned } from './types.ts';
 import { concurrentOf, versionText } from './versions.ts';
 
-/** Keeps a version beside those it does not supersede (store/bdb/BdbStorageEngine.java). Null, or why not. */
+/**
+ * Stores a version beside those that it does not supersede (store/bdb/BdbStorageEngine.java). Returns null,
+ * or the error message if it is obsolete.
+ */
 export function put(ctx: StepContext, key: string, versioned: Versioned): string | null {
   const { self, durable } = ctx.state;
   const before = lookUp(durable.data, key) ?? [];
@@ -26,7 +29,10 @@ export function put(ctx: StepContext, key: string, versioned: Versioned): string
   return null;
 }
 
-/** Removes what is not newer. There are no tombstones: a copy elsewhere that was missed comes back by a read. */
+/**
+ * Deletes the versions that `clock` covers. There are no tombstones, so read repair can resurrect a missed
+ * copy.
+ */
 export function remove(ctx: StepContext, key: string, clock: VectorClock): void {
   const { data } = ctx.state.durable;
   const before = lookUp(data, key);

@@ -2,33 +2,32 @@ import type { Table } from '../../base/table.ts';
 import type { NodeId, Operation } from '../../sim/operation.ts';
 import type { Slop, Versioned } from './types.ts';
 
-/** An operation on its way through the client's pipeline. */
+/** The state of one operation in the client's pipeline. */
 export type Task = {
   readonly operation: Operation;
   stage: 'get' | 'put' | 'delete';
-  /** How often it has begun anew because somebody else wrote in between. */
+  /** The number of attempts so far. A concurrent write causes another. */
   attempts: number;
-  /** When the present stage began, milliseconds. */
+  /** When the current stage began, in milliseconds. */
   started: number;
-  /** Owners taken to be available when it began; how many of them have been asked. */
+  /** The owners considered available when the stage began, and how many of them have been contacted. */
   nodes: readonly NodeId[];
   asked: number;
   waiting: NodeId[];
   successes: number;
-  /** Owners that do not have the write: for each a slop is kept somewhere. */
+  /** The owners that did not acknowledge the write. Each gets a slop if the write succeeds. */
   failed: NodeId[];
   readonly found: Table<readonly Versioned[]>;
-  /** The value that is written: before the first owner has numbered it, and after. */
+  /** The value to write, before (`base`) and after (`write`) the master's clock entry is incremented. */
   base: Versioned | null;
   write: Slop['write'] | null;
   master: NodeId | null;
   told: boolean;
-  /** How often a server has told that the client's cluster.xml is not its own; and whether a write had been sent then. */
+  /** The number of metadata refreshes, and whether the write may have been applied before one of them. */
   refreshes?: number;
   isDoubtful?: boolean;
 };
 
-/** An operation of which nothing was done so far. */
 export function createTask(operation: Operation): Task {
   return {
     operation,
@@ -48,12 +47,12 @@ export function createTask(operation: Operation): Task {
   };
 }
 
-/** True if somebody may have taken what this task was to write. */
+/** True if some server may have applied this task's write. */
 export function mayBeWritten({ failed, isDoubtful }: Task): boolean {
   return failed.length > 0 || isDoubtful === true;
 }
 
-/** True if it reads and writes in one, and is tried again if somebody was quicker. */
-export function isUpdate({ operation }: Task): boolean {
+/** True for a read-modify-write, which is retried if its version is obsolete. */
+export function isReadModifyWrite({ operation }: Task): boolean {
   return operation.kind === 'add' || operation.kind === 'remove' || operation.kind === 'cas';
 }

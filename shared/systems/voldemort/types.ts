@@ -18,42 +18,42 @@ export interface VoldemortShape extends Shape {
 
 export type StepContext = StepContextOf<VoldemortShape>;
 
-/** Times in milliseconds. */
+/** Times are in milliseconds. */
 export type VoldemortKnobs = {
-  /** Copies of a key, and how many of them a read and a write need. */
+  /** The replication factor, and the read and write quorums. */
   readonly n: number;
   readonly requiredReads: number;
   readonly requiredWrites: number;
-  /** How many are asked, and waited for, if they are there; 0: as many as required. */
+  /** How many owners to query or wait for, if available. 0 means the required number. */
   readonly preferredReads: number;
   readonly preferredWrites: number;
-  /** The client's answer to versions of which none has seen the other. */
+  /** How the client resolves concurrent versions. */
   readonly resolver: 'time-based' | 'union' | 'siblings';
-  /** True if writes for owners that are down are kept by other nodes. */
+  /** Whether other nodes store slops for owners that missed a write. */
   readonly hintedHandoff: boolean;
   readonly slopInterval: number;
   readonly routingTimeout: number;
 };
 
-/** Members that are about nodes that come and go are there only where they do: other runs keep the states they had. */
+/** The membership fields are absent unless a run uses them, so that other runs keep their state digests. */
 export type VoldemortState = {
   readonly self: NodeId;
   readonly nodes: readonly NodeId[];
-  /** The nodes that founded the cluster, where not all have. */
+  /** The initial members, if some nodes are spares. */
   readonly members?: readonly NodeId[];
   readonly knobs: VoldemortKnobs;
   readonly durable: Durable;
-  /** True while the slop pusher's timer runs: only while there are slops. */
+  /** True while the slop pusher's timer is running, which it does only while there are slops. */
   pushing: boolean;
-  /** Requests that wait for what a donor has, by number; and how many there have been. */
-  proxied?: Table<Proxied>;
+  /** The requests waiting for a donor's versions, by ID, and the counter for those IDs. */
+  proxied?: Table<ProxiedRequest>;
   proxies?: number;
-  /** How it goes with what is fetched, by donor. */
+  /** The status of each partition fetch, by donor. */
   fetches?: Table<Fetch>;
 };
 
-/** A client's request, by whom it is asked, and the donor that is asked first. */
-export type Proxied = {
+/** A client's request that is waiting for the donor's versions of its key. */
+export type ProxiedRequest = {
   readonly from: NodeId;
   readonly id: number;
   readonly request: KeyRequest;
@@ -64,40 +64,40 @@ export type Fetch = { readonly task: StealTask; status: 'running' | 'done' | 'fa
 
 export type Durable = {
   readonly data: Table<readonly Versioned[]>;
-  /** Writes kept for other nodes, in the order in which they came. */
+  /** The slops stored for each other node, in arrival order. */
   readonly slops: Table<readonly Slop[]>;
-  /** Numbers the slops. */
+  /** The counter for slop IDs. */
   kept: number;
-  /** cluster.xml, once it was changed. */
+  /** cluster.xml. Absent until it first changes. */
   cluster?: Cluster;
   /**
-   * For the latest batch: the cluster.xml of before, and what this server still has to fetch
-   * (rebalancing.source.cluster.xml, rebalancing.steal.info). While that is something it is in the rebalancing state.
+   * The latest batch's previous cluster.xml, and this server's remaining fetch tasks
+   * (rebalancing.source.cluster.xml, rebalancing.steal.info). The server is rebalancing while tasks remain.
    */
   rebalancing?: { readonly source: Cluster; readonly tasks: readonly StealTask[] };
 };
 
-/** A value with its vector clock, and the writer's own clock in milliseconds. */
+/** A value with its vector clock and the writer's timestamp in milliseconds. */
 export type Versioned = { readonly clock: VectorClock; readonly at: number; readonly value: Stored };
 
-/** A write that an owner missed. */
+/** A hint: a write that one of the key's owners missed. */
 export type Slop = {
   readonly id: number;
   readonly key: string;
   readonly write: Versioned | { readonly deleted: VectorClock };
 };
 
-/** Requests that only an owner of the key takes. */
+/** The requests that only a key's owners accept. */
 export type KeyRequest =
   | { readonly kind: 'get'; readonly key: string }
   | { readonly kind: 'put'; readonly key: string; readonly versioned: Versioned; readonly repair: boolean }
-  /** Removes every version that is not newer than the clock. Nothing is left to tell of the delete. */
+  /** Deletes every version that the clock covers, without leaving a tombstone. */
   | { readonly kind: 'delete'; readonly key: string; readonly clock: VectorClock };
 
-/** The requests of an administrator's tool to a server. */
+/** The requests that admin tools send. */
 export type AdminRequest =
   | { readonly kind: 'set-cluster'; readonly cluster: Cluster; readonly clearRebalance: boolean }
-  /** The two changes that belong together: of cluster.xml, and what this server is to fetch, or with a rollback not. */
+  /** Atomically sets cluster.xml and adds fetch tasks, or removes them for a rollback. */
   | {
       readonly kind: 'change-state';
       readonly cluster: Cluster;
@@ -105,21 +105,21 @@ export type AdminRequest =
       readonly tasks: readonly StealTask[];
       readonly rollback: boolean;
     }
-  /** Starts to fetch, or tells how it goes. */
+  /** Starts a fetch task or, with `again`, polls its status. */
   | { readonly kind: 'steal'; readonly task: StealTask; readonly again: boolean }
-  /** Deletes all that is not this server's. */
+  /** Deletes the keys that the server does not own. */
   | { readonly kind: 'repair-job' };
 
 export type Request =
   | KeyRequest
   | AdminRequest
-  /** The cluster.xml of this server: asked by tools, and by clients when they bootstrap. */
+  /** Requests the server's metadata, for tools and for bootstrapping clients. */
   | { readonly kind: 'metadata' }
   | { readonly kind: 'slop'; readonly owner: NodeId; readonly key: string; readonly write: Slop['write'] }
-  /** Asks whether the node is there again. */
+  /** The failure detector's probe. */
   | { readonly kind: 'ping' };
 
-/** The account that a server gives of itself. No cluster: this machine belongs to none. */
+/** A server's metadata. `cluster` is null for a spare that has never been given a cluster.xml. */
 export type Metadata = {
   readonly cluster: Cluster | null;
   readonly source: Cluster | null;
@@ -129,22 +129,22 @@ export type Metadata = {
 export type Reply =
   | { readonly kind: 'versions'; readonly versions: readonly Versioned[] }
   | { readonly kind: 'done' }
-  /** The server has this clock or a later one already. */
+  /** The server already has this version or a later one. */
   | { readonly kind: 'obsolete'; readonly error: string }
-  /** The client's cluster.xml is not this server's: the key is not here. */
+  /** The server does not own the key, so its cluster.xml differs from the client's. */
   | { readonly kind: 'invalid-metadata'; readonly error: string }
-  /** As if nobody had answered: no server runs here, or the donor that it needs cannot be reached. */
+  /** Treated as no response: the node runs no server, or cannot reach the donor that it needs. */
   | { readonly kind: 'unreachable'; readonly error: string }
   | { readonly kind: 'metadata'; readonly metadata: Metadata }
   | { readonly kind: 'stealing'; readonly status: Fetch['status'] }
   | { readonly kind: 'refused'; readonly error: string };
 
-/** Servers talk to each other only to hand over slops, and while partitions change hands. */
+/** Servers exchange messages only to push slops and to rebalance. */
 export type Message =
-  /** What do you have of a key that is mine now? */
+  /** Asks a donor for its versions of a key that has moved. */
   | { readonly kind: 'proxy-get'; readonly id: number; readonly key: string }
   | { readonly kind: 'proxy-got'; readonly id: number; readonly versions: readonly Versioned[] }
-  /** Keep this, for the case that all goes back. */
+  /** Forwards a put to the donor, in case the rebalance is rolled back. */
   | { readonly kind: 'proxy-put'; readonly key: string; readonly versioned: Versioned }
   | { readonly kind: 'fetch'; readonly partitions: readonly number[] }
   | {

@@ -3,7 +3,7 @@ import { compareClocks, describeClock, joinClocks, type VectorClock } from '../.
 import type { Stored, Value } from '../../sim/operation.ts';
 import type { Versioned, VoldemortKnobs } from './types.ts';
 
-/** The versions of a list that no other one has seen (versioning/VectorClockInconsistencyResolver.java). */
+/** The versions that no other version supersedes (versioning/VectorClockInconsistencyResolver.java). */
 export function concurrentOf(versions: readonly Versioned[]): Versioned[] {
   const kept = versions.filter(
     (one, index) =>
@@ -16,8 +16,8 @@ export function concurrentOf(versions: readonly Versioned[]): Versioned[] {
 }
 
 /**
- * The versions that the client's resolver leaves. Time-based: the newest by the writers' clocks, with a clock that has
- * seen all, so that the next write ends the conflict and the others are gone (TimeBasedInconsistencyResolver.java).
+ * Applies the client's resolver. The time-based one keeps the newest timestamp, with a vector clock that
+ * covers all versions, so the next write discards the others (TimeBasedInconsistencyResolver.java).
  */
 export function resolve(versions: readonly Versioned[], resolver: VoldemortKnobs['resolver']): Versioned[] {
   const [first, ...others] = concurrentOf(versions);
@@ -29,7 +29,7 @@ export function resolve(versions: readonly Versioned[], resolver: VoldemortKnobs
   return [{ clock, at: newest.at, value: unionOf(all.map(({ value }) => value)) }];
 }
 
-/** A clock that has seen all of these versions. */
+/** The merge of these versions' vector clocks. */
 export function clockOf(versions: readonly Versioned[]): VectorClock {
   return versions.reduce<VectorClock>((clock, version) => joinClocks(clock, version.clock), {});
 }
@@ -40,7 +40,7 @@ export function itemsOf(value: Stored): readonly Value[] {
   return value === null ? [] : [value];
 }
 
-/** Each item once, in one order, whichever copy it came from. */
+/** The distinct items in a canonical order, whichever replicas they came from. */
 export function unionOf(values: readonly Stored[]): Value[] {
   const items = values.flatMap(itemsOf).map((item) => ({ item, text: canonical(item) }));
   return items
@@ -49,7 +49,7 @@ export function unionOf(values: readonly Stored[]): Value[] {
     .map(({ item }) => item);
 }
 
-/** As it is printed, with the time of the write (versioning/VectorClock.java): `version(n1:2, n3:1) ts:1500`. */
+/** Formats a version as Voldemort does (versioning/VectorClock.java): `version(n1:2, n3:1) ts:1500`. */
 export function versionText({ clock, at }: Omit<Versioned, 'value'>): string {
   return `version(${describeClock(clock).replaceAll(' ', ', ')}) ts:${at}`;
 }

@@ -5,10 +5,13 @@ import { describeLayout } from './cluster.ts';
 import { clusterOf, isMember, isRebalancing } from './metadata.ts';
 import type { VoldemortState } from './types.ts';
 
-/** The fact that tells the cluster.xml of a server. */
+/** The label of the fact that shows a server's cluster.xml. */
 export const CLUSTER_FACT = 'cluster.xml';
 
-/** A server as it looks from outside: its versions as data, slops as facts; and its cluster, where that changes. */
+/**
+ * A server's view: its versions as data and its slops as facts, plus its membership in runs where that can
+ * change.
+ */
 export function view(state: VoldemortState, onlyKey?: string): ReplicaView {
   const { durable, members } = state;
   const data: Table<DataView> = {};

@@ -1,6 +1,12 @@
+// Voldemort. The client coordinates, so start at driver.ts:
+// - Client: pipeline.ts (get, put, delete), client.ts (calls), detector.ts, handoff.ts, bootstrap.ts.
+// - Server: replica.ts dispatches to redirect.ts (key requests), storage.ts, slops.ts and metadata.ts.
+// - Joining and leaving: administrator.ts runs the steps of job.ts and plan.ts; servers fetch in
+//   rebalance.ts.
+
 import { partitionOf, partitionsOf, placement } from '../common/ring.ts';
 import { PROXY_PAUSE } from './administrator.ts';
-import { ownersIn, replicasOf } from './cluster.ts';
+import { parseLayout, replicasOf } from './cluster.ts';
 import { voldemortDriver } from './driver.ts';
 import { voldemort as protocol } from './replica.ts';
 import { CLUSTER_FACT } from './view.ts';
@@ -12,7 +18,7 @@ const STORE = 'voldemort/voldemort store/StoreDefinition.java: has no default';
 const copies = { kind: 'integer', min: 1, max: 9, unit: 'copies' } as const;
 const owners = { kind: 'integer', max: 9, unit: 'owners' } as const;
 
-/** LinkedIn's store, retired in 2018, with routing in the client. */
+/** LinkedIn's store, retired in 2018, with client-side routing. */
 export const voldemort: RunnableSystem = {
   id: 'voldemort',
   family: 'any',
@@ -158,7 +164,7 @@ export const voldemort: RunnableSystem = {
   },
   judge(members, nodes, knobs) {
     const here = servers(members);
-    const services = listsOf(members, nodes, Number(knobs['n'])).map((list) =>
+    const services = preferenceListsOf(members, nodes, Number(knobs['n'])).map((list) =>
       serviceOf(list.filter((owner) => here.has(owner)).length, knobs),
     );
     const count = (...wanted: string[]): number =>
@@ -171,25 +177,29 @@ export const voldemort: RunnableSystem = {
   placement: (key, nodes, knobs) => placement(key, nodes, Number(knobs['n'])),
   judgeKey(key, members, nodes, knobs) {
     const here = servers(members);
-    const list = listsOf(members, nodes, Number(knobs['n']))[partitionOf(key, nodes)] ?? [];
+    const list = preferenceListsOf(members, nodes, Number(knobs['n']))[partitionOf(key, nodes)] ?? [];
     return serviceOf(list.filter((owner) => here.has(owner)).length, knobs);
   },
 };
 
-/** The nodes here that are servers of the cluster. */
+/** The nodes on this side that are cluster members. */
 function servers(members: readonly SideMember[]): ReadonlySet<NodeId> {
   return new Set(members.filter(({ view }) => view.role !== 'spare').map(({ node }) => node));
 }
 
-/** The preference list of every partition, by the latest cluster.xml that a server here has. */
-function listsOf(members: readonly SideMember[], founders: readonly NodeId[], n: number): NodeId[][] {
+/** The preference list of every partition, according to the newest cluster.xml on this side. */
+function preferenceListsOf(
+  members: readonly SideMember[],
+  founders: readonly NodeId[],
+  n: number,
+): NodeId[][] {
   let version = 0;
   let owners = partitionsOf(founders);
   for (const { view } of members) {
     const layout = view.facts.find(([label]) => label === CLUSTER_FACT)?.[1];
     if (layout === undefined || (view.members?.version ?? 0) <= version) continue;
     version = view.members?.version ?? 0;
-    owners = ownersIn(layout);
+    owners = parseLayout(layout);
   }
   return owners.map((_, partition) => replicasOf(owners, partition, n));
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { foundedBy } from '../../../shared/systems/voldemort/cluster.ts';
+import { initialCluster } from '../../../shared/systems/voldemort/cluster.ts';
 import { isRebalancing } from '../../../shared/systems/voldemort/metadata.ts';
 import {
   clientAt,
@@ -74,7 +74,7 @@ describe('a client with an old cluster.xml', () => {
   test('gives up after three times where servers disagree', () => {
     const cluster = started();
     cluster.request('n3', 'join', 'n6', QUICK, LIMIT);
-    const old = { ...foundedBy(FIVE), version: 9 };
+    const old = { ...initialCluster(FIVE), version: 9 };
     // As an administrator does who sets an old file at one server by mistake: the first that clients ask.
     const replica = stateOf(cluster, 'n1');
     replica.durable.cluster = old;

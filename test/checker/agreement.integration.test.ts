@@ -20,7 +20,7 @@ import { randomHistory } from '../support/checker/random-history.ts';
 import { createChance } from '../support/runs.ts';
 import { sweepSize } from '../support/sweep.ts';
 
-test('small histories of all models are judged as the brute force judges them', () => {
+test('linearizability agrees with brute force on small histories of every data type', () => {
   const seen = new Map<string, number>();
   expect(firstDisagreement(linearizability(), { first: 1, count: sweepSize(20_000, 7000) }, seen)).toBeNull();
   for (const model of MODELS) {
@@ -29,13 +29,13 @@ test('small histories of all models are judged as the brute force judges them', 
   }
 });
 
-test('small histories are judged against the weaker models as the brute force judges them', () => {
+test('weak models agree with brute force on small register histories', () => {
   const seen = new Map<string, number>();
   expect(firstDisagreement(weakerRegisters, { first: 1, count: sweepSize(2000, 500) }, seen)).toBeNull();
   for (const [name, count] of seen) expect(count, name).toBeGreaterThan(10);
 });
 
-test('small histories of sets and lists are judged against the weaker models as the brute force judges them', () => {
+test('weak models agree with brute force on small set and list histories', () => {
   const seen = new Map<string, number>();
   expect(firstDisagreement(weakerCollections, { first: 1, count: sweepSize(2000, 1400) }, seen)).toBeNull();
   for (const model of WEAKER) {
@@ -44,7 +44,7 @@ test('small histories of sets and lists are judged against the weaker models as 
   }
 });
 
-test('small histories of counters and banks are judged against the weaker models as the brute force judges them', () => {
+test('weak models agree with brute force on small counter and bank histories', () => {
   const seen = new Map<string, number>();
   expect(firstDisagreement(weakerSums, { first: 1, count: sweepSize(2000, 500) }, seen)).toBeNull();
   for (const model of OF_SUMS) {
@@ -54,7 +54,7 @@ test('small histories of counters and banks are judged against the weaker models
   }
 });
 
-test('small histories of locks are judged against the weaker models as the brute force judges them', () => {
+test('weak models agree with brute force on small lock histories', () => {
   const seen = new Map<string, number>();
   expect(firstDisagreement(weakerLocks, { first: 1, count: sweepSize(2000, 500) }, seen)).toBeNull();
   for (const model of WEAKER.filter((each) => each !== 'eventual')) {
@@ -63,7 +63,7 @@ test('small histories of locks are judged against the weaker models as the brute
   }
 });
 
-test('small histories of all models have one order exactly when the brute force finds one', () => {
+test('sequential consistency agrees with brute force on small histories of every data type', () => {
   const seen = new Map<string, number>();
   expect(firstDisagreement(oneOrder, { first: 1, count: sweepSize(3000, 1200) }, seen)).toBeNull();
   for (const model of MODELS) {
@@ -73,13 +73,13 @@ test('small histories of all models have one order exactly when the brute force 
 });
 
 test.each([7440, 21_503, 44_372])(
-  'seed %i, a bank history that was once misjudged, has one order',
+  'seed %i, a bank history that was once misjudged, agrees with brute force',
   (seed) => {
     expect(firstDisagreement(oneOrder, { first: seed, count: 1 })).toBeNull();
   },
 );
 
-describe('a checker that is wrong is caught', () => {
+describe('the comparison catches a faulty checker', () => {
   const wrong: readonly (readonly [string, Judge])[] = [
     [
       'equal times as one after the other',
@@ -119,12 +119,12 @@ describe('a checker that is wrong is caught', () => {
     ],
   ];
 
-  test.each(wrong)('who judges %s', (_, judge) => {
+  test.each(wrong)('that judges %s', (_, judge) => {
     expect(firstDisagreement(linearizability(judge), { first: 1, count: 5000 })).not.toBeNull();
   });
 });
 
-test('a witness is broken, and legal once any one of its operations is forgotten', () => {
+test('a witness is a violation, and relaxing any one of its operations makes it legal', () => {
   let witnesses = 0;
   for (let seed = 1; witnesses < sweepSize(400); seed++) {
     const model = MODELS[seed % MODELS.length] ?? 'register';

@@ -12,7 +12,7 @@ type Found = {
   readonly certificate: Certificate;
 };
 
-/** The certificates of histories that certainly are not linearizable. */
+/** The certificates of random histories that are not linearizable. */
 function certificates(seeds: number, most: number, hasCas: boolean): Found[] {
   return Array.from({ length: seeds }, (_, seed) => seed).flatMap((seed) => {
     const { operations: part } = prepareLines('register', uniqueRegister(seed, most, hasCas));
@@ -24,17 +24,17 @@ function certificates(seeds: number, most: number, hasCas: boolean): Found[] {
 describe.each([
   ['reads and writes', false],
   ['compare-and-sets too', true],
-])('violated histories of unique values: %s', (_, hasCas) => {
+])('non-linearizable histories with unique values: %s', (_, hasCas) => {
   const found = certificates(6000, 14, hasCas);
 
-  test('each carries a certificate that is accepted', () => {
+  test('each has a valid certificate', () => {
     expect(found.length).toBeGreaterThan(1000);
     expect(
       found.filter(({ part, certificate }) => !isProof(certificate, part)).map(({ seed }) => seed),
     ).toEqual([]);
   });
 
-  test('every kind of certificate comes up', () => {
+  test('every kind of certificate occurs', () => {
     const kinds = [...new Set(found.map(({ certificate }) => certificate.kind))].sort();
     expect(kinds).toEqual(
       hasCas ? ['blocks', 'circle', 'fork', 'nobody', 'order'] : ['blocks', 'nobody', 'order'],
@@ -52,10 +52,10 @@ test('reads and plain writes need at most four operations and two writes', () =>
   expect(large).toEqual([]);
 });
 
-test('no certificate is accepted for a history that has an order', () => {
+test('no certificate is accepted for a linearizable history', () => {
   let refused = 0;
   for (const { part, certificate } of certificates(3000, 6, true)) {
-    // The same arrows, said of the history with its answers given later, when anything can have come first.
+    // The same edges, on the history with all returns delayed so that real time allows any order.
     const later = new Map(part.map((operation) => [operation, { ...operation, ret: 1_000_000 }]));
     const changed = [...later.values()];
     const lines = changed.map(({ line }): HistoryLine => ({ ...line, ret: 1_000_000, status: 'ok' }));
@@ -66,7 +66,7 @@ test('no certificate is accepted for a history that has an order', () => {
   expect(refused).toBeGreaterThan(50);
 });
 
-describe('a certificate that was changed is refused:', () => {
+describe('a tampered certificate is rejected:', () => {
   const found = certificates(2000, 12, false).filter(({ certificate }) => certificate.kind === 'blocks');
   const changes: readonly (readonly [string, (found: Found) => Certificate])[] = [
     [
@@ -110,7 +110,7 @@ describe('a certificate that was changed is refused:', () => {
 
   test.each(changes)('%s', (name, change) => {
     expect(found.length).toBeGreaterThan(100);
-    // Two readers of one write may read from the same to begin with; then nothing was changed.
+    // If all readers already have the same source, that change alters nothing.
     const changed = found.filter(({ certificate }) => {
       const sources = new Set(certificate.readsFrom.map(({ source }) => source));
       return name !== 'everybody read from the same' || sources.size > 1;
@@ -120,7 +120,7 @@ describe('a certificate that was changed is refused:', () => {
   });
 });
 
-test('what somebody wrote in time is not a value of nobody', () => {
+test('a "nobody" certificate is rejected if the value was written in time', () => {
   const write = {
     client: 1,
     op: 'write',
@@ -150,7 +150,7 @@ test('what somebody wrote in time is not a value of nobody', () => {
   expect(isProof(certificateOf(thinAir), thinAir)).toBe(true);
 });
 
-/** The certificate with other operations in place of its own. */
+/** The certificate with its operations replaced according to `names`. */
 function translated(certificate: Certificate, names: ReadonlyMap<Operation, Operation>): Certificate {
   const other = (operation: Operation) => names.get(operation) ?? operation;
   const otherOrNone = (operation: Operation | null) => (operation === null ? null : other(operation));

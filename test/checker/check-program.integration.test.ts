@@ -8,7 +8,7 @@ const root = path.join(import.meta.dirname, '../..');
 const folder = mkdtempSync(path.join(os.tmpdir(), 'quorum-call-check-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** Judges some lines as `npm run check` does, in a process of its own. */
+/** Checks the lines as `npm run check` does, in a child process. */
 function check(lines: readonly string[], ...options: string[]) {
   const file = path.join(folder, 'history.jsonl');
   writeFileSync(file, lines.map((line) => `${line}\n`).join(''));
@@ -22,7 +22,7 @@ const write = (value: number, call: number) =>
 const read = (out: number, call: number) =>
   JSON.stringify({ client: 2, op: 'read', key: 'x', value: null, out, call, ret: call + 5, status: 'ok' });
 
-test('the exit status says the verdict', { timeout: 60_000 }, () => {
+test('the exit status gives the verdict', { timeout: 60_000 }, () => {
   expect(check([write(1, 0), read(1, 10)]).status).toBe(0);
   expect(check([write(1, 0), write(2, 10), read(1, 20)]).status).toBe(1);
   expect(check([write(1, 0), write(1, 1), write(2, 2), read(1, 3)], '--steps', '0').status).toBe(3);
@@ -41,14 +41,14 @@ test('a key that is only read gets a hint at --model', { timeout: 60_000 }, () =
   expect(JSON.parse(check([read(0, 10)]).stdout).hint).toContain('--model counter');
 });
 
-test('a bad line is named, and nothing is printed', { timeout: 60_000 }, () => {
+test('an invalid line is reported, and nothing goes to standard output', { timeout: 60_000 }, () => {
   const { status, stdout, stderr } = check([write(1, 0), '{"op":']);
   expect([status, stdout]).toEqual([2, '']);
   expect(stderr).toContain('line 2: is not JSON');
 });
 
 test(
-  'a file is what its bytes say: another encoding is refused by name, and EDN is read',
+  'an unsupported encoding is rejected by name, and EDN is detected from the content',
   { timeout: 60_000 },
   () => {
     const args = ['scripts/run.mjs', 'server/cli/check.ts', '-'];
@@ -66,7 +66,7 @@ test(
   },
 );
 
-test('a history of several kinds of objects is judged key by key', { timeout: 60_000 }, () => {
+test('a history with several data types is checked key by key', { timeout: 60_000 }, () => {
   const like = (out: number, call: number) =>
     JSON.stringify({
       client: 1,

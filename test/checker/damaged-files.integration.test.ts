@@ -15,7 +15,7 @@ import { judged } from '../support/checker/judge-text.ts';
 import { randomHistory } from '../support/checker/random-history.ts';
 import { createChance } from '../support/runs.ts';
 
-/** Mutations per file. More can be asked for: MUTATIONS=20000. */
+/** Mutations per file. Set MUTATIONS=20000 for more. */
 const MUTATIONS = Number(process.env.MUTATIONS ?? 150);
 const PIECES = [
   ...'"\\[]{}(),;:#\t\n\r -.0e\0é\ud800',
@@ -62,7 +62,7 @@ function* mutations(original: string): Generator<string> {
   }
 }
 
-describe('a damaged history gets a verdict, or a refusal with its line', () => {
+describe('a damaged history gets a verdict, or an error with its line', () => {
   const samples = readdirSync('test/fixtures/histories').map((name) => [name, fixture(`histories/${name}`)]);
   const generated = MODELS.flatMap((model) => {
     const lines = [1, 2, 3, 4]
@@ -85,7 +85,7 @@ describe('a damaged history gets a verdict, or a refusal with its line', () => {
         for (const { history } of parts) anomaliesOf(history);
       } catch (error) {
         expect(error, JSON.stringify(text)).toBeInstanceOf(HistoryError);
-        // Only a file that is no history at all has no line to blame.
+        // Only a file that is not a history at all has no line number.
         if (error.at === null)
           expect(error.message).toMatch(/^is (?:not in a supported history format|a table|a ShiViz log)/);
         else expect(error.at).toBeLessThanOrEqual(text.split(/[\r\n{]/).length);
@@ -133,7 +133,7 @@ test('a damaged people file is read or refused', () => {
 });
 
 /** At this length, quadratic work takes minutes and fails by the test's time limit. */
-describe('a long run of one thing takes linear time', () => {
+describe('long repetitive input takes linear time', () => {
   const STARTS = [
     '',
     '{:a ',

@@ -15,7 +15,7 @@ const lines: readonly HistoryLine[] = [
 ];
 
 describe('other formats', () => {
-  test('EDN as Jepsen writes it: after an unknown outcome the client is another process', () => {
+  test('Jepsen EDN: after an unknown outcome the client continues as a new process', () => {
     expect(toEdn(lines).split('\n').slice(2, -1)).toEqual([
       '{:index 2, :type :invoke, :process 0, :f :cas, :value ["x" [1 2]], :time 7000000, :client "n1"}',
       '{:index 3, :type :fail, :process 0, :f :cas, :value ["x" [1 2]], :time 9000000, :client "n1", :error :precondition-failed}',
@@ -26,7 +26,7 @@ describe('other formats', () => {
   });
 });
 
-describe('a run as ShiViz reads it', () => {
+describe('the ShiViz export', () => {
   const script = parseScript(
     JSON.stringify({
       system: 'etcd',
@@ -56,7 +56,7 @@ describe('a run as ShiViz reads it', () => {
     event: groups?.['event'] ?? '',
   }));
 
-  test('every message has an event where it was sent, and one where it arrived; lost ones say why', () => {
+  test('every message has a send and a receive event, and lost ones give the cause', () => {
     const count = (kind: TimelineEvent['kind']) => events.filter((event) => event.kind === kind).length;
     const named = (pattern: RegExp) => entries.filter(({ event }) => pattern.test(event)).length;
     expect(named(/ms: sends /)).toBe(count('sent'));
@@ -66,7 +66,7 @@ describe('a run as ShiViz reads it', () => {
     expect(text.split('\n').length).toBe(2 * entries.length + 1);
   });
 
-  test("a node counts its own events one by one, and knows of others' what it was told", () => {
+  test('a node’s vector clock counts its own events, and advances for others only on receipt', () => {
     const latest = new Map<string, Readonly<Record<string, number>>>();
     for (const { host, clock, event } of entries) {
       const before = latest.get(host) ?? {};

@@ -12,7 +12,7 @@ const json = (...lines: object[]) => lines.map((line) => JSON.stringify(line)).j
 const write = (value: string) => `{"client":1,"op":"write","key":"x","value":${value},"call":1,"ret":2}`;
 const read = (out: string) => `{"client":2,"op":"read","key":"x","out":${out},"call":3,"ret":4}`;
 
-describe('no value is taken for another', () => {
+describe('distinct values stay distinct', () => {
   test.each([
     ['9007199254740992', '9007199254740993', 'violated'],
     ['9007199254740993', '9007199254740993', 'ok'],
@@ -38,7 +38,7 @@ describe('no value is taken for another', () => {
     ],
     [`"value":${'['.repeat(101)}${']'.repeat(101)}`, 'line 2: is nested more than 100 levels deep'],
     [`"value":${'['.repeat(100_000)}${']'.repeat(100_000)}`, 'line 2: is nested more than 100 levels deep'],
-  ])('a line that is wrong is refused by its number (%#)', (field, message) => {
+  ])('an invalid line is rejected with its number (%#)', (field, message) => {
     expect(() => judged(`${write('1')}\n{"op":"read","out":1,"call":3,${field}}`)).toThrow(message);
   });
 });
@@ -60,8 +60,8 @@ const own = [
   { client: 1, op: 'read', key: null, out: 2, call: 3000, ret: 4000 },
 ];
 
-/** In every form the same read of what nobody wrote; and with it corrected, nothing wrong. */
-describe('the forms of the trade', () => {
+/** Each format has the same read of an unwritten value, and passes once that is corrected. */
+describe('history formats of other tools', () => {
   const fault = 'client 1 read 2 at 4.00 s, which nobody had written.';
 
   test.each([
@@ -91,7 +91,7 @@ describe('the forms of the trade', () => {
     expect(judged(corrected)).toMatchObject({ verdict: 'ok', operations: 2 });
   });
 
-  test('each key that stands in the value is a register of its own', () => {
+  test('each key in a [key value] tuple is a separate register', () => {
     const event = (type: string, process: number, f: string, value: string) =>
       `{:type :${type}, :f :${f}, :value ${value}, :process ${process}, :time ${process}}`;
     const text = [
@@ -107,7 +107,7 @@ describe('the forms of the trade', () => {
     expect(judged(text.replace(/\[:a 1\](?!.*\[:a 1\])(?![^]*\[:a 1\])/, '[:a 2]')).verdict).toBe('violated');
   });
 
-  test("Porcupine's key-value tests: an absent key holds an empty text, and texts grow", () => {
+  test('Porcupine’s key-value tests: an absent key holds the empty string, and appends extend it', () => {
     const line = (process: number, type: string, f: string, value: string) =>
       `{:process ${process}, :type :${type}, :f :${f}, :key "3", :value ${value}}`;
     const history = (last: string) =>
@@ -124,7 +124,7 @@ describe('the forms of the trade', () => {
     expect(judged(history('"x 1 0 y"')).verdict).toBe('violated');
   });
 
-  test('a compare-and-set that failed saw another value where the file says so', () => {
+  test('a failed compare-and-set counts as a read only where the file reports a mismatch', () => {
     const log = (prefix: string, error: string) =>
       [
         '0\t:invoke\t:write\t1',
@@ -140,7 +140,7 @@ describe('the forms of the trade', () => {
     expect(judged(log('', '')).verdict).toBe('vacuous');
   });
 
-  test("Elle's transactions: several keys are read and changed at one moment", () => {
+  test('Elle’s transactions read and write several keys atomically', () => {
     const txn = (process: number, from: number, to: number, asked: string, answered: string) =>
       [
         [from, 'invoke', asked],
@@ -184,7 +184,7 @@ describe('the forms of the trade', () => {
     );
   });
 
-  test('faults that were made, sets, counters and calls without an answer', () => {
+  test('nemesis events, sets, counters and calls without a response', () => {
     const lines = [
       '{:type :info, :process :nemesis, :f :start, :value nil, :time 1}',
       '{:type :invoke, :process 0, :f :add, :value 5, :time 2}',
@@ -231,12 +231,12 @@ describe('the forms of the trade', () => {
       `${maps[0] ?? ''}\n{:type ${'['.repeat(1e5)}`,
       'line 2: is not EDN: is nested more than 100 levels deep',
     ],
-  ])('what is not read is named (%#)', (text, message) => {
+  ])('unreadable input is explained (%#)', (text, message) => {
     expect(() => judged(text)).toThrow(message);
   });
 });
 
-/** What Porcupine's reader of key-value logs takes: any other line it passes over, and its verdict is of the rest. */
+/** The lines that Porcupine's key-value parser accepts. It silently skips any other line. */
 const GET =
   /^{:process \d+, :type :(invoke, :f :get, :key ".*", :value nil|ok, :f :get, :key ".*", :value ".*")}$/;
 const CHANGE = /^{:process \d+, :type :(invoke|ok), :f :(put|append), :key ".*", :value ".*"}$/;
@@ -245,7 +245,7 @@ describe('our own exports', () => {
   const seeds = [...Array(40).keys()];
 
   test.each(['register', 'kv', 'append'] as const)(
-    'come back from Porcupine with the same verdict: %s',
+    'keep their verdict through Porcupine’s format: %s',
     (model) => {
       let exported = 0;
       for (const seed of seeds) {
@@ -262,7 +262,7 @@ describe('our own exports', () => {
     },
   );
 
-  test('for Porcupine every value is a text of its own, and what it has no model for is named', () => {
+  test('the Porcupine export encodes values as distinct strings, and lists the keys that it omits', () => {
     const line = { client: 'n1', key: 'x', value: null, out: null, status: 'ok' } as const;
     const values = [1, '1', '"1"', '', null, true, 'true', 'null', 'a b'];
     const lines = values.map((value, at): HistoryLine => ({
@@ -284,7 +284,7 @@ describe('our own exports', () => {
     expect(left).toEqual(['likes', 'page']);
   });
 
-  test('Knossos takes nil for an answer that nobody knows: what is absent has a word, written before all others', () => {
+  test('the EDN export writes absent values as :absent, with an initial write, because Knossos reads nil as unknown', () => {
     const line = { client: 'n1', key: 'x', value: null, out: null, status: 'ok' } as const;
     const lines: HistoryLine[] = [
       { ...line, op: 'read', call: 1, ret: 2 },
@@ -306,7 +306,7 @@ describe('our own exports', () => {
     ]);
   });
 
-  test.each(MODELS)('come back from EDN with the same verdicts: %s', (model) => {
+  test.each(MODELS)('keep their verdicts through EDN: %s', (model) => {
     for (const seed of seeds) {
       const lines = randomHistory(model, createChance(seed));
       const exported = toEdn(lines);

@@ -15,7 +15,7 @@ describe.each(files)('%s', (file) => {
   const history = parseHistory(readFileSync(path.join(folder, file), 'utf8'));
   const [, anomaly, judgement] = /^(.+)-(good|bad)\.jsonl$/.exec(file) ?? [];
 
-  test('is judged as its name says, and the anomaly in it is named', () => {
+  test('gets the verdict and the anomaly in its file name', () => {
     const isBad = judgement === 'bad';
     expect(check(history, 'linearizable').verdict).toBe(isBad ? 'violated' : 'ok');
     const kinds = anomaliesOf(history).map(({ kind }) => kind.replaceAll(' ', '-'));
@@ -24,7 +24,7 @@ describe.each(files)('%s', (file) => {
   });
 });
 
-test('a story names clients and times, and the cut between them', () => {
+test('a description names the clients, the times and the partition between them', () => {
   const text = readFileSync(path.join(folder, 'stale-read-bad.jsonl'), 'utf8');
   const cuts = [{ from: 10, until: null, sides: [['n2'], ['n1', 'n4']] }];
   expect(check(parseHistory(text), 'linearizable', { cuts }).story).toBe(
@@ -38,7 +38,7 @@ test.each([
   ['"a"', '"nothing"', 'client 2 read "nothing" at 0.00 s, which nobody had written.'],
   ['"a"', '""', 'client 2 read "" (an empty string) at 0.00 s, which nobody had written.'],
   ['"1"', '"2"', 'client 2 read 2 at 0.00 s, which nobody had written.'],
-])('a story tells values apart that read alike: %s was written, %s read', (written, seen, story) => {
+])('a description distinguishes lookalike values: %s was written, %s read', (written, seen, story) => {
   const write = `{"client":1,"op":"write","key":"x","value":${written},"call":1,"ret":2}`;
   const read = `{"client":2,"op":"read","key":"x","out":${seen},"call":3,"ret":4}`;
   expect(check(parseHistory(`${write}\n${read}`), 'linearizable').story).toBe(story);
@@ -56,7 +56,7 @@ test.each([
     '{"client":1,"op":"read","key":"x","out":1,"call":3,"ret":2}',
     'line 2: returned at 2, before its call at 3',
   ],
-])('a bad line is named: %s', (line, message) => {
+])('an invalid line is reported: %s', (line, message) => {
   const good = '{"client":1,"op":"write","key":"x","value":1,"call":1,"ret":2}';
   expect(() => parseHistory(`${good}\n${line}\n`)).toThrow(message);
 });

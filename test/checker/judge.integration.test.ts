@@ -36,7 +36,7 @@ function read(node: string): Command {
 const CUT: Command = { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false };
 const HEAL: Command = { kind: 'heal', between: null };
 
-/** Both sides of a cut write; afterwards one of them is read from the other. */
+/** Both sides of a partition write, and each then reads. */
 const CLASS: readonly [number, Command][] = [
   [3000, write('n1', 'a')],
   [5000, CUT],
@@ -59,8 +59,8 @@ function analysed(script: Script, targets: ServiceTargets = NONE) {
   return last.analysed;
 }
 
-describe('the judge of a run', () => {
-  test('etcd keeps its word: linearizable, and refuses on the smaller side', () => {
+describe('the analysis of a run', () => {
+  test('etcd is linearizable, and rejects requests on the minority side', () => {
     const { judgement } = analysed(scriptOf('etcd', 60_000, CLASS), { availability: 0.9, window: 1000 });
     const verdicts = new Map(judgement.verdicts.map(({ consistency, verdict }) => [consistency, verdict]));
     expect(verdicts.get('linearizable')).toBe('ok');
@@ -72,7 +72,7 @@ describe('the judge of a run', () => {
     expect(judgement.targets).toEqual({ availability: 'broken', window: 'kept' });
   });
 
-  test('Dynamo takes both writes: broken when the other side reads, with seats, times and the cut', () => {
+  test('Dynamo accepts both writes, and the violation names nodes, times and the partition', () => {
     const { judgement, operations } = analysed(scriptOf('dynamo', 60_000, CLASS));
     const linearizable = judgement.verdicts.find(({ consistency }) => consistency === 'linearizable');
     const stale = operations.find(({ kind, node }) => kind === 'read' && node === 'n2');
@@ -90,7 +90,7 @@ describe('the judge of a run', () => {
     expect(sequential).toMatchObject({ verdict: 'violated', at: plural?.returned, witness: [plural?.id] });
   });
 
-  test('a write that was acknowledged and is gone is found in what replicas hold', () => {
+  test('a lost acknowledged write is found from the replicas’ final state', () => {
     const { judgement, operations } = analysed(
       scriptOf('last-write-wins', 60_000, [
         [3000, write('n1', 'a')],
@@ -104,21 +104,21 @@ describe('the judge of a run', () => {
     expect(judgement.scorecard.everybody.lost).toBe(1);
   });
 
-  test('nothing asked is not tested', () => {
+  test('a run without operations is reported as not tested', () => {
     const { judgement } = analysed(scriptOf('etcd', 5000, []), { availability: 0.9, window: 1000 });
     expect(new Set(judgement.verdicts.map(({ verdict }) => verdict))).toEqual(new Set(['vacuous']));
     expect(judgement.targets).toEqual({ availability: 'not tested', window: 'not tested' });
   });
 
-  test('a run that cannot be is told, not thrown', () => {
+  test('an invalid run is reported instead of throwing', () => {
     const script = scriptOf('etcd', 5000, []);
     const broken = { ...script, header: { ...script.header, system: 'abacus' } };
     expect(reports({ kind: 'judge', script: broken, targets: NONE }).at(-1)?.kind).toBe('failed');
   });
 });
 
-describe('other runs', () => {
-  test('a changed run is judged, and its recording opens again', () => {
+describe('what-if runs', () => {
+  test('a changed run is checked, and its recording can be reopened', () => {
     const script = scriptOf('etcd', 60_000, CLASS);
     const heard = reports({
       kind: 'what-if',
@@ -139,7 +139,7 @@ describe('other runs', () => {
 });
 
 describe('what a student is shown', () => {
-  test('each operation has what it told and what became of it', () => {
+  test('each operation shows its response and what really happened', () => {
     const script = scriptOf('etcd', 60_000, CLASS);
     const { judgement, operations } = analysed(script);
     const [revealed] = revealFor('n4', operations, judgement, planOf(script.header).system);
@@ -153,20 +153,20 @@ describe('what a student is shown', () => {
   });
 });
 
-describe('what is taken along', () => {
+describe('exports', () => {
   const script = scriptOf('etcd', 20_000, [
     [3000, write('n1', '=HYPERLINK("http://evil")')],
     [4000, read('n1')],
   ]);
 
-  test('a CSV whose cells no spreadsheet takes for a formula', () => {
+  test('CSV cells are escaped so that spreadsheets do not run them as formulas', () => {
     const rows = [['=1+1', '+1', '-2', '@SUM(A1)', '\t=1', '12', '-12.5', 'a "b", c', '\r=1', '-a']];
     expect(toCsv(rows, { locale: 'en' })).toBe(
       '\uFEFF"\'=1+1","\'+1","-2","\'@SUM(A1)","\'\t=1","12","\'-12.5","a ""b"", c","\'\r=1","\'-a"\r\n',
     );
   });
 
-  test('names are in it only when they are told', () => {
+  test('names appear only when they are supplied', () => {
     const { judgement, operations } = analysed(script);
     const [head, first] = operationRows(operations, judgement, { 'n1-1': 'Ada' });
     expect(head).toContain('Person');
@@ -174,7 +174,7 @@ describe('what is taken along', () => {
     expect(operationRows(operations, judgement, null)[0]).not.toContain('Person');
   });
 
-  test('the CSV says of each operation whether it counts as available, as the scorecard does', () => {
+  test('the CSV and the scorecard agree on which operations count as available', () => {
     const stopped = scriptOf('etcd', 40_000, [
       [3000, { kind: 'crash', node: 'n1', disk: 'kept' }],
       [4000, write('n1', 'a')],
@@ -201,7 +201,7 @@ describe('what is taken along', () => {
     });
   });
 
-  test('a report that needs nothing else, with what people wrote as text', () => {
+  test('a report is self-contained, and escapes user input', () => {
     const script = scriptOf('etcd', 20_000, [[3000, write('n1', '<img src=x>')]]);
     const run = {
       script,
@@ -215,7 +215,7 @@ describe('what is taken along', () => {
     expect(html).not.toContain('<img');
     expect(html).not.toMatch(/<script|https?:|src=(?!x)|<link/);
   });
-  test('a report encloses the replay as one script that cannot end early', async () => {
+  test('a report embeds the replay in a script that its content cannot close early', async () => {
     const script = scriptOf('etcd', 20_000, CLASS);
     const text = recordingText(script);
     const recording = await pack(text);

@@ -26,14 +26,14 @@ function runOf(system: string, seed: number, workload: string, every = 150): Ana
   return { header, operations: world.operations, intervals: [], groups: [], held: null, fates: new Map() };
 }
 
-/** An operation as it stood at a time; null when it had not been asked. */
+/** An operation's state at a given time; null if it had not been invoked yet. */
 function asOf(operation: OperationRecord, time: number): OperationRecord | null {
   if (operation.invoked > time) return null;
   const isOpen = operation.returned === null || operation.returned > time;
   return isOpen ? { ...operation, returned: null, class: 'info', error: null, result: null } : operation;
 }
 
-/** Tells the judge of a run second by second, as a console does, and returns what he said each time. */
+/** Feeds a run to the live analysis second by second, as the console does, and returns each verdict. */
 function follow({ operations, ...rest }: AnalysedRun): {
   readonly live: LiveRun;
   readonly said: readonly string[];
@@ -56,14 +56,14 @@ function follow({ operations, ...rest }: AnalysedRun): {
 }
 
 describe.each(['etcd', 'zookeeper', 'hbase', 'cassandra', 'dynamo', 'last-write-wins', 'couchdb', 'riak'])(
-  'a class with %s, judged as it goes on',
+  'a class with %s, checked live',
   (system) => {
-    test('what is said at once is what the whole history says', () => {
+    test('the live verdict agrees with the full check', () => {
       const run = runOf(system, 3, 'key-value');
       const { live, said } = follow(run);
       const whole = judge(run, NONE).verdicts[0];
       expect([whole?.verdict, 'unknown']).toContain(said.at(-1));
-      // Once broken, always broken.
+      // A violation is permanent.
       const broken = said.indexOf('violated');
       if (broken >= 0) expect(new Set(said.slice(broken))).toEqual(new Set(['violated']));
       if (live.run === null) throw new Error('nothing was told');
@@ -75,19 +75,19 @@ describe.each(['etcd', 'zookeeper', 'hbase', 'cassandra', 'dynamo', 'last-write-
   },
 );
 
-test('where a store names its versions, students who write the same four words are judged at once', () => {
+test('repeated values are decided live if the store reports versions', () => {
   for (const system of ['etcd', 'zookeeper', 'hbase', 'cassandra']) {
     expect(follow(runOf(system, 3, 'key-value')).said.at(-1), system).not.toBe('unknown');
   }
 });
 
-test('what is more than a register is checked whole while it is short, and then said to need the whole history', () => {
+test('other data types get the full check while the history is short, and are undecided after that', () => {
   const short = runOf('etcd', 3, 'feed');
   expect([follow(short).said.at(-1), judge(short, NONE).verdicts[0]?.verdict]).toEqual(['ok', 'ok']);
   expect(follow(runOf('etcd', 3, 'feed', 100)).said.at(-1)).toBe('unknown');
 });
 
-test('in a long class what went wrong is looked for when enough is new, and at last when nothing more comes', () => {
+test('in a long class, anomalies are recomputed after enough new operations, and once they stop', () => {
   const run = runOf('last-write-wins', 3, 'key-value', 33);
   expect(run.operations.length).toBeGreaterThan(1100);
   const { live } = follow(run);

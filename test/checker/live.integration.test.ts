@@ -19,7 +19,7 @@ function momentsOf(operations: readonly Operation[]): Moment[] {
   return moments.sort((a, b) => a.at - b.at || Number(a.isReturn) - Number(b.isReturn));
 }
 
-test('at the end of every instant the live check says what the whole check says of the history so far', () => {
+test('after every instant, the live check agrees with the full check of the history so far', () => {
   const seen = { ok: 0, violated: 0 };
   for (let seed = 1; seed <= 2000; seed++) {
     const { operations } = prepareLines('register', uniqueRegister(seed, 16, false));
@@ -39,7 +39,7 @@ test('at the end of every instant the live check says what the whole check says 
   expect(Math.min(seen.ok, seen.violated)).toBeGreaterThan(200);
 });
 
-test('what a violation names is broken by itself', () => {
+test('the operations in a violation are non-linearizable by themselves', () => {
   let violations = 0;
   for (let seed = 1; seed <= 1000; seed++) {
     const { operations } = prepareLines('register', uniqueRegister(seed, 16, false));
@@ -78,7 +78,7 @@ const operation = (
   return { ...line, line, at: call, kind, client: '1', key: '"x"' };
 };
 
-test('values that repeat: what the live check says is so, and it says something most of the time', () => {
+test('with repeated values, the live check is never wrong and often decides', () => {
   const seen = { ok: 0, violated: 0, undecided: 0 };
   for (let seed = 1; seed <= 3000; seed++) {
     const lines = uniqueRegister(seed, 12, false).map((line) => {
@@ -119,7 +119,7 @@ test('equal values are told apart by their versions', () => {
   expect(play('a')).toBe('violated');
 });
 
-test('who cannot be told apart, and a compare-and-set, are left to the whole check', () => {
+test('ambiguous reads and compare-and-sets are left to the full check', () => {
   const repeated = new LiveCheck();
   for (const call of [1, 3]) repeated.called(operation('write', 7, call));
   expect(repeated.returned(operation('read', 7, 5)).kind).toBe('undecided');
@@ -141,13 +141,13 @@ test('a write that failed must not be seen', () => {
   expect(after.failed(operation('write', 7, 1)).kind).toBe('violated');
 });
 
-test('what is remembered of a key is bounded: an old value is undecided, a recent stale one still broken', () => {
+test('memory per key is bounded: an evicted value is undecided, and a recent stale read is still a violation', () => {
   const writeAll = () => {
     const live = new LiveCheck();
     for (let i = 1; i <= 5000; i++) {
       const write = operation('write', i, 3 * i);
       live.called(write);
-      // Every third never returns.
+      // Every third write never returns.
       if (i % 3 !== 0) expect(live.returned(write).kind).toBe('ok');
     }
     return live;

@@ -56,7 +56,7 @@ describe('the first lesson under every system', () => {
     for (const row of compared(scriptOf(LESSON))) if (row.error === null) rows.set(row.id, row);
   });
 
-  test('says of none what CAP forbids: linearizable, and every side is served', () => {
+  test('none is both linearizable and available on every side, as CAP forbids', () => {
     expect(rows.size).toBeGreaterThan(15);
     for (const [
       id,
@@ -74,18 +74,21 @@ describe('the first lesson under every system', () => {
     }
   });
 
-  test.each(['etcd', 'zookeeper', 'quorum', 'lease'])('%s holds, and refuses somebody', (id) => {
-    expect(rows.get(id)?.linearizable.verdict).toBe('ok');
-    expect(rows.get(id)?.scorecard.everybody.availability).toBeLessThan(0.9);
-  });
+  test.each(['etcd', 'zookeeper', 'quorum', 'lease'])(
+    '%s is linearizable, and rejects some requests',
+    (id) => {
+      expect(rows.get(id)?.linearizable.verdict).toBe('ok');
+      expect(rows.get(id)?.scorecard.everybody.availability).toBeLessThan(0.9);
+    },
+  );
 
-  test('mongodb refuses somebody, and a read at the old primary sees what no majority has', () => {
+  test('mongodb rejects some requests, and the old primary returns uncommitted data', () => {
     expect(rows.get('mongodb')?.linearizable).toMatchObject({ verdict: 'violated' });
     expect(rows.get('mongodb')?.scorecard.everybody.availability).toBeLessThan(0.9);
   });
 
   test.each(['dynamo', 'cassandra', 'couchdb', 'last-write-wins', 'vector-clock'])(
-    '%s serves everybody, and is not linearizable',
+    '%s serves every request, and is not linearizable',
     (id) => {
       expect(rows.get(id)?.linearizable.verdict).toBe('violated');
       expect(rows.get(id)?.scorecard.everybody.availability).toBe(1);
@@ -94,7 +97,7 @@ describe('the first lesson under every system', () => {
 });
 
 describe('a what-if', () => {
-  test('has bots ask in both runs, so that the two can be compared', () => {
+  test('adds bot requests to both runs, so that they can be compared', () => {
     const other = played(scriptOf(LESSON), { system: 'cassandra' });
     const { original, asked } = other.bots ?? {};
     expect(original?.operations).toHaveLength(4 + (asked ?? 0));
@@ -108,7 +111,7 @@ describe('a what-if', () => {
     expect([kinds(A), kinds(B)]).toEqual([new Set(['read', 'write']), new Set(['read', 'write'])]);
   });
 
-  test('with a later cut has them ask on its sides then, and names the entries as before', () => {
+  test('moves the bots’ requests with a moved partition, and keeps the entries’ numbers', () => {
     const script = scriptOf(LESSON, 70_000);
     const moved = [
       { seq: 2, at: 45_000 },
@@ -122,7 +125,7 @@ describe('a what-if', () => {
     expect(without.judgement.scorecard.everybody.availability).toBe(1);
   });
 
-  test('of a run without a fault is asked what the class asked, and no more', () => {
+  test('adds no bots to a run without faults', () => {
     const steps = LESSON.filter(({ do: what }) => what !== 'cut' && what !== 'heal');
     const other = played(scriptOf(steps), { system: 'dynamo' });
     expect(other.bots).toBeNull();
@@ -130,7 +133,7 @@ describe('a what-if', () => {
     expect(linearizable(other)?.verdict).toBe('ok');
   });
 
-  test('says when too little was read for a verdict', () => {
+  test('reports when there were too few reads for a verdict', () => {
     const crashes = [...A, ...B].map((node, i) => ({ at: 10_000 + i, do: 'crash', node }));
     const read = { at: 6000, do: 'read', node: 'n1', key: 'colour' };
     const other = played(scriptOf([...LESSON.slice(0, 1), read, ...crashes], 20_000), {

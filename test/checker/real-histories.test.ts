@@ -37,7 +37,7 @@ describe('the sample files', () => {
   });
 });
 
-describe('a value is read whole', () => {
+describe('values are parsed in full', () => {
   test.each([
     ['dark red', 'dark blue'],
     ['1 apple', '1 pear'],
@@ -65,7 +65,7 @@ describe('a value is read whole', () => {
     expect(judged(history).verdict).toBe('violated');
   });
 
-  test('the order of the items in a set means nothing', () => {
+  test('the order of a set’s items is irrelevant', () => {
     expect(judged(writeThenRead('#{10 :a 2}', '#{:a 2 10}')).verdict).toBe('ok');
   });
 
@@ -89,7 +89,7 @@ describe('a value is read whole', () => {
       'line 1: the value must be [key value]',
     ],
     [exchange('read', '[1 nil]', '[1 dark red]'), 'line 2: the value must be [key value]'],
-  ])('what cannot be read whole is refused (%#)', (text, message) => {
+  ])('a value that cannot be parsed in full is rejected (%#)', (text, message) => {
     expect(() => judged(text)).toThrow(message);
   });
 });
@@ -223,12 +223,12 @@ describe('a key that is only read', () => {
       'ok',
     ],
     [exchange('read', 'nil', '[3]'), 'violated'],
-  ])('is judged by what its reads return (%#)', (text, verdict) => {
+  ])('gets its data type from its results (%#)', (text, verdict) => {
     expect(judged(text).verdict).toBe(verdict);
   });
 });
 
-describe('the story', () => {
+describe('the description', () => {
   test('names the write between two reads of one value', () => {
     expect(judged(fixture('story-omits-the-write.edn')).story).toBe(
       "client 1 read 7 at 8.00 s, after client 2's write of 8 was acknowledged at 6.00 s; " +
@@ -247,7 +247,7 @@ describe('the story', () => {
     expect(story?.match(/under the key "[xy]"/g)).toHaveLength(4);
   });
 
-  test.each(MODELS)('names every operation of the witness but the origin of a value: %s', (model) => {
+  test.each(MODELS)('names every operation of the witness except the source of a value: %s', (model) => {
     let violations = 0;
     for (let seed = 0; seed < 200; seed++) {
       const lines = randomHistory(model, createChance(seed)).map((line, at) => ({

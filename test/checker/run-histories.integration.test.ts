@@ -23,7 +23,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 type Script = Readonly<Record<string, unknown>>;
 
-/** A class of bots that is cut in three and two for a while. */
+/** A class of bots with a temporary partition into three and two nodes. */
 function scriptOf(system: string, workload: string): Script {
   return {
     system,
@@ -40,7 +40,7 @@ function scriptOf(system: string, workload: string): Script {
   };
 }
 
-/** What the judge of a console says of a run, and what the file says that is written of it. */
+/** The console's verdicts on a run, and the verdicts on its exported history. */
 function verdicts(script: Script) {
   const simulation = runScript(parseScript(JSON.stringify(script)));
   const { header, world } = simulation;
@@ -61,7 +61,7 @@ const SYSTEMS = ['etcd', 'riak', 'last-write-wins'];
 describe.each(WORKLOADS.map(({ id }, row) => [id, row] as const))(
   'the history of a class with the workload %s',
   (workload, row) => {
-    test.each(sweepRow(SYSTEMS, row))('of %s is judged as the class is', (system) => {
+    test.each(sweepRow(SYSTEMS, row))('of %s gets the same verdicts as the class', (system) => {
       const { judgement, ofFile } = verdicts(scriptOf(system, workload));
       expect(judgement.untested).toEqual([]);
       expect(ofFile).toEqual(
@@ -72,7 +72,7 @@ describe.each(WORKLOADS.map(({ id }, row) => [id, row] as const))(
   },
 );
 
-describe('keys of which no rule says what is right', () => {
+describe('keys that no model applies to', () => {
   const at = (time: number, step: object) => ({ at: time, node: 'n1', ...step });
   const page = [at(3000, { do: 'write', key: 'page', value: 'a' }), at(5000, { do: 'read', key: 'page' })];
   const cases: readonly (readonly [name: string, system: string, workload: string, steps: object[]])[] = [
@@ -114,7 +114,7 @@ describe('keys of which no rule says what is right', () => {
     ],
   ];
 
-  test.each(cases)('%s: told in the file, and not judged', (_, system, workload, steps) => {
+  test.each(cases)('%s: exported, but not checked', (_, system, workload, steps) => {
     const script = { system, seed: 3, nodes: 3, workload, steps: [...page, ...steps], until: 20_000 };
     const { judgement, ofFile, parts } = verdicts(script);
     expect(judgement.untested.length).toBeGreaterThan(0);

@@ -40,7 +40,7 @@ describe('a scorecard', () => {
     interval(6000, 7000, [{ ...WHOLE, acceptsWrites: false }]),
   ];
 
-  test('counts by side, by the side on which the node was when it asked', () => {
+  test('counts an operation for the side that its node was on when it was invoked', () => {
     const operations = [
       asked('n1', 500, 20),
       asked('n1', 1000, 30),
@@ -60,7 +60,7 @@ describe('a scorecard', () => {
     expect(groups[0]?.tally.ok).toBe(2);
   });
 
-  test('names a side by its groups, and says where one is not all there', () => {
+  test('names a side after its groups, with a count for a partial group', () => {
     const crashed = { nodes: ['n1', 'n3'], groups: ['A', 'B'], acceptsWrites: true };
     const { sides } = score({ operations: [], intervals: [interval(0, 10, [crashed])], groups: GROUPS });
     expect(sides[0]?.name).toBe('A (1 of 2) + B');
@@ -75,14 +75,14 @@ describe('a scorecard', () => {
     expect(only.availability).toBeNull();
   });
 
-  test('takes latencies of what succeeded only, by nearest rank', () => {
+  test('computes nearest-rank latencies from successful operations only', () => {
     const operations = Array.from({ length: 100 }, (_, i) => asked('n1', 0, i + 1));
     const late = asked('n1', 0, null, { served: 'fail' });
     const { median, p99 } = score({ operations: [...operations, late], intervals, groups: [] }).everybody;
     expect([median, p99]).toEqual([50, 99]);
   });
 
-  test('joins the times without a quorum and of split brain, and follows divergence and conflicts', () => {
+  test('merges periods without a quorum and of split brain, and tracks divergence and conflicts', () => {
     const card = score({ operations: [], intervals, groups: [] });
     expect(card.splitBrain).toEqual([{ from: 3000, until: 4000 }]);
     expect(card.withoutQuorum).toEqual([{ from: 6000, until: 7000 }]);
@@ -104,7 +104,7 @@ describe('a scorecard', () => {
     expect(sides[2]?.tally.lost).toBe(1);
   });
 
-  test('keeps promises by what was reached', () => {
+  test('compares availability with its target', () => {
     const { everybody } = score({ operations: [asked('n1', 0, 1)], intervals, groups: [] });
     expect(availabilityResult(everybody, 0.99)).toBe('kept');
     expect(availabilityResult({ ...everybody, availability: 0.98 }, 0.99)).toBe('broken');

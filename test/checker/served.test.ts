@@ -58,7 +58,7 @@ describe('how an operation counts for availability', () => {
     expect(servedAs([operation], intervals)).toEqual([as]);
   });
 
-  test('what was asked a moment ago does not count yet, and what hangs does', () => {
+  test('a recent request does not count yet, but a hanging one does', () => {
     const known = [interval(0, 20_000, ALL)];
     const hanging = [asked(20_000 - ANSWER_MAX, null, 'info'), asked(9999, null, 'info')];
     expect(servedAs(hanging, known)).toEqual(['open', 'late']);
@@ -66,7 +66,7 @@ describe('how an operation counts for availability', () => {
   });
 });
 
-/** A run of five nodes, as the judge of a finished class sees it. */
+/** The final analysis of a five-node run. */
 function judged(system: string, until: number, steps: readonly object[]): RunJudgement {
   const groups = { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] };
   const script = { system, seed: 1, nodes: 5, workload: 'key-value', groups, until, steps };
@@ -84,8 +84,8 @@ function judged(system: string, until: number, steps: readonly object[]): RunJud
   return judge(run, { availability: 0.9, window: null });
 }
 
-describe('a promised availability', () => {
-  test('is broken by a service that hangs', () => {
+describe('an availability target', () => {
+  test('is missed by a service that hangs', () => {
     const ask = (at: number, node: string) => ({ at, do: 'write', node, key: 'colour', value: node });
     const { scorecard, targets, late } = judged('hbase', 60_000, [
       { at: 20_000, do: 'cut', between: ['A', 'B'] },
@@ -96,7 +96,7 @@ describe('a promised availability', () => {
     expect(targets.availability).toBe('broken');
   });
 
-  test('is kept by those who run, whatever is asked of a machine that is down', () => {
+  test('is met by the live nodes, whatever is sent to a node that is down', () => {
     const ask = (at: number, node: string) => ({ at, do: 'read', node, key: 'colour' });
     const { scorecard, targets, down } = judged('etcd', 60_000, [
       { at: 9990, do: 'write', node: 'n1', key: 'colour', value: 'red' },

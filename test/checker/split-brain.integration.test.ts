@@ -14,7 +14,7 @@ const cut = (a: readonly string[], b: readonly string[]): Command => {
   return { kind: 'cut', from: { nodes: [...a] }, to: { nodes: [...b] }, oneWay: false };
 };
 
-/** CLUSTER KEYSLOT bar is 5061: in the first third of the slots, which n1 has in a Redis Cluster. */
+/** CLUSTER KEYSLOT bar is 5061, in the first third of the slots, which n1 owns. */
 const writeAt = (node: string): Command => {
   return { kind: 'operate', node, operation: { kind: 'write', key: 'bar', value: node } };
 };
@@ -23,7 +23,7 @@ const HEAL: Timed = [90_000, { kind: 'heal', between: null }];
 
 type Timed = readonly [at: number, command: Command];
 
-/** A cluster that is healed at 90 s, as the wall says it every 500 ms, and its scorecard. */
+/** Runs a cluster that heals at 90 s. Returns the wall's status every 500 ms, and the scorecard. */
 function watched(system: string, nodes: number, steps: readonly Timed[], knobs: Header['knobs'] = {}) {
   const simulation = new Simulation({ ...headerFor(system, nodes), knobs, groups: {} });
   const observation = new Observation();
@@ -49,7 +49,7 @@ const within = (at: number, intervals: readonly { readonly from: number; readonl
   intervals.some(({ from, until }) => from <= at && at < until);
 
 const CASES = [
-  // Each side has slots that the other has not: both write, and never the same key.
+  // The sides own different slots, so both accept writes but never for the same key.
   { system: 'redis-cluster', nodes: 6, a: ['n1', 'n4'], b: ['n2', 'n3', 'n5', 'n6'], splits: 0 },
   // The replica of n1 takes over, some time after n1 has stopped.
   { system: 'redis-cluster', nodes: 6, a: ['n1', 'n5'], b: ['n2', 'n3', 'n4', 'n6'], splits: 0 },
@@ -61,21 +61,21 @@ const CASES = [
 ] as const;
 
 describe.each(CASES)('$system, $a from $b', ({ system, nodes, a, b, splits }) => {
-  test('the headline and the scorecard tell the same times of split brain and of no quorum', () => {
+  test('the headline and the scorecard agree on the periods of split brain and without a quorum', () => {
     const { moments, card } = watched(system, nodes, [WRITE, [5000, cut(a, b)]]);
     expect(card.splitBrain).toHaveLength(splits);
     expectAgreement(moments, card);
   });
 });
 
-describe('where availability is by key', () => {
-  /** The sides that would take a write of a key, at each moment that is said to be one of split brain. */
+describe('with per-key availability', () => {
+  /** The sides that would accept a write of the key, at each moment reported as split brain. */
   const writersOf = (key: string, situations: readonly Situation[]) =>
     situations
       .filter(({ isSplit }) => isSplit)
       .map(({ sides }) => sides.filter(({ keys }) => keys[key]?.endsWith('write')).map(({ nodes }) => nodes));
 
-  test('two masters of one slot are a split brain: the old one started again behind a cut', () => {
+  test('two masters of one slot are a split brain, when the old one restarts behind a partition', () => {
     const { moments, card, situations, operations } = watched('redis-cluster', 6, [
       WRITE,
       [5000, { kind: 'crash', node: 'n1', disk: 'kept' }],
@@ -94,7 +94,7 @@ describe('where availability is by key', () => {
     expectAgreement(moments, card);
   });
 
-  test('so are two sides with a copy each, when one copy is enough', () => {
+  test('two sides with a replica each are a split brain, when one replica is enough', () => {
     const sides = [
       ['n1', 'n2', 'n3'],
       ['n4', 'n5'],

@@ -12,7 +12,7 @@ import { BOUND } from '../support/checker/weak-by-force.ts';
 import { createChance } from '../support/runs.ts';
 import { sweepUntil } from '../support/sweep.ts';
 
-test('the witness of every weaker model is broken, and legal once any one of its operations is forgotten', () => {
+test('register witnesses of every weak model are violations, and minimal', () => {
   const seen = new Map<string, number>();
   for (const seed of sweepUntil(2000, () => WEAKER.every((model) => (seen.get(model) ?? 0) > 20))) {
     const history = prepareLines('kv', uniqueHistory(seed, 12));
@@ -32,7 +32,7 @@ test('the witness of every weaker model is broken, and legal once any one of its
   for (const model of WEAKER) expect(seen.get(model) ?? 0, model).toBeGreaterThan(20);
 });
 
-test('so is the witness in sets and lists', () => {
+test('set and list witnesses of every weak model are violations, and minimal', () => {
   const seen = new Map<string, number>();
   for (const seed of sweepUntil(1500, () => WEAKER.every((model) => (seen.get(model) ?? 0) > 10))) {
     const lines = collectionHistory(createChance(seed));

@@ -14,7 +14,7 @@ import { sweepSeeds } from '../support/sweep.ts';
 
 type Short = readonly [client: string, op: string, value: HistoryLine['value'], out: HistoryLine['out']];
 
-/** One after the other, a second each. */
+/** A history of sequential operations, one per second. */
 function history(model: Model, lines: readonly Short[]) {
   const key = model === 'bank' ? null : 'x';
   return prepareLines(
@@ -41,7 +41,7 @@ const release = (client: string): Short => [client, 'release', null, null];
 
 type Case = readonly [model: Model, consistency: Consistency, bad: readonly Short[], good: readonly Short[]];
 
-/** The good ones are not linearizable either: what is asked of them is the weaker model. */
+/** The good histories need only satisfy the weak model, not linearizability. */
 const CASES: readonly Case[] = [
   ['counter', 'read-your-writes', [inc('n1'), count('n1', 0)], [inc('n1'), count('n2', 0), count('n1', 1)]],
   [
@@ -111,7 +111,7 @@ const CASES: readonly Case[] = [
 ];
 
 describe.each(CASES)('%s, %s', (model, consistency, bad, good) => {
-  test('the bad history is broken, and told in a sentence; the good one is not', () => {
+  test('the bad history is a violation with a description, and the good one passes', () => {
     const { verdict, story, witness } = check(history(model, bad), consistency, { bound: 500 });
     expect([verdict, witness?.length === 0, story]).toEqual([
       'violated',
@@ -122,20 +122,20 @@ describe.each(CASES)('%s, %s', (model, consistency, bad, good) => {
   });
 });
 
-test('what one order explains keeps causal consistency; two sides of a cut that count are left undecided', () => {
+test('a sequentially consistent history is causal; increments on both sides of a partition are undecided', () => {
   const ordered = history('counter', [inc('n1'), count('n2', 0), count('n1', 1)]);
   expect(check(ordered, 'causal').verdict).toBe('ok');
   const sides = history('counter', [inc('n1'), inc('n2'), count('n1', 1), count('n2', 1)]);
   expect(check(sides, 'causal').verdict).toBe('unknown');
 });
 
-test('a look at accounts that nobody opened tells what was in them, so it has a place of its own in the order', () => {
+test('a read of accounts with unknown initial balances fixes them, so its position in the order matters', () => {
   const stale = history('bank', [pay('n1', 2), has('n2', { a: 1, b: 2 }), has('n3', { a: 3, b: 0 })]);
   expect(check(stale, 'linearizable').verdict).toBe('violated');
   expect(check(stale, 'sequential').verdict).toBe('ok');
 });
 
-describe('the witness is broken, and legal once any one of its operations is forgotten', () => {
+describe('a witness is a violation, and minimal', () => {
   test('in counters and banks', () => {
     const seen = new Map<string, number>();
     for (const seed of sweepSeeds(1500, 500)) {

@@ -29,7 +29,7 @@ const WHOLE: StableInterval = {
   isSplit: false,
 };
 
-/** A class of five that is cut in three and two from 5 s to 30 s, as the judge sees it. */
+/** The analysis of a five-node class that is partitioned into three and two from 5 s to 30 s. */
 function judged(workload: string, system: string, steps: readonly Step[], stores?: object): RunJudgement {
   const { simulation, run } = played(workload, system, steps, stores);
   return judge(
@@ -38,7 +38,7 @@ function judged(workload: string, system: string, steps: readonly Step[], stores
   );
 }
 
-/** The same, not judged yet. */
+/** The same run, without the analysis. */
 function played(workload: string, system: string, steps: readonly Step[], stores?: object) {
   const script = {
     system,
@@ -62,12 +62,12 @@ function linearizable({ verdicts }: RunJudgement): Verdict | undefined {
 type Case = {
   readonly workload: string;
   readonly steps: readonly Step[];
-  /** A system that lets it go wrong, and one that does not. */
+  /** A system that allows the anomaly, and one that prevents it. */
   readonly fails: string;
   readonly holds: string;
   readonly stores?: object;
   readonly kind: RunAnomaly['kind'];
-  /** What the story of the broken rule says. */
+  /** The expected description of the violation. */
   readonly story: RegExp;
 };
 
@@ -220,7 +220,7 @@ const CASES: readonly Case[] = [
 describe.each(CASES)(
   '$workload, $fails against $holds',
   ({ workload, steps, fails, holds, stores, kind, story }) => {
-    test('what goes wrong is found, by its name and with a story', () => {
+    test('the anomaly is found, named and described', () => {
       const judgement = judged(workload, fails, steps);
       expect(judgement.untested).toEqual([]);
       expect(judgement.anomalies.map((anomaly) => anomaly.kind)).toContain(kind);
@@ -230,7 +230,7 @@ describe.each(CASES)(
       expect(linearizable(judgement)?.at).toBeGreaterThan(5000);
     });
 
-    test('where it cannot go wrong nothing is found', () => {
+    test('nothing is found on the system that prevents it', () => {
       const judgement = judged(workload, holds, steps, stores);
       expect(judgement.untested).toEqual([]);
       expect(judgement.anomalies).toEqual([]);
@@ -239,14 +239,14 @@ describe.each(CASES)(
   },
 );
 
-describe('likes on both sides of a cut', () => {
+describe('likes on both sides of a partition', () => {
   const likes: readonly Step[] = [...A, ...B].map((node, i) => {
     return { at: 8000 + 1000 * i, do: 'like', node, key: 'likes' };
   });
   const readAt = (at: number): Step => ({ at, do: 'read', node: 'n3', key: 'likes' });
   const lostUpdates = ({ anomalies }: RunJudgement) => anomalies.filter(({ kind }) => kind === 'lost update');
 
-  test('counted by a counter that merges: two are told the same, and none is lost', () => {
+  test('with a merging counter, two get the same result and none is lost', () => {
     const judgement = judged('feed', 'outbox', [...likes, readAt(60_000)]);
     const answers = played('feed', 'outbox', likes).run.operations.map(({ result }) => result?.value);
     expect(new Set(answers).size).toBeLessThan(likes.length);
@@ -254,14 +254,14 @@ describe('likes on both sides of a cut', () => {
     expect(linearizable(judgement)?.story).not.toMatch(/lost/);
   });
 
-  test('nobody is accused for what was read before the sides had met', () => {
+  test('a read from before the heal is not reported as a lost update', () => {
     const { run } = played('feed', 'outbox', [...likes, readAt(20_000)]);
     for (const intervals of [[SPLIT], [SPLIT, WHOLE]]) {
       expect(lostUpdates(judge({ ...run, intervals, held: null, fates: new Map() }, NONE))).toEqual([]);
     }
   });
 
-  test('read and written by applications: as many are lost as are missing', () => {
+  test('with read-modify-write, as many are reported lost as are missing', () => {
     const judgement = judged('feed', 'last-write-wins', [...likes, readAt(60_000)]);
     expect(lostUpdates(judgement)).toHaveLength(2);
   });

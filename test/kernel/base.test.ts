@@ -7,8 +7,8 @@ import { below, draw, mix, streamSeed } from '../../shared/base/random.ts';
 import { copyOf, isName, keysOf, lookUp } from '../../shared/base/table.ts';
 import { changed, plain, shuffled } from '../support/plain.ts';
 
-describe('the calendar', () => {
-  test('gives things by time, and those of one time in the order in which they were put in', () => {
+describe('BucketQueue', () => {
+  test('orders items by time, then by insertion', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(20), { maxLength: 200 }), (times) => {
         const calendar = new BucketQueue<readonly [at: number, seq: number]>();
@@ -22,7 +22,7 @@ describe('the calendar', () => {
     );
   });
 
-  test('keeps the order when things are put in while others are taken, also at the time being taken', () => {
+  test('keeps the order when puts and takes interleave, even at the current time', () => {
     const calendar = new BucketQueue<readonly [at: number, seq: number]>();
     const expected: (readonly [number, number])[] = [];
     let seq = 0;
@@ -44,7 +44,7 @@ describe('the calendar', () => {
     }
   });
 
-  test('takes nothing that is in the past', () => {
+  test('rejects an item in the past', () => {
     const calendar = new BucketQueue<string>();
     calendar.put(5, 'a');
     calendar.put(5, 'b');
@@ -53,7 +53,7 @@ describe('the calendar', () => {
   });
 });
 
-describe('chance', () => {
+describe('random numbers', () => {
   test('every bit of a draw is 1 half of the time, for consecutive counters and consecutive seeds', () => {
     for (const sample of [(i: number) => draw(7, i), (i: number) => draw(i, 7), (i: number) => mix(i)]) {
       const ones = new Array<number>(32).fill(0);
@@ -66,7 +66,7 @@ describe('chance', () => {
     }
   });
 
-  test('small numbers from draws are evenly spread, also in pairs', () => {
+  test('bounded draws are uniform, also in pairs', () => {
     const cells = new Array<number>(100).fill(0);
     for (let i = 0; i < 100_000; i++) {
       const cell = 10 * below(draw(3, 2 * i), 10) + below(draw(3, 2 * i + 1), 10);
@@ -77,7 +77,7 @@ describe('chance', () => {
     expect(chiSquare).toBeLessThan(149);
   });
 
-  test('streams of other names and seeds have nothing to do with each other', () => {
+  test('streams with different names or seeds are independent', () => {
     const first = new Set<number>();
     for (let seed = 0; seed < 50; seed++) {
       for (let node = 0; node < 40; node++) first.add(draw(streamSeed(seed, `n${node}`), 1));
@@ -87,7 +87,7 @@ describe('chance', () => {
 });
 
 describe('digests', () => {
-  test('do not depend on the order of members, and survive cloning and JSON', () => {
+  test('do not depend on key order, and survive cloning and JSON', () => {
     fc.assert(
       fc.property(plain, fc.nat(), (value, salt) => {
         const expected = digest(value);
@@ -99,7 +99,7 @@ describe('digests', () => {
     );
   });
 
-  test('any change of any part shows', () => {
+  test('change when any part changes', () => {
     fc.assert(
       fc.property(plain, fc.nat(), (value, salt) => {
         const other = changed(value, salt);
@@ -109,7 +109,7 @@ describe('digests', () => {
     );
   });
 
-  test('small neighbours differ: no two of many short values share a digest', () => {
+  test('do not collide among many short, similar values', () => {
     const values: unknown[] = [null, true, false, '', [], {}, [[]], [{}], { a: {} }, [null], [0], ['']];
     for (let i = -500; i < 500; i++) {
       values.push(
@@ -134,7 +134,7 @@ describe('digests', () => {
 });
 
 describe('plain data', () => {
-  test('equal values have equal texts, and nothing else has', () => {
+  test('canonical texts are equal exactly when the values are', () => {
     fc.assert(
       fc.property(plain, plain, fc.nat(), (a, b, salt) => {
         expect(canonical(shuffled(a, salt))).toBe(canonical(a));
@@ -155,7 +155,7 @@ describe('plain data', () => {
 });
 
 describe('frozen data', () => {
-  test('is frozen to the bottom, shared by copies, and has the digest it had before', () => {
+  test('is deeply frozen, is shared by clones, and keeps its digest', () => {
     fc.assert(
       fc.property(plain, (value) => {
         const frozen = freeze(clone(value));
@@ -176,7 +176,7 @@ describe('frozen data', () => {
 
 describe('names', () => {
   test.each(['__proto__', 'constructor', 'toString', 'hasOwnProperty', 'valueOf', '__defineGetter__'])(
-    '%s is none, and nothing is found under it',
+    '%s is not a name, and a lookup finds nothing',
     (name) => {
       expect(isName(name)).toBe(false);
       expect(lookUp({}, name)).toBeUndefined();
@@ -184,47 +184,53 @@ describe('names', () => {
   );
 
   test.each(['', ' a', '<b>', 'a\nb', 'a\u202eb', 'a\0', 'x'.repeat(49), '-a', 'a,b', 'ｎ１​'])(
-    '%j is none',
+    '%j is not a name',
     (name) => {
       expect(isName(name)).toBe(false);
     },
   );
 
   test.each(['n1', 'Zoë', '班级', 'eu-west', 'Table 4', 'a/b:c_d.e', '1', '/config/flag', '{user7}.cart'])(
-    '%s is one',
+    '%s is a name',
     (name) => {
       expect(isName(name)).toBe(true);
     },
   );
 
   test.each(['रंग', 'สี', 'cafe\u0301', 'ကျော်', 'رنگ\u200cها', 'நிறம்/1'])(
-    '%s, with its marks, is one',
+    '%s, with its combining marks, is a name',
     (name) => {
       expect(isName(name)).toBe(true);
     },
   );
 
   test.each(['\u0301a', 'a \u0301', 'a' + '\u0301'.repeat(7), 'a\u200d', 'a\u200d\u200db', '1\ufe0f'])(
-    '%j, with a misplaced mark, is none',
+    '%j, with a misplaced mark, is not a name',
     (name) => {
       expect(isName(name)).toBe(false);
     },
   );
 
-  test.each([3, 300])('a copy of a table of %i has the same members, also under odd names', (size) => {
-    const members = Array.from({ length: size }, (_, i) => `"n${i}":{"at":${i}}`);
-    const table = JSON.parse(`{${members.join()},"__proto__":{"polluted":true}}`) as Record<string, unknown>;
-    for (const source of [table, Object.fromEntries(Object.entries(table).slice(0, size))]) {
-      const copy = copyOf(source);
-      expect(Object.entries(copy)).toEqual(Object.entries(source));
-      expect(copy.n1).toBe(source.n1);
-      expect(copy).not.toHaveProperty('polluted');
-      delete copy.n1;
-      expect(source).toHaveProperty('n1');
-    }
-  });
+  test.each([3, 300])(
+    'a copy of a table of %i entries has the same entries, even with unusual keys',
+    (size) => {
+      const members = Array.from({ length: size }, (_, i) => `"n${i}":{"at":${i}}`);
+      const table = JSON.parse(`{${members.join()},"__proto__":{"polluted":true}}`) as Record<
+        string,
+        unknown
+      >;
+      for (const source of [table, Object.fromEntries(Object.entries(table).slice(0, size))]) {
+        const copy = copyOf(source);
+        expect(Object.entries(copy)).toEqual(Object.entries(source));
+        expect(copy.n1).toBe(source.n1);
+        expect(copy).not.toHaveProperty('polluted');
+        delete copy.n1;
+        expect(source).toHaveProperty('n1');
+      }
+    },
+  );
 
-  test('a table is walked in the order of its names', () => {
+  test('keysOf returns keys in sorted order', () => {
     expect(keysOf({ b: 1, a: 1, 10: 1, 9: 1, é: 1, Z: 1 })).toEqual(['10', '9', 'Z', 'a', 'b', 'é']);
   });
 });

@@ -37,8 +37,9 @@ const LENGTH = 12_000;
 const copy = (value) => JSON.parse(JSON.stringify(value));
 
 /**
- * A class that presses buttons under random faults, many of them at a node that is deciding. `students`: `wild` ones press
- * anything, `obedient` ones the rule's option, `absent` ones nothing. Checks phones and a resumed checkpoint on the way.
+ * Plays a class under random faults, many of them at a node that is deciding. `wild` students choose any
+ * option, `obedient` ones the rule's, and `absent` ones none. Also checks the phones' mirrors and a resumed
+ * checkpoint.
  */
 export function playByHand(system, seed, students, seen = new Set()) {
   const chance = createChance(seed);

@@ -33,7 +33,7 @@ const outcomes = ({ world }) => world.operations.map((operation) => operation.er
 const owners = ({ world }) => world.nodes.map((node) => world.view(node).data['2A']?.values[0]);
 
 describe('an open decision', () => {
-  test('has what the node knows, the rule and a deadline in true time', () => {
+  test('has the node’s facts, the rule and a deadline in true time', () => {
     const { simulation } = deciding([{ at: 1200, do: 'skew', node: 'n1', offset: 60_000, drift: 1_000_000 }]);
     expect(simulation.world.decision('n1')).toMatchObject({
       kind: 'serve',
@@ -46,7 +46,7 @@ describe('an open decision', () => {
     expect(simulation.world.decision('n2')).toBeNull();
   });
 
-  test('goes by the rule if nobody chooses, and as chosen otherwise', () => {
+  test('follows the rule unless somebody chooses', () => {
     const absent = deciding();
     absent.simulation.advance(1600);
     expect(absent.simulation.world.moves).toMatchObject([{ node: 'n1', option: 'refuse', by: 'rule' }]);
@@ -123,19 +123,19 @@ describe('the box office', () => {
     expect(owners(simulation)).toEqual(Array(5).fill('Ada'));
   });
 
-  test('is left with different copies by a node that keeps the later sale', () => {
+  test('stays diverged if a node keeps the later sale', () => {
     const keep = { at: 0, do: 'decide', node: 'n4', decision: 'merge', option: 'mine' };
     const simulation = runScript(script([...both, keep], { prefers: 'availability' }));
     expect(owners(simulation)).toEqual(['Ada', 'Ada', 'Ada', 'Grace', 'Ada']);
   });
 
-  test('hears of the other sale by waiting for the heal', () => {
+  test('learns of the other sale by waiting for the heal', () => {
     const simulation = runScript(script([...both, { at: 0, do: 'decide', node: 'n1', option: 'wait' }]));
     expect(outcomes(simulation)).toEqual(['taken by Grace', 'ok']);
   });
 });
 
-test('a script is told what is wrong with its setting or its choices', () => {
+test('an invalid setting or choice in a script is explained', () => {
   const sell = { at: 0, do: 'decide', node: 'n1', option: 'sell' };
   expect(() => compileScript(script([], { byHand: 'vote' }))).toThrow('lists some of serve, merge');
   expect(() => compileScript({ ...script([]), system: 'riak' })).toThrow('riak has no decisions');

@@ -16,10 +16,10 @@ const setups: readonly (readonly [string, Setup])[] = [
   ...SYSTEMS.map((system) => [system.id, persistent(system.id, setupOfSystem(system, 4, 1))] as const),
 ];
 
-/** What elects for ten seconds before it does anything lives longer. */
+/** A system whose first election takes ten seconds needs a longer run. */
 const LIFETIMES: Readonly<Record<string, number>> = { mongodb: 25_000 };
 
-/** A run through every fault under a protocol that checks its contract at each step. */
+/** Runs every kind of fault, checking the protocol's contract at each step. */
 function run(setup: Setup, protocol: Protocol, seed: number, until: number): ContractCounts {
   const counts = { steps: 0, durableChanges: 0, driverSteps: 0 };
   const checked = checkedProtocol(protocol, counts);
@@ -29,7 +29,7 @@ function run(setup: Setup, protocol: Protocol, seed: number, until: number): Con
 }
 
 describe.each(setups)('the contract of a replica and its driver: %s', { timeout: 30_000 }, (name, setup) => {
-  test('steps are deterministic on plain data, change only the state, say what they save, and ignore unknown timers', () => {
+  test('steps are deterministic on plain data, change only the state, report their saves, and ignore unknown timers', () => {
     const runs = [1, 2, 3].map((seed) =>
       run(setup, setup.protocol, seed, LIFETIMES[name] ?? lifetimeOf(name, 6000)),
     );
@@ -45,7 +45,7 @@ test('redis-cluster keeps the contract without an append-only file, too', () => 
   for (const seed of [1, 2, 3]) expect(run(setup, setup.protocol, seed, 6000).steps).toBeGreaterThan(50);
 });
 
-describe('the check of the contract finds a breach', () => {
+describe('the contract check detects violations', () => {
   const setup = toySetup({ beatMs: 90, idleMs: 150, jitter: 9 });
   const toy = setup.protocol;
   let calls = 0;

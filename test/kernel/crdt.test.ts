@@ -30,7 +30,7 @@ import { compareClocks, descends } from '../../shared/data/vector-clock.ts';
 
 const actors = ['n1', 'n2', 'n3'] as const;
 
-/** What happens at three replicas: one changes, or one learns what another has. */
+/** Random events at three replicas: a local update, or a merge from another replica. */
 const events = fc.array(
   fc.record({
     at: fc.nat({ max: 2 }),
@@ -42,7 +42,7 @@ const events = fc.array(
 );
 type Event = { at: number; from: number; merges: boolean; choice: number };
 
-/** Replicas of a type after some events. Each changes under its own name only. */
+/** A CRDT under test. Each replica updates only under its own actor name. */
 type Type<S> = {
   readonly start: S;
   change(state: S, actor: string, choice: number, time: number): S;
@@ -114,7 +114,7 @@ function named<S>(name: string, type: Type<S>): readonly [string, Type<unknown>]
 describe.each(types)('%s', (_, type) => {
   const states = events.map((happened) => play(type, happened));
 
-  test('merges in any order, in any grouping, any number of times to the same', () => {
+  test('merge is commutative, associative and idempotent', () => {
     fc.assert(
       fc.property(states, ([a, b, c]) => {
         expect(type.merge(a, b)).toEqual(type.merge(b, a));
@@ -124,7 +124,7 @@ describe.each(types)('%s', (_, type) => {
     );
   });
 
-  test('a merge holds all that went into it: to learn it again changes nothing', () => {
+  test('a merge absorbs both of its inputs', () => {
     fc.assert(
       fc.property(states, ([a, b]) => {
         const merged = type.merge(a, b);
@@ -134,7 +134,7 @@ describe.each(types)('%s', (_, type) => {
     );
   });
 
-  test('a change only goes up: whoever learns the later state has the earlier one in it', () => {
+  test('updates are monotonic: the new state absorbs the old one', () => {
     fc.assert(
       fc.property(states, fc.nat({ max: 5 }), fc.nat({ max: 9 }), ([a], choice, time) => {
         const changed = type.change(a, 'n1', choice, time);
@@ -144,8 +144,8 @@ describe.each(types)('%s', (_, type) => {
   });
 });
 
-describe('what the types promise', () => {
-  test('counters count every increment once, however copies travel', () => {
+describe('the semantics of each type', () => {
+  test('counters count every increment once', () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat({ max: 2 }), fc.integer({ min: -5, max: 5 }))), (changes) => {
         const states = [ZERO, ZERO, ZERO];
@@ -157,7 +157,7 @@ describe('what the types promise', () => {
     expect(totalOf(mergeGCounters({ n1: 3 }, { n1: 5, n2: 4 }))).toBe(9);
   });
 
-  test('an item added and removed concurrently is in the set; what nobody has seen cannot be removed', () => {
+  test('a concurrent add beats a remove, and an unobserved add cannot be removed', () => {
     const both: OrSet<string> = addItem(NOTHING, 'tea', 'n1');
     const removed = removeItem(both, 'tea');
     const added = addItem(both, 'tea', 'n2');
@@ -166,7 +166,7 @@ describe('what the types promise', () => {
     expect(itemsOf(mergeObserved(removeItem(NOTHING, 'tea'), both))).toEqual(['tea']);
   });
 
-  test('enable wins, and an update of a field wins against its removal', () => {
+  test('enable wins, and a field’s update beats its concurrent removal', () => {
     const on = setFlag(NOTHING, true, 'n1');
     expect(isOn(mergeObserved(setFlag(on, false, 'n1'), setFlag(on, true, 'n2')))).toBe(true);
     expect(isOn(mergeObserved(setFlag(on, false, 'n1'), on))).toBe(false);
@@ -192,7 +192,7 @@ describe('what the types promise', () => {
     );
   });
 
-  test('a multi-value register keeps concurrent writes, and a write that has seen them ends it', () => {
+  test('a multi-value register keeps concurrent writes until a later write supersedes them', () => {
     const one = writeMv<string>([], 'one', 'n1');
     const two = writeMv<string>([], 'two', 'n2');
     const both = mergeMv(one, two);
@@ -201,7 +201,7 @@ describe('what the types promise', () => {
     expect(mergeMv(both, end)).toEqual(end);
   });
 
-  test('clocks compare as the sets of writes that they stand for', () => {
+  test('vector clocks compare as the sets of writes that they represent', () => {
     const clocks = fc.dictionary(fc.constantFrom(...actors), fc.nat({ max: 3 }));
     fc.assert(
       fc.property(clocks, clocks, (a, b) => {

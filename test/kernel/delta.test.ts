@@ -4,7 +4,7 @@ import { difference, patch, type Delta } from '../../shared/base/delta.ts';
 import { canonical, clone, freeze, type Json } from '../../shared/base/json.ts';
 import { changed, plain } from '../support/plain.ts';
 
-/** A value and a later state of it: now and then another one altogether, mostly a few changes away. */
+/** Pairs of values: some unrelated, and some a few changes apart. */
 const pairs: fc.Arbitrary<readonly [Json, Json]> = fc.oneof(
   fc.tuple(plain, plain),
   fc.tuple(plain, fc.array(fc.nat(), { maxLength: 4 })).map(([before, salts]) => {
@@ -13,7 +13,7 @@ const pairs: fc.Arbitrary<readonly [Json, Json]> = fc.oneof(
 );
 
 describe('the difference of two values', () => {
-  test('makes the one into the other, also through JSON, and touches neither', () => {
+  test('turns one into the other, also through JSON, and mutates neither', () => {
     fc.assert(
       fc.property(pairs, ([before, after]) => {
         const texts = [canonical(before), canonical(after)];
@@ -26,7 +26,7 @@ describe('the difference of two values', () => {
     );
   });
 
-  test('leads on step after step', () => {
+  test('can be chained', () => {
     fc.assert(
       fc.property(plain, fc.array(fc.nat(), { maxLength: 6 }), (first, salts) => {
         let patched: unknown = first;
@@ -41,7 +41,7 @@ describe('the difference of two values', () => {
     );
   });
 
-  test('what several members share stays shared', () => {
+  test('keeps values shared between properties', () => {
     const silent = freeze({ heardAt: 0 });
     const later = freeze({ heardAt: 7 });
     const before = { n1: silent, n2: silent, n3: { heardAt: 3 } };
@@ -52,7 +52,7 @@ describe('the difference of two values', () => {
     expect(after.n1).toBe(after.n2);
   });
 
-  test('is nothing for equal values', () => {
+  test('is "keep" for equal values', () => {
     fc.assert(
       fc.property(plain, (value) => {
         expect(difference(value, clone(value))).toEqual({ is: 'keep' });
@@ -61,7 +61,7 @@ describe('the difference of two values', () => {
     );
   });
 
-  test('is as short as the change: a log that grew, one counter among many', () => {
+  test('is proportional to the change: an appended log entry, or one counter among many', () => {
     const log = Array.from({ length: 5000 }, (_, index) => ({ index, value: `value ${index}` }));
     expect(JSON.stringify(difference(log, [...log, { index: 5000, value: 'new' }])).length).toBeLessThan(100);
     const nodes = Object.fromEntries(log.map(({ index, value }) => [`n${index}`, { value, term: 1 }]));
@@ -69,7 +69,7 @@ describe('the difference of two values', () => {
     expect(JSON.stringify(difference(nodes, later)).length).toBeLessThan(150);
   });
 
-  test('says once what items have in common: replicas that took the same entries, but for one', () => {
+  test('stores a change once if many array items have it', () => {
     const replica = (id: string, log: readonly Json[]): Json => ({
       id,
       sent: id.length,
@@ -87,7 +87,7 @@ describe('the difference of two values', () => {
     expect(patched[0]?.durable.log.at(-1)).toBe(patched[19]?.durable.log.at(-1));
   });
 
-  test('shares nothing with what goes on changing', () => {
+  test('shares nothing with the mutable input', () => {
     const before = { list: [{ a: 1 }], table: {} };
     const after = { list: [{ a: 1 }, { a: 2 }], table: { new: { b: [1] } } };
     const delta = difference(before, after);
@@ -97,7 +97,7 @@ describe('the difference of two values', () => {
     expect(JSON.stringify(delta)).toBe(text);
   });
 
-  test('an array whose items have all moved is said anew, not item by item', () => {
+  test('replaces an array whose items have all shifted', () => {
     const before = Array.from({ length: 100 }, (_, i) => i);
     expect(
       difference(
@@ -162,7 +162,7 @@ describe('a delta from a damaged or hostile file', () => {
     ['a change at a fraction', ofList({ length: 3, change: [[0.5, { is: 'keep' }]], tail: [] })],
   ];
 
-  test.each([...hostile, ...lists])('%s: is refused as out of range, and nothing is polluted', (_, delta) => {
+  test.each([...hostile, ...lists])('%s: throws RangeError, and pollutes nothing', (_, delta) => {
     expect(() => patch(base, delta as Delta)).toThrow(RangeError);
     expect(base).toEqual({ list: [1, 2, 3], table: { a: 1 }, text: 'x' });
     expect(({} as { x?: unknown }).x).toBeUndefined();

@@ -14,8 +14,8 @@ function due(eventQueue: EventQueue, until = 1000): string[] {
   return list;
 }
 
-describe('the agenda', () => {
-  test('gives what is due, in order, and nothing that is not due yet', () => {
+describe('EventQueue', () => {
+  test('returns only the events that are due, in order', () => {
     const eventQueue = new EventQueue(2);
     eventQueue.deliver(delivery(7, 1));
     eventQueue.setTimer(0, 'replica', 'tick', 5);
@@ -24,7 +24,7 @@ describe('the agenda', () => {
     expect(due(eventQueue)).toEqual(['7 #1']);
   });
 
-  test('a timer set again counts once, at its new time and place, earlier or later', () => {
+  test('a reset timer fires once, at its new time, whether earlier or later', () => {
     const eventQueue = new EventQueue(2);
     eventQueue.setTimer(0, 'replica', 'tick', 5);
     eventQueue.setTimer(0, 'replica', 'tick', 9);
@@ -34,7 +34,7 @@ describe('the agenda', () => {
     expect(due(eventQueue)).toEqual(['9 tick', '9 #1', '10 tock']);
   });
 
-  test('set again for the same time it takes the later place', () => {
+  test('a timer reset to the same time moves behind the other events of that time', () => {
     const eventQueue = new EventQueue(2);
     eventQueue.setTimer(0, 'replica', 'tick', 5);
     eventQueue.deliver(delivery(5, 1));
@@ -42,7 +42,7 @@ describe('the agenda', () => {
     expect(due(eventQueue)).toEqual(['5 #1', '5 tick']);
   });
 
-  test('cancelled timers do not go off; those of other owners and nodes with the same name do', () => {
+  test('a cancelled timer does not fire, but same-named timers of other owners and nodes do', () => {
     const eventQueue = new EventQueue(2);
     eventQueue.setTimer(0, 'replica', 'tick', 5);
     eventQueue.setTimer(0, 'driver', 'tick', 6);
@@ -62,7 +62,7 @@ describe('the agenda', () => {
     expect(due(eventQueue)).toEqual(['5 tick', '8 tock']);
   });
 
-  test('what is saved is in order, without dead timers, and goes on the same', () => {
+  test('the saved state is ordered, omits dead timers, and resumes identically', () => {
     const eventQueue = new EventQueue(2);
     eventQueue.deliver(delivery(9, 1));
     eventQueue.setTimer(0, 'replica', 'tick', 5);

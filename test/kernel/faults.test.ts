@@ -28,7 +28,7 @@ function outcomes(world: World): string[] {
 }
 
 describe('a message and a cut', () => {
-  test('sent into a cut link it is lost at once', () => {
+  test('a message sent into a cut link is lost at once', () => {
     const world = new World(toySetup());
     const seen = outcomes(world);
     world.apply(cut(['n1'], ['n2']));
@@ -39,7 +39,7 @@ describe('a message and a cut', () => {
     expect(seen).toEqual(['5 cut']);
   });
 
-  test('in flight when the link is cut, it is lost if the link is still cut when it would arrive', () => {
+  test('a message in flight is lost if the link is cut when it would arrive', () => {
     const world = new World(toySetup());
     const seen = outcomes(world);
     world.apply(operate('n1', 'write', 'red'));
@@ -49,7 +49,7 @@ describe('a message and a cut', () => {
     expect(seen).toEqual(['10 cut']);
   });
 
-  test('in flight over a link that was cut and healed in time, it arrives', () => {
+  test('a message in flight arrives if the link heals in time', () => {
     const world = new World(toySetup());
     const seen = outcomes(world);
     world.apply(operate('n1', 'write', 'red'));
@@ -61,7 +61,7 @@ describe('a message and a cut', () => {
     expect(seen).toEqual(['10 delivered']);
   });
 
-  test('one way: the other direction stays up', () => {
+  test('a one-way cut leaves the other direction up', () => {
     const world = new World(toySetup());
     world.apply(cut(['n1'], ['n2'], true));
     expect(cuts(world)).toEqual(['n1>n2']);
@@ -71,8 +71,8 @@ describe('a message and a cut', () => {
   });
 });
 
-describe('faults of the network', () => {
-  test('overlap: a link is up again when nothing cuts it any more', () => {
+describe('network faults', () => {
+  test('overlapping cuts: a link is restored once no fault cuts it', () => {
     const world = new World(toySetup());
     world.apply(cut(['n1'], ['n2', 'n3']));
     world.apply(cut(['n1', 'n2'], ['n3'], true));
@@ -84,7 +84,7 @@ describe('faults of the network', () => {
     expect(world.faults).toEqual([]);
   });
 
-  test('heal with selectors brings up exactly those links, whichever faults had cut them', () => {
+  test('a selective heal restores exactly those links, whichever faults cut them', () => {
     const world = new World(toySetup({ nodes: 4 }));
     world.apply(cut(['n1', 'n2'], ['n3', 'n4']));
     world.apply({ kind: 'isolate', node: 'n1' });
@@ -98,7 +98,7 @@ describe('faults of the network', () => {
     expect(world.faults).toEqual([]);
   });
 
-  test('heal without selectors brings up everything and leaves the quality of links', () => {
+  test('a full heal restores all links and keeps their quality settings', () => {
     const world = new World(toySetup());
     world.apply(cut(['n1'], ['n2']));
     world.apply({ kind: 'isolate', node: 'n3' });
@@ -120,7 +120,7 @@ describe('faults of the network', () => {
     expect([cuts(world), world.faults]).toEqual([[], []]);
   });
 
-  test('a cut between groups follows whoever is in them', () => {
+  test('a cut between groups follows their membership', () => {
     const world = new World(toySetup({ groups: { a: ['n1'], b: ['n2'] } }));
     world.apply({ kind: 'cut', from: group('a'), to: group('b'), oneWay: false });
     expect(cuts(world)).toEqual(['n1>n2', 'n2>n1']);
@@ -134,21 +134,21 @@ describe('faults of the network', () => {
     expect(world.groups).toEqual({ a: ['n3'], b: [], c: ['n2'] });
   });
 
-  test('isolate takes a node from all others; the leader is whoever leads then', () => {
+  test('isolating the leader cuts the current leader off from all other nodes', () => {
     const world = new World(toySetup());
     world.apply({ kind: 'isolate', node: 'leader' });
     expect(world.faults).toMatchObject([{ id: 1, kind: 'isolate', node: 'n1' }]);
     expect(cuts(world)).toEqual(['n1>n2', 'n1>n3', 'n2>n1', 'n3>n1']);
   });
 
-  test('isolate the leader while nobody leads changes nothing', () => {
+  test('isolating the leader does nothing if there is none', () => {
     const world = new World(toySetup());
     world.apply({ kind: 'crash', node: 'n1', disk: 'kept' });
     world.apply({ kind: 'isolate', node: 'leader' });
     expect(world.faults).toEqual([]);
   });
 
-  test('qualities of a link compose: later settings win, each undone by itself', () => {
+  test('link quality settings compose: later ones win, and each can be undone', () => {
     const world = new World(toySetup());
     const link = { kind: 'link', from: nodes('n1'), to: nodes('n2'), oneWay: true } as const;
     world.apply({ ...link, to: nodes('n2', 'n3'), delay: 70, loss: 5 });
@@ -161,7 +161,7 @@ describe('faults of the network', () => {
     expect(world.quality('n1', 'n2').delay).toBe(10);
   });
 
-  test('setting the very same links again takes the place of what was set before', () => {
+  test('a new setting on exactly the same links is merged with the old one', () => {
     const world = new World(toySetup());
     const link = { kind: 'link', from: nodes('n1'), to: nodes('n2'), oneWay: true } as const;
     world.apply({ ...link, delay: 70, loss: 5 });
@@ -169,7 +169,7 @@ describe('faults of the network', () => {
     expect(world.faults).toMatchObject([{ id: 2, quality: { delay: 90, loss: 5 } }]);
   });
 
-  test('a shape is one fault: healed in part, undone as a whole', () => {
+  test('a shape is one fault, which can be partly healed or undone as a whole', () => {
     const world = new World(toySetup({ nodes: 4 }));
     world.apply({ kind: 'shape', shape: 'star', nodes: ['n3', 'n1', 'n2', 'n4'] });
     expect(cuts(world)).toEqual(['n1>n2', 'n1>n4', 'n2>n1', 'n2>n4', 'n4>n1', 'n4>n2']);
@@ -191,7 +191,7 @@ describe('faults of the network', () => {
     expect(cuts(world)).toEqual(['n1>n2', 'n3>n1']);
   });
 
-  test('a flapping cut is down and up in turn, from when it was made', () => {
+  test('a flapping cut alternates between down and up from its start', () => {
     const world = new World(toySetup());
     world.advance(7);
     world.apply({ ...cut(['n1'], ['n2']), flap: { down: 30, up: 20 } });
@@ -203,7 +203,7 @@ describe('faults of the network', () => {
     expect(world.wholeSince).toBeNull();
   });
 
-  test('a firewall stops what clients say and lets replicas talk, or the reverse', () => {
+  test('a firewall blocks only client traffic, or only replica traffic', () => {
     const world = new World(toySetup());
     world.apply({ ...cut(['n1'], ['n2']), traffic: 'clients' });
     expect([world.isCut('n1', 'n2'), world.isCut('n1', 'n2', 'clients')]).toEqual([false, true]);
@@ -211,7 +211,7 @@ describe('faults of the network', () => {
     expect([world.isCut('n1', 'n3'), world.isCut('n1', 'n3', 'clients')]).toEqual([true, false]);
   });
 
-  test('the time since which the network is whole: 0 at first, null while any link is cut', () => {
+  test('wholeSince is 0 at first, null while any link is cut, and then the time of the heal', () => {
     const world = new World(toySetup());
     expect(world.wholeSince).toBe(0);
     world.advance(5);

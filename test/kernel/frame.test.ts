@@ -33,14 +33,14 @@ function flat(list: readonly NodeInput[]): unknown[] {
 }
 
 describe('flat inputs', () => {
-  test('every kind comes back as it was, one by one and all together, through JSON', () => {
+  test('every kind survives a round trip through JSON, alone and together', () => {
     for (const list of [...inputs.map((input) => [input]), inputs]) {
       const back = unflatten(JSON.parse(JSON.stringify(flat(list))) as FlatInputs);
       expect(back).toEqual(list.map((input, index) => ({ at: 10 * index, random: index, input })));
     }
   });
 
-  test('nothing is nothing', () => {
+  test('an empty array has no inputs', () => {
     expect(unflatten([])).toEqual([]);
   });
 
@@ -59,7 +59,7 @@ describe('flat inputs', () => {
     expect(() => unflatten(array)).toThrow();
   });
 
-  test('thousands of mutated frames: read, or refused as promised', () => {
+  test('thousands of mutated frames are parsed or rejected with the documented errors', () => {
     const chance = createChance(3);
     const junk = [null, -1, 0.5, 1e308, '', 'n1', {}, [], true, undefined, 3, 11, 99];
     let refused = 0;

@@ -14,7 +14,7 @@ import { changed, plain } from '../support/plain.ts';
 const depths = fc.nat({ max: 4 });
 const runs = { seed: 11, numRuns: 1000 };
 
-/** Does the work, and something else between any two pieces of it. */
+/** Runs incremental work, with unrelated work between its steps. */
 function disturbed<T>(work: Generator<void, T>): T {
   for (let count = 0; ; count++) {
     const { done, value } = work.next();
@@ -24,8 +24,8 @@ function disturbed<T>(work: Generator<void, T>): T {
   }
 }
 
-describe('in pieces, with other work between them, comes out the same', () => {
-  test('a digest, also of what is frozen in part', () => {
+describe('incremental work gives the same result when interleaved with other work', () => {
+  test('digest, also of partly frozen data', () => {
     fc.assert(
       fc.property(plain, plain, depths, (a, b, depth) => {
         const value = [a, { a, b: freeze(clone(b)) }, b] as Json;
@@ -35,7 +35,7 @@ describe('in pieces, with other work between them, comes out the same', () => {
     );
   });
 
-  test('a copy, which shares nothing that could change', () => {
+  test('clone, which shares nothing mutable', () => {
     fc.assert(
       fc.property(plain, plain, fc.nat(), depths, (a, b, salt, depth) => {
         const value = { a: [a], b: { b } };
@@ -50,7 +50,7 @@ describe('in pieces, with other work between them, comes out the same', () => {
     );
   });
 
-  test('a text', () => {
+  test('stringify', () => {
     fc.assert(
       fc.property(plain, depths, (value, depth) => {
         const parts = { value, none: undefined, '"': [value, { value }] };
@@ -60,7 +60,7 @@ describe('in pieces, with other work between them, comes out the same', () => {
     );
   });
 
-  test('a difference', () => {
+  test('difference', () => {
     fc.assert(
       fc.property(plain, fc.array(fc.nat(), { maxLength: 4 }), depths, (first, salts, depth) => {
         const before = [first, { first }, first] as Json;
@@ -74,9 +74,9 @@ describe('in pieces, with other work between them, comes out the same', () => {
   });
 });
 
-test('a difference that does not lead where it should is no difference', () => {
+test('a delta that does not reproduce the value is rejected', () => {
   let looks = 0;
-  // It changes while it is looked at.
+  // The value changes on every read.
   const after = {
     node: {
       term: 1,

@@ -12,9 +12,9 @@ import { toySetup } from '../support/toy.ts';
 import { WITH_HUBS } from '../systems/hubs/hub-cluster.ts';
 
 /**
- * The local knowledge rule: what a seat is sent depends on nothing outside its node's causal past. Two runs
- * have the same past up to a partition. Then in the second run all kinds of things happen on the far side,
- * from which nothing reaches the near side, and the near side's streams must be the same, byte for byte.
+ * Non-interference: a node's input stream depends only on its causal past. Two runs are identical up to a
+ * partition. In the second, many things then happen on the far side, from which nothing reaches the near
+ * side. The near side's streams must be byte for byte the same in both.
  */
 type Partition = {
   readonly near: readonly NodeId[];
@@ -25,7 +25,7 @@ type Partition = {
 const COMMON = 3000;
 const END = 13_000;
 
-/** What every seat is sent in a run; with `farSeed`, a run in which the far side has a life of its own. */
+/** Every node's input stream in a run. With `farSeed`, the far side gets extra random commands. */
 function streams(
   setup: Setup,
   partition: Partition,
@@ -37,7 +37,7 @@ function streams(
   world.onInput = (node, input) => flatten(input, sent.get(node) ?? []);
   liveThrough(world, COMMON, createChance(seed));
   world.apply({ kind: 'heal', between: null });
-  // One way: the far side still hears the near side, and stays outside of its past all the same.
+  // In a one-way partition the far side still hears the near side, but stays outside its causal past.
   const { near, far, oneWay } = partition;
   world.apply({ kind: 'cut', from: { nodes: [...far] }, to: { nodes: [...near] }, oneWay });
   const nearChance = createChance(seed + 1000);
@@ -52,7 +52,7 @@ function streams(
   return new Map([...sent].map(([node, flat]) => [node, JSON.stringify(flat)]));
 }
 
-/** Gives a command unless it is refused: that depends on its own side alone. */
+/** Applies a command unless it is refused, which depends only on its own side. */
 function give(world: World, command: ClusterCommand, side: readonly NodeId[]): void {
   const touchesAll = command.kind === 'heal' && side.length === world.setup.nodes.length;
   if (!touchesAll && world.refuse(command) === null) world.apply(command);
@@ -79,7 +79,7 @@ const setups: readonly (readonly [string, Setup])[] = [
 ];
 
 describe.each(setups)(
-  'what lies outside of the past of a node does not show in its stream: %s',
+  'events outside a node’s causal past do not affect its stream: %s',
   { timeout: 30_000 },
   (_, setup) => {
     test.each(sweepSeeds(4, 1))('seed %i', (seed) => {
@@ -87,7 +87,7 @@ describe.each(setups)(
         const quiet = streams(setup, partition, seed, null);
         const busy = streams(setup, partition, seed, seed + 2000);
         for (const node of partition.near) expect(busy.get(node)).toBe(quiet.get(node));
-        // And the far side did live: otherwise the claim is empty.
+        // The far side must differ, or the test would be vacuous.
         expect(partition.far.some((node) => busy.get(node) !== quiet.get(node))).toBe(true);
         expect(Math.min(...partition.near.map((node) => quiet.get(node)?.length ?? 0))).toBeGreaterThan(500);
       }
@@ -95,7 +95,7 @@ describe.each(setups)(
   },
 );
 
-test('a leak is found: a draw out of one generator for all nodes', () => {
+test('detects a leak through a random generator shared by all nodes', () => {
   const toy = toySetup({ nodes: 6, beatMs: 90, idleMs: 150 });
   const leaky = (): Setup => {
     let shared = 0;

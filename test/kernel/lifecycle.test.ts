@@ -15,7 +15,7 @@ const restart = (node: string): ClusterCommand => ({ kind: 'restart', node });
 const pause = (node: string): ClusterCommand => ({ kind: 'pause', node });
 const resume = (node: string): ClusterCommand => ({ kind: 'resume', node });
 
-/** A toy replica's notes without its draws. */
+/** A toy replica's notes, without their random draws. */
 function plainNotes(world: World, node: string): string[] {
   return notesOf(world, node).map((note) => note.replace(/ *\d+$/, ''));
 }
@@ -24,13 +24,13 @@ describe('timers', () => {
   test('setting a name again replaces the timer', () => {
     const world = new World(toySetup({ nodes: 2, idleMs: 40 }));
     world.advance(15);
-    // Arrives at 25 and sets n2's timer of 40 anew, to 65.
+    // Arrives at 25 and resets n2's 40 ms timer, to 65.
     world.apply(operate('n1', 'write', 'red'));
     world.advance(100);
     expect(plainNotes(world, 'n2')).toEqual(['0 start', '25 n1: value 0red', '65 timer idle']);
   });
 
-  test('a cancelled timer does not go off; one of the driver has nothing to do with one of the replica', () => {
+  test('a cancelled timer does not fire, and driver and replica timers are independent', () => {
     const world = new World(toySetup({ nodes: 2, idleMs: 40 }));
     world.apply(operate('n1', 'delete'));
     world.advance(TOY_TIMEOUT_MS);
@@ -55,7 +55,7 @@ describe('a crash', () => {
     expect(plainNotes(world, 'n1')).toEqual(['100 start']);
   });
 
-  test('is no way to find out that a replica forgot to save: the kernel looks at the disk before', () => {
+  test('is not needed to reveal a missing save, because the disk audit does', () => {
     const setup = toySetup({ nodes: 1 });
     const step: Protocol['step'] = (...given) => ({ ...setup.protocol.step(...given), saves: false });
     const world = new World({ ...setup, protocol: { ...setup.protocol, step } });
@@ -69,7 +69,7 @@ describe('a crash', () => {
     }
   });
 
-  test('with its disk lost the node comes back with nothing', () => {
+  test('that loses the disk restarts the node empty', () => {
     const world = new World(toySetup());
     world.apply(operate('n1', 'write', 'red'));
     world.apply(crash('n1', 'lost'));
@@ -77,7 +77,7 @@ describe('a crash', () => {
     expect(world.node('n1')).toMatchObject({ incarnation: 2, replica: { value: '' } });
   });
 
-  test('stops the timers, and those of before do not go off after the restart', () => {
+  test('cancels the timers, so none fires after the restart', () => {
     const world = new World(toySetup({ beatMs: 10 }));
     world.advance(5);
     world.apply(crash('n1'));
@@ -88,7 +88,7 @@ describe('a crash', () => {
     expect(plainNotes(world, 'n1').filter((note) => note.includes('timer'))).toEqual(['15 timer beat']);
   });
 
-  test('ends operations under way as unknown, and refuses new ones', () => {
+  test('ends pending operations as unknown, and refuses new ones', () => {
     const world = new World(toySetup());
     world.apply(operate('n1', 'read', undefined, { at: 'n2' }));
     world.advance(3);
@@ -100,13 +100,13 @@ describe('a crash', () => {
     ]);
   });
 
-  test('an answer to a process that is gone reaches nobody', () => {
+  test('drops replies addressed to the old process', () => {
     const world = new World(toySetup());
     world.apply(operate('n1', 'read', undefined, { at: 'n2' }));
     world.advance(3);
     world.apply(crash('n1'));
     world.apply(restart('n1'));
-    // The new process's first request has the number of the old one's.
+    // The new process's first request has the same ID as the old one's.
     world.apply(operate('n1', 'read', undefined, { at: 'n3' }));
     world.advance(23);
     expect(world.operations).toMatchObject([{ class: 'info' }, { class: 'ok', returned: 23 }]);
@@ -123,7 +123,7 @@ describe('a crash', () => {
     expect(plainNotes(world, 'n2')).toEqual(['10 start']);
   });
 
-  test('resets connections where the protocol has them: at the crash, and for whoever still sends', () => {
+  test('resets connections, at the crash and for later senders, if the protocol has them', () => {
     const world = new World(toySetup({ connections: true }));
     world.apply(crash('n2'));
     world.advance(50);
@@ -138,7 +138,7 @@ describe('a crash', () => {
     ]);
   });
 
-  test('a reset is sent by the network, not by the node, whose own count of messages stays', () => {
+  test('sends resets from the network, without changing the node’s message count', () => {
     const world = new World(toySetup({ connections: true }));
     world.apply(crash('n2'));
     world.apply(operate('n1', 'write', 'red'));
@@ -155,7 +155,7 @@ describe('a crash of the server alone', () => {
     only: 'server',
   });
 
-  test('leaves the client its connections to others, and its time runs on', () => {
+  test('leaves the client’s other connections and timers running', () => {
     const world = new World(toySetup({ beatMs: 90 }));
     world.apply(operate('n1', 'read', undefined, { at: 'n2' }));
     world.apply(operate('n1', 'delete', undefined, { at: 'n2' }));
@@ -165,11 +165,11 @@ describe('a crash of the server alone', () => {
       { class: 'ok', returned: 20 },
       { class: 'info', error: 'timed out', returned: TOY_TIMEOUT_MS },
     ]);
-    // The replica's own timers are over.
+    // The replica's timers have been cancelled.
     expect(plainNotes(world, 'n1')).toEqual(['0 start']);
   });
 
-  test('is told to the client, for each request that nobody takes', () => {
+  test('is reported to the client for each refused request', () => {
     const world = new World(toySetup());
     world.apply(kill('n1'));
     world.advance(5);
@@ -182,7 +182,7 @@ describe('a crash of the server alone', () => {
     ]);
   });
 
-  test('and its restart leave the client as it was: answers to what it had asked reach it', () => {
+  test('and a restart leave the client unchanged, so it still gets its replies', () => {
     const world = new World(toySetup());
     world.apply(operate('n1', 'write', 'red'));
     world.apply(operate('n1', 'read', undefined, { at: 'n2' }));
@@ -200,7 +200,7 @@ describe('a crash of the server alone', () => {
     expect(world.node('n1')).toMatchObject({ incarnation: 3, up: true, replica: { value: 'red' } });
   });
 
-  test('can be followed by one of the whole node, which ends the client', () => {
+  test('can be followed by a crash of the whole node, which ends the client', () => {
     const world = new World(toySetup());
     world.apply(operate('n1', 'write', 'red'));
     world.apply(operate('n1', 'read', undefined, { at: 'n2' }));
@@ -218,7 +218,7 @@ describe('a crash of the server alone', () => {
     expect(world.node('n1')).toMatchObject({ replica: { value: 'red' } });
   });
 
-  test('of a frozen node wakes the client, which takes what has waited for it', () => {
+  test('on a paused node resumes the client, which processes its backlog', () => {
     const world = new World(toySetup());
     world.apply(operate('n1', 'read', undefined, { at: 'n2' }));
     world.apply(pause('n1'));
@@ -232,11 +232,11 @@ describe('a crash of the server alone', () => {
       { class: 'fail', error: 'nobody listens', invoked: 30 },
     ]);
     world.apply(restart('n1'));
-    // The words of n2 to the server are lost with it.
+    // n2's message to the server is lost with it.
     expect(plainNotes(world, 'n1')).toEqual(['30 start']);
   });
 
-  test('loses the disk with the server where it says so, also when that was down already', () => {
+  test('can lose the disk, even if the server was already down', () => {
     const world = new World(toySetup());
     world.apply(operate('n1', 'write', 'red'));
     world.apply(kill('n1', 'lost'));
@@ -249,7 +249,7 @@ describe('a crash of the server alone', () => {
     expect(world.node('n1')).toMatchObject({ replica: { value: '' } });
   });
 
-  test('ends a client that knows nothing else', () => {
+  test('also ends a client that does not outlive its server', () => {
     const setup = toySetup();
     const world = new World({ ...setup, driver: { ...setup.driver, outlivesServer: false } });
     world.apply(operate('n1', 'read', undefined, { at: 'n2' }));
@@ -263,7 +263,7 @@ describe('a crash of the server alone', () => {
 });
 
 describe('a pause', () => {
-  test('freezes the node; afterwards it takes what arrived meanwhile in its order, and clients’ requests last', () => {
+  test('freezes the node, which then processes its backlog in order, with client requests last', () => {
     const world = new World(toySetup({ beatMs: 30 }));
     world.apply(pause('n2'));
     world.apply(operate('n1', 'write', 'red'));
@@ -281,7 +281,7 @@ describe('a pause', () => {
     expect(world.operations[1]).toMatchObject({ invoked: 35, returned: 35 });
   });
 
-  test('a timer that went off during the pause does nothing when what arrived before it replaces it', () => {
+  test('discards a timer that fired meanwhile, if an earlier queued input resets it', () => {
     const world = new World(toySetup({ nodes: 2, idleMs: 40 }));
     world.apply(pause('n2'));
     world.advance(20);
@@ -292,7 +292,7 @@ describe('a pause', () => {
     expect(plainNotes(world, 'n2')).toEqual(['0 start', '50 n1: value 0red', '90 timer idle']);
   });
 
-  test('an answer that waited ends the operation, although its time ran out during the pause', () => {
+  test('lets a queued reply complete an operation whose timeout passed meanwhile', () => {
     const world = new World(toySetup());
     world.apply(operate('n1', 'read', undefined, { at: 'n2' }));
     world.advance(1);
@@ -302,7 +302,7 @@ describe('a pause', () => {
     expect(world.operations).toMatchObject([{ class: 'ok', returned: 2 * TOY_TIMEOUT_MS }]);
   });
 
-  test('a node that crashes while it is paused loses what waited, and refuses the operations among it', () => {
+  test('a node that crashes while paused loses its backlog, and refuses the operations in it', () => {
     const world = new World(toySetup());
     world.apply(pause('n2'));
     world.apply(operate('n1', 'write', 'red'));
@@ -315,7 +315,7 @@ describe('a pause', () => {
     expect(world.node('n2').paused).toBe(false);
   });
 
-  test('a paused node holds back 10,000 messages and loses the rest', () => {
+  test('a paused node queues 10,000 messages and drops the rest', () => {
     const world = new World(toySetup({ nodes: 2 }));
     world.apply(pause('n2'));
     for (let i = 0; i < 10_010; i++) world.apply(operate('n1', 'write', 'red'));
@@ -334,7 +334,7 @@ describe('a pause', () => {
 });
 
 describe('a clock', () => {
-  test('shows true time plus its skew to its node, and to nobody else', () => {
+  test('shows true time plus its skew, only to its own node', () => {
     const world = new World(toySetup({ nodes: 2, beatMs: 50 }));
     world.apply({ kind: 'skew', node: 'n2', offset: -1000 });
     world.advance(60);
@@ -342,7 +342,7 @@ describe('a clock', () => {
     expect(plainNotes(world, 'n1')).toEqual(['0 start', '50 timer beat', '60 n2: hello 1']);
   });
 
-  test('stays as it is through a restart, and goes on when it is set right', () => {
+  test('keeps its skew through a restart, and can be corrected', () => {
     const world = new World(toySetup({ nodes: 2 }));
     world.apply({ kind: 'skew', node: 'n2', offset: 300 });
     world.advance(10);

@@ -11,7 +11,7 @@ function network(channel: 'stream' | 'datagram', delay = 10, jitter = 20): Netwo
   return new Network(['n1', 'n2', 'n3'], {}, { delay, jitter }, channel, 99);
 }
 
-/** When 10,000 messages from n1 to n2, one sent each millisecond, arrive. */
+/** The arrival times of 10,000 messages from n1 to n2, sent one per millisecond. */
 function arrivals(net: Network, count = 10_000): (number | string)[] {
   return Array.from({ length: count }, (_, now) => {
     const fate = net.send(0, 1, now + 1, 'replicas', now);
@@ -47,14 +47,14 @@ describe('order', () => {
   });
 });
 
-describe('chance', () => {
+describe('randomness', () => {
   test('jitter is spread evenly', () => {
     const counts = new Array<number>(21).fill(0);
     arrivals(network('datagram'), 21_000).forEach((at, sent) => {
       const extra = Number(at) - sent - 10;
       counts[extra] = (counts[extra] ?? 0) + 1;
     });
-    // 1000 expected of each with a standard deviation of 31: five of them either way.
+    // Each count has mean 1000 and standard deviation 31. Allow five deviations.
     expect(Math.min(...counts)).toBeGreaterThan(845);
     expect(Math.max(...counts)).toBeLessThan(1155);
   });
@@ -85,7 +85,7 @@ describe('chance', () => {
     expect(world.counts).toMatchObject({ sent: 2, delivered: 2 });
   });
 
-  test.each([50_000, 500_000])('%i in a million messages are doubled', (duplication) => {
+  test.each([50_000, 500_000])('%i in a million messages are duplicated', (duplication) => {
     const net = network('datagram');
     net.apply({ kind: 'link', from: n1, to: n2, oneWay: true, duplication }, 0, () => null);
     let doubled = 0;
@@ -95,7 +95,7 @@ describe('chance', () => {
     expect(Math.abs(doubled - expected)).toBeLessThan(5 * Math.sqrt(expected));
   });
 
-  test('what becomes of a message depends on sender, receiver and number alone', () => {
+  test('a message’s fate depends only on its sender, receiver and number', () => {
     const busy = network('datagram');
     const idle = network('datagram');
     for (let number = 1; number < 500; number++) busy.send(2, 0, number, 'replicas', number);

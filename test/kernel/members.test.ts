@@ -17,8 +17,8 @@ const script = (changes: object): Script =>
     }),
   );
 
-describe('members that come and go', () => {
-  test('a spare machine counts to no quorum until it has joined', () => {
+describe('membership changes', () => {
+  test('a spare does not count towards the quorum until it has joined', () => {
     const before = assess(runScript(script({ until: 8000 })));
     expect(before.sides[0]?.text).toContain('3 of 3');
     const after = runScript(script({ steps: [{ at: 10_000, do: 'join', node: 'n4' }] }));
@@ -27,7 +27,7 @@ describe('members that come and go', () => {
     expect(after.world.view('n4').role).toBe('follower');
   });
 
-  test('a region server that was started in HBase is unloaded by the master before it stops', () => {
+  test('HBase adds a region server, and moves the regions off one before it stops', () => {
     const steps = [
       { at: 10_000, do: 'join', node: 'n4' },
       { at: 40_000, do: 'leave', node: 'n3' },
@@ -41,7 +41,7 @@ describe('members that come and go', () => {
     expect(world.view('n4').role).toBe('follower');
   });
 
-  test('the tool runs at the first member that the script has up, and not at the node that is to leave', () => {
+  test('the admin tool runs at the first live member, other than the node that is leaving', () => {
     const steps = [
       { at: 1, do: 'crash', node: 'n2' },
       { at: 10_000, do: 'leave', node: 'n1' },
@@ -59,7 +59,7 @@ describe('members that come and go', () => {
     [{ system: 'last-write-wins' }, 'spares: last-write-wins does not support membership changes here'],
     [{ steps: [{ at: 1, do: 'join', node: 'n9' }] }, 'steps[0].node: there is no node n9'],
     [{ steps: [{ at: 1, do: 'join', node: 'n4', via: 'n9' }] }, 'steps[0].via: there is no node n9'],
-  ])('%o is refused by name', (changes, message) => {
+  ])('%o is rejected, naming the field', (changes, message) => {
     expect(() => compileScript(script(changes))).toThrow(message);
   });
 });

@@ -9,7 +9,7 @@ import { createChance, liveThrough, setupOfSystem } from '../support/runs.ts';
 import { sweepSeeds } from '../support/sweep.ts';
 import { cut, operate, toySetup } from '../support/toy.ts';
 
-/** A node as a browser is given it: what the world has of it and of nothing else. */
+/** A node's state as it is sent to a browser. */
 function packed(world: World, node: string): SeatMirror {
   const operations = world.operations.filter((operation) => operation.node === node);
   const counts = { events: 0, sent: 0, delivered: 0, lost: { cut: 0, loss: 0, down: 0, overflow: 0 } };
@@ -22,7 +22,7 @@ function mirrorOf(world: World, node: string): Mirror {
   return new Mirror(world.setup, unpackMirror(world.setup, arrived));
 }
 
-/** Keeps a mirror of every node over the wire, and compares it after every single input. */
+/** Mirrors every node through the wire format, and compares it after every input. */
 function follow(world: World): { mirrors: Map<string, Mirror>; check: () => void; compared: () => number } {
   const mirrors = new Map(world.setup.nodes.map((node) => [node, mirrorOf(world, node)]));
   let touched: string | null = null;
@@ -58,7 +58,7 @@ describe.each(setups)("a student's mirror of a node: %s", { timeout: 30_000 }, (
       const world = new World({ ...setup, seed });
       const followed = follow(world);
       const chance = createChance(seed);
-      // A system that says nothing unless it is asked lives longer, for as much to happen.
+      // A system without background traffic needs a longer run to get as many inputs.
       for (let until = 12_000; until <= 48_000 && followed.compared() <= 200; until += 12_000) {
         liveThrough(world, until, chance);
         followed.check();
@@ -67,7 +67,7 @@ describe.each(setups)("a student's mirror of a node: %s", { timeout: 30_000 }, (
     }
   });
 
-  test('taken over in the middle of a run it goes on the same, with its open operations', () => {
+  test('created in mid-run stays in step, with its pending operations', () => {
     const world = new World(setup);
     liveThrough(world, 4000, createChance(9));
     const followed = follow(world);
@@ -79,7 +79,7 @@ describe.each(setups)("a student's mirror of a node: %s", { timeout: 30_000 }, (
     }
   });
 
-  test('saved and made again it goes on the same', () => {
+  test('stays in step when it is saved and restored', () => {
     const world = new World(setup);
     const mirrors = new Map(world.setup.nodes.map((node) => [node, mirrorOf(world, node)]));
     world.onInput = (node, input) => {
@@ -113,17 +113,17 @@ describe('what a mirror shows', () => {
   });
 });
 
-/** Every heartbeat or tick of everybody is news: a few digits for each node of the class. */
+/** These systems gossip, so each node stores a few digits for every other node. */
 const GOSSIPING = ['cassandra', 'riak'];
-/** Nodes that keep little of each other to begin with; HBase's first three keep ZooKeeper's log besides. */
+/** These systems store little about each peer. HBase's first three nodes also hold ZooKeeper's log. */
 const SMALL: Readonly<Record<string, number>> = { etcd: 1100, zookeeper: 1000, hbase: 5000 };
-/** Who knows of at most 49 others, but of each its whole standing, however large the class. */
+/** A MongoDB node stores the full status of at most 49 other members, however large the class. */
 const MEMBERS_ONLY: Readonly<Record<string, number>> = { mongodb: 50 * 300, ...SMALL };
 
 describe.each(SYSTEMS.map((system) => [system.id, system] as const))(
-  'a seat of %s on the wire',
+  'a node of %s on the wire',
   (_, system) => {
-    test('does not grow with what a large class has not done yet', () => {
+    test('stays small in a large idle class', () => {
       const world = new World(setupOfSystem(system, 60, 5));
       world.advance(20_000);
       const size = (values: readonly unknown[]) => JSON.stringify(values).length;

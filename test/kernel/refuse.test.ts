@@ -85,7 +85,7 @@ const accepted: readonly ClusterCommand[] = [
   { kind: 'move', node: 'n3', group: 'west' },
 ];
 
-describe('commands that cannot be carried out', () => {
+describe('invalid commands', () => {
   test.each(refused)('%j', (command, reason) => {
     const made = world();
     const before = made.digest();
@@ -94,7 +94,7 @@ describe('commands that cannot be carried out', () => {
     expect(made.digest()).toBe(before);
   });
 
-  test('every kind of command is refused somewhere above', () => {
+  test('the cases above cover every kind of command', () => {
     const kinds = new Set(refused.map(([command]) => command.kind));
     expect(
       ClusterCommand.options.map(({ entries }) => entries.kind.literal).filter((kind) => !kinds.has(kind)),
@@ -102,7 +102,7 @@ describe('commands that cannot be carried out', () => {
   });
 });
 
-describe('commands that can', () => {
+describe('valid commands', () => {
   test.each(accepted)('%j', (command) => {
     expect(v.is(ClusterCommand, command)).toBe(true);
     const made = world();
@@ -111,7 +111,7 @@ describe('commands that can', () => {
     made.advance(1000);
   });
 
-  test('undo, while the fault stands and not after it was healed', () => {
+  test('undo is valid only while the fault is active', () => {
     const made = world();
     made.apply(cut(['n1'], ['n2']));
     expect(made.refuse({ kind: 'undo', fault: 1 })).toBeNull();
@@ -120,7 +120,7 @@ describe('commands that can', () => {
   });
 });
 
-describe('the schema of commands', () => {
+describe('the command schema', () => {
   const wrong: readonly unknown[] = [
     null,
     { kind: 'explode' },
@@ -141,7 +141,7 @@ describe('the schema of commands', () => {
     { kind: 'group', name: '<img>', nodes: [] },
   ];
 
-  test.each(wrong)('%j is none', (command) => {
+  test.each(wrong)('rejects %j', (command) => {
     expect(v.is(ClusterCommand, command)).toBe(false);
   });
 });

@@ -18,10 +18,10 @@ test.each([
   ['a big number', first, 123_456_789_012, 'a1703e71b5a24090319acd6c5d311e22'],
   ['a big negative number', first, -2_147_483_649, 'fbe3db1a506f84e301956e6cfb8f82f4'],
   ['a fraction', first, 1.5, '53d9e547c4cebb3fef2b2178388cb5c7'],
-])('%s has the hash that Erlang’s own term_to_binary leads to', (_, parent, value, hash) => {
+])('%s has the hash that Erlang’s term_to_binary gives', (_, parent, value, hash) => {
   expect(revisionHash(parent, value, false)).toBe(hash);
 });
 
-test('a deleted document has the hash that every CouchDB gives it', () => {
+test('a deleted document has the same hash as in CouchDB', () => {
   expect(revisionHash(first, null, true)).toBe('eec205a9d413992850a6e32678485900');
 });

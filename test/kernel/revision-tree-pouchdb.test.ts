@@ -3,10 +3,10 @@ import { collectConflicts, merge as mergeIntoPouch, winningRev } from 'pouchdb-m
 import { expect, test } from 'vitest';
 import { conflictsOf, edit, graft, revisionOf, winnerOf } from '../../shared/data/revision-tree.ts';
 
-/** CouchDB's revs_limit, which both keep. */
+/** CouchDB's revs_limit, which both trees use. */
 const REVISIONS_MAX = 1000;
 
-/** A leaf as PouchDB takes it from a replication: the path from its oldest revision on. */
+/** A leaf in PouchDB's replication format: its path from the oldest revision. */
 function pathOf({ generation, path, deleted }) {
   const ids = path.reduce((child, hash, index) => {
     const options = index === 0 ? { status: 'available', deleted } : { status: 'missing' };
@@ -15,7 +15,7 @@ function pathOf({ generation, path, deleted }) {
   return { pos: generation - path.length + 1, ids };
 }
 
-/** A copy of a document, kept by our tree and by PouchDB's at once. */
+/** One replica of a document, held in both our tree and PouchDB's. */
 class Copy {
   ours = [];
   pouch = [];
@@ -35,14 +35,14 @@ class Copy {
 
 const step = fc.record({
   at: fc.nat(2),
-  /** Another copy: everything that it has is replicated from there. */
+  /** If set, the replica to replicate everything from. */
   from: fc.option(fc.nat(2), { freq: 3 }),
   leaf: fc.nat(20),
   value: fc.constantFrom('a', 'b', 'c'),
   deleted: fc.boolean(),
 });
 
-test('copies that are edited and replicated show the winner and the conflicts that PouchDB shows', () => {
+test('edited and replicated copies have the same winner and conflicts as in PouchDB', () => {
   fc.assert(
     fc.property(fc.array(step, { minLength: 5, maxLength: 40 }), (steps) => {
       const copies = [new Copy(), new Copy(), new Copy()];
@@ -62,11 +62,11 @@ test('copies that are edited and replicated show the winner and the conflicts th
 });
 
 const branch = fc.record({
-  /** Any revision, not only a leaf: replication brings edits of what has been edited here since. */
+  /** Any revision, not only a leaf: a replicated edit may branch from one that has since been edited here. */
   parent: fc.nat(30),
   hash: fc.stringMatching(/^[0-9a-f]{8}$/),
   deleted: fc.boolean(),
-  /** When it arrives. */
+  /** Its position in the arrival order. */
   order: fc.nat(1000),
 });
 
@@ -77,7 +77,7 @@ test('any tree shows the same winner and conflicts, in whatever order its branch
       (branches) => {
         const leaves = [];
         for (const { parent, hash, deleted, order } of branches) {
-          // Now and then the parent is none: two copies created the document.
+          // Sometimes there is no parent, as when two replicas create the document.
           const before = leaves[parent % (leaves.length + 1)]?.leaf ?? { generation: 0, path: [] };
           const leaf = {
             generation: before.generation + 1,

@@ -11,7 +11,7 @@ import {
 
 type Tree = Revisions<string>;
 
-/** Three copies that are edited at any of their leaves and now and then exchange what they have. */
+/** Three replicas that are edited at random leaves, and sometimes merge. */
 function copies(seed: number): [Tree, Tree, Tree] {
   const trees: [Tree, Tree, Tree] = [[], [], []];
   for (let i = 0; i < 30; i++) {
@@ -32,8 +32,8 @@ function copies(seed: number): [Tree, Tree, Tree] {
 
 const seeds = Array.from({ length: 300 }, (_, i) => i + 1);
 
-describe('trees of revisions', () => {
-  test('merge in any order, as often as one likes, to the same', () => {
+describe('revision trees', () => {
+  test('merge is commutative, associative and idempotent', () => {
     for (const seed of seeds) {
       const [a, b, c] = copies(seed);
       expect(merge(a, b)).toEqual(merge(b, a));
@@ -42,7 +42,7 @@ describe('trees of revisions', () => {
     }
   });
 
-  test('show a live leaf before a deleted one, the longer history before the shorter, then the higher hash', () => {
+  test('the winner is a live leaf, then the higher generation, then the higher hash', () => {
     const first = edit([], null, 'tea', false)?.document ?? [];
     const base = revisionOf(first[0] ?? { generation: 0, path: [], deleted: false, value: '' });
     const branch = (...values: (string | null)[]): Tree =>
@@ -58,7 +58,7 @@ describe('trees of revisions', () => {
     expect(conflictsOf(merge(branch('a', null), branch('x')))).toHaveLength(0);
   });
 
-  test('an edit names a leaf; without one there must be nothing, or nothing but tombstones', () => {
+  test('an edit must name a leaf, unless the document is absent or deleted', () => {
     const first = edit([], null, 'tea', false);
     const revision = revisionOf(first?.leaf ?? { generation: 0, path: [], deleted: false, value: '' });
     const second = edit(first?.document ?? [], revision, 'milk', false);

@@ -2,14 +2,14 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { pairsOfShape, refuseShape, type ShapeName } from '../../shared/sim/shapes.ts';
 
-/** Whom each node still hears, itself among them, as sorted lists. */
+/** For each node, the sorted list of nodes that it can hear, including itself. */
 function heard(shape: ShapeName, count: number, sides = 3): number[][] {
   const cut = new Set(pairsOfShape(shape, count, sides).map(([from, to]) => `${from}>${to}`));
   const all = Array.from({ length: count }, (_, node) => node);
   return all.map((to) => all.filter((from) => !cut.has(`${from}>${to}`)));
 }
 
-/** Nodes that can reach each other, directly or through others, as sorted lists. */
+/** The connected components, as sorted lists. */
 function sidesOf(hears: readonly number[][]): number[][] {
   const left = new Set(hears.keys());
   const sides: number[][] = [];
@@ -27,7 +27,7 @@ const majority = (count: number): number => Math.floor(count / 2) + 1;
 
 describe('shapes', () => {
   test.each(['halves', 'minority', 'sides', 'bridge', 'star', 'ring'] as const)(
-    'in a %s who hears whom is mutual',
+    'in a %s, reachability is symmetric',
     (shape) => {
       fc.assert(
         fc.property(counts(4), (count) => {
@@ -48,7 +48,7 @@ describe('shapes', () => {
     );
   });
 
-  test('a minority is the largest there is, and the rest a majority', () => {
+  test('a minority is as large as possible, and the rest are a majority', () => {
     fc.assert(
       fc.property(counts(3), (count) => {
         const [small, large] = sidesOf(heard('minority', count)).map((side) => side.length);
@@ -59,7 +59,7 @@ describe('shapes', () => {
     );
   });
 
-  test('as many sides as asked, of equal size or nearly', () => {
+  test('there are as many sides as requested, of nearly equal size', () => {
     fc.assert(
       fc.property(fc.integer({ min: 2, max: 9 }), counts(9), (sides, count) => {
         const sizes = sidesOf(heard('sides', count, sides)).map((side) => side.length);
@@ -69,7 +69,7 @@ describe('shapes', () => {
     );
   });
 
-  test('over a bridge the halves hear one node in common and nobody of each other', () => {
+  test('in a bridge, the halves reach one common node but not each other', () => {
     fc.assert(
       fc.property(counts(3), (count) => {
         const hears = heard('bridge', count);
@@ -82,7 +82,7 @@ describe('shapes', () => {
     );
   });
 
-  test('in a star all hear the hub and themselves only', () => {
+  test('in a star, every other node reaches only the hub', () => {
     fc.assert(
       fc.property(counts(3), (count) => {
         const [hub, ...others] = heard('star', count);
@@ -92,7 +92,7 @@ describe('shapes', () => {
     );
   });
 
-  test('in a ring every node hears a majority, and no two the same one', () => {
+  test('in a ring, every node reaches a different majority', () => {
     fc.assert(
       fc.property(counts(4), (count) => {
         const hears = heard('ring', count);

@@ -11,7 +11,7 @@ import { describeClock, type VectorClock } from '../../shared/data/vector-clock.
 
 const actors = ['r1', 'r2', 'r3'];
 
-/** Three servers: one takes a write of a client that has seen some server's copy, or learns another's copy. */
+/** Random events at three servers: a write with some server's context, or a merge from another server. */
 const events = fc.array(
   fc.record({ at: fc.nat({ max: 2 }), from: fc.nat({ max: 2 }), merges: fc.boolean() }),
   { maxLength: 16 },
@@ -43,13 +43,13 @@ function takeTurns(rules: SiblingRules, rounds: number): Siblings<string> {
 }
 
 describe('siblings', () => {
-  test('[DV1] clients that take turns without reading: with dots two siblings, without dots more every round', () => {
+  test('[DV1] clients that alternate without reading leave two siblings with dots, and ever more without', () => {
     expect(valuesOf(takeTurns(dotted, 10))).toEqual(['P10', 'Q10']);
     expect(takeTurns(undotted, 10).values.length).toBe(20);
     expect(takeTurns(undotted, 5).values.length).toBe(10);
   });
 
-  test('[DV2] copies with dots merge in any order, grouping and number to the same', () => {
+  test('[DV2] with dots, merge is commutative, associative and idempotent', () => {
     fc.assert(
       fc.property(events, (happened) => {
         const [a, b, c] = play(dotted, happened);
@@ -63,7 +63,7 @@ describe('siblings', () => {
   test.each([
     ['with dots', dotted],
     ['without', undotted],
-  ] as const)('[DV3] a write that has seen all leaves one value: %s', (_, rules) => {
+  ] as const)('[DV3] a write with the full context leaves one value: %s', (_, rules) => {
     fc.assert(
       fc.property(events, (happened) => {
         const [a, b, c] = play(rules, happened);
@@ -73,7 +73,7 @@ describe('siblings', () => {
     );
   });
 
-  test('a context that is a little old still removes what its client has seen', () => {
+  test('a stale context still replaces the values that its client saw', () => {
     const first = dotted.put<string>(NO_SIBLINGS, {}, 'old', 'r1');
     const second = dotted.put(first, {}, 'unseen', 'r1');
     expect(valuesOf(dotted.put(second, first.seen, 'new', 'r1'))).toEqual(['unseen', 'new']);

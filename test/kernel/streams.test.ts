@@ -4,7 +4,7 @@ import type { TimelineEvent } from '../../shared/sim/timeline.ts';
 import { World } from '../../shared/sim/world.ts';
 import { cut, notesOf, operate, toySetup } from '../support/toy.ts';
 
-/** What n2 has heard, without its draws: `225 n1: value 0red`. */
+/** The messages that a node has received, without random draws: `225 n1: value 0red`. */
 function heard(world: World, node = 'n2'): string[] {
   return notesOf(world, node)
     .filter((note) => !/start|timer/.test(note))
@@ -13,14 +13,14 @@ function heard(world: World, node = 'n2'): string[] {
 
 const both = (): World => new World(toySetup({ nodes: 2, lanes: 1 }));
 
-/** Two nodes whose protocol says more about their connection. */
+/** Two nodes with extra connection rules. */
 function bothWith(more: object): World {
   const setup = toySetup({ nodes: 2, lanes: 1 });
   const streams = { lanes: 1, lane: () => 0, ...more };
   return new World({ ...setup, protocol: { ...setup.protocol, streams } });
 }
 
-/** With a connection each way, of which the operating system gives up those that are silent. */
+/** Two nodes with one connection per direction, which the operating system times out. */
 const ruled = (): World => bothWith({ rule: () => ({ oneWay: true, silentFor: 3000, opensWithin: 2000 }) });
 
 function watch(world: World): string[] {
@@ -32,7 +32,7 @@ function watch(world: World): string[] {
 }
 
 describe('a stream between two replicas', () => {
-  test('keeps what is sent into a cut, and delivers it in order at the first attempt after the heal', () => {
+  test('queues messages during a cut, and delivers them in order at the first retransmission after the heal', () => {
     const world = both();
     const seen = watch(world);
     world.apply(cut(['n1'], ['n2']));
@@ -47,7 +47,7 @@ describe('a stream between two replicas', () => {
     ]);
     world.apply({ kind: 'heal', between: null });
     world.advance(4000);
-    // Attempts after 210, 420, 840, 1680 and 3360 ms.
+    // Retransmissions are at 210, 420, 840, 1680 and 3360 ms.
     expect(heard(world)).toEqual(['3370 n1: value 0red', '3370 n1: value 0green']);
     expect(seen).toEqual([
       '0 sent',
@@ -61,7 +61,7 @@ describe('a stream between two replicas', () => {
     ]);
   });
 
-  test('notices a cut without a message where programs write to idle connections, too', () => {
+  test('with keepalives starts backing off during a cut even while idle', () => {
     const world = bothWith({ beat: () => ({ first: 100, every: 1000 }) });
     world.advance(200);
     world.apply(cut(['n1'], ['n2']));
@@ -69,7 +69,7 @@ describe('a stream between two replicas', () => {
     world.apply({ kind: 'heal', between: null });
     world.apply(operate('n1', 'write', 'red'));
     world.advance(5000);
-    // The beat at 1100 ms was lost, and is sent anew 210, 420, 840, 1680 and 3360 ms later.
+    // The keepalive at 1100 ms was lost, and is retransmitted 210, 420, 840, 1680 and 3360 ms later.
     expect(heard(world)).toEqual(['4470 n1: value 0red']);
   });
 
@@ -109,7 +109,7 @@ describe('a stream between two replicas', () => {
     expect(world.state.streams.stalled.map(({ from, to }) => [from, to])).toEqual([[1, 0]]);
   });
 
-  test('flows at once where a cut ends before anything was written', () => {
+  test('delivers at once if a cut heals before anything is sent', () => {
     const world = bothWith({ beat: () => ({ first: 1000, every: 1000 }) });
     world.apply(cut(['n1'], ['n2']));
     world.advance(500);
@@ -119,7 +119,7 @@ describe('a stream between two replicas', () => {
     expect(heard(world)).toEqual(['510 n1: value 0red']);
   });
 
-  test('goes on for a moment where only acknowledgements are lost, and then holds back', () => {
+  test('delivers briefly while only acknowledgements are lost, and then queues', () => {
     const world = both();
     world.apply(cut(['n2'], ['n1'], true));
     world.apply(operate('n1', 'write', 'red'));
@@ -133,7 +133,7 @@ describe('a stream between two replicas', () => {
     expect(heard(world)).toEqual(['10 n1: value 0red', '210 n1: value 0green', '430 n1: value 0blue']);
   });
 
-  test('keeps a message that was on its way when the link was cut, and the order', () => {
+  test('retransmits a message that was in flight at the cut, in order', () => {
     const world = both();
     world.apply(operate('n1', 'write', 'red'));
     world.advance(5);
@@ -145,7 +145,7 @@ describe('a stream between two replicas', () => {
     expect(heard(world)).toEqual(['220 n1: value 0red', '220 n1: value 0green']);
   });
 
-  test('keeps what was sent into the cut before a message on its way was found to be lost', () => {
+  test('keeps the order of a message in flight at the cut and one sent just after it', () => {
     const world = both();
     world.apply(operate('n1', 'write', 'red'));
     world.advance(5);
@@ -160,7 +160,7 @@ describe('a stream between two replicas', () => {
     ]);
   });
 
-  test('delivers all that was sent once and in order, whatever its link goes through', () => {
+  test('delivers every message exactly once and in order, under any link faults', () => {
     const nodes = ['n1', 'n2', 'n3'];
     const node = fc.constantFrom(...nodes);
     const links = (from: string) => ({
@@ -204,7 +204,7 @@ describe('a stream between two replicas', () => {
     );
   });
 
-  test('is delayed by a link that loses messages, and loses and doubles none', () => {
+  test('turns packet loss into delay, and never loses or duplicates a message', () => {
     const world = both();
     const quality = { loss: 300_000, duplication: 300_000 };
     world.apply({ kind: 'link', from: { nodes: ['n1'] }, to: { nodes: ['n2'] }, oneWay: false, ...quality });
@@ -218,7 +218,7 @@ describe('a stream between two replicas', () => {
     expect(world.counts.lost.loss).toBe(0);
   });
 
-  test('holds a hundred messages, and of those that repeat each other the last', () => {
+  test('queues 100 messages, and only the latest of those that supersede each other', () => {
     const world = both();
     world.apply(cut(['n1'], ['n2']));
     for (let i = 0; i < 120; i++) world.apply(operate('n1', 'write', `v${i}`));
@@ -235,11 +235,11 @@ describe('a stream between two replicas', () => {
     const talking = new World(toySetup({ nodes: 2, lanes: 1, beatMs: 10 }));
     talking.apply(cut(['n1'], ['n2']));
     talking.advance(200);
-    // The first has left already.
+    // The first has already been sent.
     expect(talking.flights().filter(({ from }) => from === 'n1')).toHaveLength(2);
   });
 
-  test('loses what waits when its node closes it, tells the other end, and the next message opens another', () => {
+  test('when closed loses its queue and notifies the peer, and the next message reconnects', () => {
     const world = both();
     world.apply(cut(['n1'], ['n2']));
     world.apply(operate('n1', 'write', 'red'));
@@ -250,13 +250,13 @@ describe('a stream between two replicas', () => {
     world.advance(400);
     world.apply({ kind: 'heal', between: null });
     world.advance(5000);
-    // A new connection is tried after a second: Linux' first timeout for one that is only being made.
+    // A connection attempt is retried after a second, Linux's initial timeout.
     expect(heard(world)).toContain('1310 n1: value 0green');
     expect(heard(world).join()).not.toContain('red');
     expect(heard(world).some((note) => note.endsWith('n1 closed 0'))).toBe(true);
   });
 
-  test('closed by one end, is told to the other when the next connection stands, before anything else', () => {
+  test('closed by one end notifies the other first thing on the next connection', () => {
     const world = both();
     world.apply(cut(['n1'], ['n2']));
     world.apply(operate('n2', 'write', 'red'));
@@ -265,7 +265,7 @@ describe('a stream between two replicas', () => {
     world.apply({ kind: 'heal', between: null });
     world.apply(operate('n1', 'write', 'green'));
     world.advance(3100);
-    // Its own next attempt would be at 3360.
+    // n2's own next retransmission would be at 3360.
     expect(heard(world)).toEqual([
       expect.stringContaining('asks put red'),
       '3010 n1 closed 0',
@@ -274,7 +274,7 @@ describe('a stream between two replicas', () => {
     expect(world.counts.lost.closed).toBe(1);
   });
 
-  test('closed by both ends, flows again with the first message after the heal', () => {
+  test('closed by both ends reconnects with the first message after the heal', () => {
     const world = both();
     world.apply(cut(['n1'], ['n2']));
     for (const [node, peer] of [
@@ -293,7 +293,7 @@ describe('a stream between two replicas', () => {
     expect(heard(world, 'n1')).toContain('3010 n2: value 0blue');
   });
 
-  test('is given up by its operating system where that has a limit, and so is each attempt to make another', () => {
+  test('with a timeout is closed by the operating system, as is each attempt to reconnect', () => {
     const world = ruled();
     world.apply(cut(['n1'], ['n2']));
     world.apply(operate('n1', 'write', 'red'));
@@ -310,7 +310,7 @@ describe('a stream between two replicas', () => {
     expect(heard(world)).toEqual(['5210 n1: value 0blue']);
   });
 
-  test('brings what has waited too long to a receiver that does not take it any more', () => {
+  test('drops messages that expired while queued', () => {
     const setup = toySetup({ nodes: 2, lanes: 1 });
     const streams = { lanes: 1, lane: () => 0, lifetime: () => 1000 };
     const world = new World({ ...setup, protocol: { ...setup.protocol, streams } });
@@ -324,7 +324,7 @@ describe('a stream between two replicas', () => {
     expect(world.counts.lost.expired).toBe(1);
   });
 
-  test('that carries one way leaves the other as it is when it is closed', () => {
+  test('that is one-way leaves the other direction open when it closes', () => {
     const world = ruled();
     world.apply(cut(['n1'], ['n2']));
     world.apply(operate('n2', 'write', 'red'));
@@ -336,7 +336,7 @@ describe('a stream between two replicas', () => {
     expect(heard(world).join()).not.toContain('closed');
   });
 
-  test('ends with its process: whoever had sent something hears of it after the heal', () => {
+  test('ends with its process, which a sender learns after the heal', () => {
     const world = new World(toySetup({ nodes: 2, lanes: 1, connections: true }));
     world.apply(cut(['n1'], ['n2']));
     world.apply(operate('n1', 'write', 'red'));
@@ -351,7 +351,7 @@ describe('a stream between two replicas', () => {
     expect(world.counts.lost.closed).toBe(1);
   });
 
-  test('stands still apart from the other connections of the same nodes', () => {
+  test('stalls independently of other connections between the same nodes', () => {
     const world = new World(toySetup({ nodes: 2, lanes: 2, beatMs: 1000 }));
     world.advance(990);
     world.apply(cut(['n1'], ['n2']));

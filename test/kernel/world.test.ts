@@ -5,7 +5,7 @@ import type { TimelineEvent } from '../../shared/sim/timeline.ts';
 import { World } from '../../shared/sim/world.ts';
 import { cut, notesOf, operate, toySetup } from '../support/toy.ts';
 
-/** A busy quarter of a minute with every kind of fault. */
+/** A busy script with every kind of fault. */
 const script: readonly (readonly [at: number, command: ClusterCommand])[] = [
   [0, operate('n1', 'write', 'red')],
   [20, cut(['n1'], ['n2', 'n3'])],
@@ -44,7 +44,7 @@ describe('determinism', () => {
     expect(run(new World({ ...setup, seed: 6 })).digest()).not.toBe(run(new World(setup)).digest());
   });
 
-  test('it does not matter in which steps time passes, nor who watches', () => {
+  test('the run does not depend on how time is advanced, or on observers', () => {
     const world = new World(setup);
     const seen: TimelineEvent[] = [];
     world.observe = (event) => seen.push(event);
@@ -69,7 +69,7 @@ describe('determinism', () => {
 });
 
 describe('saving and loading', () => {
-  test('a world saved at any point goes on as if it had not been, also through JSON', () => {
+  test('a world saved at any point resumes identically, also through JSON', () => {
     const whole = run(new World(setup)).digest();
     for (let index = 0; index <= script.length; index++) {
       const world = new World(setup);
@@ -81,7 +81,7 @@ describe('saving and loading', () => {
       const text = JSON.stringify(state);
       expect(run(World.load(setup, state), index).digest()).toBe(whole);
       expect(run(World.load(setup, JSON.parse(text) as typeof state), index).digest()).toBe(whole);
-      // What was saved is not touched by the world that was loaded, nor by the one it came from.
+      // Neither the loaded world nor the original may mutate the saved state.
       run(world, index);
       expect(JSON.stringify(state)).toBe(text);
     }
@@ -96,15 +96,15 @@ describe('saving and loading', () => {
     }
   });
 
-  test('a world is not loaded into another cluster', () => {
+  test('a saved world cannot be loaded into a different cluster', () => {
     const state = new World(toySetup({ nodes: 2 })).save();
     const other = { ...toySetup({ nodes: 2 }), nodes: ['a', 'b'] };
     expect(() => World.load(other, state)).toThrow('n1');
   });
 });
 
-describe('accounts', () => {
-  test('every message sent is delivered, lost with a cause, or still under way', () => {
+describe('the ledger', () => {
+  test('every message sent is delivered, lost with a cause, or still in flight', () => {
     const world = new World(setup);
     const balance = (): void => {
       const { sent, delivered, lost } = world.counts;
@@ -124,7 +124,7 @@ describe('accounts', () => {
     expect([lost.cut, lost.loss, lost.down].every((count) => count > 0)).toBe(true);
   });
 
-  test('what is observed is what is counted', () => {
+  test('the observed events match the counts', () => {
     const world = new World(setup);
     const seen = { sent: 0, delivered: 0, lost: 0 };
     world.observe = ({ kind }) => {
@@ -146,7 +146,7 @@ describe('accounts', () => {
     expect(world.operations[2]).toMatchObject({ returned: 60, error: 'interrupted', result: null });
   });
 
-  test('who said that it leads is written down', () => {
+  test('leadership claims are recorded', () => {
     expect(new World(toySetup()).leaders).toEqual([{ at: 0, node: 'n1', term: 1 }]);
   });
 });
@@ -158,7 +158,7 @@ describe('time', () => {
     expect(() => world.advance(9)).toThrow('time would go back');
   });
 
-  test('must pass: a timer of no length that is set again and again is a fault of the program, not a hang', () => {
+  test('must advance: an endlessly reset zero-length timer throws instead of hanging', () => {
     const setup = toySetup({ nodes: 1 });
     const step = (): Effects<Shape> => ({
       saves: false,
@@ -168,7 +168,7 @@ describe('time', () => {
     expect(() => world.advance(10)).toThrow('more than 100020 events in the instant 0');
   });
 
-  test('things due at the same moment happen in the order in which they were decided', () => {
+  test('events due at the same time run in the order in which they were scheduled', () => {
     const world = new World(toySetup({ nodes: 3, beatMs: 10, delay: 0 }));
     world.advance(10);
     // n2's hello was sent at 10 and arrives at 10: after n3's own timer, which was set at the start.

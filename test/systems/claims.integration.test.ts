@@ -33,7 +33,7 @@ describe.each(WITH_CAS)('on %s %j', (system, knobs) => {
     expect(told(run({ system, knobs, steps, until: 24_000 }))).toEqual(['ok', 'taken by Ada', 'ok']);
   });
 
-  test('whoever loses a race is told that the seat is taken', () => {
+  test('the loser of a race is told that the seat is taken', () => {
     const steps = Array.from({ length: 20 }, (_, i) => [
       reserve(12_000 + 500 * i, `n${1 + (i % 6)}`, `seat${i}`, 'Ada'),
       reserve(12_000 + 500 * i, `n${1 + ((i + 1 + (i % 5)) % 6)}`, `seat${i}`, 'Grace'),

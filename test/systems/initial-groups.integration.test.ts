@@ -9,7 +9,7 @@ import { findWorkload } from '../../shared/workloads/index.ts';
 import type { Workload } from '../../shared/workloads/workload.ts';
 import { sweepRow } from '../support/sweep.ts';
 
-/** The application itself says no: it was served. */
+/** Rejections by the application, which still count as served. */
 const REFUSED = /^(sold out|taken by|held by|insufficient funds)/;
 
 function groupsOf(system: System, workload: Workload, nodes: number, given: object = {}) {
@@ -17,7 +17,10 @@ function groupsOf(system: System, workload: Workload, nodes: number, given: obje
   return initialGroups(system, workload, members, resolveKnobs(system, given, nodes));
 }
 
-/** A class as it opens, with bots, and its groups cut apart: what share of the requests ended ok on each side. */
+/**
+ * Partitions a new class of bots between its initial groups. Returns the share of requests served on each
+ * side.
+ */
 function playCut(system: System, workload: Workload, nodes: number) {
   const groups = groupsOf(system, workload, nodes);
   const [a = [], b = []] = groups;
@@ -44,7 +47,7 @@ function playCut(system: System, workload: Workload, nodes: number) {
   return { served, differ };
 }
 
-describe('a cut between the groups that a class opens with', () => {
+describe('a partition between a class’s initial groups', () => {
   test.each(engine.systems.map((system, row) => ({ id: system.id, system, row })))(
     '$id',
     ({ system, row }) => {
@@ -61,7 +64,7 @@ describe('a cut between the groups that a class opens with', () => {
   );
 });
 
-test('two groups keep a majority, votes and Regions where they show something', () => {
+test('the initial groups split majorities, voters and Regions where that is instructive', () => {
   const [etcd, redis, dynamodb] = ['etcd', 'redis-cluster', 'dynamodb'].map((id) => findSystem(id));
   const workload = findWorkload('cart');
   if (!etcd || !redis || !dynamodb || !workload) throw new Error('a system is missing');

@@ -15,7 +15,7 @@ const ask = (node: string, kind: 'read' | 'lock', key = 'x'): ClusterCommand => 
 });
 
 describe.each(SYSTEMS.map((system) => [system.id, system] as const))('a killed server of %s', (_, system) => {
-  test('leaves no operation without an end, and once it is back its client is served again', () => {
+  test('leaves no operation pending, and its client is served again after a restart', () => {
     const world = new World(setupOfSystem(system, 5, 3));
     const kind = system.kinds.includes('read') ? 'read' : 'lock';
     const askAll = () => {
@@ -45,7 +45,7 @@ describe('etcd', () => {
     return cluster;
   }
 
-  test('a write at a killed server is done once that is back, in time for the client', () => {
+  test('a write to a killed server succeeds if it restarts before the deadline', () => {
     const cluster = start();
     const write = cluster.write('n3', 'x', 'red');
     cluster.wait(6000);
@@ -56,14 +56,14 @@ describe('etcd', () => {
     expect(cluster.held('n1', 'x')).toBe('red');
   });
 
-  test('it has certainly not been done where nobody listened until the deadline', () => {
+  test('a write fails definitely if the server stays down until the deadline', () => {
     const cluster = start();
     const write = cluster.write('n3', 'x', 'red');
     cluster.wait(10_000);
     expect(write).toMatchObject({ class: 'fail', error: 'context deadline exceeded' });
   });
 
-  test('a watch goes on where it was, and misses nothing that came in between', () => {
+  test('a watch resumes after the restart, and misses no event', () => {
     const cluster = new EtcdCluster(3, 1, { deadlineMs: 60_000 });
     cluster.elect();
     const watch = cluster.request('n3', { kind: 'watch', key: 'x' });
@@ -78,7 +78,7 @@ describe('etcd', () => {
   });
 });
 
-test('a ZooKeeper client whose server is killed goes to another one, with its session and its ephemeral znodes', () => {
+test('a ZooKeeper client whose server is killed fails over, keeping its session and ephemeral znodes', () => {
   const cluster = new ZooKeeperCluster(3);
   cluster.elect();
   cluster.request('n1', { kind: 'create', key: 'here', value: 'yes', options: { ephemeral: true } });
@@ -87,13 +87,13 @@ test('a ZooKeeper client whose server is killed goes to another one, with its se
   expect(cluster.write('n1', 'colour', 'red').class).toBe('ok');
   cluster.pass(60_000);
   expect(cluster.read('n2', 'here').result?.value).toBe('yes');
-  // It stays there, also when the server of its own node dies once more.
+  // It stays connected there, even if its local server dies again.
   cluster.world.apply(restart('n1'));
   cluster.pass(5000);
   cluster.world.apply(kill('n1'));
   cluster.pass(100);
   expect(cluster.write('n1', 'colour', 'blue').class).toBe('ok');
-  // With the whole machine the session ends.
+  // A crash of the whole machine ends the session.
   cluster.world.apply({ kind: 'crash', node: 'n1', disk: 'kept' });
   cluster.pass(60_000);
   expect(cluster.read('n2', 'here').result?.value).toBeNull();

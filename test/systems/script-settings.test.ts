@@ -11,7 +11,9 @@ type Case = {
   readonly value: number;
   readonly steps: readonly object[];
   readonly knobs?: object;
-  /** How long the operation took with the default and with `value`; or whether `value` has more messages sent. */
+  /**
+   * The operation's latency with the default and with `value`, or the effect of `value` on the message count.
+   */
   readonly expected: readonly [number, number] | 'more messages' | 'fewer messages';
 };
 
@@ -23,7 +25,7 @@ const bothAtLostHub: Case = {
   expected: 'more messages',
 };
 
-/** Settings that no form shows, each played where it makes a difference. */
+/** The settings that no form shows, each in a scenario where it matters. */
 const CASES: Readonly<Record<string, Case>> = {
   'cassandra writeTimeout': { value: 500, steps: [alone, { ...write, ...quorum }], expected: [2000, 500] },
   'cassandra counterTimeout': {
@@ -90,7 +92,7 @@ test.each(Object.entries(CASES))('a script may set %s', (name, { value, steps, k
   else expect([usual.took, other.took]).toEqual(expected);
 });
 
-test('every setting that forms leave out is played here', () => {
+test('the cases cover every script-only setting', () => {
   const left = SYSTEMS.flatMap(({ id, knobs }) =>
     knobs.filter(({ forScripts }) => forScripts === true).map(({ name }) => `${id} ${name}`),
   );

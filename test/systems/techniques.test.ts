@@ -4,7 +4,7 @@ import { parseScript } from '../../shared/simulate/script.ts';
 import type { OperationRecord, Options } from '../../shared/sim/operation.ts';
 import { MongoCluster } from './mongodb/mongodb-cluster.ts';
 
-/** A run of five nodes, told as a script without its outer parts. */
+/** Runs a partial script on five nodes. */
 function run(script: Readonly<Record<string, unknown>>): readonly OperationRecord[] {
   return runScript(parseScript(JSON.stringify({ seed: 7, nodes: 5, until: 30_000, ...script }))).world
     .operations;
@@ -16,7 +16,10 @@ const SIDES = [
 ];
 
 describe('causal consistency with tokens', () => {
-  /** At n2 somebody reads the answer at the primary, and the question at n3, which has heard of neither. */
+  /**
+   * A client at n2 reads the answer from the primary, then the question from n3, which has replicated
+   * neither.
+   */
   function readAnswerThenQuestion(session: Options): unknown[] {
     const cluster = new MongoCluster(3, 12, { chaining: false });
     cluster.world.apply({
@@ -41,12 +44,12 @@ describe('causal consistency with tokens', () => {
     return questions.map(({ result, error }) => result?.value ?? error);
   }
 
-  test('whoever has seen the answer does not miss the question: a member that is behind makes them wait', () => {
+  test('a client that has read the answer never misses the question, because a lagging member makes it wait', () => {
     const seen = new Set(readAnswerThenQuestion({ session: 'causal' }));
     expect(seen).toEqual(new Set(['who is there?', 'operation exceeded time limit']));
   });
 
-  test('without the token there is an answer to nothing', () => {
+  test('without the token, it can read the answer but not the question', () => {
     expect(new Set(readAnswerThenQuestion({}))).toEqual(new Set(['who is there?', null]));
   });
 });
@@ -69,11 +72,11 @@ describe('a transactional outbox', () => {
   const counted = (system: string, knobs: object = {}): unknown =>
     run({ system, knobs, workload: 'feed', steps }).at(-1)?.result?.value;
 
-  test('likes of both sides add up, though a node crashed before it could tell anybody', () => {
+  test('likes from both sides add up, although a node crashed before sending its event', () => {
     expect(counted('outbox')).toBe(5);
   });
 
-  test('without an outbox those of the other side are lost; the later time keeps one side’s', () => {
+  test('without an outbox the other side’s likes are lost, as they are with last write wins', () => {
     expect(counted('outbox', { outbox: false })).toBe(3);
     expect(counted('last-write-wins')).toBeLessThan(5);
   });
@@ -96,11 +99,11 @@ describe('a lease with fencing token', () => {
     );
   };
 
-  test('a page of the holder that slept is refused, and what its successor printed stays', () => {
+  test('a paused holder’s write is rejected, and its successor’s write remains', () => {
     expect(told({})).toEqual([1, 2, 'ok', 'token 1 is stale: the resource has seen 2', 'by its successor']);
   });
 
-  test('a printer that looks at no tokens prints it over the successor’s', () => {
+  test('without token checks, the paused holder overwrites its successor', () => {
     expect(told({ checkTokens: false })).toEqual([1, 2, 'ok', 'ok', 'by the sleeper']);
   });
 });

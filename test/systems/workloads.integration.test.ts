@@ -7,7 +7,7 @@ import { SYSTEMS } from '../../shared/systems/index.ts';
 import { WORKLOADS } from '../../shared/workloads/index.ts';
 import { drawRequest } from '../../shared/workloads/load.ts';
 
-/** A run of five nodes, told as a script without its outer parts. */
+/** Runs a partial script on five nodes. */
 function run(script: Partial<Record<keyof Script, unknown>>): readonly OperationRecord[] {
   const whole = { seed: 7, nodes: 5, until: 30_000, ...script };
   return runScript(parseScript(JSON.stringify(whole))).world.operations;
@@ -26,7 +26,7 @@ const split = {
 };
 
 describe('applications', () => {
-  test('a transfer is two changes; the accounts begin with what the bank says', () => {
+  test('a transfer changes two accounts, which start with the opening balance', () => {
     const steps = [
       { at: 3000, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 30 },
       { at: 4000, do: 'transfer', node: 'n2', key: 'alice', to: 'bob', value: 90 },
@@ -47,7 +47,7 @@ describe('applications', () => {
     ]);
   });
 
-  test('both sides of a split sell the same seat under Dynamo; under etcd the minority sells none', () => {
+  test('both sides of a partition sell the same seat under Dynamo; under etcd the minority sells none', () => {
     const steps = [
       split,
       { at: 6000, do: 'reserve', node: 'n1', key: '1A', value: 'Ada' },
@@ -65,7 +65,7 @@ describe('applications', () => {
     ]);
   });
 
-  test('a stock is sold out when it has been sold', () => {
+  test('a checkout fails once the stock is sold out', () => {
     const steps = [1, 2, 3, 4, 5, 6].map((i) => ({
       at: 3000 * i,
       do: 'checkout',
@@ -77,20 +77,20 @@ describe('applications', () => {
   });
 });
 
-/** The numbers from 1. */
+/** The numbers from 1 to `count`. */
 const upTo = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1);
 
 const acknowledged = (operations: readonly OperationRecord[], kind: string): OperationRecord[] =>
   operations.filter((operation) => operation.kind === kind && operation.class === 'ok');
 
-/** What a read at the end returns. */
+/** The result of the final read. */
 const lastRead = (operations: readonly OperationRecord[]): unknown => {
   const result = operations.at(-1)?.result;
   return result?.value ?? result?.values?.[0];
 };
 
-describe('what each workload provokes under the wrong choice', () => {
-  test('likes given at the same time are lost where a like is a read and a write, and nowhere else', () => {
+describe('the anomaly that each workload shows on an unsuitable system', () => {
+  test('concurrent likes are lost only where a like is a read followed by a write', () => {
     const steps = [
       ...upTo(4).flatMap((round) =>
         upTo(5).map((node) => ({ at: 12_000 + 1000 * round, do: 'like', node: `n${node}`, key: 'likes' })),
@@ -104,12 +104,12 @@ describe('what each workload provokes under the wrong choice', () => {
     const [given, counts] = counted('dynamo');
     expect(given).toBe(20);
     expect(Number(counts)).toBeLessThan(20);
-    // Increments of the store itself, and compare-and-set tried again.
+    // These use the store's own increment, and a compare-and-set with retries.
     expect(counted('redis-cluster')).toEqual([20, 20]);
     expect(counted('etcd')).toEqual([20, 20]);
   });
 
-  test('of what both sides of a split say in a chat, last-write-wins keeps one side, siblings all', () => {
+  test('in a partitioned chat, last write wins keeps one side’s messages, and siblings keep all', () => {
     const steps = [
       { at: 2000, do: 'send', node: 'n1', key: 'room', value: 'hello' },
       split,
@@ -126,7 +126,7 @@ describe('what each workload provokes under the wrong choice', () => {
     expect(kept('dynamo')).toEqual(expect.arrayContaining(['hello', 'who is there?', 'me']));
   });
 
-  test('in a split two hold the same lock under Dynamo; under etcd the minority gets none', () => {
+  test('in a partition two clients hold the same lock under Dynamo; under etcd the minority gets none', () => {
     const steps = [
       split,
       { at: 6000, do: 'lock', node: 'n1', key: 'printer', value: 'Ada' },
@@ -138,7 +138,7 @@ describe('what each workload provokes under the wrong choice', () => {
     expect(holders('etcd')).toEqual(['n5']);
   });
 
-  test('a holder that slept too long has a successor under etcd, too; a printer that takes growing tokens only refuses it', () => {
+  test('a paused holder loses its lock under etcd too, and only a fencing token check rejects it', () => {
     const steps = [
       { at: 3000, do: 'lock', node: 'n1', key: 'printer' },
       { at: 4000, do: 'pause', node: 'n1' },
@@ -159,11 +159,11 @@ describe('what each workload provokes under the wrong choice', () => {
       newest = Math.max(newest, token);
       return accepts;
     };
-    // The successor prints; then the sleeper wakes up in the middle of its work.
+    // The successor prints, and then the paused holder resumes its work.
     expect([prints(sleeper), prints(successor), prints(sleeper)]).toEqual([true, true, false]);
   });
 
-  test('a node that crashes within a transfer leaves half of it under Dynamo, and never with two-phase commit', () => {
+  test('a crash during a transfer can leave half of it under Dynamo, but never with two-phase commit', () => {
     const accounts = ['alice', 'bob', 'carol', 'dave'];
     const sumAfterCrash = (system: string, crashAt: number): number => {
       const steps = [
@@ -180,7 +180,7 @@ describe('what each workload provokes under the wrong choice', () => {
     expect(new Set(sums('two-phase-commit'))).toEqual(new Set([400]));
   });
 
-  test('both sides of a split sell the last tickets under Dynamo; under etcd one side does', () => {
+  test('both sides of a partition sell the last tickets under Dynamo; under etcd only one does', () => {
     const sale = (node: string) => (i: number) => ({
       at: 5000 + 1000 * i,
       do: 'checkout',
@@ -205,7 +205,7 @@ describe.each(SYSTEMS.map((system) => [system.id, system] as const))('under %s',
         return { at: 12_000 + 300 * index, do: kind, node: `n${1 + (index % 5)}`, ...request };
       });
       const operations = run({ system: id, workload: name, steps, until: 90_000 });
-      // A watch waits for a change, and a lock for its holder, for as long as that takes.
+      // A watch and a lock may block indefinitely.
       const patient: readonly OperationKind[] = ['watch', 'lock'];
       expect(operations.filter(({ returned, kind }) => returned === null && !patient.includes(kind))).toEqual(
         [],
@@ -218,7 +218,7 @@ describe.each(SYSTEMS.map((system) => [system.id, system] as const))('under %s',
 describe('several stores in one cluster', () => {
   const hybrid = { system: 'dynamo', stores: { stock: { system: 'etcd' } }, workload: 'shop' };
 
-  test('in a split the cart goes on everywhere, the stock only where a majority is', () => {
+  test('in a partition the cart is available everywhere, and the stock only on the majority side', () => {
     const steps = [
       split,
       { at: 6000, do: 'add', node: 'n1', key: 'cart/basket', value: 'lamp' },
@@ -235,7 +235,7 @@ describe('several stores in one cluster', () => {
     expect(operations[5]?.result?.value).toBe(9);
   });
 
-  test('a store that does not exist, and a setting it does not have, are named', () => {
+  test('an unknown system or setting of a store is reported by name', () => {
     expect(() => run({ ...hybrid, stores: { stock: { system: 'paper' } }, steps: [] })).toThrow(
       'stores.stock.system: there is no system paper',
     );
@@ -245,7 +245,7 @@ describe('several stores in one cluster', () => {
     );
   });
 
-  test('an option goes with the store that has it', () => {
+  test('an option is validated against the key’s own store', () => {
     const read = (key: string) => ({
       at: 3000,
       do: 'read',

@@ -35,11 +35,11 @@ const dots = fc.record({ node: fc.constantFrom(...nodes), counter: fc.integer({ 
 const vectorOf = (some: readonly Dot[]) =>
   some.reduce<VersionVector>((vector, dot) => withDot(vector, dot, dot.counter), {});
 const everyDot = nodes.flatMap((node) => Array.from({ length: 13 }, (_, i) => ({ node, counter: i + 1 })));
-/** The plain truth that a vector stands for: the set of its dots. */
+/** The set of dots that a vector represents. */
 const dotsIn = (vector: VersionVector) => everyDot.filter((dot) => contains(vector, dot));
 
 describe('version vectors', { timeout: 60_000 }, () => {
-  test('hold exactly the dots put into them, gaps and all', () => {
+  test('contain exactly the dots added to them, including gaps', () => {
     fc.assert(
       fc.property(fc.array(dots), (some) => {
         const expected = everyDot.filter((dot) =>
@@ -62,7 +62,7 @@ describe('version vectors', { timeout: 60_000 }, () => {
     );
   });
 
-  test('keep a bounded number of gaps, forgetting the oldest knowledge first', () => {
+  test('keep a bounded number of gaps, forgetting the oldest counters first', () => {
     const odd = Array.from({ length: 200 }, (_, i) => ({ node: 'n1', counter: 2 * i + 1 }));
     const vector = vectorOf(odd);
     expect(vector['n1']?.missing.length).toBeLessThanOrEqual(64);
@@ -83,8 +83,8 @@ describe('version vectors', { timeout: 60_000 }, () => {
 });
 
 /**
- * A run without a network: every step either writes, on top of what one of three copies of the key shows, or
- * merges one copy into another. All versions that a real system can make come about like this.
+ * A run without a network. Each step writes with the context of one of three replicas, or merges one replica
+ * into another. Every version that a real system can produce arises this way.
  */
 const steps = fc.array(
   fc.record({ to: fc.nat(2), from: fc.nat(2), kind: fc.constantFrom('write', 'blind write', 'merge') }),
@@ -99,7 +99,7 @@ function run(some: readonly Step[]): {
 } {
   const copies: Versions<number>[] = [[], [], []];
   const all: Version<number>[] = [];
-  /** For each version the labels of all that its writer had seen, computed the simple way. */
+  /** For each version, the labels of all versions in its causal past, computed naively. */
   const pasts: Set<string>[] = [];
   const seenAt = (copy: Versions<number>) =>
     new Set(copy.flatMap((version) => [labelOf([version]), ...(pasts[all.indexOf(version)] ?? [])]));
@@ -127,7 +127,7 @@ function run(some: readonly Step[]): {
 }
 
 describe('versions', { timeout: 60_000 }, () => {
-  test('are ordered as who had seen what: a partial order', () => {
+  test('are partially ordered by causality', () => {
     fc.assert(
       fc.property(steps, (some) => {
         const { all, pasts } = run(some);
@@ -168,7 +168,7 @@ describe('versions', { timeout: 60_000 }, () => {
     );
   });
 
-  test('a write with the context of what is there leaves itself alone', () => {
+  test('a write with the full context supersedes all versions', () => {
     fc.assert(
       fc.property(steps, (some) => {
         const { copies } = run(some);
@@ -186,7 +186,8 @@ describe('versions', { timeout: 60_000 }, () => {
   });
 
   test('two clients who know only their own last write keep one sibling each, however often they write', () => {
-    // With plain vectors the second would overwrite the first; with one vector for all siblings they would pile up.
+    // With plain vectors the second would overwrite the first. With one vector for all siblings they would
+    // pile up.
     let copy: Versions<string> = [];
     const contexts: VersionVector[] = [{}, {}];
     for (let i = 0; i < 200; i++) {
@@ -200,7 +201,7 @@ describe('versions', { timeout: 60_000 }, () => {
     expect(describeVersions(copy)).toBe('n1:199 | n1:200');
   });
 
-  test('of concurrent versions the newest is one, whatever the order in which they met', () => {
+  test('last write wins picks one version, whatever the merge order', () => {
     fc.assert(
       fc.property(steps, (some) => {
         const [a = [], b = [], c = []] = run(some).copies;
@@ -218,7 +219,7 @@ describe('Merkle trees', { timeout: 60_000 }, () => {
     { selector: ({ position }) => position, maxLength: 40 },
   );
 
-  /** Both sides' conversation, from the root to the leaves. */
+  /** Runs the two replicas' exchange from the root to the leaves. */
   function bucketsThatDiffer(mine: MerkleTree, theirs: MerkleTree): number[] {
     let hashes = rootOf(mine);
     let [shown, other] = [mine, theirs];
@@ -247,7 +248,7 @@ describe('Merkle trees', { timeout: 60_000 }, () => {
     );
   });
 
-  test('do not depend on the order of what is in them', () => {
+  test('do not depend on the order of their items', () => {
     fc.assert(
       fc.property(items, (some: MerkleItem[]) => {
         expect(merkleTree([...some].reverse())).toEqual(merkleTree(some));

@@ -43,10 +43,10 @@ describe('Dynamo with nodes that join and leave under faults', () => {
   });
 });
 
-test('every error that a client gets is in the table of errors, with its class', { timeout: 120_000 }, () => {
+test('every client error is in the error table, with its class', { timeout: 120_000 }, () => {
   const withoutNumbers = (text: string) => text.replace(/\d+/g, '#');
   const entries = dynamo.errors.map(({ error, when, class: outcome }) => {
-    // What the administrator's tool answers is met where members come and go: dynamo-members.test.ts.
+    // The admin tool's errors are covered by dynamo-members.test.ts.
     return { text: `${outcome} ${withoutNumbers(error)}`, isOfMembers: /^(join|leave)/.test(when) };
   });
   const table = new Set(entries.map(({ text }) => text));
@@ -63,7 +63,7 @@ test('every error that a client gets is in the table of errors, with its class',
   expect(expected.filter(({ text }) => !met.has(text))).toEqual([]);
 });
 
-describe('the same claims find mistakes', () => {
+describe('the invariants catch faulty protocols', () => {
   const mistakes: readonly [name: string, wrong: Protocol, knobs: Partial<QuorumKnobs>, claim: string][] = [
     ['acknowledging before W nodes have it', earlyAck, {}, 'W copies'],
     ['counting a stand-in twice', doubleCount, { w: 3, r: 1 }, 'W copies'],
@@ -77,7 +77,7 @@ describe('the same claims find mistakes', () => {
     expect(Array.from({ length: 25 }, (_, i) => i + 1).some(finds)).toBe(true);
   });
 
-  test('forgetting to hand over what is not owned any more', { timeout: 120_000 }, () => {
+  test('not handing over keys that a node no longer owns', { timeout: 120_000 }, () => {
     const subject = dynamoMembersFuzz({ n: 1, r: 1, w: 1 }, forgetsHandoff);
     const finds = (seed: number) =>
       fuzz(subject, seed).violation?.message.startsWith('acknowledged writes stay: ');

@@ -7,7 +7,7 @@ const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const SIX = [...FIVE, 'n6'];
 const KEYS = Array.from({ length: 12 }, (_, i) => `k${i}`);
 
-/** n1 to n5 are the ring, n6 is a spare machine. */
+/** n1 to n5 form the ring, and n6 is a spare. */
 function started(): QuorumCluster {
   const cluster = new QuorumCluster(6, {}, dynamo.protocol, 1);
   cluster.pass(1000);
@@ -24,7 +24,7 @@ function ownedBy(node: string, ring: readonly string[]): string[] {
 }
 
 describe('a node joins', () => {
-  test('by a word to any member: gossip tells the others, and who loses a key hands it over', () => {
+  test('through any member: gossip spreads the change, and former owners hand their keys over', () => {
     const cluster = started();
     expect(cluster.world.view('n6').role).toBe('spare');
     expect(cluster.request('n6', 'read', 'k1')).toMatchObject({ class: 'fail', error: 'connection refused' });
@@ -40,7 +40,7 @@ describe('a node joins', () => {
     }
   });
 
-  test('during a cut on one side: the other hears of it afterwards, and nothing is lost', () => {
+  test('on one side of a partition: the other side learns of it after the heal, and nothing is lost', () => {
     const cluster = started();
     cluster.cut(['n1', 'n2', 'n6'], ['n3', 'n4', 'n5']);
     expect(cluster.request('n1', 'join', 'n6').class).toBe('ok');
@@ -55,7 +55,7 @@ describe('a node joins', () => {
     }
   });
 
-  test('and leaves in the same millisecond, on two sides of a cut: all agree in the end that it has left', () => {
+  test('and leaves in the same millisecond on opposite sides of a partition: all agree that it has left', () => {
     const cluster = started();
     cluster.cut(['n1', 'n2'], ['n3', 'n4', 'n5', 'n6']);
     cluster.request('n1', 'leave', 'n5');
@@ -69,7 +69,7 @@ describe('a node joins', () => {
     }
   });
 
-  test('once, and is still a member after a restart', () => {
+  test('only once, and is still a member after a restart', () => {
     const cluster = started();
     cluster.request('n1', 'join', 'n6');
     expect(cluster.request('n1', 'join', 'n6')).toMatchObject({
@@ -87,7 +87,7 @@ describe('a node joins', () => {
 describe('a node leaves', () => {
   const FOUR = ['n1', 'n3', 'n4', 'n5'];
 
-  test('and hands what it has to those that own it now', () => {
+  test('and hands its keys to their new owners', () => {
     const cluster = started();
     expect(cluster.request('n4', 'leave', 'n2').class).toBe('ok');
     cluster.pass(30_000);
@@ -99,7 +99,7 @@ describe('a node leaves', () => {
     expect(cluster.request('n1', 'leave', 'n2')).toMatchObject({ class: 'fail', error: 'n2 is no member' });
   });
 
-  test('and comes back', () => {
+  test('and rejoins', () => {
     const cluster = started();
     cluster.request('n4', 'leave', 'n2');
     cluster.pass(20_000);
@@ -108,7 +108,7 @@ describe('a node leaves', () => {
     for (const node of FIVE) expect(heldBy(cluster, node)).toEqual(ownedBy(node, FIVE));
   });
 
-  test('when it is dead: the copies of the others are enough', () => {
+  test('while it is down: the other replicas are enough', () => {
     const cluster = started();
     cluster.world.apply({ kind: 'crash', node: 'n2', disk: 'lost' });
     expect(cluster.request('n4', 'leave', 'n2').class).toBe('ok');
@@ -117,7 +117,7 @@ describe('a node leaves', () => {
     expect(heldBy(cluster, 'n1')).toEqual(ownedBy('n1', FOUR));
   });
 
-  test('not where fewer than N would be left', () => {
+  test('unless fewer than N nodes would remain', () => {
     const cluster = new QuorumCluster(3);
     cluster.pass(1000);
     expect(cluster.request('n1', 'leave', 'n2')).toMatchObject({

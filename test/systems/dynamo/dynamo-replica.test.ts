@@ -8,7 +8,7 @@ import type { Input, Protocol } from '../../../shared/sim/protocol.ts';
 import { fuzz } from '../../support/fuzz.ts';
 import { DEFAULT_KNOBS, quorumFuzz } from './quorum-fuzz.ts';
 
-/** The protocol with every rule of the contract checked at every step. */
+/** The protocol, with the whole contract checked at every step. */
 const careful: Protocol<QuorumShape> = {
   ...dynamoProtocol,
   step(state, input, env) {
@@ -52,7 +52,7 @@ function boot(self: string, size: number, knobs: Partial<QuorumKnobs> = {}): Quo
 
 describe('the contract of a replica', () => {
   test(
-    'holds at every step: inputs frozen, state plain, changes on disk before they are told',
+    'holds at every step: frozen inputs, plain state, and changes saved before they are announced',
     { timeout: 60_000 },
     () => {
       for (let seed = 1; seed <= 3; seed++) {
@@ -62,7 +62,7 @@ describe('the contract of a replica', () => {
     },
   );
 
-  test('a timer of work that has ended does nothing', () => {
+  test('a timer for finished work does nothing', () => {
     const state = boot('n1', 4);
     const before = canonical(state);
     expect(
@@ -71,7 +71,7 @@ describe('the contract of a replica', () => {
     expect(canonical(state)).toBe(before);
   });
 
-  test('an answer to work from before a crash fits nothing', () => {
+  test('a response to work from before a crash is ignored', () => {
     const state = dynamoProtocol.init({ ...configOf(boot('n1', 4)), incarnation: 2 }, null);
     const message = { kind: 'put-ok', id: '1.1', key: 'order' } as const;
     expect(
@@ -81,7 +81,7 @@ describe('the contract of a replica', () => {
 });
 
 describe('coordinating a write', () => {
-  test('a vector of more than ten coordinators loses the one that wrote longest ago, never its own', () => {
+  test('a vector of more than ten coordinators drops the oldest, never the coordinator’s own', () => {
     const state = boot('n1', 3);
     const context = Object.fromEntries(
       Array.from({ length: 14 }, (_, i) => [
@@ -103,7 +103,7 @@ describe('coordinating a write', () => {
     );
   });
 
-  test('a node that is not among the first N healthy hands the write to the first', () => {
+  test('a node that is not among the first N healthy ones forwards the write to the first', () => {
     const state = boot('n4', 4);
     const request = { kind: 'put', key: 'order', value: 'tea', deleted: false, context: {} } as const;
     const { outputs } = dynamoProtocol.step(
@@ -114,7 +114,7 @@ describe('coordinating a write', () => {
     expect(outputs.filter(({ kind }) => kind === 'send')).toMatchObject([
       { to: 'n1', message: { kind: 'forward' } },
     ]);
-    // n1 does not take it and is thought down: now n4 is the third healthy node, and coordinates in its place.
+    // n1 times out and is marked down. n4 is now the third healthy node, so it coordinates as a stand-in.
     const next = dynamoProtocol.step(state, { kind: 'timer', timer: 'wait-1.1' }, { now: 305, random: 1 });
     expect(Object.keys(state.durable.hints)).toEqual(['n1']);
     expect(next.outputs.filter(({ kind }) => kind === 'send')).toMatchObject([
@@ -123,7 +123,7 @@ describe('coordinating a write', () => {
     ]);
   });
 
-  test('a second coordinator that refuses leaves the outcome unknown: the first may have done it', () => {
+  test('a second coordinator’s refusal leaves the outcome unknown, because the first may have executed it', () => {
     const outcomes = [1, 2].map((coordinators) => {
       const state = boot('n4', 6);
       const key = ['order', 'cart', 'title', 'k2', 'x'].find(

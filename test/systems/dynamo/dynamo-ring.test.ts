@@ -6,7 +6,7 @@ const names = (count: number) => Array.from({ length: count }, (_, i) => `n${i +
 const keys = Array.from({ length: 1000 }, (_, i) => `key ${i}`);
 
 describe('the ring', () => {
-  test('a preference list has N distinct nodes, and the walk goes on to every other', () => {
+  test('a preference list has N distinct nodes, and the walk continues through all others', () => {
     fc.assert(
       fc.property(
         fc.string(),

@@ -13,7 +13,7 @@ const right = ['n4', 'n5'];
 const someKeys = Array.from({ length: 12 }, (_, i) => `key${i}`);
 
 describe('conformance', () => {
-  test('[DY1] both sides of a split add to the cart; a read then has two versions, their union both items', () => {
+  test('[DY1] adds to a cart on both sides of a partition give two versions, whose union has both items', () => {
     const cluster = new QuorumCluster(5);
     expect(cluster.request('n1', 'add', 'cart', 'milk').class).toBe('ok');
     expect(cluster.request('n2', 'add', 'cart', 'eggs').class).toBe('ok');
@@ -29,7 +29,7 @@ describe('conformance', () => {
       ['eggs', 'jam', 'milk'],
       ['milk', 'tea'],
     ]);
-    // The eggs were taken out on one side only: the union brings them back.
+    // The eggs were removed on only one side, so the union brings them back.
     const merged = cluster.request('n3', 'add', 'cart', 'bread');
     expect(merged.result?.value).toEqual(['bread', 'eggs', 'jam', 'milk', 'tea']);
     cluster.pass(1000);
@@ -49,7 +49,7 @@ describe('conformance', () => {
     expect(cluster.request('n1', 'read', 'title').result?.values).toEqual(['final']);
   });
 
-  test('[DY2] without stand-ins a key works exactly where W of its owners are', () => {
+  test('[DY2] with a strict quorum, a key is writable exactly where W of its owners are', () => {
     const cluster = new QuorumCluster(5, { sloppy: false });
     cluster.cut(left, right);
     const counts = { ok: 0, refused: 0 };
@@ -74,7 +74,7 @@ describe('conformance', () => {
     expect(counts).toEqual({ ok: someKeys.length, refused: someKeys.length });
   });
 
-  test('[DY3] when the hints are lost, comparing Merkle trees brings the owners together', () => {
+  test('[DY3] if the hints are lost, Merkle tree anti-entropy makes the owners converge', () => {
     const cluster = new QuorumCluster(5, { r: 1 });
     // `order` belongs to n1, n2 and n5; n3 stands in for n5.
     expect(cluster.owners('order')).toEqual(['n1', 'n2', 'n5']);
@@ -93,18 +93,21 @@ describe('conformance', () => {
   test.each([
     [true, ['tea']],
     [false, []],
-  ])('what stand-ins alone have is read after the split if they hand it back: %s', (hintedHandoff, found) => {
-    const cluster = new QuorumCluster(5, { hintedHandoff });
-    cluster.cut(cluster.owners('order'), ['n3', 'n4']);
-    expect(cluster.request('n3', 'write', 'order', 'tea').class).toBe('ok');
-    cluster.heal();
-    cluster.pass(60_000);
-    expect(cluster.request('n3', 'read', 'order').result?.values).toEqual(found);
-  });
+  ])(
+    'a write held only by stand-ins is readable after the heal only with hinted handoff: %s',
+    (hintedHandoff, found) => {
+      const cluster = new QuorumCluster(5, { hintedHandoff });
+      cluster.cut(cluster.owners('order'), ['n3', 'n4']);
+      expect(cluster.request('n3', 'write', 'order', 'tea').class).toBe('ok');
+      cluster.heal();
+      cluster.pass(60_000);
+      expect(cluster.request('n3', 'read', 'order').result?.values).toEqual(found);
+    },
+  );
 });
 
 describe('faults', () => {
-  test('in a split each side with W nodes takes writes and reads of every key', () => {
+  test('in a partition, each side with W nodes serves writes and reads of every key', () => {
     const cluster = new QuorumCluster(5);
     cluster.cut(left, right);
     for (const key of someKeys) {
@@ -115,7 +118,7 @@ describe('faults', () => {
     }
   });
 
-  test('one node alone is refused: W counts nodes, not copies', () => {
+  test('an isolated node cannot reach a quorum: W counts nodes, not copies', () => {
     const cluster = new QuorumCluster(5);
     cluster.request('n1', 'write', 'order', 'tea');
     cluster.world.apply({ kind: 'isolate', node: 'n1' });
@@ -124,13 +127,13 @@ describe('faults', () => {
     const second = cluster.request('n1', 'write', 'order', 'figs');
     expect([second.class, second.error]).toEqual(['fail', 'quorum not reached: W=2, healthy=1']);
     expect(cluster.request('n1', 'read', 'order').error).toBe('quorum not reached: R=2, healthy=1');
-    // Of the two only the first was begun. Nobody takes it back: after the heal it is there.
+    // Only the first write was started. It is not rolled back, so it is visible after the heal.
     cluster.heal();
     cluster.pass(30_000);
     expect(cluster.request('n3', 'read', 'order').result?.values).toEqual(['jam']);
   });
 
-  test('a crashed owner costs nobody an error; it gets its copy when it is back', () => {
+  test('a crashed owner causes no errors, and gets its hints after it restarts', () => {
     const cluster = new QuorumCluster(5);
     cluster.crash('n2');
     const outcomes = someKeys.map((key) => cluster.request('n4', 'write', key, 'x').class);
@@ -168,7 +171,7 @@ describe('faults', () => {
     expect(cluster.request('n3', 'read', 'order').result?.values).toEqual(['one again', 'two']);
   });
 
-  test('two writers who have not seen each other both survive, though one coordinator numbers both', () => {
+  test('two concurrent writes through the same coordinator both survive', () => {
     const cluster = new QuorumCluster(4);
     // Neither n1 nor n4 has seen the other's write; both writes go to n1.
     cluster.request('n1', 'read', 'order');
@@ -180,7 +183,7 @@ describe('faults', () => {
     expect(cluster.request('n2', 'read', 'order').result?.values).toEqual(['milk', 'tea']);
   });
 
-  test('a node that lost its disk counts under a new name: no number is given out twice', () => {
+  test('a node that lost its disk uses a new writer ID, so no dot is reused', () => {
     const cluster = new QuorumCluster(3);
     cluster.request('n1', 'write', 'order', 'tea');
     cluster.crash('n1', 'lost');
@@ -191,7 +194,7 @@ describe('faults', () => {
     expect(cluster.request('n2', 'read', 'order').result?.values).toEqual(['milk']);
   });
 
-  test('one lost disk loses no acknowledged write, unless W was only claimed', () => {
+  test('one lost disk loses no acknowledged write, unless it was acknowledged before W nodes had it', () => {
     const outcomes = [dynamo.protocol, earlyAck].map((protocol) => {
       const cluster = new QuorumCluster(5, {}, protocol);
       cluster.request('n1', 'read', 'order');
@@ -211,7 +214,7 @@ describe('faults', () => {
 });
 
 describe('last write wins', () => {
-  test('of two concurrent writes the later clock is kept, and a clock that is ahead wins unjustly', () => {
+  test('the later timestamp wins, so a fast clock beats a later write', () => {
     const cluster = new QuorumCluster(5, { resolver: 'last-write-wins' });
     cluster.world.apply({ kind: 'skew', node: 'n1', offset: 60_000 });
     cluster.cut(left, right);
@@ -227,13 +230,13 @@ describe('last write wins', () => {
 });
 
 describe('the system', () => {
-  test('refuses settings that do not go together, naming the knob', () => {
+  test('rejects inconsistent settings, naming the setting', () => {
     expect(() => resolveKnobs(dynamo, { r: 4 }, 5)).toThrow('knobs.r: 4 is more than n, 3');
     expect(() => resolveKnobs(dynamo, { w: 4 }, 5)).toThrow('knobs.w: 4 is more than n, 3');
     expect(() => resolveKnobs(dynamo, {}, 2)).toThrow('knobs.n: 3 is more than the number of nodes, 2');
   });
 
-  test('says what a side can do', () => {
+  test('reports each side’s availability', () => {
     const nodes = [...left, ...right];
     const judge = (side: readonly string[], knobs: object) => {
       const { world } = new QuorumCluster(5, knobs);
@@ -259,7 +262,7 @@ describe('the system', () => {
     expect(judge(nodes, { sloppy: false }).state).toBe('serving');
   });
 
-  test('a saved world goes on as it would have', () => {
+  test('a saved world resumes identically', () => {
     const { world } = new QuorumCluster(5);
     const operate = (node: string, value: string) =>
       world.apply({ kind: 'operate', node, operation: { kind: 'add', key: 'cart', value } });
@@ -280,10 +283,10 @@ describe('the system', () => {
     expect(copy.digest()).toBe(world.digest());
   });
 
-  test('300 nodes that are asked nothing cost almost nothing', () => {
+  test('300 idle nodes cost almost nothing', () => {
     const { world } = new QuorumCluster(300);
     world.advance(20_000);
-    // One anti-entropy timer each five seconds; no heartbeats.
+    // One anti-entropy timer every five seconds, and no heartbeats.
     expect(world.counts.events).toBeLessThan(1300);
     expect(world.counts.sent).toBe(0);
   });

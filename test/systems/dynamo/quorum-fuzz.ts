@@ -31,7 +31,7 @@ export const DEFAULT_KNOBS: QuorumKnobs = {
   hintedHandoff: true,
 };
 
-/** Dynamo under every fault that keeps disks. The claims hold for any settings. */
+/** Dynamo under every fault that keeps disks. The invariants hold for any settings. */
 export function quorumFuzz(
   knobs: Partial<QuorumKnobs> = {},
   protocol: Protocol = dynamo.protocol,
@@ -58,16 +58,16 @@ export function quorumFuzz(
       ],
     ] as FuzzSubject['faults'],
     faultsFor: 20_000,
-    // Enough rounds of anti-entropy that every pair of owners has met.
+    // Enough rounds of anti-entropy for every pair of owners to synchronise.
     recoveryFor: 100_000,
     answersWithin: 2000,
-    operation: askedOf,
+    operation: randomOperation,
     probe: () => ({ kind: 'read', key: 'cart' }),
     invariants: (world) => new QuorumInvariants(world, settings),
   };
 }
 
-/** The same with machines that join the ring and leave it again, several at once and on both sides of a cut. */
+/** The same with nodes that join and leave, concurrently and on both sides of a partition. */
 export function dynamoMembersFuzz(
   knobs: Partial<QuorumKnobs> = {},
   protocol: Protocol = dynamo.protocol,
@@ -81,8 +81,8 @@ export function dynamoMembersFuzz(
   };
 }
 
-/** Written values and added items are unique, so that each names its operation. */
-function askedOf(random: number, count: number): OperationRequest {
+/** Written values and added items are unique, so each identifies its operation. */
+function randomOperation(random: number, count: number): OperationRequest {
   const kind = kinds[random % kinds.length] ?? 'read';
   const key = keys[(random >>> 8) % keys.length] ?? 'cart';
   if (kind === 'write' || kind === 'add') return { kind, key, value: `v${count}` };
@@ -93,13 +93,13 @@ function askedOf(random: number, count: number): OperationRequest {
 class QuorumInvariants implements Invariants {
   readonly #world: World;
   readonly #knobs: QuorumKnobs;
-  /** Every version that ever was at a node, by key and dot. */
+  /** Every version seen at any node, by key and dot. */
   readonly #known = new Map<
     string,
     { readonly text: string; readonly key: string; readonly copy: KeyVersion }
   >();
   readonly #checked = new WeakSet<object>();
-  /** Operations without an outcome so far, and how many have been asked. */
+  /** The pending operations, and how many operations have been seen. */
   #open: OperationRecord[] = [];
   #asked = 0;
 
@@ -120,8 +120,8 @@ class QuorumInvariants implements Invariants {
   }
 
   /**
-   * Everybody agrees on the ring, owners agree, nobody keeps anything for others or that others own, and what was
-   * acknowledged is there or was seen by its successor.
+   * All nodes agree on the ring, owners have converged, no hints or unowned keys remain, and every
+   * acknowledged write is present or superseded.
    */
   afterRecovery(world: World): void {
     const ring = this.#agreedRing();
@@ -152,7 +152,7 @@ class QuorumInvariants implements Invariants {
     }
   }
 
-  /** The ring, of which all that are on it and all that have left it have heard. */
+  /** The ring, on which all current and former members must agree. */
   #agreedRing(): readonly NodeId[] {
     const states = this.#world.setup.nodes.map((node) => this.#world.node(node).replica as QuorumState);
     const told = states.filter(({ self, durable }) => {
@@ -166,7 +166,7 @@ class QuorumInvariants implements Invariants {
     return told.map(ringOf)[0] ?? [];
   }
 
-  /** Versions are never changed in place, so what has been checked once is still right. */
+  /** Versions are immutable, so each needs checking only once. */
   #checkShelf(node: NodeId, shelf: Readonly<Table<KeyVersions>>): void {
     for (const key of keysOf(shelf)) {
       const versions = shelf[key] ?? [];
@@ -180,7 +180,7 @@ class QuorumInvariants implements Invariants {
     }
   }
 
-  /** A dot names one write for ever, and its value is one that somebody asked for. */
+  /** A dot always identifies the same write, whose value a client requested. */
   #meet(key: string, copy: KeyVersion): void {
     const id = `${key} ${copy.dot.node}:${copy.dot.counter}`;
     const text = canonical(copy);
@@ -203,7 +203,7 @@ class QuorumInvariants implements Invariants {
     }
   }
 
-  /** At the moment of the acknowledgement W nodes have the write, or something whose writer had seen it. */
+  /** When a write is acknowledged, W nodes have it or a version that supersedes it. */
   #checkCopies(operation: OperationRecord): void {
     const { nodes } = this.#world.setup;
     const counts = this.#dotsOf(operation).map(
@@ -222,7 +222,7 @@ class QuorumInvariants implements Invariants {
     }
   }
 
-  /** The versions an operation made: several when its write was handed to a second coordinator. */
+  /** The versions that an operation created: several if it was forwarded to a second coordinator. */
   #dotsOf({ key, value }: OperationRecord): KeyVersion[] {
     const holding = [...this.#known.values()]
       .filter((known) => known.key === key)
@@ -232,7 +232,7 @@ class QuorumInvariants implements Invariants {
   }
 }
 
-/** Writes and adds: their values are unique. */
+/** True for a successful write or add, whose value is unique. */
 function isAcknowledged({ kind, class: outcome }: OperationRecord): boolean {
   return outcome === 'ok' && (kind === 'write' || kind === 'add');
 }
@@ -255,7 +255,7 @@ function diskOf(world: World, id: NodeId): Durable {
   return node.up ? (node.replica as QuorumState).durable : (node.durable as Durable);
 }
 
-/** What a node keeps, as an owner and for others. */
+/** All versions on a node, including hints. */
 function heldBy({ data, hints }: Durable): [key: string, versions: KeyVersions][] {
   return [data, ...keysOf(hints).map((owner) => hints[owner] ?? {})].flatMap((shelf) =>
     keysOf(shelf).map((key): [string, KeyVersions] => [key, shelf[key] ?? []]),

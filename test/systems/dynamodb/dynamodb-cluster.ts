@@ -5,10 +5,10 @@ import type { Protocol } from '../../../shared/sim/protocol.ts';
 import { dynamodb } from '../../../shared/systems/dynamodb/dynamodb.ts';
 import { RingCluster } from '../../support/ring-cluster.ts';
 
-/** Long enough that a lease has run out and another replica leads. */
+/** Long enough for a lease to expire and a new leader to be elected. */
 export const ELECTED = 12_000;
 
-/** DynamoDB on n1 … in a world, driven step by step by a test. */
+/** A DynamoDB cluster that a test drives step by step. */
 export class DynamoDbCluster extends RingCluster {
   constructor(size: number, knobs: Partial<DynamoDbKnobs> = {}, protocol: Protocol = dynamodb.protocol) {
     super(dynamodb, size, knobs, protocol);
@@ -27,7 +27,7 @@ export class DynamoDbCluster extends RingCluster {
     return this.read(node, key, { consistentRead: true });
   }
 
-  /** The replicas of a key as a node's Region has them. */
+  /** A key's replicas in the requester's Region. */
   replicas(key: string, requester: NodeId = 'n1'): readonly NodeId[] {
     return groupsOf(this.#layout)[this.#group(key, requester)] ?? [];
   }

@@ -9,7 +9,7 @@ import { takesNothingOver } from './wrong/dynamodb-takes-nothing-over.ts';
 
 /** `SEED=42 npx vitest run test/fuzz/dynamodb.fuzz.ts` replays one; thousands of them: `npm run fuzz`. */
 describe('DynamoDB under faults', () => {
-  test('one Region loses nothing, consistent reads are never stale, default reads are', () => {
+  test('one Region loses nothing, and only eventually consistent reads are stale', () => {
     const surprises = noSurprises();
     fuzzSweep(dynamoDbFuzz({}, surprises), {
       seeds: 8,
@@ -20,7 +20,7 @@ describe('DynamoDB under faults', () => {
     expect(surprises.staleReads).toBeGreaterThan(0);
   });
 
-  test('Regions on their own lose increments silently and agree in the end', () => {
+  test('eventually consistent Regions silently lose increments, and converge', () => {
     const surprises = noSurprises();
     fuzzSeeds(dynamoDbFuzz({ mode: 'global-eventual' }, surprises), 1, sweepSize(4));
     expect(surprises.lostIncrements).toBeGreaterThan(0);
@@ -31,7 +31,7 @@ describe('DynamoDB under faults', () => {
   });
 });
 
-describe('the same claims find mistakes', () => {
+describe('the invariants catch faulty protocols', () => {
   const mistakes: readonly [name: string, wrong: Protocol][] = [
     ['taking nothing over', takesNothingOver],
     ['answering without a lease', readsWithoutLease],

@@ -9,15 +9,15 @@ import { dynamodb } from '../../../shared/systems/dynamodb/dynamodb.ts';
 import { type FuzzSubject, type Invariants, Violation } from '../../support/fuzz.ts';
 import { COMMON_FAULTS } from '../../support/fuzz-faults.ts';
 
-/** What DynamoDB is known for, counted over runs. */
+/** Counts of DynamoDB's known anomalies over several runs. */
 export type Surprises = {
-  /** Acknowledged increments that no Region has: the later clock won. */
+  /** Acknowledged increments that last writer wins discarded. */
   lostIncrements: number;
-  /** Increments that counted twice, because the SDK tried again what had been done. */
+  /** Increments applied twice, because the SDK retried one that had succeeded. */
   doubleCounts: number;
   /**
-   * Reads that missed a write acknowledged before they began: default ones, and where a clock was set back under a
-   * paused node also consistent ones.
+   * Reads that missed a write acknowledged before they began. These are eventually consistent reads, and also
+   * consistent ones if a paused node's clock was set back.
    */
   staleReads: number;
 };
@@ -26,7 +26,7 @@ export function noSurprises(): Surprises {
   return { lostIncrements: 0, doubleCounts: 0, staleReads: 0 };
 }
 
-/** Only counted up and read: its values tell the order. */
+/** This key is only incremented and read, so its values reveal the order. */
 const COUNT = 'likes';
 
 /** DynamoDB under every fault that keeps disks. */
@@ -76,11 +76,11 @@ class DynamoDbInvariants implements Invariants {
   readonly #world: World;
   readonly #knobs: DynamoDbKnobs;
   readonly #surprises: Surprises;
-  /** What was proposed under a ballot and a number, by group and key: one thing. */
+  /** The item proposed for each group, key, ballot and sequence number, which must be unique. */
   readonly #proposed = new Map<string, string>();
   readonly #checked = new WeakSet<object>();
   readonly #clocks = new Map<NodeId, number>();
-  /** A lease is counted by the clock here, and a paused leader whose clock is set back does not see that it is over. */
+  /** Leases rely on the clock, so a paused leader whose clock is set back misses its lease's expiry. */
   #isSetBack = false;
 
   constructor(world: World, knobs: DynamoDbKnobs, surprises: Surprises) {
@@ -117,7 +117,7 @@ class DynamoDbInvariants implements Invariants {
     this.#checkCount();
   }
 
-  /** Every replica of every Region shows the same in the end. */
+  /** All replicas in all Regions converge. */
   #checkAgreement(world: World): void {
     for (const key of [COUNT, 'seat', 'cart']) {
       const name = `p${partitionOf(key, this.#knobs.partitions)}`;
@@ -134,7 +134,7 @@ class DynamoDbInvariants implements Invariants {
     }
   }
 
-  /** A consistent read, and an increment, sees every increment that had been acknowledged when it was asked. */
+  /** A consistent read or an increment sees every increment acknowledged before it began. */
   #checkOrder(): void {
     const counted = this.#operations((record) => record.class === 'ok');
     const seen = new Set<number>();

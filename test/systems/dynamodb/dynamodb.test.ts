@@ -12,7 +12,7 @@ const west = ['n1', 'n2', 'n3'];
 const east = ['n4', 'n5', 'n6'];
 
 describe('conformance', () => {
-  test('[DD1] an acknowledged write survives the loss of the zone of its leader', () => {
+  test('[DD1] an acknowledged write survives the loss of its leader’s zone', () => {
     const table = new DynamoDbCluster(5);
     expect(table.write('n1', 'order', 'tea').class).toBe('ok');
     const [leader = ''] = table.leaders('order');
@@ -41,7 +41,7 @@ describe('conformance', () => {
     expect(stale).toBeGreaterThan(0);
   });
 
-  test('[DD3] [DD4] two Regions count from 10 to 11 at once: it is 11 and not 12, and nobody is told', () => {
+  test('[DD3] [DD4] concurrent increments of 10 in two Regions give 11, not 12, without any error', () => {
     const table = new DynamoDbCluster(6, TWO_REGIONS);
     table.write('n1', 'likes', 10);
     table.pass(2000);
@@ -55,7 +55,7 @@ describe('conformance', () => {
   });
 });
 
-test('a change is on its way to other Regions for as long as they lag', () => {
+test('a change reaches other Regions only after the replication lag', () => {
   const table = new DynamoDbCluster(6, { ...TWO_REGIONS, regionLagMs: 5000 });
   table.write('n1', 'order', 'tea');
   table.pass(4000);
@@ -66,7 +66,7 @@ test('a change is on its way to other Regions for as long as they lag', () => {
 });
 
 describe('one Region', () => {
-  test('S1, S4: the side with two replicas of a key goes on after the lease, the other only reads, perhaps stale', () => {
+  test('S1, S4: the majority side resumes once the lease expires, and the minority serves only stale reads', () => {
     const table = new DynamoDbCluster(3);
     table.write('n1', 'order', 'tea');
     table.pass(1000);
@@ -86,7 +86,7 @@ describe('one Region', () => {
     expect(summary(table.read(leader, 'order'))).toEqual(['ok', 'tea', 0]);
   });
 
-  test('S7: while nobody leads, consistent requests wait; default reads go on', () => {
+  test('S7: without a leader, consistent requests wait and default reads continue', () => {
     const table = new DynamoDbCluster(3);
     table.write('n1', 'order', 'tea');
     table.pass(1000);
@@ -103,7 +103,7 @@ describe('one Region', () => {
     expect(table.read(leader, 'order').result?.value).toBe('milk');
   });
 
-  test('S5: a replica that hears nothing does not depose a leader whom the others hear', () => {
+  test('S5: a replica that hears no heartbeats does not depose a healthy leader', () => {
     const table = new DynamoDbCluster(3, { partitions: 1 });
     const [leader = ''] = table.leaders('order');
     const [deaf = ''] = west.filter((node) => node !== leader);
@@ -115,7 +115,7 @@ describe('one Region', () => {
     expect(table.leaders('order')).toEqual([leader]);
   });
 
-  test('conditions are checked where writes are ordered', () => {
+  test('the leader checks conditions', () => {
     const table = new DynamoDbCluster(4);
     expect(table.write('n1', 'seat', 'ann', { condition: null }).class).toBe('ok');
     const taken = table.write('n2', 'seat', 'bob', { condition: null });
@@ -139,7 +139,7 @@ describe('one Region', () => {
     );
   });
 
-  test('S9: within a Region clocks order nothing', () => {
+  test('S9: within a Region, clocks do not affect the order of writes', () => {
     const table = new DynamoDbCluster(3);
     for (const [i, node] of west.entries()) {
       table.skew(node, i * 60_000);
@@ -150,7 +150,7 @@ describe('one Region', () => {
 });
 
 describe('global tables', () => {
-  test('eventual: cut off from each other both Regions go on, and after the heal one write is silently gone', () => {
+  test('eventual: partitioned Regions both accept writes, and one is silently lost after the heal', () => {
     const table = new DynamoDbCluster(6, TWO_REGIONS);
     table.cut(west, east);
     expect(table.write('n1', 'order', 'west').class).toBe('ok');
@@ -166,7 +166,7 @@ describe('global tables', () => {
     for (const node of [...west, ...east]) expect(table.read(node, 'order').result?.value).toBe('east');
   });
 
-  test('eventual, S9: a Region whose clocks are ahead wins over what came later', () => {
+  test('eventual, S9: a Region with fast clocks wins', () => {
     const table = new DynamoDbCluster(6, TWO_REGIONS);
     for (const node of west) table.skew(node, 60_000);
     table.write('n1', 'order', 'early, clock ahead');
@@ -182,7 +182,7 @@ describe('global tables', () => {
     expect(table.read('n5', 'drink').result?.value).toBe('early');
   });
 
-  test('strong: what one Region has written every Region reads, and a Region that is cut off stops', () => {
+  test('strong: every Region reads the latest write, and a partitioned Region stops', () => {
     const table = new DynamoDbCluster(6, { mode: 'global-strong' });
     table.write('n1', 'order', 'tea');
     expect(table.consistent('n5', 'order').result?.value).toBe('tea');
@@ -195,7 +195,7 @@ describe('global tables', () => {
     expect(table.consistent('n2', 'order').result?.value).toBe('milk');
   });
 
-  test('strong: two Regions that write one item at once: one is refused, and may try again', () => {
+  test('strong: of concurrent writes to one item from two Regions, one is rejected', () => {
     const table = new DynamoDbCluster(3, { mode: 'global-strong' });
     const outcomes = new Set<string | null>();
     for (let round = 1; round <= 10; round++) {
@@ -211,7 +211,7 @@ describe('global tables', () => {
 });
 
 describe('the system', () => {
-  test('refuses settings that do not go together, naming the knob', () => {
+  test('rejects inconsistent settings, naming the setting', () => {
     expect(() => resolveKnobs(dynamodb, { mode: 'global-strong', regions: 2 }, 6)).toThrow(
       'knobs.regions: 2 Regions cannot be strongly consistent, only 3 can',
     );
@@ -220,7 +220,7 @@ describe('the system', () => {
     );
   });
 
-  test('says what a side can do with each key', () => {
+  test('reports each side’s availability for each key', () => {
     const table = new DynamoDbCluster(5);
     const knobs = resolveKnobs(dynamodb, {}, 5);
     const { nodes } = table.world.setup;

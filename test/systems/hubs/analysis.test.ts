@@ -12,7 +12,7 @@ import { nodeIn, run, texts } from '../../support/scenes.ts';
 
 const UNTIL = 18_000;
 
-/** Both sides of a partition reserve one seat, from nodes that are no hubs. */
+/** Both sides of a partition reserve the same seat, from attached nodes. */
 function scriptOn(system: string): Script {
   const groups = { A: ['n1', 'n2', 'n6', 'n7'], B: ['n3', 'n4', 'n5', 'n8', 'n9', 'n10'] };
   const steps: Script['steps'] = [

@@ -52,8 +52,8 @@ const SWEEP = { seeds: 50, moreThan: 2 };
 const EVENTS = ['mark suspect', 'mark trust', 'command crash', 'operation ok', 'operation fail'];
 
 describe('hubs under random faults', { timeout: 120_000 }, () => {
-  test('etcd promises no cell twice, loses no confirmed stroke and applies no refused one', () => {
-    // Every stroke has a value of its own, so a cell that was promised twice lacks one of them.
+  test('etcd grants no cell twice, loses no confirmed stroke and applies no refused one', () => {
+    // Every stroke has a unique value, so a cell that was granted twice lacks one of them.
     const subject = subjectOf(etcd, (world) =>
       checkStrokes(world, 'promises', ({ class: outcome, value }, held) =>
         outcome === 'info' ? true : held.includes(value) === (outcome === 'ok'),
@@ -99,7 +99,7 @@ describe('hubs under random faults', { timeout: 120_000 }, () => {
     }
   });
 
-  test.each(WITH_HUBS)('%s: a cluster restored from its saved state goes on in the same way', (_, system) => {
+  test.each(WITH_HUBS)('%s: a cluster restored from its saved state continues identically', (_, system) => {
     for (const seed of sweepSeeds(20, 1)) {
       const world = new World(hubSetup(system, 12, seed));
       liveThrough(world, 10_000, createChance(seed));

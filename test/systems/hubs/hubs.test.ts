@@ -76,7 +76,7 @@ describe.each(WITH_HUBS)('%s on hubs', (id, system) => {
     expect(world.view('n6').hub?.node).toBe('n1');
   });
 
-  test('the nodes of a crashed hub move on, and return after its restart', () => {
+  test('the nodes of a crashed hub fail over, and return after its restart', () => {
     const world = hubWorld(system);
     world.apply({ kind: 'crash', node: 'n1', disk: 'kept' });
     wait(world, 4000);
@@ -94,7 +94,7 @@ describe.each(WITH_HUBS)('%s on hubs', (id, system) => {
     ['both ways', cut(['n6'], ['n1'])],
     ['towards the hub', cut(['n6'], ['n1'], true)],
     ['from the hub', cut(['n1'], ['n6'], true)],
-  ])('a node moves on if its link is cut %s', (_, command) => {
+  ])('a node fails over if its link is cut %s', (_, command) => {
     const world = hubWorld(system);
     world.apply(command);
     wait(world, 9000);
@@ -187,7 +187,7 @@ describe('etcd with caches', () => {
     expect(ask(world, 'n6', stroke('cell', 'ada'), 0).class).toBe('fail');
   });
 
-  test('a watch goes on at another member', () => {
+  test('a watch resumes at another member', () => {
     const world = hubWorld(etcd);
     ask(world, 'n6', { kind: 'watch', key: 'cell' });
     world.apply({ kind: 'crash', node: 'n1', disk: 'kept' });

@@ -9,7 +9,7 @@ import { countCopies, CUT, HEAL, hubWorld, stroke, wait, WITH_HUBS } from './hub
 const NODES = 1000;
 const STROKES_PER_SECOND = 100;
 
-/** The most that any one second took. */
+/** The highest counts in any one second. */
 type Peaks = { messages: number; stalled: number };
 
 function paint(world: World, seconds: number, chance: (bound: number) => number, peaks: Peaks): void {

@@ -6,7 +6,7 @@ import { resolveKnobs } from '../../../shared/systems/system.ts';
 import { COMMON_FAULTS } from '../../support/fuzz-faults.ts';
 import { Violation, type FuzzSubject, type Invariants } from '../../support/fuzz.ts';
 
-/** Clients that take a lock, use the resource and give the lock back, while their nodes sleep, crash and are cut off. */
+/** Clients that lock, write and unlock, while their nodes pause, crash and are partitioned. */
 export function leaseFuzz(knobs: object = {}): FuzzSubject {
   return {
     protocol: lease.protocol,
@@ -35,7 +35,7 @@ function randomOperation(random: number, count: number): OperationRequest {
   }
 }
 
-/** Tokens are given once, and what is written has tokens that grow. */
+/** Tokens are issued once, and each key's writes have non-decreasing tokens. */
 class LeaseInvariants implements Invariants {
   readonly #written = new Map<string, number>();
 

@@ -6,7 +6,7 @@ import { fuzzSweep } from '../../support/fuzz-sweep.ts';
 import { outboxFuzz } from './outbox-fuzz.ts';
 
 describe('an inbox', () => {
-  test('takes every message once, in whatever order and however often it comes, and keeps what is missing only', () => {
+  test('accepts each message once despite reordering and duplicates, and compacts its state', () => {
     const arrivals = fc.array(
       fc.record({
         sender: fc.constantFrom('n1', 'n2'),
@@ -31,7 +31,7 @@ describe('an inbox', () => {
 });
 
 describe('a transactional outbox', { timeout: 60_000 }, () => {
-  test('every event takes effect at every node, and once', () => {
+  test('every event takes effect exactly once at every node', () => {
     const events = ['mark repair', 'lost cut', 'command crash', 'operation ok'];
     fuzzSweep(outboxFuzz(), { seeds: 60, events, moreThan: 10 });
   });

@@ -7,7 +7,7 @@ import { resolveKnobs } from '../../../shared/systems/system.ts';
 import { COMMON_FAULTS } from '../../support/fuzz-faults.ts';
 import { Violation, type FuzzSubject } from '../../support/fuzz.ts';
 
-/** Likes and items given on all sides, under every fault that leaves disks alone. */
+/** Increments and adds on all sides, under every fault that keeps disks. */
 export function outboxFuzz(knobs: object = {}): FuzzSubject {
   return {
     protocol: outbox.protocol,
@@ -29,7 +29,7 @@ function randomOperation(random: number, count: number): OperationRequest {
   return { kind: 'increment', key: 'likes' };
 }
 
-/** Every event took effect at every node, and once; of those whose node crashed, at all nodes or at none. */
+/** Every event took effect exactly once at every node. One whose node crashed did so at all nodes or none. */
 function checkEffects(world: World): void {
   const { operations, setup } = world;
   const likes = operations.filter(({ kind }) => kind === 'increment');

@@ -14,10 +14,10 @@ function runs(knobs: Partial<PrimaryKnobs>, count: number, protocol?: Protocol):
   });
 }
 
-/** Of three nodes the primary and one replica are a majority: with all three measures nothing is lost. */
+/** With three nodes, the primary and one replica are a majority, so the three safeguards prevent any loss. */
 describe('primary and replicas under faults', () => {
   test(
-    'with promises, a majority’s choice and epochs no acknowledged write is lost',
+    'with acknowledgements, majority elections and epochs, no acknowledged write is lost',
     { timeout: 120_000 },
     () => {
       const all = runs(SAFE, sweepSize(80, 45));
@@ -30,7 +30,7 @@ describe('primary and replicas under faults', () => {
   );
 
   test(
-    'with manual failover nothing is lost either, and what was refused is not there',
+    'with manual failover nothing is lost either, and rejected writes have no effect',
     { timeout: 120_000 },
     () => {
       for (const mode of ['synchronous', 'semi-synchronous', 'asynchronous'] as const) {

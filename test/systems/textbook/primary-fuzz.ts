@@ -10,7 +10,7 @@ import { resolveKnobs } from '../../../shared/systems/system.ts';
 import type { FaultKind } from '../../support/fuzz-faults.ts';
 import { Violation, type FuzzSubject, type Invariants } from '../../support/fuzz.ts';
 
-/** Cuts, crashes and pauses. Single messages are not lost: a stream delivers all it delivers in order. */
+/** Partitions, crashes and pauses. There is no loss of single messages, because streams deliver in order. */
 const FAULTS: readonly FaultKind[] = [
   ...(['cut', 'cut one way', 'isolate', 'isolate the leader', 'isolate the leader', 'heal', 'heal'] as const),
   ...(['crash', 'crash the leader', 'restart', 'restart', 'pause', 'resume', 'resume'] as const),
@@ -36,19 +36,19 @@ export function primaryFuzz(
   };
 }
 
-/** All three measures against loss, so that nothing acknowledged is lost and nothing refused is there. */
+/** All three safeguards, so no acknowledged write is lost and no rejected one takes effect. */
 export const SAFE: Partial<PrimaryKnobs> = {
   mode: 'semi-synchronous',
   failover: 'automatic',
   majority: true,
 };
 
-/** The claim that nothing is lost, among the others. */
+/** Adds the invariant that nothing is lost. */
 export function primaryKeepsAll(): FuzzSubject {
   return { ...primaryFuzz(SAFE), invariants: () => new KeepsAll() };
 }
 
-/** Half of the writes go to keys of their own: whether they stay can be seen in the end. */
+/** Half of the operations write a unique key, so that the final state shows whether each survived. */
 function operation(random: number, count: number): OperationRequest {
   switch (random % 4) {
     case 0:
@@ -60,7 +60,7 @@ function operation(random: number, count: number): OperationRequest {
   }
 }
 
-/** Terms never go back at a node, and in the end all copies are equal. */
+/** A node's term never decreases, and all replicas converge. */
 class PrimaryInvariants implements Invariants {
   readonly #epochs = new Map<NodeId, number>();
 
@@ -85,12 +85,12 @@ class KeepsAll extends PrimaryInvariants {
   }
 }
 
-/** Writes to a key of their own that were acknowledged and are gone in the end. */
+/** Acknowledged writes of unique keys that are missing from the final state. */
 export function lostWrites(world: World): OperationRecord[] {
   return withValue(world, 'ok', false);
 }
 
-/** Writes that certainly were not done, as the client was told, and that are there. */
+/** Writes that were reported as failed but are in the final state. */
 export function falseRefusals(world: World): OperationRecord[] {
   return withValue(world, 'fail', true);
 }

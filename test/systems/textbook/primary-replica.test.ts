@@ -61,7 +61,7 @@ class Cluster {
 }
 
 describe('primary and replicas', () => {
-  test('synchronous: one replica out of reach stops all writes, as the textbook’s code does', () => {
+  test('synchronous: one unreachable replica stops all writes, as in the textbook’s code', () => {
     const cluster = new Cluster(primaryReplica, { mode: 'synchronous' });
     expect(cluster.write('n3', 'red').class).toBe('ok');
     cluster.cut(['n3'], ['n1', 'n2']);
@@ -71,7 +71,7 @@ describe('primary and replicas', () => {
     expect(cluster.judge(['n1', 'n2'])).toBe('no-quorum');
   });
 
-  test('semi-synchronous: primary and one replica go on; reads of the other copy are old', () => {
+  test('semi-synchronous: the primary and one replica stay available, and the other replica serves stale reads', () => {
     const cluster = new Cluster(primaryReplica, {});
     cluster.write('n1', 'red');
     cluster.pass(100);
@@ -82,7 +82,7 @@ describe('primary and replicas', () => {
     expect(cluster.read('n3')).toBe('blue');
   });
 
-  test('asynchronous with automatic failover: both sides write, and the old primary’s are dropped', () => {
+  test('asynchronous with automatic failover: both sides accept writes, and the old primary’s are lost', () => {
     const cluster = new Cluster(primaryReplica, { mode: 'asynchronous', failover: 'automatic' });
     cluster.write('n1', 'red');
     cluster.cut(['n1'], ['n2', 'n3']);
@@ -94,7 +94,7 @@ describe('primary and replicas', () => {
     for (const node of ['n1', 'n2', 'n3']) expect(cluster.read(node)).toBe('new side');
   });
 
-  test('semi-synchronous with a majority’s choice: the old primary refuses, and nothing is lost', () => {
+  test('semi-synchronous with majority elections: the old primary rejects writes, and nothing is lost', () => {
     const cluster = new Cluster(primaryReplica, { failover: 'automatic' });
     cluster.write('n1', 'red');
     cluster.cut(['n1'], ['n2', 'n3']);
@@ -105,7 +105,7 @@ describe('primary and replicas', () => {
     expect(cluster.read('n1')).toBe('new side');
   });
 
-  test('manual failover: without its primary the rest reads and waits', () => {
+  test('manual failover: without the primary, replicas serve only reads until it returns', () => {
     const cluster = new Cluster(primaryReplica, {});
     cluster.write('n1', 'red');
     cluster.pass(100);
@@ -121,7 +121,7 @@ describe('primary and replicas', () => {
     expect(cluster.write('n2', 'blue').class).toBe('ok');
   });
 
-  test('settings that cannot be are refused by name', () => {
+  test('invalid settings are rejected by name', () => {
     expect(() => resolveKnobs(primaryReplica, { acks: 3 }, 3)).toThrow(
       'knobs.acks: 3 exceeds the number of replicas, 2',
     );
@@ -131,7 +131,7 @@ describe('primary and replicas', () => {
 });
 
 describe('a single copy', () => {
-  test('everybody asks the first node; across a cut nothing answers', () => {
+  test('all requests go to the first node, and fail across a partition', () => {
     const cluster = new Cluster(singleCopy, {});
     expect(cluster.write('n3', 'red').class).toBe('ok');
     expect(cluster.request('n2', { kind: 'read', key: 'x' }).result).toEqual({ value: 'red' });

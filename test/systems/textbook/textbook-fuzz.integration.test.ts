@@ -4,7 +4,7 @@ import { fuzzSweep } from '../../support/fuzz-sweep.ts';
 import { sweepSeeds } from '../../support/sweep.ts';
 import { lastWriteFuzz, quorumStoreFuzz, singleCopyFuzz, vectorClockFuzz } from './textbook-fuzz.ts';
 
-/** Each promise holds for every seed, and each anomaly is found in several of them. */
+/** Each guarantee holds for every seed, and each anomaly appears in several. */
 describe('the textbook’s stores under faults', { timeout: 120_000 }, () => {
   const cases: readonly [
     name: string,
@@ -50,7 +50,7 @@ describe('the textbook’s stores under faults', { timeout: 120_000 }, () => {
     }
   });
 
-  test('nodes that number versions themselves let a majority miss what was acknowledged', () => {
+  test('versions assigned by each node let a majority read miss an acknowledged write', () => {
     const subject = quorumStoreFuzz({ versions: 'node' });
     const claims = sweepSeeds(120).map((seed) => fuzz(subject, seed).violation?.message ?? '');
     expect(claims.filter((claim) => claim !== '').length).toBeGreaterThan(0);

@@ -24,7 +24,7 @@ const COMMON = {
   probe: (node: string): OperationRequest => ({ kind: 'write', key: `probe-${node}`, value: 'here' }),
 } satisfies Partial<FuzzSubject>;
 
-/** The textbook's majority quorum, with less patience for each node, so that an operation ends while faults last. */
+/** The textbook's majority quorum, with a shorter timeout so that operations end during the faults. */
 export function quorumStoreFuzz(knobs: object = {}, tell: AnomalyListener = nobody): FuzzSubject {
   const { protocol, driver } = quorum;
   const invariants = () => new QuorumInvariants(tell);
@@ -49,7 +49,7 @@ export function vectorClockFuzz(tell: AnomalyListener = nobody): FuzzSubject {
   return { ...COMMON, protocol, driver, invariants, knobs: resolveKnobs(vectorClock, {}, 3) };
 }
 
-/** Requests come once and in order, as on a connection: without numbers of their own they could not be told apart. */
+/** No duplication, as on a connection: requests have no IDs for deduplication. */
 export function singleCopyFuzz(tell: AnomalyListener = nobody): FuzzSubject {
   const { protocol, driver } = singleCopy;
   return {

@@ -7,8 +7,8 @@ import { Violation, type Invariants } from '../../support/fuzz.ts';
 type Register = LwwRegister<Stored>;
 
 /**
- * What last-write-wins promises: in the end all copies are equal, and hold the write with the latest time. Writes that
- * began when another had been acknowledged, and are gone all the same, are told.
+ * Last write wins: all replicas converge on the write with the latest timestamp. Reports writes that are lost
+ * although they began after the winner was acknowledged.
  */
 export class LastWriteInvariants implements Invariants {
   readonly #report: (anomaly: string) => void;

@@ -3,8 +3,8 @@ import type { World } from '../../../shared/sim/world.ts';
 import { Violation, type Invariants } from '../../support/fuzz.ts';
 
 /**
- * What a majority quorum promises: a read sees every write that was acknowledged before it, or a later one. What it
- * does not is told: writes that ended in an error and are read later, and reads that go back.
+ * A majority quorum: a read returns every write acknowledged before it, or a later one. Reports the anomalies
+ * that it allows: failed writes that are read later, and non-monotonic reads.
  */
 export class QuorumInvariants implements Invariants {
   readonly #report: (anomaly: string) => void;
@@ -51,7 +51,7 @@ function isLater(a: OperationRecord, b: OperationRecord): boolean {
   return first === second ? by > other : first > second;
 }
 
-/** `3 by n1`. */
+/** Parses a version such as `3 by n1`. */
 function versionOf({ result }: OperationRecord): readonly [number, string] {
   const [number = '0', writer = ''] = (result?.version ?? '0').split(' by ');
   return [Number(number), writer];

@@ -3,8 +3,8 @@ import type { World } from '../../../shared/sim/world.ts';
 import { Violation, type Invariants } from '../../support/fuzz.ts';
 
 /**
- * What a single copy promises: everything happens in one order that agrees with time. Increments show it: each is
- * told another count, larger than all that were told before it began. Who cannot reach the copy is told.
+ * A single copy is linearizable: each increment returns a distinct count, larger than any returned before it
+ * began. Reports requests that could not reach the copy.
  */
 export class SingleCopyInvariants implements Invariants {
   readonly #report: (anomaly: string) => void;

@@ -9,8 +9,8 @@ import { Violation, type Invariants } from '../../support/fuzz.ts';
 type Register = MvRegister<Stored>;
 
 /**
- * What vector clocks promise: siblings have not seen each other, and in the end all copies are equal and every write
- * is there, or one that had seen it. That somebody must still resolve them is told.
+ * Vector clocks: siblings are concurrent, replicas converge, and every write is present or superseded.
+ * Reports siblings that remain unresolved.
  */
 export class VectorClockInvariants implements Invariants {
   readonly #report: (anomaly: string) => void;

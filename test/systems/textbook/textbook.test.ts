@@ -16,21 +16,21 @@ const values = (cluster: RingCluster, node: string, key: string) =>
   [...(cluster.request(node, 'read', key).result?.values ?? [])].sort();
 
 describe('majority quorum', () => {
-  test('S1, S2: the side with a majority of the three nodes works; the other is refused after a second for each lost node', () => {
+  test('S1, S2: the side with a majority of the three replicas works, and the other fails after a timeout per missing replica', () => {
     const cluster = new RingCluster(quorum, 5);
     write(cluster, 'n4', 'x', 'before');
     cluster.cut(['n1', 'n2'], ['n3', 'n4', 'n5']);
-    // One of the three is across the cut: a pass takes a second, and a write makes two.
+    // One replica is across the partition, so each pass takes a second, and a write needs two passes.
     expect(summary(write(cluster, 'n1', 'x', 'after'))).toEqual(['ok', null, 2.1]);
     expect(summary(cluster.request('n2', 'read', 'x'))).toEqual(['ok', 'after', 1]);
-    // Three nodes against two, and the data is with the two.
+    // This side has three nodes, but only one of the replicas.
     expect(summary(write(cluster, 'n5', 'x', 'lost'))).toEqual(['fail', ERROR, 2]);
     expect(summary(cluster.request('n4', 'read', 'x'))).toEqual(['fail', ERROR, 2]);
     cluster.heal();
     expect(cluster.request('n4', 'read', 'x').result?.value).toBe('after');
   });
 
-  test('a write that ends in an error is not undone: here it is read later', () => {
+  test('a write that returns an error is not rolled back, and is read later', () => {
     const cluster = new RingCluster(quorum, 3, { versions: 'node' });
     cluster.cut(['n1'], ['n2', 'n3']);
     const doubtful = write(cluster, 'n1', 'x', 'refused');
@@ -39,7 +39,7 @@ describe('majority quorum', () => {
     expect(cluster.request('n3', 'read', 'x').result?.value).toBe('refused');
   });
 
-  test('[QW1] without repair a partial write is read, and then not read any more', () => {
+  test('[QW1] without read repair, a partial write is read and then disappears', () => {
     const cluster = new RingCluster(quorum, 3, { versions: 'node' });
     write(cluster, 'n1', 'x', 'old');
     cluster.cut(['n1'], ['n2', 'n3']);
@@ -50,7 +50,7 @@ describe('majority quorum', () => {
     expect(cluster.request('n2', 'read', 'x').result?.value).toBe('old');
   });
 
-  test('nodes that number versions themselves lose an acknowledged write; numbered by the writer it stays', () => {
+  test('versions assigned by each node lose an acknowledged write, and those assigned by the writer do not', () => {
     const read = ['node', 'writer'].map((versions) => {
       const cluster = new RingCluster(quorum, 3, { versions });
       cluster.cut(['n3'], ['n1', 'n2']);
@@ -65,7 +65,7 @@ describe('majority quorum', () => {
     expect(read).toEqual(['first', 'second']);
   });
 
-  test('read, change, write is no transaction: two increments at once count as one', () => {
+  test('read-modify-write is not atomic: two concurrent increments count as one', () => {
     const cluster = new RingCluster(quorum, 3);
     cluster.start('n1', 'increment', 'likes');
     cluster.start('n2', 'increment', 'likes');
@@ -73,7 +73,7 @@ describe('majority quorum', () => {
     expect(cluster.request('n3', 'read', 'likes').result?.value).toBe(1);
   });
 
-  test('judges a side by the nodes that keep the data, and refuses more copies than nodes', () => {
+  test('assesses a side by its replicas, and rejects more replicas than nodes', () => {
     const cluster = new RingCluster(quorum, 5);
     const judge = (side: readonly string[]) => {
       const members = side.map((node) => ({ node, view: cluster.world.view(node) }));
@@ -92,8 +92,8 @@ describe('majority quorum', () => {
 describe.each([
   ['last write wins', lastWriteWins],
   ['vector clocks', vectorClock],
-] as const)('both AP stores answer everything at once: %s', (_, system: RunnableSystem) => {
-  test('on every side, and afterwards all nodes agree', () => {
+] as const)('both AP stores respond immediately: %s', (_, system: RunnableSystem) => {
+  test('on every side, and converge after the heal', () => {
     const cluster = new RingCluster(system, 5);
     cluster.cut(left, right);
     for (const node of [...left, ...right]) {
@@ -107,7 +107,7 @@ describe.each([
     for (const { facts } of views) expect(facts).toEqual([]);
   });
 
-  test('a node that crashes before it has told anybody tells them when it is back', () => {
+  test('a node that crashes before replicating a write does so after it restarts', () => {
     const cluster = new RingCluster(system, 3);
     cluster.cut(['n1'], ['n2', 'n3']);
     write(cluster, 'n1', 'x', 'kept');
@@ -120,7 +120,7 @@ describe.each([
 });
 
 describe('last write wins', () => {
-  test("a cart loses one side's items, a counter one side's likes, and nobody is told", () => {
+  test('a cart silently loses one side’s items, and a counter one side’s likes', () => {
     const cluster = new RingCluster(lastWriteWins, 5);
     cluster.cut(left, right);
     for (const [node, item] of [
@@ -137,7 +137,7 @@ describe('last write wins', () => {
     expect(cluster.request('n2', 'read', 'likes').result?.value).toBe(1);
   });
 
-  test('[LW2] while a clock is 30 s ahead, what others write is acknowledged and not there', () => {
+  test('[LW2] while one clock is 30 s fast, other nodes’ writes are acknowledged but discarded', () => {
     const cluster = new RingCluster(lastWriteWins, 3);
     cluster.skew('n1', 30_000);
     write(cluster, 'n1', 'x', 'ahead');
@@ -153,7 +153,7 @@ describe('last write wins', () => {
     expect(values(cluster, 'n3', 'x')).toEqual(['at last']);
   });
 
-  test('[LW3] a hybrid clock saves whoever has seen the write from ahead, and nobody else', () => {
+  test('[LW3] a hybrid clock protects only writes whose node has seen the fast clock’s write', () => {
     const cluster = new RingCluster(lastWriteWins, 3, { clock: 'hybrid' });
     cluster.skew('n1', 30_000);
     write(cluster, 'n1', 'seen', 'ahead');
@@ -170,7 +170,7 @@ describe('last write wins', () => {
 });
 
 describe('vector clocks', () => {
-  test('concurrent writes are siblings until somebody writes who has received both', () => {
+  test('concurrent writes are siblings until a node that has both writes again', () => {
     const cluster = new RingCluster(vectorClock, 5);
     cluster.cut(left, right);
     write(cluster, 'n1', 'x', 'one');
@@ -196,7 +196,7 @@ describe('vector clocks', () => {
     expect(merged.result?.value).toEqual(['eggs', 'jam', 'tea']);
   });
 
-  test('a write supersedes what its node has received, whether its writer has seen it or not', () => {
+  test('a write supersedes everything that its node has received, even if the client never read it', () => {
     const cluster = new RingCluster(vectorClock, 2);
     write(cluster, 'n1', 'x', 'never read');
     cluster.pass(100);

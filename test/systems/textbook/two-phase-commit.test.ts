@@ -14,7 +14,7 @@ const LOST = 'Lost connection to MySQL server during query';
 const VOTE_TIMEOUT = 'XA_RBTIMEOUT: Transaction branch was rolled back: took too long';
 const LOCK_TIMEOUT = 'Lock wait timeout exceeded; try restarting transaction';
 
-/** Five nodes: alice is at n1, dave at n2, bob at n3, carol at n5, and nobody at n4. */
+/** Five nodes: alice is on n1, dave on n2, bob on n3 and carol on n5. n4 has no account. */
 class Bank {
   readonly world: World;
 
@@ -84,16 +84,16 @@ class Bank {
 
 const bankKeys = ['alice', 'bob', 'carol', 'dave'];
 
-function told({ class: kind, error, result, invoked, returned }: OperationRecord): unknown[] {
+function summarise({ class: kind, error, result, invoked, returned }: OperationRecord): unknown[] {
   return [kind, error ?? result?.value, (returned ?? 0) - invoked];
 }
 
-describe('crashes of the coordinator', () => {
+describe('coordinator crashes', () => {
   const committed: readonly CrashPoint[] = ['after-deciding', 'after-telling-one'];
 
   test.each(CRASH_POINTS)('[2P1] %s: both accounts change, or none', (crash) => {
     const cluster = new Bank();
-    expect(told(cluster.transfer('n4', 'alice', 'bob', 30, crash)).slice(0, 2)).toEqual(['info', LOST]);
+    expect(summarise(cluster.transfer('n4', 'alice', 'bob', 30, crash)).slice(0, 2)).toEqual(['info', LOST]);
     cluster.pass(5000);
     cluster.restart('n4');
     expect(cluster.balances()).toEqual(
@@ -107,14 +107,14 @@ describe('crashes of the coordinator', () => {
     ['after-deciding', ['fail', LOCK_TIMEOUT]],
     ['after-telling-one', ['ok', 70]],
   ] as const)(
-    '[2P2] [2P3] %s: who is in doubt waits for the coordinator, unless a peer knows',
+    '[2P2] [2P3] %s: an in-doubt participant blocks until the coordinator returns, unless a peer knows the outcome',
     (crash, expected) => {
       const cluster = new Bank();
       cluster.transfer('n4', 'alice', 'bob', 30, crash);
       cluster.pass(3000);
-      expect(told(cluster.read('n5', 'alice')).slice(0, 2)).toEqual(expected);
+      expect(summarise(cluster.read('n5', 'alice')).slice(0, 2)).toEqual(expected);
       cluster.pass(60_000);
-      expect(told(cluster.read('n5', 'bob')).slice(0, 2)).toEqual(
+      expect(summarise(cluster.read('n5', 'bob')).slice(0, 2)).toEqual(
         crash === 'after-telling-one' ? ['ok', 130] : expected,
       );
       cluster.restart('n4');
@@ -122,25 +122,25 @@ describe('crashes of the coordinator', () => {
     },
   );
 
-  test('an account that has nothing to do with it is served all the time', () => {
+  test('uninvolved accounts stay available', () => {
     const cluster = new Bank();
     cluster.transfer('n4', 'alice', 'bob', 30, 'before-deciding');
-    expect(told(cluster.transfer('n2', 'carol', 'dave', 10)).slice(0, 2)).toEqual(['ok', 10]);
-    expect(told(cluster.transfer('n2', 'dave', 'bob', 10))).toEqual(['fail', VOTE_TIMEOUT, 3000]);
+    expect(summarise(cluster.transfer('n2', 'carol', 'dave', 10)).slice(0, 2)).toEqual(['ok', 10]);
+    expect(summarise(cluster.transfer('n2', 'dave', 'bob', 10))).toEqual(['fail', VOTE_TIMEOUT, 3000]);
   });
 
-  test('a decision for oneself frees the account, and loses money when it was the contrary', () => {
+  test('a heuristic decision releases the lock, and loses money if it contradicts the coordinator', () => {
     const cluster = new Bank({ heuristic: 'abort', heuristicAfter: 2000, cooperative: false });
     cluster.transfer('n4', 'alice', 'bob', 30, 'after-telling-one');
     cluster.pass(3000);
-    expect(told(cluster.read('n5', 'bob'))).toEqual(['ok', null, 20]);
+    expect(summarise(cluster.read('n5', 'bob'))).toEqual(['ok', null, 20]);
     cluster.restart('n4');
     expect(cluster.balances()).toEqual([70, 100, 100, 100]);
   });
 });
 
 describe('locks', () => {
-  test('whoever finds an account locked waits, or is told at once', () => {
+  test('a request for a locked account waits, or fails at once', () => {
     for (const [whenLocked, expected] of [
       ['wait', ['fail', LOCK_TIMEOUT, 5000]],
       [
@@ -150,28 +150,28 @@ describe('locks', () => {
     ] as const) {
       const cluster = new Bank({ whenLocked });
       cluster.transfer('n4', 'alice', 'bob', 30, 'before-deciding');
-      const [kind, error, after] = told(cluster.read('n1', 'alice'));
+      const [kind, error, after] = summarise(cluster.read('n1', 'alice'));
       expect([kind, error, after]).toEqual(expected);
     }
   });
 
-  test('who waits goes on when the transfer is over, and sees what it has left', () => {
+  test('a waiting read resumes after the transfer, and sees its result', () => {
     const cluster = new Bank();
     cluster.start('n4', { kind: 'transfer', key: 'alice', to: 'bob', value: 30 });
     cluster.pass(15);
-    expect(told(cluster.read('n1', 'alice'))).toEqual(['ok', 70, 15]);
+    expect(summarise(cluster.read('n1', 'alice'))).toEqual(['ok', 70, 15]);
   });
 });
 
-describe('partitions: every account is where its node is', () => {
-  test('S1: each side transfers among its own accounts; across, a transfer is aborted for want of a vote', () => {
+describe('partitions: each account is only on its own node', () => {
+  test('S1: transfers within a side succeed, and those across it abort on a vote timeout', () => {
     const cluster = new Bank();
     cluster.cut(['n1', 'n2'], ['n3', 'n4', 'n5']);
-    expect(told(cluster.transfer('n1', 'alice', 'dave', 10))).toEqual(['ok', 10, 20]);
-    expect(told(cluster.transfer('n4', 'carol', 'bob', 10))).toEqual(['ok', 10, 20]);
-    expect(told(cluster.transfer('n1', 'alice', 'bob', 10))).toEqual(['fail', VOTE_TIMEOUT, 3000]);
-    expect(told(cluster.read('n1', 'bob'))).toEqual(['fail', LOST, 10_000]);
-    expect(told(cluster.request('n1', { kind: 'write', key: 'bob', value: 1 }))).toEqual([
+    expect(summarise(cluster.transfer('n1', 'alice', 'dave', 10))).toEqual(['ok', 10, 20]);
+    expect(summarise(cluster.transfer('n4', 'carol', 'bob', 10))).toEqual(['ok', 10, 20]);
+    expect(summarise(cluster.transfer('n1', 'alice', 'bob', 10))).toEqual(['fail', VOTE_TIMEOUT, 3000]);
+    expect(summarise(cluster.read('n1', 'bob'))).toEqual(['fail', LOST, 10_000]);
+    expect(summarise(cluster.request('n1', { kind: 'write', key: 'bob', value: 1 }))).toEqual([
       'info',
       LOST,
       10_000,
@@ -180,11 +180,11 @@ describe('partitions: every account is where its node is', () => {
     expect(cluster.balances()).toEqual([90, 110, 90, 110]);
   });
 
-  test('S2: with one coordinator for all, the side without it transfers nothing', () => {
+  test('S2: with a fixed coordinator, the side without it cannot transfer', () => {
     const cluster = new Bank({ coordinator: 'first' });
     cluster.cut(['n1', 'n2'], ['n3', 'n4', 'n5']);
-    expect(told(cluster.transfer('n2', 'alice', 'dave', 10)).slice(0, 2)).toEqual(['ok', 10]);
-    expect(told(cluster.transfer('n4', 'carol', 'bob', 10))).toEqual(['info', LOST, 10_000]);
+    expect(summarise(cluster.transfer('n2', 'alice', 'dave', 10)).slice(0, 2)).toEqual(['ok', 10]);
+    expect(summarise(cluster.transfer('n4', 'carol', 'bob', 10))).toEqual(['info', LOST, 10_000]);
     cluster.heal();
     expect(cluster.balances()).toEqual([90, 100, 100, 110]);
   });
@@ -207,31 +207,31 @@ describe('partitions: every account is where its node is', () => {
   ] as const)('%s', (_, from, to, expected, balances) => {
     const cluster = new Bank();
     cluster.cut([...from], [...to], true);
-    expect(told(cluster.transfer('n4', 'alice', 'bob', 30))).toEqual(expected);
+    expect(summarise(cluster.transfer('n4', 'alice', 'bob', 30))).toEqual(expected);
     cluster.heal();
     expect(cluster.balances().slice(0, 2)).toEqual(balances);
   });
 
-  test('a cut between vote and decision: acknowledged, and locked at the one that was not told until the heal', () => {
+  test('a partition between vote and decision: the transfer succeeds, and one account stays locked until the heal', () => {
     const cluster = new Bank({ cooperative: false });
     const transfer = cluster.start('n4', { kind: 'transfer', key: 'alice', to: 'bob', value: 30 });
     cluster.pass(15);
     cluster.cut(['n4'], ['n3'], true);
     cluster.pass(1000);
-    expect(told(transfer)).toEqual(['ok', 30, 20]);
-    expect(told(cluster.read('n5', 'alice')).slice(0, 2)).toEqual(['ok', 70]);
-    expect(told(cluster.read('n5', 'bob')).slice(0, 2)).toEqual(['fail', LOCK_TIMEOUT]);
+    expect(summarise(transfer)).toEqual(['ok', 30, 20]);
+    expect(summarise(cluster.read('n5', 'alice')).slice(0, 2)).toEqual(['ok', 70]);
+    expect(summarise(cluster.read('n5', 'bob')).slice(0, 2)).toEqual(['fail', LOCK_TIMEOUT]);
     cluster.heal();
     expect(cluster.balances()).toEqual([70, 130, 100, 100]);
   });
 
-  test('S7: an account is gone while its node is down, and back with it', () => {
+  test('S7: an account is unavailable while its node is down', () => {
     const cluster = new Bank();
     cluster.transfer('n4', 'alice', 'bob', 30);
     cluster.pass(100);
     cluster.crash('n3');
-    expect(told(cluster.read('n5', 'bob'))[1]).toBe(LOST);
-    expect(told(cluster.transfer('n5', 'alice', 'bob', 30)).slice(0, 2)).toEqual([
+    expect(summarise(cluster.read('n5', 'bob'))[1]).toBe(LOST);
+    expect(summarise(cluster.transfer('n5', 'alice', 'bob', 30)).slice(0, 2)).toEqual([
       'fail',
       'XA_RBROLLBACK: Transaction branch was rolled back',
     ]);
@@ -239,7 +239,7 @@ describe('partitions: every account is where its node is', () => {
     expect(cluster.balances()).toEqual([70, 130, 100, 100]);
   });
 
-  test('S8 and S9: slow links make it slow, and clocks play no part', () => {
+  test('S8 and S9: slow links add latency, and clocks have no effect', () => {
     const cluster = new Bank();
     cluster.world.apply({ kind: 'skew', node: 'n3', offset: 60_000 });
     cluster.world.apply({
@@ -249,12 +249,12 @@ describe('partitions: every account is where its node is', () => {
       oneWay: false,
       delay: 500,
     });
-    expect(told(cluster.transfer('n4', 'alice', 'bob', 30))).toEqual(['ok', 30, 1000]);
+    expect(summarise(cluster.transfer('n4', 'alice', 'bob', 30))).toEqual(['ok', 30, 1000]);
     cluster.pass(2000);
     expect(cluster.balances()).toEqual([70, 130, 100, 100]);
   });
 
-  test('what a side can do is said of the side and of each account', () => {
+  test('availability is reported for each side and each account', () => {
     const cluster = new Bank();
     const system = twoPhaseCommitSystem;
     const { nodes } = cluster.world.setup;
@@ -270,7 +270,7 @@ describe('partitions: every account is where its node is', () => {
 });
 
 describe('the bank', () => {
-  test('a key that nobody has written is an account to a transfer, and a counter to an increment', () => {
+  test('an unwritten key has the opening balance for a transfer, and is 0 for an increment', () => {
     const bank = new Bank();
     expect(bank.request('n1', { kind: 'increment', key: 'likes' }).result?.value).toBe(1);
     bank.transfer('n1', 'alice', 'bob', 30);
@@ -279,7 +279,7 @@ describe('the bank', () => {
     );
   });
 
-  test('an account that nobody has written holds what the workload says', () => {
+  test('the default opening balance matches the workload’s', () => {
     const knob = twoPhaseCommitSystem.knobs.find(({ name }) => name === 'openingBalance');
     expect(knob?.default).toBe(OPENING_BALANCE);
   });
@@ -299,7 +299,7 @@ describe('the bank', () => {
     expect(cluster.balances()).toEqual([100, 100, 100, 100]);
   });
 
-  test('what stores do to one key is done at its node', () => {
+  test('single-key commands run at the key’s owner', () => {
     const cluster = new Bank();
     const results = [
       { kind: 'write', value: 'red' },
@@ -328,7 +328,7 @@ describe('the bank', () => {
     ]);
   });
 
-  test('[2P4] bots transfer through cuts and crashes, and the sum of all accounts is what it was', () => {
+  test('[2P4] the total is conserved while bots transfer through partitions and crashes', () => {
     const cluster = new Bank();
     for (let i = 0; i < 120; i++) {
       const random = draw(5, i);

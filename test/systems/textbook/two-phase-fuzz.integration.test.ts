@@ -7,7 +7,7 @@ import { forgetsVotes } from './wrong/two-phase-forgets-votes.ts';
 import { tellsBeforeLogging } from './wrong/two-phase-tells-before-logging.ts';
 
 describe('two-phase commit under faults', () => {
-  test('[2P1] [2P4] all or nothing, and no money made or lost', { timeout: 120_000 }, () => {
+  test('[2P1] [2P4] transfers are atomic, and money is conserved', { timeout: 120_000 }, () => {
     const events = ['mark prepare', 'mark commit', 'mark abort', 'operation info'];
     fuzzSweep(crashPointFuzz(), { seeds: 80, events, moreThan: 50 });
     fuzzSeeds(twoPhaseFuzz(), 1, sweepSize(40));
@@ -45,7 +45,7 @@ describe('two-phase commit under faults', () => {
   });
 });
 
-/** The claim that did not hold in the first run in which one did not; null when all held. */
+/** The invariant that fails in the first failing run; null if none fails. */
 function firstViolation(subject: ReturnType<typeof crashPointFuzz>): string | null {
   for (let seed = 1; seed <= 100; seed++) {
     const { violation } = fuzz(subject, seed);

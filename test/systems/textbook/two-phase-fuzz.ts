@@ -30,7 +30,7 @@ export function twoPhaseFuzz(
     sizes: [2, 3, 4, 5],
     faults: COMMON_FAULTS,
     faultsFor: 15_000,
-    // After 15 s of faults a connection may be tried again 15 s later only.
+    // After 15 s of faults, TCP's backoff can delay the next retransmission by another 15 s.
     recoveryFor: 25_000,
     answersWithin: 5000,
     operation,
@@ -40,8 +40,8 @@ export function twoPhaseFuzz(
 }
 
 /**
- * The same with coordinators that crash at a point of the protocol. Nobody is paused: a coordinator that wakes up
- * after the faults have ended could crash then, and stay down.
+ * The same with coordinator crash points. There are no pauses, because a coordinator that resumes after the
+ * faults have ended could crash then and stay down.
  */
 export function crashPointFuzz(...subject: Parameters<typeof twoPhaseFuzz>): FuzzSubject {
   return {
@@ -62,9 +62,9 @@ function operation(random: number): OperationRequest {
   return { kind: 'transfer', key, to, value: 1 + ((random >>> 16) % 40) };
 }
 
-/** All or nothing in every state, and no money made or lost; in the end nobody waits for anything. */
+/** Transactions are atomic in every state, money is conserved, and all transactions eventually finish. */
 class TwoPhaseInvariants implements Invariants {
-  /** What each node had promised when it was last looked at, and how branches ended. */
+  /** Each node's prepared branches at its last check, and the outcome of each finished transaction. */
   readonly #promised = new Map<NodeId, Table<Branch>>();
   readonly #ended = new Map<string, 'committed' | 'aborted'>();
 
@@ -91,7 +91,7 @@ class TwoPhaseInvariants implements Invariants {
     }
   }
 
-  /** 2P1: what is committed at one is aborted at none. */
+  /** 2P1: a transaction that commits on one node aborts on none. */
   #end(transaction: string, outcome: 'committed' | 'aborted', id: NodeId): void {
     const other = this.#ended.get(transaction) ?? outcome;
     if (other !== outcome) {
@@ -101,7 +101,10 @@ class TwoPhaseInvariants implements Invariants {
   }
 }
 
-/** All money, read at once: of what is locked, what its transaction leaves if that is committed, else what is there. */
+/**
+ * The total of all accounts. A locked account counts with its prepared balance if its transaction has
+ * committed.
+ */
 export function totalOf(world: World, isCommittedSomewhere: (transaction: string) => boolean): number {
   const disks = world.setup.nodes.map((id) => diskOf(world, id));
   const isCommitted = (transaction: string): boolean =>

@@ -10,11 +10,14 @@ export const SIX = [...FIVE, 'n6'];
 export const KEYS = Array.from({ length: 20 }, (_, i) => `k${i}`);
 export const QUICK = { options: { proxyPause: 5 } };
 export const LIMIT = 600_000;
-/** Keys of which n6 is an owner once it has joined: in the place of n5, and between n2 and n1, where n4 goes. */
+/**
+ * Keys that n6 owns once it joins. For MOVED it replaces n5. For SHIFTED it comes between n2 and n1, and n4
+ * drops out.
+ */
 export const MOVED = 'moved4';
 export const SHIFTED = 'moved7';
 
-/** n1 to n5 are the cluster, n6 is a spare machine. */
+/** n1 to n5 form the cluster, and n6 is a spare. */
 export function started(knobs: object = {}): RingCluster {
   const cluster = new RingCluster(voldemort, 6, knobs, voldemort.protocol, 1);
   for (const key of KEYS) cluster.request('n1', 'write', key, { value: 'old' });
@@ -26,14 +29,14 @@ export function stateOf(cluster: RingCluster, node: string): VoldemortState {
   return cluster.world.node(node).replica as VoldemortState;
 }
 
-/** The owners of a key, as a server has it. */
+/** A key's owners according to a server's cluster.xml. */
 export function ownersAt(cluster: RingCluster, node: string, key: string): string[] {
   const state = stateOf(cluster, node);
   const known = clusterOf(state);
   return known === null ? [] : preferenceList(known, foundersOf(state), key, state.knobs.n);
 }
 
-/** Time passes until the servers have changed and the tool pauses. */
+/** Advances until the servers have switched cluster.xml and the proxy pause has begun. */
 export function untilChanged(cluster: RingCluster): void {
   for (let i = 0; i < 1000 && !isRebalancing(stateOf(cluster, 'n6')); i++) cluster.pass(10);
   cluster.pass(100);
@@ -43,7 +46,7 @@ export function membersAt(cluster: RingCluster, node: string): readonly string[]
   return cluster.world.view(node).members?.voters;
 }
 
-/** How many partitions a node has, as a server has it. */
+/** The number of partitions that a node owns according to a server's cluster.xml. */
 export function partitionsAt(cluster: RingCluster, server: string, node: string): number {
   return clusterOf(stateOf(cluster, server))?.owners.filter((owner) => owner === node).length ?? 0;
 }

@@ -19,14 +19,14 @@ describe('Voldemort under faults', () => {
     ['the union resolver', { resolver: 'union' }, sweepSize(20)],
   ];
 
-  test.each(runs)('keeps what it promises: %s', { timeout: 300_000 }, (_, knobs, seeds) => {
+  test.each(runs)('keeps its invariants: %s', { timeout: 300_000 }, (_, knobs, seeds) => {
     const seen = fuzzSeeds(voldemortFuzz(knobs, voldemort.protocol, losses), 1, seeds);
     for (const what of ['mark hint', 'mark handoff', 'mark repair', 'mark conflict', 'operation info']) {
       expect(seen.get(what) ?? 0, what).toBeGreaterThan(5);
     }
   });
 
-  test('and shows what it is known for', () => {
+  test('and shows its known anomalies', () => {
     expect([...losses.keys()].sort()).toEqual([
       'a deleted value came back',
       'an acknowledged item dropped by a clock',
@@ -34,8 +34,8 @@ describe('Voldemort under faults', () => {
   });
 });
 
-describe('Voldemort whose nodes come and go', () => {
-  test('keeps what all owners had, and all agree in the end', { timeout: 300_000 }, () => {
+describe('Voldemort with membership changes', () => {
+  test('keeps fully replicated writes, and converges', { timeout: 300_000 }, () => {
     const unread: Unread = new Map();
     const seen = fuzzSeeds(voldemortMembersFuzz({}, voldemort.protocol, unread), 9, sweepSize(8, 5));
     for (const what of ['mark members', 'mark handoff', 'mark role', 'join ok', 'leave ok'])
@@ -48,15 +48,19 @@ describe('Voldemort whose nodes come and go', () => {
     ['giving for good', givesForGood, 18],
   ];
 
-  test.each(mistakes)('and the same claims find a mistake: %s', { timeout: 300_000 }, (_, wrong, first) => {
-    const claim = 'what all owners had, all have: ';
-    const finds = (seed: number) =>
-      fuzz(voldemortMembersFuzz({}, wrong), seed).violation?.message.startsWith(claim);
-    expect([first, first + 1, first + 2].some(finds)).toBe(true);
-  });
+  test.each(mistakes)(
+    'and the invariants catch a faulty protocol: %s',
+    { timeout: 300_000 },
+    (_, wrong, first) => {
+      const claim = 'what all owners had, all have: ';
+      const finds = (seed: number) =>
+        fuzz(voldemortMembersFuzz({}, wrong), seed).violation?.message.startsWith(claim);
+      expect([first, first + 1, first + 2].some(finds)).toBe(true);
+    },
+  );
 });
 
-test('every error that a client gets is in the table of errors, with its class', { timeout: 120_000 }, () => {
+test('every client error is in the error table, with its class', { timeout: 120_000 }, () => {
   const general = (text: string) =>
     text
       .replace(/\[.*\]/g, '[]')
@@ -78,7 +82,7 @@ test('every error that a client gets is in the table of errors, with its class',
   expect(met.size).toBeGreaterThan(12);
 });
 
-describe('the same claims find mistakes', () => {
+describe('the invariants catch faulty protocols', () => {
   const mistakes: readonly [name: string, wrong: Protocol, claim: string][] = [
     ['taking old versions for new ones', takesOldVersions, 'required writes'],
     ['confirming what is not kept', confirmsUnseen, 'required writes'],

@@ -11,7 +11,7 @@ import { resolveKnobs } from '../../../shared/systems/system.ts';
 import { voldemort } from '../../../shared/systems/voldemort/voldemort.ts';
 import { type FuzzSubject, type Invariants, Violation } from '../../support/fuzz.ts';
 
-/** What Voldemort is known for, counted where a run has it. */
+/** Counts of Voldemort's known anomalies. */
 export type Losses = Map<'an acknowledged item dropped by a clock' | 'a deleted value came back', number>;
 
 /** Voldemort under every fault that keeps disks. */
@@ -41,17 +41,17 @@ export function voldemortFuzz(
       ...(['crash', 'restart', 'restart', 'pause', 'resume', 'resume', 'skew'] as const),
     ],
     faultsFor: 30_000,
-    // Every client has probed every server it had given up, and every slop was pushed.
+    // Long enough for clients to probe every unavailable server, and for every slop to be pushed.
     recoveryFor: 30_000,
     answersWithin: 6000,
-    operation: askedOf,
+    operation: randomOperation,
     probe: () => ({ kind: 'read', key: 'order' }),
     invariants: (world) => new VoldemortInvariants(world, losses),
   };
 }
 
-/** Every value is written once. Only `draft` is ever deleted, and to `cart` items are only added. */
-function askedOf(random: number, count: number): OperationRequest {
+/** Every value is written once. Only `draft` is ever deleted, and `cart` only gets adds. */
+function randomOperation(random: number, count: number): OperationRequest {
   const value = `v${count}`;
   switch (random % 8) {
     case 0:
@@ -119,7 +119,7 @@ class VoldemortInvariants implements Invariants {
     return (item) => this.#world.operations.some((asked) => asked.key === key && asked.value === item);
   }
 
-  /** When a write is acknowledged, as many owners as required have it or a version that has seen it. */
+  /** When a write is acknowledged, the required number of owners have it or a version that supersedes it. */
   #checkCopies(operation: OperationRecord): void {
     if (operation.key === 'draft') return;
     const copies = this.#holders(operation.key, clockOf(operation)).length;
@@ -166,7 +166,7 @@ class VoldemortInvariants implements Invariants {
   }
 }
 
-/** Versions of a key at a server are concurrent, and hold what somebody asked for. */
+/** A key's versions on a server are concurrent, and contain only values that clients wrote. */
 export function checkVersions(
   where: string,
   versions: readonly Versioned[],
@@ -182,12 +182,12 @@ export function checkVersions(
   }
 }
 
-/** Writes and adds. */
+/** True for a successful write or add. */
 export function isAcknowledged({ kind, class: outcome }: OperationRecord): boolean {
   return outcome === 'ok' && (kind === 'write' || kind === 'add');
 }
 
-/** The clock that an operation was told: `n1:2 n3:1`. */
+/** Parses the vector clock in an operation's result: `n1:2 n3:1`. */
 export function clockOf({ result }: OperationRecord): VectorClock {
   const clock: Table<number> = {};
   for (const entry of (result?.version ?? '').split(' ')) {

@@ -28,16 +28,16 @@ import type { FaultKind } from '../../support/fuzz-faults.ts';
 import { type FuzzSubject, type Invariants, Violation } from '../../support/fuzz.ts';
 import { checkVersions, clockOf, diskOf, isAcknowledged, voldemortFuzz } from './voldemort-fuzz.ts';
 
-/** What Voldemort may do with what was acknowledged while members come and go, counted run by run. */
+/** Counts runs, and the acknowledged writes that membership changes made unreadable. */
 export type Unread = Map<'runs' | 'runs that were judged' | 'an acknowledged write that is not read', number>;
 
-/** All servers must answer for half a minute, or nothing moves: to resume what is not paused is no fault. */
+/** A rebalance needs every server for half a minute, so the faults are diluted with no-op resumes. */
 const nothing = Array<FaultKind>(150).fill('resume');
 const repairs = [...Array<FaultKind>(24).fill('heal'), ...Array<FaultKind>(16).fill('restart')];
-/** An administrator begins something every so many operations, and puts right what has failed shortly before. */
+/** The number of operations between admin commands. Each is preceded by a clean-up of any failed one. */
 const CYCLE = 340;
 
-/** Voldemort's nodes that join and leave while much is broken, one administrator after the other. */
+/** Voldemort with joins and leaves under faults, one admin command at a time. */
 export function voldemortMembersFuzz(
   knobs: object = {},
   protocol: Protocol = voldemort.protocol,
@@ -50,7 +50,7 @@ export function voldemortMembersFuzz(
     spares: 2,
     faults: [...subject.faults, ...nothing, ...repairs],
     faultsFor: 270_000,
-    // More than what a tool waits for a machine that is silent, a few times.
+    // Several times the admin tool's timeout.
     recoveryFor: 250_000,
     operation: (random, count) =>
       administration(random, count) ?? onTitles(random, count) ?? subject.operation(random, count),
@@ -58,16 +58,16 @@ export function voldemortMembersFuzz(
       operation: { kind: 'join', key: 'n1', options: { command: 'clear-rebalance' } },
       within: 8000,
     },
-    excuses: asksWhoHasLeft,
+    excuses: routesToDepartedOwners,
     invariants: (world) => new MembersInvariants(world, unread),
   };
 }
 
 /**
- * A client keeps its cluster.xml until a server refuses a key. Where two of a key's owners have left since, and the third
- * has the key still, nobody does.
+ * A client keeps its cluster.xml until a server rejects a key. If two of a key's owners have left and the
+ * third still owns it, no server ever does.
  */
-function asksWhoHasLeft(world: World, { node, key }: OperationRecord): boolean {
+function routesToDepartedOwners(world: World, { node, key }: OperationRecord): boolean {
   const isThere = (owner: NodeId): boolean => world.view(owner).role !== 'spare';
   const owners = ownersOf(world.node(node).driver as ClientState, key);
   return owners.filter(isThere).length < (world.setup.knobs as { requiredReads: number }).requiredReads;
@@ -86,7 +86,7 @@ function administration(random: number, count: number): OperationRequest | undef
   return { kind, key, options };
 }
 
-/** Keys in many partitions that are seldom written: so they are moved as they are. */
+/** Rarely written keys in many partitions, so that a rebalance must move them. */
 function onTitles(random: number, count: number): OperationRequest | undefined {
   const key = `title${(random >>> 12) % 16}`;
   if ((random >>> 3) % 16 === 0) return { kind: 'write', key, value: `v${count}` };
@@ -98,13 +98,13 @@ class MembersInvariants implements Invariants {
   readonly #unread: Unread;
   readonly #knobs: { readonly n: number; readonly requiredReads: number; readonly requiredWrites: number };
   readonly #checked = new WeakSet<object>();
-  /** Acknowledged writes that once all owners had, and those since which nobody was to move anything. */
+  /** Acknowledged writes that all owners once had, and those made since the last rebalance. */
   readonly #settled = new Set<string>();
   readonly #sinceLast = new Set<string>();
   readonly #values = new Set<string>();
   #open: OperationRecord[] = [];
   #asked = 0;
-  /** Whether two administrators ever worked at once: who changes what the other changes promises nothing. */
+  /** Whether two admin jobs ever ran concurrently, which voids the guarantees. */
   #hasOverlapped = false;
   #isChanging = false;
 
@@ -132,8 +132,8 @@ class MembersInvariants implements Invariants {
   }
 
   /**
-   * All servers have one cluster.xml and nothing to fetch, no slops are left; what was acknowledged and all owners once
-   * had, all owners have, and what was acknowledged since the last movement, as many as required: reads see both.
+   * All servers have the same cluster.xml, and no fetches or slops remain. A write that all owners once had
+   * is on all owners, and one since the last rebalance is on the required number, so reads see both.
    */
   afterRecovery(world: World): void {
     const servers = world.setup.nodes.map((node) => this.#stateOf(node)).filter(isMember);
@@ -162,7 +162,7 @@ class MembersInvariants implements Invariants {
     }
     const cluster = this.#agreed();
     this.#sinceLast.clear();
-    // What is under way may all go back, without what was written to the new owners meanwhile.
+    // A rebalance in progress may roll back, and lose what was written to the new owners meanwhile.
     if (cluster === null || this.#isChanging) return;
     for (const write of this.#world.operations.filter(isKept)) {
       if (this.#ownersWith(write, cluster).length === this.#knobs.n) this.#settled.add(write.id);
@@ -180,7 +180,7 @@ class MembersInvariants implements Invariants {
     if (this.#isChanging) this.#sinceLast.clear();
   }
 
-  /** When a write is acknowledged, as many servers as required have it or a version that has seen it. */
+  /** When a write is acknowledged, the required number of servers have it or a version that supersedes it. */
   #checkCopies(operation: OperationRecord): void {
     const copies = this.#holders(operation).length;
     if (copies < this.#knobs.requiredWrites) {
@@ -202,7 +202,7 @@ class MembersInvariants implements Invariants {
     if (owners + requiredReads <= n) this.#count('an acknowledged write that is not read');
   }
 
-  /** The cluster.xml that all servers have; null while they do not agree, or have something to fetch. */
+  /** The cluster.xml that all servers have. Null while they disagree or are rebalancing. */
   #agreed(): Cluster | null {
     const servers = this.#world.setup.nodes.map((node) => this.#stateOf(node)).filter(isMember);
     const clusters = servers.flatMap((state) => clusterOf(state) ?? []);
@@ -224,7 +224,7 @@ class MembersInvariants implements Invariants {
     );
   }
 
-  /** Of a node that is down what its disk tells. */
+  /** A node's state, rebuilt from its disk if it is down. */
   #stateOf(self: NodeId): VoldemortState {
     const { replica, up } = this.#world.node(self);
     if (up) return replica as VoldemortState;
@@ -239,7 +239,7 @@ class MembersInvariants implements Invariants {
   }
 }
 
-/** Drafts are deleted, and come back: nothing is claimed of them. */
+/** Drafts are deleted and may be resurrected, so nothing is asserted about them. */
 function isKept(operation: OperationRecord): boolean {
   return isAcknowledged(operation) && operation.key !== 'draft';
 }

@@ -5,7 +5,7 @@ import { RingCluster } from '../../support/ring-cluster.ts';
 import { FIVE, KEYS, LIMIT, membersAt, MOVED, ownersAt, QUICK, SIX, started } from './voldemort-cluster.ts';
 
 describe('a node joins', () => {
-  test('it is given partitions, and fetches what is in them; the former owners keep it', () => {
+  test('it gets partitions and fetches their data, which the former owners keep', () => {
     const cluster = started();
     const before = KEYS.filter((key) => cluster.world.view('n1').data[key] !== undefined);
     expect(cluster.world.view('n6').role).toBe('spare');
@@ -21,7 +21,7 @@ describe('a node joins', () => {
       for (const key of KEYS) expect(cluster.request(node, 'read', key).result?.value).toBe('old');
   });
 
-  test('and with a repair job the former owners delete it', () => {
+  test('and a repair job deletes the data from the former owners', () => {
     const cluster = started();
     const options = { proxyPause: 5, repairJob: true };
     expect(cluster.request('n3', 'join', 'n6', { options }, LIMIT).class).toBe('ok');
@@ -31,7 +31,7 @@ describe('a node joins', () => {
     }
   });
 
-  test('once, and is still a member after a restart', () => {
+  test('only once, and is still a member after a restart', () => {
     const cluster = started();
     cluster.request('n3', 'join', 'n6', QUICK, LIMIT);
     expect(cluster.request('n1', 'join', 'n6', QUICK, LIMIT)).toMatchObject({
@@ -48,7 +48,7 @@ describe('a node joins', () => {
 describe('a node leaves', () => {
   const FOUR = ['n1', 'n3', 'n4', 'n5'];
 
-  test('its partitions are dealt to the others, and then it is taken out', () => {
+  test('its partitions move to the other nodes, and it is then removed', () => {
     const cluster = started();
     expect(cluster.request('n1', 'leave', 'n2', QUICK, LIMIT)).toMatchObject({ class: 'ok' });
     for (const node of FOUR) expect(membersAt(cluster, node)).toEqual(FOUR);
@@ -63,7 +63,7 @@ describe('a node leaves', () => {
     });
   });
 
-  test('and comes back', () => {
+  test('and rejoins', () => {
     const cluster = started();
     cluster.request('n1', 'leave', 'n2', QUICK, LIMIT);
     expect(cluster.request('n1', 'join', 'n2', QUICK, LIMIT)).toMatchObject({ class: 'ok' });
@@ -71,7 +71,7 @@ describe('a node leaves', () => {
     for (const key of KEYS) expect(cluster.request('n4', 'read', key).result?.value).toBe('old');
   });
 
-  test('not where fewer than the copies would be left', () => {
+  test('unless fewer nodes than replicas would remain', () => {
     const cluster = new RingCluster(voldemort, 3);
     expect(cluster.request('n1', 'leave', 'n2', QUICK, LIMIT)).toMatchObject({
       class: 'fail',
@@ -80,7 +80,7 @@ describe('a node leaves', () => {
   });
 });
 
-test('who judges a side knows who has what now', () => {
+test('a side’s availability follows the current partition owners', () => {
   const cluster = started();
   cluster.request('n3', 'join', 'n6', QUICK, LIMIT);
   const judge = (nodes: string[]) => {

@@ -18,8 +18,8 @@ import {
   untilChanged,
 } from './voldemort-cluster.ts';
 
-describe('while partitions change hands', () => {
-  test('the new owner answers with the help of the former one, which is told of every put', () => {
+describe('during a rebalance', () => {
+  test('the new owner proxies reads to the donor, and forwards every put to it', () => {
     const cluster = started();
     cluster.request('n1', 'write', MOVED, { value: 'old' });
     cluster.pass(1000);
@@ -34,7 +34,7 @@ describe('while partitions change hands', () => {
     expect(cluster.world.view('n5').data[MOVED]?.values).toEqual(['new']);
   });
 
-  test('and does not answer if it cannot reach that one: others must', () => {
+  test('the new owner fails a read if it cannot reach the donor', () => {
     const cluster = started({ requiredReads: 3 });
     cluster.request('n1', 'write', MOVED, { value: 'old' });
     cluster.pass(1000);
@@ -47,7 +47,7 @@ describe('while partitions change hands', () => {
     });
   });
 
-  test('a delete is nobody else\u2019s: what the former owners have of it is fetched, and comes back', () => {
+  test('a delete is not forwarded, so the fetch resurrects the value', () => {
     const cluster = started();
     cluster.request('n1', 'write', MOVED, { value: 'old' });
     cluster.pass(1000);
@@ -60,8 +60,8 @@ describe('while partitions change hands', () => {
   });
 });
 
-describe('a client with an old cluster.xml', () => {
-  test('goes on where nothing has changed, and asks for the new one when a server refuses it', () => {
+describe('a client with a stale cluster.xml', () => {
+  test('keeps working for unmoved keys, and bootstraps when a server rejects a key', () => {
     const cluster = started();
     cluster.request('n3', 'join', 'n6', QUICK, LIMIT);
     const stays = KEYS.find((one) => !ownersAt(cluster, 'n1', one).includes('n6')) ?? '';
@@ -71,11 +71,11 @@ describe('a client with an old cluster.xml', () => {
     expect(clientAt(cluster, 'n2').cluster?.nodes).toEqual(SIX);
   });
 
-  test('gives up after three times where servers disagree', () => {
+  test('gives up after three refreshes if the servers disagree', () => {
     const cluster = started();
     cluster.request('n3', 'join', 'n6', QUICK, LIMIT);
     const old = { ...initialCluster(FIVE), version: 9 };
-    // As an administrator does who sets an old file at one server by mistake: the first that clients ask.
+    // As if an administrator had set an old file on the first bootstrap server by mistake.
     const replica = stateOf(cluster, 'n1');
     replica.durable.cluster = old;
     expect(cluster.request('n3', 'read', MOVED)).toMatchObject({
@@ -84,7 +84,7 @@ describe('a client with an old cluster.xml', () => {
     });
   });
 
-  test('asks for cluster.xml when it starts anew', () => {
+  test('bootstraps after a restart', () => {
     const cluster = started();
     cluster.request('n3', 'join', 'n6', QUICK, LIMIT);
     cluster.crash('n2');
@@ -94,8 +94,8 @@ describe('a client with an old cluster.xml', () => {
   });
 });
 
-describe('what goes wrong', () => {
-  test('a server that is down: nothing is changed', () => {
+describe('a rebalance', () => {
+  test('changes nothing if a server is down', () => {
     const cluster = started();
     cluster.crash('n5');
     expect(cluster.request('n3', 'join', 'n6', QUICK, LIMIT)).toMatchObject({
@@ -105,7 +105,7 @@ describe('what goes wrong', () => {
     for (const node of FIVE) if (node !== 'n5') expect(membersAt(cluster, node)).toEqual(FIVE);
   });
 
-  test('a server that is cut off when all are to change: those that have go back, and it can be tried again', () => {
+  test('rolls back if a server is partitioned during the switch, and can be retried', () => {
     const cluster = started();
     const join = cluster.start('n3', 'join', 'n6', QUICK);
     for (let i = 0; i < 1000 && (stateOf(cluster, 'n1').durable.cluster?.version ?? 0) < 2; i++)
@@ -122,7 +122,7 @@ describe('what goes wrong', () => {
     expect(cluster.request('n3', 'join', 'n6', QUICK, LIMIT).class).toBe('ok');
   });
 
-  test('a donor that is cut off: all go back, and who was to fetch stays in its state until that is cleared', () => {
+  test('rolls back if a donor is partitioned, and the stealer stays in the rebalancing state until cleared', () => {
     const cluster = started();
     const join = cluster.start('n3', 'join', 'n6', QUICK);
     untilChanged(cluster);
@@ -144,7 +144,7 @@ describe('what goes wrong', () => {
     for (const key of KEYS) expect(cluster.request('n5', 'read', key).result?.value).toBe('old');
   });
 
-  test('an administrator who is lost in the middle: the servers stay as they are, and go back when that is cleared', () => {
+  test('leaves the servers rebalancing if the admin tool crashes, until clear-rebalance rolls them back', () => {
     const cluster = started();
     cluster.start('n3', 'join', 'n6');
     untilChanged(cluster);
@@ -158,7 +158,7 @@ describe('what goes wrong', () => {
     expect(isRebalancing(stateOf(cluster, 'n6'))).toBe(false);
   });
 
-  test('an administrator who is lost before the new server has heard of it: it hears when that is cleared', () => {
+  test('that broke off before the new server got cluster.xml is repaired by clear-rebalance', () => {
     const cluster = started();
     cluster.start('n5', 'join', 'n6', QUICK);
     for (let i = 0; i < 1000 && stateOf(cluster, 'n1').durable.cluster === undefined; i++) cluster.pass(10);
@@ -174,7 +174,7 @@ describe('what goes wrong', () => {
     expect(cluster.request('n1', 'join', 'n6', QUICK, LIMIT).class).toBe('ok');
   });
 
-  test('batch by batch: what was moved before the one that fails stays moved', () => {
+  test('that fails keeps the batches that had completed', () => {
     const cluster = started();
     const options = { proxyPause: 5, batchSize: 2 };
     const join = cluster.start('n3', 'join', 'n6', { options });
@@ -187,7 +187,7 @@ describe('what goes wrong', () => {
     expect(partitionsAt(cluster, 'n1', 'n6')).toBe(2);
   });
 
-  test('a write that an owner has missed may not be read any more: the new owner has fetched from that one', () => {
+  test('can hide a write, if the new owner fetched from a replica that missed it', () => {
     const read = (joins: boolean): unknown => {
       const cluster = started({ hintedHandoff: false });
       cluster.request('n3', 'write', SHIFTED, { value: 'old' });

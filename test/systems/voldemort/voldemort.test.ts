@@ -8,7 +8,7 @@ const left = ['n1', 'n2', 'n3'];
 const right = ['n4', 'n5'];
 const INTERVAL = 300_000;
 
-/** A key with owners n1, n2 left and n4 right, after the two sides were cut apart. */
+/** A partitioned cluster, and a key whose owners n1 and n2 are on the left and n4 on the right. */
 function split(knobs: object = {}) {
   const cluster = new RingCluster(voldemort, 5, knobs);
   const key = cluster.keyOf(['n1', 'n2', 'n4']);
@@ -19,12 +19,12 @@ function split(knobs: object = {}) {
 }
 
 describe('conformance', () => {
-  test('[VO1] one owner reachable: a put fails half done and is found later; once the detector has tripped nothing is sent', () => {
+  test('[VO1] with one owner reachable, a failed put is read later; once the detector trips, nothing is sent', () => {
     const { cluster, key } = split({ requiredReads: 1, preferredReads: 3 });
     const half = cluster.request('n4', 'write', key, { value: 'half' });
     expect(summary(half).slice(0, 2)).toEqual(['info', '2 puts required, but only 1 succeeded']);
     expect(half.returned ?? 0).toBeGreaterThan(half.invoked + 5000);
-    // The client goes on asking until ten connections to each of the others could not be opened.
+    // The client keeps trying until ten connection attempts to each of the other owners have failed.
     const owners = placement(key, cluster.world.setup.nodes, 3);
     const down = owners.filter((node) => node !== 'n4').join(', ');
     const refusal = `Only 1 nodes up in preference list, but 2 required. Replication set: [${owners.join(', ')}]Nodes down: [${down}]`;
@@ -40,7 +40,7 @@ describe('conformance', () => {
     for (const node of owners) expect(cluster.world.view(node).data[key]?.values).not.toContain('never sent');
   });
 
-  test('[VO1] with R = 2 the put does not even begin: it reads the versions first', () => {
+  test('[VO1] with R = 2 the put never starts, because it reads the versions first', () => {
     const { cluster, key } = split();
     expect(summary(cluster.request('n4', 'write', key, { value: 'x' })).slice(0, 2)).toEqual([
       'fail',
@@ -49,7 +49,7 @@ describe('conformance', () => {
     expect(cluster.world.view('n4').data[key]?.values).toEqual(['before']);
   });
 
-  test('[VO1b] W = 1 and an owner down: ok, and its slop arrives within five minutes of its return', () => {
+  test('[VO1b] with W = 1 and an owner down, a put succeeds, and the slop arrives within five minutes of its return', () => {
     const cluster = new RingCluster(voldemort, 5, { requiredReads: 1, requiredWrites: 1 });
     const key = cluster.keyOf(['n1', 'n2', 'n4']);
     cluster.crash('n2');
@@ -77,7 +77,7 @@ describe('conformance', () => {
     expect(cluster.world.view('n2').data['order']?.values).toEqual(['tea']);
   });
 
-  test('[VO2] writes on both sides: two versions on the servers; the default client shows one, a merging resolver both', () => {
+  test('[VO2] writes on both sides leave two versions: the default client returns one, and a merging resolver both', () => {
     const both = (resolver: string) => {
       const { cluster, key } = split({ requiredReads: 1, requiredWrites: 1, resolver, preferredReads: 3 });
       expect(cluster.request('n1', 'add', key, { value: 'tea' }).class).toBe('ok');
@@ -118,7 +118,7 @@ describe('conformance', () => {
 });
 
 describe('the table of scenarios', () => {
-  test('S1 the side with two owners goes on, after a timeout if the missing one is asked first', () => {
+  test('S1 the side with two owners stays available, after a timeout if the missing owner is tried first', () => {
     const { cluster, key } = split();
     let last = cluster.request('n3', 'write', key, { value: 'x0' });
     for (let i = 1; i < 15; i++) last = cluster.request('n3', 'write', key, { value: `x${i}` });
@@ -127,7 +127,7 @@ describe('the table of scenarios', () => {
     expect(cluster.request('n1', 'read', key).result?.value).toBe('x14');
   });
 
-  test('S1 time-based resolution drops an acknowledged write, and the clock ahead wins', () => {
+  test('S1 time-based resolution drops an acknowledged write in favour of a fast clock', () => {
     const { cluster, key } = split({ requiredReads: 1, requiredWrites: 1, preferredReads: 3 });
     cluster.skew('n4', 60_000);
     expect(cluster.request('n4', 'write', key, { value: 'clock ahead' }).class).toBe('ok');
@@ -162,7 +162,7 @@ describe('the table of scenarios', () => {
 });
 
 describe('the system', () => {
-  test('compare and set: of two at the same version the master refuses the second, which then finds the first', () => {
+  test('of two compare-and-sets on one version, the master rejects the second, whose retry sees the first', () => {
     const cluster = new RingCluster(voldemort, 5);
     const [one, two] = ['n1', 'n4'].map((node) =>
       cluster.start(node, 'cas', 'seat', { expected: null, value: node }),
@@ -171,14 +171,14 @@ describe('the system', () => {
     expect([one?.result?.applied, two?.result?.applied].sort()).toEqual([false, true]);
   });
 
-  test('refuses settings that do not go together, naming the knob', () => {
+  test('rejects inconsistent settings, naming the setting', () => {
     expect(() => resolveKnobs(voldemort, {}, 2)).toThrow('knobs.n: 3 is more than the number of nodes, 2');
     expect(() => resolveKnobs(voldemort, { requiredWrites: 4 }, 5)).toThrow(
       'knobs.requiredWrites: 4 is more than n, 3',
     );
   });
 
-  test('says what a side can do, by key', () => {
+  test('reports each side’s availability by key', () => {
     const { world } = new RingCluster(voldemort, 5);
     const cluster = new RingCluster(voldemort, 5);
     const members = right.map((node) => ({ node, view: world.view(node) }));
@@ -196,7 +196,7 @@ describe('the system', () => {
     });
   });
 
-  test('300 nodes that are asked nothing do nothing', () => {
+  test('300 idle nodes send nothing', () => {
     const { world } = new RingCluster(voldemort, 300);
     world.advance(20_000);
     expect(world.counts.sent).toBe(0);

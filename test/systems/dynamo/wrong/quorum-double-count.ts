@@ -3,7 +3,7 @@ import { dynamoProtocol } from '../../../../shared/systems/dynamo/replica.ts';
 import type { QuorumShape } from '../../../../shared/systems/dynamo/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: a stand-in's answer fills its own place and one more. */
+/** Wrong: a stand-in's acknowledgement counts for two replicas. */
 export const doubleCount: Protocol<QuorumShape> = {
   ...dynamoProtocol,
   step(state, input, env) {

@@ -3,7 +3,7 @@ import { dynamoProtocol } from '../../../../shared/systems/dynamo/replica.ts';
 import type { QuorumShape } from '../../../../shared/systems/dynamo/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: when copies meet after a partition an owner keeps one, as if the other had been superseded. */
+/** Wrong: when replicas synchronise, an owner keeps only one sibling. */
 export const dropsSibling: Protocol<QuorumShape> = {
   ...dynamoProtocol,
   step(state, input, env) {

@@ -4,7 +4,10 @@ import { dynamoProtocol } from '../../../../shared/systems/dynamo/replica.ts';
 import type { QuorumShape } from '../../../../shared/systems/dynamo/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: what a node does not own any more, because somebody joins or leaves, is thrown away and not handed over. */
+/**
+ * Wrong: after a membership change, a node discards the keys that it no longer owns instead of handing them
+ * over.
+ */
 export const forgetsHandoff: Protocol<QuorumShape> = {
   ...dynamoProtocol,
   step(state, input, env) {

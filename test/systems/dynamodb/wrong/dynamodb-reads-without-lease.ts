@@ -3,7 +3,7 @@ import { dynamoDb } from '../../../../shared/systems/dynamodb/replica.ts';
 import type { DynamoDbShape } from '../../../../shared/systems/dynamodb/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: who has been leader believes to be it still, whether or not anybody has answered its heartbeats. */
+/** Wrong: a leader renews its lease whether or not its heartbeats are acknowledged. */
 export const readsWithoutLease: Protocol<DynamoDbShape> = {
   ...dynamoDb,
   step(state, input, env) {

@@ -2,7 +2,7 @@ import { dynamoDb } from '../../../../shared/systems/dynamodb/replica.ts';
 import type { DynamoDbShape } from '../../../../shared/systems/dynamodb/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: a new leader does not look at what those who promised had accepted. */
+/** Wrong: a new leader ignores the accepted items in the promises that it receives. */
 export const takesNothingOver: Protocol<DynamoDbShape> = {
   ...dynamoDb,
   step(state, input, env) {

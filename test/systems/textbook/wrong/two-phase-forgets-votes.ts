@@ -2,7 +2,7 @@ import { twoPhaseCommit } from '../../../../shared/systems/textbook/two-phase-co
 import type { TwoPhaseShape } from '../../../../shared/systems/textbook/two-phase-commit/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: a participant says yes without writing it down, and knows nothing of it after a crash. */
+/** Wrong: a participant votes yes without logging it, and forgets the vote in a crash. */
 export const forgetsVotes: Protocol<TwoPhaseShape> = {
   ...twoPhaseCommit,
   durable: (state) => ({ ...state.durable, prepared: {} }),

@@ -2,7 +2,7 @@ import { voldemort } from '../../../../shared/systems/voldemort/replica.ts';
 import type { VoldemortShape } from '../../../../shared/systems/voldemort/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: a server confirms puts for keys that it has nothing of, and keeps nothing. */
+/** Wrong: a server acknowledges puts of new keys without storing them. */
 export const confirmsUnseen: Protocol<VoldemortShape> = {
   ...voldemort,
   step(state, input, env) {

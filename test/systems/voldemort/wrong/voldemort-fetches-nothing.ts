@@ -2,7 +2,7 @@ import { voldemort } from '../../../../shared/systems/voldemort/replica.ts';
 import type { VoldemortShape } from '../../../../shared/systems/voldemort/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: a server says that it has fetched its partitions, and keeps nothing of them. */
+/** Wrong: a server reports its partitions as fetched, but discards their data. */
 export const fetchesNothing: Protocol<VoldemortShape> = {
   ...voldemort,
   step(state, input, env) {

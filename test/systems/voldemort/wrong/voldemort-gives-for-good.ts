@@ -3,7 +3,7 @@ import { voldemort } from '../../../../shared/systems/voldemort/replica.ts';
 import type { VoldemortShape } from '../../../../shared/systems/voldemort/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: a donor deletes what it has given, without waiting for a repair job, though all may go back. */
+/** Wrong: a donor deletes fetched data at once, although the rebalance may still roll back. */
 export const givesForGood: Protocol<VoldemortShape> = {
   ...voldemort,
   step(state, input, env) {

@@ -2,7 +2,7 @@ import { voldemort } from '../../../../shared/systems/voldemort/replica.ts';
 import type { VoldemortShape } from '../../../../shared/systems/voldemort/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/** Wrong: a server takes whatever it is sent for the only version, older ones too. */
+/** Wrong: a server overwrites a key with any version that it receives, even an obsolete one. */
 export const takesOldVersions: Protocol<VoldemortShape> = {
   ...voldemort,
   step(state, input, env) {

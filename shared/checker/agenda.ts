@@ -7,9 +7,7 @@ import type { Operation } from './history.ts';
  * concurrent.
  */
 export class PendingEvents {
-  /**
-   * Entry i < count is the call of operation i, entry count + i its return, and the last entry the list head.
-   */
+  /** Entry i < count is the call of operation i, entry count + i its return, and the last entry the list head. */
   readonly next: Int32Array;
   readonly head: number;
   readonly #previous: Int32Array;

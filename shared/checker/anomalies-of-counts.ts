@@ -1,3 +1,5 @@
+// `part` is the operations on one counter, in call order.
+
 import { lookUp } from '../base/table.ts';
 import type { Anomaly, Ending } from './anomaly.ts';
 import { byCall, groupBy, isCertain, textOf, type Operation } from './history.ts';

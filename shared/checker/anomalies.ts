@@ -1,3 +1,6 @@
+// Finds named anomalies, such as stale reads and lost updates. This file covers registers, and
+// anomalies-of-*.ts the other data types. `part` is always the operations on one key.
+
 import type { Json } from '../base/json.ts';
 import type { Anomaly, AnomalyKind, Ending } from './anomaly.ts';
 import { countAnomalies } from './anomalies-of-counts.ts';

@@ -126,16 +126,14 @@ class ReadsFromChains {
     this.#sources = new Map(readsFrom.map(({ reader, source }) => [reader, source]));
   }
 
-  /**
-   * The root of the operation's reads-from chain: a write, null for the initial value, 'nowhere' for a cycle.
-   */
+  /** The root of the operation's reads-from chain: a write, null for the initial value, 'nowhere' for a cycle. */
   rootOf(operation: Operation | null): Operation | null | 'nowhere' {
-    return this.#wayOf(operation).root;
+    return this.#positionOf(operation).root;
   }
 
   /** True if `later` must be linearized after `earlier`. */
   mustFollow(later: Operation | null, earlier: Operation): boolean {
-    const [late, early] = [this.#wayOf(later), this.#wayOf(earlier)];
+    const [late, early] = [this.#positionOf(later), this.#positionOf(earlier)];
     return late.root !== 'nowhere' && late.root === early.root && early.level < late.level;
   }
 
@@ -152,11 +150,8 @@ class ReadsFromChains {
     return new Set(replaced).size < replaced.length;
   }
 
-  /**
-   * Follows the chain to its root. `level` puts a reader after its source and before the next
-   * compare-and-set.
-   */
-  #wayOf(operation: Operation | null): {
+  /** Follows the chain to its root. `level` puts a reader after its source and before the next compare-and-set. */
+  #positionOf(operation: Operation | null): {
     readonly root: Operation | null | 'nowhere';
     readonly level: number;
   } {

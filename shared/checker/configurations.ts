@@ -4,9 +4,7 @@ const MAX_WORDS = 1 << 26;
 /** How many stored rows with the same prefix are compared with a new row, at most. */
 const MAX_COMPARISONS = 256;
 
-/**
- * Header words before each row: the offset of the previous row with the same prefix, and the row's length.
- */
+/** Header words before each row: the offset of the previous row with the same prefix, and the row's length. */
 const HEADER_WORDS = 2;
 const NONE = -1;
 
@@ -19,17 +17,15 @@ const NONE = -1;
  */
 export class Configurations {
   /** The length of the trailing bitset, in words. */
-  readonly #used: number;
+  readonly #bitsetWords: number;
   #words = new Int32Array(1 << 10);
   #end = 0;
-  /**
-   * Open addressing, keyed by row prefix. A slot holds 1 + the offset of the newest such row, or 0 if free.
-   */
+  /** Open addressing, keyed by row prefix. A slot holds 1 + the offset of the newest such row, or 0 if free. */
   #table = new Int32Array(1 << 7);
   #count = 0;
 
   constructor(used = 0) {
-    this.#used = used;
+    this.#bitsetWords = used;
   }
 
   /** True once the memory limit is reached. */
@@ -41,11 +37,11 @@ export class Configurations {
   add(row: Int32Array, length: number): boolean {
     const table = this.#table;
     const mask = table.length - 1;
-    let slot = hash(row, 0, length - this.#used) & mask;
+    let slot = hash(row, 0, length - this.#bitsetWords) & mask;
     for (; table[slot] !== 0; slot = (slot + 1) & mask) {
       const latest = (table[slot] as number) - 1;
-      if (!this.#isAlike(latest, row, length)) continue;
-      if (this.#isMatched(latest, row, length)) return false;
+      if (!this.#hasSamePrefix(latest, row, length)) continue;
+      if (this.#isDominated(latest, row, length)) return false;
       table[slot] = this.#append(row, length, latest) + 1;
       return true;
     }
@@ -56,20 +52,18 @@ export class Configurations {
   }
 
   /** True if the stored row at `start` has the same prefix as `row`. */
-  #isAlike(start: number, row: Int32Array, length: number): boolean {
+  #hasSamePrefix(start: number, row: Int32Array, length: number): boolean {
     const words = this.#words;
     if (words[start + 1] !== length) return false;
-    const end = length - this.#used;
+    const end = length - this.#bitsetWords;
     for (let i = 0; i < end; i++) if (words[start + HEADER_WORDS + i] !== row[i]) return false;
     return true;
   }
 
-  /**
-   * True if the bitset of the row at `latest`, or of an older row with that prefix, is a subset of `row`'s.
-   */
-  #isMatched(latest: number, row: Int32Array, length: number): boolean {
+  /** True if the bitset of the row at `latest`, or of an older row with that prefix, is a subset of `row`'s. */
+  #isDominated(latest: number, row: Int32Array, length: number): boolean {
     const words = this.#words;
-    const first = length - this.#used;
+    const first = length - this.#bitsetWords;
     let comparisons = 0;
     for (
       let start = latest;
@@ -105,7 +99,7 @@ export class Configurations {
     const mask = table.length - 1;
     for (const entry of old) {
       if (entry === 0) continue;
-      const length = (this.#words[entry] as number) - this.#used;
+      const length = (this.#words[entry] as number) - this.#bitsetWords;
       let slot = hash(this.#words, entry - 1 + HEADER_WORDS, length) & mask;
       while (table[slot] !== 0) slot = (slot + 1) & mask;
       table[slot] = entry;

@@ -101,9 +101,7 @@ function sameCount(model: Model, witness: readonly Operation[]): Description | n
   };
 }
 
-/**
- * Describes two results that conflict: lists of which neither is a prefix, or a list or count that regressed.
- */
+/** Describes two results that conflict: lists of which neither is a prefix, or a list or count that regressed. */
 function regression(model: Model, witness: readonly Operation[]): Description | null {
   const operations = witness.filter(
     ({ kind, out }) => kind !== 'transact' && (typeof out === 'number' || Array.isArray(out)),

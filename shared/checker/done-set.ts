@@ -10,7 +10,7 @@ export class DoneSet {
   readonly #certain: Int32Array;
   readonly #unknown: Int32Array;
   /** Each operation's bit index among the completed operations, or -1 - its index among the unknown ones. */
-  readonly #place: Int32Array;
+  readonly #bitIndex: Int32Array;
   readonly #counts: Int32Array;
   /** Words before `#first` are full, and words after `#last` are empty. */
   #first = 0;
@@ -19,7 +19,7 @@ export class DoneSet {
   constructor(operations: readonly Operation[]) {
     let certain = 0;
     let unknown = 0;
-    this.#place = Int32Array.from(operations, (operation) =>
+    this.#bitIndex = Int32Array.from(operations, (operation) =>
       isCertain(operation) ? certain++ : -1 - unknown++,
     );
     this.#certain = new Int32Array((certain >> 5) + 1);
@@ -61,7 +61,7 @@ export class DoneSet {
 
   /** Toggles the operation's bit. Returns the index of its word, or -1 for an unknown outcome. */
   #flip(operation: number): number {
-    const place = this.#place[operation] as number;
+    const place = this.#bitIndex[operation] as number;
     if (place < 0) {
       const index = -1 - place;
       this.#unknown[index >> 5] = (this.#unknown[index >> 5] as number) ^ (1 << (index & 31));

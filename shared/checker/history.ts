@@ -20,10 +20,7 @@ export type HistoryLine = {
   /** Null if the outcome is unknown. */
   readonly ret: number | null;
   readonly status: 'ok' | 'fail' | 'info';
-  /**
-   * The store's own position for the operation, such as a revision. It is a hint that is verified, never
-   * trusted.
-   */
+  /** The store's own position for the operation, such as a revision. It is a hint that is verified, never trusted. */
   readonly order?: number;
   /** The store's version of the value written or read. It distinguishes writes of equal values. */
   readonly version?: string;
@@ -40,9 +37,7 @@ export type OperationKind =
   | 'read'
   | 'write'
   | 'cas'
-  /**
-   * Sets the value if the key is empty or already has that value: a seat, or a lock with its holder's name.
-   */
+  /** Sets the value if the key is empty or already has that value: a seat, or a lock with its holder's name. */
   | 'claim'
   | 'append'
   | 'add'
@@ -72,10 +67,7 @@ export type Operation = {
   readonly call: number;
   /** Infinity when the outcome is unknown: it may take effect at any time after its call, or never. */
   readonly ret: number;
-  /**
-   * Whether descriptions must quote string values or keys, because the history has lookalikes such as 1 and
-   * "1".
-   */
+  /** Whether descriptions must quote string values or keys, because the history has lookalikes such as 1 and "1". */
   readonly alike?: { readonly values: boolean; readonly keys: boolean };
 };
 

@@ -40,22 +40,20 @@ class Versions {
   constructor(part: readonly Operation[]) {
     const unknown = part.filter((operation) => isWrite(operation) && !isCertain(operation));
     this.#unknown = new Set(unknown.map((write) => textOf(valueWritten(write))));
-    this.areUseful = hasRepeats(part) && this.#note(part) && part.every((each) => this.#isSound(each));
+    this.areUseful =
+      hasRepeats(part) && this.#recordWrites(part) && part.every((each) => this.#hasValidVersion(each));
   }
 
   /** Tags the operation's value with its version. Without a known version, the value stays as it is. */
   named(operation: Operation): Operation {
     const { kind, value, out } = operation;
     if (kind === 'read')
-      return { ...operation, out: this.#isOwned(operation) ? withVersion(out, operation) : out };
+      return { ...operation, out: this.#hasKnownVersion(operation) ? withVersion(out, operation) : out };
     return isVersionedWrite(operation) ? { ...operation, value: withVersion(value, operation) } : operation;
   }
 
-  /**
-   * Records the write of each version. False if a version is missing or repeated, or for any other kind of
-   * update.
-   */
-  #note(part: readonly Operation[]): boolean {
+  /** Records the write of each version. False if a version is missing or repeated, or for any other kind of update. */
+  #recordWrites(part: readonly Operation[]): boolean {
     for (const operation of part) {
       if (operation.kind !== 'read' && operation.kind !== 'write') return false;
       if (operation.kind === 'read' || operation.value === null || !isCertain(operation)) continue;
@@ -66,11 +64,8 @@ class Versions {
     return true;
   }
 
-  /**
-   * A read's version must belong to a write of the same value, or the value to a write with an unknown
-   * outcome.
-   */
-  #isSound(read: Operation): boolean {
+  /** A read's version must belong to a write of the same value, or the value to a write with an unknown outcome. */
+  #hasValidVersion(read: Operation): boolean {
     if (read.kind !== 'read' || read.out === null) return true;
     const { version } = read.line;
     if (version === undefined) return false;
@@ -80,7 +75,7 @@ class Versions {
     return this.#unknown.has(value);
   }
 
-  #isOwned({ line: { version }, out }: Operation): boolean {
+  #hasKnownVersion({ line: { version }, out }: Operation): boolean {
     return out !== null && version !== undefined && this.#written.has(version);
   }
 }

@@ -113,10 +113,7 @@ function isTested(operations: readonly Operation[]): boolean {
   );
 }
 
-/**
- * Searches the keys in turns, doubling the steps each round, so that a hard key cannot hide an easy
- * violation.
- */
+/** Searches the keys in turns, doubling the steps each round, so that a hard key cannot hide an easy violation. */
 function searchInTurns(checks: readonly KeyCheck[], steps: number): LinearizabilityResult {
   let pending = checks;
   let stepsLeft = steps;

@@ -28,17 +28,17 @@ const lastCall = ({ began }: Zone): number => began?.call ?? -Infinity;
 /** The incremental linearizability check of one register. `LiveCheck` describes how to feed it. */
 export class LiveKey {
   verdict: LiveVerdict;
-  readonly #unwritten: Zone = { write: null, ret: -Infinity, version: undefined, ended: null, began: null };
-  readonly #zones = new Map<string, Zone[]>([[textOf(null), [this.#unwritten]]]);
+  readonly #initial: Zone = { write: null, ret: -Infinity, version: undefined, ended: null, began: null };
+  readonly #zones = new Map<string, Zone[]>([[textOf(null), [this.#initial]]]);
   /** The zone of every write, in call order. */
   #written: Zone[] = [];
   /** The zones in which an operation has returned, sorted by first return. New ones are appended. */
-  #entered: Zone[] = [];
+  #byFirstReturn: Zone[] = [];
   /** The completed write that was called last. Any write that returned before that call is overwritten. */
   #latest: Operation | null = null;
   /** For each pending read, by position: the value of `#latest` when the read was called. */
   readonly #latestAt = new Map<number, Operation>();
-  #hasForgotten = false;
+  #hasEvicted = false;
   /** True once a version was attributed to one of several writes that could have produced it. */
   #hasGuessed = false;
 
@@ -48,8 +48,8 @@ export class LiveKey {
 
   called(operation: Operation): void {
     if (this.verdict.kind !== 'ok') return;
-    if (operation.kind === 'read') this.#remember(operation);
-    else if (operation.kind === 'write') this.#open(operation);
+    if (operation.kind === 'read') this.#trackRead(operation);
+    else if (operation.kind === 'write') this.#addZone(operation);
     else this.#giveUp();
   }
 
@@ -71,9 +71,9 @@ export class LiveKey {
     zone.ended ??= operation;
     if (zone.began === null || operation.call > zone.began.call) zone.began = operation;
     // The initial value precedes every write.
-    if (isNew && zone.write === null) this.#entered.unshift(zone);
-    else if (isNew) this.#entered.push(zone);
-    this.#compare(zone);
+    if (isNew && zone.write === null) this.#byFirstReturn.unshift(zone);
+    else if (isNew) this.#byFirstReturn.push(zone);
+    this.#checkConflicts(zone);
   }
 
   failed(operation: Operation): void {
@@ -84,7 +84,7 @@ export class LiveKey {
     else this.#violate([zone.ended]);
   }
 
-  #remember(read: Operation): void {
+  #trackRead(read: Operation): void {
     if (this.#latest === null) return;
     this.#latestAt.set(read.at, this.#latest);
     // Reads that never return are evicted eventually. That only makes equal values harder to tell apart.
@@ -92,14 +92,14 @@ export class LiveKey {
     if (this.#latestAt.size > MAX_WRITES && oldest !== undefined) this.#latestAt.delete(oldest);
   }
 
-  #open(write: Operation): void {
+  #addZone(write: Operation): void {
     const zone: Zone = { write, ret: Infinity, version: undefined, ended: null, began: write };
     const value = textOf(write.value);
     const others = this.#zones.get(value);
     if (others === undefined) this.#zones.set(value, [zone]);
     else others.push(zone);
     this.#written.push(zone);
-    if (this.#written.length > MAX_WRITES) this.#forget();
+    if (this.#written.length > MAX_WRITES) this.#evictOldest();
   }
 
   /** The zone of a write, or null if it was evicted. */
@@ -108,9 +108,7 @@ export class LiveKey {
     return zones.find((zone) => zone.write?.at === write.at) ?? null;
   }
 
-  /**
-   * The zone that a read belongs to. If there is none or it is ambiguous, sets the verdict and returns null.
-   */
+  /** The zone that a read belongs to. If there is none or it is ambiguous, sets the verdict and returns null. */
   #zoneSeenBy(read: Operation): Zone | null {
     const zones = this.#zones.get(textOf(read.out)) ?? [];
     const latest = this.#latestAt.get(read.at) ?? null;
@@ -124,13 +122,12 @@ export class LiveKey {
     const unversioned = possible.filter((zone) => version === undefined || zone.version === undefined);
     const [first, ...more] = named.length > 0 ? named : unversioned;
     if (first !== undefined && more.length === 0) return first;
-    // Several pending writes could have produced this version. Choosing the oldest constrains the others
-    // least.
+    // Several pending writes could have produced this version. Choosing the oldest constrains the others least.
     if (first !== undefined && version !== undefined && unversioned.every(({ ret }) => ret === Infinity)) {
       this.#hasGuessed = true;
       return first;
     }
-    if (possible.length > 0 || this.#hasForgotten) this.#giveUp();
+    if (possible.length > 0 || this.#hasEvicted) this.#giveUp();
     else {
       const writes = zones.flatMap(({ write, ended }) => (write === null ? [] : [ended ?? write]));
       this.#violate([...writes, ...(latest === null ? [] : [latest]), read]);
@@ -139,9 +136,9 @@ export class LiveKey {
   }
 
   /** Two zones conflict if each one's first return precedes the other's last call. */
-  #compare(zone: Zone): void {
+  #checkConflicts(zone: Zone): void {
     const start = this.#firstAfter(firstReturn(zone));
-    const before = this.#entered[start - 1];
+    const before = this.#byFirstReturn[start - 1];
     for (const other of [...(before === undefined ? [] : [before]), ...this.#within(start, lastCall(zone))]) {
       if (other !== zone && firstReturn(other) < lastCall(zone) && firstReturn(zone) < lastCall(other)) {
         const named = [zone.write, zone.ended, zone.began, other.write, other.ended, other.began];
@@ -152,8 +149,8 @@ export class LiveKey {
   }
 
   *#within(start: number, end: number): Generator<Zone> {
-    for (let i = start; i < this.#entered.length; i++) {
-      const zone = this.#entered[i] as Zone;
+    for (let i = start; i < this.#byFirstReturn.length; i++) {
+      const zone = this.#byFirstReturn[i] as Zone;
       if (firstReturn(zone) >= end) return;
       yield zone;
     }
@@ -161,18 +158,18 @@ export class LiveKey {
 
   #firstAfter(time: number): number {
     let low = 0;
-    let high = this.#entered.length;
+    let high = this.#byFirstReturn.length;
     while (low < high) {
       const middle = (low + high) >> 1;
-      if (firstReturn(this.#entered[middle] as Zone) < time) low = middle + 1;
+      if (firstReturn(this.#byFirstReturn[middle] as Zone) < time) low = middle + 1;
       else high = middle;
     }
     return low;
   }
 
   /** Evicts the older half of the writes. A later read of one of them is left to the full check. */
-  #forget(): void {
-    this.#hasForgotten = true;
+  #evictOldest(): void {
+    this.#hasEvicted = true;
     const dropped = this.#written.slice(0, MAX_WRITES >> 1);
     this.#written = this.#written.slice(MAX_WRITES >> 1);
     const evicted = new Set(dropped);
@@ -181,7 +178,7 @@ export class LiveKey {
       if (left.length > 0) this.#zones.set(value, left);
       else this.#zones.delete(value);
     }
-    this.#entered = this.#entered.filter((zone) => !evicted.has(zone));
+    this.#byFirstReturn = this.#byFirstReturn.filter((zone) => !evicted.has(zone));
   }
 
   #drop(zone: Zone): void {
@@ -205,6 +202,6 @@ export class LiveKey {
     this.#zones.clear();
     this.#latestAt.clear();
     this.#written = [];
-    this.#entered = [];
+    this.#byFirstReturn = [];
   }
 }

@@ -19,9 +19,7 @@ export class LiveCheck {
     this.#of(operation.key).called(operation);
   }
 
-  /**
-   * Reports a return, and gives the key's current verdict. An operation that never returns needs no report.
-   */
+  /** Reports a return, and gives the key's current verdict. An operation that never returns needs no report. */
   returned(operation: Operation): LiveVerdict {
     const key = this.#of(operation.key);
     if (isCertain(operation)) key.returned(operation);

@@ -4,9 +4,7 @@ import type { Label } from './history.ts';
 /** Strings that look like a number, a boolean or null when printed without quotes. */
 const LOOKS_LIKE_NON_STRING = /^(?:-?\d.*|true|false|nothing)$/;
 
-/**
- * True if two of the values would print the same without quotes, such as 1 and "1", or null and "nothing".
- */
+/** True if two of the values would print the same without quotes, such as 1 and "1", or null and "nothing". */
 export function hasLookalikes(values: readonly (Json | Label)[]): boolean {
   const texts = new Set<string>();
   // Most histories have no such string, which saves the second pass.

@@ -107,8 +107,7 @@ function modelOf(named: readonly { readonly numbered: Numbered; readonly kind: O
   if (has('add', 'remove', 'contains')) return 'set';
   if (has('append')) return has('write', 'cas') ? 'kv' : 'append';
   const answers = named.flatMap(({ numbered: { line } }) => (line.status === 'ok' ? [line] : []));
-  // With only reads, the results are all that distinguishes a bank or an empty set from an unwritten
-  // register.
+  // With only reads, the results are all that distinguishes a bank or an empty set from an unwritten register.
   if (answers.length > 0 && named.every(({ kind }) => kind === 'read')) {
     if (answers.every(({ key, out }) => key === null && isBalances(out))) return 'bank';
     if (answers.every(({ value, out }) => value === null && Array.isArray(out) && out.length === 0))

@@ -35,10 +35,7 @@ function violated(certificate: Certificate): RegisterVerdict {
   return { kind: 'violated', certificate };
 }
 
-/**
- * True for a failed compare-and-set that constrains the order: the register held its expected value at some
- * time.
- */
+/** True for a failed compare-and-set that constrains the order: the register held its expected value at some time. */
 function isConstrainingFailure({ kind, value, out }: Operation, all: readonly Operation[]): boolean {
   if (kind !== 'cas' || out !== false) return false;
   const expected = textOf((value as [Json, Json])[0]);
@@ -71,14 +68,12 @@ function certificateOf({ kind, precedes }: Conflict, chains: Chains): Certificat
 
 type ChainPosition = { readonly root: Operation | null; readonly level: number };
 
-/**
- * The reads-from chains: a write, its readers, the compare-and-set that replaced it, its readers, and so on.
- */
+/** The reads-from chains: a write, its readers, the compare-and-set that replaced it, its readers, and so on. */
 class Chains {
   readonly #sources: Sources;
   readonly #hasCas: boolean;
   readonly #seen: Set<Operation | null>;
-  readonly #places = new Map<Operation, ChainPosition>();
+  readonly #positions = new Map<Operation, ChainPosition>();
 
   constructor(sources: Sources) {
     this.#sources = sources;
@@ -90,9 +85,7 @@ class Chains {
     return this.#seen.has(operation);
   }
 
-  /**
-   * Finds two compare-and-sets that replaced the same write, or a cycle of them. Neither can be linearized.
-   */
+  /** Finds two compare-and-sets that replaced the same write, or a cycle of them. Neither can be linearized. */
   fault(): Certificate | null {
     if (!this.#hasCas) return null;
     const replacedBy = new Map<Operation | null, Operation>();
@@ -108,7 +101,7 @@ class Chains {
       }
       replacedBy.set(source, reader);
     }
-    return this.#circle();
+    return this.#findCycle();
   }
 
   placeOf(operation: Operation): ChainPosition {
@@ -119,33 +112,28 @@ class Chains {
     }
     const path: Operation[] = [];
     let at: Operation | null = operation;
-    while (at !== null && !this.#places.has(at) && this.#sources.has(at)) {
+    while (at !== null && !this.#positions.has(at) && this.#sources.has(at)) {
       path.push(at);
       at = this.#sources.get(at) ?? null;
     }
-    let place: ChainPosition = (at === null ? undefined : this.#places.get(at)) ?? { root: at, level: 0 };
+    let place: ChainPosition = (at === null ? undefined : this.#positions.get(at)) ?? { root: at, level: 0 };
     for (const next of path.reverse()) {
       place = { root: place.root, level: place.level + (next.kind === 'cas' ? 2 : 1) };
-      this.#places.set(next, place);
+      this.#positions.set(next, place);
     }
     return place;
   }
 
-  /**
-   * The paths from two operations of a block back to their common ancestor. Null stands for the initial
-   * value.
-   */
+  /** The paths from two operations of a block back to their common ancestor. Null stands for the initial value. */
   between(a: Operation | null, b: Operation | null): Operation[] {
-    const pathOfA = this.#wayBack(a);
-    const pathOfB = this.#wayBack(b);
+    const pathOfA = this.#pathToRoot(a);
+    const pathOfB = this.#pathToRoot(b);
     const back = new Set(pathOfB);
     const ancestor = pathOfA.find((operation) => back.has(operation));
     return [...upTo(pathOfA, ancestor), ...upTo(pathOfB, ancestor)];
   }
 
-  /**
-   * The given operations plus those that prove they took effect, in call order, with their reads-from edges.
-   */
+  /** The given operations plus those that prove they took effect, in call order, with their reads-from edges. */
   arrowsOf(named: readonly Operation[]): Pick<Certificate, 'operations' | 'readsFrom'> {
     const proofs = named.flatMap((operation) => proofOf(operation, this.#sources));
     const operations = byCall([...new Set([...named, ...proofs])]);
@@ -157,7 +145,7 @@ class Chains {
     return { operations, readsFrom };
   }
 
-  #circle(): Certificate | null {
+  #findCycle(): Certificate | null {
     const visited = new Set<Operation>();
     for (const start of this.#sources.keys()) {
       const path = new Set<Operation>();
@@ -175,7 +163,7 @@ class Chains {
     return null;
   }
 
-  #wayBack(operation: Operation | null): Operation[] {
+  #pathToRoot(operation: Operation | null): Operation[] {
     const path: Operation[] = [];
     for (let at: Operation | null = operation; at !== null; at = this.#sources.get(at) ?? null) path.push(at);
     return path;

@@ -1,5 +1,4 @@
-// Availability, latency and divergence statistics of a run, for the cluster, each group and each partition
-// side.
+// Availability, latency and divergence statistics of a run, for the cluster, each group and each partition side.
 
 import type { Served } from './served.ts';
 
@@ -43,9 +42,7 @@ export type ScoredRun = {
 
 /** Statistics for the operations of a set of nodes. Each operation is counted under one outcome. */
 export type Tally = Readonly<Record<Served, number>> & {
-  /**
-   * The share that succeeded in time, from 0 to 1, not counting `open` and `down`. Null without any requests.
-   */
+  /** The share that succeeded in time, from 0 to 1, not counting `open` and `down`. Null without any requests. */
   readonly availability: number | null;
   /** Latency of successful operations (nearest rank), in virtual milliseconds. Null if none succeeded. */
   readonly median: number | null;
@@ -56,10 +53,7 @@ export type Tally = Readonly<Record<Served, number>> & {
 
 export type Interval = { readonly from: number; readonly until: number };
 
-/**
- * A named set of nodes with its tally. A side also has `lasted`: how long it existed, in virtual
- * milliseconds.
- */
+/** A named set of nodes with its tally. A side also has `lasted`: how long it existed, in virtual milliseconds. */
 export type GroupTally = { readonly name: string; readonly nodes: readonly string[]; readonly tally: Tally };
 export type SideTally = GroupTally & { readonly lasted: number };
 

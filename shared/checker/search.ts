@@ -20,9 +20,9 @@ import { classesOf, REFUSED, type SequentialModel } from './models/machine.ts';
  */
 export class Search {
   readonly #machine: SequentialModel;
-  readonly #agenda: PendingEvents;
+  readonly #pending: PendingEvents;
   readonly #classes: Int32Array;
-  readonly #observers: Uint8Array;
+  readonly #isReadOnly: Uint8Array;
   readonly #unknown: Uint8Array;
   /** Each operation's rank by return time, and the inverse mapping. */
   readonly #ranks: Int32Array;
@@ -32,23 +32,20 @@ export class Search {
   /** The linearization so far. */
   readonly #order: Int32Array;
   #taken = 0;
-  #certainLeft: number;
+  #completedLeft: number;
   readonly #frames: Frames;
-  /**
-   * Scratch space for `#collect`: the best rank in each equivalence class (-1 for none), and the classes
-   * seen.
-   */
-  readonly #standing: Int32Array;
-  readonly #stood: Int32Array;
+  /** Scratch space for `#collect`: the best rank in each equivalence class (-1 for none), and the classes seen. */
+  readonly #bestRanks: Int32Array;
+  readonly #classesSeen: Int32Array;
   #steps = 0;
   #verdict: 'ok' | 'violated' | null = null;
 
   /** The operations must be sorted by call time, and `machine` must be built for them. */
   constructor(operations: readonly Operation[], machine: SequentialModel) {
     this.#machine = machine;
-    this.#agenda = new PendingEvents(operations);
+    this.#pending = new PendingEvents(operations);
     this.#classes = classesOf(operations);
-    this.#observers = Uint8Array.from(operations, (operation) => (isReadOnly(operation) ? 1 : 0));
+    this.#isReadOnly = Uint8Array.from(operations, (operation) => (isReadOnly(operation) ? 1 : 0));
     this.#unknown = Uint8Array.from(operations, (operation) => (isCertain(operation) ? 0 : 1));
     this.#byRank = byReturn(operations);
     this.#ranks = new Int32Array(operations.length);
@@ -56,12 +53,12 @@ export class Search {
     this.#done = new DoneSet(operations);
     this.#seen = new Configurations(this.#done.unknownWords);
     this.#order = new Int32Array(operations.length);
-    this.#certainLeft = operations.filter(isCertain).length;
+    this.#completedLeft = operations.filter(isCertain).length;
     this.#frames = new Frames(operations.length + 1);
-    this.#standing = new Int32Array(operations.length).fill(-1);
-    this.#stood = new Int32Array(operations.length);
+    this.#bestRanks = new Int32Array(operations.length).fill(-1);
+    this.#classesSeen = new Int32Array(operations.length);
     if (machine.lookahead?.isImpossible(machine.start) === true) this.#verdict = 'violated';
-    else this.#open(-1, machine.start);
+    else this.#pushFrame(-1, machine.start);
   }
 
   /** The number of steps taken so far. */
@@ -78,7 +75,7 @@ export class Search {
   run(steps: number): 'ok' | 'violated' | null {
     const end = this.#steps + steps;
     while (this.#verdict === null && this.#steps < end && !this.#seen.isFull) {
-      if (this.#certainLeft === 0) this.#verdict = 'ok';
+      if (this.#completedLeft === 0) this.#verdict = 'ok';
       else if (this.#frames.isEmpty) this.#verdict = 'violated';
       else this.#advance();
     }
@@ -89,7 +86,7 @@ export class Search {
   #advance(): void {
     const rank = this.#frames.next();
     if (rank === -1) {
-      while (this.#taken > this.#frames.taken) this.#giveBack();
+      while (this.#taken > this.#frames.taken) this.#undoLast();
       this.#frames.leave();
       return;
     }
@@ -100,10 +97,10 @@ export class Search {
     const after = this.#machine.step(before, operation);
     this.#take(operation);
     if (this.#machine.lookahead?.isHopeless(before, after) === true || !this.#isNew(operation, after)) {
-      this.#giveBack();
+      this.#undoLast();
       return;
     }
-    this.#open(operation, after);
+    this.#pushFrame(operation, after);
   }
 
   #isNew(operation: number, state: number): boolean {
@@ -112,9 +109,9 @@ export class Search {
   }
 
   /** Pushes a frame for a new state: applies R1, then collects the candidates. */
-  #open(operation: number, state: number): void {
+  #pushFrame(operation: number, state: number): void {
     const taken = this.#taken;
-    const settled = this.#settle(state);
+    const settled = this.#takeForced(state);
     // R4: the last operation has an unknown outcome, and nothing has read its effect.
     const isUnseen = operation !== -1 && this.#unknown[operation] === 1 && this.#taken === taken;
     this.#frames.enter(settled, operation === -1 ? 0 : taken - 1);
@@ -122,12 +119,12 @@ export class Search {
   }
 
   /** R1: linearizes operations that need no branching until none is left, and returns the resulting state. */
-  #settle(start: number): number {
-    const { next, head } = this.#agenda;
+  #takeForced(start: number): number {
+    const { next, head } = this.#pending;
     let state = start;
     for (let entry = next[head] as number; entry !== head;) {
-      if (this.#agenda.isReturn(entry)) break;
-      if (!this.#canSettle(state, entry)) {
+      if (this.#pending.isReturn(entry)) break;
+      if (!this.#isForced(state, entry)) {
         entry = next[entry] as number;
         continue;
       }
@@ -139,47 +136,47 @@ export class Search {
     return state;
   }
 
-  #canSettle(state: number, operation: number): boolean {
-    if (this.#observers[operation] === 1) return this.#machine.step(state, operation) === state;
+  #isForced(state: number, operation: number): boolean {
+    if (this.#isReadOnly[operation] === 1) return this.#machine.step(state, operation) === state;
     if (this.#machine.lookahead?.isFree(operation) !== true) return false;
     return this.#machine.step(state, operation) !== REFUSED;
   }
 
   /** R3: offers one eligible operation per equivalence class, earliest return first. */
   #collect(state: number, skipped: Uint8Array | null): void {
-    const { next, head } = this.#agenda;
+    const { next, head } = this.#pending;
     let classes = 0;
     for (let entry = next[head] as number; entry !== head; entry = next[entry] as number) {
-      if (this.#agenda.isReturn(entry)) break;
+      if (this.#pending.isReturn(entry)) break;
       if (skipped !== null && skipped[entry] === 1) continue;
       if (this.#machine.step(state, entry) === REFUSED) continue;
       const kind = this.#classes[entry] as number;
       const rank = this.#ranks[entry] as number;
-      const bestRank = this.#standing[kind] as number;
-      if (bestRank === -1) this.#stood[classes++] = kind;
-      if (bestRank === -1 || rank < bestRank) this.#standing[kind] = rank;
+      const bestRank = this.#bestRanks[kind] as number;
+      if (bestRank === -1) this.#classesSeen[classes++] = kind;
+      if (bestRank === -1 || rank < bestRank) this.#bestRanks[kind] = rank;
     }
     for (let i = 0; i < classes; i++) {
-      const kind = this.#stood[i] as number;
-      this.#frames.offer(this.#standing[kind] as number);
-      this.#standing[kind] = -1;
+      const kind = this.#classesSeen[i] as number;
+      this.#frames.offer(this.#bestRanks[kind] as number);
+      this.#bestRanks[kind] = -1;
     }
   }
 
   #take(operation: number): void {
-    this.#agenda.take(operation);
+    this.#pending.take(operation);
     this.#done.add(operation);
     this.#machine.lookahead?.take(operation);
     this.#order[this.#taken++] = operation;
-    if (this.#unknown[operation] === 0) this.#certainLeft--;
+    if (this.#unknown[operation] === 0) this.#completedLeft--;
   }
 
-  #giveBack(): void {
+  #undoLast(): void {
     const operation = this.#order[--this.#taken] as number;
-    if (this.#unknown[operation] === 0) this.#certainLeft++;
+    if (this.#unknown[operation] === 0) this.#completedLeft++;
     this.#machine.lookahead?.giveBack(operation);
     this.#done.remove(operation);
-    this.#agenda.giveBack(operation);
+    this.#pending.giveBack(operation);
   }
 }
 

@@ -25,16 +25,10 @@ export type Served =
   | 'late'
   /** Still pending and not yet late. It is not counted. */
   | 'open'
-  /**
-   * Its node was down, or crashed before responding. It is not counted: CAP availability covers only live
-   * nodes.
-   */
+  /** Its node was down, or crashed before responding. It is not counted: CAP availability covers only live nodes. */
   | 'down';
 
-/**
- * How long a user waits for a response, in virtual milliseconds: the usual limit of attention (Nielsen,
- * 1993).
- */
+/** How long a user waits for a response, in virtual milliseconds: the usual limit of attention (Nielsen, 1993). */
 export const ANSWER_MAX = 10_000;
 
 /** How late a page may notice that a node has stopped, in virtual milliseconds. */
@@ -73,8 +67,7 @@ function isServed({ invoked, returned, class: outcome, isPatient }: ServedReques
 /** The latest time at which an outage of the node can begin and still explain the unserved request. */
 function outageDeadline({ invoked, returned, class: outcome }: ServedRequest): number {
   const until = Math.min(returned ?? Infinity, invoked + ANSWER_MAX);
-  // An instant rejection or an unknown outcome coincides with the outage, which may be observed slightly
-  // later.
+  // An instant rejection or an unknown outcome coincides with the outage, which may be observed slightly later.
   const isSudden = outcome === 'info' ? returned === until : returned === invoked;
   return isSudden ? until + MAX_OBSERVATION_LAG : until;
 }

@@ -63,10 +63,7 @@ export function findSources(operations: readonly Operation[]): SourcesResult {
   return { kind: 'known', sources };
 }
 
-/**
- * Proves that an operation with an unknown outcome took effect, by a chain of readers up to one that
- * returned.
- */
+/** Proves that an operation with an unknown outcome took effect, by a chain of readers up to one that returned. */
 export function proofOf(operation: Operation, sources: Sources): Operation[] {
   if (isCertain(operation)) return [];
   // Readers are inserted before their sources, so the first reader does not depend on this operation.
@@ -93,10 +90,7 @@ class Writers {
     this.#latestReturns = Float64Array.from(this.#certain, ({ ret }) => (latest = Math.max(latest, ret)));
   }
 
-  /**
-   * Up to two writes that the reader can have seen. `overwrite` is the last-called write completed before it
-   * began.
-   */
+  /** Up to two writes that the reader can have seen. `overwrite` is the last-called write completed before it began. */
   candidates(
     reader: Operation,
     isUnwritten: boolean,

@@ -31,10 +31,7 @@ export function decideText(operations: readonly Operation[]): TextVerdict {
   return { kind: 'violated', evidence: tree.evidenceFor(named) };
 }
 
-/**
- * Drops an initial write of the empty value. It changes nothing, but would be ambiguous with the initial
- * value.
- */
+/** Drops an initial write of the empty value. It changes nothing, but would be ambiguous with the initial value. */
 function withoutEmptyStart(operations: readonly Operation[], view: TextView): readonly Operation[] {
   const first = operations.find(({ kind, value }) => kind === 'write' && view.text(value) === '');
   if (first === undefined || operations.some((other) => other !== first && other.call <= first.ret))
@@ -93,7 +90,10 @@ class PrefixTree {
       const parent: PrefixNode | null = node ?? (append === null ? null : this.#unwrittenSeenBy(read));
       const next = this.#step(parent, found, read);
       if (next === null)
-        return { kind: 'violated', evidence: this.evidenceFor(this.#fork(found.maker, read, parent)) };
+        return {
+          kind: 'violated',
+          evidence: this.evidenceFor(this.#conflictingReads(found.maker, read, parent)),
+        };
       node = next;
     }
     node ??= this.#unwrittenSeenBy(read);
@@ -128,7 +128,7 @@ class PrefixTree {
     }
     for (const operation of [...evidence]) {
       if (operation.kind !== 'read') continue;
-      for (const maker of this.#makersIn(operation)) evidence.add(maker);
+      for (const maker of this.#writersIn(operation)) evidence.add(maker);
     }
     return [...evidence];
   }
@@ -169,15 +169,13 @@ class PrefixTree {
   }
 
   /** The two reads that show one append after different prefixes, or different appends after one prefix. */
-  #fork(maker: Operation, read: Operation, parent: PrefixNode | null): Operation[] {
+  #conflictingReads(maker: Operation, read: Operation, parent: PrefixNode | null): Operation[] {
     const other = this.#nodes.get(maker)?.shownBy ?? parent?.child?.shownBy;
     return other === undefined ? [read] : [read, other];
   }
 
-  /**
-   * The writes and appends whose items appear in a read's result, up to the first that cannot be identified.
-   */
-  #makersIn(read: Operation): Operation[] {
+  /** The writes and appends whose items appear in a read's result, up to the first that cannot be identified. */
+  #writersIn(read: Operation): Operation[] {
     const text = this.#view.text(read.out);
     const makers: Operation[] = [];
     for (let position = 0; position < text.length;) {
@@ -194,20 +192,20 @@ type Item = { readonly maker: Operation; readonly text: string };
 
 /** An index of the strings that writes or appends produce, for splitting a read's result. */
 class ItemIndex {
-  readonly #makers = new Map<string, Operation[]>();
+  readonly #writers = new Map<string, Operation[]>();
   readonly #lengths: readonly number[];
 
   constructor(operations: readonly Operation[], kind: 'write' | 'append', textOf: TextView['text']) {
     for (const operation of operations) {
       if (operation.kind !== kind) continue;
       const text = textOf(operation.value);
-      this.#makers.set(text, [...(this.#makers.get(text) ?? []), operation]);
+      this.#writers.set(text, [...(this.#writers.get(text) ?? []), operation]);
     }
-    this.#lengths = [...new Set([...this.#makers.keys()].map(({ length }) => length))];
+    this.#lengths = [...new Set([...this.#writers.keys()].map(({ length }) => length))];
   }
 
   isAmbiguous(text: string): boolean {
-    return (this.#makers.get(text)?.length ?? 0) > 1;
+    return (this.#writers.get(text)?.length ?? 0) > 1;
   }
 
   /** The item that occurs in `text` at `position`, or null if none does. */
@@ -217,7 +215,7 @@ class ItemIndex {
       const item = text.slice(position, position + length);
       // The text ends before an item of this length would.
       if (item.length < length) continue;
-      const [maker, ...more] = this.#makers.get(item) ?? [];
+      const [maker, ...more] = this.#writers.get(item) ?? [];
       if (maker === undefined) continue;
       if (found !== null || more.length > 0) return 'ambiguous';
       found = { maker, text: item };

@@ -13,16 +13,12 @@ export type KeyPart = {
   readonly changes: readonly string[];
 };
 
-/**
- * A transaction that must be placed first. `isCertain` is false if another order might avoid the dependency.
- */
+/** A transaction that must be placed first. `isCertain` is false if another order might avoid the dependency. */
 export type Dependency = { readonly owner: number; readonly isCertain: boolean };
 
 /** The state of one key while transactions are being ordered. */
 export interface KeyState {
-  /**
-   * What blocks this part. Null if it can be placed next, and 'never' if no other transaction can unblock it.
-   */
+  /** What blocks this part. Null if it can be placed next, and 'never' if no other transaction can unblock it. */
   obstacle(part: KeyPart): Dependency | 'never' | null;
   place(part: KeyPart): void;
 }
@@ -193,8 +189,7 @@ class RegisterState implements KeyState {
     }
     if (changes.length === 0) return null;
     const reader = this.#waiting.other(this.#state, owner);
-    // The initial value precedes every write. Any other value could have been ordered after this write
-    // instead.
+    // The initial value precedes every write. Any other value could have been ordered after this write instead.
     return reader === null ? null : { owner: reader, isCertain: this.#state === 0 };
   }
 

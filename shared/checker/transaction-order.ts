@@ -38,9 +38,7 @@ export function orderTransactions(all: readonly Operation[]): TransactionVerdict
   return new SerialOrder(operations, needs).fill();
 }
 
-/**
- * Drops transactions with an unknown outcome whose writes were never read, since they need not have happened.
- */
+/** Drops transactions with an unknown outcome whose writes were never read, since they need not have happened. */
 function withoutUnseen(operations: readonly Operation[]): Operation[] {
   const seen = new Set<string>();
   for (const operation of operations) {
@@ -80,7 +78,7 @@ class SerialOrder {
         end = Math.min(end, this.#at(next).ret);
       }
       const ready = eligible.filter((each) => this.#obstacle(each) === null);
-      if (ready.length === 0) return this.#stuck(eligible);
+      if (ready.length === 0) return this.#findCycle(eligible);
       const first = ready.reduce((a, b) => (this.#at(b).ret < this.#at(a).ret ? b : a));
       for (const [key, part] of this.#needs[first] ?? []) key.place(part);
       this.#placed[first] = 1;
@@ -106,7 +104,7 @@ class SerialOrder {
   }
 
   /** Every eligible transaction is blocked. Follows the dependencies in search of a cycle. */
-  #stuck([start]: readonly number[]): TransactionVerdict {
+  #findCycle([start]: readonly number[]): TransactionVerdict {
     const path: number[] = [];
     for (let at = start; at !== undefined;) {
       const cycleStart = path.indexOf(at);

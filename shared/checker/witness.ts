@@ -10,10 +10,7 @@ import { isWrite } from './sources.ts';
  */
 export type Witness = {
   readonly operations: readonly Operation[];
-  /**
-   * The writes of the values that these operations read. They help the explanation, but their timing is
-   * irrelevant.
-   */
+  /** The writes of the values that these operations read. They help the explanation, but their timing is irrelevant. */
   readonly context: readonly Operation[];
   /** When the violation occurred. Every earlier prefix of the history is linearizable. */
   readonly brokenAt: number;
@@ -38,9 +35,7 @@ export function explain({ model, suspects, part, single }: Violation): Witness {
   return { operations, context: contextOf(operations, part), brokenAt, isMinimal: checker.wasEnough };
 }
 
-/**
- * The starting set for shrinking: one account's or key's witness, unless the whole history failed earlier.
- */
+/** The starting set for shrinking: one account's or key's witness, unless the whole history failed earlier. */
 function suspectsAt(
   brokenAt: number,
   known: readonly Operation[],
@@ -58,7 +53,7 @@ function suspectsAt(
 class BudgetedChecker {
   wasEnough = true;
   readonly #model: Model;
-  #questions = 0;
+  #checks = 0;
 
   constructor(model: Model) {
     this.#model = model;
@@ -70,8 +65,8 @@ class BudgetedChecker {
 
   /** True if the operations are definitely not linearizable. */
   isBroken(operations: readonly Operation[]): boolean {
-    this.#questions++;
-    const steps = Math.floor(EXPLAIN_STEPS / (8 + this.#questions));
+    this.#checks++;
+    const steps = Math.floor(EXPLAIN_STEPS / (8 + this.#checks));
     const answer = isLinearizable(this.#model, operations, steps);
     if (answer === null) this.wasEnough = false;
     return answer === false;

@@ -81,10 +81,7 @@ function zoneOf({ members, isFirst }: Block): Zone {
   return { firstReturn: ended.ret, lastCall: began.call, ended, began };
 }
 
-/**
- * In a forward zone the first return precedes the last call, so the block occupies the whole interval between
- * them.
- */
+/** In a forward zone the first return precedes the last call, so the block occupies the whole interval between them. */
 function conflictBetween(zones: readonly Zone[]): Conflict | null {
   const forward = zones
     .filter(({ firstReturn, lastCall }) => firstReturn < lastCall)

@@ -2,9 +2,7 @@ import { canonical, type Json } from '../../base/json.ts';
 import { textOf, type HistoryLine, type Label } from '../history.ts';
 import { eventsOf } from './processes.ts';
 
-/**
- * A history in Porcupine's format. `left` lists the keys that were omitted because it has no model for them.
- */
+/** A history in Porcupine's format. `left` lists the keys that were omitted because it has no model for them. */
 export type PorcupineExport = { readonly text: string; readonly left: readonly Label[] };
 
 /**

@@ -11,9 +11,7 @@ const CLAIM = 4;
 /** The value that an operation expects to find and the value that it leaves, as interned numbers. */
 type Effect = { readonly kind: number; readonly from: number; readonly to: number };
 
-/**
- * A register with read, write, compare-and-set and claim. A state is an interned value; 0 is the initial one.
- */
+/** A register with read, write, compare-and-set and claim. A state is an interned value; 0 is the initial one. */
 export function registerMachine(operations: readonly Operation[]): SequentialModel {
   const values = new Numbering();
   values.of(textOf(null));
@@ -44,10 +42,7 @@ function effectOf({ kind, value, out }: Operation, numberOf: (value: Json) => nu
   return { kind: out === false ? FAILED_CAS : CAS, from: numberOf(from), to: numberOf(to) };
 }
 
-/**
- * Counts the remaining readers and writers of each value. A value with readers but no writers must not be
- * replaced.
- */
+/** Counts the remaining readers and writers of each value. A value with readers but no writers must not be replaced. */
 function lookaheadOf(
   operations: readonly Operation[],
   effects: readonly Effect[],

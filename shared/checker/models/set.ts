@@ -29,9 +29,7 @@ function itemsOf(out: Json): string[] {
   return ((out ?? []) as readonly Json[]).map(textOf);
 }
 
-/**
- * For one item: how many remaining operations need it present or absent, and how many can add or remove it.
- */
+/** For one item: how many remaining operations need it present or absent, and how many can add or remove it. */
 type ItemCounts = { present: number; absent: number; adds: number; removes: number };
 
 function lookaheadOf(operations: readonly Operation[]): Lookahead {

@@ -89,7 +89,7 @@ export function transactionMachine(operations: readonly Operation[]): Sequential
 class ValueNumbering {
   readonly #numbers = new Numbering();
   readonly #texts: string[] = [];
-  readonly #longer = new Map<string, number | null>();
+  readonly #appendCache = new Map<string, number | null>();
 
   constructor() {
     this.numberOf(null);
@@ -102,12 +102,12 @@ class ValueNumbering {
   /** The number of the list with `item` appended, or null if `before` is not a list. */
   appended(before: number, item: Json): number | null {
     const cacheKey = `${before} ${textOf(item)}`;
-    const known = this.#longer.get(cacheKey);
+    const known = this.#appendCache.get(cacheKey);
     if (known !== undefined) return known;
     const text = this.#texts[before] ?? 'null';
     const start = text === 'null' ? '[' : text.startsWith('[') ? `${text.slice(0, -1)},` : null;
     const after = start === null ? null : this.#number(`${start}${textOf(item)}]`);
-    this.#longer.set(cacheKey, after);
+    this.#appendCache.set(cacheKey, after);
     return after;
   }
 

@@ -75,9 +75,7 @@ function boundedStaleness(tally: AdditiveHistory, bound: number): WeakResult {
   return combineResults(found, hasJointObservations(tally));
 }
 
-/**
- * Reads that begin more than `quiet` after the last update must agree, and include every acknowledged update.
- */
+/** Reads that begin more than `quiet` after the last update must agree, and include every acknowledged update. */
 function converges(tally: AdditiveHistory, quiet: number): WeakResult {
   const kept = tally.sessions.flat();
   const changes = kept.filter((operation) => tally.changes.has(operation));

@@ -84,10 +84,7 @@ function overwrittenRead(relations: Relations, past: CausalPast, graph: CausalGr
   return null;
 }
 
-/**
- * CyclicCF: every other write of the key in a read's causal past must be ordered before the write that it
- * read.
- */
+/** CyclicCF: every other write of the key in a read's causal past must be ordered before the write that it read. */
 function conflictCycle(relations: Relations, past: CausalPast, graph: CausalGraph): Contradiction {
   const { sources, numbers, operations } = relations;
   const withConflicts = causalGraph(relations);
@@ -112,16 +109,11 @@ function conflictCycle(relations: Relations, past: CausalPast, graph: CausalGrap
 class CausalPast {
   readonly #relations: Relations;
   readonly #width: number;
-  /**
-   * For each operation and session, how many of the session's operations are in its past, including itself.
-   */
+  /** For each operation and session, how many of the session's operations are in its past, including itself. */
   readonly #clocks: Int32Array;
-  /**
-   * Each operation's session, and its position there from 1. One with an unknown outcome gets its own
-   * session.
-   */
+  /** Each operation's session, and its position there from 1. One with an unknown outcome gets its own session. */
   readonly #session: Int32Array;
-  readonly #place: Int32Array;
+  readonly #position: Int32Array;
   /** For each session and key, the writes and their positions, in ascending order. */
   readonly #writes: Map<string, { places: number[]; writes: Operation[] }>[];
 
@@ -129,12 +121,12 @@ class CausalPast {
     this.#relations = relations;
     const { operations } = relations;
     this.#session = new Int32Array(operations.length);
-    this.#place = new Int32Array(operations.length);
+    this.#position = new Int32Array(operations.length);
     this.#writes = [];
-    this.#number();
+    this.#indexSessions();
     this.#width = this.#writes.length;
     this.#clocks = new Int32Array(operations.length * this.#width);
-    for (const node of order) this.#spread(node, graph);
+    for (const node of order) this.#propagateClock(node, graph);
   }
 
   /** True if `earlier` is causally before `later`, or is the same operation. */
@@ -143,7 +135,7 @@ class CausalPast {
     const early = numbers.get(earlier) as number;
     const count =
       this.#clocks[(numbers.get(later) as number) * this.#width + (this.#session[early] as number)];
-    return (count as number) >= (this.#place[early] as number);
+    return (count as number) >= (this.#position[early] as number);
   }
 
   /** Each session's latest write of the reader's key in the reader's past. */
@@ -160,19 +152,19 @@ class CausalPast {
     }
   }
 
-  #number(): void {
+  #indexSessions(): void {
     for (const session of this.#relations.sessions) {
-      this.#enter(session.filter(isCertain));
-      for (const operation of session) if (!isCertain(operation)) this.#enter([operation]);
+      this.#addSession(session.filter(isCertain));
+      for (const operation of session) if (!isCertain(operation)) this.#addSession([operation]);
     }
   }
 
-  #enter(session: readonly Operation[]): void {
+  #addSession(session: readonly Operation[]): void {
     const writes = new Map<string, { places: number[]; writes: Operation[] }>();
     session.forEach((operation, index) => {
       const number = this.#relations.numbers.get(operation) as number;
       this.#session[number] = this.#writes.length;
-      this.#place[number] = index + 1;
+      this.#position[number] = index + 1;
       if (!isWrite(operation)) return;
       const entry = writes.get(operation.key) ?? { places: [], writes: [] };
       entry.places.push(index + 1);
@@ -183,11 +175,11 @@ class CausalPast {
   }
 
   /** Merges an operation's vector clock into those of its successors. */
-  #spread(node: number, graph: CausalGraph): void {
+  #propagateClock(node: number, graph: CausalGraph): void {
     const clocks = this.#clocks;
     const width = this.#width;
     const own = node * width + (this.#session[node] as number);
-    clocks[own] = Math.max(clocks[own] as number, this.#place[node] as number);
+    clocks[own] = Math.max(clocks[own] as number, this.#position[node] as number);
     for (const next of graph.successors(node)) {
       for (let i = 0, from = node * width, to = next * width; i < width; i++, from++, to++) {
         if ((clocks[from] as number) > (clocks[to] as number)) clocks[to] = clocks[from] as number;

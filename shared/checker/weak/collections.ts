@@ -25,9 +25,7 @@ export type Collections = {
   readonly shown: ReadonlyMap<Operation, readonly Operation[]>;
   /** For each look, the puts that it covers but whose items it did not return. */
   readonly lacking: ReadonlyMap<Operation, readonly Operation[]>;
-  /**
-   * Each client's operations. A put that is in no session has no client or timing, and counts only as seen.
-   */
+  /** Each client's operations. A put that is in no session has no client or timing, and counts only as seen. */
   readonly sessions: readonly (readonly Operation[])[];
   /** True if the key is a list, whose reads reveal the order of the puts. */
   readonly isOrdered: (key: string) => boolean;
@@ -92,10 +90,7 @@ function pairsOf(part: readonly Operation[]): number {
   return looks * (part.length - looks);
 }
 
-/**
- * Restricts the relation to `kept`, for shrinking a witness. Other puts that they saw remain, without a
- * session.
- */
+/** Restricts the relation to `kept`, for shrinking a witness. Other puts that they saw remain, without a session. */
 export function restrictCollections(collections: Collections, kept: ReadonlySet<Operation>): Collections {
   const { shown, doubt } = collections;
   const looks = new Map([...shown].filter(([look]) => kept.has(look)));
@@ -147,34 +142,32 @@ class ItemIndex {
   /** The only put of each unambiguous item. */
   readonly puts = new Map<string, Operation>();
   /** The puts of each ambiguous item: one that was removed or put more than once. */
-  readonly #loose = new Map<string, readonly Operation[]>();
+  readonly #ambiguous = new Map<string, readonly Operation[]>();
   /** True if a remove reported whether its item was present. This check does not use that result. */
-  readonly #hasAnswers: boolean;
+  readonly #hasRemoveResults: boolean;
 
   constructor(part: readonly Operation[]) {
-    this.#hasAnswers = part.some(({ kind, out }) => kind === 'remove' && typeof out === 'boolean');
+    this.#hasRemoveResults = part.some(({ kind, out }) => kind === 'remove' && typeof out === 'boolean');
     const removed = new Set(part.filter(({ kind }) => kind === 'remove').map(({ value }) => textOf(value)));
     const puts = part.filter(({ kind }) => kind === 'add' || kind === 'append');
     for (const [item, writers] of groupBy(puts, ({ value }) => textOf(value))) {
       const [put, ...others] = writers;
       if (put !== undefined && others.length === 0 && !removed.has(item)) this.puts.set(item, put);
-      else this.#loose.set(item, writers);
+      else this.#ambiguous.set(item, writers);
     }
   }
 
   doubt(key: string): string | null {
-    const [item] = this.#loose.keys();
-    if (this.#hasAnswers) return `a removal under key ${key} reported whether the item was present`;
+    const [item] = this.#ambiguous.keys();
+    if (this.#hasRemoveResults) return `a removal under key ${key} reported whether the item was present`;
     if (item === undefined) return null;
     return `${item} was removed from key ${key} or added more than once, so reads cannot be matched to writes`;
   }
 
-  /**
-   * The puts of the items that a look returned. Null if it returned an item that was never put, or one twice.
-   */
+  /** The puts of the items that a look returned. Null if it returned an item that was never put, or one twice. */
   shownTo({ kind, value, out }: Operation): Operation[] | null {
     const items = (kind === 'read' ? itemsOf(out) : out === true ? [textOf(value)] : []).filter(
-      (item) => !this.#loose.has(item),
+      (item) => !this.#ambiguous.has(item),
     );
     const puts = items.flatMap((item) => this.puts.get(item) ?? []);
     return puts.length < items.length || new Set(puts).size < puts.length ? null : puts;
@@ -183,7 +176,7 @@ class ItemIndex {
   /** The witness of an impossible result: the look, plus the only put of an item that it returned twice. */
   evidence(look: Operation): Operation[] {
     const items = look.kind === 'read' ? itemsOf(look.out) : [];
-    if (items.some((item) => !this.puts.has(item) && !this.#loose.has(item))) return [look];
+    if (items.some((item) => !this.puts.has(item) && !this.#ambiguous.has(item))) return [look];
     const twice = items.find((item, index) => this.puts.has(item) && items.indexOf(item) < index);
     const put = twice === undefined ? undefined : this.puts.get(twice);
     return put === undefined ? [look] : byCall([put, look]);

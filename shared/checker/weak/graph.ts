@@ -25,7 +25,7 @@ export class Graph<Label = undefined> {
 
   /** A topological order of the nodes, or null if there is a cycle. */
   sorted(): number[] | null {
-    const order = this.#peeled(this.#next);
+    const order = this.#kahnOrder(this.#next);
     return order.length === this.#next.length ? order : null;
   }
 
@@ -33,8 +33,8 @@ export class Graph<Label = undefined> {
   circle(): number[] | null {
     let best: number[] | null = null;
     let tried = 0;
-    for (const start of this.#between()) {
-      const path = this.#wayBack(start, best?.length ?? Infinity);
+    for (const start of this.#cycleCandidates()) {
+      const path = this.#shortestCycle(start, best?.length ?? Infinity);
       if (path === null) continue;
       best = path;
       if (++tried === MAX_CYCLES_TRIED || best.length === 2) break;
@@ -60,7 +60,7 @@ export class Graph<Label = undefined> {
   }
 
   /** The shortest cycle through `start`, or null if none has fewer than `limit` nodes. */
-  #wayBack(start: number, limit: number): number[] | null {
+  #shortestCycle(start: number, limit: number): number[] | null {
     const cameFrom = new Map<number, number>();
     const lengths = new Map([[start, 1]]);
     const queue = [start];
@@ -83,23 +83,20 @@ export class Graph<Label = undefined> {
     return null;
   }
 
-  /**
-   * The nodes that are both reachable from a cycle and able to reach one: all nodes on cycles, and few
-   * others.
-   */
-  #between(): number[] {
-    const before = new Set(this.#peeled(this.#next));
+  /** The nodes that are both reachable from a cycle and able to reach one: all nodes on cycles, and few others. */
+  #cycleCandidates(): number[] {
+    const before = new Set(this.#kahnOrder(this.#next));
     if (before.size === this.#next.length) return [];
     const reversed = this.#next.map(() => new Map<number, unknown>());
     this.#next.forEach((edges, from) => {
       for (const to of edges.keys()) reversed[to]?.set(from, undefined);
     });
-    const behind = new Set(this.#peeled(reversed));
+    const behind = new Set(this.#kahnOrder(reversed));
     return [...this.#next.keys()].filter((node) => !before.has(node) && !behind.has(node));
   }
 
   /** Kahn's algorithm: the nodes that no cycle reaches, in topological order. */
-  #peeled(edges: readonly ReadonlyMap<number, unknown>[]): number[] {
+  #kahnOrder(edges: readonly ReadonlyMap<number, unknown>[]): number[] {
     const inDegree = new Int32Array(edges.length);
     for (const outgoing of edges)
       for (const to of outgoing.keys()) inDegree[to] = (inDegree[to] as number) + 1;

@@ -34,7 +34,7 @@ class Interleaving implements OrderBuilder {
   /** Each client's progress, each object's state, and a bitset of the unknown-outcome operations used. */
   readonly row: Int32Array;
   readonly usedWords: number;
-  readonly #pieces: readonly Entry[];
+  readonly #entries: readonly Entry[];
   readonly #machines: readonly SequentialModel[];
   /** Each client's completed operations in program order. `#optional` holds those with an unknown outcome. */
   readonly #sessions: readonly (readonly number[])[];
@@ -60,15 +60,15 @@ class Interleaving implements OrderBuilder {
       });
       return start;
     });
-    this.#pieces = entriesOf(byCall([...places.keys()]), places);
-    const clients = this.#pieces.reduce((count, { client }) => Math.max(count, client + 1), 0);
+    this.#entries = entriesOf(byCall([...places.keys()]), places);
+    const clients = this.#entries.reduce((count, { client }) => Math.max(count, client + 1), 0);
     const sessions: number[][] = Array.from({ length: clients }, () => []);
-    this.#pieces.forEach(({ client, optional }, entry) => {
+    this.#entries.forEach(({ client, optional }, entry) => {
       if (optional === -1) sessions[client]?.push(entry);
     });
     this.#sessions = sessions;
-    this.#optional = [...this.#pieces.keys()].filter((entry) => this.#pieces[entry]?.optional !== -1);
-    this.#left = this.#pieces.length - this.#optional.length;
+    this.#optional = [...this.#entries.keys()].filter((entry) => this.#entries[entry]?.optional !== -1);
+    this.#left = this.#entries.length - this.#optional.length;
     this.usedWords = (this.#optional.length + 31) >> 5;
     this.row = new Int32Array(clients + parts.length + this.usedWords);
     this.row.set(starts, clients);
@@ -93,7 +93,7 @@ class Interleaving implements OrderBuilder {
       for (const [client, session] of this.#sessions.entries()) {
         for (let next = session[this.row[client] as number]; next !== undefined;) {
           const isUnchanged = this.#after(next) === this.row[this.#wordOf(next)];
-          if (!isReadOnly(this.#pieceOf(next).operation) || !isUnchanged) break;
+          if (!isReadOnly(this.#entryAt(next).operation) || !isUnchanged) break;
           this.take(next);
           found = true;
           next = session[this.row[client] as number];
@@ -108,7 +108,7 @@ class Interleaving implements OrderBuilder {
     const next = this.#sessions.flatMap((session, client) => session[this.row[client] as number] ?? []);
     const certain = next.filter((entry) => this.#after(entry) !== REFUSED).sort((a, b) => a - b);
     const optional = this.#optional.filter((entry) => {
-      const { client, before } = this.#pieceOf(entry);
+      const { client, before } = this.#entryAt(entry);
       if (this.#isUsed(entry) || (this.row[client] as number) < before) return false;
       const state = this.#after(entry);
       return state !== REFUSED && state !== this.row[this.#wordOf(entry)];
@@ -134,7 +134,7 @@ class Interleaving implements OrderBuilder {
   }
 
   #move(entry: number, by: number): void {
-    const { client, optional } = this.#pieceOf(entry);
+    const { client, optional } = this.#entryAt(entry);
     if (optional === -1) {
       this.row[client] = (this.row[client] as number) + by;
       this.#left -= by;
@@ -145,26 +145,26 @@ class Interleaving implements OrderBuilder {
   }
 
   #isUsed(entry: number): boolean {
-    const { optional } = this.#pieceOf(entry);
+    const { optional } = this.#entryAt(entry);
     return ((this.row[this.#usedWordOf(optional)] as number) & (1 << (optional & 31))) !== 0;
   }
 
   /** The state that the operation's object would have if the operation went next. */
   #after(entry: number): number {
-    const { object, index } = this.#pieceOf(entry);
+    const { object, index } = this.#entryAt(entry);
     return (this.#machines[object] as SequentialModel).step(this.row[this.#wordOf(entry)] as number, index);
   }
 
   #wordOf(entry: number): number {
-    return this.#sessions.length + this.#pieceOf(entry).object;
+    return this.#sessions.length + this.#entryAt(entry).object;
   }
 
   #usedWordOf(optional: number): number {
     return this.row.length - this.usedWords + (optional >> 5);
   }
 
-  #pieceOf(entry: number): Entry {
-    return this.#pieces[entry] as Entry;
+  #entryAt(entry: number): Entry {
+    return this.#entries[entry] as Entry;
   }
 }
 

@@ -44,10 +44,7 @@ function judgeTransactions(history: History, model: Weaker, options: Options): P
   );
 }
 
-/**
- * Sequential and causal consistency span all keys, so separate verdicts on groups of keys leave them
- * undecided.
- */
+/** Sequential and causal consistency span all keys, so separate verdicts on groups of keys leave them undecided. */
 export function undecidedAcrossKeys(judged: readonly PartJudgement[], model: Weaker): PartJudgement | null {
   const spansAllKeys = ['sequential', 'causal', 'causal-convergence'].includes(model);
   if (!spansAllKeys || judged.length < 2) return null;

@@ -3,10 +3,7 @@ import { Configurations } from '../configurations.ts';
 
 /** A partly built total order of numbered operations, which `canComplete` extends by backtracking. */
 export type OrderBuilder = {
-  /**
-   * Identifies the current configuration. Its last `usedWords` words are a bitset of optional operations
-   * used.
-   */
+  /** Identifies the current configuration. Its last `usedWords` words are a bitset of optional operations used. */
   readonly row: Int32Array;
   readonly usedWords: number;
   /** The number of operations placed so far. */

@@ -3,10 +3,7 @@ import { amountOf, poolOfOthers } from './shares.ts';
 import { Sums } from './sums.ts';
 import type { Observation, AdditiveHistory } from './tallies.ts';
 
-/**
- * The sums that an account can show under monotonic writes, where a reader sees a prefix of each session's
- * updates.
- */
+/** The sums that an account can show under monotonic writes, where a reader sees a prefix of each session's updates. */
 export class PrefixSumSets {
   readonly #tally: AdditiveHistory;
   readonly #account: string;
@@ -32,9 +29,7 @@ export class PrefixSumSets {
     return this.#walk(session, sums);
   }
 
-  /**
-   * The sums possible before each operation of a session and after the last, given any prefix of its updates.
-   */
+  /** The sums possible before each operation of a session and after the last, given any prefix of its updates. */
   #walk(session: readonly Operation[], sums: Sums): Sums[] {
     const before: Sums[] = [];
     const known = sums.copy();

@@ -94,16 +94,14 @@ class Reachability {
   }
 }
 
-/**
- * Builds a topological order in which no write comes between another write of its key and that write's reads.
- */
+/** Builds a topological order in which no write comes between another write of its key and that write's reads. */
 class RegisterOrder implements OrderBuilder {
   /** A bitset of the placed operations. */
   readonly row: Int32Array;
   readonly usedWords = 0;
   readonly #operations: readonly Operation[];
   readonly #graph: Graph<Operation | null>;
-  readonly #waitsFor: Int32Array;
+  readonly #inDegree: Int32Array;
   /** For each write, the number of its readers not yet placed. */
   readonly #readers: Int32Array;
   readonly #sources: Int32Array;
@@ -122,7 +120,7 @@ class RegisterOrder implements OrderBuilder {
     this.#graph = graph;
     this.#keys = operations.map(({ key }) => key);
     this.row = new Int32Array((operations.length >> 5) + 1);
-    this.#waitsFor = new Int32Array(operations.length);
+    this.#inDegree = new Int32Array(operations.length);
     this.#readers = new Int32Array(operations.length);
     this.#sources = new Int32Array(operations.length).fill(-2);
     for (const [reader, source] of sources) {
@@ -131,9 +129,9 @@ class RegisterOrder implements OrderBuilder {
       this.#count(reader.key, seen, 1);
     }
     operations.forEach((_, node) => {
-      for (const next of graph.successors(node)) this.#waitsFor[next] = (this.#waitsFor[next] as number) + 1;
+      for (const next of graph.successors(node)) this.#inDegree[next] = (this.#inDegree[next] as number) + 1;
     });
-    this.#waitsFor.forEach((count, node) => void (count === 0 && this.#ready.add(node)));
+    this.#inDegree.forEach((count, node) => void (count === 0 && this.#ready.add(node)));
   }
 
   get taken(): number {
@@ -148,7 +146,7 @@ class RegisterOrder implements OrderBuilder {
     for (let found = true; found;) {
       found = false;
       for (const node of this.#ready) {
-        if (!isReadOnly(this.#operations[node] as Operation) || !this.#fits(node)) continue;
+        if (!isReadOnly(this.#operations[node] as Operation) || !this.#canGoNext(node)) continue;
         this.take(node);
         found = true;
       }
@@ -157,7 +155,7 @@ class RegisterOrder implements OrderBuilder {
 
   /** In call order. */
   candidates(): number[] {
-    return [...this.#ready].filter((node) => this.#fits(node)).sort((a, b) => a - b);
+    return [...this.#ready].filter((node) => this.#canGoNext(node)).sort((a, b) => a - b);
   }
 
   take(node: number): void {
@@ -169,8 +167,8 @@ class RegisterOrder implements OrderBuilder {
     if (source !== -2) this.#count(operation.key, source, -1);
     if (isWrite(operation)) this.#valuesOf(operation.key).push(node);
     for (const next of this.#graph.successors(node)) {
-      this.#waitsFor[next] = (this.#waitsFor[next] as number) - 1;
-      if (this.#waitsFor[next] === 0) this.#ready.add(next);
+      this.#inDegree[next] = (this.#inDegree[next] as number) - 1;
+      if (this.#inDegree[next] === 0) this.#ready.add(next);
     }
   }
 
@@ -183,15 +181,15 @@ class RegisterOrder implements OrderBuilder {
       if (source !== -2) this.#count(operation.key, source, 1);
       if (isWrite(operation)) this.#valuesOf(operation.key).pop();
       for (const next of this.#graph.successors(node)) {
-        if (this.#waitsFor[next] === 0) this.#ready.delete(next);
-        this.#waitsFor[next] = (this.#waitsFor[next] as number) + 1;
+        if (this.#inDegree[next] === 0) this.#ready.delete(next);
+        this.#inDegree[next] = (this.#inDegree[next] as number) + 1;
       }
       this.#ready.add(node);
     }
   }
 
   /** True if the operation reads the current value, and overwrites none that an unplaced reader needs. */
-  #fits(node: number): boolean {
+  #canGoNext(node: number): boolean {
     const key = this.#keys[node] as string;
     const now = this.#valuesOf(key).at(-1) ?? -1;
     const source = this.#sources[node] as number;

@@ -40,9 +40,7 @@ export function sessionContradiction(
   return { isTested, contradiction: constraints.contradiction() };
 }
 
-/**
- * For each guarantee, whether the earlier and the later operation of a constraint are writes (true) or reads.
- */
+/** For each guarantee, whether the earlier and the later operation of a constraint are writes (true) or reads. */
 const CONSTRAINT_ENDS: Readonly<Record<Guarantee, readonly [fromWrite: boolean, toWrite: boolean]>> = {
   'read-your-writes': [true, false],
   'monotonic-reads': [false, false],
@@ -57,14 +55,14 @@ const CONSTRAINT_ENDS: Readonly<Record<Guarantee, readonly [fromWrite: boolean, 
 class ConstraintGraph {
   readonly #sources: Sources;
   readonly #versions = new Map<Operation | null, number>();
-  readonly #who: (Operation | null)[] = [];
+  readonly #operationAt: (Operation | null)[] = [];
   readonly #edges: { readonly from: number; readonly to: number; readonly by: readonly Operation[] }[] = [];
 
   constructor(sources: Sources) {
     this.#sources = sources;
     for (const [reader, source] of sources) {
       // A compare-and-set follows the version that it replaced.
-      if (reader.kind === 'cas') this.#demand(source, reader, [reader]);
+      if (reader.kind === 'cas') this.#constrain(source, reader, [reader]);
     }
   }
 
@@ -79,22 +77,22 @@ class ConstraintGraph {
       const latest = before.at(-1);
       if (isTarget && latest !== undefined) {
         isTested = true;
-        if (guarantee === 'read-your-writes') this.#demandAll(before, points, operation);
+        if (guarantee === 'read-your-writes') this.#constrainOwnWrites(before, points, operation);
         else
-          this.#demand(this.#version(latest, fromWrite), this.#version(operation, toWrite), [
+          this.#constrain(this.#version(latest, fromWrite), this.#version(operation, toWrite), [
             latest,
             operation,
           ]);
       }
       if (!isCertain(operation) || !(fromWrite ? isWrite(operation) : this.#sources.has(operation))) continue;
       before.push(operation);
-      points.push(this.#pointBehind(points.at(-1), operation));
+      points.push(this.#addAuxiliaryNode(points.at(-1), operation));
     }
     return isTested;
   }
 
   contradiction(): Contradiction {
-    const graph = new Graph<readonly Operation[]>(this.#who.length);
+    const graph = new Graph<readonly Operation[]>(this.#operationAt.length);
     for (const { from, to, by } of this.#edges) graph.add(from, to, by);
     for (const node of this.#versions.values()) {
       const unwritten = this.#versions.get(null);
@@ -104,7 +102,7 @@ class ConstraintGraph {
     if (cycle === null) return null;
     const named = cycle.flatMap((node, index) => {
       const why = graph.why(node, cycle[(index + 1) % cycle.length] as number) ?? [];
-      return [...why, ...[this.#who[node] ?? null].filter((each) => each !== null)];
+      return [...why, ...[this.#operationAt[node] ?? null].filter((each) => each !== null)];
     });
     return byCall([...new Set(named)]);
   }
@@ -113,27 +111,25 @@ class ConstraintGraph {
     return isWritten ? operation : (this.#sources.get(operation) ?? null);
   }
 
-  #demand(before: Operation | null, after: Operation | null, by: readonly Operation[]): void {
+  #constrain(before: Operation | null, after: Operation | null, by: readonly Operation[]): void {
     // Skip a self-edge, unless it means that a version was read before it was written.
     if (before === after && by.at(-1) !== after) return;
     this.#edges.push({ from: this.#node(before), to: this.#node(after), by });
   }
 
-  /**
-   * Every version that the session wrote must precede the one that it now reads, except that version itself.
-   */
-  #demandAll(written: readonly Operation[], points: readonly number[], reader: Operation): void {
+  /** Every version that the session wrote must precede the one that it now reads, except that version itself. */
+  #constrainOwnWrites(written: readonly Operation[], points: readonly number[], reader: Operation): void {
     const version = this.#sources.get(reader) ?? null;
     const own = version === null ? -1 : written.lastIndexOf(version);
     const point = own === -1 ? points.at(-1) : points[own - 1];
     if (point !== undefined) this.#edges.push({ from: point, to: this.#node(version), by: [reader] });
     if (own === -1) return;
-    for (const newer of written.slice(own + 1)) this.#demand(newer, version, [newer, reader]);
+    for (const newer of written.slice(own + 1)) this.#constrain(newer, version, [newer, reader]);
   }
 
   /** Adds an auxiliary node that follows a write and the previous auxiliary node. */
-  #pointBehind(point: number | undefined, write: Operation): number {
-    const next = this.#who.push(null) - 1;
+  #addAuxiliaryNode(point: number | undefined, write: Operation): number {
+    const next = this.#operationAt.push(null) - 1;
     this.#edges.push({ from: this.#node(write), to: next, by: [write] });
     if (point !== undefined) this.#edges.push({ from: point, to: next, by: [] });
     return next;
@@ -142,7 +138,7 @@ class ConstraintGraph {
   #node(version: Operation | null): number {
     const known = this.#versions.get(version);
     if (known !== undefined) return known;
-    const node = this.#who.push(version) - 1;
+    const node = this.#operationAt.push(version) - 1;
     this.#versions.set(version, node);
     return node;
   }

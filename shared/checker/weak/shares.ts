@@ -27,9 +27,7 @@ export function poolOfOthers(tally: AdditiveHistory, session: readonly Operation
   return pool;
 }
 
-/**
- * True if `sum` plus a subset of the pool satisfies the observation. Null if there are too many sums to tell.
- */
+/** True if `sum` plus a subset of the pool satisfies the observation. Null if there are too many sums to tell. */
 export function explains(observation: Observation, sum: number, pool: Pool): boolean | null {
   switch (observation.kind) {
     case 'at least':
@@ -60,8 +58,7 @@ export type CountRange = { readonly least: number; readonly most: number };
 export function countRangeOf({ kind, amount }: Observation, start: number, unit: number): CountRange {
   const count = (amount - start) / unit;
   if (kind === 'is') return { least: Number.isInteger(count) ? count : Infinity, most: count };
-  // A lower bound on the balance is a lower bound on the number of deposits, but an upper bound on
-  // withdrawals.
+  // A lower bound on the balance is a lower bound on the number of deposits, but an upper bound on withdrawals.
   const isLowerBound = (kind === 'at least') === unit > 0;
   if (isLowerBound)
     return { least: kind === 'at least' ? Math.ceil(count) : Math.floor(count) + 1, most: Infinity };

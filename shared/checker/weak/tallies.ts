@@ -13,7 +13,7 @@ export type Observation = {
 export type Change = ReadonlyMap<string, number>;
 
 /**
- * A counter or bank history as updates and observations. Each observation is the sum of the updates that a
+ * A tally: a counter or bank history as updates and observations. Each observation sums the updates that a
  * replica had applied. It does not reveal which, so a model holds if some choice of updates satisfies it.
  */
 export type AdditiveHistory = {
@@ -69,10 +69,7 @@ export function restrictTally(
   };
 }
 
-/**
- * The operations that initialise a bank or counter. Null unless all returned before any other operation
- * began.
- */
+/** The operations that initialise a bank or counter. Null unless all returned before any other operation began. */
 export function openingsOf(model: Model, part: readonly Operation[]): readonly Operation[] | null {
   const kind = model === 'bank' ? 'open' : model === 'counter' ? 'write' : null;
   const openings = part.filter((each) => each.kind === kind);

@@ -119,7 +119,7 @@ class CausalPast {
     this.#places = new Map(puts.map((put, place) => [put, place]));
     this.#width = (puts.length + 31) >> 5;
     this.#bits = new Int32Array(operations.length * this.#width);
-    for (const node of order) this.#spread(node);
+    for (const node of order) this.#propagate(node);
   }
 
   includes(later: Operation, put: Operation): boolean {
@@ -135,7 +135,7 @@ class CausalPast {
     return uniqueByCall(put, ...between.map((node) => this.#operations[node] as Operation), later);
   }
 
-  #spread(node: number): void {
+  #propagate(node: number): void {
     const bits = this.#bits;
     const width = this.#width;
     const place = this.#places.get(this.#operations[node] as Operation);

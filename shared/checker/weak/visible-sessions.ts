@@ -1,3 +1,5 @@
+// A "put" is an add or an append, and a "look" is a read or a `contains` (collections.ts).
+
 import { byClient, byKey, isCertain, type Operation } from '../history.ts';
 import type { Contradiction } from './causal.ts';
 import { uniqueByCall, isLook, type Collections } from './collections.ts';
@@ -69,9 +71,7 @@ function unmetByLook(
   return requirement === undefined ? null : uniqueByCall(requirement.by, of);
 }
 
-/**
- * Checks whether any client's look returns a put of the session without, or before, a put that it requires.
- */
+/** Checks whether any client's look returns a put of the session without, or before, a put that it requires. */
 function unmetByPuts(
   { shown, lacking, isOrdered }: Collections,
   requirements: readonly Requirement[],

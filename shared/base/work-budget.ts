@@ -32,10 +32,7 @@ export function withBudget<T>(units: number, work: () => T, onPlace = current.on
   }
 }
 
-/**
- * Charges the current budget, and throws BudgetExceeded if it is exhausted. Outside `withBudget` there is no
- * limit.
- */
+/** Charges the current budget, and throws BudgetExceeded if it is exhausted. Outside `withBudget` there is no limit. */
 export function spend(units: number): void {
   current.left -= units;
   if (current.left < 0) throw new BudgetExceeded(current.place);

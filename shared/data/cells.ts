@@ -61,10 +61,7 @@ export function newestTimestamp(cells: Cells): number {
   return keysOf(cells).reduce((newest, name) => Math.max(newest, lookUp(cells, name)?.at ?? 0), 0);
 }
 
-/**
- * The higher timestamp wins. On a tie, a tombstone wins, then the larger value (Cassandra,
- * db/rows/Cells.java).
- */
+/** The higher timestamp wins. On a tie, a tombstone wins, then the larger value (Cassandra, db/rows/Cells.java). */
 function isNewer(a: Cell, b: Cell): boolean {
   if (a.at !== b.at) return a.at > b.at;
   if (a.deleted !== null || b.deleted !== null) return (a.deleted ?? -1) > (b.deleted ?? -1);

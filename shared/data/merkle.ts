@@ -46,10 +46,7 @@ export function rootOf(tree: MerkleTree): MerkleHashes {
   return [[0, tree.levels[0]?.[0] ?? 0]];
 }
 
-/**
- * Responds to a peer's hashes for one level: with the children of the nodes that differ, or the differing
- * buckets.
- */
+/** Responds to a peer's hashes for one level: with the children of the nodes that differ, or the differing buckets. */
 export function answerTo(
   tree: MerkleTree,
   level: number,

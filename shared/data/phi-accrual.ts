@@ -28,9 +28,7 @@ export function firstArrival({ since, last, missed }: Arrivals, peer: number, ro
   missed[peer] = FIRST_INTERVAL - 1;
 }
 
-/**
- * Records a heartbeat. Long silences are not sampled, because they would make the detector slow to suspect.
- */
+/** Records a heartbeat. Long silences are not sampled, because they would make the detector slow to suspect. */
 export function arrive(arrivals: Arrivals, peer: number, round: number): void {
   const { since, last, missed } = arrivals;
   const { from, until, gaps } = historyOf(arrivals, peer);

@@ -18,9 +18,7 @@ export type Leaf<V extends Json> = {
   readonly value: V;
 };
 
-/**
- * The maximum ancestry kept (couch_db: revs_limit). A revision that branches off earlier always conflicts.
- */
+/** The maximum ancestry kept (couch_db: revs_limit). A revision that branches off earlier always conflicts. */
 const REVISIONS_MAX = 1000;
 
 export function revisionOf({ generation, path }: Leaf<Json>): string {

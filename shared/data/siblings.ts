@@ -10,9 +10,7 @@ import {
   type VectorClock,
 } from './vector-clock.ts';
 
-/**
- * A server's state for one key: its concurrent values, and a version vector of every write that it has seen.
- */
+/** A server's state for one key: its concurrent values, and a version vector of every write that it has seen. */
 export type Siblings<V extends Json> = {
   readonly seen: VectorClock;
   /** Sorted by dot. */

@@ -23,10 +23,7 @@ export type CounterRange = {
 /** Identifies one write by its coordinator and that coordinator's counter for the key. Never reused. */
 export type Dot = { readonly node: string; readonly counter: number };
 
-/**
- * The maximum number of gaps kept. Beyond it the oldest counters are forgotten, with the same effect as
- * `truncate`.
- */
+/** The maximum number of gaps kept. Beyond it the oldest counters are forgotten, with the same effect as `truncate`. */
 const MISSING_MAX = 64;
 
 export function contains(vector: Readonly<VersionVector>, dot: Dot): boolean {

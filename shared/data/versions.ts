@@ -32,9 +32,7 @@ export function mergeVersions<V extends Json>(a: Versions<V>, b: Versions<V>): V
   return [...left, ...fresh].sort(byDot);
 }
 
-/**
- * The causal context of a client that has read these versions. A write with this context supersedes them all.
- */
+/** The causal context of a client that has read these versions. A write with this context supersedes them all. */
 export function contextOf<V extends Json>(versions: Versions<V>): VersionVector {
   let context: VersionVector = {};
   for (const { past, dot, at } of versions) context = withDot(join(context, past), dot, at);

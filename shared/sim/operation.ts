@@ -115,9 +115,7 @@ export const OPERATION_FIELDS: Readonly<
 export const MERGE_ITEMS_MAX = 200;
 export const Items = v.pipe(v.array(Value), v.maxLength(MERGE_ITEMS_MAX));
 
-/**
- * A `merge` of a set: the items to keep and to drop. An item in neither list was added later, and is kept.
- */
+/** A `merge` of a set: the items to keep and to drop. An item in neither list was added later, and is kept. */
 export const ItemChoice = v.strictObject({ keep: Items, drop: Items });
 export type ItemChoice = v.InferOutput<typeof ItemChoice>;
 

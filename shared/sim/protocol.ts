@@ -1,5 +1,4 @@
-// The interface that every simulated system implements for its replicas. driver.ts has the one for its
-// clients.
+// The interface that every simulated system implements for its replicas. driver.ts has the one for its clients.
 
 import type { Table } from '../base/table.ts';
 import type { StoppedPart } from './command.ts';
@@ -209,10 +208,7 @@ export type MembersView = {
 
 /** One stored version of a key. */
 export type VersionView = {
-  /**
-   * The ID that clients see in `Result.version`. It does not change as the version is replicated and
-   * committed.
-   */
+  /** The ID that clients see in `Result.version`. It does not change as the version is replicated and committed. */
   readonly id: string;
   /** The node that accepted the write, if the store records it. */
   readonly author?: NodeId;
@@ -309,10 +305,7 @@ export interface Protocol<P extends Shape = Shape> {
   durable(state: P['state']): P['durable'];
   /** Freezes the immutable parts of a deserialised state, such as log entries, so that copies share them. */
   freeze?(state: P['state']): void;
-  /**
-   * Given `onlyKey`, it may omit other keys from `data` and `facts`. The engine requests such a view before
-   * writes.
-   */
+  /** Given `onlyKey`, it may omit other keys from `data` and `facts`. The engine requests such a view before writes. */
   view(state: P['state'], onlyKey?: string): ReplicaView;
   describeMessage(message: P['message']): string;
   describeState(state: P['state']): string;

@@ -28,10 +28,7 @@ type BranchFacts = {
   readonly accounts: readonly AccountFacts[];
 };
 
-/**
- * Every kind of decision that a system can leave to people, with its options and the facts that the node
- * knows.
- */
+/** Every kind of decision that a system can leave to people, with its options and the facts that the node knows. */
 type Decisions = {
   /** Box office: a customer wants a seat. The node's own answer is among the votes. */
   serve: {
@@ -66,10 +63,7 @@ type Decisions = {
   prepare: { option: 'yes' | 'no'; facts: BranchFacts };
   /** Two-phase commit: the coordinator has all votes, a no, or a timeout. */
   outcome: { option: 'commit' | 'abort'; facts: Votes & { readonly transaction: string } };
-  /**
-   * Two-phase commit: a participant voted yes and is in doubt. `blocked` counts the requests waiting for
-   * locks.
-   */
+  /** Two-phase commit: a participant voted yes and is in doubt. `blocked` counts the requests waiting for locks. */
   doubt: { option: 'wait' | 'commit' | 'abort'; facts: BranchFacts & { readonly blocked: number } };
   /** Raft: a candidate asks for this node's vote. */
   vote: {

@@ -1,4 +1,4 @@
-// The registry of simulated systems. Each has a folder whose entry file is named after it, and implements
+// The registry of simulated systems. Each has an entry file, named after it, that implements
 // `RunnableSystem` (system.ts). common/ holds shared building blocks, textbook/ the simplified systems,
 // stores/ the combination of several systems in one cluster, and program/ the nodes that run a student's
 // program.

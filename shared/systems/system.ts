@@ -76,9 +76,7 @@ export interface System {
   readonly kinds: readonly OperationKind[];
   readonly options: readonly OperationOption[];
   readonly errors: readonly ErrorEntry[];
-  /**
-   * Absent if a plain `cas` is enough. Also absent before engine 10, where applications read the key first.
-   */
+  /** Absent if a plain `cas` is enough. Also absent before engine 10, where applications read the key first. */
   readonly claims?: ClaimRules;
   readonly hasLeader: boolean;
   /**

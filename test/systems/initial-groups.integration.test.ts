@@ -17,10 +17,7 @@ function groupsOf(system: System, workload: Workload, nodes: number, given: obje
   return initialGroups(system, workload, members, resolveKnobs(system, given, nodes));
 }
 
-/**
- * Partitions a new class of bots between its initial groups. Returns the share of requests served on each
- * side.
- */
+/** Partitions a new class of bots between its initial groups. Returns the share of requests served on each side. */
 function playCut(system: System, workload: Workload, nodes: number) {
   const groups = groupsOf(system, workload, nodes);
   const [a = [], b = []] = groups;

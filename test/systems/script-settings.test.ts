@@ -11,9 +11,7 @@ type Case = {
   readonly value: number;
   readonly steps: readonly object[];
   readonly knobs?: object;
-  /**
-   * The operation's latency with the default and with `value`, or the effect of `value` on the message count.
-   */
+  /** The operation's latency with the default and with `value`, or the effect of `value` on the message count. */
   readonly expected: readonly [number, number] | 'more messages' | 'fewer messages';
 };
 

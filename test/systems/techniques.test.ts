@@ -16,10 +16,7 @@ const SIDES = [
 ];
 
 describe('causal consistency with tokens', () => {
-  /**
-   * A client at n2 reads the answer from the primary, then the question from n3, which has replicated
-   * neither.
-   */
+  /** A client at n2 reads the answer from the primary, then the question from n3, which has replicated neither. */
   function readAnswerThenQuestion(session: Options): unknown[] {
     const cluster = new MongoCluster(3, 12, { chaining: false });
     cluster.world.apply({

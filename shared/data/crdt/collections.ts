@@ -38,14 +38,10 @@ export function isOn({ names }: Flag): boolean {
   return lookUp(names, 'on') !== undefined;
 }
 
-/**
- * An update-wins map of last-writer-wins registers. A field that is updated and removed concurrently remains.
- */
+/** An update-wins map of last-writer-wins registers. A field that is updated and removed concurrently remains. */
 export type CrdtMap<V extends Json> = ObservedRemove<LwwRegister<V>>;
 
-/**
- * Timestamps decide even against the local value, so an update from a writer with a slow clock is ignored.
- */
+/** Timestamps decide even against the local value, so an update from a writer with a slow clock is ignored. */
 export function updateField<V extends Json>(
   map: CrdtMap<V>,
   field: string,

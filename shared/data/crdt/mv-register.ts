@@ -18,9 +18,7 @@ export function contextOfMv<V extends Json>(register: MvRegister<V>): VectorCloc
   return register.reduce<VectorClock>((seen, { clock }) => joinClocks(seen, clock), {});
 }
 
-/**
- * The versions of both registers that no other version supersedes. Returns `a` itself if `b` adds nothing.
- */
+/** The versions of both registers that no other version supersedes. Returns `a` itself if `b` adds nothing. */
 export function mergeMv<V extends Json>(a: MvRegister<V>, b: MvRegister<V>): MvRegister<V> {
   const fresh = b.filter(({ clock }) => !a.some((known) => isCovered(clock, known.clock)));
   if (fresh.length === 0) return a;

@@ -54,9 +54,7 @@ export function onTree(ctx: StepContext, from: NodeId, level: number, hashes: Me
   send(ctx, from, { kind: 'leaves', buckets: nodes, entries, answer: false });
 }
 
-/**
- * Merges a peer's keys from the differing buckets and, unless they are a reply, sends back the merged result.
- */
+/** Merges a peer's keys from the differing buckets and, unless they are a reply, sends back the merged result. */
 export function onLeaves(
   ctx: StepContext,
   from: NodeId,

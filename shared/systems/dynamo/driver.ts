@@ -133,10 +133,7 @@ function onFound(
   }
 }
 
-/**
- * Handles a failure. After a failed get, a write continues with an empty context, but a remove or merge
- * cannot.
- */
+/** Handles a failure. After a failed get, a write continues with an empty context, but a remove or merge cannot. */
 function onRefused(
   state: DynamoDriverState,
   { operation, stage }: Pending,

@@ -18,9 +18,7 @@ import {
 
 const PAPER = 'DeCandia et al., SOSP 2007';
 
-/**
- * Amazon's internal store of 2007. The DynamoDB service (../dynamodb) is a different, leader-based system.
- */
+/** Amazon's internal store of 2007. The DynamoDB service (../dynamodb) is a different, leader-based system. */
 export const dynamo: RunnableSystem = {
   id: 'dynamo',
   family: 'any',

@@ -75,10 +75,7 @@ export type QuorumState = {
 export type Durable = {
   /** The ID under which this disk versions its writes. */
   readonly writer: string;
-  /**
-   * The number of writes coordinated here for each key. It must never decrease, or two writes would share a
-   * dot.
-   */
+  /** The number of writes coordinated here for each key. It must never decrease, or two writes would share a dot. */
   readonly counters: Table<number>;
   /** The versions of the keys that this node owns. */
   readonly data: Table<KeyVersions>;
@@ -93,10 +90,7 @@ export type Requester =
   | { readonly kind: 'driver'; readonly node: NodeId; readonly id: number; readonly doubtful: boolean }
   | { readonly kind: 'node'; readonly node: NodeId; readonly id: string };
 
-/**
- * One of a request's N replicas: its intended `owner`, the `node` actually contacted, and that node's
- * response.
- */
+/** One of a request's N replicas: its intended `owner`, the `node` actually contacted, and that node's response. */
 export type ReplicaSlot = {
   readonly owner: NodeId;
   readonly node: NodeId;
@@ -112,10 +106,7 @@ export type PutWork = {
   readonly version: KeyVersion;
   readonly places: ReplicaSlot[];
   rounds: number;
-  /**
-   * True once the outcome has been sent. The work continues, because late responses matter for hints and
-   * repair.
-   */
+  /** True once the outcome has been sent. The work continues, because late responses matter for hints and repair. */
   told: boolean;
 };
 export type GetWork = {
@@ -171,9 +162,7 @@ export type Message =
   | { readonly kind: 'put-ok'; readonly id: string; readonly key: string }
   | { readonly kind: 'get'; readonly id: string; readonly key: string }
   | { readonly kind: 'got'; readonly id: string; readonly key: string; readonly versions: KeyVersions }
-  /**
-   * Asks the receiver to coordinate a write, because the sender is not among the key's first N healthy nodes.
-   */
+  /** Asks the receiver to coordinate a write, because the sender is not among the key's first N healthy nodes. */
   | { readonly kind: 'forward'; readonly id: string; readonly put: PutRequest }
   | { readonly kind: 'taken'; readonly id: string }
   | { readonly kind: 'outcome'; readonly id: string; readonly reply: Reply }

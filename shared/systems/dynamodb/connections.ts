@@ -2,10 +2,7 @@ import { unreachable } from '../../base/assert.ts';
 import type { StreamsOf } from '../../sim/protocol.ts';
 import type { DynamoDbShape, Message } from './types.ts';
 
-/**
- * The three connections between two nodes: for a partition's replicas, for request routers, and between
- * Regions.
- */
+/** The three connections between two nodes: for a partition's replicas, for request routers, and between Regions. */
 export const REPLICAS = 0;
 export const ROUTERS = 1;
 export const REGIONS = 2;

@@ -30,10 +30,7 @@ type Pending = {
 
 type Output = DriverOutput<DynamoDbDriverShape>;
 
-/**
- * The AWS SDK's standard retry mode: three attempts, with an initial backoff that doubles
- * (Programming.Errors).
- */
+/** The AWS SDK's standard retry mode: three attempts, with an initial backoff that doubles (Programming.Errors). */
 const ATTEMPTS_MAX = 3;
 const BACKOFF_MS = 50;
 

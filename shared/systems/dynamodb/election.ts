@@ -86,10 +86,7 @@ function prepare(ctx: StepContext, group: Group): void {
   if (majorityOf(group) === 1) becomeLeader(ctx, group);
 }
 
-/**
- * Any item that a member of the majority accepted may have been chosen, so the new leader proposes them all
- * again.
- */
+/** Any item that a member of the majority accepted may have been chosen, so the new leader proposes them all again. */
 function becomeLeader(ctx: StepContext, group: Group): void {
   const { state } = ctx;
   const disk = diskOf(state, group);

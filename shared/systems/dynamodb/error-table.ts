@@ -8,10 +8,7 @@ import {
 } from './driver.ts';
 import type { ErrorEntry } from '../system.ts';
 
-/**
- * The errors as SDKs show them, with the code and the service's message (developer guide,
- * Programming.Errors).
- */
+/** The errors as SDKs show them, with the code and the service's message (developer guide, Programming.Errors). */
 export const DYNAMODB_ERRORS: readonly ErrorEntry[] = [
   { error: CONDITION_FAILED, when: '400: the item does not meet the condition.', class: 'fail' },
   {

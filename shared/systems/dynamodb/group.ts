@@ -1,3 +1,5 @@
+// A replica's Multi-Paxos state in one replication group: its ballot, and its accepted and committed items.
+
 import { below, draw } from '../../base/random.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -39,9 +41,7 @@ export function majorityOf({ members }: Group): number {
   return Math.floor(members.length / 2) + 1;
 }
 
-/**
- * How many ticks after hearing a leader a replica refuses other candidates. It outlasts that leader's lease.
- */
+/** How many ticks after hearing a leader a replica refuses other candidates. It outlasts that leader's lease. */
 export function leaseGuardTicks({ knobs }: DynamoDbState): number {
   return knobs.leaseHeartbeats + 2;
 }

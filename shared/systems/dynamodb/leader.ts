@@ -1,3 +1,5 @@
+// The leader's side of Multi-Paxos (heartbeats, the lease, proposals and commits), and its followers' responses.
+
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { save, send } from '../common/step-context.ts';
@@ -14,9 +16,7 @@ import {
 } from './group.ts';
 import type { Requester, Group, Item, Message, StepContext } from './types.ts';
 
-/**
- * Sends a round of heartbeats. A majority of acknowledgements extends the lease from the time it was sent.
- */
+/** Sends a round of heartbeats. A majority of acknowledgements extends the lease from the time it was sent. */
 export function sendHeartbeat(ctx: StepContext, group: Group): void {
   const { ballot } = diskOf(ctx.state, group);
   const [tick, through] = [++group.tick, committedThrough(group)];

@@ -1,3 +1,5 @@
+// Maps keys to partitions, and partitions to replication groups, named `p1 r0` for partition 1 in Region 0.
+
 import { streamSeed } from '../../base/random.ts';
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';

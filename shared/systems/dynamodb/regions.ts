@@ -23,10 +23,7 @@ export function replicateToRegions(ctx: StepContext, group: Group, key: string, 
   }
 }
 
-/**
- * A new leader does not know what its predecessor had replicated, so it resends every item that its Region
- * wrote.
- */
+/** A new leader does not know what its predecessor had replicated, so it resends every item that its Region wrote. */
 export function replicateAll(ctx: StepContext, group: Group): void {
   const { items } = diskOf(ctx.state, group);
   const own = regionOfGroup(group.id);
@@ -36,10 +33,7 @@ export function replicateAll(ctx: StepContext, group: Group): void {
   }
 }
 
-/**
- * Sends the unacknowledged items that are due, to a different member each tick, since any may be the leader
- * there.
- */
+/** Sends the unacknowledged items that are due, to a different member each tick, since any may be the leader there. */
 export function retryReplication(ctx: StepContext, group: Group): void {
   const { items } = diskOf(ctx.state, group);
   const isDue = (at: number): boolean => ctx.now - at >= (ctx.state.regionLag ?? 0);

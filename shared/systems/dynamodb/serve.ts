@@ -37,9 +37,7 @@ export function onRoutedRequest(
   }
 }
 
-/**
- * A proposal has committed: responds to the requester, and replicates a client's write to the other Regions.
- */
+/** A proposal has committed: responds to the requester, and replicates a client's write to the other Regions. */
 export function onCommitted(ctx: StepContext, { group, pending }: CommittedProposal): void {
   const { asker: requester, item, key } = pending;
   if (requester === null) return;

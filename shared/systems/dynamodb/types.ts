@@ -84,17 +84,13 @@ export type Group = {
   patience: number;
   /** The replicas that have granted its current pre-vote or prepare request. */
   agreed: readonly NodeId[];
-  /**
-   * On a leader: its current tick, the last tick that a majority acknowledged, and when that one was sent.
-   */
+  /** On a leader: its current tick, the last tick that a majority acknowledged, and when that one was sent. */
   tick: number;
   confirmed: number;
   confirmedAt: number;
   rounds: readonly HeartbeatRound[];
   sequence: number;
-  /**
-   * The sequence number of the last inherited item. The leader serves requests only once that has committed.
-   */
+  /** The sequence number of the last inherited item. The leader serves requests only once that has committed. */
   synced: number;
   /** The uncommitted proposals, in order. */
   pending: readonly Proposal[];

@@ -12,9 +12,7 @@ import type {
 import { perStore, withStoreName, partOf, tag, untag, type Stores, type Tagged } from './parts.ts';
 import { sharedLanes, sharedStreams, type Lanes } from './streams.ts';
 
-/**
- * Combines the protocols of all stores into one. Messages, timers and requests are tagged with their store.
- */
+/** Combines the protocols of all stores into one. Messages, timers and requests are tagged with their store. */
 export function storesProtocol(stores: Stores): Protocol {
   const { names } = stores;
   const protocolIn = (name: string): Protocol => stores.system(name).protocol;

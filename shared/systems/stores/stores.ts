@@ -12,9 +12,7 @@ import type { KeyService, Knobs, SideMember, SideStatus, RunnableSystem } from '
 /** An additional store in the cluster. It holds the keys that start with its name and a slash. */
 export type Store = { readonly system: RunnableSystem; readonly knobs: Knobs };
 
-/**
- * The store that holds a key: `stock` for `stock/lamp` if that store exists, and otherwise the main store.
- */
+/** The store that holds a key: `stock` for `stock/lamp` if that store exists, and otherwise the main store. */
 export function storeName(stores: Table<unknown>, key: string): string {
   const end = key.indexOf('/');
   const name = end < 0 ? MAIN : key.slice(0, end);

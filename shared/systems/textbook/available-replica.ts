@@ -49,9 +49,7 @@ export type ConflictRules<Held extends Json> = {
   conflictIn(before: Held, arrived: Held, after: Held): string | null;
 };
 
-/**
- * The node's time. With `isHybrid`, timestamps also advance past those already seen (a hybrid logical clock).
- */
+/** The node's time. With `isHybrid`, timestamps also advance past those already seen (a hybrid logical clock). */
 export type Clock = { readonly now: number; readonly isHybrid: boolean };
 
 export interface AvailableShape<Held extends Json> extends Shape {
@@ -80,9 +78,7 @@ export type AvailableState<Held extends Json> = {
 };
 
 export type AvailableDisk<Held extends Json> = {
-  /**
-   * The writer ID of this disk. A replacement disk gets a new one, so that version numbers are never reused.
-   */
+  /** The writer ID of this disk. A replacement disk gets a new one, so that version numbers are never reused. */
   readonly writer: string;
   readonly data: Readonly<Table<Held>>;
   /** The replication queue: for each key, the peers that have not acknowledged it. */

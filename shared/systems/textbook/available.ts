@@ -2,9 +2,7 @@ import { availableDriver } from './available-driver.ts';
 import { hubKnobs, refuseHubKnobs } from '../common/hubs/knobs.ts';
 import type { RunnableSystem, SideMember, SideStatus } from '../system.ts';
 
-/**
- * What the textbook AP stores have in common. available-replica.ts and available-driver.ts implement them.
- */
+/** What the textbook AP stores have in common. available-replica.ts and available-driver.ts implement them. */
 export const availableSystem: Pick<
   RunnableSystem,
   | 'label'

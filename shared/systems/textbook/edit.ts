@@ -36,9 +36,7 @@ export function mustRead(edit: Edit): boolean {
   return edit.kind !== 'set' && edit.kind !== 'delete';
 }
 
-/**
- * Computes the value to write from the current ones. Siblings are merged: sets by union, counters by maximum.
- */
+/** Computes the value to write from the current ones. Siblings are merged: sets by union, counters by maximum. */
 export function applyEdit(values: readonly Stored[], edit: Edit): Stored {
   switch (edit.kind) {
     case 'set':

@@ -27,9 +27,7 @@ export interface QuorumStoreShape extends Shape {
 export type QuorumStoreKnobs = {
   readonly replicationFactor: number;
   readonly timeoutMs: number;
-  /**
-   * Who assigns versions: the writer, as one more than the highest in a majority, or each node independently.
-   */
+  /** Who assigns versions: the writer, as one more than the highest in a majority, or each node independently. */
   readonly versions: 'writer' | 'node';
 };
 

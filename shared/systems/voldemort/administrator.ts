@@ -180,9 +180,7 @@ function startBatch(ctx: ClientContext, job: Job): void {
   } else completeJob(ctx, job, before.nodes);
 }
 
-/**
- * All servers have switched, and proxy to the donors during a pause (RebalanceController.java, proxyPause).
- */
+/** All servers have switched, and proxy to the donors during a pause (RebalanceController.java, proxyPause). */
 function onBatchSwitched(ctx: ClientContext, job: Job): void {
   if (job.tasks.length === 0) {
     job.batch++;

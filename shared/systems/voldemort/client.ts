@@ -35,9 +35,7 @@ export type ClientState = {
   readonly nodes: readonly NodeId[];
   /** The initial members, if some nodes are spares. */
   readonly members?: readonly NodeId[];
-  /**
-   * The cluster.xml from the last bootstrap; absent for the initial one. Clients are not notified of changes.
-   */
+  /** The cluster.xml from the last bootstrap; absent for the initial one. Clients are not notified of changes. */
   cluster?: Cluster;
   /** True after a restart, until the client has bootstrapped. */
   isNew?: boolean;
@@ -56,10 +54,7 @@ export type ClientState = {
 };
 
 export type Call = { readonly node: NodeId } &
-  /**
-   * `refreshes` is the task's count when the request was sent. Replies from before a metadata refresh are
-   * ignored.
-   */
+  /** `refreshes` is the task's count when the request was sent. Replies from before a metadata refresh are ignored. */
   (
     | { readonly purpose: 'task'; readonly task: string; readonly refreshes?: number }
     /** A request for cluster.xml. `tried` lists the nodes that did not supply it. */
@@ -102,9 +97,7 @@ export function callWithTimeout(
   outputs.push({ kind: 'request', to: call.node, id, request });
 }
 
-/**
- * Ends a call that got a reply, and updates the failure detector. Returns undefined if it had already ended.
- */
+/** Ends a call that got a reply, and updates the failure detector. Returns undefined if it had already ended. */
 export function completeCall(ctx: ClientContext, id: number): Call | undefined {
   const ended = endCall(ctx, id);
   if (ended === undefined || ended.purpose === 'job') return ended;

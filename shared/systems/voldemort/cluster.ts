@@ -6,10 +6,7 @@ import { partitionOf, partitionsOf } from '../common/ring.ts';
  * positions are fixed when the cluster is created. Only their owners change (cluster/Cluster.java).
  */
 export type Cluster = {
-  /**
-   * Incremented whenever a server gets a new cluster.xml. Servers that took the same change have the same
-   * version.
-   */
+  /** Incremented whenever a server gets a new cluster.xml. Servers that took the same change have the same version. */
   readonly version: number;
   /** In node order. A node without partitions stores no data. */
   readonly nodes: readonly NodeId[];

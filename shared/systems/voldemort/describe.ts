@@ -90,10 +90,7 @@ export function describeReply(reply: Reply): string {
   }
 }
 
-/**
- * Formats the data as `x=tea (n1:1) | milk (n2:1)`, followed by slops, pending fetches and any changed
- * cluster.xml.
- */
+/** Formats the data as `x=tea (n1:1) | milk (n2:1)`, followed by slops, pending fetches and any changed cluster.xml. */
 export function describeState({ durable, self }: VoldemortState): string {
   const parts = keysOf(durable.data).map(
     (key) => `${key}=${describeVersions(lookUp(durable.data, key) ?? [])}`,

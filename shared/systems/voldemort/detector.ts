@@ -11,10 +11,7 @@ export type ServerStats = {
   successes: number;
   /** The number of failed connection attempts. */
   refused: number;
-  /**
-   * Whether a connection is open. That decides which timeout applies, and whether a failure counts as
-   * `refused`.
-   */
+  /** Whether a connection is open. That decides which timeout applies, and whether a failure counts as `refused`. */
   connected: boolean;
   available: boolean;
 };

@@ -125,10 +125,7 @@ function onCallEnded(ctx: ClientContext, call: Call | undefined, reply: Reply | 
   else if (call.refreshes === task.refreshes) proceed(ctx, task, onResponse(ctx, task, call.node, reply));
 }
 
-/**
- * Handles a bootstrap reply: tries the next server, or stores cluster.xml and starts or resumes the
- * operation.
- */
+/** Handles a bootstrap reply: tries the next server, or stores cluster.xml and starts or resumes the operation. */
 function onBootstrap(
   ctx: ClientContext,
   task: Task,
@@ -231,10 +228,7 @@ function onVersionsRead(ctx: ClientContext, task: Task, found: readonly Versione
   }
 }
 
-/**
- * `putIfNotObsolete`: the client compares the values, and the master rejects the write if the version has
- * changed.
- */
+/** `putIfNotObsolete`: the client compares the values, and the master rejects the write if the version has changed. */
 function compareAndSet(
   ctx: ClientContext,
   task: Task,

@@ -15,16 +15,10 @@ export type JobStep =
   | 'change'
   | 'pause'
   | 'steal'
-  /**
-   * Remove the emptied node from cluster.xml. Optionally, have the servers delete keys that they no longer
-   * own.
-   */
+  /** Remove the emptied node from cluster.xml. Optionally, have the servers delete keys that they no longer own. */
   | 'farewell'
   | 'repair'
-  /**
-   * For `clear-rebalance`, instead of the above: restore the cluster.xml from before a failed change
-   * everywhere.
-   */
+  /** For `clear-rebalance`, instead of the above: restore the cluster.xml from before a failed change everywhere. */
   | 'restore'
   /**
    * After a failure. `revert` undoes `interim` or `farewell`, `rollback` a partial `change`, and `undo` a

@@ -54,9 +54,7 @@ export function refuseKey(state: VoldemortState, { key }: KeyRequest): Reply | n
 /** The reply from a machine that is not a cluster member. */
 export const NOT_RUNNING: Reply = { kind: 'unreachable', error: 'Connection refused' };
 
-/**
- * Sets cluster.xml, and optionally clears the rebalancing state (`vadmin meta set`, `meta clear-rebalance`).
- */
+/** Sets cluster.xml, and optionally clears the rebalancing state (`vadmin meta set`, `meta clear-rebalance`). */
 export function setCluster(
   ctx: StepContext,
   { cluster, clearRebalance }: AdminRequest & { kind: 'set-cluster' },
@@ -88,8 +86,7 @@ export function changeState(
   storeCluster(ctx, { ...cluster, version: (clusterOf(state)?.version ?? 0) + 1 });
   const after = rollback ? before.filter(({ donor }) => !donors.includes(donor)) : [...before, ...tasks];
   cancelFetches(ctx, donors);
-  // A rollback after a failed fetch names no tasks, so servers with unfinished tasks stay in the rebalancing
-  // state.
+  // A rollback after a failed fetch names no tasks, so servers with unfinished tasks stay in the rebalancing state.
   const staysRebalancing = rollback && donors.length === 0 && before.length > 0;
   if (!staysRebalancing)
     setRebalancing(ctx, rollback && after.length === 0 ? null : { source, tasks: after });
@@ -113,10 +110,7 @@ export function setRebalancing(ctx: StepContext, rebalancing: Durable['rebalanci
     mark(ctx, 'role', `${self} is ${isRebalancingNow ? 'REBALANCING_MASTER_SERVER' : 'NORMAL_SERVER'}`);
 }
 
-/**
- * While rebalancing: the key's donor, which previously held this server's replica position. Null if there is
- * none.
- */
+/** While rebalancing: the key's donor, which previously held this server's replica position. Null if there is none. */
 export function donorOf(state: VoldemortState, key: string): NodeId | null {
   const { durable, self } = state;
   const { rebalancing, cluster } = durable;

@@ -1,3 +1,5 @@
+// The stages of a client operation (get, put and delete), each with its quorum.
+
 import { keysOf, lookUp } from '../../base/table.ts';
 import { compareClocks, incremented, type VectorClock } from '../../data/vector-clock.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -52,10 +54,7 @@ export function startDelete(ctx: ClientContext, task: Task, clock: VectorClock):
   return null;
 }
 
-/**
- * Handles an owner's reply, or its failure to respond (a null `reply`). Returns the result if the stage has
- * ended.
- */
+/** Handles an owner's reply, or its failure to respond (a null `reply`). Returns the result if the stage has ended. */
 export function onResponse(
   ctx: ClientContext,
   task: Task,
@@ -79,10 +78,7 @@ export function restartStage(ctx: ClientContext, task: Task): StageResult | null
   return startGet(ctx, task);
 }
 
-/**
- * One invalid-metadata reply ends the stage, whatever other owners did
- * (store/routed/action/AbstractAction.java).
- */
+/** One invalid-metadata reply ends the stage, whatever other owners did (store/routed/action/AbstractAction.java). */
 function onInvalidMetadata(task: Task): StageResult {
   const { stage, master, failed } = task;
   if (stage === 'delete' || master !== null || failed.length > 0) task.isDoubtful = true;

@@ -1,10 +1,9 @@
+// Plans a rebalance: the final cluster.xml, its batches, and each batch's fetch tasks.
+
 import type { NodeId } from '../../sim/operation.ts';
 import { type Cluster, partitionsAt, replicasOf } from './cluster.ts';
 
-/**
- * The partitions that one server (the stealer) fetches from another
- * (client/rebalance/RebalanceTaskInfo.java).
- */
+/** The partitions that one server (the stealer) fetches from another (client/rebalance/RebalanceTaskInfo.java). */
 export type StealTask = {
   readonly stealer: NodeId;
   readonly donor: NodeId;
@@ -25,10 +24,7 @@ export function withPartitions(interim: Cluster, node: NodeId): Cluster {
   return { ...interim, owners };
 }
 
-/**
- * The final cluster.xml before a node is removed. Each of its partitions goes to the node that has the
- * fewest.
- */
+/** The final cluster.xml before a node is removed. Each of its partitions goes to the node that has the fewest. */
 export function withoutPartitions(current: Cluster, node: NodeId): Cluster {
   const owners = [...current.owners];
   const others = current.nodes.filter((other) => other !== node);

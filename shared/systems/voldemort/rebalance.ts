@@ -1,3 +1,5 @@
+// A server's part in a rebalance: fetching partitions as a stealer, and supplying them as a donor.
+
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { cancelTimer, close, mark, save, send, setTimer } from '../common/step-context.ts';

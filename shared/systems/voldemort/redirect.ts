@@ -93,9 +93,7 @@ function serve(ctx: StepContext, from: NodeId, id: number, request: KeyRequest):
   }
 }
 
-/**
- * Forwards each put asynchronously to a donor that is no longer an owner, so that a rollback loses no writes.
- */
+/** Forwards each put asynchronously to a donor that is no longer an owner, so that a rollback loses no writes. */
 function notifyDonor(ctx: StepContext, key: string, versioned: Versioned): void {
   const { state } = ctx;
   const donor = donorOf(state, key);

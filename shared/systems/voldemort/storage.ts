@@ -29,10 +29,7 @@ export function put(ctx: StepContext, key: string, versioned: Versioned): string
   return null;
 }
 
-/**
- * Deletes the versions that `clock` covers. There are no tombstones, so read repair can resurrect a missed
- * copy.
- */
+/** Deletes the versions that `clock` covers. There are no tombstones, so read repair can resurrect a missed copy. */
 export function remove(ctx: StepContext, key: string, clock: VectorClock): void {
   const { data } = ctx.state.durable;
   const before = lookUp(data, key);

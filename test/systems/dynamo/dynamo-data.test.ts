@@ -186,8 +186,7 @@ describe('versions', { timeout: 60_000 }, () => {
   });
 
   test('two clients who know only their own last write keep one sibling each, however often they write', () => {
-    // With plain vectors the second would overwrite the first. With one vector for all siblings they would
-    // pile up.
+    // With plain vectors the second would overwrite the first. With one vector for all siblings they would pile up.
     let copy: Versions<string> = [];
     const contexts: VersionVector[] = [{}, {}];
     for (let i = 0; i < 200; i++) {

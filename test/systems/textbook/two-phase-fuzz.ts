@@ -101,10 +101,7 @@ class TwoPhaseInvariants implements Invariants {
   }
 }
 
-/**
- * The total of all accounts. A locked account counts with its prepared balance if its transaction has
- * committed.
- */
+/** The total of all accounts. A locked account counts with its prepared balance if its transaction has committed. */
 export function totalOf(world: World, isCommittedSomewhere: (transaction: string) => boolean): number {
   const disks = world.setup.nodes.map((id) => diskOf(world, id));
   const isCommitted = (transaction: string): boolean =>

@@ -87,10 +87,7 @@ export function announceStatus({ subscribers }: Feed): void {
   for (const node of keysOf(subscribers)) (subscribers[node] as Subscriber).heartbeatAt = 0;
 }
 
-/**
- * Sends pending changes or a due heartbeat to the subscribers among `nodes`. Equal cursors share one batch
- * object.
- */
+/** Sends pending changes or a due heartbeat to the subscribers among `nodes`. Equal cursors share one batch object. */
 export function publish(ctx: HubContext, feed: Feed, source: FeedSource, nodes: readonly NodeId[]): void {
   const batches = new Map<number, Batch>();
   for (const node of nodes) {
@@ -113,9 +110,7 @@ export function countAttached({ subscribers }: Feed, hubs: readonly NodeId[]): n
   return unorderedKeysOf(subscribers).length - hubs.filter((hub) => Object.hasOwn(subscribers, hub)).length;
 }
 
-/**
- * Called by a subscriber: true if the batch extends its copy. After a gap, it requests the missing changes.
- */
+/** Called by a subscriber: true if the batch extends its copy. After a gap, it requests the missing changes. */
 export function continuesFrom(ctx: HubContext, cursor: number, hub: NodeId, batch: Batch): boolean {
   if (batch.after <= cursor) return batch.through > cursor;
   send(ctx, hub, { kind: 'subscribe', after: cursor });

@@ -20,9 +20,7 @@ export type Batch = HubStatus & {
   readonly digest?: string;
 };
 
-/**
- * `resubscribe` renews a subscription. An unexpired one keeps its cursor, because batches may be in flight.
- */
+/** `resubscribe` renews a subscription. An unexpired one keeps its cursor, because batches may be in flight. */
 export type Subscribe = { readonly kind: 'subscribe' | 'resubscribe'; readonly after: number };
 
 /** The messages that hubs receive. */

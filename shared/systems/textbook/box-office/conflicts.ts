@@ -1,3 +1,5 @@
+// Merges replicated updates, and resolves seats that were sold twice.
+
 import { keysOf, lookUp } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import { choose, mark, save, send, setTimer } from '../../common/step-context.ts';

@@ -1,3 +1,5 @@
+// Stores versions locally, and replicates them to the other nodes through an outbox.
+
 import { lookUp } from '../../../base/table.ts';
 import type { NodeId, Stored } from '../../../sim/operation.ts';
 import { valueOf } from '../../common/store.ts';
@@ -33,8 +35,7 @@ export function publish(ctx: StepContext, key: string, version: Version | null, 
   const { self, nodes, disk } = ctx.state;
   const update: Update = { kind: 'update', number: ++disk.updates, key, version, order };
   const waiting = nodes.filter((node) => node !== self);
-  // A plain write supersedes earlier plain writes of the key. An order's result must arrive, to release its
-  // holds.
+  // A plain write supersedes earlier plain writes of the key. An order's result must arrive, to release its holds.
   if (order === null)
     disk.outbox = disk.outbox.filter(({ update: old }) => old.order !== null || old.key !== key);
   if (waiting.length > 0) disk.outbox.push({ update, waiting });

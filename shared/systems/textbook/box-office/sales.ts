@@ -1,3 +1,5 @@
+// Selling a seat: an order collects holds from all nodes, and is then sold, refused or retried.
+
 import { keysOf, lookUp } from '../../../base/table.ts';
 import type { NodeId, Value } from '../../../sim/operation.ts';
 import { cancelTimer, choose, reply, save, send, setTimer } from '../../common/step-context.ts';
@@ -6,10 +8,7 @@ import { ERRORS, takenBy } from './errors.ts';
 import { ownerOf, publish, releaseHold, store } from './replication.ts';
 import type { BoxOfficeKnobs, HoldAnswer, Order, Reservation, StepContext, Version } from './types.ts';
 
-/**
- * How long a node collects responses before deciding, and how long a waiting customer waits for the next
- * attempt.
- */
+/** How long a node collects responses before deciding, and how long a waiting customer waits for the next attempt. */
 const ANSWER_MS = 500;
 const WAIT_MS = 3000;
 const WAITS_MAX = 2;
@@ -189,10 +188,7 @@ function closeOrder(ctx: StepContext, name: string, seat: string, sale: Version 
   publish(ctx, seat, sale, name);
 }
 
-/**
- * A second sale of a seat keeps the first one's generation, so the two conflict instead of one replacing the
- * other.
- */
+/** A second sale of a seat keeps the first one's generation, so the two conflict instead of one replacing the other. */
 function generationOfSale(version: Version | undefined): number {
   if (version === undefined) return 1;
   return version.order === null ? version.generation + 1 : version.generation;

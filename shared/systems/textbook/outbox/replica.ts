@@ -51,9 +51,7 @@ export type OutboxState = {
 };
 
 export type OutboxDisk = {
-  /**
-   * The sender ID of this disk. A replacement disk gets a new one, so that sequence numbers are never reused.
-   */
+  /** The sender ID of this disk. A replacement disk gets a new one, so that sequence numbers are never reused. */
   readonly writer: string;
   events: number;
   readonly data: Table<Entry>;

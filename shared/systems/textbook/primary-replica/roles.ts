@@ -184,10 +184,7 @@ function textAt(data: Readonly<Table<Entry>>, key: string): string {
   return canonical(lookUp(data, key) ?? null);
 }
 
-/**
- * The last write that this node applied or prepared. Asynchronous writes have no IDs, so changes are counted
- * too.
- */
+/** The last write that this node applied or prepared. Asynchronous writes have no IDs, so changes are counted too. */
 function lastWriteId({ durable }: PrimaryState): number {
   return Math.max(durable.latest, durable.changes);
 }

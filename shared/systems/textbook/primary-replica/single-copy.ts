@@ -3,10 +3,7 @@ import { single } from './replica.ts';
 import { ERRORS } from './writes.ts';
 import type { SideMember, SideStatus, RunnableSystem } from '../../system.ts';
 
-/**
- * The only thing that "CA" can mean: one machine holds the data, with no replicas to disagree or to fail over
- * to.
- */
+/** The only thing that "CA" can mean: one machine holds the data, with no replicas to disagree or to fail over to. */
 export const singleCopy: RunnableSystem = {
   id: 'single-copy',
   family: 'textbook',

@@ -22,10 +22,7 @@ export function sameTerm(a: Term, b: Term): boolean {
   return a.epoch === b.epoch && a.primary === b.primary;
 }
 
-/**
- * True if term `a` supersedes `b`: it has a higher epoch, or the same epoch and a primary earlier in the node
- * list.
- */
+/** True if term `a` supersedes `b`: it has a higher epoch, or the same epoch and a primary earlier in the node list. */
 export function isLater(state: PrimaryState, a: Term, b: Term): boolean {
   if (a.epoch !== b.epoch) return a.epoch > b.epoch;
   return state.holders.indexOf(a.primary) < state.holders.indexOf(b.primary);

@@ -1,3 +1,5 @@
+// The request path: the primary prepares a write on its replicas, then commits or aborts it.
+
 import { keysOf, lookUp } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import { execute, isWrite, type Command } from '../../common/store.ts';
@@ -64,9 +66,7 @@ export function onPrepared(ctx: StepContext, from: NodeId, id: number): void {
   commitReady(ctx);
 }
 
-/**
- * Aborts a write with too few acknowledgements. A replica that prepared it may still apply it if promoted.
- */
+/** Aborts a write with too few acknowledgements. A replica that prepared it may still apply it if promoted. */
 export function onPrepareTimeout(ctx: StepContext, id: number): void {
   const pending = lookUp(ctx.state.pending, String(id));
   if (pending === undefined) return;

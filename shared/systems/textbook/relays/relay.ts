@@ -149,10 +149,7 @@ function followPeers<Held extends Json>(ctx: Context<Held>, kind: 'subscribe' | 
   for (const peer of peers) send(ctx, peer, { kind, after: lookUp(disk.cursors, peer) ?? 0 });
 }
 
-/**
- * Merges new writes and forwards them to the other relays at once, so they wait for at most one batch
- * interval.
- */
+/** Merges new writes and forwards them to the other relays at once, so they wait for at most one batch interval. */
 function accept<Held extends Json>(
   rules: ConflictRules<Held>,
   ctx: Context<Held>,

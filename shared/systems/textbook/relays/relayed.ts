@@ -49,10 +49,7 @@ import {
 } from '../available-replica.ts';
 import { mergeRows, rowOf, type Upload } from './rows.ts';
 
-/**
- * Many nodes may have data that their relay lacks, so on average only one in this many uploads it per
- * heartbeat.
- */
+/** Many nodes may have data that their relay lacks, so on average only one in this many uploads it per heartbeat. */
 const REPAIR_ODDS = 4;
 
 interface RelayedShape<Held extends Json> extends Shape {
@@ -66,10 +63,7 @@ interface RelayedShape<Held extends Json> extends Shape {
 
 type RelayedDisk<Held extends Json> = {
   readonly writer: string;
-  /**
-   * The data received from relays. It excludes unconfirmed local writes, so that a relay's nodes can share
-   * it.
-   */
+  /** The data received from relays. It excludes unconfirmed local writes, so that a relay's nodes can share it. */
   copy: SharedTable<Held>;
   /** Local writes that have not yet come back in a batch. The table is replaced, never mutated. */
   unconfirmed: Readonly<Table<Held>>;
@@ -87,10 +81,7 @@ type Context<Held extends Json> = StepContextOf<RelayedShape<Held>>;
 
 type Viewer<Held> = (copy: SharedTable<Held>) => ReplicaView['data'];
 
-/**
- * A replica that accepts writes locally, uploads them to one relay, and receives all other writes from that
- * relay.
- */
+/** A replica that accepts writes locally, uploads them to one relay, and receives all other writes from that relay. */
 export function relayedRole<Held extends Json & object>(
   rules: ConflictRules<Held>,
   viewData: Viewer<Held>,
@@ -112,8 +103,7 @@ export function relayedRole<Held extends Json & object>(
       dropConfirmed(rules, disk);
       save(ctx);
     } else if (batch.through === cursor && batch.digest !== undefined && batch.digest !== digest(disk.copy)) {
-      // The node has data that this relay lacks: an earlier relay crashed or was partitioned before
-      // forwarding it.
+      // The node has data that this relay lacks: an earlier relay crashed or was partitioned before forwarding it.
       if (below(ctx.random, REPAIR_ODDS) === 0) send(ctx, from, uploadOf(disk.copy));
     }
   }

@@ -10,10 +10,7 @@ export function rowOf<Held extends Json>(rules: ConflictRules<Held>, key: string
   return [key, ...rules.pack(held)];
 }
 
-/**
- * Merges rows with distinct keys into a copy. Calls `onMerge` for each, with `after === before` if nothing
- * changed.
- */
+/** Merges rows with distinct keys into a copy. Calls `onMerge` for each, with `after === before` if nothing changed. */
 export function mergeRows<Held extends Json>(
   rules: ConflictRules<Held>,
   copy: SharedTable<Held>,

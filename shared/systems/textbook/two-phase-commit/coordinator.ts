@@ -1,3 +1,5 @@
+// The coordinator's side of two-phase commit: collecting votes, deciding, and announcing the decision.
+
 import { keysOf, lookUp } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import { cancelTimer, choose, mark, reply, save, setTimer } from '../../common/step-context.ts';
@@ -76,9 +78,7 @@ export function onParticipantLost(ctx: StepContext, participant: NodeId): void {
   }
 }
 
-/**
- * Phase two: sends the commit to the participants that have not acknowledged it, and retries until all have.
- */
+/** Phase two: sends the commit to the participants that have not acknowledged it, and retries until all have. */
 export function sendDecision(ctx: StepContext, transaction: TransactionId): void {
   const { durable, knobs } = ctx.state;
   const unacknowledged = lookUp(durable.decided, transaction);
@@ -87,9 +87,7 @@ export function sendDecision(ctx: StepContext, transaction: TransactionId): void
   for (const participant of unacknowledged) sendMessage(ctx, participant, { kind: 'commit', transaction });
 }
 
-/**
- * Once all participants have acknowledged, none is in doubt, and the coordinator can forget the transaction.
- */
+/** Once all participants have acknowledged, none is in doubt, and the coordinator can forget the transaction. */
 export function onAck(ctx: StepContext, participant: NodeId, transaction: TransactionId): void {
   const { decided } = ctx.state.durable;
   const before = lookUp(decided, transaction);
@@ -103,10 +101,7 @@ export function onAck(ctx: StepContext, participant: NodeId, transaction: Transa
   save(ctx);
 }
 
-/**
- * The coordinator's answer to a decision request. Presumed abort: no record means aborted, or fully
- * acknowledged.
- */
+/** The coordinator's answer to a decision request. Presumed abort: no record means aborted, or fully acknowledged. */
 export function knowledgeOf({ open, durable }: TwoPhaseState, transaction: TransactionId): Knowledge {
   if (lookUp(durable.decided, transaction) !== undefined) return 'committed';
   return lookUp(open, transaction) === undefined ? 'aborted' : 'unknown';

@@ -1,3 +1,5 @@
+// Account locks, which prepared transactions hold, and the queue of work that waits for them.
+
 import { keysOf, lookUp } from '../../../base/table.ts';
 import { cancelTimer, setTimer } from '../../common/step-context.ts';
 import type { StepContext } from './step-context.ts';

@@ -1,3 +1,5 @@
+// A participant's side of two-phase commit: voting, and applying the decision. Also runs single-key commands.
+
 import { assert } from '../../../base/assert.ts';
 import { keysOf, lookUp, type Table } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
@@ -131,9 +133,7 @@ function runWork(ctx: StepContext, work: Work): void {
   reply(ctx, work.to, work.request, { kind: 'done', value: effect.value, applied: effect.applied });
 }
 
-/**
- * A yes vote is durable and survives crashes. The accounts then stay locked until the transaction is decided.
- */
+/** A yes vote is durable and survives crashes. The accounts then stay locked until the transaction is decided. */
 function vote(ctx: StepContext, coordinator: NodeId, message: Message & { kind: 'prepare' }): void {
   const { transaction, participants, moves } = message;
   const accounts: AccountFacts[] = [];

@@ -107,10 +107,7 @@ function step(
   return ctx;
 }
 
-/**
- * Crash recovery: resends commit decisions and asks about prepared transactions. All others are presumed
- * aborted.
- */
+/** Crash recovery: resends commit decisions and asks about prepared transactions. All others are presumed aborted. */
 function recover(ctx: StepContext): void {
   const { decided, prepared } = ctx.state.durable;
   for (const transaction of keysOf(decided)) sendDecision(ctx, transaction);

@@ -2,9 +2,7 @@ import { assert } from '../../../base/assert.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import type { BalanceChange } from './types.ts';
 
-/**
- * The node that owns a key. The hash is the sum of the key's character codes, so it can be computed by hand.
- */
+/** The node that owns a key. The hash is the sum of the key's character codes, so it can be computed by hand. */
 export function ownerOf(key: string, nodes: readonly NodeId[]): NodeId {
   const sum = Array.from(key).reduce((total, letter) => total + (letter.codePointAt(0) ?? 0), 0);
   const owner = nodes[sum % nodes.length];

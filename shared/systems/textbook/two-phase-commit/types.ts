@@ -116,10 +116,7 @@ export type TwoPhaseState = {
   waits: number;
 };
 
-/**
- * An answer to a decision request. `unknown`: the node knows no decision. `not-voted`: it will never vote
- * yes.
- */
+/** An answer to a decision request. `unknown`: the node knows no decision. `not-voted`: it will never vote yes. */
 export type Knowledge = 'committed' | 'aborted' | 'unknown' | 'not-voted';
 
 export type Message =

@@ -4,10 +4,7 @@ import { dynamoProtocol } from '../../../../shared/systems/dynamo/replica.ts';
 import type { QuorumShape } from '../../../../shared/systems/dynamo/types.ts';
 import type { Protocol } from '../../../../shared/sim/protocol.ts';
 
-/**
- * Wrong: after a membership change, a node discards the keys that it no longer owns instead of handing them
- * over.
- */
+/** Wrong: after a membership change, a node discards the keys that it no longer owns instead of handing them over. */
 export const forgetsHandoff: Protocol<QuorumShape> = {
   ...dynamoProtocol,
   step(state, input, env) {

@@ -239,13 +239,15 @@ test('every system and every workload can be loaded by a student’s page', asyn
   for (const { id } of WORKLOADS) expect((await workloads[id]?.())?.id).toBe(id);
 });
 
-test('a seat waits for its parts, and so do the frames after it', async () => {
+test('a seat waits for its parts, and so do the frames and the pause after it', async () => {
   // No other test in this file loads Dynamo's runner.
   const { connection, seat, cluster } = sit('dynamo', 'n1');
   connection.say('frame', cluster.frame(1000));
   connection.say('frame', cluster.frame(2000));
+  connection.say('class', summary({ held: true }));
   expect(seat.nodeView).toBeNull();
   await vi.waitFor(() => expect(seat.nodeView).not.toBeNull());
+  expect(seat.summary.held).toBe(true);
   expect(connection.reconnections).toBe(0);
   expect(seat.resume?.inputs).toBe(cluster.world.node('n1').inputs);
 });

@@ -38,7 +38,7 @@ export type NodeObserver = {
 
 /** A seat whose code is still being loaded, and what came after it. */
 type Arriving = {
-  readonly seat: ServerPayload<'seat'>;
+  seat: ServerPayload<'seat'>;
   readonly frames: ServerPayload<'frame'>[];
 };
 
@@ -236,6 +236,8 @@ export class Seat {
   }
 
   #onClass(summary: StudentClassSummary): void {
+    // A seat that waits for its code would otherwise bring back the older summary.
+    if (this.#arriving !== null) this.#arriving.seat = { ...this.#arriving.seat, class: summary };
     this.#summary = summary;
     this.clock.pace(this.#pace());
   }

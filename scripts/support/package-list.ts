@@ -3,8 +3,9 @@ import path from 'node:path';
 import type { Plugin } from 'vite';
 import { PACKAGE_LIST, type PackageList } from '../../shared/site/scorm-package.ts';
 
-/** A package holds homework, which never opens a challenge's editor or the slide deck, or what only they refer to. */
-const UNUSED_PAGES = /^(?:Workbench|workspace|DeckPage)\b/;
+/** A package holds homework, which never opens these pages, or what only they refer to. */
+const UNUSED_PAGES =
+  /^(?:Workbench|workspace|DeckPage|Challenge|Check|Console|Editor|Home|JoinPage|LessonPreview|Recordings|Revision)\b/;
 
 /** Lists what solo.html needs, for SCORM packages. */
 export function packageList(): Plugin {
@@ -12,6 +13,7 @@ export function packageList(): Plugin {
     name: 'package-list',
     writeBundle({ dir = '' }) {
       const page = readFileSync(path.join(dir, 'solo.html'), 'utf8');
+      const pane = readFileSync(path.join(dir, 'pane.html'), 'utf8');
       // A class that was begun with an earlier package finishes on its own engine.
       const engines = readdirSync(path.join(dir, 'engines')).map((file) => `engines/${file}`);
       const files = [
@@ -19,9 +21,9 @@ export function packageList(): Plugin {
         'inter-licence.txt',
         'retry-start.js',
         ...engines,
-        ...assetsReachedFrom(page, dir),
+        ...assetsReachedFrom(page + pane, dir),
       ];
-      const list: PackageList = { page, files };
+      const list: PackageList = { page, pane, files };
       writeFileSync(path.join(dir, PACKAGE_LIST), JSON.stringify(list));
     },
   };

@@ -114,7 +114,7 @@ export class SoloHost {
   }
 
   async #open({ opening, isSinglePlayer }: StartRequest): Promise<ClassKeys> {
-    const casting = isSinglePlayer ? await this.#cast(opening) : null;
+    const casting = isSinglePlayer && 'lesson' in opening ? await this.#cast(opening) : null;
     const adapted = casting?.lesson ? await this.#create({ lesson: casting.lesson }) : null;
     // The lesson's own facts may not hold with rivals, and it is then played without them.
     const reply = adapted?.status === 201 ? adapted : await this.#create(opening);

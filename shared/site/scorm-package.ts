@@ -7,7 +7,9 @@ export const PACKAGE_LIST = 'scorm-files.json';
 export const PackageList = v.object({
   /** solo.html as it was built. A server or an export changes the copy that it serves. */
   page: v.string(),
-  /** Every file that the page may load. */
+  /** pane.html, whose frames show the live class's wall and phone. */
+  pane: v.string(),
+  /** Every file that these pages may load. */
   files: v.array(v.string()),
 });
 export type PackageList = v.InferOutput<typeof PackageList>;
@@ -21,17 +23,17 @@ export type PackagedHomework = {
 };
 
 const LAUNCH_PAGE = 'index.html';
+const PANE_PAGE = 'pane.html';
 
-/** The manifest and the launch page, by name. With the list's files, they make a SCORM 1.2 package. */
+/** The manifest and the pages, by name. With the list's files, they make a SCORM 1.2 package. */
 export function scormTexts(list: PackageList, homework: PackagedHomework): [file: string, text: string][] {
   // Course sites add to the address of a launch page, so the assignment is in the page itself.
-  const page = staticPage(list.page).replace(
-    '<html ',
-    () => `<html data-scorm="${escape(homework.assignment)}" `,
-  );
+  const mark = (html: string): string =>
+    staticPage(html).replace('<html ', () => `<html data-scorm="${escape(homework.assignment)}" `);
   return [
-    ['imsmanifest.xml', manifest(homework, [LAUNCH_PAGE, ...list.files])],
-    [LAUNCH_PAGE, page],
+    ['imsmanifest.xml', manifest(homework, [LAUNCH_PAGE, PANE_PAGE, ...list.files])],
+    [LAUNCH_PAGE, mark(list.page)],
+    [PANE_PAGE, mark(list.pane)],
   ];
 }
 

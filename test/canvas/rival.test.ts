@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { guideStepOf } from '../../client/src/pages/solo/live-class/guide.ts';
+import { assess } from '../../shared/analysis/situation.ts';
 import { stencilCells } from '../../shared/canvas/stencils.ts';
 import { CUT } from '../support/guided-run.ts';
 import { PaintingClass, viewOf } from './painting-class.ts';
@@ -44,4 +46,36 @@ test('without a rival, bots do not wait for ever', async () => {
   const painting = await aloneInPartition('last-write-wins');
   await painting.room.pass(5000);
   expect(painting.strokes.length).toBeGreaterThan(0);
+});
+
+test('the guide offers the heal only once the student has an answer, and repeats a round without harm', async () => {
+  const painting = await PaintingClass.open('etcd', 1);
+  const step = () => {
+    const { round: canvas, simulation } = painting;
+    return guideStepOf({
+      canvas,
+      simulation,
+      situation: assess(simulation),
+      node: 'n1',
+      hasPredicted: false,
+    });
+  };
+  for (const move of ['add-rival', 'predict']) await painting.move(move);
+  expect(step()).toEqual({ prompt: 'predict', action: null });
+  await painting.room.pass(5000);
+  await painting.command(CUT);
+  await painting.healAndReveal();
+  expect(step()).toEqual({ prompt: 'harmless', action: { kind: 'predict' } });
+
+  await painting.move('predict');
+  await painting.command(CUT);
+  await painting.room.pass(12_000);
+  expect(step()).toEqual({ prompt: 'paint', action: null });
+  await painting.paint(painting.room.students[0], 24);
+  await painting.room.pass(1000);
+  expect(step()).toEqual({ prompt: 'keepPainting', action: null });
+  await painting.room.pass(7500);
+  expect(step()).toEqual({ prompt: 'heal', action: { kind: 'heal' } });
+  await painting.healAndReveal();
+  expect(step()).toMatchObject({ prompt: 'turnedAway', action: { setup: { id: 'split-brain' } } });
 });

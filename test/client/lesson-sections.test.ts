@@ -41,6 +41,7 @@ test('no lesson comes before one that it builds on', () => {
 });
 
 test('the core course as homework has Box office in place of the live class', () => {
+  expect(COURSES['core-live']).toEqual(['live-class', ...UNITS.core]);
   expect(COURSES.core.toSorted()).toEqual([...UNITS.core, '31-box-office'].toSorted());
 });
 

@@ -15,7 +15,8 @@ beforeEach(() => {
   built = path.join(root, 'built');
   mkdirSync(path.join(built, 'assets'), { recursive: true });
   writeFileSync(path.join(built, 'assets/a.js'), 'a');
-  const list = { page: readFileSync('client/solo.html', 'utf8'), files: ['assets/a.js'] };
+  const [page, pane] = ['solo', 'pane'].map((name) => readFileSync(`client/${name}.html`, 'utf8'));
+  const list = { page, pane, files: ['assets/a.js'] };
   writeFileSync(path.join(built, 'scorm-files.json'), JSON.stringify(list));
 });
 afterEach(() => rmSync(root, { recursive: true }));
@@ -33,6 +34,7 @@ function assignedBy(subject: string) {
 test('a package assigns the same homework as the link', () => {
   expect(assignedBy('evening')).toMatchObject({ kind: 'course', course: 'evening' });
   expect(assignedBy('05-both-said-yes')).toEqual({ kind: 'homework', lesson: '05-both-said-yes' });
+  expect(assignedBy('live-class')).toEqual({ kind: 'homework', lesson: 'live-class' });
   const saved = `\uFEFF${JSON.stringify(SHORT_LESSON, null, 2).replaceAll('\n', '\r\n')}`;
   expect(assignedBy(lessonFile(saved))).toEqual(
     parseAddress(new URL(homeworkLink(SHORT_LESSON), 'http://host')),
@@ -54,7 +56,7 @@ test('a lesson that students could not play is refused', () => {
 test('an earlier package is replaced, and any other file is not', () => {
   const file = path.join(root, 'new/week.zip');
   exportScorm(built, 'evening', file);
-  expect(exportScorm(built, 'seminar', file)).toMatchObject({ package: file, title: 'A seminar', files: 3 });
+  expect(exportScorm(built, 'seminar', file)).toMatchObject({ package: file, title: 'A seminar', files: 4 });
   writeFileSync(file, 'my slides');
   expect(() => exportScorm(built, 'evening', file)).toThrow('is not a SCORM package');
   expect(readFileSync(file, 'utf8')).toBe('my slides');

@@ -5,14 +5,9 @@ import { expect, test } from 'vitest';
 import { PaintingClass } from '../canvas/painting-class.ts';
 import { ServedClass } from '../story/served-class.ts';
 import { temporaryFolder } from '../support/app.ts';
-import { WebKit } from './webkit.ts';
+import { KEEP_DOWNLOAD, WebKit } from './webkit.ts';
 
 const RESULT = 'You were promised 2 cells. You lost 2.';
-
-/** The driver has no downloads, so the page keeps the file that it would save. */
-const KEEP_DOWNLOAD = `
-  URL.createObjectURL = (blob) => (blob.text().then((text) => (window.saved = text)), '#');
-  HTMLAnchorElement.prototype.click = () => {};`;
 
 test('a student replays their class and saves it, and the file opens', async () => {
   const painting = await PaintingClass.inPartition('last-write-wins');

@@ -24,6 +24,11 @@ const FIND_BUTTON = `
   return [...document.querySelectorAll('button')].find((button) =>
     name.test(button.innerText.trim()) && !button.disabled && button.getAttribute('aria-disabled') !== 'true') ?? null;`;
 
+/** The driver has no downloads, so the page keeps the file that it would save. */
+export const KEEP_DOWNLOAD = `
+  URL.createObjectURL = (blob) => (blob.text().then((text) => (window.saved = text)), '#');
+  HTMLAnchorElement.prototype.click = () => {};`;
+
 /** `width` is at least 447. `zoom`: page zoom, at which WebDriver's clicks have no effect. */
 type Window = { readonly width: number; readonly height: number; readonly zoom?: number };
 
@@ -130,6 +135,15 @@ export class WebKit {
         throw error;
       }
     });
+  }
+
+  /** Runs `act` with the commands directed at a frame. */
+  async inFrame<T>(selector: string, act: () => Promise<T>): Promise<T> {
+    const id = await this.waitFor('return document.querySelector(arguments[0])', selector);
+    await this.#post('/frame', { id });
+    const result = await act();
+    await this.#post('/frame', { id: null });
+    return result;
   }
 
   async type(selector: string, text: string): Promise<void> {

@@ -3,8 +3,9 @@ import { portTransport } from '../net/port-transport.ts';
 import { useLocalTransport } from '../net/transport.ts';
 import { startPage } from './page.ts';
 import { downloadApiLinks } from '../pages/solo/downloads.ts';
-import { paneHost, paneTarget, type PaneHost } from '../pages/solo/pane-host.ts';
+import { leavePane, paneHost, paneTarget, type PaneHost } from '../pages/solo/pane-host.ts';
 import Phone from '../pages/solo/Phone.svelte';
+import { language } from '../ui/language.svelte.ts';
 import { router } from '../ui/router.svelte.ts';
 import { serverPath } from '../ui/server-path.ts';
 import { keepInMemory } from '../ui/storage.ts';
@@ -22,8 +23,11 @@ async function start(host: PaneHost): Promise<void> {
   keepInMemory(code);
   useLocalTransport(portTransport(host.post));
   downloadApiLinks();
-  router.confine(target.kind === 'page' ? target.path : '/', host.navigate);
-  if (target.kind === 'phone') return startPage(Phone, { host, index: target.index });
+  router.confine(target.kind === 'page' ? target.path : '/', (address) => leavePane(host, address));
+  if (target.kind === 'phone') {
+    await language.enter('reader');
+    return startPage(Phone, { host, index: target.index });
+  }
   new InstructorKey(code).store(secret);
   startPage((await import('./App.svelte')).default);
 }

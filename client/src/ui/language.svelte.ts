@@ -2,7 +2,6 @@ import { untrack } from 'svelte';
 import { ENGLISH, setLanguageSource, SOURCE_LANGUAGE, type ActiveLanguage } from '../text/catalogue.ts';
 import { TRANSLATED_LANGUAGES } from '../text/languages.ts';
 import { matchLanguage } from '../text/match-language.ts';
-import { isSolo } from './site.ts';
 import { readStorage, writeStorage } from './storage.ts';
 
 /** Whose language a page speaks: its reader's, the one that the teacher chose for the class, or only English. */
@@ -75,7 +74,6 @@ class Language {
   #wanted(): string {
     if (this.#audience === 'english') return SOURCE_LANGUAGE;
     if (this.#audience === 'class') return this.#classChoice ?? this.#requested ?? SOURCE_LANGUAGE;
-    if (isSolo) return this.#requested ?? SOURCE_LANGUAGE;
     const offered = OFFERED_LANGUAGES.map(({ tag }) => tag);
     return (
       this.#requested ??

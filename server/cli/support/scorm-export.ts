@@ -2,7 +2,8 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { deflateSync, strToU8, zipSync, type Zippable } from 'fflate';
 import * as v from 'valibot';
-import { COURSE_TITLES } from '../../../shared/lessons/english/courses.ts';
+import { LIVE_CLASS_ALONE } from '../../../shared/lessons/courses.ts';
+import { COURSE_TITLES, LIVE_CLASS_TITLE } from '../../../shared/lessons/english/courses.ts';
 import { english } from '../../../shared/lessons/english/index.ts';
 import {
   PACKAGE_LIST,
@@ -65,12 +66,12 @@ function packageFiles(built: string, homework: PackagedHomework): Zippable {
 function homeworkOf(subject: string): PackagedHomework {
   const course = lookUp<string>(COURSE_TITLES, subject);
   if (course !== undefined) return { id: subject, title: course, assignment: `course=${subject}` };
-  const words = lookUp(english, subject);
-  if (words !== undefined) return { id: subject, title: words.title, assignment: `open=${subject}` };
+  const title = subject === LIVE_CLASS_ALONE.id ? LIVE_CLASS_TITLE : lookUp(english, subject)?.title;
+  if (title !== undefined) return { id: subject, title, assignment: `open=${subject}` };
   if (subject !== '-' && !existsSync(subject))
     throw new ProgramError(
       2,
-      `${subject}: no such course, lesson or file. Name core or semester, a lesson's ID such as 05-both-said-yes, or a lesson file`,
+      `${subject}: no such course, lesson or file. Name core-live or semester, a lesson's ID such as 05-both-said-yes, or a lesson file`,
     );
   return ownHomework(subject);
 }

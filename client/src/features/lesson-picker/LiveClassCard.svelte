@@ -4,6 +4,7 @@
   import Button from '../../ui/Button.svelte';
   import { serverPath } from '../../ui/server-path.ts';
   import CourseCard from './CourseCard.svelte';
+  import { liveClassLink } from './links.ts';
   import { lessonsWords as t } from './words.ts';
 
   type Props = {
@@ -23,7 +24,7 @@
   const { title, details, concepts, guide } = t.liveClass;
 </script>
 
-<CourseCard {title} details={details(LIVE_CLASS_MINUTES, onteach !== null)} {concepts}>
+<CourseCard {title} details={details(LIVE_CLASS_MINUTES)} {concepts}>
   {#snippet picture()}
     <div class="sketch" aria-hidden="true">
       {#each SHAPES as { group, rows }, index (group)}
@@ -37,6 +38,9 @@
   {/snippet}
   {#if onteach !== null}
     <Button size="s" aria-label={t.action(title, t.teach)} onclick={onteach}>{t.teach}</Button>
+  {/if}
+  {#if hasLinks}
+    <Button size="s" href={liveClassLink()} aria-label={t.action(title, t.tryAlone)}>{t.tryAlone}</Button>
   {/if}
   <a href={serverPath('/manual/teaching/live-class.html')} target={hasLinks ? undefined : '_blank'}>{guide}</a
   >

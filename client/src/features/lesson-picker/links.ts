@@ -5,6 +5,7 @@ import { isNewerLesson, LESSON_VERSION, withVersion } from '../../../../shared/t
 import { withoutNotes } from '../../../../shared/teaching/student-copy.ts';
 import { packJson, unpackJson } from '../../../../shared/packing/packed-json.ts';
 import { serverPath } from '../../ui/server-path.ts';
+import { isStaticSite } from '../../ui/site.ts';
 import { linkParameters } from './link-parameters.ts';
 import { lessonsWords } from './words.ts';
 
@@ -31,6 +32,14 @@ export function soloLink(lesson: LessonSource): string {
 /** The live class for one player, with bots as classmates. */
 export function liveClassLink(): string {
   return soloLink(LIVE_CLASS_ALONE.id);
+}
+
+/** On the start page, this fragment opens a classroom for the live class. */
+export const TEACH_FRAGMENT = '#teach';
+
+/** Opens a classroom or, where there is no server, says how to get one. */
+export function teachLink(): string {
+  return serverPath(isStaticSite ? '/manual/teaching/first-class.html' : `/${TEACH_FRAGMENT}`);
 }
 
 /** A lesson as its teacher sees it, with the notes. */

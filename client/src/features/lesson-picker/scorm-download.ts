@@ -1,12 +1,14 @@
 import { strToU8, zipSync, type Zippable } from 'fflate';
 import * as v from 'valibot';
+import { lookUp } from '../../../../shared/base/table.ts';
+import { COURSE_TITLES, LIVE_CLASS_TITLE } from '../../../../shared/lessons/english/courses.ts';
+import { LIVE_CLASS_ALONE } from '../../../../shared/lessons/courses.ts';
 import { PACKAGE_LIST, PackageList, scormTexts } from '../../../../shared/site/scorm-package.ts';
 import { saveBlob } from '../../ui/download.ts';
 import { serverPath } from '../../ui/server-path.ts';
 import { CATALOGUE } from './catalogue.ts';
 import { linkParameters } from './link-parameters.ts';
 import { lessonInFragment } from './links.ts';
-import { lessonsWords as t } from './words.ts';
 
 const Titled = v.object({ id: v.string(), words: v.object({ title: v.string() }) });
 
@@ -32,7 +34,8 @@ function labelOf(fragment: string): { readonly id: string; readonly title: strin
   const lesson = lessonInFragment(fragment) ?? CATALOGUE.find(({ id }) => id === parameters.open)?.file;
   if (v.is(Titled, lesson)) return { id: lesson.id, title: lesson.words.title };
   const id = Object.values(parameters).join('-');
-  return { id, title: Object.entries(t.orders).find(([course]) => course === id)?.[1] ?? id };
+  if (id === LIVE_CLASS_ALONE.id) return { id, title: LIVE_CLASS_TITLE };
+  return { id, title: lookUp<string>(COURSE_TITLES, id) ?? id };
 }
 
 async function fetchFile(file: string): Promise<Response> {

@@ -1,4 +1,4 @@
-import { COURSE_TITLES } from '../../../../shared/lessons/english/courses.ts';
+import { COURSE_TITLES, LIVE_CLASS_TITLE } from '../../../../shared/lessons/english/courses.ts';
 import { counted } from '../../text/format.ts';
 
 const MINUTES = { one: 'minute', other: 'minutes' };
@@ -30,9 +30,8 @@ export const lessonsWords = {
   coreClass: (number: number, title: string): string => `Class ${number}: ${title}`,
   classMinutes: (minutes: number): string => `${counted(minutes, MINUTES)}, including time to join`,
   liveClass: {
-    title: 'The live class',
-    details: (minutes: number, hasServer: boolean): string =>
-      `${counted(minutes, MINUTES)} · ${hasServer ? 'three rounds on one picture' : 'needs a server'}`,
+    title: LIVE_CLASS_TITLE,
+    details: (minutes: number): string => `${counted(minutes, MINUTES)} · three rounds on one picture`,
     concepts: ['Network partition', 'Quorum', 'Split brain'],
     guide: 'Teaching plan',
   },

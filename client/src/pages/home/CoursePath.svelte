@@ -1,8 +1,9 @@
 <script lang="ts">
   import Presentation from '@lucide/svelte/icons/presentation';
+  import { LIVE_CLASS_ALONE } from '../../../../shared/lessons/courses.ts';
   import { CORE_CLASS_TITLES } from '../../../../shared/lessons/english/courses.ts';
   import HomeworkLink from '../../features/lesson-picker/HomeworkLink.svelte';
-  import { courseHomeworkLink } from '../../features/lesson-picker/links.ts';
+  import { courseHomeworkLink, homeworkLink } from '../../features/lesson-picker/links.ts';
   import { lessonsWords } from '../../features/lesson-picker/words.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -10,6 +11,7 @@
 
   /** The core course at a glance. The list of lessons below has its parts. */
   let isSharing = $state(false);
+  let isLiveClassOnly = $state(false);
 
   function showLessons(): void {
     const heading = document.getElementById('lessons');
@@ -34,9 +36,14 @@
   </div>
 </section>
 
-<Dialog title={t.homeworkTitle} bind:open={isSharing}>
+<Dialog title={t.homework} bind:open={isSharing}>
   <p>{t.homeworkText}</p>
-  <HomeworkLink label={lessonsWords.share.course} link={courseHomeworkLink('core')} />
+  <label><input type="checkbox" bind:checked={isLiveClassOnly} /> {t.homeworkLiveClass}</label>
+  {#if isLiveClassOnly}
+    <HomeworkLink label={lessonsWords.share.lesson} link={homeworkLink(LIVE_CLASS_ALONE.id)} />
+  {:else}
+    <HomeworkLink label={lessonsWords.share.course} link={courseHomeworkLink('core-live')} />
+  {/if}
 </Dialog>
 
 <style>

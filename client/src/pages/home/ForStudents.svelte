@@ -5,18 +5,15 @@
   import { isStaticSite } from '../../ui/site.ts';
   import CodeForm from './CodeForm.svelte';
   import { home as t } from './words.ts';
-
-  /** What a student comes for: joining a class, and what to do after it. */
-  let { soloLesson }: { readonly soloLesson: string } = $props();
 </script>
 
+<!-- What a student comes for: joining a class, and what to do after it. -->
 <section class="card">
   <h2><Smartphone aria-hidden="true" /> {isStaticSite ? t.noServer : t.joinLink}</h2>
   {#if isStaticSite}<p>{t.noServerText}</p>{:else}<CodeForm />{/if}
   <nav aria-label={t.alone}>
     <span>{t.alone}:</span>
     <a href={pathOf({ name: 'revision' })}>{t.revision}</a>
-    {#if !isStaticSite}<a href={soloLesson}>{t.aloneLesson}</a>{/if}
     <a href={freePlayLink()}>{t.aloneFree}</a>
   </nav>
 </section>

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { LIVE_CLASS_MINUTES } from '../../../../shared/lessons/courses.ts';
-  import { soloLink } from '../../features/lesson-picker/links.ts';
+  import { LIVE_CLASS_ALONE } from '../../../../shared/lessons/courses.ts';
+  import { liveClassLink } from '../../features/lesson-picker/links.ts';
   import { lessonsWords } from '../../features/lesson-picker/words.ts';
   import ReturningStudent from '../../features/story/saving/ReturningStudent.svelte';
   import { t as common } from '../../text/messages.ts';
@@ -20,8 +20,6 @@
 
   /** The start page. The simulator loads after the rest, so that a student can type a code at once. */
   const demo = import('./Demo.svelte');
-  /** What takes the place of the live class for somebody who is alone. */
-  const soloLesson = soloLink('31-box-office');
 </script>
 
 <Page title={PRODUCT_NAME} wide>
@@ -40,13 +38,13 @@
         <h1>{t.lead}</h1>
         <p>{t.text}</p>
         {#if isStaticSite}
-          <Button tone="primary" size="l" href={soloLesson}>{t.aloneLesson}</Button>
+          <Button tone="primary" size="l" href={liveClassLink()}>{t.playAlone}</Button>
+          <p class="text-s">{t.aloneText(LIVE_CLASS_ALONE.minutes)}</p>
         {:else}
           <LiveClass />
-          <p class="facts">{t.startText(LIVE_CLASS_MINUTES)}</p>
         {/if}
       </div>
-      <ForStudents {soloLesson} />
+      <ForStudents />
       <section class="card demo" aria-label={demoWords.title}>
         {#await demo}
           <p>{common('loading')}</p>
@@ -95,9 +93,6 @@
   .lead > p {
     color: var(--ink-soft);
   }
-  .facts {
-    font-size: var(--text-s);
-  }
   .demo {
     min-height: 23rem;
   }
@@ -122,8 +117,7 @@
   }
   /* Keeps the room code on a phone's first screen. The footer has these links too. */
   @media (max-width: 40rem) {
-    nav .editor,
-    .facts {
+    nav .editor {
       display: none;
     }
     .hero,

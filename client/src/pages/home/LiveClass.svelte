@@ -1,9 +1,11 @@
 <script lang="ts">
   import ArrowRight from '@lucide/svelte/icons/arrow-right';
+  import { LIVE_CLASS_ALONE, LIVE_CLASS_MINUTES } from '../../../../shared/lessons/courses.ts';
   import ClusterForm from '../../features/cluster-setup/ClusterForm.svelte';
   import type { SetupDraft } from '../../features/cluster-setup/draft.svelte.ts';
   import ReadySetups from '../../features/cluster-setup/ReadySetups.svelte';
   import { t as setupText } from '../../features/cluster-setup/messages.ts';
+  import { liveClassLink, TEACH_FRAGMENT } from '../../features/lesson-picker/links.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { openFreePlay, openLiveClass, openRound } from './open-free-play.ts';
@@ -22,6 +24,12 @@
     isOpening = false;
   }
 
+  // The fragment goes first, so that Back does not open a second classroom.
+  if (location.hash === TEACH_FRAGMENT) {
+    history.replaceState(history.state, '', location.pathname + location.search);
+    void start();
+  }
+
   async function openDraft({ forms: [form], overflow, system }: SetupDraft): Promise<string | null> {
     return form === undefined ? null : openFreePlay({ ...form, overflow }, system?.title ?? '');
   }
@@ -32,6 +40,10 @@
     {#snippet icon()}<ArrowRight size={22} aria-hidden="true" />{/snippet}
     {t.start}
   </Button>
+  <Button size="l" href={liveClassLink()}>{t.playAlone}</Button>
+</div>
+<div class="facts">
+  <span>{t.startText(LIVE_CLASS_MINUTES, LIVE_CLASS_ALONE.minutes)}</span>
   <Button tone="quiet" aria-haspopup="dialog" onclick={() => (isChoosing = true)}>{t.free}</Button>
 </div>
 {#if failure !== null}<p role="alert">{failure}</p>{/if}
@@ -48,12 +60,32 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 0 var(--space-2);
+    gap: var(--space-2);
   }
   .buttons > :global(.button) {
     flex-grow: 1;
   }
-  .buttons > :global(.button.quiet.quiet) {
+  .facts {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    margin-block: calc(-1 * var(--space-2));
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+  }
+  /* Keeps the room code on a phone's first screen. */
+  @media (max-width: 40rem) {
+    .facts span,
+    .buttons :global(svg) {
+      display: none;
+    }
+    .buttons > :global(.button.l) {
+      padding-inline: var(--space-2);
+      font-size: var(--text-m);
+    }
+  }
+  .facts > :global(.button.quiet.quiet) {
+    flex: none;
     padding: 0 var(--space-2);
     color: var(--accent);
     font-size: var(--text-s);

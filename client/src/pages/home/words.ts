@@ -5,8 +5,10 @@ export const home = {
   lead: 'A class becomes a cluster.',
   text: 'Teach the CAP theorem by acting it out. Every student’s phone is one node of a database. The class paints one picture, and you cut the network.',
   start: 'Start the live class',
-  startText: (minutes: number): string =>
-    `${minutes} minutes, and no accounts. No class here? Bots will paint.`,
+  startText: (minutes: number, alone: number): string =>
+    `${minutes} minutes with a class, or ${alone} alone with bots. No accounts.`,
+  playAlone: 'Play it alone',
+  aloneText: (minutes: number): string => `It takes ${minutes} minutes, and bots are your classmates.`,
   pages: 'Pages',
   guide: 'Teacher’s guide',
   editor: 'Lesson editor',
@@ -20,12 +22,10 @@ export const home = {
   ],
   choose: 'See the lessons',
   homework: 'Set homework',
-  homeworkTitle: 'The core course as homework',
-  homeworkText:
-    'The lesson Box office takes the place of the live class. To set a single lesson, open its preview.',
+  homeworkText: 'At home, students play the live class with bots. To set a single lesson, open its preview.',
+  homeworkLiveClass: 'The live class only, for a student who missed it',
   alone: 'On your own',
   revision: 'Revision page',
-  aloneLesson: 'Play Box office',
   aloneFree: 'Experiment alone',
   noServer: 'Joining and teaching need a server',
   noServerText:

@@ -61,7 +61,7 @@
       </ol>
     </section>
     <nav aria-label={t.practise}>
-      <Button href={courseHomeworkLink('core')}>{t.course}</Button>
+      <Button href={courseHomeworkLink('core-live')}>{t.course}</Button>
       <Button href={pathOf({ name: 'interview', code: null })}>{t.interview}</Button>
     </nav>
     <p class="paper">{t.online(address)}</p>

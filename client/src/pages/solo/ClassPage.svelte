@@ -1,9 +1,11 @@
 <script lang="ts">
-  import { onDestroy, untrack } from 'svelte';
+  import { onDestroy, untrack, type Component } from 'svelte';
   import { t as common } from '../../text/messages.ts';
   import Button from '../../ui/Button.svelte';
   import Problem from './Problem.svelte';
+  import type { ClassViewProps } from './class-view.ts';
   import type { HomeworkHooks } from './homework-hooks.ts';
+  import { t as soloText } from './messages.ts';
   import Player from './player/Player.svelte';
   import { SoloClass, type ClassSpec } from './solo-class.svelte.ts';
   import { soloWords as t } from './words.ts';
@@ -13,10 +15,16 @@
   let { spec, homework = null }: Props = $props();
 
   const solo = new SoloClass(untrack(() => spec));
-  /** It brings the console's code, which a single player does not need. */
-  const room = untrack(() => spec.isSinglePlayer) ? null : import('./Room.svelte').catch(() => null);
+  const view = untrack(() => loadView(spec)).catch(() => null);
   const { state } = $derived(solo);
   onDestroy(() => solo.close());
+
+  /** The other two bring the console's code, which a lesson's player does not need. */
+  async function loadView({ view }: ClassSpec): Promise<Component<ClassViewProps>> {
+    if (view === 'lesson') return Player;
+    return (await (view === 'room' ? import('./Room.svelte') : import('./live-class/LiveClass.svelte')))
+      .default;
+  }
 
   /** A resumed class keeps the lesson that it began with, so only the class knows the version. */
   function withVersion(hooks: HomeworkHooks, version: string | null): HomeworkHooks {
@@ -28,27 +36,19 @@
 
 {#if state.kind === 'running'}
   {#key state}
-    {#if room === null}
-      <Player
-        keys={state.keys}
-        storage={solo.storage}
-        homework={homework && withVersion(homework, state.lessonVersion)}
-        onstartover={() => solo.startOver()}
-      />
-    {:else}
-      {#await room then loaded}
-        {#if loaded === null}
-          <Problem title={t.problem.failed} text={common('loadFailed')} />
-        {:else}
-          <loaded.default
-            keys={state.keys}
-            post={state.post}
-            storage={solo.storage}
-            onstartover={() => solo.startOver()}
-          />
-        {/if}
-      {/await}
-    {/if}
+    {#await view then View}
+      {#if View === null}
+        <Problem title={t.problem.failed} text={common('loadFailed')} />
+      {:else}
+        <View
+          keys={state.keys}
+          post={state.post}
+          storage={solo.storage}
+          homework={homework && withVersion(homework, state.lessonVersion)}
+          onstartover={() => solo.startOver()}
+        />
+      {/if}
+    {/await}
   {/key}
 {:else if state.kind === 'elsewhere'}
   <Problem title={t.problem.elsewhere} text={t.problem.elsewhereText}>
@@ -59,7 +59,7 @@
 {:else if state.kind === 'failed'}
   <Problem title={t.problem.failed} text={t.problem.failedText}>
     <Button tone="primary" wide onclick={() => location.reload()}>{t.problem.reload}</Button>
-    <Button wide onclick={() => solo.startOver()}>{t.startOver}</Button>
+    <Button wide onclick={() => solo.startOver()}>{soloText('startOver')}</Button>
   </Problem>
 {:else}
   <p role="status">{t.starting}</p>

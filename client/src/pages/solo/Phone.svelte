@@ -27,7 +27,7 @@
   const label = $derived(student.lesson.activity?.role ?? student.seat.nodeView?.id ?? null);
 
   $effect(() => {
-    if (label !== null) untrack(() => host.report)(index, { label, task });
+    if (label !== null) untrack(() => host.report)?.(index, { label, task });
   });
 </script>
 

@@ -1,32 +1,25 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import type { ClassKeys } from '../../../../shared/wire/solo.ts';
   import { PRODUCT_NAME } from '../../text/product.ts';
   import { pressSlideKey } from '../console/presenter/slide-keys.ts';
   import StorageNotice from './homework/StorageNotice.svelte';
-  import type { PostToWorker } from '../../net/port-transport.ts';
   import Button from '../../ui/Button.svelte';
-  import { parseRoute, pathOf, routePathIn } from '../../ui/router.ts';
+  import { pathOf } from '../../ui/router.ts';
+  import { serverPath } from '../../ui/server-path.ts';
   import LessonStage from './LessonStage.svelte';
   import Phones from './Phones.svelte';
   import RoomHeader from './RoomHeader.svelte';
   import Steps from './Steps.svelte';
   import Switcher from './Switcher.svelte';
-  import { offerPaneHost, paneUrl } from './pane-host.ts';
+  import type { ClassViewProps } from './class-view.ts';
+  import { offerPaneHost, paneUrl, type PaneTarget } from './pane-host.ts';
   import { PhoneRack } from './phone-rack.svelte.ts';
   import { connectPresenter } from './presenter.ts';
-  import type { StorageState } from './storage/class-storage.svelte.ts';
   import { soloWords as t } from './words.ts';
 
   /** A teacher's rehearsal or free play: all screens of a class side by side, or one at a time where there is no room. */
-  type Props = {
-    readonly keys: ClassKeys;
-    readonly post: PostToWorker;
-    readonly storage: StorageState;
-    readonly onstartover: () => void;
-  };
-  const props: Props = $props();
+  const props: ClassViewProps = $props();
   const { keys, post } = untrack(() => ({ ...props }));
   const { code } = keys;
 
@@ -37,35 +30,28 @@
   const narrow = new MediaQuery('max-width: 50rem');
   const wide = new MediaQuery('min-width: 80rem');
 
-  /** The address of a screen that was opened on top of the lesson or the console. */
-  let opened = $state<URL | null>(null);
+  /** A screen that was opened on top of the lesson or the console. */
+  let opened = $state.raw<PaneTarget | null>(null);
   let wantsPhone = $state(false);
   const isPhoneView = $derived(narrow.current && wantsPhone);
-  const consoleUrl = new URL(pathOf({ name: 'console', code }), location.href);
+  const consolePage: PaneTarget = { kind: 'page', path: serverPath(`/console/${code}`) };
   const isKnown = $derived(classroom.summary !== null || classroom.connection.status.kind === 'refused');
-  const page = $derived(opened ?? (isKnown && lesson === null ? consoleUrl : null));
+  const page = $derived(opened ?? (isKnown && lesson === null ? consolePage : null));
   const title = $derived(lesson?.slide.lesson.title ?? (isKnown ? t.freePlay : ''));
 
   offerPaneHost({
     keys,
     post,
-    navigate,
+    open(target) {
+      opened = target;
+      wantsPhone = false;
+    },
     report: (phone, status) => untrack(() => rack.report(phone, status)),
   });
   onDestroy(() => {
     offerPaneHost(undefined);
     presenter.close();
   });
-
-  /** Screens of this class exist only in this tab, so they open in place. */
-  function navigate(address: string): void {
-    const url = new URL(address, location.href);
-    const route = parseRoute(routePathIn(url));
-    const isOfClass = ['screen', 'console', 'replay', 'recordings', 'interview'].includes(route.name);
-    if (!isOfClass) return location.assign(url);
-    opened = url;
-    wantsPhone = false;
-  }
 
   const places = $derived(wide.current ? 2 : 1);
   $effect(() => {
@@ -115,7 +101,7 @@
       >
     {:else if lesson !== null}
       <span class="wide"
-        ><Button size="s" tone="quiet" onclick={() => (opened = consoleUrl)}>{t.allControls}</Button></span
+        ><Button size="s" tone="quiet" onclick={() => (opened = consolePage)}>{t.allControls}</Button></span
       >
     {/if}
   </RoomHeader>
@@ -132,11 +118,8 @@
   </div>
   <main>
     {#if page !== null}
-      {#key page.href}
-        <iframe
-          title={t.console}
-          src={paneUrl({ kind: 'page', path: routePathIn(page), search: page.search })}
-        ></iframe>
+      {#key paneUrl(page)}
+        <iframe title={t.console} src={paneUrl(page)}></iframe>
       {/key}
     {:else if lesson !== null}
       <LessonStage {classroom} {...lesson} />

@@ -6,7 +6,7 @@
   import Logo from '../../ui/Logo.svelte';
   import { pathOf } from '../../ui/router.ts';
   import { isScormPackage } from '../../ui/site.ts';
-  import { soloWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   type Props = {
     readonly title: string;
@@ -27,16 +27,16 @@
   <h1 dir="auto">{title}</h1>
   {@render children()}
   {#if onresults !== null}
-    <Button size="s" onclick={onresults}>{t.myResults}</Button>
+    <Button size="s" onclick={onresults}>{t('myResults')}</Button>
   {:else}
-    <Button size="s" onclick={() => (isConfirming = true)}>{t.startOver}</Button>
+    <Button size="s" onclick={() => (isConfirming = true)}>{t('startOver')}</Button>
   {/if}
 </header>
 
-<Dialog title={t.startOverTitle} bind:open={isConfirming}>
-  <p>{t.startOverText}</p>
-  <Button tone="danger" onclick={onstartover}>{t.startOverConfirm}</Button>
-  <Button onclick={() => (isConfirming = false)}>{t.cancel}</Button>
+<Dialog title={t('startOverTitle')} bind:open={isConfirming}>
+  <p>{t('startOverText')}</p>
+  <Button tone="danger" onclick={onstartover}>{t('startOverConfirm')}</Button>
+  <Button onclick={() => (isConfirming = false)}>{t('cancel')}</Button>
 </Dialog>
 
 <style>

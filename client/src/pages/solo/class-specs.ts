@@ -1,4 +1,6 @@
 import { digest } from '../../../../shared/base/digest.ts';
+import { READY_SETUPS, readyForm } from '../../../../shared/canvas/ready-setups.ts';
+import { LIVE_CLASS_ALONE } from '../../../../shared/lessons/courses.ts';
 import type { LessonSource } from '../../features/lesson-picker/links.ts';
 import type { ClassSpec } from './solo-class.svelte.ts';
 
@@ -13,25 +15,24 @@ export function lessonKey(lesson: LessonSource): string {
 export const FREE_PLAY_CLASS: ClassSpec = {
   key: 'free',
   opening: FREE_PLAY,
-  isSinglePlayer: false,
+  view: 'room',
   isDisposable: false,
 };
 
 export function rehearsalClass(lesson: LessonSource): ClassSpec {
-  return { key: `try:${lessonKey(lesson)}`, opening: { lesson }, isSinglePlayer: false, isDisposable: true };
+  if (lesson === LIVE_CLASS_ALONE.id) return singlePlayerClass(lesson);
+  return { key: `try:${lessonKey(lesson)}`, opening: { lesson }, view: 'room', isDisposable: true };
 }
 
 export function singlePlayerClass(lesson: LessonSource): ClassSpec {
-  return { key: `play:${lessonKey(lesson)}`, opening: { lesson }, isSinglePlayer: true, isDisposable: true };
+  const key = `play:${lessonKey(lesson)}`;
+  return lesson === LIVE_CLASS_ALONE.id
+    ? { key, opening: readyForm(READY_SETUPS[0], 1), view: 'live-class', isDisposable: true }
+    : { key, opening: { lesson }, view: 'lesson', isDisposable: true };
 }
 
 export const HOMEWORK_KEYS = 'homework:';
 
 export function homeworkClass(lesson: LessonSource): ClassSpec {
-  return {
-    key: HOMEWORK_KEYS + lessonKey(lesson),
-    opening: { lesson },
-    isSinglePlayer: true,
-    isDisposable: false,
-  };
+  return { ...singlePlayerClass(lesson), key: HOMEWORK_KEYS + lessonKey(lesson), isDisposable: false };
 }

@@ -1,5 +1,7 @@
 import type { ClassKeys } from '../../../../shared/wire/solo.ts';
 import type { PostToWorker } from '../../net/port-transport.ts';
+import { language } from '../../ui/language.svelte.ts';
+import { parseRoute, routePathIn } from '../../ui/router.ts';
 import { serverPath } from '../../ui/server-path.ts';
 
 /** What the lesson is waiting for on a phone. */
@@ -15,9 +17,9 @@ export type PhoneStatus = {
 export interface PaneHost {
   readonly keys: ClassKeys;
   readonly post: PostToWorker;
-  /** Goes to an address of the product. */
-  readonly navigate: (address: string) => void;
-  readonly report: (phone: number, status: PhoneStatus) => void;
+  /** Shows another screen of this class. */
+  readonly open: (page: PaneTarget) => void;
+  readonly report?: (phone: number, status: PhoneStatus) => void;
 }
 
 export type PaneTarget =
@@ -41,12 +43,24 @@ export function paneHost(): PaneHost | null {
   }
 }
 
+/** Follows a link in a frame. Screens of this class exist only in this tab, so they open in place. */
+export function leavePane(host: PaneHost, address: string): void {
+  const url = new URL(address, location.href);
+  const path = routePathIn(url);
+  const isOfClass = ['screen', 'console', 'replay', 'recordings', 'interview'].includes(
+    parseRoute(path).name,
+  );
+  if (isOfClass) host.open({ kind: 'page', path, search: url.search });
+  else parent.location.assign(url);
+}
+
+/** A frame speaks its page's language. */
 export function paneUrl(target: PaneTarget): string {
   const query = new URLSearchParams(target.kind === 'page' ? target.search : '');
   if (target.kind === 'page') query.set('page', target.path);
   else query.set('phone', String(target.index));
   // Some web hosts drop the query in a redirect. `entries/pane.ts` puts it back.
-  return serverPath(`/pane.html#${query}`);
+  return serverPath(`/pane.html?lang=${language.chosen}#${query}`);
 }
 
 export function paneTarget(search: string): PaneTarget {

@@ -10,8 +10,8 @@ export type ClassSpec = {
   readonly key: string;
   /** The body of `POST /api/classrooms`. */
   readonly opening: object;
-  /** One person plays one node. Otherwise the wall and the phones are side by side. */
-  readonly isSinglePlayer: boolean;
+  /** One person plays one node of a lesson or of the live class. In a room, they hold several phones. */
+  readonly view: 'lesson' | 'live-class' | 'room';
   /** It may be deleted to make room for newer classes. */
   readonly isDisposable: boolean;
 };
@@ -96,8 +96,8 @@ export class SoloClass {
       useLocalTransport(portTransport(post));
       this.state = { kind: 'running', keys: data.keys, post, lessonVersion: data.lessonVersion };
     };
-    const { opening, isSinglePlayer } = this.#spec;
-    post({ kind: 'start', chunks, opening, isSinglePlayer }, port2);
+    const { opening, view } = this.#spec;
+    post({ kind: 'start', chunks, opening, isSinglePlayer: view !== 'room' }, port2);
   }
 
   #stop(state: ClassState): void {

@@ -17,12 +17,6 @@ export const soloWords = {
   allControls: 'All controls',
   backToLesson: 'Back to the lesson',
   backToConsole: 'Back to the console',
-  myResults: 'My results',
-  startOver: 'Start over',
-  startOverTitle: 'Start over?',
-  startOverText: 'This deletes the current run from your browser and starts a new one.',
-  startOverConfirm: 'Delete it and start over',
-  cancel: 'Cancel',
   steps: {
     label: 'Lesson controls',
     back: 'Back',

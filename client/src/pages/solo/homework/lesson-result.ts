@@ -1,7 +1,11 @@
+import { digest } from '../../../../../shared/base/digest.ts';
+import { READY_SETUPS } from '../../../../../shared/canvas/ready-setups.ts';
+import { LIVE_CLASS_ALONE } from '../../../../../shared/lessons/courses.ts';
+import { LIVE_CLASS_TITLE } from '../../../../../shared/lessons/english/courses.ts';
 import type { Section, Slide } from '../../../../../shared/teaching/slide.ts';
 import type { PastQuestion } from '../../../../../shared/wire/past-question.ts';
 import { answerText } from '../../../text/questions.ts';
-import type { LessonResult } from './result-file.ts';
+import type { LessonResult, Question } from './result-file.ts';
 
 const AFTER_GRADING: readonly Section[] = ['result', 'fix', 'apply', 'summary'];
 
@@ -12,11 +16,24 @@ export function lessonResultOf(slide: Slide, questions: readonly PastQuestion[])
     id: slide.lesson.id,
     title: slide.lesson.title,
     isFinished: slide.index === slide.count - 1,
-    questions: graded.map((question) => {
-      const { text, kind, right, mine, isRight } = question;
-      if (kind === 'goal') return { text, answer: null, isRight: (right[0] ?? 0) > 0 };
-      const last = mine?.at(-1) ?? null;
-      return { text, answer: last === null ? null : answerText(question, last), isRight };
-    }),
+    questions: graded.map(markOf),
   };
+}
+
+/** The live class marks its three predictions. */
+export function liveClassResultOf(questions: readonly PastQuestion[], isFinished: boolean): LessonResult {
+  return {
+    id: LIVE_CLASS_ALONE.id,
+    title: LIVE_CLASS_TITLE,
+    version: digest(JSON.stringify(READY_SETUPS)),
+    isFinished,
+    questions: questions.filter(({ gradable, isRight }) => gradable && isRight !== null).map(markOf),
+  };
+}
+
+function markOf(question: PastQuestion): Question {
+  const { text, kind, right, mine, isRight } = question;
+  if (kind === 'goal') return { text, answer: null, isRight: (right[0] ?? 0) > 0 };
+  const last = mine?.at(-1) ?? null;
+  return { text, answer: last === null ? null : answerText(question, last), isRight };
 }

@@ -1,14 +1,12 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import type { ClassKeys } from '../../../../../shared/wire/solo.ts';
   import { progressOf } from '../../../features/slides/content.ts';
   import { fetchQuestions } from '../../../net/questions.ts';
   import { PRODUCT_NAME } from '../../../text/product.ts';
-  import type { HomeworkHooks } from '../homework-hooks.ts';
+  import type { ClassViewProps } from '../class-view.ts';
   import { lessonResultOf } from '../homework/lesson-result.ts';
   import StorageNotice from '../homework/StorageNotice.svelte';
   import RoomHeader from '../RoomHeader.svelte';
-  import type { StorageState } from '../storage/class-storage.svelte.ts';
   import { soloWords } from '../words.ts';
   import Actions from './Actions.svelte';
   import { nameOf, Playthrough } from './playthrough.svelte.ts';
@@ -17,13 +15,7 @@
   import { playerWords as t } from './words.ts';
 
   /** A lesson for one person, one screen at a time. */
-  type Props = {
-    readonly keys: ClassKeys;
-    readonly storage: StorageState;
-    readonly homework: HomeworkHooks | null;
-    readonly onstartover: () => void;
-  };
-  const props: Props = $props();
+  const props: ClassViewProps = $props();
   const { keys, homework } = untrack(() => ({ ...props }));
 
   const play = new Playthrough(keys);

@@ -1,0 +1,14 @@
+import type { ClassKeys } from '../../../../shared/wire/solo.ts';
+import type { PostToWorker } from '../../net/port-transport.ts';
+import type { HomeworkHooks } from './homework-hooks.ts';
+import type { StorageState } from './storage/class-storage.svelte.ts';
+
+/** What a screen gets of the class that runs in this tab. */
+export type ClassViewProps = {
+  readonly keys: ClassKeys;
+  readonly post: PostToWorker;
+  readonly storage: StorageState;
+  /** Null unless the class is somebody's homework. */
+  readonly homework: HomeworkHooks | null;
+  readonly onstartover: () => void;
+};

@@ -1,0 +1,223 @@
+<script lang="ts">
+  import Languages from '@lucide/svelte/icons/languages';
+  import { onDestroy, untrack } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import { readySetupOf } from '../../../../../shared/canvas/ready-setups.ts';
+  import { roundTitle } from '../../../features/canvas/round-title/round-title.ts';
+  import { fetchQuestions } from '../../../net/questions.ts';
+  import { t as common } from '../../../text/messages.ts';
+  import { PRODUCT_NAME } from '../../../text/product.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import { language } from '../../../ui/language.svelte.ts';
+  import LanguageChooser from '../../../ui/LanguageChooser.svelte';
+  import Sentence from '../../../ui/Sentence.svelte';
+  import type { ClassViewProps } from '../class-view.ts';
+  import { liveClassResultOf } from '../homework/lesson-result.ts';
+  import StorageNotice from '../homework/StorageNotice.svelte';
+  import { offerPaneHost, paneUrl, type PaneTarget } from '../pane-host.ts';
+  import RoomHeader from '../RoomHeader.svelte';
+  import Guide from './Guide.svelte';
+  import { isPlayersTurn } from './guide.ts';
+  import { LiveClassDriver } from './live-class-driver.svelte.ts';
+  import { t } from './messages.ts';
+  import WallFrame from './WallFrame.svelte';
+
+  /** The live class for one person: the wall and their phone, side by side or one at a time, and a guide. */
+  const props: ClassViewProps = $props();
+  const { keys, post, homework } = untrack(() => ({ ...props }));
+
+  const driver = new LiveClassDriver(keys);
+  const narrow = new MediaQuery('(max-width: 50rem), (max-height: 30rem)');
+  let wantsWall = $state(false);
+  let isChoosingLanguage = $state(false);
+  /** The frames wait for it, because they take their language from this page. */
+  let hasLanguage = $state(false);
+  /** A page that the phone has opened, such as the story. */
+  let opened = $state.raw<PaneTarget | null>(null);
+
+  const { node, cluster } = $derived(driver);
+  const prompt = $derived(driver.step?.prompt);
+  const header = $derived(cluster?.live.simulation?.header);
+  const setup = $derived(header === undefined ? null : readySetupOf(header));
+  const title = $derived(setup === null || prompt === 'welcome' ? t('title') : roundTitle(setup.id));
+  const shown = $derived(opened !== null ? 'page' : narrow.current && wantsWall ? 'wall' : 'phone');
+
+  offerPaneHost({ keys, post, open: (page) => (opened = page) });
+  void language.enter('reader').then(() => (hasLanguage = true));
+  onDestroy(() => {
+    offerPaneHost(undefined);
+    driver.close();
+    void language.enter('english');
+  });
+
+  $effect(() => {
+    const name = t('you');
+    if (node !== null) untrack(() => void driver.showName(node, name));
+  });
+
+  // Where there is room for only one screen, the phone comes back for the player's turn.
+  $effect(() => {
+    if (isPlayersTurn(prompt)) wantsWall = false;
+  });
+
+  $effect(() => {
+    if (prompt !== undefined) void untrack(reportResult);
+  });
+
+  async function reportResult(): Promise<void> {
+    const isFinished = prompt === 'finished';
+    homework?.onresult(liveClassResultOf(await fetchQuestions(keys.code, keys.tokens[0]), isFinished));
+  }
+
+  async function showResults(): Promise<void> {
+    await reportResult();
+    homework?.onleave();
+  }
+</script>
+
+<svelte:head><title>{t('title')} · {PRODUCT_NAME}</title></svelte:head>
+
+<div class={['live-class', { narrow: narrow.current }]} data-shown={shown}>
+  <RoomHeader {title} onresults={homework && showResults} onstartover={props.onstartover}>
+    {#if opened !== null}
+      <Button size="s" tone="primary" onclick={() => (opened = null)}>{t('back')}</Button>
+    {:else}
+      <Button
+        size="s"
+        tone="quiet"
+        aria-label={common('language')}
+        onclick={() => (isChoosingLanguage = true)}
+      >
+        {#snippet icon()}<Languages size={20} aria-hidden="true" />{/snippet}
+      </Button>
+    {/if}
+  </RoomHeader>
+  <div class="notice">
+    <StorageNotice
+      storage={props.storage}
+      warning={homework?.warning() ?? null}
+      isHomework={homework !== null}
+    />
+  </div>
+  {#if hasLanguage}
+    <main class="wall">
+      <h2>{t('wallCaption')}</h2>
+      <WallFrame code={keys.code} />
+    </main>
+    <aside class="phone" aria-label={t('phone')}>
+      <h2><Sentence parts={t.parts('phoneCaption', { node: node ?? '' })} /></h2>
+      {#key language.chosen}<iframe title={t('phone')} src={paneUrl({ kind: 'phone', index: 0 })}
+        ></iframe>{/key}
+    </aside>
+    {#if opened !== null}
+      {#key opened}<iframe class="page" title={t('story')} src={paneUrl(opened)}></iframe>{/key}
+    {/if}
+    <footer>
+      <Guide {driver} onresults={homework && showResults}>
+        {#if narrow.current}
+          <Button onclick={() => (wantsWall = !wantsWall)}>{t(wantsWall ? 'phone' : 'wall')}</Button>
+        {/if}
+      </Guide>
+    </footer>
+  {/if}
+</div>
+
+<Dialog title={common('language')} bind:open={isChoosingLanguage}><LanguageChooser /></Dialog>
+
+<style>
+  .live-class {
+    display: grid;
+    grid-template:
+      'header header' auto
+      'notice notice' auto
+      'wall phone' minmax(0, 1fr)
+      'guide phone' auto / minmax(0, 1fr) clamp(21rem, 27vw, 26rem);
+    height: 100vh;
+    height: 100dvh;
+    overflow: hidden;
+    background: var(--sunken);
+  }
+  .notice {
+    grid-area: notice;
+  }
+  .wall,
+  .phone {
+    display: grid;
+    grid-area: wall;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    padding: 0 var(--space-3) var(--space-3);
+  }
+  .phone {
+    grid-area: phone;
+    padding-left: 0;
+  }
+  h2 {
+    padding: var(--space-1) 0;
+    color: var(--ink-soft);
+    font-size: var(--text-s);
+    text-align: center;
+  }
+  iframe {
+    width: 100%;
+    height: 100%;
+    border: 6px solid var(--ink);
+    border-radius: var(--radius-l);
+    background: var(--ground);
+  }
+  footer {
+    grid-area: guide;
+    padding: 0 var(--space-3) var(--space-3);
+  }
+  .page {
+    grid-area: 3 / 1 / -1 / -1;
+    border: 0;
+    border-radius: 0;
+  }
+  .narrow {
+    grid-template: 'header' auto 'notice' auto 'screen' minmax(0, 1fr) 'guide' auto / minmax(0, 1fr);
+  }
+  .narrow :is(.wall, .phone) {
+    grid-area: screen;
+    padding: 0;
+  }
+  .narrow .phone {
+    grid-template-rows: minmax(0, 1fr);
+  }
+  .narrow .phone h2 {
+    display: none;
+  }
+  .narrow iframe {
+    border: 0;
+    border-radius: 0;
+  }
+  .narrow footer {
+    display: grid;
+    padding: 0;
+  }
+  /* Hidden frames keep their size, and so their layout. */
+  [data-shown='page'] :is(.wall, .phone, footer),
+  [data-shown='wall'] .phone,
+  .narrow[data-shown='phone'] .wall {
+    visibility: hidden;
+  }
+  /* An upright phone needs every line. The header is above the wall, which has room to spare. */
+  @media (orientation: portrait) {
+    .narrow[data-shown='phone'] > :global(header) {
+      display: none;
+    }
+  }
+  @media (orientation: landscape) {
+    .narrow > :global(header) {
+      flex-wrap: wrap;
+    }
+    .narrow {
+      grid-template:
+        'screen header' auto 'screen notice' auto 'screen guide' minmax(0, 1fr) / minmax(0, 1fr)
+        13rem;
+    }
+    .narrow .page {
+      grid-area: screen;
+    }
+  }
+</style>

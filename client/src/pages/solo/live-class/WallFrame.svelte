@@ -1,0 +1,42 @@
+<script lang="ts">
+  import { language } from '../../../ui/language.svelte.ts';
+  import { serverPath } from '../../../ui/server-path.ts';
+  import { paneUrl } from '../pane-host.ts';
+  import { t } from './messages.ts';
+
+  /** The wall at a projector's size, scaled to fit. */
+  const { code }: { readonly code: string } = $props();
+
+  const [WIDTH, HEIGHT] = [1280, 720];
+  let width = $state(0);
+  let height = $state(0);
+</script>
+
+<div bind:clientWidth={width} bind:clientHeight={height}>
+  {#key language.chosen}
+    <iframe
+      title={t('wall')}
+      src={paneUrl({ kind: 'page', path: serverPath(`/screen/${code}`) })}
+      width={WIDTH}
+      height={HEIGHT}
+      style:scale={Math.min(width / WIDTH, height / HEIGHT)}
+    ></iframe>
+  {/key}
+</div>
+
+<style>
+  div {
+    position: relative;
+    overflow: clip;
+  }
+  iframe {
+    position: absolute;
+    top: 50%;
+    left: 50%;
+    max-width: none;
+    border: 0;
+    border-radius: var(--radius-m);
+    background: var(--ground);
+    translate: -50% -50%;
+  }
+</style>

@@ -1,0 +1,79 @@
+import { readFile } from 'node:fs/promises';
+import type { BrowserContextOptions, Page } from 'playwright-core';
+import { expect, onTestFinished, test } from 'vitest';
+import { expectAccessible } from '../support/axe.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
+import { hostExportedSite } from '../support/static-host.ts';
+import { Visitor } from './playing-alone.ts';
+
+const stage = new SteppedStage();
+
+async function open(address: string, options: BrowserContextOptions): Promise<Page> {
+  const context = await stage.browser.newContext({ reducedMotion: 'reduce', ...options });
+  const errors: string[] = [];
+  context.on('weberror', (error) => errors.push(error.error().message));
+  context.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
+  onTestFinished(async () => {
+    await context.close();
+    expect(errors).toEqual([]);
+  });
+  const page = await context.newPage();
+  await page.goto(address);
+  return page;
+}
+
+async function downloadedBy(page: Page, press: () => Promise<void>): Promise<string> {
+  const [download] = await Promise.all([page.waitForEvent('download'), press()]);
+  return readFile(await download.path(), 'utf8');
+}
+
+test('a visitor plays the live class beside the wall, saves their story and opens a classroom', async () => {
+  const page = await open(`http://127.0.0.1:${stage.server.port}/`, {
+    viewport: { width: 1366, height: 768 },
+  });
+  await page.getByRole('link', { name: 'Play it alone' }).click();
+  const visitor = new Visitor(page, async (step) => {
+    if (step === 'reveal 1') await expectAccessible(page);
+    if (step === 'partition 2') await page.reload();
+    if (step === 'reveal 2') await visitor.wall.getByText('confirmed, then lost').first().waitFor();
+  });
+  await visitor.wall.getByText('You', { exact: true }).waitFor();
+  await visitor.play();
+
+  const story = await downloadedBy(page, () =>
+    visitor.phone.getByRole('button', { name: 'Save my class' }).click(),
+  );
+  for (const part of ['Losing the quorum', 'You lost', 'Merging a conflict']) expect(story).toContain(part);
+
+  await visitor.guide.getByRole('link', { name: 'Teach this to a class' }).click();
+  await page.waitForURL(/\/console\//);
+  await page.goBack();
+  await page.getByRole('button', { name: 'Start the live class' }).waitFor();
+  expect(new URL(page.url()).hash).toBe('');
+});
+
+test('a student makes up the live class on a small phone without a server, and hands in its marks', async () => {
+  const site = await hostExportedSite();
+  onTestFinished(() => site.close());
+  const page = await open(`${site.url}solo.html?homework#course=core-live`, {
+    viewport: { width: 320, height: 568 },
+  });
+  await page.getByRole('button', { name: 'Start: The live class' }).click();
+  const visitor = new Visitor(page, async (step) => {
+    // The phone comes back by itself for the next turn.
+    if (step === 'reveal 1') await visitor.guide.getByRole('button', { name: 'Wall' }).click();
+  });
+  await visitor.play();
+
+  await visitor.guide.getByRole('button', { name: 'My results' }).click();
+  await page.getByLabel('Your name').fill('Student');
+  const file = await downloadedBy(page, () => page.getByRole('button', { name: 'Save result file' }).click());
+  expect(JSON.parse(file).lessons).toMatchObject([
+    {
+      id: 'live-class',
+      isFinished: true,
+      questions: [{ isRight: true }, { isRight: false }, { isRight: true }],
+    },
+  ]);
+  expect(site.missing).toEqual([]);
+});

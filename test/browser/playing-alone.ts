@@ -1,0 +1,100 @@
+import type { FrameLocator, Locator, Page } from 'playwright-core';
+import { expect } from 'vitest';
+import { stepSoloClock } from '../support/solo-clock.ts';
+
+/** Somebody who plays the live class alone, and does what the guide says. */
+export class Visitor {
+  readonly phone: FrameLocator;
+  readonly wall: FrameLocator;
+  readonly guide: Locator;
+
+  /** `reached` is called at each screen that is worth checking. */
+  constructor(
+    readonly page: Page,
+    readonly reached: (name: string) => Promise<unknown> = () => Promise.resolve(),
+  ) {
+    this.phone = page.frameLocator('iframe[title=Phone]');
+    this.wall = page.frameLocator('iframe[title=Wall]');
+    this.guide = page.getByRole('region', { name: 'What to do next' });
+  }
+
+  /** Lets the class's time pass faster until something appears. */
+  async until(target: Locator): Promise<void> {
+    const isThere = async () => (await target.count()) > 0 || stepSoloClock(this.page).then(() => false);
+    await expect.poll(isThere, { interval: 150 }).toBe(true);
+  }
+
+  async isPrompted(text: string, name: string): Promise<void> {
+    await this.until(this.guide.getByText(text));
+    await this.reached(name);
+  }
+
+  press(name: string): Promise<void> {
+    return this.guide.getByRole('button', { name }).dblclick();
+  }
+
+  /** Predicts wrongly in the second round only. */
+  async play(): Promise<void> {
+    await this.warmUp();
+    await this.loseTheQuorum();
+    await this.splitBrain();
+    await this.merge();
+  }
+
+  async warmUp(): Promise<void> {
+    await this.isPrompted('one of 12 servers', 'welcome');
+    await this.press('Start painting');
+    await this.isPrompted('Tap a dotted cell', 'warm-up');
+    await this.phone.getByRole('button', { name: 'Pick for me' }).click();
+    await this.isPrompted('That was a write', 'warmed up');
+    await this.press('Next: predict');
+  }
+
+  async predictAndPaint(round: number, prediction: string): Promise<void> {
+    await this.isPrompted('Predict on your phone', `prediction ${round}`);
+    await this.phone.getByText(prediction).click();
+    await this.press('Cut the network');
+    await this.isPrompted('Paint a few cells', `cut ${round}`);
+    for (let stroke = 0; stroke < 2; stroke++)
+      await this.phone.getByRole('button', { name: 'free to paint' }).last().click();
+  }
+
+  async healAndReveal(round: number, result: string | RegExp): Promise<void> {
+    await this.isPrompted('This is a network partition', `partition ${round}`);
+    await this.press('Heal the network');
+    await this.isPrompted('What became of your strokes?', `healed ${round}`);
+    await this.press('Reveal');
+    await this.until(this.phone.getByRole('heading', { name: result }));
+  }
+
+  async loseTheQuorum(): Promise<void> {
+    await this.predictAndPaint(1, 'Somebody waits or gets an error');
+    await this.healAndReveal(1, /turned away|error/);
+    await this.isPrompted('gave up availability', 'reveal 1');
+    await this.press('Next round');
+  }
+
+  async splitBrain(): Promise<void> {
+    await this.predictAndPaint(2, 'One is told “taken” at once');
+    await this.healAndReveal(2, 'You lost');
+    await this.isPrompted('gave up consistency', 'reveal 2');
+    await this.press('Next round');
+  }
+
+  async merge(): Promise<void> {
+    await this.predictAndPaint(3, 'Both get it, and both keep it');
+    await this.healAndReveal(3, 'Somebody else owns');
+    await this.isPrompted('somebody has to choose', 'reveal 3');
+    await this.press('Merge with your rival');
+    await this.isPrompted('Choose on your phone', 'rival');
+    await this.phone.getByRole('button', { name: 'I keep it' }).click();
+    await this.isPrompted('Let a rule settle', 'agreed');
+    await this.press('Choose a rule');
+    await this.isPrompted('Pick a rule', 'rules');
+    await this.phone.getByText('The last painter').click();
+    await this.press('Apply the rule');
+    await this.isPrompted('The copies agree again', 'merged');
+    await this.press('Compare three systems');
+    await this.isPrompted('The CAP theorem', 'comparison');
+  }
+}

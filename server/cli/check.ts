@@ -1,15 +1,11 @@
 import { anomaliesOf } from '../../shared/checker/anomalies.ts';
 import { checkParts, CONSISTENCIES, type Consistency } from '../../shared/checker/check.ts';
-import {
-  HistoryError,
-  MODELS,
-  type Label,
-  type Model,
-  type Operation,
-} from '../../shared/checker/history.ts';
+import type { OrderBy } from '../../shared/checker/formats/event-order.ts';
+import { HistoryError, MODELS, type Label, type Model } from '../../shared/checker/history.ts';
 import type { Judgement } from '../../shared/checker/judgement.ts';
 import { partOf, partsOf, type Part } from '../../shared/checker/parts.ts';
-import { countedBy, readHistory } from '../../shared/checker/read-history.ts';
+import { countedBy, readHistory, type ReadHistory } from '../../shared/checker/read-history.ts';
+import { hintsFor } from './support/check-hints.ts';
 import { readInput } from './support/input.ts';
 import { parseArguments, ProgramError, runProgram, usageOf, type Manual } from './support/program.ts';
 
@@ -38,26 +34,36 @@ const STATUSES: Readonly<Record<Judgement['verdict'], number>> = {
   vacuous: 4,
 };
 
-const MODEL_HINT =
-  'nothing writes this key, so it was judged as a register that starts empty; if it is something else, use --model counter, set or bank';
-
 /** Judges a history that somebody recorded, here or elsewhere. */
 await runProgram(MANUAL, (args) => {
   const { file, model, consistency, bound, steps } = readArguments(args);
   const text = readInput(file);
   const start = performance.now();
-  const { parts, untested } = parse(file, text, model);
-  const judgement = checkParts(parts, consistency, {
-    findsEarliest: true,
-    ...(bound === null ? {} : { bound }),
-    ...(steps === null ? {} : { steps }),
-  });
+  const judge = (parts: readonly Part[]): Judgement =>
+    checkParts(parts, consistency, {
+      findsEarliest: true,
+      ...(bound === null ? {} : { bound }),
+      ...(steps === null ? {} : { steps }),
+    });
+  const { parts, untested, doubt, unit } = parseOrRefuse(file, text, model);
+  const judgement = judge(parts);
+  // Jepsen's threads record times slightly out of order, so a disagreement counts only if it changes the verdict.
+  if (doubt?.kind === 'against-index') {
+    const byTime = parse(text, model, 'time');
+    const other = byTime instanceof HistoryError ? judgement.verdict : judge(byTime.parts).verdict;
+    if (other !== judgement.verdict && [other, judgement.verdict].includes('violated'))
+      throw new ProgramError(
+        2,
+        `${file}, ${unit} ${doubt.at}: the time is earlier than that of the event before it. The verdict is ${other} by time, but ${judgement.verdict} by index or line: remove index, sort the log by time, or remove the times`,
+      );
+  }
   const elapsedMs = Math.round(100 * (performance.now() - start)) / 100;
   process.exitCode = STATUSES[judgement.verdict];
   const { verdict, operations, keys, witness, ...more } = judgement;
   // The witness is printed as a history of our own, which `check` can read again.
   const lines = witness?.map(({ line: { inferredFrom: _, ...line } }) => line);
-  const hint = model === null && isUnwritten(witness?.[0], parts) ? { hint: MODEL_HINT } : {};
+  const isModelGiven = model !== null;
+  const hints = hintsFor({ parts, witness: witness ?? [], consistency, isModelGiven, doubt, unit });
   const shown = {
     model: parts.map(({ history }) => history.model).join(' + '),
     consistency,
@@ -66,7 +72,7 @@ await runProgram(MANUAL, (args) => {
     keys,
     ...(untested.length === 0 ? {} : { untested }),
     ...more,
-    ...hint,
+    ...(hints.length === 0 ? {} : { hint: hints.join('; ') }),
   };
   const anomalies = parts
     .flatMap(({ history }) => anomaliesOf(history))
@@ -75,17 +81,6 @@ await runProgram(MANUAL, (args) => {
     });
   return { ...shown, ...(lines === undefined ? {} : { witness: lines }), anomalies, elapsedMs };
 });
-
-/** True for an operation on a register that the history only reads. */
-function isUnwritten(operation: Operation | undefined, parts: readonly Part[]): boolean {
-  if (operation === undefined) return false;
-  return parts.some(({ history: { model, operations, failed } }) => {
-    const own = [...operations, ...failed].filter(({ key }) => key === operation.key);
-    return (
-      (model === 'register' || model === 'kv') && own.length > 0 && own.every(({ kind }) => kind === 'read')
-    );
-  });
-}
 
 type Arguments = {
   readonly file: string;
@@ -123,22 +118,24 @@ function wholeNumber(text: string | undefined, option: string): number | null {
   return Number(text);
 }
 
-/** The parts of a history, and the keys of which its author says that nobody can judge them. */
-function parse(
-  file: string,
-  text: string,
-  model: Model | null,
-): { readonly parts: Part[]; readonly untested: Label[] } {
+/** `untested`: the keys whose lines have `judged: false`. */
+type Parsed = Omit<ReadHistory, 'lines'> & { readonly parts: Part[]; readonly untested: Label[] };
+
+function parseOrRefuse(file: string, text: string, model: Model | null): Parsed {
+  const parsed = parse(text, model, 'index');
+  if (!(parsed instanceof HistoryError)) return parsed;
+  throw new ProgramError(2, `${file}${parsed.at === null ? '' : ','} ${parsed.message}`);
+}
+
+function parse(text: string, model: Model | null, orderBy: OrderBy): Parsed | HistoryError {
   try {
-    const { lines, unit } = readHistory(text);
+    const { lines, unit, doubt } = readHistory(text, orderBy);
     const unjudged = lines.flatMap(({ line }) => (line.judged === false ? [line.key] : []));
-    return {
-      parts: countedBy(unit, () => (model === null ? partsOf(lines) : [partOf(lines, model)])),
-      untested: [...new Set(unjudged)],
-    };
+    const parts = countedBy(unit, () => (model === null ? partsOf(lines) : [partOf(lines, model)]));
+    return { parts, untested: [...new Set(unjudged)], unit, doubt };
   } catch (error) {
-    if (!(error instanceof HistoryError)) throw error;
-    throw new ProgramError(2, `${file}${error.at === null ? '' : ','} ${error.message}`);
+    if (error instanceof HistoryError) return error;
+    throw error;
   }
 }
 

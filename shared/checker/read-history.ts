@@ -1,5 +1,6 @@
 import type { Json } from '../base/json.ts';
 import { EdnReader } from './formats/edn.ts';
+import type { OrderBy, TimeDoubt } from './formats/event-order.ts';
 import { eventOf, linesOf, type Fields, type HistoryEvent } from './formats/events.ts';
 import { readJson } from './formats/json-items.ts';
 import { isLog, readLog } from './formats/log.ts';
@@ -7,24 +8,28 @@ import { ownLine } from './formats/own-line.ts';
 import { HistoryError, type Unit } from './history.ts';
 import type { Numbered } from './prepare.ts';
 
-/** The operations of a file, each with its place, and what the places count. */
-export type ReadHistory = { readonly lines: readonly Numbered[]; readonly unit: Unit };
+export type ReadHistory = {
+  readonly lines: readonly Numbered[];
+  /** What each operation's `at` counts. */
+  readonly unit: Unit;
+  readonly doubt: TimeDoubt | null;
+};
 
 /**
- * Reads a history in any form that docs/reference/formats.md has, told by what is in it: our own lines, or the calls and returns of
- * Jepsen, Knossos, Elle, Maelstrom and Porcupine, as JSON, EDN or a log. Throws HistoryError with the place of what is wrong,
- * and for other files with what they are and what would help.
+ * Reads a history in any format of docs/reference/formats.md, which it detects from the content: our own, or the events
+ * of Jepsen, Knossos, Elle, Maelstrom and Porcupine as JSON, EDN or a log. Throws HistoryError with the faulty line, or
+ * with what kind of file this is instead.
  */
-export function readHistory(file: string): ReadHistory {
+export function readHistory(file: string, orderBy: OrderBy = 'index'): ReadHistory {
   const text = file.includes('\r') ? file.replace(/\r\n?/g, '\n') : file;
-  if (text.trim() === '') return { lines: [], unit: 'line' };
-  if (/^\s*(\{\s*["}]|\[\s*([{\]]\s*["}]|$))/.test(text)) return readItems(readJson(text));
+  if (text.trim() === '') return { lines: [], unit: 'line', doubt: null };
+  if (/^\s*(\{\s*["}]|\[\s*([{\]]\s*["}]|$))/.test(text)) return readItems(readJson(text), orderBy);
   // A string in an EDN map may quote a log.
   if (!/^[\s[(]*(?:#[\w.]+\s*)?\{/.test(text) && isLog(text)) {
     const { events, failures } = readLog(text);
-    return { lines: linesOf(events, failures), unit: 'line' };
+    return { ...linesOf(events, failures, orderBy), unit: 'line' };
   }
-  if (/^\s*[;#[({]/.test(text)) return readItems(new EdnReader(text).values());
+  if (/^\s*[;#[({]/.test(text)) return readItems(new EdnReader(text).values(), orderBy);
   const firstObject = text.split('\n').findIndex((line) => /^\[?\{\s*[":]/.test(line));
   if (firstObject > 0)
     throw new HistoryError(1, `is not JSON or EDN: remove the text before line ${firstObject + 1}`);
@@ -33,14 +38,14 @@ export function readHistory(file: string): ReadHistory {
 
 type Item = { readonly line: number; readonly value: Json | Fields };
 
-function readItems(items: readonly Item[]): ReadHistory {
+function readItems(items: readonly Item[], orderBy: OrderBy): ReadHistory {
   const isByLine = items.every(({ line }, index) => index === 0 || line > (items[index - 1]?.line ?? 0));
   const unit = isByLine ? 'line' : 'item';
   const placed = items.map(({ line, value }, index) => ({ at: isByLine ? line : index + 1, value }));
-  return { lines: countedBy(unit, () => linesOfItems(placed)), unit };
+  return { ...countedBy(unit, () => linesOfItems(placed, orderBy)), unit };
 }
 
-/** Does something with the operations of a file, so that a HistoryError names what the file has: lines or items. */
+/** Runs `work`, and rewords a HistoryError to count in the file's unit. */
 export function countedBy<T>(unit: Unit, work: () => T): T {
   try {
     return work();
@@ -49,7 +54,10 @@ export function countedBy<T>(unit: Unit, work: () => T): T {
   }
 }
 
-function linesOfItems(items: readonly { readonly at: number; readonly value: Json | Fields }[]): Numbered[] {
+function linesOfItems(
+  items: readonly { readonly at: number; readonly value: Json | Fields }[],
+  orderBy: OrderBy,
+): Omit<ReadHistory, 'unit'> {
   const all = items.map(({ at, value }) => {
     if (typeof value === 'object' && value !== null && !Array.isArray(value))
       return { at, fields: value as Fields };
@@ -62,16 +70,16 @@ function linesOfItems(items: readonly { readonly at: number; readonly value: Jso
   const { op, type, f } = first?.fields ?? {};
   const isOwn = op !== undefined || (type === undefined && f === undefined);
   if (isOwn) {
-    return all.map(({ at, fields }) => ({ at, line: ownLine(fields, at) }));
+    return { lines: all.map(({ at, fields }) => ({ at, line: ownLine(fields, at) })), doubt: null };
   }
   const events = all.flatMap(({ at, fields }): HistoryEvent[] => {
     const event = eventOf(fields, at);
     return event === null ? [] : [event];
   });
-  return linesOf(events, 'by error');
+  return linesOf(events, 'by error', orderBy);
 }
 
-/** Other files that people have beside a history, and where the history is; null for one. */
+/** Advice for a file that is often mistaken for a history. */
 function otherThanHistory(fields: Fields): string | null {
   const has = (...names: string[]) => names.every((name) => fields[name] !== undefined);
   if (has('chain', 'line')) return 'is a recording: export its history with `replay --history FILE`';

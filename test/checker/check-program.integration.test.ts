@@ -41,6 +41,39 @@ test('a key that is only read gets a hint at --model', { timeout: 60_000 }, () =
   expect(JSON.parse(check([read(0, 10)]).stdout).hint).toContain('--model counter');
 });
 
+const event = (process: number, type: string, f: string, value: number | null, more: object = {}) =>
+  JSON.stringify({ process, type, f, value, ...more });
+
+test('a register that starts at 0 gets a hint, and a stale read does not', { timeout: 60_000 }, () => {
+  const hintOf = (...lines: string[]) => JSON.parse(check(lines).stdout).hint;
+  expect(hintOf(read(0, 0), write(0, 10))).toContain('add a write of that value before');
+  expect(hintOf(write(1, 0), write(2, 10), read(1, 20))).toBeUndefined();
+});
+
+test('index and time may disagree only if the verdict is the same by both', { timeout: 60_000 }, () => {
+  const history = (times: number[]) =>
+    [
+      [1, 'invoke', 'read', null],
+      [1, 'ok', 'read', 1],
+      [0, 'invoke', 'write', 1],
+      [0, 'ok', 'write', 1],
+    ].map((fields, index) => event(...fields, { index, time: times[index] }));
+  const refused = check(history([30, 40, 10, 20]));
+  expect([refused.status, refused.stdout]).toEqual([2, '']);
+  expect(refused.stderr).toMatch(/line 3: .*ok by time, but violated by index/);
+  const judged = JSON.parse(check(history([10, 20, 40, 30]), '--consistency', 'linearizable').stdout);
+  expect(judged).toMatchObject({ verdict: 'violated', hint: expect.stringContaining('the time at line 4') });
+});
+
+test('times in seconds get a hint where their unit matters', { timeout: 60_000 }, () => {
+  const lines = [
+    ...[event(0, 'invoke', 'write', 1, { time: 0.5 }), event(0, 'ok', 'write', 1, { time: 1.5 })],
+    ...[event(1, 'invoke', 'read', null, { time: 60.5 }), event(1, 'ok', 'read', null)],
+  ];
+  const { hint } = JSON.parse(check(lines, '--consistency', 'bounded-staleness').stdout);
+  expect(hint).toMatch(/line 4 has no time.*time is read as nanoseconds/);
+});
+
 test('an invalid line is reported, and nothing goes to standard output', { timeout: 60_000 }, () => {
   const { status, stdout, stderr } = check([write(1, 0), '{"op":']);
   expect([status, stdout]).toEqual([2, '']);

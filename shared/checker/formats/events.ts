@@ -2,13 +2,14 @@ import type { Json } from '../../base/json.ts';
 import { HistoryError, textOf, type HistoryLine, type Label } from '../history.ts';
 import { hasSameSteps, isTransaction } from '../models/transactions.ts';
 import type { Numbered } from '../prepare.ts';
+import { timelineOf, type OrderBy, type TimeDoubt } from './event-order.ts';
 
-/** The fields of a call or a return as a file has them; what is missing is undefined. */
+/** The fields of a call or a return, as they are in the file. */
 export type Fields = { readonly [name: string]: Json | undefined };
 
-/** A call or a return, as Jepsen and what is built on it write histories: `process` does `f`, one thing at a time. */
+/** A call or a return in Jepsen's format. Each `process` has at most one operation in flight. */
 export type HistoryEvent = {
-  /** Where it stands, from 1. */
+  /** Its line or item number, from 1. */
   readonly at: number;
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
   readonly process: string;
@@ -16,7 +17,7 @@ export type HistoryEvent = {
   readonly fields: Fields;
 };
 
-/** The way a file tells of a compare-and-set that saw another value. */
+/** How a file reports a compare-and-set that found another value. */
 export type Failures =
   /** With an `error` that says so: anything else that failed did not take place. */
   | 'by error'
@@ -25,25 +26,29 @@ export type Failures =
 
 const TYPES = ['invoke', 'ok', 'fail', 'info'] as const;
 
-/** An event out of its fields; null for one of no client, such as a fault that was made. Throws HistoryError. */
+/** Null for an event of the nemesis, which injects faults. Throws HistoryError. */
 export function eventOf(fields: Fields, at: number): HistoryEvent | null {
   const { type, process, value = null } = fields;
-  const told = TYPES.find((each) => each === word(type));
-  if (told === undefined)
+  const knownType = TYPES.find((each) => each === word(type));
+  if (knownType === undefined)
     throw new HistoryError(at, `type must be invoke, ok, fail or info, not ${JSON.stringify(type ?? null)}`);
   if (process === undefined || process === null) throw new HistoryError(at, 'process is missing');
   if (word(process) === 'nemesis') return null;
   // Elle's histories may leave out f, since all their operations are transactions.
-  const couldBeTxn = value === null ? told !== 'invoke' : isTransaction(valueOf('txn', value));
+  const couldBeTxn = value === null ? knownType !== 'invoke' : isTransaction(valueOf('txn', value));
   const f = fields['f'] ?? (couldBeTxn ? 'txn' : null);
   if (typeof f !== 'string') throw new HistoryError(at, 'f is missing: read, write, cas …');
-  return { at, type: told, process: textOf(process), f: word(f), fields };
+  return { at, type: knownType, process: textOf(process), f: word(f), fields };
 }
 
-/** The operations of events: each is a call and what came back, and stands where its call does. Throws HistoryError. */
-export function linesOf(events: readonly HistoryEvent[], failures: Failures): Numbered[] {
-  const ordered = inOrder(events);
-  const times = timesOf(ordered);
+/** Pairs each call with its return. An operation has the line number of its call. Throws HistoryError. */
+export function linesOf(
+  events: readonly HistoryEvent[],
+  failures: Failures,
+  orderBy: OrderBy,
+): { readonly lines: Numbered[]; readonly doubt: TimeDoubt | null } {
+  const { times, doubt } = timelineOf(events, orderBy);
+  const ordered = [...times.keys()];
   const hasCalls = ordered.some(({ type, f }) => type === 'invoke' || f !== 'txn');
   const pairs = (hasCalls ? pair(ordered) : withEarliestCalls(ordered, times)).filter(
     ({ call }) => call.fields['opening'] !== true,
@@ -57,7 +62,7 @@ export function linesOf(events: readonly HistoryEvent[], failures: Failures): Nu
   };
   const lines = countersNamed(pairs.map((each) => ({ at: each.call.at, line: lineOf(each, times, view) })));
   for (const [index, { line }] of lines.entries()) checkReturn(pairs[index] as Pair, line, view);
-  return lines;
+  return { lines, doubt };
 }
 
 type Pair = { readonly call: HistoryEvent; readonly end: HistoryEvent | null };
@@ -71,35 +76,6 @@ type View = {
 const REGISTER_OPS: readonly string[] = ['read', 'get', 'write', 'put', 'delete', 'cas'];
 /** Operations whose return repeats the value of the call. */
 const ECHOED_OPS: readonly string[] = ['write', 'put', 'cas', 'append', 'add', 'remove'];
-
-/** By `index`, else by `time`, else as they stand in the file. */
-function inOrder(events: readonly HistoryEvent[]): readonly HistoryEvent[] {
-  const by = ['index', 'time'].find((name) => events.every(({ fields }) => typeof fields[name] === 'number'));
-  if (by === undefined) return events;
-  return [...events].sort((a, b) => (a.fields[by] as number) - (b.fields[by] as number));
-}
-
-/**
- * Milliseconds for every event. Files have nanoseconds or nothing; without them an event is at as many seconds as its place
- * in the file. What the order says of who came first holds at equal times too: a call after a return is later than it.
- */
-function timesOf(events: readonly HistoryEvent[]): Map<HistoryEvent, number> {
-  const isTimed = events.every(({ fields }) => typeof fields['time'] === 'number');
-  const first = isTimed ? Number(events[0]?.fields['time']) : 0;
-  // A clock that counts from 1970 has more digits than can be told apart.
-  const start = Math.abs(first) > 1e15 ? first : 0;
-  let last = -Infinity;
-  let returned = -Infinity;
-  const times = new Map<HistoryEvent, number>();
-  for (const event of events) {
-    const told = isTimed ? Math.round(Number(event.fields['time']) - start) : event.at * 1e9;
-    last = Math.max(last, told);
-    if (event.type !== 'invoke') returned = last;
-    else if (returned === last) last++;
-    times.set(event, last / 1e6);
-  }
-  return times;
-}
 
 function pair(events: readonly HistoryEvent[]): Pair[] {
   const open = new Map<string, HistoryEvent>();
@@ -119,7 +95,7 @@ function pair(events: readonly HistoryEvent[]): Pair[] {
     }
     open.delete(process);
     if (call !== undefined) ends.set(call, event);
-    // Somebody may note something that is no answer.
+    // An info event without a call is only a log message.
     else if (type !== 'info')
       throw new HistoryError(at, `process ${process} returns without a matching call`);
   }
@@ -148,11 +124,16 @@ function isKeyed(calls: readonly HistoryEvent[]): boolean {
   const isTuple = ({ f, fields: { value } }: HistoryEvent) =>
     isPair(value) && (f !== 'cas' || isPair(value[1]));
   const others = calls.filter(({ f }) => f !== 'txn');
+  const flat = others.find(
+    ({ f, fields: { value } }) => f === 'cas' && Array.isArray(value) && value.length === 3,
+  );
+  if (flat !== undefined)
+    throw new HistoryError(flat.at, 'the value of a cas must be [from to], or [key [from to]] with a key');
   const keyless = others.find((call) => !isTuple(call));
-  // A write alone may be one of a pair. Our own exports say who asked.
-  const tells = ({ f, fields }: HistoryEvent) =>
+  // A written pair may be a plain value, except in our own exports, which have `client`.
+  const provesKeys = ({ f, fields }: HistoryEvent) =>
     f === 'read' || f === 'cas' || fields['client'] !== undefined;
-  if (keyless === undefined) return others.some(tells);
+  if (keyless === undefined) return others.some(provesKeys);
   const keyed = others.find(
     ({ f, fields: { value } }) => f === 'read' && isPair(value) && value[0] !== null && value[1] === null,
   );
@@ -230,7 +211,7 @@ function checkReturn({ call, end }: Pair, line: HistoryLine, view: View): void {
   if (isEcho && textOf(value) !== textOf(line.value)) throw mismatch('a different value');
 }
 
-/** Other names for the same things. */
+/** Aliases of operations. */
 const NAMES: ReadonlyMap<string, string> = new Map([['broadcast', 'add']]);
 
 function answerOf(op: string, fields: Fields, view: View): Json {
@@ -257,7 +238,7 @@ function contentOf(f: string, fields: Fields, { isKeyed, isPorcupine }: View): {
   return { key: labelOf(key), value: isPorcupine && value === '' ? null : value };
 }
 
-/** The names of what a transaction does are words; anything else is as it was written. */
+/** Strips the colon from the names of a transaction's steps. */
 function valueOf(op: string, value: Json): Json {
   if (op !== 'txn' || !Array.isArray(value)) return value;
   return value.map((each: Json) =>
@@ -276,7 +257,7 @@ function word(value: Json | undefined): string {
   return value.startsWith(':') ? value.slice(1) : value;
 }
 
-/** What is added to a number is counted, and the rest is put into a set. */
+/** An `add` is an increment if reads of its key return numbers. Otherwise it adds to a set. */
 function countersNamed(lines: readonly Numbered[]): Numbered[] {
   const counters = new Set(
     lines.flatMap(({ line }) =>

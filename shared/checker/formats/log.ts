@@ -15,11 +15,13 @@ const EVENT_START = /^\d+(?:\t| +:)/;
 const LOGGER = /\bjepsen\.(?:util|print)(?: -|:)?\s+/;
 /** The beginning of the lines in the logs of Porcupine's tests. */
 const PORCUPINE = /^INFO\s+jepsen\.util\s+-\s/;
+/** When the logger wrote a line. */
+const LOGGED_AT = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?/;
 /** Terminal colours, which start with the control character ESC. */
 const COLOUR = /\p{Cc}\[[\d;]*m/gu;
 
 /** A line without its logger prefix. */
-type Message = { readonly text: string; readonly isLogged: boolean };
+type Message = { readonly text: string; readonly isLogged: boolean; readonly time: string | null };
 
 /** True if any line of the text is an event. */
 export function isLog(text: string): boolean {
@@ -31,9 +33,12 @@ export function readLog(file: string): { readonly events: HistoryEvent[]; readon
   const messages = file.split('\n').map(messageOf);
   const hasOtherOutput = messages.some(({ text, isLogged }) => isLogged && EVENT.test(text));
   const events: HistoryEvent[] = [];
+  const times = new Set(
+    messages.flatMap(({ text, time }) => (time !== null && EVENT.test(text) ? time : [])),
+  );
   // Jepsen prints an error as it is, so it may continue on the following lines.
   let isInError = false;
-  for (const [index, { text }] of messages.entries()) {
+  for (const [index, { text, time }] of messages.entries()) {
     const at = index + 1;
     const [start = '', process, type, f] = EVENT.exec(text) ?? [];
     if (process === undefined || type === undefined) {
@@ -47,8 +52,10 @@ export function readLog(file: string): { readonly events: HistoryEvent[]; readon
     if (process === 'nemesis') continue;
     const { value, error } = contentOf(text.slice(start.length), type, at);
     isInError = error !== null;
+    // The order of the lines is the logger's own index. A clock that never advances adds nothing to it.
+    const timing = times.size > 1 ? { index: at, time } : {};
     const event = eventOf(
-      { type, f, process: /^\d+$/.test(process) ? Number(process) : process, value, error },
+      { type, f, process: /^\d+$/.test(process) ? Number(process) : process, value, error, ...timing },
       at,
     );
     if (event !== null) demandItems(events.push(event));
@@ -59,14 +66,20 @@ export function readLog(file: string): { readonly events: HistoryEvent[]; readon
 function messageOf(line: string): Message {
   const text = line.replace(COLOUR, '');
   const logger = EVENT.test(text) ? null : LOGGER.exec(text);
-  return logger === null
-    ? { text, isLogged: false }
-    : { text: text.slice(logger.index + logger[0].length), isLogged: true };
+  if (logger === null) return { text, isLogged: false, time: null };
+  const time = LOGGED_AT.exec(text.slice(0, logger.index))?.[0] ?? null;
+  return { text: text.slice(logger.index + logger[0].length), isLogged: true, time };
 }
 
 /** The value and the error of an event. In a failure, a keyword in the place of the value is the error. */
 function contentOf(rest: string, type: string, at: number): { readonly value: Json; readonly error: Json } {
   const [value, error] = rest.startsWith('\t') ? splitAtTab(rest.slice(1)) : splitAtSpace(rest.trim(), type);
+  // A call has no error, so this is a column of times.
+  if (type === 'invoke' && /^\d/.test(error))
+    throw new HistoryError(
+      at,
+      'has a number after its value: a log has no column of times, so use EDN or JSON with a time field',
+    );
   const isFailure = type === 'fail' || type === 'info';
   const reason = isFailure && error === '' && value.startsWith(':') ? value : error;
   return { value: valueIn(value, at), error: reasonIn(reason) };

@@ -1,0 +1,63 @@
+import type { Consistency } from '../../../shared/checker/check.ts';
+import type { TimeDoubt } from '../../../shared/checker/formats/event-order.ts';
+import { isObserver, type Operation, type Unit } from '../../../shared/checker/history.ts';
+import type { Part } from '../../../shared/checker/parts.ts';
+
+type Checked = {
+  readonly parts: readonly Part[];
+  readonly witness: readonly Operation[];
+  readonly consistency: Consistency;
+  readonly isModelGiven: boolean;
+  readonly doubt: TimeDoubt | null;
+  readonly unit: Unit;
+};
+
+/** Reasons why a verdict may be about how the file was written, and not about the system. */
+export function hintsFor({ parts, witness, consistency, isModelGiven, doubt, unit }: Checked): string[] {
+  const measuresTime = consistency === 'bounded-staleness' || consistency === 'eventual';
+  return [
+    !isModelGiven &&
+      isUnwritten(witness[0], parts) &&
+      'nothing writes this key, so it was judged as a register that starts empty; if it is something else, use --model counter, set or bank',
+    witness.some((operation) => seesStartingValue(operation, parts)) &&
+      'every key starts empty; if this one had a starting value, add a write of that value before all other operations',
+    doubt?.kind === 'missing' &&
+      `${unit} ${doubt.at} has no time, so events without one were placed right after the event before them`,
+    doubt?.kind === 'against-index' &&
+      `the time at ${unit} ${doubt.at} is earlier than that of the event before it; the times were not used to reorder the events`,
+    measuresTime &&
+      lastsUnderMillisecond(parts) &&
+      'the whole history lasts less than a millisecond; time is read as nanoseconds, and call and ret as milliseconds',
+  ].filter((hint) => hint !== false);
+}
+
+/** True for an operation on a register that the history only reads. */
+function isUnwritten(operation: Operation | undefined, parts: readonly Part[]): boolean {
+  if (operation === undefined) return false;
+  return parts.some(({ history: { model, operations, failed } }) => {
+    const own = [...operations, ...failed].filter(({ key }) => key === operation.key);
+    return (
+      (model === 'register' || model === 'kv') && own.length > 0 && own.every(({ kind }) => kind === 'read')
+    );
+  });
+}
+
+/** It found a value before any change to its key had been acknowledged. */
+function seesStartingValue(operation: Operation, parts: readonly Part[]): boolean {
+  const { kind, key, call, value, out } = operation;
+  const seen =
+    kind === 'cas' && out !== false && Array.isArray(value) ? value[0] : kind === 'read' ? out : null;
+  const part = parts.find(({ history }) => history.operations.some((other) => other.key === key));
+  if (seen === null || part === undefined || !['register', 'kv', 'counter'].includes(part.history.model))
+    return false;
+  return !part.history.operations.some(
+    (other) => other.key === key && other.ret < call && !isObserver(other),
+  );
+}
+
+function lastsUnderMillisecond(parts: readonly Part[]): boolean {
+  const calls = parts
+    .flatMap(({ history }) => history.operations.map(({ call }) => call))
+    .sort((a, b) => a - b);
+  return calls.length > 1 && (calls.at(-1) ?? 0) - (calls[0] ?? 0) < 1;
+}

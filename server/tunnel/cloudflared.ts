@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
+import * as v from 'valibot';
 import { isTunnelUrl } from '../../shared/wire/tunnel.ts';
 import { FAILURES } from './failures.ts';
 
@@ -13,11 +14,14 @@ export type TunnelEvent =
   | { readonly kind: 'not-found' }
   | { readonly kind: 'failed'; readonly message: string };
 
+/** `busy`: Cloudflare turns requests away, because the tunnel carries too many at once. */
+export type Reachability = 'reachable' | 'busy' | 'unreachable';
+
 /** Everything about a tunnel that leaves this computer. */
 export interface TunnelClient {
   /** Forwards a new public address to a loopback port, until `signal` is aborted. */
   launch(port: number, signal: AbortSignal, onEvent: (event: TunnelEvent) => void): void;
-  isReachable(url: string): Promise<boolean>;
+  probe(url: string): Promise<Reachability>;
 }
 
 const OPTIONS = [
@@ -28,6 +32,7 @@ const OPTIONS = [
   // Shorter than the server's keep-alive, or a request could be sent on a connection that is closing.
   ...['--proxy-keepalive-timeout', '4s'],
 ];
+const Health = v.object({ ok: v.boolean() });
 const HEALTH_TIMEOUT_MS = 10_000;
 const QUOTED_CHARACTERS_MAX = 200;
 
@@ -67,17 +72,20 @@ export function cloudflared(program: string): TunnelClient {
         if (event !== null) onEvent(event);
       });
     },
-    isReachable: (url) =>
-      fetch(`${url}/healthz`, {
-        method: 'HEAD',
-        // A captive portal redirects to a page of its own.
-        redirect: 'error',
-        signal: AbortSignal.timeout(HEALTH_TIMEOUT_MS),
-      }).then(
-        ({ ok }) => ok,
-        () => false,
-      ),
+    probe: (url) => probe(url).catch(() => 'unreachable'),
   };
+}
+
+async function probe(url: string): Promise<Reachability> {
+  const response = await fetch(`${url}/healthz`, {
+    // A captive portal redirects to a page of its own.
+    redirect: 'error',
+    signal: AbortSignal.timeout(HEALTH_TIMEOUT_MS),
+  });
+  const body = await response.text();
+  if (response.status === 429) return 'busy';
+  // The server's own 503 is about its storage. Cloudflare's and a portal's pages are not JSON.
+  return v.is(Health, JSON.parse(body)) ? 'reachable' : 'unreachable';
 }
 
 /** The messages are those of cloudflared 2026.8.2, and the refusals of later versions. */

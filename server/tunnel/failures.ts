@@ -16,6 +16,7 @@ export const FAILURES = {
   unreachable: `The shared address does not answer. This network may block trycloudflare.com. ${USE_HOTSPOT}`,
   interrupted:
     "The shared address has stopped answering. Check this computer's internet connection, or connect it to a phone's hotspot. If the address answers again, students reconnect by themselves.",
+  busy: 'The shared address is overloaded: Cloudflare allows only 200 requests at once. Ask students to close spare tabs and not to reload. Keep sharing, and they reconnect by themselves.',
   exited: (lastLine: string): string =>
     `cloudflared stopped unexpectedly. Try again, and update it if this repeats.${lastLine === '' ? '' : ` Its last message: ${lastLine}`}`,
 };

@@ -2,7 +2,7 @@ import type { Server as HttpServer } from 'node:http';
 import { sharedUrlOf, type TunnelStatus } from '../../shared/wire/tunnel.ts';
 import type { Clock } from '../base/clock.ts';
 import type { Config } from '../config.ts';
-import type { TunnelClient, TunnelEvent } from './cloudflared.ts';
+import type { Reachability, TunnelClient, TunnelEvent } from './cloudflared.ts';
 import { FAILURES } from './failures.ts';
 import { TunnelListener } from './listener.ts';
 
@@ -56,10 +56,14 @@ export class Tunnel {
     return sharedUrlOf(this.#status);
   }
 
-  /** Does nothing if the tunnel is starting or on. An address that has stopped answering is replaced. */
+  get #isBusy(): boolean {
+    return this.#status.state === 'failed' && this.#status.isBusy === true;
+  }
+
+  /** Does nothing if the tunnel is starting, on or only busy. An address that has stopped answering is replaced. */
   start(): void {
     const { state } = this.#status;
-    if (state === 'unavailable') this.#options.onStatus(this.#status);
+    if (state === 'unavailable' || this.#isBusy) this.#options.onStatus(this.#status);
     else if (state === 'off' || state === 'failed') void this.#launch(false);
   }
 
@@ -114,21 +118,25 @@ export class Tunnel {
   }
 
   async #checkHealth(attempt: Attempt, url: string, checksLeft: number): Promise<void> {
-    const isReachable = await this.#options.client.isReachable(url);
+    const result = await this.#options.client.probe(url);
     if (attempt !== this.#attempt) return;
-    if (isReachable) this.#recordCheck(attempt, url, 0);
-    else if (checksLeft === 1) this.#fail(FAILURES.unreachable);
+    if (result === 'reachable') this.#recordCheck(attempt, url, result, 0);
+    else if (checksLeft === 1) this.#fail(result === 'busy' ? FAILURES.refused : FAILURES.unreachable);
     else this.#setTimer(HEALTH_RETRY_MS, () => void this.#checkHealth(attempt, url, checksLeft - 1));
   }
 
   /** Keeps checking an address that has worked. The client is left running, because it reconnects under the same name. */
-  #recordCheck(attempt: Attempt, url: string, failures: number): void {
+  #recordCheck(attempt: Attempt, url: string, result: Reachability, failures: number): void {
     const checkAgain = async (): Promise<void> => {
-      const isReachable = await this.#options.client.isReachable(url);
-      if (attempt === this.#attempt) this.#recordCheck(attempt, url, isReachable ? 0 : failures + 1);
+      const next = await this.#options.client.probe(url);
+      if (attempt === this.#attempt)
+        this.#recordCheck(attempt, url, next, next === 'reachable' ? 0 : failures + 1);
     };
     this.#setTimer(failures === 0 ? MONITOR_INTERVAL_MS : HEALTH_RETRY_MS, () => void checkAgain());
-    if (failures === OUTAGE_CHECKS) this.#setStatus({ state: 'failed', message: FAILURES.interrupted, url });
+    const isBusy = result === 'busy';
+    const cause = isBusy ? { message: FAILURES.busy, isBusy } : { message: FAILURES.interrupted };
+    if (failures === OUTAGE_CHECKS || (failures > OUTAGE_CHECKS && isBusy !== this.#isBusy))
+      this.#setStatus({ state: 'failed', ...cause, url });
     else if (failures === 0 && this.#status.state !== 'on') this.#setStatus({ state: 'on', url });
   }
 

@@ -6,8 +6,16 @@ export const TunnelStatus = v.variant('state', [
   /** `isRestart`: the previous address has expired. */
   v.object({ state: v.literal('starting'), isRestart: v.boolean() }),
   v.object({ state: v.literal('on'), url: v.string() }),
-  /** `url`: an address that has stopped answering. It is kept, and the state returns to `on` if it answers again. */
-  v.object({ state: v.literal('failed'), message: v.string(), url: v.optional(v.string()) }),
+  /**
+   * `url`: an address that has stopped answering. It is kept, and the state returns to `on` if it answers again.
+   * `isBusy`: Cloudflare turns requests away because there are too many.
+   */
+  v.object({
+    state: v.literal('failed'),
+    message: v.string(),
+    url: v.optional(v.string()),
+    isBusy: v.optional(v.literal(true)),
+  }),
   v.object({ state: v.literal('unavailable'), message: v.string() }),
 ]);
 export type TunnelStatus = v.InferOutput<typeof TunnelStatus>;

@@ -69,11 +69,11 @@ test("a teacher shares from a lesson's empty lobby, a student joins there, and t
   await server.wait(download);
   await remote.close();
 
-  server.isReachable.mockResolvedValue(false);
+  server.probe.mockResolvedValue('unreachable');
   await server.clock.until('the outage', () => server.tunnel.status.state === 'failed');
   await server.wait(page.getByText('The shared address has stopped answering.').waitFor());
   await expectNow(page.getByText(/must scan the new QR code/).count()).toBe(0);
-  server.isReachable.mockResolvedValue(true);
+  server.probe.mockResolvedValue('reachable');
   await server.clock.until('the recovery', () => server.tunnel.status.state === 'on');
   await server.wait(page.getByText('Sharing is on').waitFor());
   await page.keyboard.press('Escape');

@@ -51,7 +51,7 @@ async function startBehindEdge(options) {
     onEvent({ kind: 'address', url: SHARED_URL });
     onEvent({ kind: 'connected' });
   };
-  const tunnel = { client: { launch, isReachable: async () => true }, onStatus() {} };
+  const tunnel = { client: { launch, probe: async () => 'reachable' }, onStatus() {} };
   const { app, url } = await startApp({ ...options, tunnel });
   app.tunnel.start();
   await until('the second port is open', () => target !== undefined);

@@ -1,3 +1,4 @@
+import { createServer as createHttpServer } from 'node:http';
 import { existsSync } from 'node:fs';
 import http from 'node:http';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -38,7 +39,7 @@ describe('the launcher', () => {
   test('is off until asked, starts once, and shows the address only after a delay and a health check', async () => {
     vi.stubEnv('TUNNEL_NAME', 'another');
     onTestFinished(() => void vi.unstubAllEnvs());
-    const { url, tunnel, clock, launch, isReachable, nextRun, log, wait, stop } = await startShareableApp();
+    const { url, tunnel, clock, launch, probe, nextRun, log, wait, stop } = await startShareableApp();
     const room = await openClass(url);
     const send = async (method) =>
       (await request(url, `${method} /api/classrooms/${room.code}/tunnel`, room.secret)).body;
@@ -54,8 +55,8 @@ describe('the launcher', () => {
 
     await log(run, LOG.address(), LOG.notFound, LOG.notFound, LOG.notFound, LOG.connected);
     await clock.pass(19_000);
-    expect(isReachable).not.toHaveBeenCalled();
-    isReachable.mockResolvedValueOnce(false);
+    expect(probe).not.toHaveBeenCalled();
+    probe.mockResolvedValueOnce('unreachable');
     await clock.pass(2000);
     expect(tunnel.status.state).toBe('starting');
     await clock.pass(15_000);
@@ -76,10 +77,9 @@ describe('the launcher', () => {
     ['blocked', [LOG.address()], /7844.*hotspot/],
     ['unreachable', [LOG.address(), LOG.connected], /does not answer.*hotspot/],
   ])('%s: says what to do, keeps the class, and retries only when asked', async (_, lines, advice) => {
-    const { url, tunnel, clock, launch, isReachable, nextRun, log, wait, connect } =
-      await startShareableApp();
+    const { url, tunnel, clock, launch, probe, nextRun, log, wait, connect } = await startShareableApp();
     const room = await openClass(url);
-    isReachable.mockResolvedValue(false);
+    probe.mockResolvedValue('unreachable');
     tunnel.start();
     const run = await nextRun();
     await log(run, ...lines);
@@ -90,7 +90,7 @@ describe('the launcher', () => {
     expect(launch).toHaveBeenCalledOnce();
     expect((await wait(join(url, room.code, 'Ana'))).name).toBe('Ana');
 
-    isReachable.mockResolvedValue(true);
+    probe.mockResolvedValue('reachable');
     tunnel.start();
     await connect();
     expect(tunnel.status.state).toBe('on');
@@ -123,15 +123,17 @@ describe('the launcher', () => {
   });
 
   test('reports an address that stops answering, and keeps its name for when it answers again', async () => {
-    const { url, tunnel, clock, launch, isReachable, notices, wait } = await startShared();
+    const { url, tunnel, clock, launch, probe, notices, wait } = await startShared();
     const room = await wait(openClass(url));
     const noticesBefore = notices.length;
-    isReachable.mockResolvedValueOnce(false);
+    probe.mockResolvedValueOnce('unreachable');
     await clock.pass(30_000);
     expect(notices).toHaveLength(noticesBefore);
 
     // The slowest failure: every check runs into its timeout.
-    isReachable.mockImplementation(() => new Promise((resolve) => clock.after(10_000, () => resolve(false))));
+    probe.mockImplementation(
+      () => new Promise((resolve) => clock.after(10_000, () => resolve('unreachable'))),
+    );
     await clock.pass(50_000);
     const { body } = await wait(request(url, `GET /api/classrooms/${room.code}/tunnel`, room.secret));
     expect(body.status).toEqual({
@@ -143,7 +145,7 @@ describe('the launcher', () => {
     expect((await wait(wall.next('names'))).joinUrls).toEqual([SHARED_URL + room.joinUrl]);
     await clock.pass(30_000);
 
-    isReachable.mockResolvedValue(true);
+    probe.mockResolvedValue('reachable');
     await clock.pass(20_000);
     expect(tunnel.status).toEqual({ state: 'on', url: SHARED_URL });
     expect(launch).toHaveBeenCalledOnce();
@@ -156,28 +158,28 @@ describe('the launcher', () => {
   test.each(['expires', 'is started again', 'is stopped'])(
     'gives up a failing address that %s',
     async (how) => {
-      const { tunnel, clock, isReachable, run, log, nextRun } = await startShared();
-      isReachable.mockResolvedValue(false);
+      const { tunnel, clock, probe, run, log, nextRun } = await startShared();
+      probe.mockResolvedValue('unreachable');
       await clock.until('the outage', () => tunnel.status.state === 'failed');
       if (how === 'expires') await log(run, LOG.notFound, LOG.notFound, LOG.notFound);
       else if (how === 'is started again') tunnel.start();
       else tunnel.stop();
       await run.ended();
       if (how !== 'is stopped') await nextRun();
-      isReachable.mockClear();
+      probe.mockClear();
       await clock.pass(20_000);
       expect(tunnel.status.state).toBe(how === 'is stopped' ? 'off' : 'starting');
-      expect(isReachable).not.toHaveBeenCalled();
+      expect(probe).not.toHaveBeenCalled();
     },
   );
 
   test('stays off when it is stopped at once, or during the health check', async () => {
-    const { tunnel, launch, isReachable, connect } = await startShareableApp();
+    const { tunnel, launch, probe, connect } = await startShareableApp();
     tunnel.start();
     tunnel.stop();
-    isReachable.mockImplementation(async () => {
+    probe.mockImplementation(async () => {
       tunnel.stop();
-      return true;
+      return 'reachable';
     });
     tunnel.start();
     await (await connect()).ended();
@@ -197,10 +199,37 @@ describe('the launcher', () => {
 
   test('the health check passes only while a server answers', async () => {
     const { url, stop } = await startApp();
-    const { isReachable } = cloudflared('unused');
-    expect([await isReachable(url), await isReachable(`${url}/api`)]).toEqual([true, false]);
+    const { probe } = cloudflared('unused');
+    expect([await probe(url), await probe(`${url}/api`)]).toEqual(['reachable', 'unreachable']);
     await stop();
-    expect(await isReachable(url)).toBe(false);
+    expect(await probe(url)).toBe('unreachable');
+  });
+
+  test.each([
+    [503, '{"ok":false,"reason":"the disk is full"}', 'reachable'],
+    [503, '<html>Service unavailable</html>', 'unreachable'],
+    [200, '<html>Sign in to this network</html>', 'unreachable'],
+    [429, '', 'busy'],
+  ])('status %i with %j means %s', async (status, body, expected) => {
+    const server = createHttpServer((_, response) => response.writeHead(status).end(body));
+    await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve));
+    onTestFinished(() => void server.close());
+    expect(await cloudflared('unused').probe(`http://127.0.0.1:${server.address().port}`)).toBe(expected);
+  });
+
+  test('a busy tunnel has its own message, and starting again keeps its address', async () => {
+    const { tunnel, clock, launch, probe } = await startShared();
+    probe.mockResolvedValue('busy');
+    await clock.until('the overload', () => tunnel.status.state === 'failed');
+    tunnel.start();
+    const message = expect.stringContaining('overloaded');
+    expect(tunnel.status).toEqual({ state: 'failed', message, url: SHARED_URL, isBusy: true });
+    probe.mockResolvedValue('unreachable');
+    await clock.pass(10_000);
+    expect(tunnel.status.message).toContain('stopped answering');
+    probe.mockResolvedValue('reachable');
+    await clock.pass(10_000);
+    expect([tunnel.status, launch.mock.calls.length]).toEqual([{ state: 'on', url: SHARED_URL }, 1]);
   });
 });
 

@@ -74,7 +74,7 @@ export async function startShareableApp(options: TestAppOptions & { readonly pro
   const clock = new SteppedClock();
   const events: unknown[] = [];
   const notices: string[] = [];
-  const isReachable = vi.fn(() => Promise.resolve(true));
+  const probe = vi.fn(() => Promise.resolve('reachable'));
   const launch = vi.fn((port, signal, onEvent) =>
     cloudflared(options.program ?? standIn.program).launch(port, signal, (event) => {
       if (!signal.aborted) events.push(event);
@@ -85,7 +85,7 @@ export async function startShareableApp(options: TestAppOptions & { readonly pro
     ...options,
     clock,
     tunnel: {
-      client: { launch, isReachable },
+      client: { launch, probe },
       onStatus: (status) => notices.push(tunnelNotice(status, false)),
     },
   });
@@ -106,7 +106,7 @@ export async function startShareableApp(options: TestAppOptions & { readonly pro
     await clock.until('the tunnel', () => tunnel.status.state !== 'starting');
     return run;
   }
-  return { ...server, ...standIn, tunnel, clock, wait, launch, isReachable, notices, log, connect };
+  return { ...server, ...standIn, tunnel, clock, wait, launch, probe, notices, log, connect };
 }
 
 /** HAProxy in Cloudflare's place. Clients reach it at a loopback address, so it fills in the public name for them. */

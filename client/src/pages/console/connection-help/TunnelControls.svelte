@@ -46,6 +46,7 @@
     <p role="status" class={{ failure: status.state === 'failed' }}>
       {#if status.state === 'on'}{t('on')} <b translate="no">{status.url}</b>
       {:else if status.state === 'starting'}{t('starting')}
+      {:else if status.state === 'failed' && status.isBusy === true}{t('busy')}
       {:else if sharedUrlOf(status) !== null}{t('interrupted')}
       {:else if status.state === 'failed'}{status.message}
       {:else}{t('offer')}{/if}

@@ -17,6 +17,7 @@ export const t = defineMessages({
   start: 'Share through Cloudflare',
   starting: 'Opening a public address. This takes about half a minute.',
   on: 'Sharing is on. The wall and its QR code now use:',
+  busy: 'The shared address is overloaded: Cloudflare allows only 200 requests at once. Ask students to close spare tabs and not to reload. Keep sharing, and they reconnect by themselves.',
   interrupted:
     'The shared address has stopped answering. Check the server’s internet connection, or connect it to a phone’s hotspot. If the address answers again, students reconnect by themselves.',
   localOnly: 'To start or stop sharing, open your private link on the server’s own computer, at localhost.',

@@ -1,7 +1,18 @@
+import { currentLanguage } from './catalogue.ts';
+
 /** The locale of the pages that are English only. The live class follows `currentLanguage()`. */
 export const LOCALE = 'en';
 
 const numbers = new Intl.NumberFormat(LOCALE);
+const decimalMarks = new Map<string, string>();
+
+/** `1.5` with the decimal mark of the page's language. */
+function localDecimal(text: string): string {
+  const language = currentLanguage();
+  const mark = decimalMarks.get(language) ?? new Intl.NumberFormat(language).format(1.5).charAt(1);
+  decimalMarks.set(language, mark);
+  return text.replace('.', mark);
+}
 
 /** An English number with its noun: `12 nodes`. Catalogues use ICU's `plural` instead. */
 export function counted(count: number, forms: { readonly one: string; readonly other: string }): string {
@@ -11,7 +22,7 @@ export function counted(count: number, forms: { readonly one: string; readonly o
 /** A span of time as people say it: `43 ms`, `1.2 s`, `14 s`, `2 min 5 s`. */
 export function duration(ms: number): string {
   if (ms < 1000) return `${Math.round(ms)} ms`;
-  if (ms < 10_000) return `${(ms / 1000).toFixed(1)} s`;
+  if (ms < 10_000) return localDecimal(`${(ms / 1000).toFixed(1)} s`);
   const seconds = Math.round(ms / 1000);
   if (seconds < 60) return `${seconds} s`;
   return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
@@ -19,14 +30,14 @@ export function duration(ms: number): string {
 
 /** How long ago something was, as it is watched growing: `0.1 s`, `9.8 s`, `14 s`, `2 min 5 s`. */
 export function age(ms: number): string {
-  return ms < 1000 ? `${(Math.max(1, Math.round(ms / 100)) / 10).toFixed(1)} s` : duration(ms);
+  return ms < 1000 ? localDecimal(`${(Math.max(1, Math.round(ms / 100)) / 10).toFixed(1)} s`) : duration(ms);
 }
 
 /** Virtual time since a run began: `0:07.4`, `12:30.0`. */
 export function clockTime(ms: number): string {
   const seconds = Math.floor(ms / 1000);
   const tenths = Math.floor((ms % 1000) / 100);
-  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}.${tenths}`;
+  return localDecimal(`${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}.${tenths}`);
 }
 
 /** Virtual time to the millisecond, for whoever goes step by step: `0:07.412`. */
@@ -38,7 +49,7 @@ export function exactTime(ms: number): string {
 
 /** A pace as people say it: `1/50`, `10×`. `perMille`: virtual milliseconds for 1000 real ones. */
 export function paceText(perMille: number): string {
-  if (perMille >= 1000) return `${Number((perMille / 1000).toFixed(1))}×`;
+  if (perMille >= 1000) return localDecimal(`${Number((perMille / 1000).toFixed(1))}×`);
   return `1/${Math.round(1000 / perMille)}`;
 }
 

@@ -13,5 +13,7 @@ export function formatList(items: readonly string[], style: keyof typeof STYLES 
   const key = `${currentLanguage()} ${style}`;
   const formatter = formatters.get(key) ?? new Intl.ListFormat(currentLanguage(), STYLES[style]);
   formatters.set(key, formatter);
-  return formatter.format(items);
+  if (style !== 'commas') return formatter.format(items);
+  // In German and Spanish, even the narrow style has a conjunction before the last item.
+  return items.join(formatter.formatToParts(['a', 'b', 'c'])[1]?.value);
 }

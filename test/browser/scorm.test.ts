@@ -17,7 +17,7 @@ let host: FolderHost;
 type Cmi = { suspend_data: string; core: { lesson_status: string; score: { raw: string; max: string } } };
 type CourseSite = { API: { cmi: Cmi; isTerminated(): boolean }; committed: string; refused: string[] };
 
-/** A course site: scorm-again with the student's record from the fragment, and the package in a frame. */
+/** A course site: scorm-again with the student's record from the fragment, and the package in a frame placed like Moodle's. */
 const COURSE_PAGE = `<!doctype html><link rel="icon" href="data:,"><script src="/scorm12.js"></script><body><script>
   const { record, launch } = JSON.parse(decodeURIComponent(location.hash.slice(1)));
   window.API = new Scorm12API({ logLevel: 5 });
@@ -26,7 +26,7 @@ const COURSE_PAGE = `<!doctype html><link rel="icon" href="data:,"><script src="
   API.on('LMSCommit', () => (window.committed = JSON.stringify(API.cmi)));
   const set = API.LMSSetValue;
   API.LMSSetValue = (name, value) => set.call(API, name, value) === 'true' ? 'true' : (refused.push(name), 'false');
-  document.body.append(Object.assign(document.createElement('iframe'), { src: launch, width: 860, height: 600 }));
+  document.body.append(Object.assign(document.createElement('iframe'), { src: launch, width: 860, height: 680, style: 'margin-top: 260px' }));
 </script>`;
 
 beforeAll(async () => {
@@ -77,6 +77,12 @@ async function visit(browser: BrowserContext, launch: string, student: string, e
   return new HomeworkPage(page, page.frameLocator('iframe'));
 }
 
+/** Whether a button is inside the window, wherever its frame is. */
+async function isInWindow({ page }: HomeworkPage, name: string): Promise<boolean> {
+  const box = await page.frameLocator('iframe').getByRole('button', { name, exact: true }).boundingBox();
+  return box !== null && box.y + box.height <= (page.viewportSize()?.height ?? 0);
+}
+
 async function committed({ page }: HomeworkPage): Promise<Cmi> {
   const site = await page.evaluate(() => {
     const { committed, refused } = window as unknown as CourseSite;
@@ -101,6 +107,8 @@ test('a package from the editor reports each student’s own score from one brow
   await editor.close();
 
   const first = await visit(browser, launch, 'ada');
+  await first.frame.getByText('open this activity again to continue').waitFor();
+  await expect.poll(() => isInWindow(first, 'Start')).toBe(true);
   await first.playUntil(() => first.frame.getByText(SHORT_LESSON.words.apply.question).first().isVisible());
   const slide = await first.slide.getAttribute('data-slide');
   await expectNow(first.frame.getByRole('link').count()).toBe(0);

@@ -68,6 +68,7 @@
         <p role="status" class="soft">{t.sending}</p>
       {/if}
       {#if progress.reporter !== null}<p class="soft">{t.howInPackage}</p>{/if}
+      {#if progress.reporter !== null && unfinished.length > 0}<p class="soft">{t.resuming}</p>{/if}
     {/if}
   </div>
 </Page>

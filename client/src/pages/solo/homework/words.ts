@@ -69,6 +69,8 @@ export const homeworkWords = {
     unfinished: (count: number): string =>
       count === 0 ? '' : ` You still have ${lessons(count)} to finish.`,
     reported: (score: number): string => `The course site has your score: ${score} out of 100.`,
+    resuming:
+      'If you leave halfway, open this activity again to continue, even if the course site shows 0% or says that you have no attempts left.',
     howInPackage:
       'Your first answer to each question counts, and your score goes to the course site after each lesson. On another device, an unfinished lesson starts again.',
     sending: 'Sending your result to the course site…',

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Slide } from '../../../../../shared/teaching/slide.ts';
+  import { isScormPackage } from '../../../ui/site.ts';
 
   /**
    * Lays out its children by their `data-area`: `lead`, `picture`, `detail`, `form` and `actions`. They are stacked on an upright
@@ -13,6 +14,10 @@
   $effect(() => {
     void index;
     main?.scrollTo(0, 0);
+  });
+  // A course site's frame may reach below the window, and take the main button with it.
+  $effect(() => {
+    if (isScormPackage) main?.querySelector('[data-area="actions"]')?.scrollIntoView({ block: 'nearest' });
   });
 </script>
 

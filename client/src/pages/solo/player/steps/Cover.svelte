@@ -1,6 +1,8 @@
 <script lang="ts">
   import type { Slide } from '../../../../../../shared/teaching/slide.ts';
   import { progressOf } from '../../../../features/slides/content.ts';
+  import { isScormPackage } from '../../../../ui/site.ts';
+  import { homeworkWords } from '../../homework/words.ts';
   import { nameOf, type Playthrough } from '../playthrough.svelte.ts';
   import { playerWords as t } from '../words.ts';
 
@@ -16,6 +18,7 @@
     <p>{t.company(nodes, play.seats.length)}</p>
   </div>
   <p>{t.pace(progressOf(slide).steps)}</p>
+  {#if isScormPackage}<p class="text-s">{homeworkWords.overview.resuming}</p>{/if}
 </div>
 
 <style>

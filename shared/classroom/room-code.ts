@@ -1,3 +1,5 @@
+import { asciiDigits } from '../base/digits.ts';
+
 /** No 0 O 1 I L: codes are read aloud and copied from a wall. */
 const ALPHABET = '23456789ABCDEFGHJKMNPQRSTUVWXYZ';
 const LENGTH = 6;
@@ -17,7 +19,7 @@ export function parseRoomCode(text: string): RoomCode | null {
   if (text.length > 500) return null;
   const plain = text.normalize('NFKC');
   const typed = /\/(?:j|screen|console)\/([^/?#]+)/i.exec(plain)?.[1] ?? plain;
-  return codeIn(typed) ?? codeIn(typed.toUpperCase().replace(/[\p{L}\p{Nd}]/gu, toAscii));
+  return codeIn(typed) ?? codeIn(asciiDigits(typed).toUpperCase().replace(/\p{L}/gu, toLatin));
 }
 
 function codeIn(text: string): RoomCode | null {
@@ -25,12 +27,8 @@ function codeIn(text: string): RoomCode | null {
   return code.length === LENGTH && [...code].every((character) => ALPHABET.includes(character)) ? code : null;
 }
 
-function toAscii(character: string): string {
-  // Unicode keeps each script's digits in a row from 0 to 9.
-  const point = character.codePointAt(0) ?? 0;
-  let digits = 0;
-  while (/\p{Nd}/u.test(String.fromCodePoint(point - digits))) digits++;
-  return digits > 0 ? String((digits - 1) % 10) : (LATIN[LOOKALIKES.indexOf(character)] ?? character);
+function toLatin(letter: string): string {
+  return LATIN[LOOKALIKES.indexOf(letter)] ?? letter;
 }
 
 /** A code as it is shown: `K7M-2QD`. */

@@ -13,7 +13,7 @@ const exported = (points: string): Buffer =>
   Buffer.from(
     '\uFEFF"Last Name"\t"First Name"\t"Username"\t"Student ID"\t"CAP [Total Pts: 5 Score] |2"\r\n' +
       `"Fernández"\t"María"\t"mfo"\t"0012345"\t"${points}"\r\n` +
-      '"Park"\t"Cleo"\t"cleo"\t"0012347"\t""\r\n',
+      (points === '' ? '"Park"\t"Cleo"\t"cleo"\t"0012347"\t""\r\n' : ''),
     'utf16le',
   );
 
@@ -69,6 +69,18 @@ test('a student’s ID takes their mark into the gradebook of a course site', as
   await page.getByLabel('decimal mark').selectOption('.');
   await page.getByLabel('Column to fill').selectOption({ index: 1 });
   await page.getByRole('cell', { name: '1.5' }).waitFor();
+  await choose('ids.csv', Buffer.from('ID number,Quiz: CAP (Real)\n12345,-\n'));
+  await page.getByRole('alert').getByText('IDs cannot be checked').waitFor();
+  await page.getByLabel('Column to fill').selectOption({ index: 1 });
+  await page.getByRole('alert').getByText('column of a Moodle activity').waitFor();
+  await choose('older.csv', Buffer.from('Name,ID,CAP [5]\n\xC0\xEE\xCB\xC4,12345,\n', 'latin1'));
+  await page.getByRole('alert').getByText('its encoding is a guess').waitFor();
+  await page.getByLabel('Column to fill').selectOption({ index: 1 });
+  await page.getByLabel('Text encoding').selectOption('gb18030');
+  await page
+    .getByRole('table', { name: /^Check this grade/ })
+    .getByText('李四')
+    .waitFor();
   await choose('grades.xls', exported(''));
   await page.getByLabel('Column to fill').selectOption({ index: 1 });
   await page

@@ -4,7 +4,7 @@ import { filledFile, planFill } from '../../client/src/features/results/course-g
 
 /** Ada has three of four right. Where the file states no maximum, the teacher enters 10. */
 function fill(bytes: Buffer, studentId = '700101') {
-  const course = readCourseGradebook(bytes, [studentId]);
+  const course = readCourseGradebook(bytes, [{ name: 'Ada', studentId }]);
   const [{ index, maximum }] = course.columns;
   const marks = [true, true, true, false].map((final) => ({ first: null, final }));
   const questions = marks.map((_, i) => ({ number: i + 1, lesson: null, text: '?' }));
@@ -79,8 +79,8 @@ Ada;700101;;-;«-|7.5»;-;;56,5;1,79E+09`,
     'Moodle in a language without known words',
     null,
     `Jina;Namba;Idara;CAP (Asilimia);CAP (Halisi);Ilipakuliwa
-Ada;700101;;-;«-|7.5»;1793610000
-Ben;700102;;50 %;5;1793610000`,
+Ada;700101;;-;«-|7.5»;1793610000«
+Ben;700102;;50 %;5;1793610000|»`,
   ],
   [
     'a Moodle worksheet',
@@ -136,14 +136,14 @@ Ejemplo, Ada;501;700101;A;;«|7,5»;`,
   ['a spreadsheet with vertical bars', null, 'Student name|ID|Degree|CAP|Total\nAda|700101|BSc|«|7.5»|'],
 ];
 
-const before = (template: string): string => template.replace(/«(.*?)\|(.*?)»/, '$1');
-const after = (template: string): string => template.replace(/«(.*?)\|(.*?)»/, '$2');
+const before = (template: string): string => template.replace(/«(.*?)\|(.*?)»/gs, '$1');
+const after = (template: string): string => template.replace(/«(.*?)\|(.*?)»/gs, '$2');
 
-test.each(EXPORTS)('%s offers one column, whose maximum is %s', (_, maximum, template) => {
+test.each(EXPORTS)('%s offers one column, whose maximum is %s', (site, maximum, template) => {
   for (const encoding of ['utf8', 'utf16le'] as const) {
     const { course, bytes } = fill(Buffer.from(`\uFEFF${before(template)}`, encoding));
     expect(course.columns.map((column) => column.maximum)).toEqual([maximum]);
-    expect(bytes.toString(encoding)).toBe(`\uFEFF${after(template)}`);
+    expect(bytes.toString(/Canvas|Moodle/.test(site) ? 'utf8' : encoding)).toBe(`\uFEFF${after(template)}`);
   }
 });
 
@@ -151,6 +151,35 @@ test('a username is found under a title in an unknown language and encoding', ()
   const template =
     '\xC8\xEC\xFF,\xCB\xEE\xE3\xE8\xED,CAP [\xC1\xE0\xEB\xEB\xFB: 20] |2\n\xC0\xE4\xE0,ada,«|15»';
   expect(fill(Buffer.from(before(template), 'latin1'), 'Ada').bytes.toString('latin1')).toBe(after(template));
+});
+
+test.each([
+  ['Assignment: CAP', true],
+  ['SCORM package: CAP', true],
+  ['Tarea:CAP', true],
+  ['作业：CAP', true],
+  ['H5P: CAP', true],
+  ['CAP class', false],
+  ['Week 3: CAP', false],
+])('Moodle’s column %s belongs to an activity: %s', (title, isActivity) => {
+  const { course } = fill(Buffer.from(before(MOODLE).replace('CAP class', title)));
+  expect(course.columns).toMatchObject([{ isActivity }]);
+});
+
+test('a worksheet keeps only its filled rows, without those that are locked', () => {
+  const rows = [
+    '1,Ben,700102,,,«|»,20.00,No',
+    '2,Ada,700101,,,«|15»,20.00,Yes',
+    '3,Cleo,700103,,,,20.00,Yes',
+  ];
+  const [ben, ada, cleo] = rows.map((row) => `Participant ${row},-,"Good,\r\nbut late"\r\n`);
+  const { bytes } = fill(Buffer.from(before(`${WORKSHEET}\r\n${ben}${ada}${cleo}`)));
+  expect(bytes.toString()).toBe(after(`${WORKSHEET}\r\n${ada}`));
+});
+
+test('student numbers are not taken for the time of a Moodle export', () => {
+  const template = 'Name,ID,CAP\nAda,2026010101,«|7.5»\nBen,2026010102,\nBen,2026010102,';
+  expect(fill(Buffer.from(before(template)), '2026010101').bytes.toString()).toBe(after(template));
 });
 
 test('a grade that Moodle has locked is not reported as filled', () => {

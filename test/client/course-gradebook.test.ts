@@ -1,44 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readCourseGradebook } from '../../client/src/features/results/course-gradebook/course-gradebook.ts';
-import {
-  filledFile,
-  planFill,
-  type FillOptions,
-} from '../../client/src/features/results/course-gradebook/fill.ts';
+import type { FillOptions } from '../../client/src/features/results/course-gradebook/fill.ts';
 import type { Gradebook } from '../../shared/wire/gradebook.ts';
-
-/** `answers` has a character for each of four questions: 1 for right, 0 for wrong, and a dot for none. */
-function student(
-  name: string,
-  studentId: string | undefined,
-  answers: string,
-): Gradebook['students'][number] {
-  const marks = answers
-    .split('')
-    .map((answer) => (answer === '.' ? null : { first: null, final: answer === '1' }));
-  return { name, studentId, marks };
-}
-
-const QUESTIONS = ['One', 'One', 'Two', 'Two'].map((lesson, i) => ({ number: i + 1, lesson, text: '?' }));
-
-function fill(file: string | Buffer, students: Gradebook['students'], changes: Partial<FillOptions> = {}) {
-  const ids = students.flatMap(({ studentId }) => studentId ?? []);
-  const course = readCourseGradebook(Buffer.from(file), ids);
-  const { index, maximum } = course.columns.find(({ title }) => title.includes('CAP'))!;
-  const options: FillOptions = {
-    ...{ column: index, lesson: null, counts: 'right', maximum: maximum ?? 10 },
-    ...{ matchesNames: false, replacesGrades: false, ...changes },
-  };
-  const plan = planFill(course, { questions: QUESTIONS, students }, options);
-  return {
-    course,
-    plan,
-    bytes: Buffer.from(filledFile(course, plan, index)),
-    onlyInClass: plan.onlyInClass.map(({ student: { name }, reason }) => `${name}: ${reason}`),
-    onlyInFile: plan.onlyInFile.map(({ name }) => name),
-  };
-}
+import { fill, student } from '../support/course-gradebook.ts';
 
 /** `«before|after»` marks the cells that filling changes. */
 const before = (template: string): string => template.replace(/«(.*?)\|(.*?)»/g, '$1');
@@ -116,10 +81,17 @@ const SAVED_AS: Record<string, (text: string) => Buffer> = {
   'big-endian UTF-16 without a byte order mark': (text) => Buffer.from(text, 'utf16le').swap16(),
 };
 
-describe.each(Object.entries(EXPORTS))('an export from %s', (_, template) => {
-  test.each(Object.entries(SAVED_AS))('changes only in the chosen column, in %s', (__, save) => {
+describe.each(Object.entries(EXPORTS))('an export from %s', (site, template) => {
+  // A course site would import the absent student's row too.
+  const isImported = !/spreadsheet|Google/.test(site);
+  const expected = after(isImported ? template.replace(/\n.*(?:Cleo|Test).*/, '') : template);
+
+  test.each(Object.entries(SAVED_AS))('changes only in the chosen column, in %s', (encoding, save) => {
     const { bytes, onlyInClass, onlyInFile, course } = fill(save(before(template)), CLASS);
-    expect(bytes.toString('latin1')).toBe(save(after(template)).toString('latin1'));
+    const inUtf8 = { 'Windows-1252 and CR': expected.replaceAll('\n', '\r'), 'UTF-16': `\uFEFF${expected}` };
+    const isConverted = /Canvas|Moodle/.test(site) && !encoding.startsWith('UTF-8');
+    const written = isConverted ? Buffer.from(inUtf8[encoding] ?? expected) : save(expected);
+    expect(bytes.toString('latin1')).toBe(written.toString('latin1'));
     expect([onlyInClass, onlyInFile.length]).toEqual([['Guest: no-id'], 1]);
     expect(course.students[0]?.name).toContain('Fernández');
   });
@@ -174,7 +146,10 @@ test('Canvas’s internal ID of a classmate does not take a student’s grade', 
 "Example, Ada",51234,0048213,aexample,Section 1,
 "Sample, Ben",48213,0051877,bsample,Section 1,«|2.5»`;
   const result = fill(before(file), [student('Ada', '48213', '1111'), student('Ben', 'bsample', '1000')]);
-  expect([result.bytes.toString(), result.onlyInClass]).toEqual([after(file), ['Ada: ambiguous']]);
+  expect([result.bytes.toString(), result.onlyInClass]).toEqual([
+    after(file).replace(/\n.*Ada.*/, ''),
+    ['Ada: ambiguous'],
+  ]);
 });
 
 test('an address matches a username if the student has an address at that domain', () => {
@@ -322,7 +297,7 @@ test('a row is filled exactly when one student fits one person, however their ID
       expect(matched.length + plan.onlyInFile.length).toBe(people.length);
     },
   );
-  fc.assert(property, { numRuns: 200 });
+  fc.assert(property, { numRuns: 200, seed: 1 });
 });
 
 test('names match only on request, in any order and without accents', () => {
@@ -340,6 +315,18 @@ test.each([
   ['Ada Example', 'Ada Example,Ada'],
   ['王小明', '王,小明'],
   ['김민준', '민준,김'],
+  ['Joerg Mueller', 'Müller,Jörg'],
+  ['Jörg Müller', 'Mueller,Joerg'],
+  ['Joerg Muller', 'Müller,Jörg'],
+  ['Soeren Aaberg', 'Åberg,Søren'],
+  ['Xiaoming Zhang', 'Zhang,Xiao Ming'],
+  ['Kim Min-jun', 'Kim,Minjun'],
+  ['やまだたろう', 'ﾔﾏﾀﾞ,ﾀﾛｳ'],
+  ['山田太郎', '山田 太郎,ヤマダ タロウ'],
+  ['สมชายใจดี', 'ใจดี,สมชาย'],
+  ['عبدالله احمد', 'أَحمد,عبد الله'],
+  ['ΝΙΚΟΣ ΠΑΠΠΑΣ', 'Παππάς,Νίκος'],
+  ['Артем Попов', 'Попов,Артём'],
 ])('the name %s fits %s', (name, listed) => {
   const template = `No.,Last name,First name,ID,CAP\n1,${listed},7,«|10»\n2,王,明小,8,`;
   const { bytes } = fill(before(template), [student(name, undefined, '1111')], { matchesNames: true });

@@ -187,6 +187,22 @@ describe('the teacher’s table', () => {
     await screen.findByText('S21');
   });
 
+  test.each([
+    ['张 小明', '张小明', 1, 2],
+    ['Ben O’Neil', "ben o'neil", 1, 2],
+    ['Jörg Müller', 'Mueller, Joerg', 2, 2],
+    ['Hùng', 'Hưng', 2, 2],
+    ['张小明', '李小明', 2, 0],
+  ])('%s and %s have %i rows from one browser, and %i namesake notes from two', (one, other, rows, notes) => {
+    const from = (browser: string) =>
+      tabulate([
+        { ...zoe, name: one },
+        { ...zoe, name: other, browser },
+      ]).rows;
+    expect(from(zoe.browser)).toHaveLength(rows);
+    expect(from('other').flatMap((row) => row.notes)).toHaveLength(notes);
+  });
+
   test('keeps namesakes apart, and points out a copied file', () => {
     const { rows } = tabulate([zoe, { ...zoe, browser: 'other' }, { ...zoe, name: 'Al' }]);
     expect(rows.map(({ name, notes }) => `${name}: ${notes.join('; ')}`)).toEqual([

@@ -6,7 +6,6 @@
   import type { CourseGradebook } from './course-gradebook.ts';
   import { filledFile, planFill, type FillOptions, type FillPlan } from './fill.ts';
   import { countedQuestions } from './score.ts';
-  import type { GradeColumn } from './sites/layout.ts';
   import StudentList from './StudentList.svelte';
   import { fillWords as t } from './words.ts';
 
@@ -14,7 +13,9 @@
   type Props = { readonly course: CourseGradebook; readonly marks: Gradebook; readonly fileName: string };
   let { course, marks, fileName }: Props = $props();
 
-  let column = $state.raw<GradeColumn | null>(null);
+  // The choice outlasts a change of encoding, which reads the columns again.
+  let columnIndex = $state<number | null>(null);
+  const column = $derived(course.columns.find(({ index }) => index === columnIndex) ?? null);
   let lesson = $state<string | null>(null);
   const hasGraded = $derived(marks.questions.length > 0);
   let counts = $derived<FillOptions['counts']>(hasGraded ? 'right' : 'answered');
@@ -44,23 +45,37 @@
           replacesGrades,
         }),
   );
+  const savedName = $derived(fileName.replace(/(\.\w+)?$/, '-filled$1'));
+  const unconfirmed = $derived(plan?.filled.filter(({ isConfirmed }) => !isConfirmed) ?? []);
+
+  function filledRow({ student, names, points, existing }: FillPlan['filled'][number]): string[] {
+    const grade = existing.length === 0 ? points : t.replacing(points, existing);
+    return [student.name || student.ids.join(', '), t.joinedAs(names), grade];
+  }
 
   function save(): void {
     if (plan === null || column === null) return;
-    const name = fileName.replace(/(\.\w+)?$/, '-filled$1');
-    saveBlob(name, new Blob([filledFile(course, plan, column.index)], { type: 'application/octet-stream' }));
+    saveBlob(
+      savedName,
+      new Blob([filledFile(course, plan, column.index)], { type: 'application/octet-stream' }),
+    );
     savedPlan = plan;
   }
 </script>
 
 {#if course.hasRoundedIds}<p role="alert">{t.roundedIds}</p>{/if}
+{#if course.students.every(({ name }) => name === '')}
+  <p role="alert">{t.noNames}</p>
+{:else if course.unreadableNames > 0}
+  <p role="alert">{t.unreadableNames(course.unreadableNames)}</p>
+{/if}
 {#if course.advice !== undefined}<p>{fileName} {course.advice}.</p>{/if}
 <div class="fields">
   <label>
     {t.column}
-    <select bind:value={column} onchange={() => (typedMaximum = null)}>
+    <select bind:value={columnIndex} onchange={() => (typedMaximum = null)}>
       <option value={null} disabled>{t.chooseColumn}</option>
-      {#each course.columns as each (each.index)}<option value={each}>{each.title}</option>{/each}
+      {#each course.columns as each (each.index)}<option value={each.index}>{each.title}</option>{/each}
     </select>
   </label>
   {#if lessons.size > (hasOwnQuestions ? 0 : 1)}
@@ -98,6 +113,7 @@
     </label>
   {/if}
 </div>
+{#if column?.isActivity === true}<p role="alert">{t.activityColumn}</p>{/if}
 {#if isInvalid}
   <p role="alert">{t.badMaximum}</p>
 {:else if column?.maximum === null}
@@ -115,15 +131,8 @@
     {/if}
   </div>
   <div>
-    <StudentList
-      open
-      title={t.filled(plan.filled.length, maximum)}
-      rows={plan.filled.map(({ student, names, points, existing }) => [
-        student.name || student.ids.join(', '),
-        t.joinedAs(names),
-        existing.length === 0 ? points : t.replacing(points, existing),
-      ])}
-    />
+    <StudentList open title={t.filled(plan.filled.length, maximum)} rows={plan.filled.map(filledRow)} />
+    <StudentList open isWarning title={t.unconfirmed(unconfirmed.length)} rows={unconfirmed.map(filledRow)} />
     <StudentList
       title={t.kept(plan.kept.length)}
       rows={plan.kept.map(({ student, names, existing }) => [
@@ -147,10 +156,11 @@
       rows={plan.onlyInFile.map(({ name, ids }) => [name, ids.join(', ')])}
     />
   </div>
+  {#if course.site !== null}<p>{t.onlyFilledRows} {course.site === 'moodle' ? t.moodleImport : ''}</p>{/if}
 {/if}
 <div class="save">
   <Button tone="primary" disabled={plan === null || plan.filled.length === 0} onclick={save}>{t.save}</Button>
-  <span role="status">{plan !== null && plan === savedPlan ? t.saved : ''}</span>
+  <span role="status">{plan !== null && plan === savedPlan ? t.saved(savedName) : ''}</span>
 </div>
 
 <style>

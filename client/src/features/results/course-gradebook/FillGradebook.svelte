@@ -2,6 +2,7 @@
   import { FileTextError } from '../../../../../shared/base/file-text.ts';
   import type { Gradebook } from '../../../../../shared/wire/gradebook.ts';
   import { readCourseGradebook, type CourseGradebook } from './course-gradebook.ts';
+  import { CODE_PAGES, type CodePage } from './encoding.ts';
   import FillForm from './FillForm.svelte';
   import { fillWords as t } from './words.ts';
 
@@ -9,20 +10,18 @@
   let { marks }: { readonly marks: Gradebook } = $props();
 
   const FILE_MEBIBYTES_MAX = 5;
-  let opened = $state.raw<{ readonly course: CourseGradebook; readonly fileName: string } | null>(null);
+  type Opened = { readonly file: File; readonly course: CourseGradebook };
+  let opened = $state.raw<Opened | null>(null);
   let error = $state<string | null>(null);
 
-  async function open(file: File | undefined): Promise<void> {
+  async function open(file: File | undefined, codePage?: CodePage): Promise<void> {
     if (file === undefined) return;
-    opened = null;
+    if (codePage === undefined) opened = null;
     error = null;
     try {
       if (file.size > FILE_MEBIBYTES_MAX * 2 ** 20) throw new FileTextError(t.tooLarge(FILE_MEBIBYTES_MAX));
-      const ids = marks.students.flatMap(({ studentId }) => studentId ?? []);
-      opened = {
-        course: readCourseGradebook(new Uint8Array(await file.arrayBuffer()), ids),
-        fileName: file.name,
-      };
+      const bytes = new Uint8Array(await file.arrayBuffer());
+      opened = { file, course: readCourseGradebook(bytes, marks.students, codePage) };
     } catch (failure) {
       error = `${file.name} ${failure instanceof FileTextError ? failure.message : t.unreadable}.`;
     }
@@ -35,7 +34,24 @@
   <input type="file" onchange={(event) => void open(event.currentTarget.files?.[0])} />
 </label>
 {#if error !== null}<p role="alert">{error}</p>{/if}
-{#if opened !== null}<FillForm {...opened} {marks} />{/if}
+{#if opened !== null}
+  {@const { file, course } = opened}
+  {#if course.encodingGuess !== null}
+    {#if !course.encodingGuess.isClear}<p role="alert">{t.unclearEncoding}</p>{/if}
+    <label>
+      {t.encoding}
+      <select
+        value={course.file.encoding}
+        onchange={(event) => void open(file, event.currentTarget.value as CodePage)}
+      >
+        {#each course.encodingGuess.candidates as codePage (codePage)}
+          <option value={codePage}>{CODE_PAGES[codePage]} ({codePage})</option>
+        {/each}
+      </select>
+    </label>
+  {/if}
+  <FillForm {course} {marks} fileName={file.name} />
+{/if}
 
 <style>
   p,
@@ -48,6 +64,9 @@
     grid-template-columns: minmax(0, 1fr);
     gap: var(--space-1);
     font-weight: 600;
+  }
+  select {
+    font-weight: 400;
   }
   [role='alert'] {
     color: var(--fail);

@@ -4,13 +4,14 @@
     readonly title: string;
     readonly rows: readonly (readonly string[])[];
     readonly open?: boolean;
+    readonly isWarning?: boolean;
   };
-  let { title, rows, open = false }: Props = $props();
+  let { title, rows, open = false, isWarning = false }: Props = $props();
 </script>
 
 {#if rows.length > 0}
   <details {open}>
-    <summary>{title}</summary>
+    <summary class={{ 'text-fail': isWarning }}>{title}</summary>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (a keyboard must be able to scroll it) -->
     <div tabindex="0">
       <table aria-label={title}>

@@ -1,16 +1,19 @@
+import { PersonName, withoutNumber } from '../../../../../shared/classroom/person-name.ts';
+import { parseId } from '../../../../../shared/classroom/student-id.ts';
 import type { CourseStudent } from './course-gradebook.ts';
-import { isShortFor, nameKey, nameKeys, parseId, withoutNumber, wordsOf } from './keys.ts';
+
+type Index = ReadonlyMap<string, readonly CourseStudent[]>;
 
 /** Finds the students of a course by what somebody typed. */
 export class CourseIndex {
-  readonly #accounts: ReadonlyMap<string, CourseStudent[]>;
-  readonly #names: ReadonlyMap<string, CourseStudent[]>;
-  readonly #nameWords: ReadonlyMap<string, CourseStudent[]>;
+  readonly #accounts: Index;
+  readonly #names: Index;
+  readonly #initials: Index;
 
   constructor(students: readonly CourseStudent[]) {
     this.#accounts = indexBy(students, ({ ids }) => ids.map((id) => parseId(id).account));
-    this.#names = indexBy(students, ({ name }) => nameKeys(name));
-    this.#nameWords = indexBy(students, ({ name }) => wordsOf(name));
+    this.#names = indexBy(students, ({ parsedName }) => parsedName.keys);
+    this.#initials = indexBy(students, ({ parsedName }) => parsedName.initials);
   }
 
   /** Everybody whom the ID fits, in any column. An exact match does not outrank one without leading zeros. */
@@ -20,14 +23,14 @@ export class CourseIndex {
     return domain === null ? students : students.filter((student) => hasAddress(student, account, domain));
   }
 
-  byName(name: string): readonly CourseStudent[] {
-    return this.#names.get(nameKey(name)) ?? this.#names.get(nameKey(withoutNumber(name))) ?? [];
+  byName(name: PersonName): readonly CourseStudent[] {
+    const found = lookUp(this.#names, name.keys);
+    return found.length > 0 ? found : lookUp(this.#names, new PersonName(withoutNumber(name.text)).keys);
   }
 
-  /** Everybody whom the name could be short for, and who shares a whole word with it. */
-  byShortName(name: string): readonly CourseStudent[] {
-    const candidates = new Set(wordsOf(name).flatMap((word) => this.#nameWords.get(word) ?? []));
-    return [...candidates].filter((student) => isShortFor(name, student.name));
+  /** Everybody whose name could have something in common with this one. */
+  byInitials(name: PersonName): readonly CourseStudent[] {
+    return lookUp(this.#initials, name.initials);
   }
 }
 
@@ -44,7 +47,7 @@ function hasAddress({ ids }: CourseStudent, account: string, domain: string): bo
 function indexBy(
   students: readonly CourseStudent[],
   keysOf: (student: CourseStudent) => readonly string[],
-): Map<string, CourseStudent[]> {
+): Index {
   const index = new Map<string, CourseStudent[]>();
   for (const student of students) {
     for (const key of new Set(keysOf(student))) {
@@ -55,4 +58,8 @@ function indexBy(
     }
   }
   return index;
+}
+
+function lookUp(index: Index, keys: readonly string[]): CourseStudent[] {
+  return [...new Set(keys.flatMap((key) => index.get(key) ?? []))];
 }

@@ -1,4 +1,5 @@
 import { FileTextError } from '../../../../../shared/base/file-text.ts';
+import type { Encoding } from './encoding.ts';
 
 /** A cell's text, and its place in `DelimitedFile.raw`, quotes included. */
 export type Cell = { readonly text: string; readonly start: number; readonly end: number };
@@ -16,8 +17,6 @@ export type DelimitedFile = {
 
 export type CellChange = { readonly row: Row; readonly column: number; readonly text: string };
 
-type Encoding = 'utf-8' | 'windows-1252' | 'utf-16le' | 'utf-16be';
-
 /** These also occur unquoted in times and titles. */
 const RARE_DELIMITERS = [':', '|'];
 const DELIMITERS = ['\t', ';', ',', ...RARE_DELIMITERS];
@@ -26,15 +25,22 @@ const QUOTED = /^"[^"]*(?:""[^"]*)*"$/;
 const PREAMBLE = /^(?:\uFEFF|\xEF\xBB\xBF)*(?:"?sep=.[^\r\n]*)?/i;
 /** The signatures of .xlsx and .ods, of .xls, and of XML, HTML and JSON. */
 const OTHER_FORMAT = /^(?:PK\p{Cc}|\xD0\xCF|(?:\xEF\xBB\xBF)?\s*[<{[])/u;
+/** In these encodings, the second byte of a character can be that of a vertical bar. */
+const TWO_BYTES: Partial<Record<Encoding, RegExp>> = {
+  shift_jis: /[\x81-\x9F\xE0-\xFC][@-\xFE]/g,
+  gb18030: /[\x81-\xFE][@-\xFE]/g,
+  big5: /[\x81-\xFE][@-\xFE]/g,
+};
 
 /** Throws FileTextError. */
-export function readDelimitedFile(bytes: Uint8Array): DelimitedFile {
-  const encoding = encodingOf(bytes);
+export function readDelimitedFile(bytes: Uint8Array, encoding: Encoding): DelimitedFile {
   const raw = rawOf(bytes, encoding);
   if (OTHER_FORMAT.test(raw))
     throw new FileTextError('is not a CSV file: export the gradebook as CSV or plain text');
+  const twoBytes = TWO_BYTES[encoding];
+  const masked = twoBytes === undefined ? raw : raw.replace(twoBytes, '__');
   const [best] = DELIMITERS.map((delimiter) => {
-    const rows = splitRows(raw, delimiter);
+    const rows = splitRows(masked, delimiter);
     const isPlausible = !RARE_DELIMITERS.includes(delimiter) || hasHeader(rows);
     return { delimiter, rows, fit: isPlausible ? tableFit(rows) : 0 };
   }).sort((a, b) => b.fit - a.fit);
@@ -51,15 +57,18 @@ export function readDelimitedFile(bytes: Uint8Array): DelimitedFile {
   const decode = (text: string): string =>
     /[^ -~]/.test(text) ? decoder.decode(bytesOf(text, encoding)) : text;
   const rows = best.rows
-    .map((row) => row.map((cell) => ({ ...cell, text: decode(unquote(cell.text)).trim() })))
+    .map((row) =>
+      row.map(({ start, end }) => ({ start, end, text: unquote(decode(raw.slice(start, end))).trim() })),
+    )
     .filter((row) => row.some(({ text }) => text !== ''));
   return { raw, encoding, delimiter: best.delimiter, rows };
 }
 
-/** The file with some cells replaced by ASCII text without quotation marks. Every other byte stays as it is. */
+/** The file without the `omitted` rows, and with some cells replaced by ASCII text. Every other byte stays as it is. */
 export function writeCells(
   { raw, encoding, delimiter }: DelimitedFile,
   changes: readonly CellChange[],
+  omitted: readonly Row[],
 ): Uint8Array<ArrayBuffer> {
   const edits = changes.map(({ row, column, text }) => {
     const rowEnd = row.at(-1)?.end ?? 0;
@@ -69,25 +78,19 @@ export function writeCells(
     const isQuoted = raw.slice(start, end).startsWith('"') || text.includes(delimiter);
     return { start, end, text: padding + (isQuoted ? `"${text}"` : text) };
   });
+  for (const row of omitted) {
+    const start = row[0]?.start ?? 0;
+    // Taking the line break before a row leaves the end of the file as it was.
+    const lineBreak = raw.startsWith('\r\n', start - 2) ? 2 : 1;
+    edits.push({ start: start - lineBreak, end: row.at(-1)?.end ?? start, text: '' });
+  }
   let written = '';
   let position = 0;
-  for (const { start, end, text } of edits.sort((a, b) => a.start - b.start)) {
+  for (const { start, end, text } of edits.sort((a, b) => a.start - b.start || a.end - b.end)) {
     written += raw.slice(position, start) + text;
     position = end;
   }
   return bytesOf(written + raw.slice(position), encoding);
-}
-
-function encodingOf(bytes: Uint8Array): Encoding {
-  const [first, second] = bytes;
-  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
-  if ((first === 0xfe && second === 0xff) || first === 0) return 'utf-16be';
-  try {
-    new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-    return 'utf-8';
-  } catch {
-    return 'windows-1252';
-  }
 }
 
 function rawOf(bytes: Uint8Array, encoding: Encoding): string {

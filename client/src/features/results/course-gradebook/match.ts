@@ -1,7 +1,8 @@
+import { PersonName } from '../../../../../shared/classroom/person-name.ts';
+import { idKey } from '../../../../../shared/classroom/student-id.ts';
 import type { Gradebook } from '../../../../../shared/wire/gradebook.ts';
 import type { CourseStudent } from './course-gradebook.ts';
 import { CourseIndex } from './course-index.ts';
-import { idKey, isShortFor } from './keys.ts';
 import { scoreOf, type Scoring } from './score.ts';
 
 /** One time that somebody joined. A student who came back on another device has several. */
@@ -23,9 +24,13 @@ export type UnmatchedReason =
 
 export type Matching = {
   readonly matches: ReadonlyMap<CourseStudent, readonly ClassEntry[]>;
+  /** Matched by ID alone: the name that they typed would not reveal a mistyped one. */
+  readonly unconfirmed: ReadonlySet<CourseStudent>;
   /** Entries that must be judged together are next to each other. */
   readonly unmatched: ReadonlyMap<ClassEntry, UnmatchedReason>;
 };
+
+type Claim = { readonly entry: ClassEntry; readonly name: PersonName };
 
 /** Matches a student only if their entries fit nobody else and are all one person's. Every other entry gets a reason. */
 export function matchStudents(
@@ -34,41 +39,67 @@ export function matchStudents(
   options: Scoring & { readonly matchesNames: boolean },
 ): Matching {
   const index = new CourseIndex(students);
-  const claims = new Map<CourseStudent, ClassEntry[]>();
-  const strays = new Map<ClassEntry, UnmatchedReason>();
+  const claims = new Map<CourseStudent, Claim[]>();
+  const strays: (Claim & { readonly reason: UnmatchedReason })[] = [];
   for (const entry of marks.students) {
-    const found = identify(entry, index, options.matchesNames);
-    if (typeof found === 'string') strays.set(entry, found);
-    else claims.set(found, [...(claims.get(found) ?? []), entry]);
+    const claim = { entry, name: new PersonName(entry.name) };
+    const found = identify(claim, index, options.matchesNames);
+    if (typeof found === 'string') strays.push({ ...claim, reason: found });
+    else claims.set(found, [...(claims.get(found) ?? []), claim]);
   }
 
-  // Most students type only a first name. One that fits an absent classmate, and not the ID's owner, suggests a typo.
-  const namesAbsentee = ({ name }: ClassEntry, owner: CourseStudent): boolean =>
-    !areSimilar(name, owner.name) && index.byShortName(name).some((other) => !claims.has(other));
+  // A claim under another name does not show that a student came: two students may have swapped their IDs.
+  const isPresent = (student: CourseStudent): boolean =>
+    claims.get(student)?.some(({ name }) => name.isSimilarTo(student.parsedName)) === true;
+  // Most students type only a first name. One that fits an absent classmate better than the ID's owner suggests a typo.
+  const namesAbsentee = ({ name }: Claim, owner: CourseStudent): boolean => {
+    const shared = name.countSharedParts(owner.parsedName);
+    const isUnlike = shared === 0 && !name.isSimilarTo(owner.parsedName);
+    const fitsBetter = ({ parsedName }: CourseStudent): boolean =>
+      name.countSharedParts(parsedName) > shared || (isUnlike && name.isShortFor(parsedName));
+    return index.byInitials(name).some((other) => other !== owner && fitsBetter(other) && !isPresent(other));
+  };
+  const confirms = (claim: Claim, owner: CourseStudent): boolean => {
+    const namesakes = index.byName(claim.name);
+    if (namesakes.length > 0) return namesakes.includes(owner);
+    const isInitials = claim.name.parts.size === 0;
+    return !isInitials && claim.name.isSimilarTo(owner.parsedName) && !namesAbsentee(claim, owner);
+  };
 
   const matches = new Map<CourseStudent, ClassEntry[]>();
-  const doubts = new Map<ClassEntry, UnmatchedReason>();
-  for (const [student, entries] of claims) {
+  const unconfirmed = new Set<CourseStudent>();
+  const unmatched = new Map<ClassEntry, UnmatchedReason>();
+  const list = (listed: readonly Claim[], reason: UnmatchedReason): void => {
+    for (const { entry } of listed) unmatched.set(entry, reason);
+  };
+  for (const [student, own] of claims) {
+    const entries = own.map(({ entry }) => entry);
+    const names = [student.parsedName, ...own.map(({ name }) => name)];
     const { share, hasConflict } = scoreOf(marks, entries, options);
-    const otherDevices = [...strays.keys()].filter((stray) => {
-      if (![student, ...entries].some(({ name }) => areSimilar(name, stray.name))) return false;
-      const together = scoreOf(marks, [...entries, stray], options);
+    const otherDevices = strays.filter((stray) => {
+      if (!names.some((name) => name.isSimilarTo(stray.name))) return false;
+      const together = scoreOf(marks, [...entries, stray.entry], options);
       return !together.hasConflict && together.share > share;
     });
-    if (!isOnePerson(entries, student, index)) for (const entry of entries) doubts.set(entry, 'contested');
-    else if (entries.every((entry) => namesAbsentee(entry, student)))
-      for (const entry of entries) doubts.set(entry, 'other-name');
-    else if (hasConflict) for (const entry of entries) doubts.set(entry, 'conflict');
-    else if (otherDevices.length > 0)
-      for (const entry of [...entries, ...otherDevices]) doubts.set(entry, 'split');
-    else matches.set(student, entries);
+    if (!isOnePerson(own, student, index)) list(own, 'contested');
+    else if (
+      own.every((claim) => !claim.name.isShortFor(student.parsedName) && namesAbsentee(claim, student))
+    )
+      list(own, 'other-name');
+    else if (hasConflict) list(own, 'conflict');
+    else if (otherDevices.length > 0) list([...own, ...otherDevices], 'split');
+    else {
+      matches.set(student, entries);
+      if (!own.some((claim) => confirms(claim, student))) unconfirmed.add(student);
+    }
   }
   // A stray keeps its own reason, but takes its place beside the entries that it may belong to.
-  return { matches, unmatched: new Map([...doubts, ...strays]) };
+  for (const { entry, reason } of strays) unmatched.set(entry, reason);
+  return { matches, unconfirmed, unmatched };
 }
 
 function identify(
-  { name, studentId }: ClassEntry,
+  { entry: { studentId }, name }: Claim,
   index: CourseIndex,
   matchesNames: boolean,
 ): CourseStudent | UnmatchedReason {
@@ -78,22 +109,20 @@ function identify(
   if (student === undefined) return studentId === undefined ? 'no-id' : 'not-found';
   if (others.length > 0) return 'ambiguous';
   // "Ana López" may as well be Ana López García.
-  if (byId.length === 0 && index.byShortName(name).some((other) => other !== student)) return 'ambiguous';
-  // A mistyped number is often a classmate's.
-  const isOtherName = byName.length > 0 && !byName.includes(student) && !isShortFor(name, student.name);
-  return isOtherName ? 'other-name' : student;
+  const isAlsoMeant = (other: CourseStudent): boolean =>
+    other !== student && name.countSharedParts(other.parsedName) > 0 && name.isShortFor(other.parsedName);
+  if (byId.length === 0 && index.byInitials(name).some(isAlsoMeant)) return 'ambiguous';
+  // A mistyped number is often a classmate's. 王明 is a whole name, and not short for 王明华.
+  const couldBeShort = name.isShortFor(student.parsedName) && !/[\p{sc=Han}\p{sc=Hangul}]/u.test(name.text);
+  return byName.length > 0 && !byName.includes(student) && !couldBeShort ? 'other-name' : student;
 }
 
-function isOnePerson(entries: readonly ClassEntry[], student: CourseStudent, index: CourseIndex): boolean {
-  const ids = entries.flatMap(({ studentId }) => studentId ?? []);
+function isOnePerson(claims: readonly Claim[], student: CourseStudent, index: CourseIndex): boolean {
+  const ids = claims.flatMap(({ entry }) => entry.studentId ?? []);
   // An ID that is not in the file may belong to a namesake.
   if (new Set(ids.map(idKey)).size > 1 && ids.some((id) => index.byId(id).length === 0)) return false;
   return (
-    entries.every(({ name }) => isShortFor(name, student.name)) ||
-    entries.every((one) => entries.every((other) => areSimilar(one.name, other.name)))
+    claims.every(({ name }) => name.isShortFor(student.parsedName)) ||
+    claims.every((one) => claims.every((other) => one.name.isSimilarTo(other.name)))
   );
-}
-
-function areSimilar(one: string, other: string): boolean {
-  return isShortFor(one, other) || isShortFor(other, one);
 }

@@ -1,3 +1,4 @@
+import { asciiDigits } from '../../../../../shared/base/digits.ts';
 import type { Row } from './delimited-file.ts';
 
 export type Column = {
@@ -19,14 +20,15 @@ export function tableOf(fileRows: readonly Row[]): Table {
     .filter((row) => row.some(({ text }, index) => text !== textAt(header, index)));
   const columns = header.map(({ text }, index) => ({
     index,
-    title: text
+    title: asciiDigits(text)
       .normalize('NFKC')
       .replace(/\p{Cf}/gu, '')
       .replace(/\s+/g, ' '),
     values: [] as string[],
   }));
   for (const row of rows)
-    for (const [index, { text }] of row.entries()) if (!isBlank(text)) columns[index]?.values.push(text);
+    for (const [index, { text }] of row.entries())
+      if (!isBlank(text)) columns[index]?.values.push(asciiDigits(text));
   return { columns, rows };
 }
 
@@ -46,7 +48,7 @@ export function mostlyHolds({ values }: Column, pattern: RegExp): boolean {
 
 /** A maximum as a file states it. Null if it is not positive, or could mean two numbers, as `10.000` does. */
 export function parseMaximum(text: string): number | null {
-  const compact = text.replace(/[\s'’]/g, '');
+  const compact = asciiDigits(text).replace(/[\s'’]/g, '');
   if (/^\d{1,3}[.,]\d{3}$/.test(compact)) return null;
   const points = Number(compact.replace(/[.,](?=\d{3}[.,])/g, '').replace(',', '.'));
   return points > 0 && Number.isFinite(points) ? points : null;

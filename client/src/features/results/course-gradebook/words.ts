@@ -9,6 +9,15 @@ export const fillWords = {
   file: 'Exported gradebook',
   tooLarge: (mebibytes: number): string => `is larger than ${mebibytes} MiB: export fewer columns`,
   unreadable: 'cannot be read: choose it again',
+  encoding: 'Text encoding',
+  unclearEncoding:
+    'This file is not in UTF-8, and its encoding is a guess. If the names in the preview look wrong, choose another encoding, or save the file as “CSV UTF-8”.',
+  noNames:
+    'Couldn’t find any names in this file, so IDs cannot be checked: a student who mistyped theirs would give a classmate the grade. Export the gradebook with names.',
+  unreadableNames: (count: number): string =>
+    `${counted(count, { one: 'name is', other: 'names are' })} missing or garbled in this file, so a mistyped ID could give a classmate the grade. Export the gradebook again, and choose it without opening it.`,
+  activityColumn:
+    'This looks like the column of a Moodle activity. Importing overrides its grades, so the activity can no longer change them for these students. Use a manual grade item, or an assignment’s grading worksheet.',
   column: 'Column to fill',
   chooseColumn: 'Choose a column',
   lesson: 'Questions from',
@@ -31,6 +40,8 @@ export const fillWords = {
   roundedIds:
     'A spreadsheet has rounded some IDs in this file, such as 1.23457E+11. Export the gradebook again and choose it without opening it.',
   filled: (count: number, maximum: number): string => `${students(count)} will get a grade out of ${maximum}`,
+  unconfirmed: (count: number): string =>
+    `Check ${count === 1 ? 'this grade' : `these ${count} grades`} before you save: the ID fits, but the name does not`,
   kept: (count: number): string => `${students(count)} will keep their existing entry`,
   onlyInClass: (count: number): string => `In the class, but not matched: ${students(count)}`,
   onlyInFile: (count: number): string => `In the file, but not matched: ${students(count)}`,
@@ -48,5 +59,9 @@ export const fillWords = {
     conflict: 'joined more than once, with different answers',
   } satisfies Record<UnmatchedReason, string>,
   save: 'Save the filled file',
-  saved: 'Saved. Import this file into your course site.',
+  onlyFilledRows:
+    'The file will have only the rows that get a grade, so importing it leaves the others alone.',
+  saved: (fileName: string): string =>
+    `Check your downloads for ${fileName}, and import it into your course site.`,
+  moodleImport: 'In Moodle, map Email address to Email address, and the filled column to its grade item.',
 } as const;

@@ -12,6 +12,7 @@ export function blackboardLayout({ columns }: Table): Layout | null {
   if (results.length === 0) return null;
   const items = results.map(readItem).filter(({ isCalculated }) => !isCalculated);
   return {
+    site: 'blackboard',
     results,
     grades: items.filter(({ takesPoints }) => takesPoints).map(({ grade }) => grade),
     advice: items.some(({ takesPoints }) => !takesPoints)

@@ -30,6 +30,7 @@ export function brightspaceLayout({ columns }: Table): Layout | null {
     .filter((column) => POINTS.test(nameOf(column)) || !OTHER_VALUE.test(nameOf(column)))
     .map((column) => gradeColumn(column, parseMaximum(MAXIMUM.exec(column.title)?.[1] ?? '')));
   return {
+    site: 'brightspace',
     results,
     grades,
     advice:

@@ -24,5 +24,5 @@ export function canvasLayout({ columns, rows }: Table): Layout | null {
   const grades = results
     .filter(({ index }) => !textAt(pointsRow, index).startsWith('('))
     .map((column) => gradeColumn(column, parseMaximum(textAt(pointsRow, column.index))));
-  return { results, grades, headerRows: [pointsRow] };
+  return { site: 'canvas', results, grades, headerRows: [pointsRow] };
 }

@@ -1,11 +1,21 @@
 import type { Row } from '../delimited-file.ts';
 import type { Column } from '../table.ts';
 
-/** A column that takes points. `maximum`: null unless the file states it. */
-export type GradeColumn = { readonly index: number; readonly title: string; readonly maximum: number | null };
+export type Site = 'canvas' | 'moodle' | 'moodle-worksheet' | 'blackboard' | 'brightspace';
+
+/** A column that takes points. */
+export type GradeColumn = {
+  readonly index: number;
+  readonly title: string;
+  /** Null unless the file states it. */
+  readonly maximum: number | null;
+  /** It seems to belong to a Moodle activity, whose own grades an import overrides for good. */
+  readonly isActivity?: boolean;
+};
 
 /** What the columns of one course site's export mean. */
 export type Layout = {
+  readonly site?: Site;
   /** Every column about grades, totals and feedback included. None of them identifies a student. */
   readonly results: readonly Column[];
   readonly grades: readonly GradeColumn[];

@@ -24,6 +24,7 @@ export function moodleWorksheetLayout({ columns }: Table): Layout | null {
   if (maximum === undefined || grade === undefined) return null;
   const [stated = null, ...others] = new Set(maximum.values.map(parseMaximum));
   return {
+    site: 'moodle-worksheet',
     results: [grade, maximum],
     grades: [gradeColumn(grade, others.length === 0 ? stated : null)],
     decimalMark: '.',

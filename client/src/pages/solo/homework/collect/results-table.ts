@@ -1,3 +1,5 @@
+import { asciiDigits } from '../../../../../../shared/base/digits.ts';
+import { PersonName } from '../../../../../../shared/classroom/person-name.ts';
 import { toCsv } from '../../../../features/analysis/csv.ts';
 import { questionsOf, scoreOf, type LessonResult, type ResultFile } from '../result-file.ts';
 import { homeworkWords } from '../words.ts';
@@ -111,8 +113,14 @@ export function resultsCsv({ columns, rows }: ResultsTable): string {
   return toCsv([[t.name, t.finished, t.right, t.graded, t.savedAt, t.notes, ...questions], ...lines]);
 }
 
+/** A name without what depends on the keyboard. Accents stay: Hùng and Hưng may share a computer. */
 export function plainName(name: string): string {
-  return name.normalize('NFKC').toLowerCase().replace(/\s+/g, ' ');
+  return asciiDigits(name.normalize('NFKC'))
+    .toLowerCase()
+    .replace(/\p{Cf}/gu, '')
+    .replace(/[’‘ʼ]/g, "'")
+    .replace(/\s+/g, ' ')
+    .replace(/(?<=[\p{sc=Han}\p{sc=Hangul}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Thai}]) /gu, '');
 }
 
 export function studentKey({ name, browser }: ResultFile): string {
@@ -186,15 +194,19 @@ function addMarks(lesson: Lesson, result: LessonResult, marks: Map<Column, Mark>
   }
 }
 
-/** Points out students who have the same name or the same browser. */
+/** Points out students who have the same name, in any spelling or word order, or the same browser. */
 function neighbourNotes(students: readonly Student[]): (student: Student) => string[] {
+  const nameKeys = ({ latest: { name } }: Student) =>
+    new Set([plainName(name), ...new PersonName(name).keys]);
   const [byName, byBrowser] = [new Map<string, Student[]>(), new Map<string, Student[]>()];
   for (const student of students) {
-    entry(byName, plainName(student.latest.name), () => []).push(student);
+    for (const key of nameKeys(student)) entry(byName, key, () => []).push(student);
     entry(byBrowser, student.latest.browser, () => []).push(student);
   }
   return (student) => {
-    const namesakes = byName.get(plainName(student.latest.name)) ?? [];
+    const hasNamesake = [...nameKeys(student)].some((key) =>
+      byName.get(key)?.some(({ latest }) => latest.browser !== student.latest.browser),
+    );
     const sharing = byBrowser.get(student.latest.browser) ?? [];
     const shown = sharing
       .slice(0, NAMES_SHOWN + 1)
@@ -202,7 +214,7 @@ function neighbourNotes(students: readonly Student[]): (student: Student) => str
       .slice(0, NAMES_SHOWN);
     const names = shown.map(({ latest }) => latest.name);
     return [
-      ...(namesakes.length > 1 ? [t.namesake] : []),
+      ...(hasNamesake ? [t.namesake] : []),
       ...(names.length > 0 ? [t.sameBrowser(names, sharing.length - 1 - names.length)] : []),
     ];
   };

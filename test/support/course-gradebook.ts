@@ -1,0 +1,70 @@
+import { readCourseGradebook } from '../../client/src/features/results/course-gradebook/course-gradebook.ts';
+import {
+  filledFile,
+  planFill,
+  type FillOptions,
+} from '../../client/src/features/results/course-gradebook/fill.ts';
+import type { Gradebook } from '../../shared/wire/gradebook.ts';
+
+/** `answers` has a character for each of four questions: 1 for right, 0 for wrong, and a dot for none. */
+export function student(
+  name: string,
+  studentId: string | undefined,
+  answers: string,
+): Gradebook['students'][number] {
+  const marks = answers
+    .split('')
+    .map((answer) => (answer === '.' ? null : { first: null, final: answer === '1' }));
+  return { name, studentId, marks };
+}
+
+const QUESTIONS = ['One', 'One', 'Two', 'Two'].map((lesson, i) => ({ number: i + 1, lesson, text: '?' }));
+
+export function fill(
+  file: string | Buffer,
+  students: Gradebook['students'],
+  changes: Partial<FillOptions> = {},
+) {
+  const course = readCourseGradebook(Buffer.from(file), students);
+  const { index, maximum } = course.columns.find(({ title }) => title.includes('CAP'))!;
+  const options: FillOptions = {
+    ...{ column: index, lesson: null, counts: 'right', maximum: maximum ?? 10 },
+    ...{ matchesNames: false, replacesGrades: false, ...changes },
+  };
+  const plan = planFill(course, { questions: QUESTIONS, students }, options);
+  return {
+    course,
+    plan,
+    bytes: Buffer.from(filledFile(course, plan, index)),
+    onlyInClass: plan.onlyInClass.map(({ student: { name }, reason }) => `${name}: ${reason}`),
+    onlyInFile: plan.onlyInFile.map(({ name }) => name),
+  };
+}
+
+const encoders = new Map<string, Map<string, number[]>>();
+
+/** Saves text as a spreadsheet would. The platform has only decoders for the older code pages, so this inverts one. */
+export function encode(text: string, encoding: string): Buffer {
+  if (encoding === 'utf-8' || encoding === 'utf-16le') return Buffer.from(text, encoding);
+  const encoder = encoders.get(encoding) ?? invert(new TextDecoder(encoding));
+  encoders.set(encoding, encoder);
+  return Buffer.from(
+    Array.from(text).flatMap((letter) => {
+      const bytes = letter < '\x80' ? [letter.charCodeAt(0)] : encoder.get(letter);
+      if (bytes === undefined) throw new Error(`${encoding} has no ${letter}`);
+      return bytes;
+    }),
+  );
+}
+
+function invert(decoder: TextDecoder): Map<string, number[]> {
+  const encoder = new Map<string, number[]>();
+  for (let first = 0x80; first <= 0xff; first++) {
+    const single = decoder.decode(Uint8Array.of(first));
+    encoder.set(single, [first]);
+    if (single !== '\uFFFD') continue;
+    for (let second = 0x40; second < 0xff; second++)
+      encoder.set(decoder.decode(Uint8Array.of(first, second)), [first, second]);
+  }
+  return encoder;
+}

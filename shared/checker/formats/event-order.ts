@@ -124,7 +124,7 @@ function millisecondsOf(
   let returned = -Infinity;
   let previous: bigint | null = null;
   for (const { event, time } of events) {
-    const given = time ?? previous ?? first;
+    const given: bigint | null = time ?? previous ?? first;
     const own = given === null ? event.at * 1e9 : Number((given - start) / UNITS_PER_NANOSECOND);
     nanoseconds = Math.max(nanoseconds, own);
     const mustAdvance = concurrent.has(given) ? given !== previous : event.type === 'invoke';

@@ -36,8 +36,10 @@ function plainId(id: string): string {
   );
 }
 
-/** A number without what a spreadsheet drops or adds: leading zeros, separators and `.0`. Empty for other text. */
+/** A number without what a spreadsheet drops or adds: leading zeros, separators, `.0` or an exponent. Empty for other text. */
 function numericKey(key: string): string {
+  const [, first = '', rest = '', exponent] = /^(\d)[.,](\d+)e\+?(\d+)$/.exec(key) ?? [];
+  if (rest.length === Number(exponent)) return first + rest;
   const digits = key.replace(/[.,]00?$/, '').replace(/-|[.,'’٬](?=\d{3}(?!\d))/g, '');
   return /^\d+$/.test(digits) ? digits.replace(/^0+/, '') : '';
 }

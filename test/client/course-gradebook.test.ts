@@ -183,7 +183,7 @@ test('a nickname, or a second device that adds no answer, does not cost a studen
   expectFilled('Ben Sample,2,,«|2»', [student('Ben', '2', '11..'), student('Ben 2', undefined, '1...')]);
 });
 
-test.each(['"=""0048213"""', "'0048213", '48213.0', '"48,213"'])(
+test.each(['"=""0048213"""', "'0048213", '48213.0', '4.8213E+04', '"48,213"'])(
   'a spreadsheet’s %s is the ID 48213',
   (id) => {
     expectFilled(`Ada,${id},,«|4»`, [student('Ada', '48213', '1111')]);

@@ -102,7 +102,7 @@ export function readCourseGradebook(
     students,
     decimalMark: decimalMark ?? ',',
     isDecimalMarkAssumed: decimalMark === null,
-    hasRoundedIds: students.some(({ ids }) => ids.some((id) => /^\d[.,]\d+E\+\d+$/i.test(id))),
+    hasRoundedIds: students.some(({ ids }) => ids.some((id) => /^\d[.,]\d+e\+\d+$/.test(idKey(id)))),
     unreadableNames: students.filter(({ name }) => name === '' || isGarbled(name)).length,
   };
 }

@@ -11,6 +11,7 @@ import { SCENARIOS as SCENARIOS_0_4_0 } from './writer/scenarios-0.4.0.ts';
 import { SCENARIOS as SCENARIOS_0_5_0 } from './writer/scenarios-0.5.0.ts';
 import { SCENARIOS as SCENARIOS_0_6_0 } from './writer/scenarios-0.6.0.ts';
 import { writeSlideLinks } from './writer/slide-links.ts';
+import { writeStudentBrowser } from './writer/student-browser.ts';
 
 /*
  * node scripts/run.mjs test/upgrade/write-fixtures.ts CHECKOUT FOLDER
@@ -34,11 +35,13 @@ const WRITERS: Record<string, (release: Release) => Promise<unknown>> = {
     await writeClasses(release, SCENARIOS_0_5_0);
     await writeBackupAndExport(release, SCENARIOS_0_5_0['canvas-merge']);
     await writeSlideLinks(release);
+    await writeStudentBrowser(release);
   },
   '0.6.0': async (release) => {
     await writeClasses(release, SCENARIOS_0_6_0);
     await writeBackupAndExport(release, SCENARIOS_0_6_0['rule-vote']);
     await writeSlideLinks(release);
+    await writeStudentBrowser(release);
   },
 };
 

@@ -8,6 +8,7 @@ const CALLERS: Readonly<Record<Access, string>> = {
   password: 'A signed-in instructor',
   member: 'Anyone, or only [members](#authorisation) if the server has a password',
   student: "The class's students",
+  'story-link': "Whoever has the link to a student's story",
   instructor: "The class's instructor",
   'local-instructor': "The class's instructor, connected directly from the server's own computer",
 };
@@ -28,6 +29,7 @@ There are no accounts. A caller proves who they are with \`Authorization: Bearer
 |---|---|
 | Anyone | None, apart from the room code if the path has one. |
 | Student | The token from the socket's \`join\` reply. |
+| Reader of one student's story | The key from [\`POST /api/classrooms/:code/story-link\`](#post-apiclassroomscodestory-link). No other route or socket accepts it. |
 | The class's instructor | The secret that is returned when the classroom is opened. It is the part after \`#\` in the private console link. |
 | Signed-in instructor | A token from [\`POST /api/sign-in\`](#post-apisign-in), or \`INSTRUCTOR_PASSWORD\` itself if it is ASCII. |
 

@@ -66,6 +66,15 @@ export async function authorize(
       const isValid = role !== null || signIn.isValidToken(credential ?? '');
       throw isValid ? new ApiError(403, 'not-allowed', message) : await wrongProof(context, request, message);
     }
+    case 'story-link': {
+      const stored = await classById(registry, request.param);
+      if ((stored?.roster.findStoryKey(request.bearer ?? '') ?? null) !== null) return;
+      throw await wrongProof(
+        context,
+        request,
+        'This link is incomplete, or its student or class was deleted.',
+      );
+    }
     default:
       return unreachable(route.access);
   }

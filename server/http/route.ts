@@ -45,9 +45,17 @@ export interface RouteRequest extends Pick<ApiRequest, 'address' | 'source' | 's
  * - `instructor`: only the holder of the class's secret.
  * - `local-instructor`: the same, and only from the server's own computer.
  * - `student`: only the holder of one of its seat tokens.
+ * - `story-link`: only the holder of the link to one student's story.
  */
 export type Access =
-  'anyone' | 'signed-in' | 'password' | 'member' | 'instructor' | 'local-instructor' | 'student';
+  | 'anyone'
+  | 'signed-in'
+  | 'password'
+  | 'member'
+  | 'instructor'
+  | 'local-instructor'
+  | 'student'
+  | 'story-link';
 
 export interface Route<Context> {
   readonly method: 'GET' | 'POST' | 'PATCH' | 'DELETE';

@@ -146,7 +146,8 @@ export class Retention {
 
 function withoutNames(list: ClassroomState): ClassroomState {
   const students = [...list.students].map(
-    ([person, student]) => [person, { ...student, name: '', studentId: undefined }] as const,
+    ([person, student]) =>
+      [person, { ...student, name: '', studentId: undefined, storyKey: undefined }] as const,
   );
   return { ...list, students: new Map(students), former: new Map() };
 }

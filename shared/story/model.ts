@@ -125,7 +125,7 @@ export type ComparisonChapter = ChapterBase & {
   readonly choices: readonly SystemChoice[];
 };
 
-/** One student's part in a story. Only their seat token gets it. */
+/** One student's part in a story. Only their seat token or their link gets it. */
 export type OwnStory = {
   /** The class's ID. */
   readonly id: string;
@@ -134,6 +134,8 @@ export type OwnStory = {
   readonly painter: string;
   /** With their answers and marks. */
   readonly questions: readonly PastQuestion[];
+  /** How many questions had been asked when they last joined. They may have answered those before they left. */
+  readonly questionsBefore: number;
   /** One for each chapter in which they had a seat. */
   readonly parts: readonly OwnPart[];
   /** Some parts wait for a replay. */

@@ -25,6 +25,14 @@ export const ClassSummary = v.object({
 });
 export type ClassSummary = v.InferOutput<typeof ClassSummary>;
 
+/** A class as one of its students knows it. `studentName` is empty once the class's names have expired. */
+export const OwnClass = v.object({
+  ...v.pick(ClassSummary, ['id', 'name', 'opened']).entries,
+  studentName: v.string(),
+  isOver: v.boolean(),
+});
+export type OwnClass = v.InferOutput<typeof OwnClass>;
+
 export const ListedRecording = v.object({
   id: v.string(),
   /** The class's ID. Acts and their clusters count from 1. */

@@ -17,7 +17,15 @@ export function storyOf(chapters: object[]) {
 
 export function ownStoryOf(questions: object[] = []) {
   const parts = [{ chapter: '1-1', recording: CLASS_ID, node: 'n2' }];
-  return { id: CLASS_ID, name: 'Student 1', painter: 'p1', questions, parts, isPreparing: false };
+  return {
+    id: CLASS_ID,
+    name: 'Student 1',
+    painter: 'p1',
+    questions,
+    questionsBefore: 0,
+    parts,
+    isPreparing: false,
+  };
 }
 
 /** Answers the story's routes as a server would. */

@@ -82,7 +82,8 @@ describe('who can do what', () => {
       const room = await openSignedIn(url);
       const ana = await join(url, room.code);
       ana.line.close();
-      return { ...room, token: ana.token };
+      const link = await request(url, `POST /api/classrooms/${room.code}/story-link`, ana.token);
+      return { ...room, token: ana.token, storyKey: link.body.key };
     };
     let room = await open();
     for (const { route, verdicts } of TABLE) {
@@ -98,7 +99,11 @@ describe('who can do what', () => {
         [null, visitor],
         [room.token, student],
       ];
-      if (!route.endsWith('/questions')) callers.push([other.secret, visitor]);
+      if (!route.endsWith('/questions'))
+        callers.push(
+          [other.secret, visitor],
+          [room.storyKey, route.endsWith('/linked-story') ? 'yes' : visitor],
+        );
       callers.push(
         ...(isLocked
           ? [

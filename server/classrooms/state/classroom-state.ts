@@ -15,7 +15,7 @@ import type { StoredResult } from './stored-result.ts';
 /** A node of one of the classroom's clusters, which is named by its recording ID. */
 export type Place = { readonly cluster: string; readonly node: NodeId };
 
-/** `token` and `ref` are hashes. `ref`, the request ID of the join, is null once the seat is confirmed. */
+/** `token`, `ref` and `storyKey` are hashes. `ref`, the request ID of the join, is null once the seat is confirmed. */
 export type Student = {
   readonly name: string;
   readonly skeleton: string;
@@ -23,6 +23,10 @@ export type Student = {
   readonly studentId?: string | undefined;
   readonly token: string;
   readonly ref: string | null;
+  /** The key of the link to their story, if they have asked for one. */
+  readonly storyKey?: string | undefined;
+  /** How many questions had been asked when they joined, if any. Missing up to release 0.6.0. */
+  readonly questionsBefore?: number | undefined;
   /** Where they have sat, act by act. The last is their seat now. */
   readonly places: readonly Place[];
   /** About when they were last connected, in milliseconds since 1970. */
@@ -33,8 +37,11 @@ export type Student = {
   readonly extraTime?: true | undefined;
 };
 
-/** Someone who has left, and whose marks are kept. They have no token, so no browser can see or change those marks. */
-export type FormerStudent = Pick<Student, 'name' | 'studentId' | 'places'> & {
+/** Someone who has left, and whose marks are kept. They have no token, so no browser can change those marks. */
+export type FormerStudent = Pick<
+  Student,
+  'name' | 'studentId' | 'places' | 'storyKey' | 'questionsBefore'
+> & {
   /** How many questions had been asked when they left. */
   readonly questionsAsked: number;
 };

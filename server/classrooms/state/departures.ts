@@ -5,17 +5,19 @@ import type { ClassroomState, Student } from './classroom-state.ts';
 /** At the limit, further departures are not recorded, so joining over and over cannot push out anybody's marks. */
 export const FORMER_MAX = 10_000;
 
-/** Takes a student out of the class. Their name and ID are kept only if they took part in a question. */
+/** Takes a student out of the class. Their name and ID are kept only if they took part in a question, or have a link to their story. */
 export function withdrawStudent(state: ClassroomState, person: PersonId): ClassroomState {
   const student = state.students.get(person);
   if (student === undefined) return state;
   const { asked } = state.questions;
-  if (state.former.size >= FORMER_MAX || !asked.some((one) => tookPart(one, person, student)))
-    return eraseStudent(state, person);
-  const { name, studentId, places } = student;
+  const { name, studentId, places, storyKey, questionsBefore } = student;
+  const isKept = storyKey !== undefined || asked.some((one) => tookPart(one, person, student));
+  if (state.former.size >= FORMER_MAX || !isKept) return eraseStudent(state, person);
   const record = {
     name,
     ...(studentId === undefined ? {} : { studentId }),
+    ...(storyKey === undefined ? {} : { storyKey }),
+    ...(questionsBefore === undefined ? {} : { questionsBefore }),
     places,
     questionsAsked: asked.length,
   };

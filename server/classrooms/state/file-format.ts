@@ -95,17 +95,24 @@ function contentOf(state: ClassroomState): Version3 {
     asked: [...questions.asked],
     shown: questions.shown,
     lesson,
-    people: [...students].map(([id, { name, studentId, token, ref, places, seenAt, absent, extraTime }]) => ({
-      id,
-      name,
-      ...(studentId === undefined ? {} : { studentId }),
-      token,
-      ...(ref === null ? {} : { ref }),
-      places: [...places],
-      ...(seenAt === undefined ? {} : { seenAt }),
-      ...(absent === undefined ? {} : { absent }),
-      ...(extraTime === undefined ? {} : { extraTime }),
-    })),
+    people: [...students].map(
+      ([
+        id,
+        { name, studentId, token, ref, storyKey, questionsBefore, places, seenAt, absent, extraTime },
+      ]) => ({
+        id,
+        name,
+        ...(studentId === undefined ? {} : { studentId }),
+        token,
+        ...(ref === null ? {} : { ref }),
+        ...(storyKey === undefined ? {} : { storyKey }),
+        ...(questionsBefore === undefined ? {} : { questionsBefore }),
+        places: [...places],
+        ...(seenAt === undefined ? {} : { seenAt }),
+        ...(absent === undefined ? {} : { absent }),
+        ...(extraTime === undefined ? {} : { extraTime }),
+      }),
+    ),
     ...(state.former.size === 0
       ? {}
       : {

@@ -81,6 +81,12 @@ const ActLesson = v.strictObject({
   captions: v.optional(Captions),
 });
 
+const STUDENT_DETAILS = {
+  studentId: v.optional(v.string()),
+  storyKey: v.optional(Hash),
+  questionsBefore: v.optional(Count),
+};
+
 /** The version that is written: a lesson by its slides, with questions of its own. */
 const Version3 = v.strictObject({
   version: v.literal(3),
@@ -112,7 +118,7 @@ const Version3 = v.strictObject({
   people: v.array(
     v.strictObject({
       ...Person.entries,
-      studentId: v.optional(v.string()),
+      ...STUDENT_DETAILS,
       seenAt: v.optional(Count),
       absent: v.optional(v.literal(true)),
       extraTime: v.optional(v.literal(true)),
@@ -122,7 +128,7 @@ const Version3 = v.strictObject({
     v.array(
       v.strictObject({
         ...v.pick(Person, ['id', 'name', 'places']).entries,
-        studentId: v.optional(v.string()),
+        ...STUDENT_DETAILS,
         questionsAsked: Count,
       }),
     ),

@@ -76,6 +76,17 @@ export class Roster {
     return question >= (this.#file.state.former.get(person)?.questionsAsked ?? Infinity);
   }
 
+  /** How many questions had been asked when someone last joined. They may have answered those in an earlier seat. */
+  questionsBefore(person: PersonId): number {
+    const student = this.#recordOf(person);
+    if (student?.questionsBefore !== undefined) return student.questionsBefore;
+    // Older releases did not store it, but they did store when an earlier seat was left.
+    const earlier = [...this.#file.state.former].findLast(
+      ([other, { name }]) => name === student?.name && numberOf(other) < numberOf(person),
+    );
+    return earlier?.[1].questionsAsked ?? 0;
+  }
+
   /** Everybody who sits in a cluster, or at one of its nodes, in the order in which they joined. */
   at(cluster: string, node?: NodeId): readonly PersonId[] {
     const seated = this.#byPlace.clusters.get(cluster);
@@ -122,6 +133,27 @@ export class Roster {
     return this.#tokens.people.get(hashSecret(token)) ?? null;
   }
 
+  /** Whose story this key opens, even if they have left. */
+  findStoryKey(key: string): PersonId | null {
+    const hash = hashSecret(key);
+    const everybody = [...this.#students, ...this.#file.state.former];
+    return everybody.find(([, { storyKey }]) => storyKey === hash)?.[0] ?? null;
+  }
+
+  /**
+   * Returns the key of the link to a student's story, or null if the token is nobody's. The key is a one-way function
+   * of the token, so asking again gives the same link although only its hash is stored.
+   */
+  async issueStoryKey(token: string): Promise<string | null> {
+    const person = this.find(token);
+    if (person === null) return null;
+    const key = hashSecret(`story ${token}`);
+    const storyKey = hashSecret(key);
+    if (this.#students.get(person)?.storyKey !== storyKey)
+      await this.#update([person], (student) => ({ ...student, storyKey }));
+    return this.#recordOf(person)?.storyKey === storyKey ? key : null;
+  }
+
   /** Who joined with this request ID, as long as their browser has not confirmed the seat. */
   findJoin(ref: string): PersonId | null {
     const hash = hashSecret(ref);
@@ -152,7 +184,14 @@ export class Roster {
           state = withdrawStudent(state, id);
       });
       const students = this.#draftOf(state);
-      students.set(person, { ...freeName(name, students), studentId, ...hashes, places: [place] });
+      const questionsBefore = state.questions.asked.length || undefined;
+      students.set(person, {
+        ...freeName(name, students),
+        studentId,
+        ...hashes,
+        questionsBefore,
+        places: [place],
+      });
       return { ...state, students };
     });
     return { person, token };

@@ -7,7 +7,7 @@ import { MONITORING_ROUTES } from './monitoring.ts';
 import { RECORDING_ROUTES } from './recordings.ts';
 import { RESULT_ROUTES } from './results.ts';
 import { SIGN_IN_ROUTES } from './sign-in.ts';
-import { CLASS_STORY_ROUTE, OWN_STORY_ROUTE } from './stories.ts';
+import { CLASS_STORY_ROUTE, LINKED_STORY_ROUTE, OWN_STORY_ROUTES } from './stories.ts';
 import { STUDENT_ROUTES } from './students.ts';
 import { TUNNEL_ROUTES } from './tunnel.ts';
 
@@ -21,13 +21,19 @@ export const ROUTE_SECTIONS: readonly {
   { title: 'Catalogue', routes: CATALOGUE_ROUTES },
   {
     title: 'Classrooms',
-    routes: [...CLASSROOM_ROUTES, ...RESULT_ROUTES, OWN_STORY_ROUTE, ...STUDENT_ROUTES, ...CHALLENGE_ROUTES],
+    routes: [
+      ...CLASSROOM_ROUTES,
+      ...RESULT_ROUTES,
+      ...OWN_STORY_ROUTES,
+      ...STUDENT_ROUTES,
+      ...CHALLENGE_ROUTES,
+    ],
   },
   {
     title: 'Stored classes',
     intro:
       "Here `:id` is the `id` that opening the classroom returned. It is also the ID of the class's first recording.",
-    routes: [...CLASS_ROUTES, CLASS_STORY_ROUTE],
+    routes: [...CLASS_ROUTES, CLASS_STORY_ROUTE, LINKED_STORY_ROUTE],
   },
   {
     title: 'Recordings',

@@ -1,7 +1,15 @@
-import type { ApiRoute } from '../context.ts';
+import type { OwnStory } from '../../../shared/story/model.ts';
+import type { OwnClass } from '../../../shared/wire/class-list.ts';
+import type { StoredClassroom } from '../../classrooms/state/stored-classroom.ts';
+import type { PersonId } from '../../clusters/seats/connection.ts';
+import type { ApiContext, ApiRoute } from '../context.ts';
 import { noSuchClass, noSuchRoom } from '../errors.ts';
 import { classByCode, classById } from '../find-class.ts';
 import { jsonResponse } from '../json-response.ts';
+import { ok, type RouteRequest } from '../route.ts';
+import { isClassOver, type PreparedStory } from '../stories/stories.ts';
+
+type Reader = { readonly stored: StoredClassroom; readonly person: PersonId };
 
 export const CLASS_STORY_ROUTE: ApiRoute = {
   method: 'GET',
@@ -21,24 +29,95 @@ export const CLASS_STORY_ROUTE: ApiRoute = {
   },
 };
 
-export const OWN_STORY_ROUTE: ApiRoute = {
+export const LINKED_STORY_ROUTE: ApiRoute = {
   method: 'GET',
-  path: '/api/classrooms/:code/own-story',
-  access: 'student',
+  path: '/api/classes/:id/linked-story',
+  access: 'story-link',
   isPaced: true,
   doc: {
-    request: "Returns a student's own part in their class's story.",
-    response:
-      "Returns `{id, name, painter, questions, parts, isPreparing}` in the form of `shared/story/model.ts`: the class's ID, their answers and marks, and their seat and strokes in each chapter. If a lesson or free play shows another cluster, the part has their own in `cluster`. While `isPreparing` is true, ask again in a second.",
-    errors: '403 `not-allowed`, 404 `no-room`, 503 `overloaded`',
+    request: "Opens the link to a student's story.",
+    response: 'Returns `{story, own}`, as the routes `story` and `own-story` do.',
+    errors: '403 `not-allowed`, 503 `overloaded`',
   },
-  async handle(context, request) {
-    const stored = await classByCode(context, request);
-    const person = stored?.roster.find(request.bearer ?? '') ?? null;
-    if (stored === null || person === null) throw noSuchRoom();
-    const { ownStories, runsOf } = await context.stories.of(stored);
-    const runs = await runsOf(ownStories.replayedPlaces(stored.roster.placesOf(person)));
-    // The prepared story may be older than this student's name and seat.
-    return jsonResponse(ownStories.of({ stored, person, runs }));
+  async handle({ registry, stories }, { param, bearer }) {
+    const stored = await classById(registry, param);
+    const person = stored?.roster.findStoryKey(bearer ?? '') ?? null;
+    if (stored === null || person === null) throw noSuchClass();
+    const prepared = await stories.of(stored);
+    return jsonResponse({ story: prepared.story, own: await ownStoryIn(prepared, { stored, person }) });
   },
 };
+
+export const OWN_STORY_ROUTES: readonly ApiRoute[] = [
+  {
+    method: 'GET',
+    path: '/api/classrooms/:code/own-class',
+    access: 'student',
+    isPaced: true,
+    doc: {
+      request: 'Tells which class a seat token belongs to, without replaying anything.',
+      response: 'Returns `{id, name, opened, isOver, studentName}`.',
+      errors: '403 `not-allowed`, 404 `no-room`',
+    },
+    async handle(context, request) {
+      const { stored, person } = await seatedReader(context, request);
+      return ok({
+        id: stored.id,
+        name: stored.details.current.name ?? null,
+        opened: (await context.headers.get(stored.id))?.opened ?? null,
+        isOver: isClassOver(context.registry, stored),
+        studentName: stored.roster.nameOf(person) ?? '',
+      } satisfies OwnClass);
+    },
+  },
+  {
+    method: 'GET',
+    path: '/api/classrooms/:code/own-story',
+    access: 'student',
+    isPaced: true,
+    doc: {
+      request: "Returns a student's own part in their class's story.",
+      response:
+        "Returns `{id, name, painter, questions, questionsBefore, parts, isPreparing}` in the form of `shared/story/model.ts`: the class's ID, their answers and marks, and their seat and strokes in each chapter. If a lesson or free play shows another cluster, the part has their own in `cluster`. While `isPreparing` is true, ask again in a second.",
+      errors: '403 `not-allowed`, 404 `no-room`, 503 `overloaded`',
+    },
+    async handle(context, request) {
+      const reader = await seatedReader(context, request);
+      return jsonResponse(await ownStoryIn(await context.stories.of(reader.stored), reader));
+    },
+  },
+  {
+    method: 'POST',
+    path: '/api/classrooms/:code/story-link',
+    access: 'student',
+    doc: {
+      request:
+        "Creates the link to a student's story, during or after the class. It outlasts their seat, and stops working when they are erased or the class's names expire.",
+      response: 'Returns `{id, key}`, the same each time. The link is `/replay/ID#story=KEY`.',
+      errors: '403 `not-allowed`',
+    },
+    async handle(context, request) {
+      const { id } = (await seatedReader(context, request)).stored;
+      const key = await context.registry.edit(id, ({ roster }) => roster.issueStoryKey(request.bearer ?? ''));
+      if (key === null) throw noSuchRoom();
+      return ok({ id, key });
+    },
+  },
+];
+
+/** The student whose seat token a request has. Throws ApiError. */
+async function seatedReader(context: ApiContext, request: RouteRequest): Promise<Reader> {
+  const stored = await classByCode(context, request);
+  const person = stored?.roster.find(request.bearer ?? '') ?? null;
+  if (stored === null || person === null) throw noSuchRoom();
+  return { stored, person };
+}
+
+async function ownStoryIn(
+  { ownStories, runsOf }: PreparedStory,
+  { stored, person }: Reader,
+): Promise<OwnStory> {
+  const runs = await runsOf(ownStories.replayedPlaces(stored.roster.placesOf(person)));
+  // The prepared story may be older than this student's name and seat.
+  return ownStories.of({ stored, person, runs });
+}

@@ -3,6 +3,7 @@ import { hiddenPicturesOf } from '../../../shared/canvas/round.ts';
 import { locationOf } from '../../../shared/classroom/recording-id.ts';
 import type { Header } from '../../../shared/engine/header.ts';
 import { readHeader } from '../../../shared/recording/read.ts';
+import type { Story } from '../../../shared/story/model.ts';
 import { playedRounds, type RunSource } from '../../../shared/story/run-chapters.ts';
 import { RecentMap } from '../../base/recent-map.ts';
 import type { Act, Place } from '../../classrooms/state/classroom-state.ts';
@@ -24,6 +25,7 @@ export interface StoryDeps extends Omit<RunReviewDeps, 'store'> {
 export type PreparedStory = {
   /** All that it was built from, to be compared by identity. */
   readonly inputs: readonly unknown[];
+  readonly story: Story;
   readonly response: ApiResponse;
   readonly ownStories: OwnStories;
   /** The clusters of a student's places, by recording. Those that the story does not show are replayed on demand. */
@@ -83,8 +85,7 @@ export class Stories {
   async #prepare(stored: StoredClassroom, previous?: Promise<PreparedStory>): Promise<PreparedStory> {
     const before = await previous?.catch(() => undefined);
     const { history } = stored;
-    const isOver =
-      history.current.results !== null || this.#deps.registry.classroomOf(stored.id)?.act.ended === true;
+    const isOver = isClassOver(this.#deps.registry, stored);
     const shown = await this.#replay(stored, history.all.flatMap(shownRecordings), isOver, 'story');
     const inputs = [
       ...[history.all, isOver, ...urgentInputsOf(stored)],
@@ -113,7 +114,13 @@ export class Stories {
       const own = [...clusters.flatMap((id) => runs.get(id) ?? []), ...others.map(({ run }) => run)];
       return new Map(own.map((run) => [run.recording, run]));
     };
-    return { inputs, response: jsonResponse(story), ownStories: new OwnStories(sources, story), runsOf };
+    return {
+      inputs,
+      story,
+      response: jsonResponse(story),
+      ownStories: new OwnStories(sources, story),
+      runsOf,
+    };
   }
 
   /** Starts the replays that are due, and gives them a moment to finish. */
@@ -170,6 +177,11 @@ export class Stories {
       });
     });
   }
+}
+
+/** A class's results are stored a moment after it has ended. */
+export function isClassOver(registry: Registry, { id, history }: StoredClassroom): boolean {
+  return history.current.results !== null || registry.classroomOf(id)?.act.ended === true;
 }
 
 /**

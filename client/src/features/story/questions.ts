@@ -24,7 +24,14 @@ export function questionsOf(
     ...(own?.questions.find(({ number }) => number === question.number) ?? question),
     votes: question.votes,
   }));
-  return [...shown, ...unshown].sort((a, b) => a.number - b.number).map((one) => worded(one, own !== null));
+  return [...shown, ...unshown]
+    .sort((a, b) => a.number - b.number)
+    .map((one) => worded(one, own !== null && !mayHaveEarlierAnswer(one, own)));
+}
+
+/** A student who leaves and joins again cannot see what they answered before, because names and IDs prove nothing. */
+export function mayHaveEarlierAnswer({ number, mine }: PastQuestion, own: OwnStory): boolean {
+  return number <= own.questionsBefore && (mine ?? []).every((answer) => answer === null);
 }
 
 export function worded(question: PastQuestion, isOwn: boolean): Question {

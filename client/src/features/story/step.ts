@@ -42,7 +42,7 @@ export type Note = {
   readonly lang?: Lang;
 };
 
-/** A worded question, with the class's votes if it has seen them. `isOwn`: the reader is a student. */
+/** A worded question, with the class's votes if it has seen them. `isOwn`: the reader's answer, or its lack, is known. */
 export type Question = PastQuestion & {
   readonly rule: readonly string[];
   readonly isOwn: boolean;

@@ -53,6 +53,7 @@ export class OwnStories {
       name: stored.roster.nameOf(person) ?? '',
       painter: person,
       questions: pastQuestions(stored, { is: 'student', person }),
+      questionsBefore: stored.roster.questionsBefore(person),
       parts,
       isPreparing: [...chapters, ...reader.runs.values()].some(({ state }) => state === 'preparing'),
     };
